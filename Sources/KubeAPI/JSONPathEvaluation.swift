@@ -200,17 +200,4 @@ extension JSONValue {
     case .bool, .integer, .number, .string: true
     }
   }
-
-  /// The type that Go decodes it to.
-  fileprivate var goType: String {
-    switch self {
-    case .null: "<nil>"
-    case .bool: "bool"
-    case .integer: "int64"
-    case .number: "float64"
-    case .string: "string"
-    case .array: "[]interface {}"
-    case .object: "map[string]interface {}"
-    }
-  }
 }

@@ -107,6 +107,19 @@ extension JSONValue {
     }
   }
 
+  /// The type that Go decodes it to, as `%T` prints it.
+  public var goType: String {
+    switch self {
+    case .null: "<nil>"
+    case .bool: "bool"
+    case .integer: "int64"
+    case .number: "float64"
+    case .string: "string"
+    case .array: "[]interface {}"
+    case .object: "map[string]interface {}"
+    }
+  }
+
   /// Compact JSON as Go's `json.Marshal` writes it: fields sorted, and what means something to
   /// HTML, which is never outside of a string, escaped.
   fileprivate var goJSON: String {

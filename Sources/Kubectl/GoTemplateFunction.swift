@@ -69,7 +69,7 @@ enum GoTemplateFunction: String {
     case .array(let items): return Int64(items.count)
     case .object(let object): return Int64(object.fields.count)
     case .null: throw failed("len of nil pointer")
-    default: throw failed("len of type \(value.goTypeName)")
+    default: throw failed("len of type \(value.goType)")
     }
   }
 
@@ -80,15 +80,15 @@ enum GoTemplateFunction: String {
     for key in keys {
       switch (value, key) {
       case (.object(let object), .string(let name)): value = object[name] ?? .null
-      case (.object, _): throw failed("value has type \(key.goTypeName); should be string")
+      case (.object, _): throw failed("value has type \(key.goType); should be string")
       case (.array(let items), .integer(let place)):
         guard items.indices.contains(Int(place)) else {
           throw failed("index out of range: \(place)")
         }
         value = items[Int(place)]
-      case (.array, _): throw failed("cannot index slice/array with type \(key.goTypeName)")
+      case (.array, _): throw failed("cannot index slice/array with type \(key.goType)")
       case (.null, _): throw failed("index of untyped nil")
-      default: throw failed("can't index item of type \(value.goTypeName)")
+      default: throw failed("can't index item of type \(value.goType)")
       }
     }
     return value
@@ -119,12 +119,12 @@ enum GoTemplateFunction: String {
   private func isEqual(_ a: JSONValue, _ b: JSONValue) throws(GoTemplate.Problem) -> Bool {
     for value in [a, b] {
       switch value {
-      case .array, .object: throw failed("non-comparable type \(value.goText): \(value.goTypeName)")
+      case .array, .object: throw failed("non-comparable type \(value.goText): \(value.goType)")
       default: break
       }
     }
     if a == .null || b == .null { return a == b }
-    guard a.goTypeName == b.goTypeName || a.isInteger && b.isInteger else {
+    guard a.goType == b.goType || a.isInteger && b.isInteger else {
       throw failed("incompatible types for comparison")
     }
     return a == b
@@ -143,19 +143,6 @@ enum GoTemplateFunction: String {
 
 extension JSONValue {
   fileprivate var isInteger: Bool { integerValue != nil }
-
-  /// The type that Go's decoder gives it.
-  fileprivate var goTypeName: String {
-    switch self {
-    case .null: "nil"
-    case .bool: "bool"
-    case .integer: "int64"
-    case .number: "float64"
-    case .string: "string"
-    case .array: "[]interface {}"
-    case .object: "map[string]interface {}"
-    }
-  }
 }
 
 /// Go's `fmt`, as far as templates reach it.
@@ -208,7 +195,7 @@ private enum GoFormat {
     out += text
     guard !rest.isEmpty else { return out }
     return out + "%!(EXTRA "
-      + rest.map { $0.goTypeName + "=" + $0.goText }.joined(separator: ", ") + ")"
+      + rest.map { $0.goType + "=" + $0.goText }.joined(separator: ", ") + ")"
   }
 
   private static func show(_ value: JSONValue, _ verb: Character) -> String {
@@ -218,7 +205,7 @@ private enum GoFormat {
       return value.goText
     case ("q", .string): return value.text()
     case ("x", .integer(let number)): return String(number, radix: 16)
-    default: return "%!\(verb)(\(value.goTypeName)=\(value.goText))"
+    default: return "%!\(verb)(\(value.goType)=\(value.goText))"
     }
   }
 }
