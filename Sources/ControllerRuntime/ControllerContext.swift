@@ -47,6 +47,8 @@ public struct ControllerContext: Sendable {
   var key: ObjectReference?
   /// What else asked for the reconcile in hand since the last one; empty outside of one.
   var coalesced: [TraceID] = []
+  /// The first since the last reconcile began.
+  var firstRequest: Reconcile.Request?
   private var nextCloudID: UInt64 = 1
   private var cloudCalls = LookupTable<UInt64, (lane: Int, call: ControllerCall)>()
 
@@ -127,6 +129,7 @@ public struct ControllerContext: Sendable {
     if let key { lanes[lane].running[key]?.outstanding += 1 }
     let id = nextCloudID
     nextCloudID += 1
+    firstRequest = firstRequest ?? .cloud
     cloudCalls[id] = (lane, ControllerCall(key: key, step: step, verb: .get, target: target))
     cloudRequests.append(CloudRequest(id: id, operation: operation))
   }
@@ -140,6 +143,7 @@ public struct ControllerContext: Sendable {
     let call = ControllerCall(
       key: key, step: step, verb: request.verb,
       target: ObjectReference(request.kind, request.key))
+    firstRequest = firstRequest ?? .api(request.verb, request.kind, request.subresource)
     lanes[lane].client.call(request, tag: call, now: now, into: &effects)
   }
 

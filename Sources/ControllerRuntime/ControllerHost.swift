@@ -49,6 +49,8 @@ public struct ControllerHost: Sendable {
   public private(set) var controllers: [any Controller]
   public private(set) var elector: LeaderElector
   public internal(set) var context: ControllerContext
+  /// The newest of any of its controllers; nothing that they do depends on it.
+  public private(set) var lastReconcile: Reconcile?
   var base: APIClient<BaseCall>
   /// Of the process itself; each controller has its own.
   var events: EventBroadcaster
@@ -465,6 +467,7 @@ public struct ControllerHost: Sendable {
   private mutating func run(_ lane: Int) {
     // A key that makes no call and adds itself again would go round for ever: one step may not.
     var budget = context.lanes[lane].queue.count + 64
+    var round: Reconcile?
     while budget > 0, context.lanes[lane].running.count < context.lanes[lane].workers,
       let (key, cause) = context.lanes[lane].queue.get()
     {
@@ -474,10 +477,14 @@ public struct ControllerHost: Sendable {
       context.lanes[lane].reconciles += 1
       enter(lane, key)
       context.coalesced = context.lanes[lane].queue.takeCoalesced(key)
+      context.firstRequest = nil
       controllers[lane].reconcile(key, &context)
       context.coalesced = []
       proceed(lane, key)
+      round = round ?? Reconcile(controller: context.lanes[lane].name, at: context.now, key: key)
+      round?.add(key, asking: context.firstRequest)
     }
+    if let round { lastReconcile = round }
   }
 
   private mutating func armQueue(_ lane: Int) {

@@ -72,6 +72,9 @@ public struct CloudControllerManager: Sendable, Digestible {
   /// What a dashboard shows.
   public var view: ControllerHostView { host.view }
 
+  /// The newest reconcile of any of its controllers.
+  public var lastReconcile: Reconcile? { host.lastReconcile }
+
   /// Until when some controller's spam filter swallows what it says about an object; nil where all
   /// let it pass.
   public func eventsHeldUntil(about object: APIObject, at now: Tick) -> Tick? {

@@ -81,6 +81,9 @@ extension AppState {
         guard let target = failTarget else { continue }
         title = failTitle(target)
       case "next-moment" where isNarrow: title = "Next"
+      case "next-event" where context == .main && (screen == .topology || screen == .next):
+        (title, priority) = ("Next event", 7)
+      case "next-reconcile" where context == .main && screen == .control: priority = 7
       case "slow-motion": title = slowMotion == nil ? "Skip waits" : "No skips"
       case "heal-all" where observation.faults.isEmpty: continue
       case "broken" where observation.faults.isEmpty && exits.isEmpty: continue

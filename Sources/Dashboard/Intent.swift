@@ -4,7 +4,7 @@ import TerminalCore
 
 /// What a person wants, whatever key or click said it.
 public enum Intent: Sendable, Hashable {
-  case toggleRun, tick, nextWrite, nextMoment
+  case toggleRun, tick, nextEvent, nextWrite, nextReconcile, nextMoment
   case faster, slower
   /// Fast while nothing happens, slow while something does.
   case slowMotion

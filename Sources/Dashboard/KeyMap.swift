@@ -49,6 +49,10 @@ enum KeyMap {
         "run", "Run or pause", time, [.char(" ")], [.main, .popup], priority: 9, .toggleRun),
       Entry("tick", "Step 100 ms", time, [.char(".")], [.main, .popup], priority: 3, .tick),
       Entry(
+        "next-event", "Next message or timer", time, [.char(";")], [.main, .popup], .nextEvent),
+      Entry(
+        "next-reconcile", "Next reconcile", time, [.char("R")], [.main, .popup], .nextReconcile),
+      Entry(
         "next-write", "Next write that is no heartbeat", time, [.char("n")], [.main, .popup],
         .nextWrite),
       Entry(

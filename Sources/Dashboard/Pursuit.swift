@@ -6,6 +6,7 @@ extension AppState {
   /// What is looked for, or where time goes on to: done in slices between frames.
   enum Pursuit: Sendable {
     case write(Search)
+    case reconcile(Search)
     case moment(Moments, Search)
     case time(Tick)
     case comparison(Rehearsal)
@@ -72,7 +73,7 @@ extension AppState {
   /// Something is looked for. Begun anew in its midst, a search would pass by what lies before.
   var isSearching: Bool {
     switch pursuit {
-    case .write?, .moment?: true
+    case .write?, .reconcile?, .moment?: true
     case .time?, .comparison?, nil: false
     }
   }
@@ -82,6 +83,7 @@ extension AppState {
     switch pursuit {
     case .time(let tick): goOn(to: tick, hasTime)
     case .write(let search): seekWrite(search, hasTime)
+    case .reconcile(let search): seekReconcile(search, hasTime)
     case .moment(let baseline, let search): seekMoment(baseline, search, hasTime)
     case .comparison: rehearse(hasTime)
     case nil: break
@@ -166,7 +168,7 @@ extension AppState {
 
   /// Lets the next delivery happen. Its records, mostly none; nil once the search has come far
   /// enough.
-  private mutating func nextRecords(_ search: inout Search) -> [Trace.Entry]? {
+  mutating func nextRecords(_ search: inout Search) -> [Trace.Entry]? {
     guard timeline.now < search.since + Search.horizon, timeline.step() else { return nil }
     let total = timeline.world.trace.total
     guard total > search.seen.rawValue else { return [] }
@@ -177,7 +179,7 @@ extension AppState {
   }
 
   /// Tells what was found, and how much time was passed over.
-  private mutating func end(_ search: Search, with what: String) {
+  mutating func end(_ search: Search, with what: String) {
     pursuit = nil
     let waited = timeline.now - search.since
     let span = waited >= .seconds(1) ? "skipped " + waited.humanDuration : "after " + waited.brief

@@ -81,7 +81,11 @@ extension AppState {
     switch intent {
     case .toggleRun: toggleRun()
     case .tick: stepTime(.milliseconds(100))
-    case .nextWrite where isSearching, .nextMoment where isSearching: break
+    case .nextEvent: stepEvent()
+    case .nextWrite where isSearching, .nextReconcile where isSearching,
+      .nextMoment where isSearching:
+      break
+    case .nextReconcile: pursue(.reconcile(Search(from: self)))
     case .nextWrite: pursue(.write(Search(from: self)))
     case .nextMoment:
       refresh()

@@ -140,6 +140,17 @@ extension World {
     return folded
   }
 
+  /// The timer or message that the next `step` delivers; nil where it will be ignored, as a timer
+  /// that was called off is.
+  public var nextDelivery: PendingItem? {
+    var next: PendingItem?
+    wheel.walk { tick, order, delivery in
+      next = item(delivery, at: tick, order: order)
+      return false
+    }
+    return next
+  }
+
   /// The messages under way, the soonest first; those that arrive later than `horizon` are left out.
   public func messagesInFlight(
     limit: Int = 500, through horizon: Tick = .distantFuture
