@@ -47,6 +47,7 @@ extension AppState {
       return say("topology stacked or topology external", .warn)
     }
     if let setup, setup.stage != .done { return sayBooting() }
+    if putOff(.submit("topology \(name)")) { return }
     let misses = timeline.inputs.count { Self.namesAPod($0.input) }
     guard let begun = timeline.begin(on: topology) else {
       return say("etcd is \(name) here already", .warn)
@@ -57,7 +58,7 @@ extension AppState {
     updateSheets(isForced: true)
     let missed =
       misses == 0
-      ? "" : "; evictions (\(misses)) miss: pods have other names"
+      ? "" : "; evictions (\(misses)) go by name and may miss"
     say("the same with etcd \(name)\(missed); B compares", .changed)
   }
 
@@ -119,8 +120,9 @@ extension AppState {
   }
 
   mutating func switchBranch(_ id: BranchID) {
+    let moment = destination
     leaveMoment()
-    guard timeline.switch(to: id) else { return say("that future is forgotten", .warn) }
+    guard timeline.switch(to: id, at: moment) else { return say("that future is forgotten", .warn) }
     refresh()
     updateSheets(isForced: true)
     say("\(timeline.branch.name) at \(clockText(timeline.now))", .changed)

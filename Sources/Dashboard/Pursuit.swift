@@ -8,7 +8,8 @@ extension AppState {
     case write(Search)
     case reconcile(Search)
     case moment(Moments, Search)
-    case time(Tick)
+    /// On to a moment; `then` was asked for on the way, and is done there.
+    case time(Tick, then: Intent? = nil)
     case comparison(Rehearsal)
   }
 }
@@ -78,10 +79,24 @@ extension AppState {
     }
   }
 
+  /// The moment that time is on its way to; else the present. How far it has come on that way depends
+  /// on the machine, and is no moment that anybody means.
+  var destination: Tick {
+    if case .time(let tick, _)? = pursuit { max(tick, timeline.now) } else { timeline.now }
+  }
+
+  /// Puts something off until time has come to its destination; false where it is on no way.
+  mutating func putOff(_ intent: Intent) -> Bool {
+    guard case .time(let tick, _)? = pursuit else { return false }
+    pursuit = .time(tick, then: intent)
+    say("on to \(clockText(tick)) first")
+    return true
+  }
+
   /// Goes on with what is pursued.
   mutating func seek(_ hasTime: () -> Bool) {
     switch pursuit {
-    case .time(let tick): goOn(to: tick, hasTime)
+    case .time(let tick, let intent): goOn(to: tick, then: intent, hasTime)
     case .write(let search): seekWrite(search, hasTime)
     case .reconcile(let search): seekReconcile(search, hasTime)
     case .moment(let baseline, let search): seekMoment(baseline, search, hasTime)
@@ -90,12 +105,17 @@ extension AppState {
     }
   }
 
-  private mutating func goOn(to tick: Tick, _ hasTime: () -> Bool) {
+  private mutating func goOn(to tick: Tick, then intent: Intent?, _ hasTime: () -> Bool) {
     repeat {
       timeline.advance(to: min(tick, timeline.now + .milliseconds(100)))
       pump()
     } while timeline.now < tick && hasTime()
-    if timeline.now >= tick { pursuit = nil }
+    guard timeline.now >= tick else { return }
+    pursuit = nil
+    guard let intent else { return }
+    notice = nil
+    refresh()
+    reduce(intent)
   }
 
   private mutating func seekWrite(_ begun: Search, _ hasTime: () -> Bool) {

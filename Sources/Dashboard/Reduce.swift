@@ -93,7 +93,7 @@ extension AppState {
     case .faster: setSpeed(speed.faster)
     case .slower: setSpeed(speed.slower)
     case .rewind: rewind(.seconds(10))
-    case .forward: pursue(.time(timeline.now + .seconds(10)))
+    case .forward: pursue(.time(destination + .seconds(10)))
     case .focus(let pane): focus = pane
     case .view(let screen): show(screen)
     case .sort: sort()

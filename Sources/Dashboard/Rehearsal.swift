@@ -46,6 +46,7 @@ extension AppState {
   /// Compares two futures at the moment shown where that lies in the past; at the end of what is
   /// shown, where the longer one ends. The shorter one is run on to there first.
   mutating func compareBranches(_ a: BranchID, _ b: BranchID) {
+    if putOff(.compareBranches(a, b)) { return }
     let branches = timeline.branches
     guard let first = branches.first(where: { $0.id == a }),
       let second = branches.first(where: { $0.id == b })

@@ -1,0 +1,70 @@
+import Engine
+import Testing
+
+@testable import Dashboard
+
+/// Keys that come while time is still on its way to a moment: what they do must not depend on how far
+/// the machine has come.
+@Suite struct TypeAheadTests {
+  /// A machine so slow that a frame brings 100 ms of virtual time.
+  private func slowDesk() -> Desk {
+    var desk = Desk(width: 120, height: 40)
+    desk.reading = DashboardLoop.worldBudget
+    return desk
+  }
+
+  /// A worker is lost, and the same with etcd external has only just begun.
+  private func catchingUp() -> Desk {
+    var desk = slowDesk()
+    desk.command("fail node/worker-2")
+    desk.press("B enter")
+    #expect(desk.state.timeline.isInPast && desk.state.observation.faults.isEmpty)
+    return desk
+  }
+
+  @Test("a future that catches up is compared where it arrives")
+  func compared() {
+    var (hasty, patient) = (catchingUp(), catchingUp())
+    patient.settle()
+    hasty.press("B down enter")
+    patient.press("B down enter")
+    hasty.settle()
+    patient.settle()
+    let moment = patient.lines.first { $0.contains("compared at") }
+    #expect(moment != nil && hasty.lines.first { $0.contains("compared at") } == moment)
+    #expect(hasty.text.contains("faults        1              1"), "\(hasty.text)")
+  }
+
+  @Test("stopped on its way, it compares nothing")
+  func stopped() {
+    var desk = catchingUp()
+    desk.press("B down enter space >")
+    desk.settle()
+    #expect(desk.state.overlays.isEmpty)
+  }
+
+  @Test("the first future is returned to where it was left")
+  func returned() {
+    var desk = catchingUp()
+    desk.press("B enter")
+    #expect(desk.state.timeline.branch.name == "main" && !desk.state.timeline.isInPast)
+  }
+
+  @Test("a third future repeats all that the second was to repeat")
+  func thereAndBack() {
+    var desk = catchingUp()
+    desk.command("topology stacked")
+    desk.settle()
+    #expect(desk.state.timeline.branch.name == "etcd stacked")
+    #expect(desk.state.observation.faults.count == 1)
+  }
+
+  @Test("three times on by 10 s is on by 30 s")
+  func forward() {
+    var desk = slowDesk()
+    let before = desk.microseconds
+    desk.press("> > >")
+    desk.settle()
+    #expect(desk.microseconds == before + 30_000_000)
+  }
+}
