@@ -271,11 +271,14 @@ extension World {
   func deadlines(folding: Bool = false) -> [PendingItem] {
     var all: [PendingItem] = []
     var silentNodes: Set<String> = []
-    for id in processes.indices where processes[id].role == .kubelet {
+    for id in lives.indices where lives[id].role == .kubelet {
       let host = processes[id].host
       if !processes[id].isRunning || !hosts[host].isPowered { silentNodes.insert(hosts[host].name) }
     }
-    for host in hostIDs(.etcd) + hostIDs(.master) where hosts[host].isPowered {
+    // By their processes: `hostIDs` walks over thousands of workers.
+    let members = etcdProcesses.map { processes[$0].host }.filter { hosts[$0].role == .etcd }
+    for host in members + apiServerProcesses.map({ processes[$0].host }) where hosts[host].isPowered
+    {
       for id in hosts[host].processes where processes[id].isRunning {
         let index = processes[id].index
         switch processes[id].role {
