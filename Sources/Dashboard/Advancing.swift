@@ -37,8 +37,11 @@ extension AppState {
 
   mutating func refresh() {
     lastRefresh = realNow
-    if snapshot.isStale(timeline.world) || snapshot.observation.now != timeline.now {
-      snapshot.refresh(timeline.world, branch: timeline.branch.id)
+    let isOtherFuture = snapshot.branch != timeline.branchID
+    // A view that only adds to what it has read would keep the rows of the one that was left.
+    if isOtherFuture { model = PlainModel() }
+    if isOtherFuture || snapshot.isStale(timeline.world) || observation.now != timeline.now {
+      snapshot.refresh(timeline.world, branch: timeline.branchID)
       noteMoment()
       if setup == nil { guide?.poll(timeline.world) }
       updateSheets()
@@ -47,8 +50,10 @@ extension AppState {
     }
   }
 
-  /// Sends and hears for the command under way, and for the setup.
+  /// Keeps up with time that has passed: notes it, and sends and hears for the command under way and
+  /// for the setup.
   mutating func pump() {
+    noteSecond()
     if let run = command, !run.isFinished {
       command?.pump(&timeline)
       updateSheets(isForced: command?.isFinished ?? false)
@@ -76,6 +81,7 @@ extension AppState {
   private mutating func boot(_ hasTime: () -> Bool) {
     repeat {
       timeline.advance(to: timeline.now + .milliseconds(100))
+      noteSecond()
       pollSetup()
     } while isBooting && hasTime()
   }
@@ -139,6 +145,7 @@ extension AppState {
       for _ in 0..<64 {
         guard let waiting = command, waiting.isAwaited else { return answered(run) }
         timeline.step(through: waiting.horizon(timeline.now))
+        noteSecond()
         command?.pump(&timeline)
       }
     } while hasTime()

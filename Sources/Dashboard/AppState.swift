@@ -48,9 +48,7 @@ public struct AppState: Sendable {
   var views = ViewState()
   /// What the open view reads off the world.
   var model: any ViewModel = PlainModel()
-  /// Requests tried while the network's view is open.
-  var traffic = TrafficHistory()
-  /// What the timeline strip shows.
+  /// What the timeline strip and the graphs of requests show.
   var track = TimeTrack()
   /// Those of the other futures, and whose the present one is.
   var otherTracks: [BranchID: TimeTrack] = [:]

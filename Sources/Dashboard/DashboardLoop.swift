@@ -67,6 +67,7 @@ public struct DashboardLoop {
   /// Lets virtual time pass without looking: for measurements, which count the look apart.
   public mutating func pass(_ span: Basics.Span) {
     state.timeline.advance(to: state.timeline.now + span)
+    state.noteSecond()
   }
 
   /// Reads what the screen shows off the world, as a frame does when the world has moved on.

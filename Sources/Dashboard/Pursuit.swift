@@ -63,6 +63,7 @@ struct Search: Sendable {
       return false
     }
     state.timeline = start.timeline
+    state.track.forget(after: start.timeline.end)
     state.command = start.command
     state.stream = start.stream
     state.guide = start.guide
@@ -190,6 +191,7 @@ extension AppState {
   /// enough.
   mutating func nextRecords(_ search: inout Search) -> [Trace.Entry]? {
     guard timeline.now < search.since + Search.horizon, timeline.step() else { return nil }
+    noteSecond()
     let total = timeline.world.trace.total
     guard total > search.seen.rawValue else { return [] }
     let records = timeline.world.trace.after(search.seen)

@@ -174,6 +174,7 @@ extension AppState {
       // Single deliveries, so that it stops at the moment and not after it.
       for _ in 0..<64 {
         let isDelivery = timeline.step(through: upToGuide(timeline.now + .seconds(1)))
+        noteSecond()
         if pausesForGuide() { return }
         if timeline.now >= search.since + Search.horizon, !isAwaited {
           return endInVain(search, &motion)

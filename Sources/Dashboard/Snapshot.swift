@@ -17,7 +17,7 @@ struct Snapshot: Sendable {
   private(set) var turns: [Tick] = []
   private var lastTrace = TraceID.none
   /// The future that it shows.
-  private var branch: BranchID = 0
+  private(set) var branch: BranchID = 0
 
   private static let actionLimit = 500
 

@@ -34,6 +34,7 @@ extension AppState {
     guest.handOut(&timeline)
     while !isBusy, guest.isWaiting(at: timeline.now), hasTime() {
       timeline.step(through: timeline.now + .seconds(1))
+      noteSecond()
       if guest.handOutMany(&timeline) { guest.takeIn(&timeline) }
     }
     visitor = guest

@@ -118,6 +118,9 @@ extension Timeline {
   /// How many futures there are.
   public var branchCount: Int { futures.count }
 
+  /// Which branch is shown; cheap enough to be asked at every delivery.
+  public var branchID: BranchID { future.id }
+
   /// The branch that is shown.
   public var branch: Branch { Branch(futures[current], isCurrent: true) }
 

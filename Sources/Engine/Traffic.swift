@@ -49,12 +49,12 @@ extension World {
   /// Nothing of it is part of the world: it changes nothing and costs nothing while nobody asks. The
   /// clients and the backends drawn follow from the seed and the virtual second.
   public func traffic(to services: [ObjectKey], requests count: Int) -> [TrafficSample] {
-    let clients = processes.filter { $0.role == .kubeProxy && hosts[$0.host].isPowered }
+    let clients = proxyProcesses.filter { hosts[processes[$0].host].isPowered }
     return services.map { traffic(to: $0, from: clients, requests: count) }
   }
 
   private func traffic(
-    to service: ObjectKey, from clients: [Process], requests count: Int
+    to service: ObjectKey, from clients: [ProcessID], requests count: Int
   ) -> TrafficSample {
     var sample = TrafficSample()
     guard !clients.isEmpty, let spec = object(.service, service)?.service?.spec,
@@ -65,10 +65,14 @@ extension World {
       protocolName: port.protocolName.isEmpty ? "TCP" : port.protocolName)
     var draw = PRNG(
       seed: spec.seedOf(service) ^ self.spec.seed, stream: now.microseconds / 1_000_000)
+    // Rules make their list each time they are asked, and few nodes make many requests.
+    var known = LookupTable<ProcessID, [Backend]>()
     for _ in 0..<count {
       let client = clients[draw.index(below: clients.count)]
-      let rules = proxies[client.index].rules
-      guard let backends = rules.backends(of: frontend) else {
+      if !known.contains(client) {
+        known[client] = proxies[processes[client].index].rules.backends(of: frontend)
+      }
+      guard let backends = known[client] else {
         sample.add(.noRules)
         continue
       }
@@ -76,7 +80,8 @@ extension World {
         sample.add(.noEndpoint)
         continue
       }
-      sample.add(outcome(from: client.host, to: backends[draw.index(below: backends.count)]))
+      sample.add(
+        outcome(from: processes[client].host, to: backends[draw.index(below: backends.count)]))
     }
     return sample
   }

@@ -40,7 +40,7 @@ struct NetworkScreen {
   /// How the requests to the selected service went, second by second, the newest at the right.
   private func renderTraffic(_ canvas: inout Canvas, in rect: Rect) {
     guard let service = model.service(canvas.state.selectedRow(in: .services)) else { return }
-    let samples = canvas.state.traffic.samples[service.key] ?? []
+    let (traffic, now) = (canvas.state.track.traffic, canvas.state.timeline.now)
     let inner = canvas.framed(
       "Requests to \(service.key.name)", in: rect,
       subtitle: [canvas.span("\(TrafficHistory.requests) a second", .dim)])
@@ -49,8 +49,8 @@ struct NetworkScreen {
     let (answered, failed) = curves.cut(top: (curves.height * 2 + 1) / 3)
     let theme = canvas.theme
     for (label, values, role, place) in [
-      ("answered", samples.map(\.succeeded), Role.ok, answered),
-      ("failed", samples.map(\.failed), Role.error, failed),
+      ("answered", traffic.series(of: service.key, upTo: now, \.succeeded), Role.ok, answered),
+      ("failed", traffic.series(of: service.key, upTo: now, \.failed), Role.error, failed),
     ] {
       canvas.frame.buffer.text(label, x: labels.x + 1, y: place.y, style: theme[role], clip: labels)
       canvas.frame.buffer.brailleGraph(
@@ -68,7 +68,7 @@ struct NetworkScreen {
       .services, in: rect,
       subtitle: [canvas.span("\(TrafficHistory.requests) requests a second to each", .dim)])
     let theme = canvas.theme
-    let traffic = canvas.state.traffic
+    let (traffic, now) = (canvas.state.track.traffic, canvas.state.timeline.now)
     func widest(_ text: (NetworkModel.Service) -> String) -> Int {
       model.services.prefix(100).map { text($0).count }.max() ?? 0
     }
@@ -86,8 +86,7 @@ struct NetworkScreen {
     canvas.table(.services, columns, in: inner, placeholder: "no services") {
       [services = model.services] row, column in
       let service = services[row]
-      let samples = traffic.samples[service.key] ?? []
-      let last = samples.last
+      let last = traffic.sample(of: service.key, at: now)
       switch column {
       case 0:
         return .text(
@@ -102,8 +101,8 @@ struct NetworkScreen {
         guard let last, last.total > 0 else { return .text("-", theme[.dim]) }
         let share = last.succeeded * 100 / last.total
         return .text("\(share)%", theme[share == 100 ? .ok : share > 50 ? .warn : .error])
-      case 6: return .spark(samples.map(\.succeeded), theme[.ok])
-      case 7: return .spark(samples.map(\.failed), theme[.error])
+      case 6: return .spark(traffic.series(of: service.key, upTo: now, \.succeeded), theme[.ok])
+      case 7: return .spark(traffic.series(of: service.key, upTo: now, \.failed), theme[.error])
       default: return .text(last?.mainFailure?.words ?? "", theme[.error])
       }
     }

@@ -1,57 +1,54 @@
 import Basics
 import Engine
+import KubeAPI
 
-/// What the timeline strip shows of the past: a few figures for each virtual second that was seen.
+/// What the timeline strip and the graphs show of one future: a few figures for each virtual second.
+///
+/// They are noted as time passes, not as pictures are drawn: between two of those a whole outage may
+/// come and go.
 struct TimeTrack: Sendable {
   struct Moment: Sendable, Hashable {
-    var second: UInt64
-    /// Hosts that led: etcd, controller manager, scheduler; empty for nobody.
-    var leaders: [String]
-    var faults: Int
-    /// A quorum of etcd and an API server: something can be written.
-    var canWrite: Bool
-    var notReady: Int
-    var revision: Int64
+    let second: UInt64
+    let signs: VitalSigns
   }
 
-  /// The components whose leaders are drawn.
-  static let components = ["etcd", "kube-controller-manager", "kube-scheduler"]
   private static let limit = 20_000
 
   private(set) var moments: [Moment] = []
+  private(set) var traffic = TrafficHistory()
   /// When a leader changed or people did something: by the records, not by when somebody looked.
   private(set) var turns: [Tick] = []
   /// What turns within this of another is the same happening.
   private static let together = TimeSpan.milliseconds(50)
 
-  /// Notes the present. What lies behind `end` has become another future and is forgotten.
-  ///
-  /// - Parameter newTurns: in order; those that are known already may be among them.
-  mutating func note(_ observation: Observation, end: Tick, newTurns: [Tick]) {
-    while let turn = turns.last, turn > end { turns.removeLast() }
-    for turn in newTurns where turns.last.map({ turn > $0 + Self.together }) ?? true {
+  /// Whether the second of `tick` is noted, or a later one.
+  func reaches(_ tick: Tick) -> Bool { moments.last.map { $0.second >= tick.second } ?? false }
+
+  /// Notes a second that it did not reach yet.
+  mutating func extend(to world: World, trying services: [ObjectKey]) {
+    moments.append(Moment(second: world.now.second, signs: world.vitalSigns))
+    traffic.sample(world, services: services)
+    if moments.count > Self.limit { thin() }
+  }
+
+  /// Takes in what has changed within the newest second, as by a fault while time stands.
+  mutating func amend(from world: World) {
+    guard moments.last?.second == world.now.second else { return }
+    moments[moments.count - 1] = Moment(second: world.now.second, signs: world.vitalSigns)
+  }
+
+  /// - Parameter new: in order; those that are known already may be among them.
+  mutating func add(turns new: [Tick]) {
+    for turn in new where turns.last.map({ turn > $0 + Self.together }) ?? true {
       turns.append(turn)
     }
-    let last = end.microseconds / 1_000_000
-    while let moment = moments.last, moment.second > last { moments.removeLast() }
-    let second = observation.now.microseconds / 1_000_000
-    let moment = Moment(
-      second: second,
-      leaders: Self.components.map { Self.leader(of: $0, observation) },
-      faults: observation.faults.count,
-      canWrite: observation.hasQuorum
-        && observation.control.contains { $0.role == .apiServer && $0.state == .running },
-      notReady: observation.nodes.count - observation.nodes.readyCount,
-      revision: observation.revision)
-    if let newest = moments.last, newest.second < second {
-      moments.append(moment)
-    } else if moments.isEmpty {
-      moments.append(moment)
-    } else {
-      let at = index(at: second)
-      if moments[at].second == second { moments[at] = moment }
-    }
-    if moments.count > Self.limit { thin() }
+  }
+
+  /// Forgets what belongs to another future.
+  mutating func forget(after end: Tick) {
+    turns.removeAll { $0 > end }
+    moments.removeAll { $0.second > end.second }
+    traffic.forget(after: end.second)
   }
 
   /// Every other one of the older half goes.
@@ -61,23 +58,47 @@ struct TimeTrack: Sendable {
       .map(\.element)
   }
 
-  private static func leader(of component: String, _ observation: Observation) -> String {
-    if component == "etcd" {
-      return observation.members.filter { $0.state == .running && $0.role == .leader }
-        .max { $0.term < $1.term }?.name ?? ""
-    }
-    return observation.control.first { $0.role.name == component && $0.isLeader }?.host ?? ""
-  }
-
-  /// The last moment not later than `second`; the first one where there is none.
-  func index(at second: UInt64) -> Int {
-    max(moments.partitioningIndex { $0.second > second } - 1, 0)
-  }
-
   /// The next turn, or the one before.
   func turn(from now: Tick, isForward: Bool) -> Tick? {
     let next = turns.partitioningIndex { isForward ? $0 > now : $0 >= now }
     guard !isForward else { return next < turns.count ? turns[next] : nil }
     return next > 0 ? turns[next - 1] : nil
+  }
+}
+
+extension Tick {
+  /// Whole seconds since power-on.
+  var second: UInt64 { microseconds / 1_000_000 }
+}
+
+extension AppState {
+  /// Notes the present second where it is new. Who lets time pass calls it at least once in each.
+  mutating func noteSecond() {
+    if timeline.branchID != trackBranch {
+      otherTracks[trackBranch] = track
+      trackBranch = timeline.branchID
+      if let own = otherTracks.removeValue(forKey: trackBranch) {
+        track = own
+      } else {
+        track.forget(after: timeline.branch.forkedAt)
+      }
+    }
+    guard !track.reaches(timeline.now) else { return }
+    track.extend(to: timeline.world, trying: triedServices)
+  }
+
+  /// Notes what the last look at the world has found.
+  mutating func noteMoment() {
+    noteSecond()
+    if !timeline.isInPast { track.amend(from: timeline.world) }
+    track.add(turns: snapshot.turns)
+  }
+
+  /// The first services of all, and of those that the network's view is narrowed to.
+  private var triedServices: [ObjectKey] {
+    let limit = NetworkModel.trafficLimit
+    let first = timeline.world.objects(.service).prefix(limit).map(\.key)
+    let shown = (model as? NetworkModel)?.services.prefix(limit).map(\.key) ?? []
+    return first + shown.filter { !first.contains($0) }
   }
 }

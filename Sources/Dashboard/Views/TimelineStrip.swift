@@ -15,10 +15,10 @@ struct TimelineStrip {
     let track = state.track
     guard !track.moments.isEmpty else { return }
     let area = rect.cut(left: 1 + Self.labelWidth).rest.cut(right: 1).rest
-    let end = max(max(state.timeline.end, state.timeline.now).microseconds / 1_000_000, 1)
+    let end = max(max(state.timeline.end, state.timeline.now).second, 1)
     let columns = Self.columns(track, end: end, width: area.width)
     var row = 0
-    let leaders = max(min(rect.height - 2, TimeTrack.components.count), 1)
+    let leaders = max(min(rect.height - 2, VitalSigns.components.count), 1)
     for index in 0..<leaders {
       label(["etcd", "controllers", "scheduler"][index], .dim, &canvas, rect.row(row))
       renderLeaders(index, columns, &canvas, area.row(row))
@@ -57,22 +57,19 @@ struct TimelineStrip {
     // Before the first quorum nothing is broken: a cluster that starts has lost nothing.
     var hasServed = false
     for moment in track.moments {
-      hasServed = hasServed || moment.canWrite
+      hasServed = hasServed || moment.signs.canWrite
       let at = Int(min(moment.second, end) * UInt64(max(width - 1, 0)) / end)
       parts[at].moment = moment
-      parts[at].faults = max(parts[at].faults, moment.faults)
-      parts[at].canWrite = parts[at].canWrite && (moment.canWrite || !hasServed)
-      if let last { parts[at].writes += max(moment.revision - last.revision, 0) }
+      parts[at].faults = max(parts[at].faults, moment.signs.faults)
+      parts[at].canWrite = parts[at].canWrite && (moment.signs.canWrite || !hasServed)
+      if let last { parts[at].writes += max(moment.signs.revision - last.signs.revision, 0) }
       last = moment
     }
-    // What was not looked at is as it was before.
+    // Where there are more columns than seconds, one takes several.
     var before: Part?
     let reach = Int(min(last?.second ?? 0, end) * UInt64(max(width - 1, 0)) / end)
     for index in parts.indices where index <= reach {
-      if parts[index].moment == nil, var carried = before {
-        carried.writes = 0
-        parts[index] = carried
-      }
+      if parts[index].moment == nil, let before { parts[index] = before }
       before = parts[index]
     }
     return parts
@@ -84,17 +81,21 @@ struct TimelineStrip {
   ) {
     let hosts = state.timeline.world.etcdMemberNames + state.masters
     let isAscii = canvas.glyphs.alphabet == .ascii
+    // Before its first leader a component has lost none.
+    let first = columns.firstIndex { $0.moment?.signs.leaders[component].isEmpty == false }
     var x = 0
     while x < columns.count {
-      guard let moment = columns[x].moment else {
+      guard let moment = columns[x].moment, let first, x >= first else {
         canvas.frame.buffer.put(
           canvas.glyphs.barEmpty, x: rect.x + x, y: rect.y, style: canvas.theme[.barTrack])
         x += 1
         continue
       }
-      let leader = moment.leaders[component]
+      let leader = moment.signs.leaders[component]
       var end = x
-      while end < columns.count, columns[end].moment?.leaders[component] == leader { end += 1 }
+      while end < columns.count, columns[end].moment?.signs.leaders[component] == leader {
+        end += 1
+      }
       let index = hosts.firstIndex(of: leader) ?? -1
       let style = canvas.theme[leader.isEmpty ? .error : LogStrip.role(ofTerm: index)]
       for column in x..<end {
@@ -158,34 +159,22 @@ struct TimelineStrip {
     _ columns: [Part], end: UInt64, _ canvas: inout Canvas, _ rect: Rect
   ) {
     var marks = state.bookmarksHere.map {
-      Timeline.Mark(at: Int($0.at.microseconds / 1_000_000), canvas.glyphs.marker, .mark)
+      Timeline.Mark(at: Int($0.at.second), canvas.glyphs.marker, .mark)
     }
     // Where another future begins.
     let fork = canvas.glyphs.alphabet == .ascii ? "Y" : "┬"
     for branch in state.timeline.branches where branch.parent != nil {
       marks.append(
-        Timeline.Mark(at: Int(branch.forkedAt.microseconds / 1_000_000), fork, .changed))
+        Timeline.Mark(at: Int(branch.forkedAt.second), fork, .changed))
     }
     Timeline(
-      start: 0, end: Int(end), position: Int(state.timeline.now.microseconds / 1_000_000),
+      start: 0, end: Int(end), position: Int(state.timeline.now.second),
       newest: Int(end), density: columns.map { Int($0.writes) }, marks: marks
     ).render(into: &canvas.frame.buffer, in: rect, theme: canvas.theme)
   }
 }
 
 extension AppState {
-  /// Notes the present on the track of the future that is shown.
-  mutating func noteMoment() {
-    let branch = timeline.branch.id
-    if branch != trackBranch {
-      otherTracks[trackBranch] = track
-      // A new future shares the past up to now.
-      track = otherTracks[branch] ?? track
-      trackBranch = branch
-    }
-    track.note(observation, end: timeline.end, newTurns: snapshot.turns)
-  }
-
   /// To just before the last change of a leader or of what people did, or to the next. Back into
   /// the program's own set-up only for who insists: another future from there lacks part of it.
   mutating func jumpToChange(isForward: Bool, insists: Bool = false) {

@@ -2,33 +2,68 @@ import Basics
 import Engine
 import KubeAPI
 
-/// Requests to each service over the last virtual seconds, as far as somebody looked.
+/// How requests to each service went, for each virtual second of one future.
 struct TrafficHistory: Sendable {
-  /// Seconds kept: what a graph over a wide screen shows.
-  static let limit = 480
   /// Requests a second and service.
   static let requests = 20
+  /// Seconds that a graph over a wide screen shows.
+  private static let window: UInt64 = 480
+  /// Runs kept of a service: an hour in which no second is as the one before.
+  private static let limit = 3600
 
-  private(set) var samples: [ObjectKey: [TrafficSample]] = [:]
-  /// The virtual second of the last sample.
-  private(set) var second: UInt64?
+  /// Seconds that went alike, as nearly all do.
+  private struct Run: Sendable {
+    var seconds: ClosedRange<UInt64>
+    let sample: TrafficSample
+  }
 
-  /// Takes a sample for each second gone by; what was later than a rewound present is forgotten.
+  private var runs: [ObjectKey: [Run]] = [:]
+
+  /// Tries the requests of the present second, which is later than all that are known.
   mutating func sample(_ world: World, services: [ObjectKey]) {
-    let now = world.now.microseconds / 1_000_000
-    if let second, now < second {
-      let gone = Int(second - now)
-      samples = samples.mapValues { Array($0.dropLast(min(gone, $0.count))) }
-      self.second = now
-      return
-    }
-    guard second != now else { return }
-    let steps = second.map { min(Int(now - $0), Self.limit) } ?? 1
-    second = now
+    let second = world.now.second
     for (key, sample) in zip(services, world.traffic(to: services, requests: Self.requests)) {
-      samples[key, default: []] += Array(repeating: sample, count: steps)
-      let count = samples[key]?.count ?? 0
-      if count > Self.limit { samples[key]?.removeFirst(count - Self.limit) }
+      Self.add(sample, at: second, to: &runs[key, default: []])
     }
+  }
+
+  private static func add(_ sample: TrafficSample, at second: UInt64, to runs: inout [Run]) {
+    if let last = runs.last, last.sample == sample, last.seconds.upperBound + 1 == second {
+      runs[runs.count - 1].seconds = last.seconds.lowerBound...second
+    } else {
+      runs.append(Run(seconds: second...second, sample: sample))
+      if runs.count > limit { runs.removeFirst(limit / 4) }
+    }
+  }
+
+  mutating func forget(after second: UInt64) {
+    runs = runs.mapValues { all in
+      all.prefix { $0.seconds.lowerBound <= second }
+        .map { Run(seconds: $0.seconds.clamped(to: 0...second), sample: $0.sample) }
+    }
+  }
+
+  /// How it went in the second of `now`; nil where it was not tried.
+  func sample(of service: ObjectKey, at now: Tick) -> TrafficSample? {
+    runs(of: service, in: now.second...now.second).first?.sample
+  }
+
+  /// A figure for each of the last seconds up to `now`; 0 for those in which nothing was tried.
+  func series(of service: ObjectKey, upTo now: Tick, _ figure: (TrafficSample) -> Int) -> [Int] {
+    let seconds = (now.second - min(now.second, Self.window - 1))...now.second
+    var values = [Int](repeating: 0, count: seconds.count)
+    for run in runs(of: service, in: seconds) {
+      let value = figure(run.sample)
+      for second in run.seconds.clamped(to: seconds) {
+        values[Int(second - seconds.lowerBound)] = value
+      }
+    }
+    return values
+  }
+
+  private func runs(of service: ObjectKey, in seconds: ClosedRange<UInt64>) -> ArraySlice<Run> {
+    let all = runs[service] ?? []
+    let first = all.partitioningIndex { $0.seconds.upperBound >= seconds.lowerBound }
+    return all[first...].prefix { $0.seconds.lowerBound <= seconds.upperBound }
   }
 }

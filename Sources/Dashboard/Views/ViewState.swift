@@ -74,12 +74,7 @@ extension AppState {
     case .etcd: model = EtcdModel(timeline.world, views, filter)
     case .topology: model = TopologyModel.of(timeline.world, after: model as? TopologyModel)
     case .control: model = ControlModel(timeline.world, masters, after: model as? ControlModel)
-    case .network:
-      let network = NetworkModel(timeline.world, RowFilter(filter))
-      traffic.sample(
-        timeline.world,
-        services: network.services.prefix(NetworkModel.trafficLimit).map(\.key))
-      model = network
+    case .network: model = NetworkModel(timeline.world, RowFilter(filter))
     case .trace: readTrace()
     case .next:
       model = NextModel(

@@ -1,0 +1,87 @@
+import Basics
+import Engine
+import KubeAPI
+import Testing
+
+@testable import Dashboard
+
+/// What is shown of the past is what happened, and in this future: however fast it went by, and
+/// whichever view was open.
+@Suite struct PastTests {
+  /// The seconds up to the one shown in which requests to `cache` failed, once its pods had started.
+  private func outage(_ desk: Desk) -> [Int] {
+    let failed = desk.state.track.traffic.series(
+      of: ObjectKey(namespace: "default", name: "cache"), upTo: desk.state.timeline.now, \.failed)
+    return failed.indices.dropFirst(30).filter { failed[$0] > 0 }
+  }
+
+  /// One of the two pods of `cache` is lost at 1m; it is 3m.
+  private func afterALoss() -> Desk {
+    var desk = Desk(width: 120, height: 40)
+    for line in ["goto 1m", "fail node/worker-2", "goto 3m"] { desk.command(line) }
+    return desk
+  }
+
+  @Test("requests failed until the node was NotReady, though nobody looked")
+  func unseenOutage() {
+    var desk = afterALoss()
+    let seconds = outage(desk)
+    #expect(seconds.first == 61 && (40...56).contains(seconds.count), "\(seconds)")
+    desk.command("goto 80s")
+    desk.press("7")
+    #expect(desk.line(with: "cache").contains("timed out"))
+    #expect(outage(desk) == Array(61...80))
+  }
+
+  @Test("each future has its own requests")
+  func ownTraffic() {
+    var desk = afterALoss()
+    let seconds = outage(desk)
+    for line in ["goto 70s", "fail node/worker-3", "goto 50s", "fail clock/worker-1", "goto 3m"] {
+      desk.command(line)
+    }
+    #expect(outage(desk).isEmpty)
+    desk.press("B enter")
+    #expect(!seconds.isEmpty && outage(desk) == seconds)
+  }
+
+  @Test("a search in vain leaves no past behind")
+  func searchInVain() {
+    var desk = Desk()
+    let before = desk.state.track.moments
+    desk.press("N")
+    desk.settle()
+    #expect(desk.text.contains("nothing of interest") && desk.state.track.moments == before)
+  }
+
+  @Test("a time without a leader is on the strip, though it passed between two pictures")
+  func interregnum() {
+    var desk = Desk(width: 200, height: 60)
+    desk.reading = 1
+    desk.command("fail process/master-1/kube-scheduler pause")
+    desk.command("goto 2m")
+    let band = desk.lines.last { $0.hasPrefix(" scheduler") } ?? ""
+    let leaders = band.split(separator: " ").filter { $0 == "nobody" || $0.hasPrefix("master") }
+    #expect(leaders.dropLast().suffix(2) == ["master-1", "nobody"], "\(band)")
+  }
+
+  @Test("with etcd external no master has ever led it")
+  func otherTopology() {
+    var desk = Desk(width: 120, height: 40)
+    desk.command("topology external")
+    let band = desk.lines.last { $0.hasPrefix(" etcd ") } ?? ""
+    #expect(band.contains("etcd-") && !band.contains("m"), "\(band)")
+  }
+
+  @Test("the trace that is open shows the future that was gone to")
+  func trace() {
+    var desk = Desk(width: 120, height: 40)
+    for line in ["goto 1m", "scale deployment web --replicas 9", "goto 2m"] { desk.command(line) }
+    desk.press("esc")
+    for line in ["goto 59s", "fail clock/worker-1", "goto 2m"] { desk.command(line) }
+    desk.press("8")
+    #expect(!desk.text.contains("9 of 9 ready"))
+    desk.press("B enter")
+    #expect(desk.text.contains("9 of 9 ready"), "\(desk.text)")
+  }
+}
