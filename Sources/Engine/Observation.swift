@@ -349,7 +349,7 @@ extension World {
   /// Whether the component's own elector says that it leads.
   public func believesToLead(_ process: Process) -> Bool {
     switch process.role {
-    case .scheduler: schedulers[process.index].observe(limit: 0).isLeader
+    case .scheduler: schedulers[process.index].isLeading
     case .controllerManager: controllerManagers[process.index].isLeader
     case .cloudControllerManager: cloudControllerManagers[process.index].isLeader
     case .etcd: etcdMembers[process.index].role == .leader

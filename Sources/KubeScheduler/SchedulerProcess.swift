@@ -97,7 +97,8 @@ public struct SchedulerProcess: Sendable {
   var heldPatches = LookupTable<UInt64, StatusPatch>()
   var heldPatchCount: UInt64 = 0
   var lastCycle: LastCycle?
-  var isLeading = false
+  /// Whether it has won the election, as far as it knows.
+  public internal(set) var isLeading = false
   var hasBegunElection = false
   /// Since when it leads, and schedules.
   var loopBeganAt = Tick.zero
