@@ -19,7 +19,7 @@ extension World {
 
     var pods = LookupTable<String, KeyValue>()
     var nodes = LookupSet<String>()
-    var heartbeats = LookupTable<String, KeyValue>()
+    var heartbeats: [(node: String, lease: KeyValue)] = []
     for position in changed {
       let kv = store.history[position].kv
       let path = kv.key.text
@@ -28,7 +28,7 @@ extension World {
       } else if path.hasPrefix(Self.nodePrefix) {
         nodes.insert(String(path.dropFirst(Self.nodePrefix.count)))
       } else if path.hasPrefix(Self.heartbeatPrefix) {
-        heartbeats[String(path.dropFirst(Self.heartbeatPrefix.count))] = kv
+        heartbeats.append((String(path.dropFirst(Self.heartbeatPrefix.count)), kv))
       }
     }
     let passed = now - old.now
@@ -84,7 +84,7 @@ extension World {
   /// only the heartbeat's age, for of 5,000 nodes 500 are so each second.
   private func update(
     _ rows: inout [Observation.Node], _ load: Observation.Load, _ changed: LookupSet<String>,
-    _ heartbeats: LookupTable<String, KeyValue>, _ passed: Span, _ faultsBefore: [Fault]
+    _ heartbeats: [(node: String, lease: KeyValue)], _ passed: Span, _ faultsBefore: [Fault]
   ) {
     var changed = changed
     let hasOtherFaults = faultsBefore != activeFaults
@@ -99,9 +99,9 @@ extension World {
       }
       rows[index].age = rows[index].age.map { $0 + passed }
     }
-    for name in heartbeats.sortedKeys {
+    for (name, kv) in heartbeats {
       guard let row = row(of: name, in: rows) else { continue }
-      let lease = heartbeats[name].flatMap { StoredObject.object(in: $0.value)?.lease }
+      let lease = StoredObject.object(in: kv.value)?.lease
       rows[row].heartbeatAge = silence(of: rows[row].host, lease)
     }
     for name in changed.sorted {
