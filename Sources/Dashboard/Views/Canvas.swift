@@ -52,7 +52,9 @@ struct Canvas {
   /// One line of text in a row of `rect`, cut with an ellipsis when too long.
   mutating func line(_ spans: [Span], in rect: Rect, row: Int = 0) {
     frame.buffer.spans(spans, in: rect, row: row, base: theme[.text])
-    guard row >= 0, row < rect.height, rect.width > 0, Self.width(of: spans) > rect.width else {
+    guard row >= 0, row < rect.height, rect.width > 0, spans.width > rect.width,
+      Self.width(of: spans) > rect.width
+    else {
       return
     }
     frame.buffer.text(

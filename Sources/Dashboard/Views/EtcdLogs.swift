@@ -36,31 +36,39 @@ struct EtcdLogs {
       for (member, view) in views.enumerated() {
         let entry = logs[member][row]
         if text.isEmpty, let entry { text = entry.text }
-        let cell = self.cell(entry, view, index, canvas)
+        let cell = self.cell(entry, view, index, canvas.theme)
         spans.append(cell)
         spans.append(Span(String(repeating: " ", count: max(column - cell.width, 0))))
       }
       spans.append(
         canvas.span(
-          text.replacing("/registry/", with: ""), index <= commit ? .dim : .text))
+          Self.withoutRegistry(text), index <= commit ? .dim : .text))
       canvas.line(spans, in: rect, row: row + 1)
     }
   }
 
+  /// Every key of the API begins alike. Word by word: `replacing` took a quarter of this view's time.
+  private static func withoutRegistry(_ text: String) -> String {
+    let prefix = "/registry/".utf8
+    return text.utf8.split(separator: UInt8(ascii: " "), omittingEmptySubsequences: false)
+      .map { Substring($0.starts(with: prefix) ? $0.dropFirst(prefix.count) : $0) }
+      .joined(separator: " ")
+  }
+
   /// Applied, committed, or only stored, with the entry's term.
   private func cell(
-    _ entry: EtcdMember.LogEntry?, _ view: EtcdView?, _ index: UInt64, _ canvas: Canvas
+    _ entry: EtcdMember.LogEntry?, _ view: EtcdView?, _ index: UInt64, _ theme: Theme
   ) -> Span {
-    let isAscii = canvas.glyphs.alphabet == .ascii
-    guard let view else { return canvas.span(isAscii ? "x" : "✗", .error) }
+    let isAscii = theme.glyphs.alphabet == .ascii
+    guard let view else { return Span(isAscii ? "x" : "✗", theme[.error]) }
     guard let entry else {
-      if index < view.firstIndex { return canvas.span(isAscii ? ":" : "░", .dim) }
-      return canvas.span(isAscii ? "." : "·", .barTrack)
+      if index < view.firstIndex { return Span(isAscii ? ":" : "░", theme[.dim]) }
+      return Span(isAscii ? "." : "·", theme[.barTrack])
     }
     let glyph =
       index <= view.applied
       ? (isAscii ? "#" : "█")
       : index <= view.committed ? (isAscii ? "=" : "▓") : (isAscii ? "-" : "▒")
-    return canvas.span("\(glyph)\(entry.term)", LogStrip.role(ofTerm: Int(entry.term)))
+    return Span("\(glyph)\(entry.term)", theme[LogStrip.role(ofTerm: Int(entry.term))])
   }
 }
