@@ -154,7 +154,7 @@ public struct AppState: Sendable {
 
   var observation: Observation { snapshot.observation }
   /// There is more than one future.
-  var hasBranches: Bool { timeline.branchCount > 1 || timeline.branch.id != 0 }
+  var hasBranches: Bool { timeline.branchCount > 1 || timeline.branchID != 0 }
   /// The lines typed on the command line, the oldest first.
   public var commandHistory: [String] { history }
   var isBooting: Bool { setup.map { $0.isFast && $0.stage != .done } ?? false }

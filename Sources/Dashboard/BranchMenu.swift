@@ -130,7 +130,7 @@ extension AppState {
 
   mutating func renameBranch(_ name: String) {
     guard !name.isEmpty else { return open(.branches) }
-    timeline.rename(timeline.branch.id, to: name)
+    timeline.rename(timeline.branchID, to: name)
     say("this future is called \(name)")
   }
 }

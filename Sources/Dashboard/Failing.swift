@@ -100,7 +100,7 @@ extension AppState {
 
   /// Does something to the cluster, and says what; in the past it begins another future.
   mutating func give(_ input: Input, said: String) {
-    let before = timeline.branch.id
+    let before = timeline.branchID
     do throws(FaultProblem) {
       try timeline.apply(input)
       refresh()

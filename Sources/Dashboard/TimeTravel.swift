@@ -49,7 +49,7 @@ extension AppState {
 
   mutating func mark(_ name: String) {
     let text = name.isEmpty ? "mark \(bookmarks.count + 1)" : name
-    let branch = timeline.branch.id
+    let branch = timeline.branchID
     bookmarks.removeAll { $0.at == timeline.now && $0.branch == branch }
     bookmarks.append(Bookmark(at: timeline.now, name: text, branch: branch))
     bookmarks.sort { ($0.at, $0.branch) < ($1.at, $1.branch) }
@@ -94,6 +94,6 @@ extension AppState {
   /// To a moment of another future.
   mutating func jump(to tick: Tick, in branch: BranchID) {
     switchBranch(branch)
-    if timeline.branch.id == branch { jump(to: tick) }
+    if timeline.branchID == branch { jump(to: tick) }
   }
 }

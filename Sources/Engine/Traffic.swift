@@ -65,14 +65,9 @@ extension World {
       protocolName: port.protocolName.isEmpty ? "TCP" : port.protocolName)
     var draw = PRNG(
       seed: spec.seedOf(service) ^ self.spec.seed, stream: now.microseconds / 1_000_000)
-    // Rules make their list each time they are asked, and few nodes make many requests.
-    var known = LookupTable<ProcessID, [Backend]>()
     for _ in 0..<count {
-      let client = clients[draw.index(below: clients.count)]
-      if !known.contains(client) {
-        known[client] = proxies[processes[client].index].rules.backends(of: frontend)
-      }
-      guard let backends = known[client] else {
+      let client = processes[clients[draw.index(below: clients.count)]]
+      guard let backends = proxies[client.index].rules.backends(of: frontend) else {
         sample.add(.noRules)
         continue
       }
@@ -80,8 +75,7 @@ extension World {
         sample.add(.noEndpoint)
         continue
       }
-      sample.add(
-        outcome(from: processes[client].host, to: backends[draw.index(below: backends.count)]))
+      sample.add(outcome(from: client.host, to: backends[draw.index(below: backends.count)]))
     }
     return sample
   }
