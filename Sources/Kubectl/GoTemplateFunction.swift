@@ -80,12 +80,14 @@ enum GoTemplateFunction: String {
     for key in keys {
       switch (value, key) {
       case (.object(let object), .string(let name)): value = object[name] ?? .null
+      case (.object, .null): throw failed("value is nil; should be of type string")
       case (.object, _): throw failed("value has type \(key.goType); should be string")
       case (.array(let items), .integer(let place)):
         guard items.indices.contains(Int(place)) else {
           throw failed("index out of range: \(place)")
         }
         value = items[Int(place)]
+      case (.array, .null): throw failed("cannot index slice/array with nil")
       case (.array, _): throw failed("cannot index slice/array with type \(key.goType)")
       case (.null, _): throw failed("index of untyped nil")
       default: throw failed("can't index item of type \(value.goType)")

@@ -83,6 +83,15 @@ struct GoTemplateTests {
     ),
     ("{{range .kind}}x{{end}}", "1:8", ".kind", "range can't iterate over Deployment"),
     ("{{len .spec.replicas}}", "1:2", "len .spec.replicas", "error calling len: len of type int64"),
+    (
+      "{{index .spec .none}}", "1:2", "index .spec .none",
+      "error calling index: value is nil; should be of type string"
+    ),
+    (
+      "{{index .spec.template.spec.containers .none}}", "1:2",
+      "index .spec.template.spec.containers .none",
+      "error calling index: cannot index slice/array with nil"
+    ),
     ("{{len}}", "1:2", "len", "wrong number of args for len: want 1 got 0"),
     ("{{.kind .kind}}", "1:2", ".kind", "kind is not a method but has arguments"),
     (
