@@ -82,7 +82,7 @@ extension AppState {
         title = failTitle(target)
       case "next-moment" where isNarrow: title = "Next"
       case "next-event" where context == .main && (screen == .topology || screen == .next):
-        (title, priority) = ("Next event", 7)
+        (title, priority) = ("Next event", screen == .next ? 7 : 6)
       case "next-reconcile" where context == .main && screen == .control: priority = 7
       case "slow-motion": title = slowMotion == nil ? "Skip waits" : "No skips"
       case "heal-all" where observation.faults.isEmpty: continue

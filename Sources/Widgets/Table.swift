@@ -32,8 +32,8 @@ public enum TableCell: Sendable {
   case spans([Span])
   /// A bar, `value` of `total` full.
   case bar(value: Int, of: Int, Style)
-  /// A tiny graph, newest value at the right.
-  case spark([Int], Style)
+  /// A tiny graph, newest value at the right; `ceiling` fills a cell.
+  case spark([Int], ceiling: Int, Style)
 }
 
 /// Rows and columns, of which only the rows in sight are asked for.
@@ -205,9 +205,10 @@ public struct Table: Sendable {
         buffer.bar(
           area, value: value, of: total, glyphs: theme.glyphs, style: drawn(style),
           trackStyle: drawn(theme[.barTrack]), thin: true)
-      case .spark(let values, let style):
+      case .spark(let values, let ceiling, let style):
         buffer.sparkline(
-          area, values: values, glyphs: theme.glyphs, styles: [drawn(style)], gap: true)
+          area, values: values, ceiling: ceiling, glyphs: theme.glyphs, styles: [drawn(style)],
+          gap: true)
       }
     }
   }

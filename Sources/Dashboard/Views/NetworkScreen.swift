@@ -87,6 +87,11 @@ struct NetworkScreen {
       [services = model.services] row, column in
       let service = services[row]
       let last = traffic.sample(of: service.key, at: now)
+      func spark(_ figure: (TrafficSample) -> Int, _ role: Role) -> TableCell {
+        .spark(
+          traffic.series(of: service.key, upTo: now, figure), ceiling: TrafficHistory.requests,
+          theme[role])
+      }
       switch column {
       case 0:
         return .text(
@@ -101,8 +106,8 @@ struct NetworkScreen {
         guard let last, last.total > 0 else { return .text("-", theme[.dim]) }
         let share = last.succeeded * 100 / last.total
         return .text("\(share)%", theme[share == 100 ? .ok : share > 50 ? .warn : .error])
-      case 6: return .spark(traffic.series(of: service.key, upTo: now, \.succeeded), theme[.ok])
-      case 7: return .spark(traffic.series(of: service.key, upTo: now, \.failed), theme[.error])
+      case 6: return spark(\.succeeded, .ok)
+      case 7: return spark(\.failed, .error)
       default: return .text(last?.mainFailure?.words ?? "", theme[.error])
       }
     }
