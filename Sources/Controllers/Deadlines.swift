@@ -53,7 +53,7 @@ extension NodeLifecycleController {
         isRoutine: true)
     }
     guard zones.contains(where: { !$0.queue.waiting.isEmpty }) else { return nil }
-    return Deadline(.taint, "\(name) lets the next node of a zone get its NoExecute taint")
+    return Deadline(.taint, "\(name) looks at the next node in line for a NoExecute taint")
   }
 
   /// When each node that has not been given up is marked Unknown if no heartbeat comes, and when
@@ -80,10 +80,15 @@ extension NodeLifecycleController {
     for zone in zones {
       guard let due = zone.queue.nextDue(now: context.now), let node = zone.queue.waiting.first
       else { continue }
+      let key = ObjectKey(name: node)
+      // A node that the cloud gave its zone while it waited stays in line where it was.
+      let isReady = context.get(key, as: Node.self)?.status.conditions["Ready"]?.status == "True"
+      let deed = isReady ? "spares \(node), which is Ready by now" : "may taint \(node) NoExecute"
+      let place = zone.name.isEmpty ? "" : " of zone \(zone.name)"
       list.add(
         Deadline(
-          .taint, due: due, ObjectReference(.node, ObjectKey(name: node)),
-          "\(self.name) may taint \(node) NoExecute (node-eviction-rate of zone \(zone.name))"))
+          .taint, due: due, ObjectReference(.node, key),
+          "\(self.name) \(deed) (node-eviction-rate\(place))"))
     }
   }
 

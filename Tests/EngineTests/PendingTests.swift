@@ -22,6 +22,22 @@ struct PendingTests {
     #expect(world.observe().nodes.first { $0.name == "worker-2" }?.ready == "Unknown")
   }
 
+  @Test func aReadyNodeIsNotThreatenedWithATaint() {
+    var world = World(ClusterSpec(workers: 200))
+    world.powerOn()
+    var spared = 0
+    for _ in 0..<30 {
+      world.advance(to: world.now + .seconds(3))
+      for item in world.pending() where item.topic == .taint && item.kind == .deadline {
+        let node = item.subject.flatMap { world.object(.node, $0.key)?.node }
+        guard node?.status.conditions["Ready"]?.status == "True" else { continue }
+        #expect(item.words.hasSuffix("which is Ready by now (node-eviction-rate)"))
+        spared += 1
+      }
+    }
+    #expect(spared > 0)
+  }
+
   @Test func anEvictionIsCountedDownFromTheToleration() throws {
     var world = try World.booted(seed: 5)
     try world.create(yaml: World.web(replicas: 4))
