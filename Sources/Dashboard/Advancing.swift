@@ -41,6 +41,8 @@ extension AppState {
     // A view that only adds to what it has read would keep the rows of the one that was left.
     if isOtherFuture { model = PlainModel() }
     if isOtherFuture || snapshot.isStale(timeline.world) || observation.now != timeline.now {
+      // It holds the rows of all nodes, which would be copied to be changed.
+      if model is NodeList { model = PlainModel() }
       snapshot.refresh(timeline.world, branch: timeline.branchID)
       noteMoment()
       if setup == nil { guide?.poll(timeline.world) }

@@ -164,7 +164,7 @@ struct Moments: Sendable {
   /// Whether as many API servers are ready as then, for one that waits for its etcd gives up without
   /// a record.
   func hasAsManyServers(as world: World) -> Bool {
-    let ready = world.hostIDs(.master).count { world.isAPIServerReady(on: world.hosts[$0].name) }
+    let ready = world.masterHosts.count { world.isAPIServerReady(on: world.hosts[$0].name) }
     return ready == servers.ready
   }
 

@@ -9,7 +9,7 @@ struct Snapshot: Sendable {
   private(set) var actions: [ActionRow] = []
   /// Records that were left out: heartbeats, leases, events.
   private(set) var folded = 0
-  /// The names of the masters, in order: a walk over thousands of machines.
+  /// The names of the masters, in order.
   private(set) var masters: [String]
   /// The Events by what they are about, where somebody looks at them.
   private(set) var events = EventIndex()
@@ -52,7 +52,7 @@ struct Snapshot: Sendable {
   }
 
   private static func masters(of world: World) -> [String] {
-    world.hostIDs(.master).map { world.hosts[$0].name }
+    world.masterHosts.map { world.hosts[$0].name }
   }
 
   /// Reads the Events, for a view that shows those of what is selected.

@@ -73,7 +73,7 @@ private struct Surveyor {
   /// the nodes few are.
   func mayKnow(_ id: ProcessID) -> Bool {
     let watches =
-      switch world.processes[id].role {
+      switch world.lives[id].role {
       case .kubelet:
         subject.kind == .pod
           || subject.kind == .node
@@ -82,7 +82,7 @@ private struct Surveyor {
       case .etcd, .apiServer, .scheduler, .controllerManager, .cloudControllerManager: true
       case .containerRuntime, .loadBalancer, .cloud, .user: false
       }
-    return watches && world.processes[id].isRunning
+    return watches && world.lives[id].isRunning
   }
 
   func beliefs(of process: Process) -> [Belief] {

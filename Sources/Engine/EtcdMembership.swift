@@ -234,14 +234,14 @@ extension World {
     processes[process].isHeldDown = true
     if processes[process].state == .starting { endLife(of: process) }
     kill(process, cause: cause)
-    processes[process].state = .stopped
+    setState(of: process, to: .stopped)
     processes[process].isHeldDown = wasHeldDown
   }
 
   private mutating func startAfterMaintenance(_ process: ProcessID, cause: TraceID) {
     processes[process].backoff = .zero
     guard !processes[process].isHeldDown else { return }
-    processes[process].state = .starting
+    setState(of: process, to: .starting)
     let delay = Process.bootDelay(.etcd, isFirst: false)
     var draws = draws(.boot, process)
     schedule(

@@ -83,7 +83,7 @@ extension World {
       // What has not begun, or is stopped by SIGSTOP, has no handler that could run.
       if processes[id].state == .starting { endLife(of: id) }
       kill(id, cause: cause)
-      processes[id].state = .stopped
+      setState(of: id, to: .stopped)
       return
     }
     askToEnd(id, cause: cause)
@@ -101,7 +101,7 @@ extension World {
       route(id, cause: cause)
     default: kill(id, cause: cause)
     }
-    if !processes[id].isAlive { processes[id].state = .stopped }
+    if !processes[id].isAlive { setState(of: id, to: .stopped) }
   }
 
   // MARK: Zones

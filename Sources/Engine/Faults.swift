@@ -162,7 +162,7 @@ extension World {
       processes[id].isHeldDown = true
       if processes[id].state == .starting { endLife(of: id) }
       kill(id, cause: cause)
-      processes[id].state = .stopped
+      setState(of: id, to: .stopped)
     case (.process(let host, let name), .terminate):
       terminate(try process(name, on: host), cause: cause)
     case (.process(let host, let name), .pause): pause(try process(name, on: host))
@@ -285,7 +285,7 @@ extension World {
         processes[id].isHeldDown = false
         processes[id].backoff = .zero
         if hosts[processes[id].host].isPowered, processes[id].state == .stopped {
-          processes[id].state = .starting
+          setState(of: id, to: .starting)
           let delay = Process.bootDelay(processes[id].role, isFirst: false)
           var draws = draws(.boot, id)
           let at = now + draws.span(delay.low, delay.high)

@@ -94,9 +94,13 @@ extension World {
   }
 
   /// What the scheduler on this host shows, with the first `limit` pods of each queue.
-  public func schedulerView(on host: HostID, limit: Int) -> SchedulerProcess.Observation? {
+  ///
+  /// - Parameter earlier: what the same one showed before, to save work.
+  public func schedulerView(
+    on host: HostID, limit: Int, after earlier: SchedulerProcess.Observation?
+  ) -> SchedulerProcess.Observation? {
     guard let process = process(.scheduler, on: host), process.isRunning else { return nil }
-    return schedulers[process.index].observe(limit: limit)
+    return schedulers[process.index].observe(limit: limit, after: earlier)
   }
 
   /// What the API server on this host shows; nil while the process is not running.

@@ -26,7 +26,7 @@ extension World {
       var draws = draws(.boot, id)
       at += draws.span(delay.low, delay.high)
       guard !processes[id].isHeldDown else { continue }
-      processes[id].state = .starting
+      setState(of: id, to: .starting)
       schedule(.control(.start), to: id, at: at, cause: cause)
     }
     reviewConnections()
@@ -58,6 +58,12 @@ extension World {
     etcdServersReview()
   }
 
+  /// The one place where a process's state changes: `lives` has to follow.
+  mutating func setState(of id: ProcessID, to state: Process.State) {
+    processes[id].state = state
+    lives[id].isRunning = state == .running
+  }
+
   /// What was meant for this life of a process is not delivered any more.
   mutating func endLife(of id: ProcessID) {
     processes[id].incarnation += 1
@@ -77,7 +83,7 @@ extension World {
       }
       etcdMembers[processes[id].index].crash()
     }
-    processes[id].state = .stopped
+    setState(of: id, to: .stopped)
     endLife(of: id)
     processes[id].connection = 0
     processes[id].isDialing = false
@@ -103,7 +109,7 @@ extension World {
       processes[id].backoff == .zero || ranFor > .minutes(10)
       ? delay.first : min(delay.longest, max(.seconds(10), processes[id].backoff * 2))
     processes[id].backoff = backoff
-    processes[id].state = .starting
+    setState(of: id, to: .starting)
     schedule(.control(.start), to: id, at: now + backoff, cause: cause)
   }
 
@@ -121,7 +127,7 @@ extension World {
       !hosts[processes[id].host].isShuttingDown
     else { return }
     let process = processes[id]
-    processes[id].state = .running
+    setState(of: id, to: .running)
     processes[id].startedAt = now
     if process.incarnation > 0 { processes[id].restarts += 1 }
     var cause = cause
@@ -200,7 +206,7 @@ extension World {
   /// SIGSTOP: the process holds what it has and does nothing.
   mutating func pause(_ id: ProcessID) {
     guard processes[id].isRunning else { return }
-    processes[id].state = .paused
+    setState(of: id, to: .paused)
     if processes[id].role == .containerRuntime { runtimePaused(on: processes[id].host) }
     if id == balancerProcess { reviewConnections() }
   }
@@ -209,7 +215,7 @@ extension World {
   /// this microsecond: that came later.
   mutating func unpause(_ id: ProcessID) {
     guard processes[id].state == .paused else { return }
-    processes[id].state = .running
+    setState(of: id, to: .running)
     if id == balancerProcess { reviewConnections(isResent: false) }
     let backlog = processes[id].backlog
     processes[id].backlog = []

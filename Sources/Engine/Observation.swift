@@ -328,7 +328,7 @@ extension World {
 
   private func observeControl() -> [Observation.ControlProcess] {
     var rows: [Observation.ControlProcess] = []
-    for host in hostIDs(.master) {
+    for host in masterHosts {
       for id in hosts[host].processes {
         let process = processes[id]
         switch process.role {

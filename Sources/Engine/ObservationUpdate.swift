@@ -26,9 +26,9 @@ extension World {
       if path.hasPrefix(Self.podPrefix) {
         pods[path] = kv
       } else if path.hasPrefix(Self.nodePrefix) {
-        nodes.insert(String(path.dropFirst(Self.nodePrefix.count)))
+        nodes.insert(Self.name(in: path, after: Self.nodePrefix))
       } else if path.hasPrefix(Self.heartbeatPrefix) {
-        heartbeats.append((String(path.dropFirst(Self.heartbeatPrefix.count)), kv))
+        heartbeats.append((Self.name(in: path, after: Self.heartbeatPrefix), kv))
       }
     }
     let passed = now - old.now
@@ -52,6 +52,10 @@ extension World {
   private static let podPrefix = ResourceKind.pod.registryPrefix
   private static let nodePrefix = ResourceKind.node.registryPrefix
   private static let heartbeatPrefix = ResourceKind.lease.registryPrefix + "kube-node-lease/"
+
+  private static func name(in path: String, after prefix: String) -> String {
+    String(Substring(path.utf8.dropFirst(prefix.utf8.count)))
+  }
 
   private func merge(
     _ changes: LookupTable<String, KeyValue>, into table: inout PodTable,

@@ -243,7 +243,9 @@ extension World {
     case .kubelet:
       let timer = timerID(raw)
       if let topic = Kubelet.standingTopic(of: timer) { return topic }
-      return Kubelet.isTokenTimer(timer) && tokenTimers[Int(lives[id].index)] == raw ? .token : nil
+      let index = Int(lives[id].index)
+      if Kubelet.isTokenTimer(timer) { return tokenTimers[index] == raw ? .token : nil }
+      return kubelets[index].isStatusWake(timer) ? .status : nil
     case .kubeProxy: return KubeProxy.standingTopic(of: timerID(raw))
     default: return nil
     }
@@ -271,14 +273,11 @@ extension World {
   func deadlines(folding: Bool = false) -> [PendingItem] {
     var all: [PendingItem] = []
     var silentNodes: Set<String> = []
-    for id in lives.indices where lives[id].role == .kubelet {
-      let host = processes[id].host
-      if !processes[id].isRunning || !hosts[host].isPowered { silentNodes.insert(hosts[host].name) }
+    for id in lives.indices where lives[id].role == .kubelet && !lives[id].isRunning {
+      silentNodes.insert(hosts[processes[id].host].name)
     }
-    // By their processes: `hostIDs` walks over thousands of workers.
     let members = etcdProcesses.map { processes[$0].host }.filter { hosts[$0].role == .etcd }
-    for host in members + apiServerProcesses.map({ processes[$0].host }) where hosts[host].isPowered
-    {
+    for host in members + masterHosts where hosts[host].isPowered {
       for id in hosts[host].processes where processes[id].isRunning {
         let index = processes[id].index
         switch processes[id].role {

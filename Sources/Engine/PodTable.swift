@@ -127,25 +127,30 @@ public struct PodTable: Sendable {
   public func index(of uid: UID) -> Int? { uids[uid].map { rows.rank(of: $0) } }
 
   /// How many pods are bound to a node, those that have ended too.
-  public func count(on node: String) -> Int { span(of: node).count }
+  public func count(on node: String) -> Int { bindings(to: node).count }
 
   /// The first pods that are bound to a node.
   public func pods(on node: String, limit: Int = .max) -> [Pod] {
-    span(of: node).prefix(limit).compactMap { at in
-      bindings.entry(at: at).key.place.flatMap { rows[$0] }.map(aged)
+    bindings(to: node).prefix(limit).compactMap { binding in
+      binding.key.place.flatMap { rows[$0] }.map(aged)
     }
   }
 
   /// The states of the first pods that are bound to a node: for thousands of cells.
   public func states(on node: String, limit: Int = .max) -> [PodState] {
-    span(of: node).prefix(limit).map { bindings.entry(at: $0).value }
+    var states: [PodState] = []
+    bindings.forEach(from: Binding(node: node, place: nil)) { binding, state in
+      guard states.count < limit, binding.node == node else { return false }
+      states.append(state)
+      return true
+    }
+    return states
   }
 
-  private func span(of node: String) -> Range<Int> {
-    let start = bindings.rank(of: Binding(node: node, place: nil))
+  private func bindings(to node: String) -> PersistentMap<Binding, PodState>.Slice {
     // No machine's name holds a character below the space.
-    let end = bindings.rank(of: Binding(node: node + "\u{1}", place: nil))
-    return start..<Swift.max(start, end)
+    bindings.range(
+      from: Binding(node: node, place: nil), to: Binding(node: node + "\u{1}", place: nil))
   }
 }
 

@@ -76,6 +76,7 @@ struct Life: Sendable {
   var incarnation: UInt32
   let index: Int32
   let role: Process.Role
+  var isRunning = false
 }
 
 extension Process {

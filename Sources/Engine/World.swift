@@ -23,8 +23,8 @@ public struct World: Sendable {
   /// Their numbers by name.
   var hostNumbers = LookupTable<String, HostID>()
   public internal(set) var processes = PagedVector<Process>()
-  /// Which life of each process this is, and what it is, as in `processes`: side by side, for who
-  /// looks at thousands of timers.
+  /// Which life of each process this is, what it is and whether it runs, as in `processes`: side by
+  /// side, for who looks at thousands of them.
   var lives: [Life] = []
   /// The kube-proxies, in the order of their hosts.
   public internal(set) var proxyProcesses: [ProcessID] = []
@@ -213,10 +213,8 @@ public struct World: Sendable {
     return last
   }
 
-  /// The machines of a role, by number; no machine is copied.
-  public func hostIDs(_ role: Host.Role) -> [HostID] {
-    hosts.indices.filter { hosts[$0].role == role }
-  }
+  /// The masters by number, found without a walk over the workers.
+  public var masterHosts: [HostID] { apiServerProcesses.map { processes[$0].host } }
 
   /// The master, worker or etcd host, or any other, of this name.
   public func host(named name: String) -> Host? { hostNumbers[name].map { hosts[$0] } }

@@ -86,11 +86,12 @@ extension Decision {
       position[Int(slot)] = index
     }
     nodes = []
-    for slot32 in cache.tree.order {
-      let slot = Int(slot32)
+    nodes.reserveCapacity(cache.nodeCount)
+    let named = cache.tree.order.map { (name: cache.details[Int($0)].name, slot: Int($0)) }
+    for (name, slot) in named.sorted(by: { $0.name < $1.name }) {
       let verdict = slot < table.verdicts.count ? table.verdicts[slot] : .unknown
       var node = NodeVerdict(
-        name: cache.details[slot].name, isEvaluated: !verdict.isUnknown,
+        name: name, isEvaluated: !verdict.isUnknown,
         isFeasible: verdict.isFeasible, plugin: verdict.plugin, code: .success, reasons: [])
       if verdict.isRefusal {
         node.code = verdict.isResolvable ? .unschedulable : .unschedulableAndUnresolvable
@@ -105,7 +106,6 @@ extension Decision {
       }
       nodes.append(node)
     }
-    nodes.sort { $0.name < $1.name }
     let best = table.best.total
     bestNodes = table.feasible.indices
       .filter { $0 < table.totals.count && table.totals[$0] == best }

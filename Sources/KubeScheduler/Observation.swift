@@ -41,7 +41,10 @@ extension SchedulerProcess {
   }
 
   /// A look at the scheduler, with the first `limit` pods of each queue.
-  public func observe(limit: Int = 20) -> Observation {
+  ///
+  /// - Parameter earlier: a look at this scheduler, whose table of all nodes serves again where it is
+  ///   of the same cycle.
+  public func observe(limit: Int = 20, after earlier: Observation? = nil) -> Observation {
     var view = Observation()
     view.isLeader = isLeading
     view.leader = elector.observedHolder
@@ -61,8 +64,16 @@ extension SchedulerProcess {
     view.backoff = backingOff.prefix(limit).map(Observation.Waiting.init)
     view.unschedulable = queue.list(.unschedulable, limit: limit).map(Observation.Waiting.init)
     view.lastDecisionAt = lastCycle?.at
-    view.lastDecision = lastDecision
+    view.lastDecision = earlier.flatMap(lastDecision(knownFrom:)) ?? lastDecision
     return view
+  }
+
+  private func lastDecision(knownFrom earlier: Observation) -> Decision? {
+    guard let lastCycle, let known = earlier.lastDecision, earlier.lastDecisionAt == lastCycle.at,
+      earlier.nodeCount == cache.nodeCount, known.pod == lastCycle.pod.key,
+      known.node == lastCycle.node, known.message == lastCycle.message
+    else { return nil }
+    return known
   }
 
   /// The last cycle in full: every node's verdict and scores.

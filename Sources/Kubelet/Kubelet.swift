@@ -79,6 +79,12 @@ public struct Kubelet: Sendable {
     }
   }
 
+  /// Whether the timer ends a rest from computing the node's status: routine, and known without the
+  /// closer look that `purpose(of:)` takes.
+  public func isStatusWake(_ timer: TimerID) -> Bool {
+    timer.tag == KubeletWork.Timer.statusWake && heartbeat.seldom.isWoken
+  }
+
   /// Whether it is a timer for the refresh of tokens, of which `tokens` is the one that counts.
   public static func isTokenTimer(_ timer: TimerID) -> Bool {
     timer.tag == KubeletWork.Timer.tokens

@@ -226,6 +226,23 @@ import Testing
       desk.press(".")
     }
     #expect(desk.text.contains("timed out"))
+    // One scale for all: the errors of a service that lost one pod of six stay low.
+    let graphs = desk.line(with: "web").split { !"▁▂▃▄▅▆▇█".contains($0) }
+    #expect(graphs.map { $0.contains("▇") } == [true, false], "\(desk.text)")
+  }
+
+  @Test("the scheduler's table follows each new cycle, and a way back in time")
+  func lastCycle() {
+    var desk = Desk(width: 200, height: 60)
+    desk.press("6")
+    let start = desk.microseconds
+    var pod: String? { (desk.state.model as? ControlModel)?.scheduler?.lastDecision?.pod.name }
+    let first = pod
+    desk.command("create deployment late --image=nginx")
+    desk.press("esc . .")
+    #expect(pod?.hasPrefix("late-") == true)
+    desk.command("goto \(start - 1)us")
+    #expect(pod == first && first != nil)
   }
 
   @Test("the trace narrows to a component, an object, a chain of causes, and to events")

@@ -119,7 +119,9 @@ struct ControlModel: ViewModel {
 
   private mutating func readScheduler(_ world: World, _ hosts: [Host], _ last: ControlModel?) {
     for host in hosts {
-      guard let view = world.schedulerView(on: host.id, limit: Self.queueLimit) else { continue }
+      let earlier = last?.schedulerHost == host.name ? last?.scheduler : nil
+      guard let view = world.schedulerView(on: host.id, limit: Self.queueLimit, after: earlier)
+      else { continue }
       if scheduler == nil || view.isLeader {
         scheduler = view
         schedulerHost = host.name
@@ -144,14 +146,13 @@ struct ControlModel: ViewModel {
       verdicts = last.verdicts
       return
     }
-    // The node taken, then the best scores, then the refusals.
-    verdicts = (decision?.nodes ?? []).sorted { a, b in
-      let taken = (a.name == decision?.node, b.name == decision?.node)
-      if taken.0 != taken.1 { return taken.0 }
-      if a.isFeasible != b.isFeasible { return a.isFeasible }
-      if a.total != b.total { return a.total > b.total }
-      return a.name < b.name
-    }
+    // The node taken, then the best scores, then the refusals; they come by name, and stay so.
+    let nodes = decision?.nodes ?? []
+    let feasible = nodes.indices.filter { nodes[$0].isFeasible }
+      .map { (rank: nodes[$0].name == decision?.node ? .min : -nodes[$0].total, at: $0) }
+    verdicts = feasible.sorted(by: <).map { nodes[$0.at] }
+    verdicts.reserveCapacity(nodes.count)
+    for at in nodes.indices where !nodes[at].isFeasible { verdicts.append(nodes[at]) }
   }
 
   // MARK: Rows

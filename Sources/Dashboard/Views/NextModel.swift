@@ -17,7 +17,8 @@ struct NextModel: ViewModel {
     total = world.pendingDeliveries
     items = world.pending(limit: Self.limit, folding: !showsRoutine, scanning: Self.scan).filter {
       item in
-      filter.admits(item.words, item.owner, item.topic.name, item.subject?.key.text ?? "")
+      filter.isEmpty
+        || filter.admits(item.words, item.owner, item.topic.name, item.subject?.key.text ?? "")
     }
     names = items.map(Self.name)
   }
