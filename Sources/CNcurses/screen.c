@@ -285,6 +285,13 @@ bool orrery_term_put_row(int y, const orrery_cell *cells, int count) {
   for (int x = 0; x < count; x++) {
     const orrery_cell *cell = &cells[x];
     if (cell->width == 0) continue;
+    /* Most of a picture is runs of blanks and of lines. */
+    if (cell->width == 1 && x > 0 && length < MAX_COLUMNS &&
+        memcmp(cell, cell - 1, sizeof *cell) == 0) {
+      row[length] = row[length - 1];
+      length++;
+      continue;
+    }
     if (cell->foreground != ink || cell->background != ground) {
       ink = cell->foreground;
       ground = cell->background;
@@ -312,8 +319,9 @@ bool orrery_term_put_row(int y, const orrery_cell *cells, int count) {
   return true;
 }
 
-void orrery_term_flush(int cursor_x, int cursor_y) {
+void orrery_term_flush(int cursor_x, int cursor_y, bool may_scroll) {
   if (screen == NULL) return;
+  idlok(stdscr, may_scroll);
   if (can_own_modes) write_text("\033[?2026h");
   bool visible = cursor_x >= 0 && cursor_x < COLS && cursor_y >= 0 && cursor_y < LINES;
   leaveok(stdscr, !visible);

@@ -38,7 +38,6 @@ public final class Terminal {
   public private(set) var isOpen = false
   private var shown: CellBuffer?
   private var shownCursor: Point?
-  private var scratch: [Cell] = []
 
   public init(_ configuration: Configuration = Configuration()) {
     self.configuration = configuration
@@ -125,10 +124,12 @@ public final class Terminal {
       }
       if complete { break }
     }
-    shown = buffer
+    let mayScroll = shown.map { buffer.gainsByScrolling(from: $0) } ?? false
+    if shown == nil { shown = buffer } else { shown?.overwrite(with: buffer) }
     shownCursor = cursor
     if changed {
-      orrery_term_flush(Int32(clamping: cursor?.x ?? -1), Int32(clamping: cursor?.y ?? -1))
+      orrery_term_flush(
+        Int32(clamping: cursor?.x ?? -1), Int32(clamping: cursor?.y ?? -1), mayScroll)
     }
   }
 
@@ -150,24 +151,23 @@ public final class Terminal {
   }
 
   private func putRow(_ cells: UnsafePointer<Cell>, count: Int, y: Int) -> Bool {
-    func put(_ pointer: UnsafePointer<Cell>) -> Bool {
+    let depth = depth
+    return withUnsafeTemporaryAllocation(of: Cell.self, capacity: count) { row in
+      for index in 0..<count {
+        var cell = cells[index]
+        if depth != .trueColor {
+          cell.foreground = cell.foreground.reduced(to: depth)
+          cell.background = cell.background.reduced(to: depth)
+        }
+        // A change of colour is some 20 bytes over a slow link, for a space as for anything.
+        if index > 0 { cell.takeInk(of: row[index - 1]) }
+        row.initializeElement(at: index, to: cell)
+      }
       // Cell and orrery_cell have one layout, which a test compares.
-      pointer.withMemoryRebound(to: orrery_cell.self, capacity: count) {
-        orrery_term_put_row(Int32(clamping: y), $0, Int32(clamping: count))
+      return row.withMemoryRebound(to: orrery_cell.self) {
+        orrery_term_put_row(Int32(clamping: y), $0.baseAddress, Int32(clamping: count))
       }
     }
-    scratch.removeAll(keepingCapacity: true)
-    for index in 0..<count {
-      var cell = cells[index]
-      if depth != .trueColor {
-        cell.foreground = cell.foreground.reduced(to: depth)
-        cell.background = cell.background.reduced(to: depth)
-      }
-      // A change of colour is some 20 bytes over a slow link, for a space as for anything.
-      if let left = scratch.last { cell.takeInk(of: left) }
-      scratch.append(cell)
-    }
-    return scratch.withUnsafeBufferPointer { $0.baseAddress.map(put) ?? true }
   }
 
   /// The next key, waiting up to `timeoutMilliseconds` (-1: for ever).

@@ -14,6 +14,22 @@ public struct CellBuffer: Hashable, Sendable {
     cells = Array(repeating: Cell(blank: style), count: self.width * self.height)
   }
 
+  /// Makes it a buffer of blanks, in the memory it has where the size is the same.
+  public mutating func reset(width: Int, height: Int, style: Style) {
+    guard width == self.width, height == self.height else {
+      self = CellBuffer(width: width, height: height, style: style)
+      return
+    }
+    cells.withUnsafeMutableBufferPointer { $0.update(repeating: Cell(blank: style)) }
+  }
+
+  /// Becomes equal to `other` without sharing its memory, so that either can change in place.
+  public mutating func overwrite(with other: CellBuffer) {
+    (width, height) = (other.width, other.height)
+    cells.removeAll(keepingCapacity: true)
+    cells.append(contentsOf: other.cells)
+  }
+
   public var bounds: Rect { Rect(x: 0, y: 0, width: width, height: height) }
 
   /// The cell at a position; a blank outside.

@@ -95,6 +95,31 @@ import Testing
     }
   }
 
+  @Test(
+    "rows are scrolled only where that saves bytes",
+    arguments: [(1, 40), (-3, 40), (12, 1)], ["truecolor", ""])
+  func scrolling(move: (rows: Int, numbers: Int), colorTerm: String) throws {
+    func list(from first: Int) -> CellBuffer {
+      let ground = Style(foreground: .slot(250), background: .slot(235))
+      var buffer = CellBuffer(width: 200, height: 44, style: ground)
+      for row in 0..<40 {
+        buffer.text(String(repeating: "\(first + row) ", count: move.numbers), x: 0, y: row + 2)
+      }
+      buffer.text("the footer stays", x: 0, y: 43)
+      return buffer
+    }
+    let screen = try #require(Screen(width: 200, height: 44, colorTerm: colorTerm))
+    try screen.terminal.open()
+    defer { screen.finish() }
+    screen.terminal.present(list(from: 110))
+    _ = screen.after { _ in }
+    let (before, moved) = (screen.bytesRead, list(from: 110 + move.rows))
+    screen.terminal.present(moved)
+    #expect(Self.difference(moved, try #require(screen.after { $0.buffer })) == nil)
+    // The other way takes 2,400 and more.
+    #expect(screen.bytesRead - before < 1000)
+  }
+
   @Test func anUnchangedPictureWritesNothing() throws {
     let screen = try #require(Screen(width: 80, height: 24))
     try screen.terminal.open()

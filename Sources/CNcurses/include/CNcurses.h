@@ -98,8 +98,9 @@ int orrery_term_colors(void);
 /* Draws cells from column 0 of row y into ncurses' picture. Returns false when the table of
  * colour pairs had to be emptied: then every row has to be put again. */
 bool orrery_term_put_row(int y, const orrery_cell *cells, int count);
-/* Shows the picture, and places the visible cursor (x < 0 hides it). */
-void orrery_term_flush(int cursor_x, int cursor_y);
+/* Shows the picture, and places the visible cursor (x < 0 hides it). Without may_scroll a terminal
+ * of the xterm family is not asked to move rows. */
+void orrery_term_flush(int cursor_x, int cursor_y, bool may_scroll);
 /* Writes bytes as they are (clipboard, title); only between flushes. */
 void orrery_term_write(const char *bytes, size_t count);
 

@@ -1,0 +1,40 @@
+import TerminalCore
+
+#if canImport(Glibc)
+  import Glibc
+#endif
+
+extension CellBuffer {
+  /// A cell that is sent alone, with its place and its colour, takes about as many bytes as so many
+  /// cells of a row that is sent whole.
+  private static let costOfLoneCell = 4
+
+  /// Whether it takes fewer bytes to let the terminal move rows of `old` than to change them in place.
+  ///
+  /// ncurses moves whatever rows it finds again, and sends those that come into sight whole. That is
+  /// right for a list that moves by a line, and wrong for a log that moves by a dozen lines which
+  /// differ in a few digits.
+  func gainsByScrolling(from old: CellBuffer) -> Bool {
+    guard width == old.width, height == old.height, width > 0 else { return false }
+    var (savedCells, newRows) = (0, 0)
+    for y in 0..<height where !has(row: y, of: old, at: y) {
+      let distance = (1..<height).first {
+        has(row: y + $0, of: old, at: y) || has(row: y - $0, of: old, at: y)
+      }
+      guard let distance else { continue }
+      newRows = max(newRows, distance)
+      savedCells += zip(row(y), old.row(y)).count { $0 != $1 }
+    }
+    return savedCells * Self.costOfLoneCell > newRows * width
+  }
+
+  private func has(row: Int, of old: CellBuffer, at y: Int) -> Bool {
+    guard row >= 0, row < height else { return false }
+    return cells.withUnsafeBufferPointer { new in
+      old.cells.withUnsafeBufferPointer { old in
+        guard let new = new.baseAddress, let old = old.baseAddress else { return false }
+        return memcmp(new + y * width, old + row * width, width * MemoryLayout<Cell>.stride) == 0
+      }
+    }
+  }
+}
