@@ -126,6 +126,17 @@ import Testing
     }
   }
 
+  @Test("a directory of thousands of keys says how many")
+  func manyKeys() throws {
+    var options = Desk.options
+    options.spec = ClusterSpec(workers: 150)
+    var desk = Desk(cold: options)
+    while desk.state.isBooting { desk.frame() }
+    desk.press("5")
+    let count = try #require(desk.state.model as? EtcdModel).keys.first?.count ?? 0
+    #expect(count > 1000 && desk.line(with: "/registry/").contains(" \(count) keys"))
+  }
+
   @Test("a pod's events tell its story from the first to the last")
   func events() throws {
     let desk = Desk()

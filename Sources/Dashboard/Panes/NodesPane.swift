@@ -64,16 +64,24 @@ struct NodesPane {
     node.ready == "True" ? (node.status == "Ready" ? .ok : .warn) : .error
   }
 
-  /// The worst of what is so and what the API says.
+  /// The sign and the colour of a node's `health`.
   static func mark(_ node: Observation.Node, _ glyphs: Glyphs) -> (String, Role) {
-    if !node.isPowered || node.ready == "False" || node.ready == "Unknown" {
-      return (glyphs.error, .error)
+    switch node.health {
+    case .error: (glyphs.error, .error)
+    case .pending: (glyphs.pending, .pending)
+    case .warn: (glyphs.warn, .warn)
+    default: (glyphs.ok, .ok)
     }
-    if node.ready.isEmpty { return (glyphs.pending, .pending) }
-    if node.status != "Ready" || !node.faults.isEmpty || (node.heartbeatAge ?? .zero) > .seconds(15)
-    {
-      return (glyphs.warn, .warn)
-    }
-    return (glyphs.ok, .ok)
+  }
+}
+
+extension Observation.Node {
+  /// The worst of what is so and what the API says. Inlined, or each of thousands of rows is copied
+  /// to be asked.
+  @inline(__always) var health: Role {
+    if !isPowered { return .error }
+    if ready != "True" { return ready.isEmpty ? .pending : .error }
+    let isLate = (heartbeatAge ?? .zero) > .seconds(15)
+    return status != "Ready" || !faults.isEmpty || isLate ? .warn : .ok
   }
 }

@@ -2,7 +2,9 @@ import TerminalCore
 import Widgets
 
 /// A picture in the making: the state it shows, the cells so far, the looks.
-struct Canvas {
+///
+/// Not copyable: the compiler would copy the whole state for many a cell.
+struct Canvas: ~Copyable {
   let state: AppState
   var frame: MainScreen.Frame
   let theme: Theme

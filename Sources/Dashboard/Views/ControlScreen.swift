@@ -145,7 +145,8 @@ struct ControlScreen {
       let isBehind = cache.informer.map { $0 < cache.newest } ?? false
       spans.append(
         canvas.span(
-          leftPadded(cache.informer.map(canvas.revision) ?? "-", 9), isBehind ? .warn : .dim))
+          leftPadded(cache.informer.map { canvas.revision($0) } ?? "-", 9), isBehind ? .warn : .dim)
+      )
       if hasObjects {
         spans.append(canvas.span(leftPadded(cache.objects.map { "\($0)" } ?? "-", 9), .dim))
       }

@@ -30,6 +30,8 @@ struct EtcdLogs {
     guard last > 0, rows > 0 else { return }
     let logs = model.members.indices.map { world.etcdEntries(member: $0, first...last) }
     for (row, index) in (first...last).enumerated() {
+      // Index and entry in one colour: they are all that changes as the log goes by, and over a slow
+      // link a change of colour costs more than both.
       var spans = [canvas.span(" " + padded("\(index)", 7), index <= commit ? .text : .warn)]
       spans.append(canvas.span(index == commit ? canvas.glyphs.arrow : " ", .ok))
       var text = ""
@@ -40,9 +42,7 @@ struct EtcdLogs {
         spans.append(cell)
         spans.append(Span(String(repeating: " ", count: max(column - cell.width, 0))))
       }
-      spans.append(
-        canvas.span(
-          Self.withoutRegistry(text), index <= commit ? .dim : .text))
+      spans.append(canvas.span(Self.withoutRegistry(text)))
       canvas.line(spans, in: rect, row: row + 1)
     }
   }

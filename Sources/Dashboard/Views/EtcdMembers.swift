@@ -112,7 +112,7 @@ struct EtcdMembers {
           canvas.span("\(view.applied)", view.applied < view.committed ? .warn : .text),
           canvas.span(rect.width < 26 ? " rev" : ", revision", .dim),
           canvas.span(
-            " " + (rect.width < 30 ? canvas.revision(view.revision) : "\(view.revision)"), .dim),
+            " " + (rect.width < 30 ? canvas.revision(view.revision) : "\(view.revision)")),
         ], in: rect)
     case .progress: renderProgress(view, leader, &canvas, rect)
     case .timer: renderTimer(view, &canvas, rect)
@@ -151,7 +151,7 @@ struct EtcdMembers {
     canvas.line(
       [
         canvas.span(word, role), canvas.span(follower.isRecentlyActive ? "" : " silent", .error),
-        canvas.span(text, lag > 0 ? .text : .dim),
+        canvas.span(text),
       ], in: rect)
   }
 

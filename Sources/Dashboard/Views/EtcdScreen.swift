@@ -89,7 +89,8 @@ struct EtcdScreen {
     renderLeases(view.leaseCount, &canvas, in: rest)
   }
 
-  private static func revisions(of view: EtcdView, _ canvas: Canvas, width: Int) -> [Span] {
+  private static func revisions(of view: EtcdView, _ canvas: borrowing Canvas, width: Int) -> [Span]
+  {
     let compacted = max(view.compactRevision, 0)
     let revisions = [
       canvas.span("revision ", .dim), canvas.span("\(view.revision)", .title),
@@ -144,7 +145,9 @@ struct EtcdScreen {
     let columns = [
       Column(isTree ? "KEY" : "KEY WRITTEN", width: 24, weight: 1, priority: 9),
       Column("CREATED", width: 7, alignment: .right, priority: 2),
-      Column("REVISION", width: 8, alignment: .right, priority: 8),
+      Column(
+        "REVISION", width: max(8, isTree ? counted(model.keyCount, "key").count : 0),
+        alignment: .right, priority: 8),
       Column("VERSION", width: 7, alignment: .right, priority: 4),
       Column("BYTES", width: 6, alignment: .right, priority: 3),
     ]
@@ -158,7 +161,7 @@ struct EtcdScreen {
         let key = keys[row]
         if column == 0 { return .spans(Self.name(key, isTree, theme)) }
         if let count = key.count {
-          return column == 2 ? .text("\(count) keys", theme[.dim]) : .text("")
+          return column == 2 ? .text(counted(count, "key"), theme[.dim]) : .text("")
         }
         switch column {
         case 1: return .text("\(key.createRevision)", theme[.dim])

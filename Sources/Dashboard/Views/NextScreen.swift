@@ -37,19 +37,23 @@ struct NextScreen {
       [items = model.items] row, column in
       let item = items[row]
       let left = item.due - now
+      // The routine changes places all the time: in colours it would flicker, and fill a slow link.
+      func style(_ role: Role) -> Style {
+        theme[item.isRoutine && item.kind != .held ? .dim : role]
+      }
       switch column {
-      case 0: return .text(item.kind == .held ? "held" : Self.countdown(left), theme[.title])
+      case 0: return .text(item.kind == .held ? "held" : Self.countdown(left), style(.title))
       case 1:
         let seconds = Int(min(max(left.microseconds, 0), 60_000_000) / 1000)
         return .bar(
-          value: seconds, of: 60_000, theme[item.kind == .message ? .info : Self.role(item)])
+          value: seconds, of: 60_000, style(item.kind == .message ? .info : Self.role(item)))
       case 2:
         let (glyph, word, role) = Self.kind(item, theme.glyphs)
-        return .spans([Span(glyph + " ", theme[role]), Span(word, theme[.dim])])
-      case 3: return .text(item.words, theme[item.isRoutine ? .dim : .text])
+        return .spans([Span(glyph + " ", style(role)), Span(word, theme[.dim])])
+      case 3: return .text(item.words, style(.text))
       case 4: return .text(Self.short(item.owner), theme[.dim])
       case 5: return .text(item.subject.map { $0.key.text } ?? "", theme[.dim])
-      case 6: return .text(item.topic.name, theme[Self.role(item)])
+      case 6: return .text(item.topic.name, style(Self.role(item)))
       default:
         let more = item.isCountPartial ? "+" : ""
         return .text(item.count > 1 ? "\(item.count)\(more)" : "", theme[.dim])

@@ -53,24 +53,29 @@ struct TimelineStrip {
   /// The moments that fall into each column, the worst of them for each figure.
   private static func columns(_ track: TimeTrack, end: UInt64, width: Int) -> [Part] {
     var parts = [Part](repeating: Part(), count: max(width, 1))
-    var last: TimeTrack.Moment?
+    let moments = track.moments
+    func column(_ index: Int) -> Int {
+      Int(min(moments[index].second, end) * UInt64(max(width - 1, 0)) / end)
+    }
     // Before the first quorum nothing is broken: a cluster that starts has lost nothing.
     var hasServed = false
-    for moment in track.moments {
-      hasServed = hasServed || moment.signs.canWrite
-      let at = Int(min(moment.second, end) * UInt64(max(width - 1, 0)) / end)
-      parts[at].moment = moment
-      parts[at].faults = max(parts[at].faults, moment.signs.faults)
-      parts[at].canWrite = parts[at].canWrite && (moment.signs.canWrite || !hasServed)
-      if let last { parts[at].writes += max(moment.signs.revision - last.signs.revision, 0) }
-      last = moment
-    }
-    // Where there are more columns than seconds, one takes several.
-    var before: Part?
-    let reach = Int(min(last?.second ?? 0, end) * UInt64(max(width - 1, 0)) / end)
-    for index in parts.indices where index <= reach {
-      if parts[index].moment == nil, let before { parts[index] = before }
-      before = parts[index]
+    var first = 0
+    while first < moments.count {
+      let at = column(first)
+      let next = (first..<moments.count).partitioningIndex { column($0) > at }
+      var part = Part(moment: moments[next - 1])
+      // By place: hours have many thousands of moments, and one that is taken out is copied.
+      for index in first..<next {
+        let canWrite = moments[index].signs.canWrite
+        hasServed = hasServed || canWrite
+        part.faults = max(part.faults, moments[index].signs.faults)
+        part.canWrite = part.canWrite && (canWrite || !hasServed)
+        let before = moments[max(index - 1, 0)].signs.revision
+        part.writes += max(moments[index].signs.revision - before, 0)
+      }
+      // Where there are more columns than seconds, one takes several.
+      for x in at..<(next < moments.count ? column(next) : at + 1) { parts[x] = part }
+      first = next
     }
     return parts
   }

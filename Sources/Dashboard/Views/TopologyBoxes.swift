@@ -185,7 +185,7 @@ extension TopologyMap {
       .render(into: &canvas.frame.buffer, in: inner, theme: theme) { index in
         // Not taken out: thousands would be copied.
         let at = workers[index]
-        let role = NodesPane.mark(nodes[at], theme.glyphs).1
+        let role = nodes[at].health
         return role == .ok
           ? .heat(Int(nodes[at].cpuRequested), of: Int(max(nodes[at].cpuAllocatable, 1)))
           : .role(role)

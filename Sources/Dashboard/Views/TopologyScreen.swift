@@ -25,9 +25,9 @@ struct TopologyScreen {
   /// Draws the whole map beside the screen, and shows the part with the selected row: what keys act
   /// on is in sight.
   private func renderPart(_ canvas: inout Canvas, in rect: Rect, height: Int) {
-    var whole = canvas
-    whole.frame = MainScreen.Frame(
+    let frame = MainScreen.Frame(
       buffer: CellBuffer(width: rect.width, height: height, style: canvas.theme.base))
+    var whole = Canvas(state: canvas.state, frame: frame, theme: canvas.theme, style: canvas.style)
     var map = TopologyMap(
       model: model, state: canvas.state,
       area: Rect(x: 0, y: 0, width: rect.width, height: height))
@@ -51,7 +51,7 @@ struct TopologyScreen {
   }
 
   /// What is wrong with links, and what the colours of the dots mean where that leaves room.
-  private func legend(_ canvas: Canvas, _ rect: Rect) -> [Span] {
+  private func legend(_ canvas: borrowing Canvas, _ rect: Rect) -> [Span] {
     var spans: [Span] = []
     let rows = rect.height - (canvas.style == .boxes ? 2 : 1)
     let tier = canvas.state.selectedRow(in: .map).flatMap { model.tier(of: $0) }

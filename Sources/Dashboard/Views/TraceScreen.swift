@@ -28,7 +28,7 @@ struct TraceScreen {
     }
   }
 
-  private func subtitle(_ canvas: Canvas, beside title: String, in rect: Rect) -> String {
+  private func subtitle(_ canvas: borrowing Canvas, beside title: String, in rect: Rect) -> String {
     guard model.scope != .events else { return counted(model.events.count, "event") }
     let filter = canvas.state.filter
     let taken = TextWidth.of(title) + (filter.isEmpty ? 0 : TextWidth.of(filter) + 2)
