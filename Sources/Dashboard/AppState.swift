@@ -20,6 +20,8 @@ public struct AppState: Sendable {
     var role: Role
     /// Real microseconds.
     var since: UInt64
+    /// It tells of one message, timer or reconcile, with all the names in it.
+    var isSmallStep = false
   }
 
   public internal(set) var timeline: WorldTimeline

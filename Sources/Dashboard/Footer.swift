@@ -8,11 +8,16 @@ import Widgets
 struct Footer {
   let state: AppState
 
+  /// Two for every small step on a narrow screen, a short one too: panes don't jump with each key.
+  func messageRows(width: Int) -> Int { state.notice?.isSmallStep == true && width < 140 ? 2 : 1 }
+
   func render(into frame: inout MainScreen.Frame, layout: ScreenLayout, theme: Theme) {
     let message = layout.message.inset(horizontal: 1)
     if let notice = state.notice {
-      frame.buffer.line(
-        notice.text, in: message, style: theme[notice.role], ellipsis: theme.glyphs.ellipsis)
+      for (row, line) in Self.lines(of: notice.text, in: message).enumerated() {
+        frame.buffer.line(
+          line, in: message, row: row, style: theme[notice.role], ellipsis: theme.glyphs.ellipsis)
+      }
     } else {
       let words = proposal(theme)
       let greeting = state.isNew ? Self.greeting(columns: message.width - words.width) : ""
@@ -21,6 +26,14 @@ struct Footer {
     let places = HintLine(state.hints(theme.glyphs))
       .render(into: &frame.buffer, in: layout.hints, theme: theme)
     for (hint, area) in places { frame.geometry.hints[hint.number] = area }
+  }
+
+  /// What fits in the first row, and the rest, where there is a second.
+  private static func lines(of text: String, in rect: Rect) -> [String] {
+    guard rect.height > 1, let first = TextWidth.wrapped(text, columns: rect.width).first else {
+      return [text]
+    }
+    return [first, String(text.dropFirst(first.count).drop { $0 == " " })]
   }
 
   /// How far the cluster is, or what could be done next.
@@ -105,7 +118,8 @@ extension AppState {
       case "sort" where screen != .pods: continue
       case "columns" where screen != .pods: continue
       case "deliver", "hold", "drop":
-        guard selectedMessage != nil else { continue }
+        // At speed one is gone before it is seen, and the line would flicker.
+        guard let message = selectedMessage, !isRunning || message.kind == .held else { continue }
         priority = 6
       case "back":
         guard context != .main || isZoomed else { continue }

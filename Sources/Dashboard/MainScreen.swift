@@ -13,11 +13,17 @@ public enum MainScreen {
   }
 
   /// The picture at this size; one line that says so where that is too small.
-  public static func render(_ state: AppState, width: Int, height: Int, theme: Theme) -> Frame {
+  ///
+  /// - Parameter spare: a picture that is no longer needed, for its memory.
+  public static func render(
+    _ state: AppState, width: Int, height: Int, theme: Theme,
+    reusing spare: consuming CellBuffer? = nil
+  ) -> Frame {
     if state.isBig, BigScreen.fits(width: width, height: height) {
       return BigScreen.render(state, width: width, height: height, theme: theme)
     }
-    var frame = Frame(buffer: CellBuffer(width: width, height: height, style: theme.base))
+    var frame = Frame(buffer: spare.take() ?? CellBuffer(width: 0, height: 0))
+    frame.buffer.reset(width: width, height: height, style: theme.base)
     let minimum = ScreenLayout.minimum
     guard width >= minimum.width, height >= minimum.height else {
       let text = "too small: \(width)x\(height), needs \(minimum.width)x\(minimum.height)"
@@ -28,13 +34,14 @@ public enum MainScreen {
     }
     let layout = ScreenLayout(
       width: width, height: height, focus: state.focus, isZoomed: state.isZoomed,
-      nodes: state.observation.nodes.count, members: state.observation.members.count)
+      nodes: state.observation.nodes.count, members: state.observation.members.count,
+      messageRows: Footer(state: state).messageRows(width: width))
     var canvas = Canvas(state: state, frame: frame, theme: theme, style: layout.style)
     frame.buffer = CellBuffer(width: 0, height: 0)
     renderView(&canvas, layout)
     frame = canvas.frame
     // The line where things are said stays in sight.
-    let area = Rect(x: 0, y: 1, width: width, height: height - 3)
+    let area = Rect(x: 0, y: 1, width: width, height: layout.message.y - 1)
     for overlay in state.overlays.suffix(2) {
       switch overlay {
       case .sheet(let sheet):

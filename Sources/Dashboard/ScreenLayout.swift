@@ -22,7 +22,10 @@ struct ScreenLayout: Sendable, Hashable {
 
   /// - Parameters:
   ///   - nodes: rows the nodes need; members: rows etcd needs.
-  init(width: Int, height: Int, focus: Pane, isZoomed: Bool, nodes: Int, members: Int) {
+  init(
+    width: Int, height: Int, focus: Pane, isZoomed: Bool, nodes: Int, members: Int,
+    messageRows: Int = 1
+  ) {
     let screen = Rect(x: 0, y: 0, width: width, height: height)
     let (top, below) = screen.cut(top: 1)
     header = top
@@ -30,7 +33,7 @@ struct ScreenLayout: Sendable, Hashable {
     screens = second
     let (upper, hintRow) = rest.cut(bottom: 1)
     hints = hintRow
-    let (content, messageRow) = upper.cut(bottom: 1)
+    let (content, messageRow) = upper.cut(bottom: messageRows)
     let (main, past) = content.cut(bottom: height >= 50 ? 5 : height >= 34 && width >= 76 ? 3 : 0)
     self.main = main
     strip = past

@@ -16,8 +16,13 @@ extension AppState {
       let (next, events) = (timeline.world.nextDelivery, timeline.world.events)
       guard nextRecords(&search) != nil else { return giveUp(search, "no message or timer") }
       // In the past a step may be an input that is given again: then the delivery still waits.
-      if let next, timeline.world.events > events { return end(search, with: words(next)) }
+      if let next, timeline.world.events > events { return endStep(search, with: words(next)) }
     }
+  }
+
+  private mutating func endStep(_ search: Search, with words: String) {
+    end(search, with: words)
+    notice?.isSmallStep = true
   }
 
   /// `etcd@master-1 to etcd@master-2: MsgApp term 2, commit 412`.
@@ -37,7 +42,7 @@ extension AppState {
         guard let records = nextRecords(&search) else { return giveUp(search, "no reconcile") }
         if let found = timeline.world.lastReconciles.first(where: { !known.contains($0) }) {
           cursors[Pane.actions.rawValue].id = nil
-          return end(search, with: words(found, records))
+          return endStep(search, with: words(found, records))
         }
       }
     } while hasTime()

@@ -40,6 +40,20 @@ import Testing
       ])
   }
 
+  @Test("at 80 columns a step is told to its last word", arguments: [";", "R"])
+  func narrow(key: String) throws {
+    var desk = scaled()
+    (desk.width, desk.height) = (80, 24)
+    var longest = 0
+    for _ in 0..<12 {
+      let said = steps(key, 1, on: &desk)[0]
+      longest = max(longest, said.count)
+      let shown = desk.lines[21...22].flatMap { $0.split(separator: " ") }
+      #expect(shown == said.split(separator: " "))
+    }
+    #expect(longest > 80)
+  }
+
   @Test("a paused process is not said to do what its timer is for")
   func paused() {
     var desk = Desk()
