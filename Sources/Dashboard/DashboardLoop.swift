@@ -37,6 +37,9 @@ public struct DashboardLoop {
   /// Where the text is that the person has edited last, until the command is done with it.
   var draftPath: String?
   private var lastDraw: UInt64 = 0
+  /// The last picture, to draw the next one over. Memory that is given back goes to the growing
+  /// world, and fresh pages for each picture took as long as drawing it.
+  private var spare: CellBuffer?
   /// Who asks from outside, where the doors are open.
   public var visitor: (any DashboardVisitor)?
 
@@ -44,6 +47,9 @@ public struct DashboardLoop {
   static let worldBudget: UInt64 = 12_000
   /// Real milliseconds between two looks while somebody outside waits for an answer.
   static let visitTime = 2
+  /// Real microseconds that a running world waits for its turn at most, however seldom pictures are
+  /// drawn: `AppState.advance` takes a long gap for a stop of the program and does not make up for it.
+  private static let longestWait: UInt64 = 125_000
   /// Real microseconds between two frames: 30 a second, or fewer for a slow link.
   public var frameTime: UInt64 = 33_000
 
@@ -106,12 +112,12 @@ public struct DashboardLoop {
       theme = Self.theme(state.themeName, themes, depth, isAscii)
     }
     state.screenSize = (width, height)
-    let frame = MainScreen.render(state, width: width, height: height, theme: theme)
-    if frame.geometry != state.geometry {
-      state.geometry = frame.geometry
-      state.settleCursors()
-      return MainScreen.render(state, width: width, height: height, theme: theme)
+    var frame = MainScreen.render(
+      state, width: width, height: height, theme: theme, reusing: spare.take())
+    if state.adopt(frame.geometry) {
+      frame = MainScreen.render(state, width: width, height: height, theme: theme)
     }
+    spare = frame.buffer
     return frame
   }
 
@@ -133,7 +139,7 @@ public struct DashboardLoop {
       state.advance(now: start) { clock() < start + Self.worldBudget }
       state.answer(&visitor) { clock() < start + Self.worldBudget }
       keepUp(nil, now: start)
-      let mayWait = state.isHurried || isVisited || isStale
+      let mayWait = state.isBusy || isVisited || isStale
       if !keys.isEmpty || !mayWait || clock() >= lastDraw + frameTime {
         present(on: terminal, clock)
         isStale = false
@@ -150,7 +156,8 @@ public struct DashboardLoop {
       return state.isRunning ? Self.visitTime : 0
     }
     guard state.isBusy || isStale else { return -1 }
-    return Int((lastDraw + frameTime).saturatingDifference(now) / 1000)
+    let wait = min((lastDraw + frameTime).saturatingDifference(now), Self.longestWait)
+    return Int((wait + 999) / 1000)
   }
 
   /// The next key and what came with it.

@@ -44,3 +44,15 @@ struct ScreenGeometry: Sendable, Hashable {
   /// The hints of the bottom line, by the number of their entry.
   var hints: [Int: Rect] = [:]
 }
+
+extension AppState {
+  /// Notes where things were drawn; true where the picture has to be drawn again, as what it takes
+  /// from the geometry of the one before has changed.
+  mutating func adopt(_ new: ScreenGeometry) -> Bool {
+    guard new != geometry else { return false }
+    let before = (cursors, arrangeTitle)
+    geometry = new
+    settleCursors()
+    return before != (cursors, arrangeTitle)
+  }
+}
