@@ -17,7 +17,8 @@ struct Benchmark: Sendable {
 
   static let all =
     [kernel] + raftFamily + mvccFamily + [etcdElection]
-    + [cluster, firstFrame, frame8, frame1000, views8, views1000, converge100, converge1000]
+    + [cluster, firstFrame, frame8, frame1000, views8, viewsLate, views1000]
+    + [converge100, converge1000]
     + [timelineSmall, timeline]
     + doors
   /// Run only when named.

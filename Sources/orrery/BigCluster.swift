@@ -18,6 +18,9 @@ struct BigCluster {
       var world = try World(spec, holding: objects(spec), containersRun: true)
       world.powerOn()
       world.advance(to: world.now + .seconds(60))
+      // One that is really scheduled: the control plane's view has a table of all nodes to show.
+      var create = KubectlInvocation(line: "create deployment late --image=nginx:1.27")
+      world.run(&create, for: .minutes(1))
       let nodes = world.objects(.node).count
       guard nodes >= workers else {
         preconditionFailure("of \(workers) made-up nodes \(nodes) are left")

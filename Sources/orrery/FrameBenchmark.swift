@@ -25,6 +25,7 @@ extension Benchmark {
   static let frame1000 = frame("frame-200x60-1000-nodes", workers: 1000)
 
   static let views8 = views("views-200x60", workers: 5)
+  static let viewsLate = views("views-200x60-after-5-hours", workers: 5, seconds: 5 * 3600)
   static let views1000 = views("views-200x60-1000-nodes", workers: 1000)
   static let views5000 = Benchmark(name: "views-200x60-5000-nodes") {
     let stopwatch = Stopwatch()
@@ -47,11 +48,13 @@ extension Benchmark {
       ] + ViewFigures(loop).fields)
   }
 
-  /// Each view of a running cluster at 200x60.
-  private static func views(_ name: String, workers: Int) -> Benchmark {
+  /// Each view of a running cluster at 200x60, so many virtual seconds after it has started.
+  private static func views(_ name: String, workers: Int, seconds: Int = 0) -> Benchmark {
     Benchmark(name: name) {
       let stopwatch = Stopwatch()
-      let loop = warm(workers: workers, isPaused: true)
+      var loop = warm(workers: workers, isPaused: true)
+      for _ in 0..<seconds { loop.pass(.seconds(1)) }
+      loop.look()
       return figures(
         name, stopwatch,
         [("nodes", .integer(Int64(workers + 3)))] + ViewFigures(loop).fields)

@@ -2,6 +2,7 @@ import Dashboard
 import Foundation
 import KubeAPI
 import Ncurses
+import Synchronization
 import TerminalCore
 
 /// What each view costs, looked at while the world goes on by a quarter of a second between two
@@ -10,14 +11,18 @@ struct ViewFigures {
   let fields: [(String, JSONValue)]
 
   private static let frames = 24
-  private static let steadyFrames = 12
+  /// Ten seconds: every node renews its lease once.
+  private static let steadyFrames = 40
   private static let size = (width: 200, height: 60)
 
+  /// - Parameter loop: paused; it runs while the views are measured.
   init(_ loop: DashboardLoop) {
     var loop = loop
     let wire = Wire(width: Self.size.width, height: Self.size.height)
     var fields: [(String, JSONValue)] = []
+    loop.take(.char(" "))
     for screen in Screen.allCases { fields += Self.figures(of: screen, &loop, wire) }
+    loop.take(.char(" "))
     loop.take(Screen.overview.keyStroke)
     fields += Self.growth(&loop)
     wire?.close()
@@ -29,9 +34,10 @@ struct ViewFigures {
   ) -> [(String, JSONValue)] {
     let opened = Stopwatch()
     loop.take(screen.keyStroke)
-    var frame = draw(&loop)
+    // Taken away once it is shown, as in the main loop.
+    var frame = Optional(draw(&loop))
     let open = opened.cpuMicroseconds
-    _ = wire?.present(frame)
+    _ = frame.take().map { wire?.present($0) }
     var looks: [Double] = []
     var draws: [Double] = []
     var keys: [Double] = []
@@ -41,7 +47,7 @@ struct ViewFigures {
       loop.pass(.milliseconds(250))
       looks.append(Stopwatch.time { loop.look() })
       draws.append(Stopwatch.time { frame = draw(&loop) })
-      if let wire {
+      if let frame = frame.take(), let wire {
         let sent = wire.present(frame)
         bytes += sent.bytes
         presents.append(sent.microseconds)
@@ -105,11 +111,22 @@ private final class Wire {
   private let pty: PseudoTerminal
   private let counter = Counter()
 
-  private final class Counter: @unchecked Sendable {
-    private let lock = NSLock()
-    private var count = 0
-    func add(_ more: Int) { lock.withLock { count += more } }
-    var value: Int { lock.withLock { count } }
+  /// Counts bytes up to a bell, which no picture holds: waiting for silence miscounts under load.
+  private final class Counter: Sendable {
+    static let bell: UInt8 = 7
+    private let count = Atomic(0)
+    private let rung = DispatchSemaphore(value: 0)
+
+    func add(_ bytes: [UInt8]) {
+      count.add(bytes.count, ordering: .relaxed)
+      if bytes.last == Self.bell { rung.signal() }
+    }
+
+    /// Waits for the bell: the bytes since the one before.
+    func take() -> Int {
+      rung.wait()
+      return count.exchange(0, ordering: .relaxed) - 1
+    }
   }
 
   init?(width: Int, height: Int) {
@@ -126,24 +143,18 @@ private final class Wire {
     terminal = Terminal(configuration)
     let (counter, end) = (counter, pty)
     Thread.detachNewThread {
-      while let bytes = end.read(timeoutMilliseconds: 1000) { counter.add(bytes.count) }
+      while let bytes = end.read(timeoutMilliseconds: 1000) { counter.add(bytes) }
     }
     do throws(TerminalError) { try terminal.open() } catch { return nil }
   }
 
   /// What came out at the other end for this picture, and the time it took to write it.
   func present(_ frame: MainScreen.Frame) -> (bytes: Int, microseconds: Double) {
-    let before = counter.value
     let stopwatch = Stopwatch()
     terminal.present(frame.buffer, cursor: frame.cursor)
     let took = stopwatch.wallSeconds * 1e6
-    var last = -1
-    // Until nothing more comes: the reader is another thread.
-    while counter.value != last {
-      last = counter.value
-      usleep(3000)
-    }
-    return (last - before, took)
+    pty.writeOutput(String(Unicode.Scalar(Counter.bell)))
+    return (counter.take(), took)
   }
 
   func close() {
