@@ -6,6 +6,7 @@ extension ClusterSpec.ComponentFlag {
   private enum Value {
     /// In Go's form.
     case duration
+    case milliseconds
     case count
     /// 0 is one: evicted at once.
     case seconds
@@ -15,6 +16,7 @@ extension ClusterSpec.ComponentFlag {
     func admits(_ text: String) -> Bool {
       switch self {
       case .duration: Span(goDuration: text).map { $0 > .zero } ?? false
+      case .milliseconds: RaftTiming.span(text) != nil
       case .count: Int(text).map { $0 > 0 } ?? false
       case .seconds: Int64(text).map { $0 >= 0 } ?? false
       case .truth: text == "true" || text == "false"
@@ -25,6 +27,7 @@ extension ClusterSpec.ComponentFlag {
     var words: String {
       switch self {
       case .duration: "a duration such as 40s or 1m30s"
+      case .milliseconds: "milliseconds, 1 or more"
       case .count: "a number above 0"
       case .seconds: "whole seconds"
       case .truth: "true or false"
@@ -45,7 +48,8 @@ extension ClusterSpec.ComponentFlag {
     (
       "etcd",
       [
-        ("heartbeat-interval", .duration), ("snapshot-count", .count),
+        ("heartbeat-interval", .milliseconds), ("election-timeout", .milliseconds),
+        ("snapshot-count", .count),
         ("snapshot-catchup-entries", .count), ("corrupt-check-time", .duration),
         ("experimental-corrupt-check-time", .duration),
         ("experimental-initial-corrupt-check", .truth), ("feature-gates", .text),

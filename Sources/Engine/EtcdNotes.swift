@@ -119,9 +119,9 @@ extension World {
           .leadership, nil,
           "\(name) stepped down in term \(event.term): no majority answered for an election timeout",
           basis: Basis(
-            "checkQuorum", parameters: [Basis.Parameter("election-timeout", "1000ms")],
+            "checkQuorum", parameters: [electionTimeout],
             absence: Basis.Absence(
-              "answers of a majority", from: "etcd", silence: .milliseconds(1000))))
+              "answers of a majority", from: "etcd", silence: RaftTiming(spec).election)))
       case .higherTerm(let from, _):
         return Note(
           .leadership, nil, "\(name) follows term \(event.term), heard from \(memberName(from))")
@@ -140,6 +140,14 @@ extension World {
     }
   }
 
+  private func span(ofTicks ticks: Int) -> Span { RaftTiming(spec).heartbeat * ticks }
+
+  private var electionTimeout: Basis.Parameter {
+    let timing = RaftTiming(spec)
+    return Basis.Parameter(
+      "election-timeout", RaftTiming.text(timing.election), isDefault: timing.hasUsualElection)
+  }
+
   /// A campaign that nobody asked for rests on the silence of the leader before.
   private func basis(_ reason: RaftEvent.CampaignReason, _ term: UInt64) -> Basis? {
     guard case .electionTimeout(let ticks) = reason else { return nil }
@@ -151,17 +159,18 @@ extension World {
     return Basis(
       "campaign",
       parameters: [
-        Basis.Parameter("election-timeout", "1000ms"), Basis.Parameter("drawn", "\(ticks * 100)ms"),
+        electionTimeout, Basis.Parameter("drawn", RaftTiming.text(span(ofTicks: ticks))),
       ],
       absence: followed.map {
         Basis.Absence(
-          "heartbeats of the leader", from: self.name(of: $0), silence: .milliseconds(ticks * 100))
+          "heartbeats of the leader", from: self.name(of: $0), silence: span(ofTicks: ticks))
       })
   }
 
   private func words(_ reason: RaftEvent.CampaignReason) -> String {
     switch reason {
-    case .electionTimeout(let ticks): "no leader heard for \(ticks * 100) ms"
+    case .electionTimeout(let ticks):
+      "no leader heard for \(span(ofTicks: ticks).microseconds / 1000) ms"
     case .requested: "asked to"
     case .preVoteWon: "a majority would vote for it"
     case .transfer(let from): "\(memberName(from)) hands over"

@@ -27,7 +27,8 @@ extension World {
     config.joinsExisting = launch.joinsExisting
     config.peerURLs = [EtcdLaunch.peerURL(name)]
     config.clientURLs = [EtcdLaunch.clientURL(name)]
-    if let span = spec.duration("etcd", "heartbeat-interval") { config.tick = span }
+    let timing = RaftTiming(spec)
+    (config.tick, config.electionTicks) = (timing.heartbeat, timing.electionTicks)
     if let count = spec.flag("etcd", "snapshot-count").flatMap(UInt64.init), count > 0 {
       config.snapshotCount = count
     }

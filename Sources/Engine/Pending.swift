@@ -151,6 +151,23 @@ extension World {
     return next
   }
 
+  /// When this etcd process ticks next, and as a leader sends its heartbeats; nil unless it runs.
+  public func nextRaftTick(of id: ProcessID) -> Tick? {
+    guard lives.indices.contains(id), lives[id].role == .etcd, lives[id].isRunning else {
+      return nil
+    }
+    var found: Tick?
+    wheel.walk { tick, _, delivery in
+      if case .timer = delivery.payload, ProcessID(delivery.target) == id,
+        delivery.isFor(lives[id].incarnation)
+      {
+        found = tick
+      }
+      return found == nil
+    }
+    return found
+  }
+
   /// The messages under way, the soonest first; those that arrive later than `horizon` are left out.
   public func messagesInFlight(
     limit: Int = 500, through horizon: Tick = .distantFuture
@@ -254,7 +271,8 @@ extension World {
   private func purpose(of raw: UInt64, for id: ProcessID) -> Deadline? {
     let index = processes[id].index
     switch processes[id].role {
-    case .etcd: return Deadline(.poll, "Raft tick of 100ms", isRoutine: true)
+    case .etcd:
+      return Deadline(.poll, "Raft tick of \(RaftTiming(spec).heartbeat.brief)", isRoutine: true)
     case .apiServer: return apiServers[index].purpose(of: APIServer.TimerID(rawValue: raw))
     case .scheduler: return schedulers[index].purpose(of: timerID(raw))
     case .controllerManager: return controllerManagers[index].purpose(of: timerID(raw))

@@ -39,6 +39,7 @@ extension ScenarioReading {
           spec.flags.append(known)
         }
       }
+      if let words = RaftTiming(spec).problem { throw problem(flags["etcd"] ?? flags, words) }
     }
     return spec
   }

@@ -70,7 +70,8 @@ struct ClusterOptions: ParsableArguments {
     }
   }
 
-  /// `spec` with what was said on the command line in place of what it says.
+  /// `spec` with what was said on the command line in place of what it says. Ends the program
+  /// where the flags of both don't go together.
   func applied(to spec: ClusterSpec) -> ClusterSpec {
     var result = spec
     let topology = etcd.flatMap(ClusterSpec.EtcdTopology.init(rawValue:)) ?? spec.etcd
@@ -86,6 +87,7 @@ struct ClusterOptions: ParsableArguments {
     }
     if let seed { result.seed = seed }
     result.flags += flags.compactMap { ClusterSpec.ComponentFlag($0) }
+    if let problem = RaftTiming(result).problem { Failure.badInput("etcd: \(problem)") }
     return result
   }
 }

@@ -121,6 +121,9 @@ struct BadInputTests {
     (["--flag", "quota"], "COMPONENT.NAME=VALUE"), (["--flag", "etcdd.x=1"], "no component"),
     (["--flag", "etcd.quota-backend-byts=1"], "quota-backend-bytes"),
     (["--flag", "kube-apiserver.event-ttl=soon"], "a duration"),
+    (["--flag", "etcd.heartbeat-interval=250"], "at least as 5 times"),
+    (["--flag", "etcd.heartbeat-interval=0"], "milliseconds"),
+    (["--flag", "etcd.election-timeout=60000"], "too long"),
     (["--flag", "kubelet.nonsense=1"], "kubelet has no flag"),
   ])
   func option(_ arguments: [String], _ name: String) throws {
