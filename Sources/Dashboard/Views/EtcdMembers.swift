@@ -12,7 +12,8 @@ struct EtcdMembers {
 
   /// What a row of the columns shows; the last ones go first where there is little room.
   private enum Line: CaseIterable {
-    case name, role, follows, term, committed, progress, timer, arriving, vote, applied, data
+    case name, role, follows, term, committed, progress, timer, heartbeat, arriving, vote, applied,
+      data
 
     var label: String {
       switch self {
@@ -23,6 +24,7 @@ struct EtcdMembers {
       case .follows: "follows"
       case .progress: "tracked"
       case .timer: "timer"
+      case .heartbeat: "heartbeat"
       case .arriving: "arriving"
       case .vote: "vote"
       case .applied: "applied"
@@ -34,7 +36,7 @@ struct EtcdMembers {
   /// Rows the columns take.
   static let rows = Line.allCases.count
   /// Rows they need.
-  static let fewestRows = 8
+  static let fewestRows = 9
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let world = canvas.state.timeline.world
@@ -116,6 +118,7 @@ struct EtcdMembers {
         ], in: rect)
     case .progress: renderProgress(view, leader, &canvas, rect)
     case .timer: renderTimer(view, &canvas, rect)
+    case .heartbeat: renderHeartbeat(member, view, &canvas, rect)
     case .arriving: renderFlights(member.process, flights, &canvas, rect)
     case .data:
       let (used, all) = (bytesText(Int64(view.dbSizeInUse)), bytesText(Int64(view.dbSize)))
@@ -158,10 +161,12 @@ struct EtcdMembers {
   /// Until an election, or until a leader's next look at its quorum.
   private func renderTimer(_ view: EtcdView, _ canvas: inout Canvas, _ rect: Rect) {
     let isLeader = view.role == .leader
-    let total = isLeader ? canvas.electionTicks : max(view.randomizedElectionTimeout, 1)
+    let timing = RaftTiming(canvas.state.timeline.world.spec)
+    let total = isLeader ? timing.electionTicks : max(view.randomizedElectionTimeout, 1)
     let left = max(total - view.electionElapsed, 0)
     let text = isLeader ? "quorum" : "election"
-    let seconds = "\(left / 10).\(left % 10)s"
+    let tenths = (timing.heartbeat * left).microseconds / 100_000
+    let seconds = "\(tenths / 10).\(tenths % 10)s"
     let words = rect.width >= 20 ? " \(seconds) \(text)" : " \(seconds)"
     guard rect.width >= words.count + 4 else { return canvas.line(seconds, .dim, in: rect) }
     let (bar, rest) = rect.cut(left: min(rect.width - words.count - 1, 12))
@@ -170,6 +175,27 @@ struct EtcdMembers {
       style: canvas.theme[isLeader ? .ok : left * 4 < total ? .error : .info],
       trackStyle: canvas.theme[.barTrack], thin: true)
     canvas.line(words, .dim, in: rest)
+  }
+
+  /// Until a leader's next heartbeats, where time is slow enough for the bar to be followed.
+  private func renderHeartbeat(
+    _ member: Observation.Member, _ view: EtcdView, _ canvas: inout Canvas, _ rect: Rect
+  ) {
+    guard view.role == .leader, member.state == .running else {
+      return canvas.line("-", .dim, in: rect)
+    }
+    let state = canvas.state
+    let interval = RaftTiming(state.timeline.world.spec).heartbeat
+    let isSlow = !state.isRunning || state.slowMotion != nil || state.speed.step < Speed.real.step
+    guard isSlow, let due = state.timeline.world.nextRaftTick(of: member.process) else {
+      return canvas.line("each \(interval.brief)", .dim, in: rect)
+    }
+    let left = due - state.timeline.now
+    let (bar, rest) = rect.cut(left: min(max(rect.width - 13, 3), 12))
+    canvas.frame.buffer.bar(
+      bar, value: Int(left.microseconds), of: Int(interval.microseconds), glyphs: canvas.glyphs,
+      style: canvas.theme[.ok], trackStyle: canvas.theme[.barTrack], thin: true)
+    canvas.line(" " + left.brief, .dim, in: rest)
   }
 
   /// The messages of other members that are about to arrive.
@@ -181,9 +207,4 @@ struct EtcdMembers {
     let more = mine.count > 1 ? " +\(mine.count - 1)" : ""
     canvas.line("\(canvas.glyphs.arrow) \(first.words)\(more)", .changed, in: rect)
   }
-}
-
-extension Canvas {
-  /// Ticks of 100 ms between two looks of a leader at its quorum.
-  var electionTicks: Int { state.timeline.world.etcdConfig(at: 0)?.electionTicks ?? 10 }
 }
