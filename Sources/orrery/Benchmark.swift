@@ -17,7 +17,7 @@ struct Benchmark: Sendable {
 
   static let all =
     [kernel] + raftFamily + mvccFamily + [etcdElection]
-    + [cluster, firstFrame, frame8, frame1000, views8, viewsLate, views1000]
+    + [cluster, firstFrame, frame8, frame1000, views10, viewsLate, views1000]
     + [converge100, converge1000]
     + [timelineSmall, timeline]
     + doors

@@ -24,7 +24,7 @@ extension Benchmark {
   static let frame8 = frame("frame-200x60", workers: 5)
   static let frame1000 = frame("frame-200x60-1000-nodes", workers: 1000)
 
-  static let views8 = views("views-200x60", workers: 5)
+  static let views10 = views("views-200x60", workers: 7)
   static let viewsLate = views("views-200x60-after-5-hours", workers: 5, seconds: 5 * 3600)
   static let views1000 = views("views-200x60-1000-nodes", workers: 1000)
   static let views5000 = Benchmark(name: "views-200x60-5000-nodes") {
