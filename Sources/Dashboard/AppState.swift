@@ -264,10 +264,12 @@ extension AppState {
         cursors[pane.rawValue] = cursor
         cursor.id = row(pane, cursor.index)
       }
-      let visible = geometry.rows[pane] ?? 8
-      let fitted = ListCursor(selected: cursor.index, offset: cursor.offset)
-        .fitted(count: count, visible: visible)
-      cursor.offset = fitted.offset
+      // A list that was not in the last picture keeps its place until its height is known.
+      if let visible = geometry.rows[pane] {
+        let fitted = ListCursor(selected: cursor.index, offset: cursor.offset)
+          .fitted(count: count, visible: visible)
+        cursor.offset = fitted.offset
+      }
       cursors[pane.rawValue] = cursor
     }
   }

@@ -8,6 +8,18 @@ import Testing
 
 /// Small things that are only noticed where they are wrong.
 @Suite struct MannerTests {
+  @Test("a list is where it was left after a look at another view")
+  func listKeepsItsPlace() {
+    var desk = Desk(width: 120, height: 40)
+    desk.command("scale deployment web --replicas 60")
+    desk.press("esc")
+    desk.command("goto 1m")
+    desk.press("4" + String(repeating: " j", count: 15))
+    let before = desk.text
+    desk.press("5 4")
+    #expect(desk.text == before)
+  }
+
   @Test("Esc and a key that come at once are two keys")
   func escapeInOneRead() {
     var desk = Desk()
