@@ -50,7 +50,7 @@ import Testing
 struct Monkey {
   private var dice: RandomTests.Dice
   private var desk: Desk
-  private let terminal = NoTerminal()
+  private let terminal = IdleTerminal(from: 0, seconds: 0)
   private let folder: URL
   private let keys: [Key]
   private let seed: UInt64
@@ -276,14 +276,4 @@ struct Monkey {
     #expect(desk.state.wish == .quit)
     #expect(desk.loop.finish() == nil)
   }
-}
-
-/// A terminal that takes what it is given.
-private final class NoTerminal: DashboardTerminal {
-  var size: (width: Int, height: Int) { (80, 24) }
-  func nextEvent(timeoutMilliseconds: Int) -> Key? { nil }
-  func present(_: CellBuffer, cursor: Point?) {}
-  func copy(_: String) {}
-  func suspend() {}
-  func run(_: [String]) -> Int32? { nil }
 }

@@ -66,12 +66,7 @@ struct NodesPane {
 
   /// The sign and the colour of a node's `health`.
   static func mark(_ node: Observation.Node, _ glyphs: Glyphs) -> (String, Role) {
-    switch node.health {
-    case .error: (glyphs.error, .error)
-    case .pending: (glyphs.pending, .pending)
-    case .warn: (glyphs.warn, .warn)
-    default: (glyphs.ok, .ok)
-    }
+    (PodsPane.glyph(node.health, glyphs), node.health)
   }
 }
 

@@ -1,0 +1,31 @@
+import Dashboard
+import TerminalCore
+
+/// Nobody types, until the time is up.
+final class IdleTerminal: DashboardTerminal {
+  private(set) var now: UInt64
+  private(set) var pictures = 0
+  private let end: UInt64
+
+  init(from start: UInt64, seconds: UInt64) {
+    now = start
+    end = start + seconds * 1_000_000
+  }
+
+  var size: (width: Int, height: Int) { (80, 24) }
+
+  func nextEvent(timeoutMilliseconds: Int) -> Key? {
+    guard now < end, timeoutMilliseconds >= 0 else { return .ctrl("c") }
+    now += UInt64(timeoutMilliseconds) * 1000 + 10
+    return nil
+  }
+
+  func present(_: CellBuffer, cursor: Point?) {
+    pictures += 1
+    now += 1000
+  }
+
+  func copy(_: String) {}
+  func suspend() {}
+  func run(_: [String]) -> Int32? { nil }
+}
