@@ -3,11 +3,14 @@ import Engine
 
 /// Time: how the world moves on between two frames.
 extension AppState {
+  /// Real microseconds between two turns that count at most: more is a stop of the program.
+  static let longestGap: UInt64 = 250_000
+
   /// Lets virtual time pass for what of real time has passed, as long as `hasTime` says so.
   ///
   /// - Parameter now: real microseconds.
   public mutating func advance(now: UInt64, hasTime: () -> Bool) {
-    let elapsed = realNow == 0 ? 0 : min(now - min(realNow, now), 250_000)
+    let elapsed = realNow == 0 ? 0 : min(now - min(realNow, now), Self.longestGap)
     realNow = max(now, 1)
     if let notice, isBusy, now > notice.since + 10_000_000 { self.notice = nil }
     let before = timeline.now

@@ -48,8 +48,8 @@ public struct DashboardLoop {
   /// Real milliseconds between two looks while somebody outside waits for an answer.
   static let visitTime = 2
   /// Real microseconds that a running world waits for its turn at most, however seldom pictures are
-  /// drawn: `AppState.advance` takes a long gap for a stop of the program and does not make up for it.
-  private static let longestWait: UInt64 = 125_000
+  /// drawn: the other half is for the turn itself.
+  private static let longestWait = AppState.longestGap / 2
   /// Real microseconds between two frames: 30 a second, or fewer for a slow link.
   public var frameTime: UInt64 = 33_000
 

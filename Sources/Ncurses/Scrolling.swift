@@ -6,7 +6,8 @@ import TerminalCore
 
 extension CellBuffer {
   /// A cell that is sent alone, with its place and its colour, takes about as many bytes as so many
-  /// cells of a row that is sent whole.
+  /// cells of a row that is sent whole. An estimate from etcd's log at 200x60: 22 bytes for 4 cells
+  /// changed in place, some 300 for a row of 200.
   private static let costOfLoneCell = 4
 
   /// Whether it takes fewer bytes to let the terminal move rows of `old` than to change them in place.
