@@ -166,6 +166,9 @@ public struct AppState: Sendable {
     isRunning || isBooting || pursuit != nil || (command?.isAwaited ?? false)
   }
 
+  /// Whether time stands or is slowed, so that the eye can follow what takes milliseconds.
+  var isSlow: Bool { !isRunning || slowMotion != nil || speed.step < Speed.real.step }
+
   /// Whether it wants all the time it can get.
   public var isHurried: Bool { isBooting || pursuit != nil || (isRunning && fellShort) }
 

@@ -119,7 +119,7 @@ extension AppState {
       case "columns" where screen != .pods: continue
       case "deliver", "hold", "drop":
         // At speed one is gone before it is seen, and the line would flicker.
-        guard let message = selectedMessage, !isRunning || message.kind == .held else { continue }
+        guard let message = selectedMessage, isSlow || message.kind == .held else { continue }
         priority = 6
       case "back":
         guard context != .main || isZoomed else { continue }

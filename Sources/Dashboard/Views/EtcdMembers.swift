@@ -186,8 +186,7 @@ struct EtcdMembers {
     }
     let state = canvas.state
     let interval = RaftTiming(state.timeline.world.spec).heartbeat
-    let isSlow = !state.isRunning || state.slowMotion != nil || state.speed.step < Speed.real.step
-    guard isSlow, let due = state.timeline.world.nextRaftTick(of: member.process) else {
+    guard state.isSlow, let due = state.timeline.world.nextRaftTick(of: member.process) else {
       return canvas.line("each \(interval.brief)", .dim, in: rect)
     }
     let left = due - state.timeline.now
