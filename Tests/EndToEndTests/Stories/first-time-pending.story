@@ -1,0 +1,26 @@
+# The first session where no other worker has room: the lost pods' successors stay Pending.
+run --workers 1 --paused
+see Try: select worker-1 and press f
+press f
+see worker-1 loses power
+press :
+type goto 8m
+press enter
+see 0:08:00.0
+press esc
+see is Pending: select it (4) and press w
+press 4 /
+type Pending
+press enter w
+see Why?
+see untolerated taint
+press esc [
+see PAST | no faults
+press :
+type drain worker-1
+press enter
+see node/worker-1 drained
+press esc B
+see Compare with what is shown
+press end up enter
+see What differs
