@@ -47,11 +47,11 @@ struct BeliefsScreen {
       Column(" ", width: 1, priority: 10),
       Column("WHO", width: 24, weight: 1, priority: 9),
       Column("BY", width: 8, priority: 4),
-      Column("TAKES IT FOR", width: 22, weight: 4, priority: 8),
+      Column("TAKES IT FOR", width: 21, weight: 4, priority: 8),
       Column("REVISION", width: 8, alignment: .right, priority: 7),
       Column("SEEN TO", width: 7, alignment: .right, priority: 3),
       Column("HEARD", width: 6, alignment: .right, priority: 5),
-      Column("DIFFERS", width: 8, alignment: .right, priority: 6),
+      Column("DIFFERS", width: 9, alignment: .right, priority: 6),
     ]
     canvas.table(.beliefs, columns, in: rect, placeholder: "nobody watches it") {
       [rows = beliefs.rows] row, column in
@@ -75,7 +75,7 @@ struct BeliefsScreen {
       case 6: return .text(belief.silence?.humanDuration ?? "", theme[.dim])
       default:
         let count = belief.differences.count
-        return .text(count > 0 ? "\(count) fields" : "", theme[.warn])
+        return .text(count > 0 ? counted(count, "field") : "", theme[.warn])
       }
     }
   }
