@@ -1,14 +1,17 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// Every target of ours is compiled as Swift 6 and without warnings.
-let strict: [SwiftSetting] = [.treatAllWarnings(as: .error), .swiftLanguageMode(.v6)]
+/// `.ci/run` sets `ORRERY_STRICT`. Without it, a newer compiler's warning does not stop a build.
+let warnings: [SwiftSetting] =
+  Context.environment["ORRERY_STRICT"] == nil ? [] : [.treatAllWarnings(as: .error)]
+
+/// Debug builds serve the edit-test loop, so they have the planted bugs without the trait.
+let strict: [SwiftSetting] =
+  [.swiftLanguageMode(.v6), .define("PlantedBugs", .when(configuration: .debug))] + warnings
 
 /// A target of the engine or the display; `dependencies` are layers below it only.
-func module(
-  _ name: String, _ dependencies: [Target.Dependency] = [], settings: [SwiftSetting] = []
-) -> Target {
-  .target(name: name, dependencies: dependencies, swiftSettings: strict + settings)
+func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
+  .target(name: name, dependencies: dependencies, swiftSettings: strict)
 }
 
 /// The tests of the target `name`.
@@ -43,7 +46,8 @@ let package = Package(
   name: "orrery",
   products: [.executable(name: "orrery", targets: ["orrery"])],
   traits: [
-    .trait(name: "Doors", description: "Doors for real clients: etcd's gRPC API.")
+    .trait(name: "Doors", description: "Gateways for real clients: etcd's gRPC API."),
+    .trait(name: "PlantedBugs", description: "For tests: bugs that prove the invariants."),
   ],
   dependencies: [
     .package(url: "https://github.com/jpsim/Yams", from: "6.2.2"),
@@ -67,18 +71,7 @@ let package = Package(
     module("SimulationKernel", ["Basics", "PersistentCollections"]),
     module("Raft", ["Basics", "PersistentCollections"]),
     module("MVCC", ["Basics", "PersistentCollections"]),
-    // Validation hands paths down as closures: a copy of each check for each caller's closure
-    // makes this module 155 s of CPU to compile instead of 106 (Swift 6.3, -O), and gains nothing
-    // that runs often.
-    module(
-      "KubeAPI", ["Basics", "PersistentCollections"],
-      settings: [
-        .unsafeFlags(
-          [
-            "-Xllvm", "-sil-disable-pass=closure-specialize",
-            "-Xllvm", "-sil-disable-pass=capture-prop",
-          ], .when(configuration: .release))
-      ]),
+    module("KubeAPI", ["Basics", "PersistentCollections"]),
     module("Widgets", ["TerminalCore"]),
     // Layer 2: what components are made with
     module("Etcd", ["Basics", "Bolt", "PersistentCollections", "Raft", "MVCC"]),
@@ -177,3 +170,25 @@ let package = Package(
     tests("EndToEnd", ["Ncurses", "TerminalCore"], exclude: ["Stories"]),
   ]
 )
+
+// `swift test --filter` still builds every target. `ORRERY_TESTS=Controllers,Kubelet swift test`
+// keeps only those test targets and what they depend on.
+if let selection: String = Context.environment["ORRERY_TESTS"] {
+  var needed: Set<String> = []
+  var pending: [String] = selection.split(separator: ",").map { $0 + "Tests" }
+  // These suites start the binary.
+  if pending.contains("EndToEndTests") || pending.contains("GatewayTests") {
+    pending.append("orrery")
+  }
+  while let name: String = pending.popLast() {
+    guard needed.insert(name).inserted else { continue }
+    for dependency in package.targets.first(where: { $0.name == name })?.dependencies ?? [] {
+      switch dependency {
+      case .byNameItem(let name, _), .targetItem(let name, _): pending.append(name)
+      default: break
+      }
+    }
+  }
+  package.targets.removeAll { !needed.contains($0.name) }
+  package.products.removeAll { !needed.contains($0.name) }
+}
