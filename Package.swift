@@ -120,11 +120,18 @@ let package = Package(
         "Widgets", "Themes", "APIServer", "MVCC", "Raft", "Etcd", "ControllerRuntime",
         "KubeScheduler", "KubeProxy", "PersistentCollections",
       ]),
+    module(
+      "Benchmarks",
+      [
+        "Basics", "KubeAPI", "Engine", "Kubectl", "SimulationKernel", "Raft", "MVCC",
+        "TerminalCore", "Dashboard", "Ncurses",
+        .target(name: "Gateway", condition: .when(traits: ["Doors"])),
+      ]),
     .executableTarget(
       name: "orrery",
       dependencies: [
         "Basics", "KubeAPI", "Engine", "Manifests", "Kubectl", "Scenarios", "TerminalCore",
-        "Widgets", "Themes", "Dashboard", "Ncurses", "SimulationKernel", "Raft", "MVCC",
+        "Widgets", "Themes", "Dashboard", "Ncurses", "Benchmarks",
         arguments,
         .target(name: "Gateway", condition: .when(traits: ["Doors"])),
       ],

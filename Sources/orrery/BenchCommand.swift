@@ -1,4 +1,5 @@
 import ArgumentParser
+import Benchmarks
 
 /// `orrery bench`: one JSON line a benchmark.
 struct BenchCommand: ParsableCommand {

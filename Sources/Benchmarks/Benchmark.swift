@@ -6,23 +6,23 @@ import Kubectl
 import SimulationKernel
 
 /// A benchmark: a name, and a run that says what work was done and what it took.
-struct Benchmark: Sendable {
-  let name: String
-  let run: @Sendable () -> Figures
+package struct Benchmark: Sendable {
+  package let name: String
+  package let run: @Sendable () -> Figures
 
-  struct Figures: Sendable {
+  package struct Figures: Sendable {
     var fields: JSONObject
-    var text: String { JSONValue.object(fields).text() }
+    package var text: String { JSONValue.object(fields).text() }
   }
 
-  static let all =
+  package static let all =
     [kernel] + raftFamily + mvccFamily + [etcdElection]
     + [cluster, firstFrame, frame8, frame1000, views10, viewsLate, views1000]
     + [converge100, converge1000]
     + [timelineSmall, timeline]
     + doors
   /// Run only when named.
-  static let onRequest = [converge1000Defaults, views5000]
+  package static let onRequest = [converge1000Defaults, views5000]
 
   #if Doors
     private static let doors = [etcdDoorPuts, etcdDoorPuts3]
