@@ -9,10 +9,6 @@ import Scenarios
 import TerminalCore
 import Themes
 
-#if Doors
-  import Gateway
-#endif
-
 /// `orrery [MANIFEST… | SCENARIO]`: the dashboard.
 struct DashboardCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -46,15 +42,15 @@ struct DashboardCommand: ParsableCommand {
   @Option(help: "Write the session as an asciicast.") var cast: String?
   @Option(help: "The configuration. Default: $XDG_CONFIG_HOME/orrery/config.yaml.")
   var config: String?
-  @Flag(help: "Open the doors for etcd's clients, as `orrery serve` does.") var serve = false
-  @OptionGroup var doors: DoorOptions
+  @Flag(help: "Serve etcd's gRPC API, as `orrery serve` does.") var serve = false
+  @OptionGroup var gateway: GatewayOptions
 
   mutating func run() throws {
     // Everything is checked before the terminal is touched.
     let user = UserFiles(configurationPath: config)
     let options = options(user)
     var visitor: (any DashboardVisitor)?
-    if serve { visitor = doors.open(for: options.spec) }
+    if serve { visitor = gateway.open(for: options.spec) }
     if plain {
       var narration = PlainSession(options, for: plainSpan, record: record)
       return narration.run()
@@ -152,22 +148,3 @@ extension Speed {
 }
 
 extension Terminal: DashboardTerminal {}
-
-#if Doors
-  extension EtcdDesk: DashboardVisitor {}
-
-  extension DoorOptions {
-    /// Opens the doors to the members of `spec`, and has the dashboard's loop wake for what comes.
-    fileprivate func open(for spec: ClusterSpec) -> any DashboardVisitor {
-      let members = spec.etcdMachines.map(\.name)
-      let mailbox = Mailbox()
-      _ = Self.open(members, at: listening, mailbox)
-      mailbox.onPost { Terminal.wake() }
-      return EtcdDesk(members: members, mailbox: mailbox)
-    }
-  }
-#else
-  extension DoorOptions {
-    fileprivate func open(for _: ClusterSpec) -> any DashboardVisitor { Self.notBuilt() }
-  }
-#endif
