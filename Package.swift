@@ -33,6 +33,7 @@ func door(_ product: String, _ package: String) -> Target.Dependency {
 
 let doors: [Target.Dependency] = [
   door("GRPCCore", "grpc-swift-2"),
+  door("GRPCNIOTransportHTTP2Posix", "grpc-swift-nio-transport"),
   door("NIOCore", "swift-nio"),
   door("NIOPosix", "swift-nio"),
   door("NIOHPACK", "swift-nio-http2"),
@@ -54,6 +55,7 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
     // Of the trait Doors alone: neither fetched nor compiled without it.
     .package(url: "https://github.com/grpc/grpc-swift-2", from: "2.4.3"),
+    .package(url: "https://github.com/grpc/grpc-swift-nio-transport", from: "2.9.2"),
     .package(url: "https://github.com/grpc/grpc-swift-protobuf", from: "2.4.1"),
     .package(url: "https://github.com/apple/swift-protobuf", from: "1.39.0", traits: []),
     .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
