@@ -93,6 +93,19 @@ let package = Package(
         "Basics", "PersistentCollections", "SimulationKernel", "Raft", "MVCC", "KubeAPI", "Etcd",
         "ControllerRuntime", "APIServer", "KubeScheduler", "Controllers", "Kubelet", "KubeProxy",
       ]),
+    module(
+      "Inspection",
+      [
+        "APIServer", "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "KubeAPI",
+        "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections", "Raft",
+        "SimulationKernel",
+      ]),
+    module(
+      "Explain",
+      [
+        "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Inspection", "KubeAPI",
+        "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "SimulationKernel",
+      ]),
     // Layer 5: what people bring to a world
     module("Manifests", ["Basics", "KubeAPI", yams]),
     module("Kubectl", ["Basics", "KubeAPI", "Engine", "Manifests"]),
@@ -100,7 +113,8 @@ let package = Package(
     module(
       "Scenarios",
       [
-        "Basics", "Linearizability", "MVCC", "KubeAPI", "Etcd", "Engine", "Manifests", "Kubectl",
+        "Basics", "Linearizability", "MVCC", "KubeAPI", "Etcd", "Engine", "Inspection", "Explain",
+        "Manifests", "Kubectl",
         "Etcdctl", yams,
       ]),
     .target(
@@ -117,7 +131,8 @@ let package = Package(
     module(
       "Dashboard",
       [
-        "Basics", "KubeAPI", "Engine", "Kubectl", "Etcdctl", "Scenarios", "Manifests",
+        "Basics", "KubeAPI", "Engine", "Inspection", "Explain", "Kubectl", "Etcdctl", "Scenarios",
+        "Manifests",
         "TerminalCore",
         "Widgets", "Themes", "APIServer", "MVCC", "Raft", "Etcd", "ControllerRuntime",
         "KubeScheduler", "KubeProxy", "PersistentCollections",
@@ -125,14 +140,16 @@ let package = Package(
     module(
       "Benchmarks",
       [
-        "Basics", "KubeAPI", "Engine", "Kubectl", "SimulationKernel", "Raft", "MVCC",
+        "Basics", "KubeAPI", "Engine", "Inspection", "Explain", "Kubectl", "SimulationKernel",
+        "Raft", "MVCC",
         "TerminalCore", "Dashboard", "Ncurses",
         .target(name: "Gateway", condition: .when(traits: ["Doors"])),
       ]),
     .executableTarget(
       name: "orrery",
       dependencies: [
-        "Basics", "KubeAPI", "Engine", "Manifests", "Kubectl", "Scenarios", "TerminalCore",
+        "Basics", "KubeAPI", "Engine", "Inspection", "Manifests", "Kubectl", "Scenarios",
+        "TerminalCore",
         "Widgets", "Themes", "Dashboard", "Ncurses", "Benchmarks",
         arguments,
         .target(name: "Gateway", condition: .when(traits: ["Doors"])),
@@ -153,14 +170,19 @@ let package = Package(
       "KubeScheduler", ["Basics", "KubeAPI", "ControllerRuntime", "KubeScheduler", "Manifests"]),
     tests("Controllers", ["Basics", "KubeAPI", "ControllerRuntime", "Controllers"]),
     tests("Kubelet", ["Basics", "KubeAPI", "ControllerRuntime", "Kubelet", "KubeProxy"]),
-    tests("Etcdctl", ["Basics", "Engine", "Etcdctl"]),
+    tests("Etcdctl", ["Basics", "Engine", "Inspection", "Etcdctl"]),
     tests("Kubectl", ["Basics", "KubeAPI", "Engine", "Kubectl"]),
     tests(
-      "Engine", ["Basics", "KubeAPI", "MVCC", "Etcd", "Engine", "Manifests", "SimulationKernel"]),
+      "Engine",
+      [
+        "Basics", "KubeAPI", "MVCC", "Etcd", "Engine", "Inspection", "Explain", "Manifests",
+        "SimulationKernel",
+      ]),
     tests(
       "Scenarios",
       [
-        "Basics", "Linearizability", "KubeAPI", "Etcd", "Engine", "Manifests", "Kubectl", "Etcdctl",
+        "Basics", "Linearizability", "KubeAPI", "Etcd", "Engine", "Inspection", "Manifests",
+        "Kubectl", "Etcdctl",
         "Scenarios",
       ],
       exclude: ["Data"]),
@@ -168,7 +190,8 @@ let package = Package(
     tests(
       "Dashboard",
       [
-        "Basics", "KubeAPI", "Kubectl", "Dashboard", "Engine", "Scenarios", "TerminalCore",
+        "Basics", "KubeAPI", "Kubectl", "Dashboard", "Engine", "Inspection", "Explain", "Scenarios",
+        "TerminalCore",
         "Themes",
       ],
       exclude: ["Golden"]),
