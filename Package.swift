@@ -110,12 +110,13 @@ let package = Package(
     module("Manifests", ["Basics", "KubeAPI", yams]),
     module("Kubectl", ["Basics", "KubeAPI", "Engine", "Manifests"]),
     module("Etcdctl", ["Basics", "KubeAPI", "MVCC", "Etcd", "Engine"]),
+    .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
     module(
       "Scenarios",
       [
         "Basics", "Linearizability", "MVCC", "KubeAPI", "Etcd", "Engine", "Inspection", "Explain",
         "Manifests", "Kubectl",
-        "Etcdctl", yams,
+        "Etcdctl", "CZlib", yams,
       ]),
     .target(
       name: "Gateway", dependencies: ["Basics", "MVCC", "Etcd", "Engine"] + doors,
@@ -183,7 +184,7 @@ let package = Package(
       [
         "Basics", "Linearizability", "KubeAPI", "Etcd", "Engine", "Inspection", "Manifests",
         "Kubectl", "Etcdctl",
-        "Scenarios",
+        "MVCC", "Scenarios",
       ],
       exclude: ["Data"]),
     tests("TerminalCore", ["TerminalCore", "Widgets", "Ncurses", "Themes"]),
