@@ -40,6 +40,10 @@ extension KubeletWork {
       return Deadline(
         .relist, pod.map { ObjectReference(.pod, $0.key) },
         "PLEG relists and sees what changed in \(pod?.key.text ?? "its pods")")
+    case Timer.podRelist:
+      guard let pod: PodWorker = workers[timer.payload]?.wrappedValue else { return nil }
+      return Deadline(
+        .relist, ObjectReference(.pod, pod.key), "PLEG relists \(pod.key.text) on demand")
     case Timer.statusBatch: return Deadline(.status, me, "status manager's batch of each 10s")
     case Timer.eventRetry: return events.purposeOfRetry(me)
     case Timer.runtimeCheck:

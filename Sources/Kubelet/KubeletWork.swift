@@ -75,6 +75,7 @@ struct KubeletWork: Sendable {
     static let postStart: UInt8 = 21
     static let references: UInt8 = 22
     static let statusWake: UInt8 = 23
+    static let podRelist: UInt8 = 24
   }
 
   /// What its luck is about: each matter has its own, whatever else happens at that moment.
@@ -228,6 +229,7 @@ struct KubeletWork: Sendable {
     case Timer.statusWake: statusWakeDue(&step)
     case Timer.fastStatus: fastStatusDue(&step)
     case Timer.relist: relistDue(&step)
+    case Timer.podRelist: podRelistDue(timer.payload, &step)
     case Timer.podSync: podSyncDue(timer.payload, &step)
     case Timer.statusBatch: statusBatchDue(&step)
     case Timer.probe: probeDue(timer.payload, &step)

@@ -8,6 +8,7 @@ import KubeAPI
 extension KubeletWork {
   mutating func sync(_ worker: inout PodWorker, _ step: inout Step) {
     worker.needsSync = false
+    worker.wantsRelist = false
     worker.syncDue = nil
     worker.retryAt = nil
     worker.hasError = false
@@ -280,6 +281,7 @@ extension KubeletWork {
     worker.isSandboxReady = true
     worker.sandboxAttempt += 1
     worker.ip = ip
+    worker.wantsRelist = true
     noteChange(&worker, &step)
     continueSync(&worker, &step)
   }
@@ -309,6 +311,7 @@ extension KubeletWork {
   private mutating func startAnswered(
     _ worker: inout PodWorker, _ at: Int, _ result: CRIResponse.Result, _ step: inout Step
   ) {
+    worker.wantsRelist = true
     noteChange(&worker, &step)
     if case .started(let time) = result {
       // It may be gone already: the event of a short life can be faster than this answer.
@@ -358,6 +361,8 @@ extension KubeletWork {
       let span = draws.jitter(wait, by: Ratio(1, 2))
       worker.syncDue = step.now + span
       step.effects.arm(TimerID(tag: Timer.podSync, payload: worker.number), after: span)
+    } else if worker.wantsRelist {
+      requestRelist(of: worker, &step)
     }
     if worker.needsSync { requestSync(&worker, &step) }
   }

@@ -47,6 +47,9 @@ struct PodWorker: Sendable {
   var awaited: UInt64 = 0
   var needsSync = false
   var isInRelist = false
+  /// The current or last sync started something, so it asks PLEG to relist this pod.
+  var wantsRelist: Bool = false
+  /// Nil once the pod cache is known to be newer than the last sync.
   var lastSyncEnd: Tick?
   /// When the worker looks again by itself.
   var syncDue: Tick?

@@ -8,6 +8,8 @@ import KubeAPI
 // would, and a second in which nothing changed costs nothing.
 extension KubeletWork {
   private static let period = Span.seconds(1)
+  /// An estimate for the few runtime calls that inspect one pod.
+  private static let podRelistLatency: Span = .milliseconds(5)
 
   /// The first relist after `tick`. Each kubelet has its own phase, given by when it started.
   private func nextRelist(after tick: Tick) -> Tick {
@@ -42,6 +44,25 @@ extension KubeletWork {
         worker.isInRelist = false
         kubelet.requestSync(&worker, &step)
       }
+    }
+  }
+
+  /// Asks for a relist of one pod after a sync that changed it without an error, so that its status
+  /// does not wait for the periodic relist (`PLEGOnDemandRelist`, on by default in 1.36).
+  func requestRelist(of worker: PodWorker, _ step: inout Step) {
+    step.effects.arm(
+      TimerID(tag: Timer.podRelist, payload: worker.number), after: Self.podRelistLatency)
+  }
+
+  mutating func podRelistDue(_ number: UInt64, _ step: inout Step) {
+    guard runtime.lostAt == nil else { return }
+    update(number, &step) { kubelet, worker, step in
+      // The periodic relist may have served the request already.
+      guard worker.wantsRelist, worker.operation == .none else { return }
+      worker.lastSyncEnd = nil
+      worker.isInRelist = false
+      kubelet.relist.removeAll { $0.number == number }
+      kubelet.requestSync(&worker, &step)
     }
   }
 

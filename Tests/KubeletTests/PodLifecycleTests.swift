@@ -36,6 +36,16 @@ import Testing
     #expect(events[2] == "Created: Container created")
   }
 
+  @Test(arguments: [0, 250, 500, 750])
+  func aStartedContainerIsReportedWithoutWaitingForThePeriodicRelist(phase: Int) throws {
+    let lab = Lab()
+    lab.run(.milliseconds(.init(3000 + phase)))
+    lab.add("web")
+    try #require(lab.run { lab.events("web").contains { $0.hasPrefix("Started") } } != nil)
+    let wait = try #require(lab.run { lab.isReady("web") })
+    #expect(wait <= .milliseconds(100))
+  }
+
   @Test func theSecondPodFindsTheImage() {
     let lab = Lab()
     lab.run(.seconds(3))
