@@ -22,12 +22,37 @@ public struct HostClock: Sendable, Equatable {
   /// a microsecond early would be armed for nothing and wake at once, again and again.
   public func worldSpan(_ span: Span) -> Span {
     if ratePerMillion == 1_000_000 { return span }
-    let scaled = span.microseconds.multipliedFullWidth(by: 1_000_000)
-    let (quotient, rest) = ratePerMillion.dividingFullWidth(scaled)
-    return Span(microseconds: rest > 0 ? quotient + 1 : quotient)
+    let scaled: Int128 = Int128(span.microseconds) * 1_000_000
+    let (quotient, rest): (Int128, Int128) = scaled.quotientAndRemainder(
+      dividingBy: Int128(ratePerMillion))
+    // A long timer on a clock that almost stands still would overflow a tick.
+    let longest: Int128 = Int128(Int64.max / 2)
+    return Span(microseconds: Int64(clamping: min(rest > 0 ? quotient + 1 : quotient, longest)))
   }
 
-  public mutating func setRate(perMillion rate: Int64, at now: Tick) {
+  /// Changes the clock's rate and moves the host's armed timers to match.
+  ///
+  /// This keeps the timer contract: a timer fires when its span has passed on its host's monotonic
+  /// clock, never earlier. A component may therefore ignore a timer that fires before its current
+  /// deadline, because that timer belongs to a deadline that was replaced.
+  public mutating func setRate<Payload>(
+    perMillion rate: Int64, at now: Tick, timers wheel: inout TimingWheel<Payload>,
+    where isHostTimer: (Payload) -> Bool
+  ) {
+    guard rate != ratePerMillion else { return }
+    var armed: [(tick: Tick, order: Int, remaining: Span, payload: Payload)] = []
+    wheel.walk { tick, order, payload in
+      if isHostTimer(payload) {
+        armed.append((tick, order, reading(at: tick) - reading(at: now), payload))
+      }
+      return true
+    }
+    for timer in armed.reversed() { _ = wheel.remove(at: timer.tick, order: timer.order) }
+    setRate(perMillion: rate, at: now)
+    for timer in armed { wheel.schedule(timer.payload, at: now + worldSpan(timer.remaining)) }
+  }
+
+  mutating func setRate(perMillion rate: Int64, at now: Tick) {
     precondition(rate > 0, "a clock must go forward")
     reading = reading(at: now)
     anchor = now

@@ -1,6 +1,7 @@
 import Basics
-import SimulationKernel
 import Testing
+
+@testable import SimulationKernel
 
 @Suite struct DiskTests {
   @Test func whatWasNotSyncedMayBeLostAndNothingElse() {

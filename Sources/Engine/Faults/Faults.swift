@@ -198,7 +198,7 @@ extension World {
       hosts[try hostID(name)].clock.setOffset(span)
     case (.clock(let name), .rate(let rate)):
       guard rate > 0 else { throw FaultProblem(message: "a clock's rate must be above 0") }
-      hosts[try hostID(name)].clock.setRate(perMillion: Int64(rate), at: now)
+      setClockRate(of: try hostID(name), perMillion: Int64(rate))
     case (.clock(let name), .jump(let span)):
       let id = try hostID(name)
       hosts[id].clock.setOffset(hosts[id].clock.offset + span)
@@ -306,7 +306,7 @@ extension World {
     case .clock(let name):
       let id = try hostID(name)
       hosts[id].clock.setOffset(.zero)
-      hosts[id].clock.setRate(perMillion: 1_000_000, at: now)
+      setClockRate(of: id, perMillion: 1_000_000)
     }
     etcdServersReview()
   }
