@@ -109,12 +109,9 @@ struct BackendFileTests {
   }
 
   /// Debian's etcdctl reads the file, and finds in it what we do.
-  @Test func etcdsOwnToolReadsTheFile() throws {
+  @Test(.enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/etcdctl")))
+  func etcdsOwnToolReadsTheFile() throws {
     let tool = "/usr/bin/etcdctl"
-    guard FileManager.default.isExecutableFile(atPath: tool) else {
-      print("skipped: no \(tool) on this machine")
-      return
-    }
     let bytes = BackendFile.snapshot(of: try state(of: try used()))
     let path = FileManager.default.temporaryDirectory
       .appendingPathComponent("orrery-\(UUID().uuidString).db").path

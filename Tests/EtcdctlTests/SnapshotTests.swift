@@ -105,15 +105,12 @@ struct SnapshotTests {
   }
 
   /// A single member of the real etcd, its snapshot, and our reading of it.
-  @Test func aSnapshotOfARealEtcdIsRestored() throws {
+  @Test(
+    .enabled(
+      if: ["/usr/bin/etcd", "/usr/bin/etcdctl"].allSatisfy(FileManager.default.isExecutableFile)))
+  func aSnapshotOfARealEtcdIsRestored() throws {
     let etcd = "/usr/bin/etcd"
     let etcdctl = "/usr/bin/etcdctl"
-    guard FileManager.default.isExecutableFile(atPath: etcd),
-      FileManager.default.isExecutableFile(atPath: etcdctl)
-    else {
-      print("skipped: no etcd on this machine")
-      return
-    }
     let folder = try Folder()
     let port = 20_000 + Int(getpid()) % 20_000
     let server = Process()

@@ -21,11 +21,9 @@ import Testing
     return nil
   }()
 
-  @Test(arguments: ResourceKind.allCases) func columnsAreTheServers(of kind: ResourceKind) throws {
-    guard let facts = Self.facts else {
-      print("skipped: the recorded tables are not at hand")
-      return
-    }
+  @Test(.enabled(if: facts != nil), arguments: ResourceKind.allCases)
+  func columnsAreTheServers(of kind: ResourceKind) throws {
+    let facts = try #require(Self.facts)
     let table = try #require(facts["tables"]?[kind.plural])
     let theirs = (table["columns"]?.arrayValue ?? []).map { column in
       (column["name"]?.stringValue ?? "") + (column["priority"]?.integerValue == 1 ? " (wide)" : "")

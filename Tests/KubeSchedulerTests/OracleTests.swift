@@ -12,11 +12,8 @@ import Testing
     "large", "preemption", "declared-features",
   ]
 
-  @Test(arguments: families) func agrees(with family: String) throws {
-    guard OracleCase.folder != nil else {
-      print("skipped: the recorded decisions are not at hand")
-      return
-    }
+  @Test(.enabled(if: OracleCase.folder != nil), arguments: families)
+  func agrees(with family: String) throws {
     let cases = try OracleCase.load(family)
     #expect(!cases.isEmpty)
     var agreed = 0
