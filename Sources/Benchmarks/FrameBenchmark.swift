@@ -6,21 +6,6 @@ import KubeAPI
 import TerminalCore
 
 extension Benchmark {
-  /// From nothing to the first picture, the terminal itself left out.
-  static let firstFrame = Benchmark(name: "first-frame") {
-    let stopwatch = Stopwatch()
-    var options = AppState.Options()
-    options.manifests = DemoApplication.manifests
-    var loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
-    let frame = loop.draw(width: 200, height: 60)
-    return figures(
-      "first-frame", stopwatch,
-      [
-        ("cells", .integer(Int64(frame.buffer.width * frame.buffer.height))),
-        ("milliseconds", .number(decimal(stopwatch.wallSeconds * 1000))),
-      ])
-  }
-
   static let frame8 = frame("frame-200x60", workers: 5)
   static let frame1000 = frame("frame-200x60-1000-nodes", workers: 1000)
 
@@ -89,11 +74,18 @@ extension Benchmark {
   /// Pictures that `warm` draws.
   private static let warmUp = 900
 
-  /// The dashboard of a cluster with the demo application, some time after its start.
+  /// The dashboard some time after its start: a small cluster runs the demo application, a large
+  /// one ten pods on each worker.
   private static func warm(workers: Int, isPaused: Bool) -> DashboardLoop {
     var options = AppState.Options()
-    options.spec = ClusterSpec(workers: workers)
-    options.manifests = DemoApplication.manifests
+    if workers >= 1000 {
+      let world: World = BigCluster(workers: workers, pods: workers * 10).world()
+      options.spec = world.spec
+      options.world = world
+    } else {
+      options.spec = ClusterSpec(workers: workers)
+      options.manifests = DemoApplication.manifests
+    }
     options.isPaused = isPaused
     var loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
     for number in 1...warmUp { turn(&loop, number) }
