@@ -67,6 +67,7 @@ let package = Package(
     module("Basics"),
     module("PersistentCollections", ["Basics"]),
     module("TerminalCore"),
+    module("FileAccess"),
     module("Linearizability", ["Basics"]),
     // Layer 1: the kernel, and the pure cores
     module("Bolt"),
@@ -107,14 +108,15 @@ let package = Package(
         "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "SimulationKernel",
       ]),
     // Layer 5: what people bring to a world
-    module("Manifests", ["Basics", "KubeAPI", yams]),
-    module("Kubectl", ["Basics", "KubeAPI", "Engine", "Manifests"]),
-    module("Etcdctl", ["Basics", "KubeAPI", "MVCC", "Etcd", "Engine"]),
+    module("Manifests", ["Basics", "FileAccess", "KubeAPI", yams]),
+    module("Kubectl", ["Basics", "FileAccess", "KubeAPI", "Engine", "Manifests"]),
+    module("Etcdctl", ["Basics", "FileAccess", "KubeAPI", "MVCC", "Etcd", "Engine"]),
     .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
     module(
       "Scenarios",
       [
-        "Basics", "Linearizability", "MVCC", "KubeAPI", "Etcd", "Engine", "Inspection", "Explain",
+        "Basics", "FileAccess", "Linearizability", "MVCC", "KubeAPI", "Etcd", "Engine",
+        "Inspection", "Explain",
         "Manifests", "Kubectl",
         "Etcdctl", "CZlib", yams,
       ]),
@@ -132,7 +134,8 @@ let package = Package(
     module(
       "Dashboard",
       [
-        "Basics", "KubeAPI", "Engine", "Inspection", "Explain", "Kubectl", "Etcdctl", "Scenarios",
+        "Basics", "FileAccess", "KubeAPI", "Engine", "Inspection", "Explain", "Kubectl", "Etcdctl",
+        "Scenarios",
         "Manifests",
         "TerminalCore",
         "Widgets", "Themes", "APIServer", "MVCC", "Raft", "Etcd", "ControllerRuntime",
@@ -141,7 +144,8 @@ let package = Package(
     module(
       "Benchmarks",
       [
-        "Basics", "KubeAPI", "Engine", "Inspection", "Explain", "Kubectl", "SimulationKernel",
+        "Basics", "Scenarios", "KubeAPI", "Engine", "Inspection", "Explain", "Kubectl",
+        "SimulationKernel",
         "Raft", "MVCC",
         "TerminalCore", "Dashboard", "Ncurses",
         .target(name: "Gateway", condition: .when(traits: ["Doors"])),
@@ -149,7 +153,8 @@ let package = Package(
     .executableTarget(
       name: "orrery",
       dependencies: [
-        "Basics", "KubeAPI", "Engine", "Inspection", "Manifests", "Kubectl", "Scenarios",
+        "Basics", "FileAccess", "KubeAPI", "Engine", "Inspection", "Manifests", "Kubectl",
+        "Scenarios",
         "TerminalCore",
         "Widgets", "Themes", "Dashboard", "Ncurses", "Benchmarks",
         arguments,
@@ -158,6 +163,7 @@ let package = Package(
       swiftSettings: strict),
     // Tests
     tests("Basics", ["Basics", "PersistentCollections"]),
+    tests("FileAccess", ["FileAccess"]),
     tests("Bolt", ["Basics", "Bolt"]),
     tests("SimulationKernel", ["Basics", "SimulationKernel"]),
     tests("Raft", ["Basics", "Raft"], exclude: ["Scripts"]),
@@ -172,7 +178,7 @@ let package = Package(
     tests("Controllers", ["Basics", "KubeAPI", "ControllerRuntime", "Controllers"]),
     tests("Kubelet", ["Basics", "KubeAPI", "ControllerRuntime", "Kubelet", "KubeProxy"]),
     tests("Etcdctl", ["Basics", "Engine", "Inspection", "Etcdctl"]),
-    tests("Kubectl", ["Basics", "KubeAPI", "Engine", "Kubectl"]),
+    tests("Kubectl", ["Basics", "Scenarios", "KubeAPI", "Engine", "Kubectl"]),
     tests(
       "Engine",
       [
