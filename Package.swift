@@ -74,14 +74,16 @@ let package = Package(
     module("SimulationKernel", ["Basics", "PersistentCollections"]),
     module("Raft", ["Basics", "PersistentCollections"]),
     module("MVCC", ["Basics", "PersistentCollections"]),
-    module("KubeAPI", ["Basics", "PersistentCollections"]),
+    .target(name: "CKubeData", exclude: ["README.md", "data", "extract-schema.py"]),
+    module("KubeAPI", ["Basics", "CKubeData", "PersistentCollections"]),
     module("Widgets", ["TerminalCore"]),
     // Layer 2: what components are made with
     module("Etcd", ["Basics", "Bolt", "PersistentCollections", "Raft", "MVCC"]),
     module("ControllerRuntime", ["Basics", "PersistentCollections", "KubeAPI"]),
+    module("KubeRegistry", ["Basics", "KubeAPI"]),
     // Layer 3: the components
     module(
-      "APIServer", ["Basics", "PersistentCollections", "KubeAPI", "MVCC", "Etcd"]),
+      "APIServer", ["Basics", "PersistentCollections", "KubeAPI", "KubeRegistry", "MVCC", "Etcd"]),
     module(
       "KubeScheduler", ["Basics", "PersistentCollections", "KubeAPI", "ControllerRuntime"]),
     module("Controllers", ["Basics", "PersistentCollections", "KubeAPI", "ControllerRuntime"]),
@@ -98,6 +100,7 @@ let package = Package(
       "Inspection",
       [
         "APIServer", "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "KubeAPI",
+        "KubeRegistry",
         "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections", "Raft",
         "SimulationKernel",
       ]),
@@ -109,7 +112,7 @@ let package = Package(
       ]),
     // Layer 5: what people bring to a world
     module("Manifests", ["Basics", "FileAccess", "KubeAPI", yams]),
-    module("Kubectl", ["Basics", "FileAccess", "KubeAPI", "Engine", "Manifests"]),
+    module("Kubectl", ["Basics", "FileAccess", "KubeAPI", "KubeRegistry", "Engine", "Manifests"]),
     module("Etcdctl", ["Basics", "FileAccess", "KubeAPI", "MVCC", "Etcd", "Engine"]),
     .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
     module(
@@ -170,7 +173,7 @@ let package = Package(
     tests("Linearizability", ["Basics", "Linearizability"]),
     tests("MVCC", ["Basics", "PersistentCollections", "MVCC"]),
     tests("Etcd", ["Basics", "Raft", "MVCC", "Etcd"]),
-    tests("KubeAPI", ["Basics", "KubeAPI", "Manifests"]),
+    tests("KubeAPI", ["Basics", "KubeAPI", "KubeRegistry", "Manifests"]),
     tests("ControllerRuntime", ["Basics", "KubeAPI", "ControllerRuntime"]),
     tests("APIServer", ["Basics", "KubeAPI", "MVCC", "Etcd", "APIServer"]),
     tests(

@@ -1,0 +1,37 @@
+#include "CKubeData.h"
+
+#if defined(__has_embed)
+#pragma clang diagnostic ignored "-Wc23-extensions"
+
+static const char resources[] = {
+#embed "data/resources.json" suffix(, 0)
+};
+static const char essential_types[] = {
+#embed "data/essential-types.txt" suffix(, 0)
+};
+static const char other_types[] = {
+#embed "data/other-types.txt" suffix(, 0)
+};
+static const char enums[] = {
+#embed "data/enums.txt" suffix(, 0)
+};
+
+#else
+
+// Compilers before Clang 19 have no #embed, and do not rebuild this file when the data changes.
+// The assembler finds the files relative to the include folder.
+#define EMBED(name, file)                                                          \
+  __asm__(".data\nkube_" #name ":\n.incbin \"../data/" file "\"\n.byte 0\n.text"); \
+  extern const char name[] __asm__("kube_" #name) __attribute__((visibility("hidden")))
+
+EMBED(resources, "resources.json");
+EMBED(essential_types, "essential-types.txt");
+EMBED(other_types, "other-types.txt");
+EMBED(enums, "enums.txt");
+
+#endif
+
+const char *kube_data_resources(void) { return resources; }
+const char *kube_data_essential_types(void) { return essential_types; }
+const char *kube_data_other_types(void) { return other_types; }
+const char *kube_data_enums(void) { return enums; }

@@ -1,0 +1,10 @@
+#ifndef CKUBEDATA_H
+#define CKUBEDATA_H
+
+// The files of the data folder, as null-terminated strings.
+const char *_Nonnull kube_data_resources(void);
+const char *_Nonnull kube_data_essential_types(void);
+const char *_Nonnull kube_data_other_types(void);
+const char *_Nonnull kube_data_enums(void);
+
+#endif
