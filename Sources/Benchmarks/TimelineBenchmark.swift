@@ -1,5 +1,7 @@
 import Basics
 import Engine
+import Explain
+import Inspection
 import KubeAPI
 
 extension Benchmark {

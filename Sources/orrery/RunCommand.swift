@@ -3,6 +3,7 @@ import Basics
 import Dashboard
 import Engine
 import Foundation
+import Inspection
 import KubeAPI
 import Manifests
 import Scenarios

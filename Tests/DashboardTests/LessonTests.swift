@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import Foundation
+import Inspection
 import TerminalCore
 import Testing
 

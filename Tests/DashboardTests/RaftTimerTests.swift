@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import Testing
 
 @testable import Dashboard

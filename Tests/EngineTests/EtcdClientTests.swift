@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import Etcd
+import Inspection
 import KubeAPI
 import MVCC
 import SimulationKernel

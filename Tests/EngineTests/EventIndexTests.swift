@@ -5,6 +5,7 @@ import MVCC
 import Testing
 
 @testable import Engine
+@testable import Inspection
 
 /// The index kept up with the writes finds what a walk over all Events finds, and so do the names of
 /// what components record.

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Explain
 import KubeAPI
 import Testing
 
@@ -39,7 +40,7 @@ import Testing
     try world.apply(.heal(kubelet))
     world.advance(to: world.now + .seconds(30))
     try world.apply(.fail(Fault(.process(host: "worker-1", name: "containerd"))))
-    let stop = try #require(world.deeds.last).record
+    let stop = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(50))
     let node = ObjectReference(.node, Self.worker)
     let answer = world.why(.field(node, "status.conditions[Ready].status"))

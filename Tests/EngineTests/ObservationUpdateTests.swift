@@ -4,6 +4,7 @@ import MVCC
 import Testing
 
 @testable import Engine
+@testable import Inspection
 
 /// A look brought up to date is the look one would have taken.
 @Suite struct ObservationUpdateTests {

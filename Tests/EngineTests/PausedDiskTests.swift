@@ -23,9 +23,9 @@ struct PausedDiskTests {
     try world.create(yaml: World.web(replicas: 3))
     for _ in 0..<20 {
       // Stop it in the middle of a write, and see in a copy of the world when that would be done.
-      while world.disks[member.index].pendingWrites == 0, world.step() {}
+      while world.etcd.disks[member.index].pendingWrites == 0, world.step() {}
       var copy = world
-      while copy.disks[member.index].pendingWrites > 0, copy.step() {}
+      while copy.etcd.disks[member.index].pendingWrites > 0, copy.step() {}
       let done = copy.now
       let target = Fault.Target.process(host: "master-2", name: "etcd")
       try world.apply(.fail(Fault(target, .pause)))

@@ -1,4 +1,5 @@
 import Basics
+import Inspection
 import KubeAPI
 import Testing
 

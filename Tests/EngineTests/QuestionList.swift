@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import Etcd
+import Explain
 import KubeAPI
 import Testing
 

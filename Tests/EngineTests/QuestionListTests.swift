@@ -1,5 +1,7 @@
 import Basics
 import Engine
+import Explain
+import Inspection
 import KubeAPI
 import Testing
 
@@ -48,7 +50,7 @@ struct QuestionListTests {
       guard let waiter = whyNot.waiter else { return }
       if let deed = waiter.suppressor {
         #expect(world.trace[deed.record]?.record.note.kind == .input, comment)
-        #expect(world.deed(of: deed.record) != nil, comment)
+        #expect(world.recordedInput(of: deed.record) != nil, comment)
       }
       if let due = waiter.earliest { #expect(due >= world.now, comment) }
       if let item = waiter.item {

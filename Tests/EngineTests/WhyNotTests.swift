@@ -1,6 +1,8 @@
 import Basics
 import Engine
 import Etcd
+import Explain
+import Inspection
 import KubeAPI
 import Testing
 
@@ -101,8 +103,9 @@ struct WhyNotTests {
     #expect(writes.requirements.contains { $0.words.hasSuffix("; slow: master-1") })
     let etcd = try #require(
       world.host(named: "master-1").flatMap { world.process(.etcd, on: $0.id) })
-    #expect(world.harm(to: etcd.id).map(\.fault) == [Fault(.disk("master-1"))])
-    #expect(world.harm(to: etcd.id)[0].effect.contains("the other 2 of 3 members are a majority"))
+    #expect(world.faultImpacts(to: etcd.id).map(\.fault) == [Fault(.disk("master-1"))])
+    #expect(
+      world.faultImpacts(to: etcd.id)[0].effect.contains("the other 2 of 3 members are a majority"))
     try world.apply(.fail(Fault(.disk("master-2"))))
     try world.apply(.fail(Fault(.host("worker-2"))))
     let answer = world.whyNot(.committed)
@@ -111,7 +114,7 @@ struct WhyNotTests {
     #expect(
       answer.waiter?.suppressor?.text(in: world)
         == "FAULT the disk of master-2: fsync takes 500ms more")
-    #expect(world.harm(to: etcd.id)[0].effect.contains("no majority"))
+    #expect(world.faultImpacts(to: etcd.id)[0].effect.contains("no majority"))
   }
 
   /// What it knew of its backends outlives it. A master's own components don't need it: they lead on.
@@ -121,7 +124,7 @@ struct WhyNotTests {
   func withoutTheLoadBalancerOnlyMastersWrite(_ fault: Fault) throws {
     var world = try World.booted(seed: 31)
     try world.apply(.fail(fault))
-    let deed = try #require(world.deeds.last).record
+    let deed = try #require(world.recordedInputs.last).record
     let writes = world.whyNot(.committed)
     #expect(writes.unmet?.words == "an API server runs and the load balancer sends to it")
     #expect(writes.waiter?.suppressor?.record == deed)
@@ -147,7 +150,7 @@ struct WhyNotTests {
   func aNodeIsSilentWhereverTheCauseIs(_ fault: Fault) throws {
     var world = try World.booted(seed: 31)
     try world.apply(.fail(fault))
-    let deed = try #require(world.deeds.last).text(in: world)
+    let deed = try #require(world.recordedInputs.last).text(in: world)
     let isSilent = world.advance(to: world.now + .seconds(45), every: .seconds(1)) {
       $0.silentProcess(ofNode: "worker-1") != nil
     }
@@ -214,7 +217,7 @@ struct WhyNotTests {
     var world = try Booted.shop()
     let old = try #require(WhyTests.pods(world).first { $0.spec.nodeName == "worker-2" })
     try world.apply(.fail(Fault(.process(host: "worker-2", name: "containerd"), effect)))
-    let struck = try #require(world.deeds.last).record
+    let struck = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(3))
     #expect(world.whyNot(.running(old.key)).unmet == nil, "containers run on")
     let node = world.whyNot(.markedNotReady("worker-2"))

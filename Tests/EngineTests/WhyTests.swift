@@ -1,5 +1,7 @@
 import Basics
 import Engine
+import Explain
+import Inspection
 import KubeAPI
 import Testing
 
@@ -69,11 +71,11 @@ struct WhyTests {
   /// What was called off when the node came back leaves nothing to the eviction that follows.
   @Test func anEvictionIsExplainedByTheLossBeforeIt() throws {
     var world = try Self.killed(after: .seconds(70))
-    let first = try #require(world.deeds.last).record
+    let first = try #require(world.recordedInputs.last).record
     try world.apply(.heal(.host("worker-2")))
     world.advance(to: world.now + .minutes(1))
     try world.apply(.fail(Fault(.host("worker-2"))))
-    let second = try #require(world.deeds.last).record
+    let second = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(360))
     let leaving = Self.pods(world).filter {
       $0.spec.nodeName == "worker-2" && $0.metadata.deletionTimestamp != nil
@@ -118,7 +120,7 @@ struct WhyTests {
     world.advance(to: world.now + .seconds(30))
     let runtime = Fault(.process(host: "worker-2", name: "containerd"), effect)
     try world.apply(.fail(runtime))
-    let loss = try #require(world.deeds.last).record
+    let loss = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(50))
     let ready = WhySubject.field(Self.node("worker-2"), "status.conditions[Ready].status")
     let answer = world.why(ready)
@@ -128,7 +130,7 @@ struct WhyTests {
 
     // So does its return, once it is repaired.
     try world.apply(.heal(runtime.target))
-    let repair = try #require(world.deeds.last).record
+    let repair = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(20))
     let back = world.why(ready)
     try Self.check(back, in: world)
@@ -151,7 +153,7 @@ struct WhyTests {
     let verdict = try #require(answer.steps.first { $0.basis?.absence != nil })
     #expect(verdict.words.contains("no newer heartbeat for 50s"))
     #expect(verdict.words.contains("its leases come with a renewTime 9m"))
-    let clock = try #require(world.deeds.last)
+    let clock = try #require(world.recordedInputs.last)
     #expect(answer.roots == [clock.record])
   }
 
@@ -298,7 +300,8 @@ struct WhyTests {
     #expect(checked.verdict == .yes)
     #expect(checked.actual == "Unknown" && checked.without == "True")
     // The label had nothing to do with it.
-    let label = try #require(timeline.world.deeds.first { !$0.isFault && $0.at > timeline.start })
+    let label = try #require(
+      timeline.world.recordedInputs.first { !$0.isFault && $0.at > timeline.start })
     let other = try #require(timeline.butFor(label.record, of: subject))
     #expect(other.verdict == .no)
     #expect(timeline.butFor(answer.steps[0].record, of: subject) == nil, "no deed")
@@ -322,7 +325,7 @@ struct WhyTests {
     var timeline = Timeline(try World.booted(seed: seed), interval: .seconds(20))
     timeline.advance(to: timeline.now + .seconds(3))
     try timeline.apply(.fail(Fault(.host("worker-2"))))
-    let fault = try #require(timeline.world.deeds.last).record
+    let fault = try #require(timeline.world.recordedInputs.last).record
     let node = Self.node("worker-2")
     let deadline = timeline.now + .seconds(70)
     while timeline.world.object(.node, node.key)?.node?.status.conditions.isTrue("Ready") == true {
@@ -366,7 +369,7 @@ struct WhyTests {
     try Self.check(answer, in: world)
     #expect(answer.question.hasSuffix("= True?"))
     #expect(!answer.steps.contains { $0.basis?.absence != nil })
-    #expect(answer.steps.last?.deed == nil, "nobody did anything: the node started")
+    #expect(answer.steps.last?.recordedInput == nil, "nobody did anything: the node started")
   }
 
   @Test func aRestartLeadsToTheExitOfTheContainer() throws {
@@ -393,10 +396,10 @@ struct WhyTests {
   @Test func theFirstThatSilencedAKubeletIsToBlame() throws {
     var world = try World.booted(seed: 31)
     try world.apply(.fail(Fault(.process(host: "worker-2", name: "kubelet"))))
-    let stop = try #require(world.deeds.last).record
+    let stop = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(15))
     try world.apply(.fail(Fault(.host("worker-2"))))
-    let loss = try #require(world.deeds.last).record
+    let loss = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(70))
     let answer = world.why(.field(Self.node("worker-2"), "status.conditions[Ready].status"))
     try Self.check(answer, in: world)
@@ -412,7 +415,7 @@ struct WhyTests {
     let masters: [String] = ["master-1", "master-2", "master-3"]
     let hosts = masters.filter { $0 != manager }
     try world.apply(.fail(Fault(.process(host: hosts[0], name: "etcd"))))
-    let stop = try #require(world.deeds.last).record
+    let stop = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(20))
     try world.apply(.fail(Fault(.process(host: hosts[1], name: "kube-apiserver"))))
     world.advance(to: world.now + .seconds(60))
@@ -451,7 +454,7 @@ struct WhyTests {
     let answer = timeline.why(subject)
     try Self.check(answer, in: timeline.world)
     let root = try #require(answer.steps.last)
-    let deeds = Array(timeline.world.deeds)
+    let deeds = Array(timeline.world.recordedInputs)
     #expect([root.record] + root.also == deeds.map(\.record), "the first had silenced it")
     for deed in deeds {
       #expect(timeline.butFor(deed.record, of: subject)?.verdict == .no)
@@ -472,7 +475,7 @@ struct WhyTests {
     try timeline.apply(.fail(Fault(.host("worker-2"), .cut)))
     try timeline.apply(.fail(Fault(.process(host: "worker-2", name: "kubelet"), .stop)))
     timeline.advance(to: timeline.now + .seconds(70))
-    let faults = timeline.world.deeds.filter(\.isFault).map(\.record)
+    let faults = timeline.world.recordedInputs.filter(\.isFault).map(\.record)
     #expect(faults.count == 3)
     let subject = WhySubject.field(Self.node("worker-2"), "status.conditions[Ready].status")
     let all = try #require(timeline.butFor(faults, of: subject))
@@ -498,7 +501,7 @@ struct WhyTests {
 
     let link = Fault.Target.link(from: leader, to: other, isOneWay: true)
     try world.apply(.fail(Fault(link)))
-    let cut = try #require(world.deeds.last).record
+    let cut = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(30))
     let timeout = world.why(.record(try Self.newest("\(other): etcdserver: request", in: world)))
     try Self.check(timeout, in: world)
@@ -507,7 +510,7 @@ struct WhyTests {
     try world.apply(.heal(link))
     world.advance(to: world.now + .seconds(30))
     try world.apply(.fail(Fault(.disk(leader), .slow(.seconds(10)))))
-    let slowed = try #require(world.deeds.last).record
+    let slowed = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(25))
     let fsync = world.why(.record(try Self.newest("slow fsync", in: world)))
     try Self.check(fsync, in: world)
@@ -537,7 +540,7 @@ struct WhyTests {
     }
     try #require(isSent)
     try world.apply(.fail(Fault(link)))
-    let cut = try #require(world.deeds.last).record
+    let cut = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(15))
     let words = "could not send a snapshot to \(other)"
     let failure = world.why(.record(try Self.newest(words, in: world)))
@@ -551,7 +554,7 @@ struct WhyTests {
     var world = try World.booted(seed: 31)
     let old = try #require(world.leaders(of: "kube-controller-manager").first)
     try world.apply(.fail(Fault(.host(old))))
-    let loss = try #require(world.deeds.last).record
+    let loss = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(45))
 
     let seen = world.why(.record(try Self.newest(" sees leader ", in: world)))
@@ -565,7 +568,7 @@ struct WhyTests {
     #expect(gone.roots == [loss], "\(gone.lines().map(\.text))")
 
     try world.apply(.heal(.host(old)))
-    let repair = try #require(world.deeds.last).record
+    let repair = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(60))
     let back = world.why(.record(try Self.newest(slice, in: world)))
     try Self.check(back, in: world)
@@ -583,7 +586,7 @@ struct WhyTests {
     try timeline.apply(.request(request))
     timeline.advance(to: timeline.now + .seconds(5))
     try timeline.apply(.request(Self.label("worker-1")))
-    let asked = try #require(timeline.world.deeds.last?.record)
+    let asked = try #require(timeline.world.recordedInputs.last?.record)
     timeline.advance(to: timeline.now + .minutes(16))
     #expect(timeline.world.trace[asked] == nil, "long gone from the trace")
     let answer = timeline.why(.field(Self.node("worker-1"), "metadata.labels.a"))

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Etcdctl
 import Foundation
+import Inspection
 import Testing
 
 /// Members, endpoints, alarms and leadership.

@@ -1,8 +1,9 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
-import Manifests
 import Kubectl
+import Manifests
 import Testing
 
 /// The master that leads everything loses power, then a second one, over many seeds.

@@ -1,4 +1,5 @@
 import Engine
+import Inspection
 
 // What is observed, by the names of things.
 

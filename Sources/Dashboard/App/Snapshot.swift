@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
 
 /// What the screen shows of a world: read off once, drawn many times.

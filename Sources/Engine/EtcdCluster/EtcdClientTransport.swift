@@ -26,18 +26,18 @@ extension World {
     guard let host = self.host(named: host), let process = process(.etcd, on: host.id) else {
       return nil
     }
-    return etcdMembers[process.index].state
+    return etcd.members[process.index].state
   }
 
   /// The hosts whose etcd takes connections from outside, in order.
   public var runningEtcdHosts: [String] {
-    etcdProcesses.filter {
+    processes.etcd.filter {
       processes[$0].isRunning && isReachableFromOutside(processes[$0].host)
     }.map { hosts[processes[$0].host].name }
   }
 
   /// The hosts that carry an etcd member, in order.
-  public var etcdHosts: [String] { etcdProcesses.map { hosts[processes[$0].host].name } }
+  public var etcdHosts: [String] { processes.etcd.map { hosts[processes[$0].host].name } }
 
   mutating func openEtcd(_ member: String) throws(FaultProblem) -> UInt64 {
     guard let host = host(named: member), let process = process(.etcd, on: host.id) else {
@@ -82,7 +82,7 @@ extension World {
       return number
     }
     guard !client.isBroken else { return number }
-    let transit = network.transit(from: processes[userProcess].host, to: host, at: now)
+    let transit = network.transit(from: processes[processes.user].host, to: host, at: now)
     guard processes[client.process].isAlive else {
       let address = "\(hosts[host].ip):2379"
       tell(
@@ -105,7 +105,7 @@ extension World {
       $0.connection.arrivals.toMember = at
     }
     schedule(
-      .parcel(Parcel(.etcdOutside(EtcdClients.token(id, client.epoch), number, request))),
+      .message(Message(.etcdOutside(EtcdClients.token(id, client.epoch), number, request))),
       to: client.process, at: at, cause: cause)
     return number
   }
@@ -146,12 +146,12 @@ extension World {
     }
     guard !client.isBroken else { return }
     let index = processes[member].index
-    let header = etcdMembers.withUnsafeBufferPointer { members in
+    let header = etcd.members.withUnsafeBufferPointer { members in
       EtcdHeader(
         clusterID: members[index].config.clusterID, memberID: members[index].id,
         revision: members[index].revision, raftTerm: members[index].term)
     }
-    let transit = network.transit(from: host, to: processes[userProcess].host, at: now)
+    let transit = network.transit(from: host, to: processes[processes.user].host, at: now)
     tell(id, client.epoch, event, header, after: transit, cause: cause)
   }
 
@@ -162,7 +162,8 @@ extension World {
     let at = max(now + span, etcdClients.connection(id)?.arrivals.toClient ?? now)
     etcdClients.modify(id) { $0.connection.arrivals.toClient = at }
     schedule(
-      .parcel(Parcel(.etcdClientEvent(client: id, epoch, event, header))), to: userProcess, at: at,
+      .message(Message(.etcdClientEvent(client: id, epoch, event, header))), to: processes.user,
+      at: at,
       cause: cause)
   }
 
@@ -193,10 +194,10 @@ extension World {
       processes[client.process].isAlive
     else { return }
     let transit = network.transit(
-      from: processes[userProcess].host, to: processes[client.process].host, at: now)
+      from: processes[processes.user].host, to: processes[client.process].host, at: now)
     let at = max(now + transit, client.arrivals.toMember)
     schedule(
-      .parcel(Parcel(.etcdClientGone(EtcdClients.token(id, client.epoch)))), to: client.process,
+      .message(Message(.etcdClientGone(EtcdClients.token(id, client.epoch)))), to: client.process,
       at: at, cause: .none)
   }
 
@@ -208,7 +209,7 @@ extension World {
         continue
       }
       let transit = network.transit(
-        from: processes[member].host, to: processes[userProcess].host, at: now)
+        from: processes[member].host, to: processes[processes.user].host, at: now)
       tell(
         id, client.epoch, .disconnected("error reading from server: EOF"), after: transit,
         cause: .none)
@@ -221,7 +222,8 @@ extension World {
     guard let client = etcdClients.connection(id), !client.isPinging else { return }
     etcdClients.modify(id) { $0.connection.isPinging = true }
     send(
-      .etcdClientPing(client: id), to: userProcess, after: EtcdClients.pingInterval, cause: .none)
+      .etcdClientPing(client: id), to: processes.user, after: EtcdClients.pingInterval, cause: .none
+    )
   }
 
   /// The client's keep-alive, every two seconds while something is open.

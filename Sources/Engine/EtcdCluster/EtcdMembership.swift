@@ -78,12 +78,12 @@ extension World {
   public var etcdMemberIDs: [UInt64] { newestEtcdState?.members.map(\.id).sorted() ?? [] }
 
   /// Voters by the newest membership known: of so many a quorum is needed.
-  var etcdVoters: Int { newestEtcdState?.voterCount ?? etcdMembers.count }
+  package var etcdVoters: Int { newestEtcdState?.voterCount ?? etcd.members.count }
 
   /// What the running member has applied that has come furthest.
-  var newestEtcdState: AppliedState? {
+  package var newestEtcdState: AppliedState? {
     var newest: (index: UInt64, state: AppliedState)?
-    for member in etcdMembers where member.config.clusterID == etcdClusterID {
+    for member in etcd.members where member.config.clusterID == etcd.clusterID {
       let index = member.appliedIndex
       guard index > newest?.index ?? 0, let state = member.state else { continue }
       newest = (index, state)
@@ -102,11 +102,11 @@ extension World {
     else { return false }
     // With external etcd the client goes on to the next member that answers.
     let candidates =
-      spec.etcd == .external ? Array(etcdMembers.indices) : [etcdEndpoint[process.index]]
+      spec.etcd == .external ? Array(etcd.members.indices) : [etcd.endpoints[process.index]]
     return candidates.contains { index in
-      let member = processes[etcdProcesses[index]]
+      let member = processes[processes.etcd[index]]
       return member.isRunning && hosts[member.host].isPowered && isOpen(host.id, member.host)
-        && etcdMembers[index].hasLeader(
+        && etcd.members[index].hasLeader(
           at: time(of: member.id).monotonic, patience: Self.readinessTimeout)
     }
   }
@@ -123,12 +123,12 @@ extension World {
 
   mutating func restoreEtcd(_ restore: EtcdRestore) throws(FaultProblem) {
     let index = try etcdIndex(on: restore.host)
-    let process = etcdProcesses[index]
+    let process = processes.etcd[index]
     let url = EtcdLaunch.peerURL(restore.host)
     guard hosts[processes[process].host].isPowered else {
       throw FaultProblem(message: "\(restore.host) is switched off")
     }
-    guard !disks[index].isFull else {
+    guard !etcd.disks[index].isFull else {
       throw FaultProblem(
         message: "write /var/lib/etcd/member/snap/db: no space left on device")
     }
@@ -163,23 +163,23 @@ extension World {
     layOut(restored, for: own.id, at: index)
     if isFirst { forgetCauses(after: restored) }
     begin(restored)
-    restoredHosts = (isFirst ? [] : restoredHosts) + [restore.host]
+    etcd.restoredHosts = (isFirst ? [] : etcd.restoredHosts) + [restore.host]
     startAfterMaintenance(process, cause: cause)
   }
 
   /// A member's data directory as `etcdutl snapshot restore` writes it.
   mutating func layOut(_ restored: RestoredCluster, for member: UInt64, at index: Int) {
-    disks[index].replace(with: restored.records(for: member))
-    etcdLaunches[index] = EtcdLaunch(
+    etcd.disks[index].replace(with: restored.records(for: member))
+    etcd.launches[index] = EtcdLaunch(
       memberID: member, clusterID: restored.clusterID, initialCluster: restored.members,
       joinsExisting: false)
   }
 
   /// From here on the old cluster is history, whoever of it still runs.
   mutating func begin(_ restored: RestoredCluster) {
-    etcdClusterID = restored.clusterID
-    etcdRestores += 1
-    lastStore = restored.state.store
+    etcd.clusterID = restored.clusterID
+    etcd.restoreCount += 1
+    etcd.lastStore = restored.state.store
     monitor.restored(restored.state.store, index: restored.state.index, at: now)
   }
 
@@ -192,8 +192,8 @@ extension World {
 
   /// Whether another member was given the same snapshot, and this one was not yet.
   private func continuesRestore(_ restored: RestoredCluster, of restore: EtcdRestore) -> Bool {
-    etcdClusterID == restored.clusterID && restores.last?.isAlso(restore) == true
-      && !restoredHosts.contains(restore.host)
+    etcd.clusterID == restored.clusterID && restores.last?.isAlso(restore) == true
+      && !etcd.restoredHosts.contains(restore.host)
   }
 
   /// Records a restore, and what it left out.
@@ -213,7 +213,7 @@ extension World {
 
   mutating func joinEtcd(_ host: String) throws(FaultProblem) {
     let index = try etcdIndex(on: host)
-    let process = etcdProcesses[index]
+    let process = processes.etcd[index]
     guard hosts[processes[process].host].isPowered else {
       throw FaultProblem(message: "\(host) is switched off")
     }
@@ -223,8 +223,8 @@ extension World {
         + "--initial-cluster-state existing")
     let cause = record(note, by: nil, cause: .none)
     stopForMaintenance(process, cause: cause)
-    disks[index].erase()
-    etcdLaunches[index].joinsExisting = true
+    etcd.disks[index].erase()
+    etcd.launches[index].joinsExisting = true
     startAfterMaintenance(process, cause: cause)
   }
 
@@ -253,20 +253,20 @@ extension World {
   /// Before a member starts: one without data learns who it is, or why it may not begin. Nil where
   /// it may (server/etcdserver/bootstrap.go).
   mutating func prepareLaunch(_ index: Int) -> String? {
-    guard disks[index].durable.isEmpty else { return nil }
-    let host = processes[etcdProcesses[index]].host
+    guard etcd.disks[index].durable.isEmpty else { return nil }
+    let host = processes[processes.etcd[index]].host
     let url = EtcdLaunch.peerURL(hosts[host].name)
-    let peers = etcdMembers.indices.compactMap { other -> AppliedState? in
-      let process = processes[etcdProcesses[other]]
+    let peers = etcd.members.indices.compactMap { other -> AppliedState? in
+      let process = processes[processes.etcd[other]]
       guard other != index, process.isRunning, isOpen(host, process.host) else { return nil }
-      return etcdMembers[other].state
+      return etcd.members[other].state
     }
     let known = peers.max { $0.index < $1.index }
     let own = known?.members.first { $0.peerURLs.contains(url) }
-    guard etcdLaunches[index].joinsExisting else {
+    guard etcd.launches[index].joinsExisting else {
       // Founders are many at once, and none of them has said its name yet.
-      guard let own, own.id == etcdLaunches[index].memberID, !own.clientURLs.isEmpty,
-        processes[etcdProcesses[index]].incarnation > 0
+      guard let own, own.id == etcd.launches[index].memberID, !own.clientURLs.isEmpty,
+        processes[processes.etcd[index]].incarnation > 0
       else { return nil }
       return "member \(String(own.id, radix: 16)) has already been bootstrapped"
     }
@@ -279,9 +279,9 @@ extension World {
       return "error validating peerURLs: member count is unequal"
     }
     let cluster =
-      etcdMembers.indices.first { memberIndex(known.members.first?.id ?? 0) == $0 }
-      .map { etcdLaunches[$0].clusterID } ?? etcdClusterID
-    etcdLaunches[index] = EtcdLaunch(
+      etcd.members.indices.first { memberIndex(known.members.first?.id ?? 0) == $0 }
+      .map { etcd.launches[$0].clusterID } ?? etcd.clusterID
+    etcd.launches[index] = EtcdLaunch(
       memberID: own.id, clusterID: cluster, initialCluster: known.members, joinsExisting: true)
     return nil
   }
@@ -289,23 +289,23 @@ extension World {
   /// A member has a message for one that is not where it knows it: another cluster's member may
   /// answer at that address, and each refuses the other.
   mutating func meetStranger(_ from: Int, _ id: UInt64, cause: TraceID) {
-    guard let state = etcdMembers[from].state,
+    guard let state = etcd.members[from].state,
       let url = state.member(id)?.peerURLs.first,
-      let other = etcdLaunches.indices.first(where: {
-        EtcdLaunch.peerURL(hosts[processes[etcdProcesses[$0]].host].name) == url
+      let other = etcd.launches.indices.first(where: {
+        EtcdLaunch.peerURL(hosts[processes[processes.etcd[$0]].host].name) == url
       }),
-      processes[etcdProcesses[other]].isRunning,
-      etcdStrangers.insert(from * etcdMembers.count + other)
+      processes[processes.etcd[other]].isRunning,
+      etcd.strangers.insert(from * etcd.members.count + other)
     else { return }
-    let name = hosts[processes[etcdProcesses[from]].host].name
-    let peer = hosts[processes[etcdProcesses[other]].host].name
+    let name = hosts[processes[processes.etcd[from]].host].name
+    let peer = hosts[processes[processes.etcd[other]].host].name
     let reason =
-      etcdLaunches[from].clusterID == etcdLaunches[other].clusterID
+      etcd.launches[from].clusterID == etcd.launches[other].clusterID
       ? "member ID mismatch" : "cluster ID mismatch"
     _ = record(
       Note(
         .failure, nil,
         "etcd on \(name): request sent was ignored by remote peer \(peer) due to \(reason)"),
-      by: etcdProcesses[from], cause: cause)
+      by: processes.etcd[from], cause: cause)
   }
 }

@@ -6,14 +6,14 @@ import Raft
 
 /// What an etcd member noticed, in words. Votes and progress that nobody asks about are left out.
 extension World {
-  func memberName(_ id: UInt64) -> String {
-    guard let index = memberIndex(id) ?? etcdLaunches.firstIndex(where: { $0.memberID == id })
+  package func memberName(_ id: UInt64) -> String {
+    guard let index = memberIndex(id) ?? etcd.launches.firstIndex(where: { $0.memberID == id })
     else { return "member \(String(id, radix: 16))" }
-    return hosts[processes[etcdProcesses[index]].host].name
+    return hosts[processes[processes.etcd[index]].host].name
   }
 
   func describe(_ note: EtcdNote, member: Int) -> Note? {
-    let host = hosts[processes[etcdProcesses[member]].host].name
+    let host = hosts[processes[processes.etcd[member]].host].name
     let name = "etcd on " + host
     switch note {
     case .started(let term, let snapshot, let commit, let last):
@@ -51,7 +51,7 @@ extension World {
     case .compacted(let revision):
       return Note(.observation, nil, "\(name) compacted revision \(revision)")
     case .requestTimedOut(let error):
-      let limit = etcdMembers[member].config.requestTimeout
+      let limit = etcd.members[member].config.requestTimeout
       return Note(
         .failure, nil, "\(name): \(error.message)",
         basis: Basis(
@@ -72,11 +72,11 @@ extension World {
 
   /// What an alarm is raised by: a database that would grow beyond its quota, or one that differs.
   private func basis(_ alarm: Alarm, at member: Int) -> Basis {
-    let config = etcdMembers[member].config
+    let config = etcd.members[member].config
     switch alarm.kind {
     case .noSpace:
       let quota = "quota-backend-bytes"
-      let size = etcdMembers[member].store?.size ?? 0
+      let size = etcd.members[member].store?.size ?? 0
       return Basis(
         "BackendQuota.Available", inputs: [Basis.Input("database size", String(size), .memory)],
         parameters: [

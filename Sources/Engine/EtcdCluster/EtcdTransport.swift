@@ -9,24 +9,24 @@ import SimulationKernel
 /// etcd members: their steps, their peers, their disks and their clients.
 extension World {
   /// The member of this ID in the cluster that counts, or in `cluster`.
-  func memberIndex(_ id: UInt64, in cluster: UInt64? = nil) -> Int? {
-    let cluster = cluster ?? etcdClusterID
-    return etcdLaunches.firstIndex { $0.memberID == id && $0.clusterID == cluster }
+  package func memberIndex(_ id: UInt64, in cluster: UInt64? = nil) -> Int? {
+    let cluster = cluster ?? etcd.clusterID
+    return etcd.launches.firstIndex { $0.memberID == id && $0.clusterID == cluster }
   }
 
-  func etcdProcess(_ index: Int) -> ProcessID { etcdProcesses[index] }
+  package func etcdProcess(_ index: Int) -> ProcessID { processes.etcd[index] }
 
   mutating func stepEtcd(_ id: ProcessID, _ payload: Payload, cause: TraceID) {
     switch payload {
     case .timer: stepMember(id, .tick, cause: cause)
     case .diskDone(let write):
       let index = processes[id].index
-      guard disks[index].completeOldest() == write else {
+      guard etcd.disks[index].completeOldest() == write else {
         preconditionFailure("fsyncs of one log finish in order")
       }
       stepMember(id, .diskDone(writeID: write), cause: cause)
-    case .parcel(let parcel):
-      switch parcel.content {
+    case .message(let message):
+      switch message.content {
       case .peer(let message): stepMember(id, .peerMessage(message), cause: cause)
       case .peerGone(let peer): stepMember(id, .peerUnreachable(peer), cause: cause)
       case .etcd(let server, let life, let number, let request):
@@ -38,7 +38,7 @@ extension World {
         stepMember(id, .client(token: token, requestID: number, request), cause: cause)
       case .etcdClientGone(let token): stepMember(id, .disconnected(token: token), cause: cause)
       case .diskFailed:
-        if disks[processes[id].index].isFull { stepMember(id, .diskFailed, cause: cause) }
+        if etcd.disks[processes[id].index].isFull { stepMember(id, .diskFailed, cause: cause) }
       default: break
       }
     case .control: break
@@ -50,14 +50,14 @@ extension World {
     if let refusal = prepareLaunch(index) {
       return exit(id, code: 1, reason: refusal, cause: cause)
     }
-    etcdMembers[index] = makeEtcdMember(index, incarnation: processes[id].incarnation)
-    let log = disks[index].durable
+    etcd.members[index] = makeEtcdMember(index, incarnation: processes[id].incarnation)
+    let log = etcd.disks[index].durable
     let contents = DiskContents(
       records: Array(log), firstRecord: log.startIndex,
-      corruptRecord: disks[index].corruptRecord)
+      corruptRecord: etcd.disks[index].corruptRecord)
     stepMember(id, .start(contents), cause: cause)
-    for server in apiServers.indices where etcdEndpoint[server] == index {
-      etcdArrivals[server] = (now, now)
+    for server in apiServers.indices where etcd.endpoints[server] == index {
+      etcd.serverArrivals[server] = (now, now)
     }
   }
 
@@ -71,8 +71,8 @@ extension World {
     // Taken out of the world while they are carried out, or the buffer would be copied each time.
     var list: [EtcdEffect] = []
     swap(&list, &memberEffects)
-    etcdMembers[index].step(
-      event, now: time(of: id).monotonic, sharing: &recentRevisions, into: &list)
+    etcd.members[index].step(
+      event, now: time(of: id).monotonic, sharing: &etcd.recentRevisions, into: &list)
     var cause = cause
     for effect in list {
       switch effect {
@@ -97,23 +97,23 @@ extension World {
           id, watch.stream, .etcdWatchCanceled(UInt64(bitPattern: watch.id), error),
           revision: 0, cause: cause)
       case .write(let write, let records): log(id, write, records, cause: cause)
-      case .releaseWAL(let record): disks[index].dropPrefix(before: record)
+      case .releaseWAL(let record): etcd.disks[index].dropPrefix(before: record)
       case .arm(let span): arm(id, 0, after: span, cause: .none)
       case .stopped: kill(id, cause: cause)
       case .exit(let reason):
-        exit(id, code: 1, reason: reason, cause: diskDeed(index) ?? cause)
+        exit(id, code: 1, reason: reason, cause: diskFaultRecord(index) ?? cause)
       case .note(let note):
         if let words = describe(note, member: index) {
           cause = record(words, by: id, cause: cause)
         }
-        if case .started = note, etcdLaunches[index].clusterID == etcdClusterID {
-          monitor.observeStart(of: etcdMembers[index], member: index, at: now)
+        if case .started = note, etcd.launches[index].clusterID == etcd.clusterID {
+          monitor.observeStart(of: etcd.members[index], member: index, at: now)
         }
         if case .raft(let event) = note, case .becameLeader = event.kind,
-          etcdLaunches[index].clusterID == etcdClusterID
+          etcd.launches[index].clusterID == etcd.clusterID
         {
           monitor.observeLeader(
-            index, term: event.term, lastIndex: etcdMembers[index].lastIndex, at: now)
+            index, term: event.term, lastIndex: etcd.members[index].lastIndex, at: now)
         }
       }
     }
@@ -121,9 +121,9 @@ extension World {
     swap(&list, &memberEffects)
     if sabotage != nil { sabotageMember(index) }
     // What members of a cluster that was left behind do is no concern of the rules.
-    guard etcdLaunches[index].clusterID == etcdClusterID else { return }
+    guard etcd.launches[index].clusterID == etcd.clusterID else { return }
     // The figures first, and in place: a copy of a member is a hundred retains.
-    let (commit, revision) = etcdMembers.withUnsafeBufferPointer {
+    let (commit, revision) = etcd.members.withUnsafeBufferPointer {
       ($0[index].committedIndex, $0[index].revision)
     }
     if monitor.mustLook(
@@ -139,10 +139,10 @@ extension World {
   ) {
     let checked = monitor.checkedCommit(of: index, incarnation: incarnation)
     if commit > checked {
-      let first = etcdMembers.withUnsafeBufferPointer { $0[index].firstIndex }
+      let first = etcd.members.withUnsafeBufferPointer { $0[index].firstIndex }
       var entry = max(checked + 1, first)
       while entry <= commit {
-        if let term = etcdMembers.withUnsafeBufferPointer({ $0[index].entryTerm(at: entry) }) {
+        if let term = etcd.members.withUnsafeBufferPointer({ $0[index].entryTerm(at: entry) }) {
           monitor.observe(entry, term: term, member: index, at: now)
         }
         entry += 1
@@ -150,7 +150,7 @@ extension World {
       monitor.checked(commit, of: index)
     }
     if monitor.observe(revision, of: index, at: now),
-      let store = etcdMembers.withUnsafeBufferPointer({ $0[index].store })
+      let store = etcd.members.withUnsafeBufferPointer({ $0[index].store })
     {
       noteRenewals(in: store, after: monitor.appliedRevision)
       monitor.apply(store, at: now)
@@ -176,11 +176,12 @@ extension World {
     _ id: ProcessID, _ write: UInt64, _ records: [WALRecord], cause: TraceID
   ) {
     let index = processes[id].index
-    let done = disks[index].write(records, id: write, now: now, seed: luck &+ UInt64(index))
+    let done = etcd.disks[index].write(
+      records, id: write, now: now, seed: hardwareSeed &+ UInt64(index))
     schedule(.diskDone(write), to: id, at: done, cause: cause)
     // The log's segments have their 64 MB beforehand (storage/wal/file_pipeline.go): what finds no
     // room is the backend's file, with its next commit.
-    if disks[index].isFull, records.contains(where: \.growsBackend) {
+    if etcd.disks[index].isFull, records.contains(where: \.growsBackend) {
       send(.diskFailed, to: id, after: Self.backendCommitInterval, cause: cause)
     }
   }
@@ -194,12 +195,12 @@ extension World {
     _ from: Int, _ to: UInt64, _ message: PeerMessage, cause: TraceID
   ) {
     if case .raft(let raft) = message.content, raft.type == .voteResp, !raft.reject,
-      etcdLaunches[from].clusterID == etcdClusterID
+      etcd.launches[from].clusterID == etcd.clusterID
     {
       monitor.observeVote(of: from, for: to, term: raft.term, at: now)
     }
     let sender = etcdProcess(from)
-    guard let index = memberIndex(to, in: etcdLaunches[from].clusterID) else {
+    guard let index = memberIndex(to, in: etcd.launches[from].clusterID) else {
       return meetStranger(from, to, cause: cause)
     }
     let receiver = etcdProcess(index)
@@ -214,14 +215,14 @@ extension World {
       send(.peerGone(to), to: sender, after: roundTrip, cause: .none)
       return
     }
-    let pair = from * etcdMembers.count + index
-    let at = max(now + network.transit(from: here, to: there, at: now), raftArrivals[pair])
+    let pair = from * etcd.members.count + index
+    let at = max(now + network.transit(from: here, to: there, at: now), etcd.raftArrivals[pair])
     // A stream on which nothing comes for so long is closed and opened anew: it does not wait for
     // a packet that was lost many times.
     guard at - now <= Self.peerReadTimeout else { return }
-    raftArrivals[pair] = at
+    etcd.raftArrivals[pair] = at
     let message = sabotage == nil ? message : sabotaged(message)
-    schedule(.parcel(Parcel(.peer(message), at: now)), to: receiver, at: at, cause: cause)
+    schedule(.message(Message(.peer(message), at: now)), to: receiver, at: at, cause: cause)
   }
 
   // MARK: Clients
@@ -231,27 +232,28 @@ extension World {
   ) {
     let serverIndex = processes[server].index
     let life = processes[server].incarnation
-    let member = etcdProcess(etcdEndpoint[serverIndex])
+    let member = etcdProcess(etcd.endpoints[serverIndex])
     let here = processes[server].host
     let there = processes[member].host
-    guard !etcdSilent[serverIndex] else { return }
+    guard !etcd.isSilent[serverIndex] else { return }
     guard hosts[there].isPowered, isOpen(here, there) else {
       loseEtcd(serverIndex)
       return
     }
     guard processes[member].isAlive else {
       schedule(
-        .parcel(Parcel(.etcdDisconnected)), to: server,
+        .message(Message(.etcdDisconnected)), to: server,
         at: now + network.transit(from: here, to: there, at: now) * 2, cause: cause)
       moveEndpoint(serverIndex)
       return
     }
     let at = max(
-      now + network.transit(from: here, to: there, at: now), etcdArrivals[serverIndex].toEtcd)
-    etcdArrivals[serverIndex].toEtcd = at
+      now + network.transit(from: here, to: there, at: now), etcd.serverArrivals[serverIndex].toEtcd
+    )
+    etcd.serverArrivals[serverIndex].toEtcd = at
     let request = sabotage == nil ? request : sabotaged(request)
     schedule(
-      .parcel(Parcel(.etcd(from: server, life, number, request), at: now)), to: member, at: at,
+      .message(Message(.etcd(from: server, life, number, request), at: now)), to: member, at: at,
       cause: cause)
   }
 
@@ -276,19 +278,19 @@ extension World {
       UInt64(processes[server].incarnation) == token >> 32
     else { return }
     let index = processes[server].index
-    guard etcdProcess(etcdEndpoint[index]) == member else { return }
+    guard etcdProcess(etcd.endpoints[index]) == member else { return }
     let here = processes[member].host
     let there = processes[server].host
-    guard !etcdSilent[index] else { return }
+    guard !etcd.isSilent[index] else { return }
     guard hosts[there].isPowered, isOpen(here, there) else {
       loseEtcd(index)
       return
     }
     let at = max(
-      now + network.transit(from: here, to: there, at: now), etcdArrivals[index].toServer)
-    etcdArrivals[index].toServer = at
+      now + network.transit(from: here, to: there, at: now), etcd.serverArrivals[index].toServer)
+    etcd.serverArrivals[index].toServer = at
     schedule(
-      .parcel(Parcel(.etcdEvent(event, revision: revision), at: now)), to: server, at: at,
+      .message(Message(.etcdEvent(event, revision: revision), at: now)), to: server, at: at,
       cause: cause)
   }
 
@@ -297,13 +299,14 @@ extension World {
     switch processes[id].role {
     case .etcd:
       let index = processes[id].index
-      for server in apiServers.indices where etcdEndpoint[server] == index && !etcdSilent[server] {
+      for server in apiServers.indices
+      where etcd.endpoints[server] == index && !etcd.isSilent[server] {
         dropEtcd(server, after: loopback(on: processes[id].host))
       }
       dropEtcdClients(of: id)
     case .apiServer:
       let index = processes[id].index
-      let member = etcdProcess(etcdEndpoint[index])
+      let member = etcdProcess(etcd.endpoints[index])
       guard processes[member].isAlive else { return }
       send(
         .etcdClientGone(token(id, processes[id].incarnation - 1)), to: member,
@@ -315,8 +318,8 @@ extension World {
   /// After a change of power or links: API servers that no longer reach their member have lost it.
   mutating func etcdServersReview() {
     for index in apiServers.indices {
-      let here = processes[apiServerProcesses[index]].host
-      let there = processes[etcdProcess(etcdEndpoint[index])].host
+      let here = processes[processes.apiServers[index]].host
+      let there = processes[etcdProcess(etcd.endpoints[index])].host
       if !hosts[there].isPowered || !isOpen(here, there) { loseEtcd(index) }
     }
   }
@@ -326,53 +329,53 @@ extension World {
   /// etcd client) and it connects anew. What was on the way meanwhile is lost, so that no event can
   /// follow on one that did not arrive.
   mutating func loseEtcd(_ index: Int) {
-    let server = apiServerProcesses[index]
-    guard !etcdSilent[index], processes[server].isAlive else { return }
-    etcdSilent[index] = true
-    schedule(.parcel(Parcel(.etcdDisconnected)), to: server, at: now + .seconds(20), cause: .none)
+    let server = processes.apiServers[index]
+    guard !etcd.isSilent[index], processes[server].isAlive else { return }
+    etcd.isSilent[index] = true
+    schedule(.message(Message(.etcdDisconnected)), to: server, at: now + .seconds(20), cause: .none)
   }
 
   /// A server found its connection broken: the next thing it says goes over a new one, to another
   /// member where it knows one and this one can't be reached.
   mutating func reconnectEtcd(_ index: Int) {
-    let server = apiServerProcesses[index]
-    let member = etcdProcess(etcdEndpoint[index])
+    let server = processes.apiServers[index]
+    let member = etcdProcess(etcd.endpoints[index])
     let here = processes[server].host
     let there = processes[member].host
     let isReachable = hosts[there].isPowered && processes[member].isAlive && isOpen(here, there)
     if !isReachable {
       moveEndpoint(index)
-    } else if etcdSilent[index] {
+    } else if etcd.isSilent[index] {
       // The old connection's end at the member goes with it.
       let at = max(
-        now + network.transit(from: here, to: there, at: now), etcdArrivals[index].toEtcd)
-      etcdArrivals[index].toEtcd = at
+        now + network.transit(from: here, to: there, at: now), etcd.serverArrivals[index].toEtcd)
+      etcd.serverArrivals[index].toEtcd = at
       schedule(
-        .parcel(Parcel(.etcdClientGone(token(server, processes[server].incarnation)))),
+        .message(Message(.etcdClientGone(token(server, processes[server].incarnation)))),
         to: member, at: at, cause: .none)
     }
-    etcdSilent[index] = false
+    etcd.isSilent[index] = false
   }
 
   private mutating func dropEtcd(_ index: Int, after span: Span) {
-    let server = apiServerProcesses[index]
+    let server = processes.apiServers[index]
     guard processes[server].isAlive else { return }
     moveEndpoint(index)
-    schedule(.parcel(Parcel(.etcdDisconnected)), to: server, at: now + span, cause: .none)
+    schedule(.message(Message(.etcdDisconnected)), to: server, at: now + span, cause: .none)
   }
 
   /// With external etcd the client tries the next member that answers.
   private mutating func moveEndpoint(_ index: Int) {
     guard spec.etcd == .external else { return }
-    let here = processes[apiServerProcesses[index]].host
-    for offset in 1...etcdMembers.count {
-      let next = (etcdEndpoint[index] + offset) % etcdMembers.count
+    let here = processes[processes.apiServers[index]].host
+    for offset in 1...etcd.members.count {
+      let next = (etcd.endpoints[index] + offset) % etcd.members.count
       let process = etcdProcess(next)
       let there = processes[process].host
       guard hosts[there].isPowered, processes[process].isAlive, isOpen(here, there) else {
         continue
       }
-      etcdEndpoint[index] = next
+      etcd.endpoints[index] = next
       return
     }
   }

@@ -124,23 +124,23 @@ extension World {
       throw FaultProblem(message: "a link flaps in steps of 10 ms or more")
     }
     stopFlapping(from: from, to: to)
-    let number = nextFlap
-    nextFlap += 1
-    flaps.append(
+    let number = faultState.nextFlap
+    faultState.nextFlap += 1
+    faultState.flaps.append(
       Flap(
         number: number, from: from, to: to, isOneWay: isOneWay, up: up, down: down, isDown: false))
     turnFlap(number)
   }
 
   mutating func stopFlapping(from: HostID, to: HostID) {
-    flaps.removeAll { $0.from == from && $0.to == to }
+    faultState.stopFlapping(from: from, to: to)
   }
 
   /// The link changes its state, and will again.
   mutating func turnFlap(_ number: UInt32) {
-    guard let index = flaps.firstIndex(where: { $0.number == number }) else { return }
-    flaps[index].isDown.toggle()
-    let flap = flaps[index]
+    guard let index = faultState.flaps.firstIndex(where: { $0.number == number }) else { return }
+    faultState.flaps[index].isDown.toggle()
+    let flap = faultState.flaps[index]
     func set(_ from: HostID, _ to: HostID) {
       var state = network.fault(from: from, to: to)
       state.isCut = flap.isDown
@@ -151,7 +151,7 @@ extension World {
     reviewConnections()
     etcdServersReview()
     schedule(
-      .control(.flap(number)), to: userProcess, at: now + (flap.isDown ? flap.down : flap.up),
+      .control(.flap(number)), to: processes.user, at: now + (flap.isDown ? flap.down : flap.up),
       cause: .none)
   }
 
@@ -162,13 +162,13 @@ extension World {
       throw FaultProblem(message: "only a kube-apiserver can be overloaded")
     }
     guard cost > .zero else { throw FaultProblem(message: "an overload is a time above 0") }
-    serverLoads[id] = ServerLoad(cost: cost)
+    faultState.serverLoads[id] = ServerLoad(cost: cost)
   }
 
   /// When a request that arrives then is read, or refused.
   mutating func queue(at server: ProcessID, arriving at: Tick) -> ServerLoad.Turn {
     let timeout = apiServers[processes[server].index].configuration.requestTimeout
-    return serverLoads[server]?.enter(at: at, timeout: timeout) ?? .read(at)
+    return faultState.serverLoads[server]?.enter(at: at, timeout: timeout) ?? .read(at)
   }
 
   mutating func turnAway(_ connection: ConnectionID, _ request: UInt64, cause: TraceID) {
@@ -212,16 +212,18 @@ extension World {
     default: throw FaultProblem(message: "a container can crash, run out of memory or fail probes")
     }
     let runtime = try runtime(of: pod, container: container)
-    harm(runtime, ContainerFault(pod: pod, container: container, kind: kind), cause: cause)
+    faultImpacts(runtime, ContainerFault(pod: pod, container: container, kind: kind), cause: cause)
   }
 
   /// The probes of a container succeed again; nothing where it is gone.
   mutating func heal(container: String, of pod: ObjectKey, cause: TraceID) {
     guard let runtime = try? runtime(of: pod, container: container) else { return }
-    harm(runtime, ContainerFault(pod: pod, container: container, kind: .probes([])), cause: cause)
+    faultImpacts(
+      runtime, ContainerFault(pod: pod, container: container, kind: .probes([])), cause: cause)
   }
 
-  private mutating func harm(_ runtime: ProcessID, _ fault: ContainerFault, cause: TraceID) {
+  private mutating func faultImpacts(_ runtime: ProcessID, _ fault: ContainerFault, cause: TraceID)
+  {
     stepRuntime(runtime, .fault(fault), cause: cause)
   }
 
@@ -233,7 +235,8 @@ extension World {
         let now = runtimes[processes[runtime].index].probeFaults(of: pod, container: name),
         now != probes
       else { continue }
-      harm(runtime, ContainerFault(pod: pod, container: name, kind: .probes(probes)), cause: cause)
+      faultImpacts(
+        runtime, ContainerFault(pod: pod, container: name, kind: .probes(probes)), cause: cause)
     }
   }
 }

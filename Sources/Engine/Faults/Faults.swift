@@ -3,65 +3,8 @@ import Etcd
 import KubeAPI
 import SimulationKernel
 
-/// Inputs: everything that comes into the world from outside.
-public enum Input: Sendable {
-  // Boxed where the payload is large: a timeline keeps every input it was given.
-  /// A person's request, as from kubectl.
-  indirect case request(APIRequest)
-  indirect case fail(Fault)
-  /// Undo the faults of a target.
-  indirect case heal(Fault.Target)
-  case healAll
-  /// A process is killed once; its supervisor starts it again.
-  case kill(host: String, process: String)
-  /// A client outside the cluster turns to the etcd member on a host; answered with its number.
-  case etcdOpen(member: String)
-  /// It asks something; answered with the request's number. See `takeEtcdEvents`.
-  case etcdRequest(client: UInt64, EtcdRequest)
-  /// It hangs up: its watches end.
-  case etcdClose(client: UInt64)
-  /// A message under way, or one held back, arrives now.
-  case deliver(DeliveryID)
-  /// A message under way is held back until it is delivered or dropped.
-  case hold(DeliveryID)
-  /// A message is lost.
-  case drop(DeliveryID)
-  /// A member is stopped, its data directory replaced by one made of a snapshot, and it is started
-  /// again: `etcdutl snapshot restore` on its host.
-  indirect case etcdRestore(EtcdRestore)
-  /// The etcd of a host is started anew with an empty data directory and
-  /// `--initial-cluster-state existing`: it joins a cluster that has added it.
-  case etcdJoin(host: String)
-}
-
-extension Input {
-  /// The same with its target under its one name.
-  fileprivate var canonical: Input {
-    switch self {
-    case .fail(let fault): .fail(Fault(fault.target.canonical, fault.effect))
-    case .heal(let target): .heal(target.canonical)
-    default: self
-    }
-  }
-}
-
 extension World {
-  /// Applies an input now. The number of a request is what `takeAnswer` wants; that of an etcd
-  /// client or of its request is found in its events.
-  @discardableResult
-  public mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64? {
-    let input = input.canonical
-    let before = trace.total
-    let answer = try carryOut(input)
-    // What made no record, as a read, is nobody's cause.
-    for entry in trace.after(TraceID(before)) where entry.record.note.kind == .input {
-      deeds.append(Deed(record: entry.id, at: now, input: input))
-      break
-    }
-    return answer
-  }
-
-  private mutating func carryOut(_ input: Input) throws(FaultProblem) -> UInt64? {
+  mutating func carryOut(_ input: Input) throws(FaultProblem) -> UInt64? {
     switch input {
     case .request(let request): return submit(request)
     case .fail(let fault): try fail(fault)
@@ -86,7 +29,7 @@ extension World {
   /// Sends a person's request through the load balancer.
   mutating func submit(_ request: APIRequest) -> UInt64 {
     // Each kubectl is a program of its own and dials anew, to whatever server is next in turn.
-    if request.dialsAnew, user.isIdle { hangUp(userProcess) }
+    if request.dialsAnew, user.isIdle { hangUp(processes.user) }
     let id = user.begin(request, at: now)
     var request = request
     if request.user.isEmpty { request.user = "kubernetes-admin" }
@@ -97,7 +40,7 @@ extension World {
         Note(.input, ObjectReference(request.kind, request.key), "kubectl: \(words)"), by: nil,
         cause: .none)
       : TraceID.none
-    sendToServer(userProcess, .apiRequest(0, id, request), cause: cause)
+    sendToServer(processes.user, .apiRequest(0, id, request), cause: cause)
     return id
   }
 
@@ -180,15 +123,15 @@ extension World {
       if !isOneWay { try change(effect, from: b, to: a) }
       reviewConnections()
       etcdServersReview()
-    case (.disk(let name), .slow(let span)): disks[try disk(name)].delay = span
-    case (.disk(let name), .full): disks[try disk(name)].isFull = true
+    case (.disk(let name), .slow(let span)): etcd.disks[try disk(name)].delay = span
+    case (.disk(let name), .full): etcd.disks[try disk(name)].isFull = true
     case (.disk(let name), .unsynced): loseUnsynced(try disk(name), cause: cause)
     case (.disk(let name), .lost): loseDisk(try disk(name), cause: cause)
     case (.disk(let name), .corruptLog):
-      let log = disks[try disk(name)].durable
-      disks[try disk(name)].corrupt((log.startIndex + log.endIndex) / 2)
+      let log = etcd.disks[try disk(name)].durable
+      etcd.disks[try disk(name)].corrupt((log.startIndex + log.endIndex) / 2)
     case (.disk(let name), .corruptValue):
-      guard let key = etcdMembers[try disk(name)].corruptValue() else {
+      guard let key = etcd.members[try disk(name)].corruptValue() else {
         throw FaultProblem(message: "etcd on \(name) does not run, or holds no key")
       }
       _ = record(
@@ -211,26 +154,26 @@ extension World {
 
   /// Keeps a fault until it is healed; a newer one of its kind takes its place.
   private mutating func list(_ fault: Fault) {
-    activeFaults.removeAll {
+    faultState.active.removeAll {
       $0.target == fault.target && $0.effect.words.first == fault.effect.words.first
     }
-    activeFaults.append(fault)
+    faultState.active.append(fault)
   }
 
   /// The process goes down with its files; what starts again finds an empty directory.
   private mutating func loseDisk(_ index: Int, cause: TraceID) {
-    let process = etcdProcesses[index]
+    let process = processes.etcd[index]
     if processes[process].isAlive {
       exit(process, code: 1, reason: "failed to sync WAL: input/output error", cause: cause)
     }
-    disks[index].erase()
+    etcd.disks[index].erase()
   }
 
   /// As a power loss for the log, and for etcd as a crash: it starts again from what was synced.
   private mutating func loseUnsynced(_ index: Int, cause: TraceID) {
-    let process = etcdProcesses[index]
+    let process = processes.etcd[index]
     var draws = draws(.power, process)
-    disks[index].losePower(draws: &draws) { $0.parts }
+    etcd.disks[index].losePower(draws: &draws) { $0.parts }
     if processes[process].isAlive { kill(process, cause: cause) }
   }
 
@@ -261,7 +204,7 @@ extension World {
 
   private mutating func heal(_ target: Fault.Target) throws(FaultProblem) {
     let cause = record(Note(.input, nil, "\(target.text) is healed"), by: nil, cause: .none)
-    activeFaults.removeAll { $0.target == target }
+    faultState.active.removeAll { $0.target == target }
     switch target {
     case .host(let name):
       let id = try hostID(name)
@@ -280,7 +223,7 @@ extension World {
     case .process(let host, let name):
       let id = try process(name, on: host)
       unpause(id)
-      serverLoads.removeValue(forKey: id)
+      faultState.serverLoads.removeValue(forKey: id)
       if processes[id].isHeldDown {
         processes[id].isHeldDown = false
         processes[id].backoff = .zero
@@ -301,8 +244,8 @@ extension World {
       reviewConnections()
     case .disk(let name):
       let disk = try disk(name)
-      disks[disk].delay = .zero
-      disks[disk].isFull = false
+      etcd.disks[disk].delay = .zero
+      etcd.disks[disk].isFull = false
     case .clock(let name):
       let id = try hostID(name)
       hosts[id].clock.setOffset(.zero)

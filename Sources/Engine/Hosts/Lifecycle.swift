@@ -42,7 +42,7 @@ extension World {
     for id in hosts[host].processes {
       if processes[id].role == .etcd {
         var draws = draws(.power, id)
-        disks[processes[id].index].losePower(draws: &draws) { $0.parts }
+        etcd.disks[processes[id].index].losePower(draws: &draws) { $0.parts }
         if sabotage != nil { sabotageDisk(processes[id].index) }
       }
       if processes[id].role == .kubeProxy {
@@ -61,13 +61,13 @@ extension World {
   /// The one place where a process's state changes: `lives` has to follow.
   mutating func setState(of id: ProcessID, to state: Process.State) {
     processes[id].state = state
-    lives[id].isRunning = state == .running
+    processes.incarnations[id].isRunning = state == .running
   }
 
   /// What was meant for this life of a process is not delivered any more.
   mutating func endLife(of id: ProcessID) {
     processes[id].incarnation += 1
-    lives[id].incarnation += 1
+    processes.incarnations[id].number += 1
   }
 
   /// A process is dead: what was meant for it is void.
@@ -75,27 +75,27 @@ extension World {
     processes[id].endedAt = now
     processes[id].endedBy = settled(cause)
     if processes[id].role == .etcd {
-      let member = etcdMembers[processes[id].index]
-      if member.config.clusterID == etcdClusterID,
-        member.revision > (lastStore?.revision ?? 0)
+      let member = etcd.members[processes[id].index]
+      if member.config.clusterID == etcd.clusterID,
+        member.revision > (etcd.lastStore?.revision ?? 0)
       {
-        lastStore = member.store
+        etcd.lastStore = member.store
       }
-      etcdMembers[processes[id].index].crash()
+      etcd.members[processes[id].index].crash()
     }
     setState(of: id, to: .stopped)
     endLife(of: id)
     processes[id].connection = 0
     processes[id].isDialing = false
     processes[id].backlog = []
-    serverLoads[id]?.clear()
+    faultState.serverLoads[id]?.clear()
   }
 
   /// A process dies on a live host (SIGKILL, a crash, its own exit). Its supervisor starts it again
   /// after a back-off unless a person holds it down.
   mutating func kill(_ id: ProcessID, cause: TraceID) {
     guard processes[id].isAlive || processes[id].state == .starting else { return }
-    if processes[id].role == .etcd { disks[processes[id].index].loseWriter() }
+    if processes[id].role == .etcd { etcd.disks[processes[id].index].loseWriter() }
     let ranFor = now - processes[id].startedAt
     closeConnections(of: id)
     if processes[id].role == .loadBalancer { closeConnections(throughBalancerTo: nil) }
@@ -142,7 +142,7 @@ extension World {
     switch process.role {
     case .etcd: startEtcd(id, cause: cause)
     case .apiServer:
-      etcdSilent[process.index] = false
+      etcd.isSilent[process.index] = false
       apiServers[process.index] = makeAPIServer(process.index, host: host, incarnation: life)
       stepAPIServer(id, .started, cause: cause)
     case .scheduler:
@@ -179,7 +179,7 @@ extension World {
     case .start: start(id, cause: cause)
     case .dialFailed:
       processes[id].isDialing = false
-      let reason = dialFailures.removeValue(forKey: id) ?? "connection refused"
+      let reason = api.dialFailures.removeValue(forKey: id) ?? "connection refused"
       guard processes[id].isRunning else { return }
       lose(id, reason, cause: cause)
     case .connectionSilent(let connection): silenceOver(connection)
@@ -208,7 +208,7 @@ extension World {
     guard processes[id].isRunning else { return }
     setState(of: id, to: .paused)
     if processes[id].role == .containerRuntime { runtimePaused(on: processes[id].host) }
-    if id == balancerProcess { reviewConnections() }
+    if id == processes.balancer { reviewConnections() }
   }
 
   /// SIGCONT: what came meanwhile is handled now, in order, and before anything else that is due at
@@ -216,7 +216,7 @@ extension World {
   mutating func unpause(_ id: ProcessID) {
     guard processes[id].state == .paused else { return }
     setState(of: id, to: .running)
-    if id == balancerProcess { reviewConnections(isResent: false) }
+    if id == processes.balancer { reviewConnections(isResent: false) }
     let backlog = processes[id].backlog
     processes[id].backlog = []
     for delivery in backlog { deliver(delivery) }
@@ -245,8 +245,8 @@ extension World {
   }
 
   mutating func stepLoadBalancer(_ payload: Payload, cause: TraceID) {
-    guard case .parcel(let parcel) = payload,
-      case .healthProbe(let index, let isReady) = parcel.content
+    guard case .message(let message) = payload,
+      case .healthProbe(let index, let isReady) = message.content
     else { return }
     guard loadBalancer.checked(index, isReady: isReady, at: now) else { return }
     let backend = loadBalancer.backends[index]

@@ -52,9 +52,9 @@ public struct Process: Sendable {
   /// A person stopped it: its supervisor leaves it so.
   public internal(set) var isHeldDown = false
   /// The supervisor's back-off before the next start.
-  var backoff = Span.zero
+  package var backoff = Span.zero
   /// The API client's current connection; 0 for none.
-  var connection: ConnectionID = 0
+  package var connection: ConnectionID = 0
   /// A dial is failing: what is asked meanwhile is lost with it.
   var isDialing = false
   /// What came while the process was paused, in order.
@@ -68,15 +68,7 @@ public struct Process: Sendable {
   }
 
   public var isRunning: Bool { state == .running }
-  var isAlive: Bool { state == .running || state == .paused }
-}
-
-/// A process in short; see `World.lives`.
-struct Life: Sendable {
-  var incarnation: UInt32
-  let index: Int32
-  let role: Process.Role
-  var isRunning = false
+  package var isAlive: Bool { state == .running || state == .paused }
 }
 
 extension Process {

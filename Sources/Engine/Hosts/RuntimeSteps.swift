@@ -10,8 +10,8 @@ extension World {
   mutating func stepRuntime(_ id: ProcessID, _ payload: Payload, cause: TraceID) {
     switch payload {
     case .timer(let raw): stepRuntime(id, .timer(timerID(raw)), cause: cause)
-    case .parcel(let parcel):
-      if case .cri(let request) = parcel.content {
+    case .message(let message):
+      if case .cri(let request) = message.content {
         stepRuntime(id, .request(request), cause: cause)
       }
     case .diskDone, .control: break
@@ -42,7 +42,7 @@ extension World {
   }
 
   private mutating func tellKubelet(_ id: ProcessID, _ message: CRIMessage, cause: TraceID) {
-    guard let kubelet = Self.find(.kubelet, hosts[processes[id].host].processes, processes),
+    guard let kubelet = processes.find(.kubelet, among: hosts[processes[id].host].processes),
       processes[kubelet].isAlive
     else { return }
     send(
@@ -59,13 +59,14 @@ extension World {
   /// The runtime's process stands still: what its kubelet asks waits.
   mutating func runtimePaused(on host: HostID) { tellKubelet(on: host, .runtimeSilent) }
 
-  private mutating func tellKubelet(on host: HostID, _ content: Parcel.Content) {
+  private mutating func tellKubelet(on host: HostID, _ content: Message.Content) {
     guard let kubelet = process(.kubelet, on: host), kubelet.isAlive else { return }
     send(content, to: kubelet.id, after: loopback(on: kubelet.host), cause: .none)
   }
 
   mutating func stepCloud(_ id: ProcessID, _ payload: Payload, cause: TraceID) {
-    guard case .parcel(let parcel) = payload, case .cloud(let client, let request) = parcel.content
+    guard case .message(let message) = payload,
+      case .cloud(let client, let request) = message.content
     else { return }
     let response = cloud.handle(request)
     guard processes[client].isAlive, isOpen(processes[id].host, processes[client].host) else {

@@ -438,31 +438,3 @@ public struct InvariantMonitor: Sendable {
     return missed
   }
 }
-
-/// Objects as they lie in etcd.
-enum StoredObject {
-  /// Where API servers keep objects.
-  static let registry = Key("/registry/")
-
-  /// What the store holds for a person's bytes: the object they describe, where they describe one.
-  static func box(_ key: Key, _ bytes: [UInt8]) -> Blob {
-    guard bytes.first == UInt8(ascii: "{"), key.bytes.starts(with: registry.bytes),
-      let object = object(under: key, bytes: bytes)
-    else { return .bytes(bytes) }
-    return .boxed(object)
-  }
-
-  /// The object that JSON under one of the registry's keys describes; nil where it is none of the
-  /// key's kind.
-  static func object(under key: Key, bytes: [UInt8]) -> APIObject? {
-    guard let object = try? APIObject(decoding: bytes),
-      key.bytes.starts(with: Array(object.kind.registryPrefix.utf8))
-    else { return nil }
-    return object
-  }
-
-  static func object(in blob: Blob) -> APIObject? {
-    guard case .boxed(let content) = blob else { return nil }
-    return content as? APIObject
-  }
-}

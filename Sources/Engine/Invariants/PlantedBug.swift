@@ -46,7 +46,7 @@ extension World {
   public mutating func plant(_ bug: PlantedBug) {
     var sabotage = Sabotage(bug: bug)
     switch bug {
-    case .storeGoesBack(let member): sabotage.remembered = etcdMembers[member]
+    case .storeGoesBack(let member): sabotage.remembered = etcd.members[member]
     case .writePastAPIServer: forgeWrite()
     default: break
     }
@@ -63,7 +63,7 @@ extension World {
       value: .boxed(map.boxed))
     let life = processes[scheduler].incarnation
     send(
-      .etcd(from: scheduler, life, 1, .put(put)), to: etcdProcesses[0],
+      .etcd(from: scheduler, life, 1, .put(put)), to: processes.etcd[0],
       after: loopback(on: processes[scheduler].host),
       cause: .none)
   }
@@ -79,14 +79,14 @@ extension World {
 
   mutating func sabotageDisk(_ index: Int) {
     guard case .diskForgets(let records)? = sabotage?.bug else { return }
-    disks[index].loseTail(records)
+    etcd.disks[index].loseTail(records)
   }
 
   mutating func sabotageMember(_ index: Int) {
     guard case .storeGoesBack(index)? = sabotage?.bug, let old = sabotage?.remembered,
-      etcdMembers[index].revision > old.revision + 3
+      etcd.members[index].revision > old.revision + 3
     else { return }
-    etcdMembers[index].takeStore(of: old)
+    etcd.members[index].takeStore(of: old)
   }
 
   /// What a batch of watch events becomes as its API server sends it.

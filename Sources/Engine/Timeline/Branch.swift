@@ -33,25 +33,25 @@ public struct Branch: Sendable, Identifiable {
 }
 
 /// A copy of the world to go back to; immutable, shared between branches.
-final class Keyframe: Sendable {
-  let world: World
+package final class Keyframe: Sendable {
+  package let world: World
   /// How many of the branch's inputs it has seen.
-  let inputs: Int
-  init(world: World, inputs: Int) {
+  package let inputs: Int
+  package init(world: World, inputs: Int) {
     self.world = world
     self.inputs = inputs
   }
 }
 
 /// A branch as the timeline keeps it.
-struct Future: Sendable {
-  let id: BranchID
+package struct Future: Sendable {
+  package let id: BranchID
   var name: String
-  let parent: BranchID?
-  let forkedAt: Tick
-  var end: Tick
-  var inputs: [Timeline.Recorded]
-  var keyframes: [Keyframe]
+  package let parent: BranchID?
+  package let forkedAt: Tick
+  package var end: Tick
+  package var inputs: [Timeline.Recorded]
+  package var keyframes: [Keyframe]
   /// How many of the keyframes are the parent's too.
   var shared = 0
 
@@ -77,12 +77,12 @@ struct Future: Sendable {
   var ownKeyframes: Int { keyframes.count - min(shared, keyframes.count) }
 
   /// The world at `tick`, inputs of that tick included, and how many inputs it has seen.
-  func state(at tick: Tick) -> (world: World, seen: Int) {
+  package func state(at tick: Tick) -> (world: World, seen: Int) {
     let place = keyframes.lastIndex { $0.world.now <= tick } ?? 0
     return state(from: keyframes[place], at: tick)
   }
 
-  func state(from keyframe: Keyframe, at tick: Tick) -> (world: World, seen: Int) {
+  package func state(from keyframe: Keyframe, at tick: Tick) -> (world: World, seen: Int) {
     var world = keyframe.world
     var seen = keyframe.inputs
     while seen < inputs.count, inputs[seen].at <= tick {

@@ -13,17 +13,17 @@ public struct Timeline: Sendable {
     /// How many deliveries had happened: at one tick there may be some before and some after.
     public let events: UInt64
     public let input: Input
-    /// The record of the deed it was; none of what left no record, as a read.
-    var deed = TraceID.none
+    /// The record of the input it was; none of what left no record, as a read.
+    package var record = TraceID.none
   }
 
   /// The state shown now.
   public private(set) var world: World
-  var futures: [Future]
+  package var futures: [Future]
   /// The place of the branch shown.
   private(set) var current = 0
   /// How many of the branch's inputs the shown world has seen.
-  private(set) var seen = 0
+  package private(set) var seen = 0
   private var nextID = 1
   public let interval: Span
   public let eventLimit: UInt64
@@ -66,7 +66,7 @@ public struct Timeline: Sendable {
   public var isInPast: Bool { world.now < future.end || seen < future.inputs.count }
   public var keyframeCount: Int { future.keyframes.count }
 
-  var future: Future {
+  package var future: Future {
     _read { yield futures[current] }
     _modify { yield &futures[current] }
   }
@@ -74,12 +74,12 @@ public struct Timeline: Sendable {
   /// Applies an input at the present. In the past that begins a branch.
   @discardableResult
   public mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64? {
-    let done = world.deeds.endIndex
+    let done = world.recordedInputs.endIndex
     let answer = try world.apply(input)
     if isInPast { fork() }
-    let deed = world.deeds[done...].first?.record ?? TraceID.none
+    let record = world.recordedInputs[done...].first?.record ?? TraceID.none
     future.inputs.append(
-      Recorded(at: world.now, events: world.events, input: input, deed: deed))
+      Recorded(at: world.now, events: world.events, input: input, record: record))
     seen = future.inputs.count
     future.end = world.now
     return answer
@@ -181,13 +181,13 @@ public struct Timeline: Sendable {
   private mutating func replay() {
     // It was accepted once; in the same state it is accepted again.
     let recorded = future.inputs[seen]
-    let done = world.deeds.endIndex
+    let done = world.recordedInputs.endIndex
     _ = try? world.apply(recorded.input)
     if recorded.events == .max {
       // Its place at its tick was not known before.
-      let deed = world.deeds[done...].first?.record ?? TraceID.none
+      let record = world.recordedInputs[done...].first?.record ?? TraceID.none
       future.inputs[seen] = Recorded(
-        at: world.now, events: world.events, input: recorded.input, deed: deed)
+        at: world.now, events: world.events, input: recorded.input, record: record)
     }
     seen += 1
   }
@@ -253,7 +253,7 @@ public struct Timeline: Sendable {
 
 extension World {
   /// Lets at most `count` deliveries happen, up to `deadline`; false where that stopped it short.
-  mutating func advance(to deadline: Tick, atMost count: UInt64) -> Bool {
+  package mutating func advance(to deadline: Tick, atMost count: UInt64) -> Bool {
     if count == .max {
       advance(to: deadline)
       return true
@@ -266,7 +266,7 @@ extension World {
   }
 
   /// Goes on to the moment of an input: to its tick, and between the same deliveries.
-  mutating func advance(to input: Timeline.Recorded) {
+  package mutating func advance(to input: Timeline.Recorded) {
     while events < input.events, step(through: input.at) {}
     if let next = nextTick, next <= input.at, events < input.events { advance(to: input.at) }
     now = max(now, input.at)

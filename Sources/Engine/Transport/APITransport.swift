@@ -4,9 +4,9 @@ import SimulationKernel
 
 /// Connections between API clients and API servers: dialling, sending, silence, resets.
 extension World {
-  /// Sends a client's parcel on its connection, dialling first where there is none. What can't be
+  /// Sends a client's message on its connection, dialling first where there is none. What can't be
   /// sent is lost, and the client hears `disconnected` after the time that takes.
-  mutating func sendToServer(_ client: ProcessID, _ content: Parcel.Content, cause: TraceID) {
+  mutating func sendToServer(_ client: ProcessID, _ content: Message.Content, cause: TraceID) {
     if processes[client].isDialing { return }
     var handshake = Span.zero
     if processes[client].connection == 0 {
@@ -16,13 +16,13 @@ extension World {
         handshake = span
       case .failed(let reason, let span):
         processes[client].isDialing = true
-        dialFailures[client] = reason
+        api.dialFailures[client] = reason
         schedule(.control(.dialFailed), to: client, at: now + span, cause: cause)
         return
       }
     }
     let id = processes[client].connection
-    let addressed: Parcel.Content
+    let addressed: Message.Content
     switch content {
     case .apiRequest(_, let request, let original):
       let body = sabotage == nil ? original : sabotaged(original)
@@ -35,18 +35,18 @@ extension World {
       monitor.watchEnded(id, request)
     default: preconditionFailure("not a client's parcel")
     }
-    transmit(id, toServer: true, Parcel(addressed, at: now), extra: handshake, cause: cause)
+    transmit(id, toServer: true, Message(addressed, at: now), extra: handshake, cause: cause)
   }
 
   /// `kube-scheduler on master-1 at master-2`, for the monitor's evidence.
   private func watcher(_ client: ProcessID, through id: ConnectionID) -> String {
-    let server = connections[Int(id)].map { hosts[processes[$0.server].host].name } ?? "nobody"
+    let server = api.connections[Int(id)].map { hosts[processes[$0.server].host].name } ?? "nobody"
     return
       "\(processes[client].role.name) on \(hosts[processes[client].host].name) at \(server)"
   }
 
-  mutating func sendToClient(_ id: ConnectionID, _ content: Parcel.Content, cause: TraceID) {
-    transmit(id, toServer: false, Parcel(content, at: now), extra: .zero, cause: cause)
+  mutating func sendToClient(_ id: ConnectionID, _ content: Message.Content, cause: TraceID) {
+    transmit(id, toServer: false, Message(content, at: now), extra: .zero, cause: cause)
   }
 
   private enum Dial {
@@ -69,10 +69,10 @@ extension World {
         return .failed("dial tcp \(address): i/o timeout", after: Connection.dialTimeout)
       }
       let roundTrip = network.transit(from: host, to: 0, at: now) * 2
-      guard processes[balancerProcess].isAlive else {
+      guard processes[processes.balancer].isAlive else {
         return .failed("dial tcp \(address): connect: connection refused", after: roundTrip)
       }
-      guard processes[balancerProcess].isRunning else {
+      guard processes[processes.balancer].isRunning else {
         return .failed(
           "net/http: TLS handshake timeout", after: roundTrip + Connection.handshakeTimeout)
       }
@@ -103,12 +103,12 @@ extension World {
       return .failed(
         "net/http: TLS handshake timeout", after: roundTrip + waited + Connection.handshakeTimeout)
     }
-    let id = ConnectionID(connections.count)
-    connections.append(
+    let id = ConnectionID(api.connections.count)
+    api.connections.append(
       Connection(
         id: id, client: client, clientIncarnation: processes[client].incarnation, server: server,
         serverIncarnation: target.incarnation, via: via, openedAt: now))
-    openConnections[server, default: 0] += 1
+    api.openCounts[server, default: 0] += 1
     // TCP's and TLS 1.3's handshakes take a round trip each.
     return .connected(id, handshake: roundTrip * 2 + waited)
   }
@@ -133,7 +133,7 @@ extension World {
 
   /// kubeadm points a master's own components, its kubelet included (ControlPlaneKubeletLocalMode),
   /// at that master's API server; everything else goes through the load balancer.
-  func localServer(of client: ProcessID) -> ProcessID? {
+  package func localServer(of client: ProcessID) -> ProcessID? {
     switch processes[client].role {
     case .scheduler, .controllerManager, .cloudControllerManager, .kubelet:
       process(.apiServer, on: processes[client].host)?.id
@@ -143,16 +143,16 @@ extension World {
 
   /// How many connections to an API server are open, as far as anybody knows.
   public func connectionCount(to server: ProcessID) -> Int {
-    openConnections[server, default: 0]
+    api.openCounts[server, default: 0]
   }
 
   private mutating func forget(_ connection: Connection) {
-    connections[Int(connection.id)] = nil
-    openConnections[connection.server, default: 0] -= 1
+    api.connections[Int(connection.id)] = nil
+    api.openCounts[connection.server, default: 0] -= 1
     assert(connectionCount(to: connection.server) >= 0, "closed more often than opened")
   }
 
-  @inline(__always) func isOpen(_ a: HostID, _ b: HostID) -> Bool {
+  @inline(__always) package func isOpen(_ a: HostID, _ b: HostID) -> Bool {
     network.isOpen(from: a, to: b) && network.isOpen(from: b, to: a)
   }
 
@@ -164,7 +164,7 @@ extension World {
     guard hosts[to].isPowered, hosts[from].isPowered else { return false }
     guard let via = connection.via else { return network.isOpen(from: from, to: to) }
     // Under SIGSTOP the balancer's kernel still takes packets in, and nobody passes them on.
-    return hosts[via].isPowered && processes[balancerProcess].state != .paused
+    return hosts[via].isPowered && processes[processes.balancer].state != .paused
       && network.isOpen(from: from, to: via) && network.isOpen(from: via, to: to)
   }
 
@@ -175,16 +175,16 @@ extension World {
   }
 
   private mutating func transmit(
-    _ id: ConnectionID, toServer: Bool, _ parcel: Parcel, extra: Span, cause: TraceID
+    _ id: ConnectionID, toServer: Bool, _ message: Message, extra: Span, cause: TraceID
   ) {
-    guard let connection = connections[Int(id)] else { return }
+    guard let connection = api.connections[Int(id)] else { return }
     let sender = toServer ? connection.client : connection.server
     guard
       processes[sender].incarnation
         == (toServer ? connection.clientIncarnation : connection.serverIncarnation)
     else { return }
     guard connection.held.isEmpty, isPathOpen(connection, toServer: toServer) else {
-      hold(id, Connection.Held(isToServer: toServer, parcel: parcel, cause: cause, sentAt: now))
+      hold(id, Connection.Held(isToServer: toServer, message: message, cause: cause, sentAt: now))
       return
     }
     let receiver = toServer ? connection.server : connection.client
@@ -194,47 +194,48 @@ extension World {
       reset(id, reason: "read: connection reset by peer")
       return
     }
-    arrive(id, toServer: toServer, parcel, at: now, extra: extra, cause: cause)
+    arrive(id, toServer: toServer, message, at: now, extra: extra, cause: cause)
   }
 
   private mutating func arrive(
-    _ id: ConnectionID, toServer: Bool, _ parcel: Parcel, at start: Tick, extra: Span,
+    _ id: ConnectionID, toServer: Bool, _ message: Message, at start: Tick, extra: Span,
     cause: TraceID
   ) {
-    guard let connection = connections[Int(id)] else { return }
+    guard let connection = api.connections[Int(id)] else { return }
     let client = processes[connection.client].host
     let server = processes[connection.server].host
     let transit =
       toServer
       ? pathTransit(from: client, via: connection.via, to: server)
       : pathTransit(from: server, via: connection.via, to: client)
-    let last = arrivals.last(id, toServer: toServer)
+    let last = api.arrivals.last(id, toServer: toServer)
     var at = max(start + transit + extra, last)
-    if toServer, !serverLoads.isEmpty, case .apiRequest(_, let number, let request) = parcel.content
+    if toServer, !faultState.serverLoads.isEmpty,
+      case .apiRequest(_, let number, let request) = message.content
     {
       switch queue(at: connection.server, arriving: start + transit + extra) {
       case .read(let turn): at = max(turn, last)
       case .refused(let refusal):
         return schedule(
-          .parcel(Parcel(.turnedAway(id, number, request))), to: connection.server, at: refusal,
+          .message(Message(.turnedAway(id, number, request))), to: connection.server, at: refusal,
           cause: cause)
       }
     }
-    arrivals.set(id, toServer: toServer, at, now: now)
+    api.arrivals.set(id, toServer: toServer, at, now: now)
     schedule(
-      .parcel(parcel), to: toServer ? connection.server : connection.client, at: at, cause: cause)
+      .message(message), to: toServer ? connection.server : connection.client, at: at, cause: cause)
   }
 
   private mutating func hold(_ id: ConnectionID, _ held: Connection.Held) {
-    guard let connection = connections[Int(id)] else { return }
+    guard let connection = api.connections[Int(id)] else { return }
     if connection.silentSince == nil { fallSilent(id) }
-    if connection.held.count < Connection.heldLimit { connections[Int(id)]?.held.append(held) }
+    if connection.held.count < Connection.heldLimit { api.connections[Int(id)]?.held.append(held) }
   }
 
   /// Nothing gets through any more: from now on the ends' own pings decide.
   mutating func fallSilent(_ id: ConnectionID) {
-    guard let connection = connections[Int(id)], connection.silentSince == nil else { return }
-    connections[Int(id)]?.silentSince = now
+    guard let connection = api.connections[Int(id)], connection.silentSince == nil else { return }
+    api.connections[Int(id)]?.silentSince = now
     schedule(
       .control(.connectionSilent(id)), to: connection.client, at: now + Connection.silenceLimit,
       cause: .none)
@@ -244,14 +245,14 @@ extension World {
   ///
   /// - Parameter isResent: what could not pass has to be sent again; false where it only waited.
   mutating func reviewConnections(isResent: Bool = true) {
-    for index in connections.indices {
-      guard let connection = connections[index] else { continue }
+    for index in api.connections.indices {
+      guard let connection = api.connections[index] else { continue }
       let isOpen =
         isPathOpen(connection, toServer: true) && isPathOpen(connection, toServer: false)
       if !isOpen {
         fallSilent(connection.id)
       } else if connection.silentSince != nil, !connection.isStalled {
-        connections[index]?.silentSince = nil
+        api.connections[index]?.silentSince = nil
         resume(connection.id, isResent: isResent)
       }
     }
@@ -259,8 +260,8 @@ extension World {
 
   /// The path carries packets again: what was held goes out with the next retransmission.
   mutating func resume(_ id: ConnectionID, isResent: Bool = true) {
-    guard let connection = connections[Int(id)] else { return }
-    connections[Int(id)]?.held = []
+    guard let connection = api.connections[Int(id)] else { return }
+    api.connections[Int(id)]?.held = []
     let isServerThere = processes[connection.server].incarnation == connection.serverIncarnation
     let isClientThere = processes[connection.client].incarnation == connection.clientIncarnation
     guard isServerThere, isClientThere else {
@@ -271,13 +272,13 @@ extension World {
     for held in connection.held {
       if isResent { start = max(start, Network.retransmission(sentAt: held.sentAt, after: now)) }
       arrive(
-        id, toServer: held.isToServer, held.parcel, at: start, extra: .zero, cause: held.cause)
+        id, toServer: held.isToServer, held.message, at: start, extra: .zero, cause: held.cause)
     }
   }
 
   /// 45 s without a packet: both ends give up, as far as they live.
   mutating func silenceOver(_ id: ConnectionID) {
-    guard let connection = connections[Int(id)], let since = connection.silentSince,
+    guard let connection = api.connections[Int(id)], let since = connection.silentSince,
       now - since >= Connection.silenceLimit
     else { return }
     reset(id, reason: "http2: client connection lost")
@@ -286,20 +287,23 @@ extension World {
   /// Closes a connection and tells the ends that live. A notice needs an open path, or is the end's
   /// own conclusion.
   mutating func reset(_ id: ConnectionID, reason: String) {
-    guard let connection = connections[Int(id)] else { return }
+    guard let connection = api.connections[Int(id)] else { return }
     forget(connection)
     if processes[connection.client].incarnation == connection.clientIncarnation,
       processes[connection.client].connection == id
     {
       let at = max(
-        now + loopback(on: processes[connection.client].host), arrivals.last(id, toServer: false))
+        now + loopback(on: processes[connection.client].host),
+        api.arrivals.last(id, toServer: false))
       schedule(
-        .parcel(Parcel(.disconnected(id, reason))), to: connection.client, at: at, cause: .none)
+        .message(Message(.disconnected(id, reason))), to: connection.client, at: at, cause: .none)
     }
     if processes[connection.server].incarnation == connection.serverIncarnation {
       let at = max(
-        now + loopback(on: processes[connection.server].host), arrivals.last(id, toServer: true))
-      schedule(.parcel(Parcel(.connectionClosed(id))), to: connection.server, at: at, cause: .none)
+        now + loopback(on: processes[connection.server].host), api.arrivals.last(id, toServer: true)
+      )
+      schedule(
+        .message(Message(.connectionClosed(id))), to: connection.server, at: at, cause: .none)
     }
   }
 
@@ -307,19 +311,21 @@ extension World {
   mutating func hangUp(_ client: ProcessID) {
     let id = processes[client].connection
     processes[client].connection = 0
-    guard id != 0, let connection = connections[Int(id)] else { return }
+    guard id != 0, let connection = api.connections[Int(id)] else { return }
     forget(connection)
     if processes[connection.server].incarnation == connection.serverIncarnation {
       let at = max(
-        now + loopback(on: processes[connection.server].host), arrivals.last(id, toServer: true))
-      schedule(.parcel(Parcel(.connectionClosed(id))), to: connection.server, at: at, cause: .none)
+        now + loopback(on: processes[connection.server].host), api.arrivals.last(id, toServer: true)
+      )
+      schedule(
+        .message(Message(.connectionClosed(id))), to: connection.server, at: at, cause: .none)
     }
   }
 
   /// A process died on a live host: its kernel closes what it had open.
   mutating func closeConnections(of id: ProcessID) {
-    for index in connections.indices {
-      guard let connection = connections[index],
+    for index in api.connections.indices {
+      guard let connection = api.connections[index],
         connection.client == id || connection.server == id
       else { continue }
       let isOpen =
@@ -330,8 +336,8 @@ extension World {
 
   /// The load balancer closes what goes to a backend it took out, or everything when it dies.
   mutating func closeConnections(throughBalancerTo server: ProcessID?) {
-    for index in connections.indices {
-      guard let connection = connections[index], connection.via != nil,
+    for index in api.connections.indices {
+      guard let connection = api.connections[index], connection.via != nil,
         server == nil || connection.server == server
       else { continue }
       reset(connection.id, reason: "EOF")

@@ -5,27 +5,27 @@ import SimulationKernel
 public typealias ConnectionID = UInt64
 
 /// A client's connection to an API server, straight or through the load balancer.
-struct Connection: Sendable {
+package struct Connection: Sendable {
   let id: ConnectionID
   let client: ProcessID
   let clientIncarnation: UInt32
-  let server: ProcessID
+  package let server: ProcessID
   let serverIncarnation: UInt32
   /// The load balancer's host, when the connection goes through it.
   let via: HostID?
   let openedAt: Tick
   /// What waits for a cut link to carry packets again.
-  var held: [Held] = []
+  package var held: [Held] = []
   /// A person holds a message of it back: what follows waits behind it.
   var isStalled = false
   var stalledBy: DeliveryID?
   /// When the path broke, while it is broken.
-  var silentSince: Tick?
+  package var silentSince: Tick?
 
-  struct Held: Sendable {
+  package struct Held: Sendable {
     let isToServer: Bool
-    let parcel: Parcel
-    let cause: TraceID
+    package let message: World.Message
+    package let cause: TraceID
     let sentAt: Tick
   }
 

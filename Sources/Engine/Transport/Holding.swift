@@ -3,9 +3,9 @@ import KubeAPI
 import SimulationKernel
 
 /// A message that a person holds back, out of the queue.
-struct HeldParcel: Sendable {
-  let id: DeliveryID
-  let delivery: Delivery
+package struct HeldMessage: Sendable {
+  package let id: DeliveryID
+  package let delivery: Delivery
 }
 
 /// Delivering, holding and dropping single messages.
@@ -16,18 +16,18 @@ struct HeldParcel: Sendable {
 /// one another, so these are held and dropped one by one.
 extension World {
   mutating func deliver(_ id: DeliveryID) throws(FaultProblem) {
-    if let at = heldParcels.firstIndex(where: { $0.id == id }) {
-      let held = heldParcels.remove(at: at)
+    if let at = faultState.heldMessages.firstIndex(where: { $0.id == id }) {
+      let held = faultState.heldMessages.remove(at: at)
       note("is let go", held.delivery)
       return wheel.schedule(held.delivery, at: now)
     }
     if let connection = stalledConnection(id) {
-      connections[Int(connection)]?.isStalled = false
-      connections[Int(connection)]?.silentSince = nil
+      api.connections[Int(connection)]?.isStalled = false
+      api.connections[Int(connection)]?.silentSince = nil
       resume(connection)
       return
     }
-    let delivery = try message(id)
+    let delivery = try queuedMessage(id)
     note("is delivered at once", delivery)
     guard let stream = stream(of: delivery) else {
       _ = wheel.remove(at: id.due, order: id.order)
@@ -39,19 +39,19 @@ extension World {
   }
 
   mutating func hold(_ id: DeliveryID) throws(FaultProblem) {
-    let delivery = try message(id)
+    let delivery = try queuedMessage(id)
     switch stream(of: delivery) {
     case .client(let connection, let isToServer):
       note("is held back", delivery)
       let waiting = take(from: .client(connection, isToServer: isToServer), where: { $0 >= id })
       fallSilent(connection)
-      connections[Int(connection)]?.isStalled = true
-      connections[Int(connection)]?.stalledBy = id
+      api.connections[Int(connection)]?.isStalled = true
+      api.connections[Int(connection)]?.stalledBy = id
       for item in waiting {
-        guard case .parcel(let parcel) = item.delivery.payload else { continue }
-        connections[Int(connection)]?.held.append(
+        guard case .message(let message) = item.delivery.payload else { continue }
+        api.connections[Int(connection)]?.held.append(
           Connection.Held(
-            isToServer: isToServer, parcel: parcel, cause: item.delivery.cause, sentAt: now))
+            isToServer: isToServer, message: message, cause: item.delivery.cause, sentAt: now))
       }
     case .etcd:
       throw FaultProblem(
@@ -62,22 +62,22 @@ extension World {
       }
       note("is held back", delivery)
       _ = wheel.remove(at: id.due, order: id.order)
-      heldParcels.append(HeldParcel(id: id, delivery: delivery))
+      faultState.heldMessages.append(HeldMessage(id: id, delivery: delivery))
     }
   }
 
   mutating func drop(_ id: DeliveryID) throws(FaultProblem) {
-    if let at = heldParcels.firstIndex(where: { $0.id == id }) {
-      guard canBeLost(heldParcels[at].delivery) else {
+    if let at = faultState.heldMessages.firstIndex(where: { $0.id == id }) {
+      guard canBeLost(faultState.heldMessages[at].delivery) else {
         throw FaultProblem(message: "a call within a host can't get lost")
       }
-      note("is lost", heldParcels.remove(at: at).delivery)
+      note("is lost", faultState.heldMessages.remove(at: at).delivery)
       return
     }
     if let connection = stalledConnection(id) {
       return reset(connection, reason: "read: connection reset by peer")
     }
-    let delivery = try message(id)
+    let delivery = try queuedMessage(id)
     switch stream(of: delivery) {
     case .client(let connection, let isToServer):
       note("is lost: its connection is reset", delivery)
@@ -97,32 +97,6 @@ extension World {
     }
   }
 
-  /// The messages held back, each with what may be done with it by its `id`.
-  func heldItems() -> [PendingItem] {
-    var items: [PendingItem] = []
-    func append(_ id: DeliveryID, _ parcel: Parcel, _ cause: TraceID) {
-      let view = view(of: parcel, to: id.process)
-      items.append(
-        PendingItem(
-          kind: .held, topic: view.topic, due: id.due, id: id, process: id.process,
-          owner: name(of: id.process), from: view.from,
-          sentAt: parcel.sentAt == .zero ? nil : parcel.sentAt, subject: view.subject,
-          words: view.words, cause: cause, isRoutine: false))
-    }
-    for held in heldParcels {
-      if case .parcel(let parcel) = held.delivery.payload {
-        append(held.id, parcel, held.delivery.cause)
-      }
-    }
-    for id in stalledIDs() {
-      guard let connection = stalledConnection(id),
-        let first = connections[Int(connection)]?.held.first
-      else { continue }
-      append(id, first.parcel, first.cause)
-    }
-    return items
-  }
-
   // MARK: Streams
 
   private enum Stream: Equatable {
@@ -132,8 +106,8 @@ extension World {
   }
 
   private func stream(of delivery: Delivery) -> Stream? {
-    guard case .parcel(let parcel) = delivery.payload else { return nil }
-    switch parcel.content {
+    guard case .message(let message) = delivery.payload else { return nil }
+    switch message.content {
     case .apiRequest(let id, _, _), .apiCancel(let id, _): return .client(id, isToServer: true)
     case .apiResponse(let id, _, _), .watchEvents(let id, _, _), .watchClosed(let id, _, _):
       return .client(id, isToServer: false)
@@ -148,12 +122,12 @@ extension World {
   /// Takes the messages of a stream out of the queue, in order.
   private mutating func take(
     from stream: Stream, where isWanted: (DeliveryID) -> Bool
-  ) -> [HeldParcel] {
-    var found: [HeldParcel] = []
+  ) -> [HeldMessage] {
+    var found: [HeldMessage] = []
     wheel.walk { tick, order, delivery in
       let id = DeliveryID(due: tick, order: order, process: ProcessID(delivery.target))
       if self.stream(of: delivery) == stream, isWanted(id) {
-        found.append(HeldParcel(id: id, delivery: delivery))
+        found.append(HeldMessage(id: id, delivery: delivery))
       }
       return true
     }
@@ -161,59 +135,43 @@ extension World {
     return found
   }
 
-  private func stalledIDs() -> [DeliveryID] {
-    guard isAnyStalled else { return [] }
-    return connections.indices.compactMap { index in
-      connections[index].flatMap { $0.isStalled ? $0.stalledBy : nil }
-    }
+  package func stalledConnection(_ id: DeliveryID) -> ConnectionID? {
+    faultState.hasHeldMessages ? api.connection(stalledBy: id) : nil
   }
 
-  /// Only a scan of all connections knows; a message was held in this world, or none is stalled.
-  private var isAnyStalled: Bool { hasHeldMessages }
-
-  private func stalledConnection(_ id: DeliveryID) -> ConnectionID? {
-    guard isAnyStalled else { return nil }
-    for index in connections.indices {
-      if let connection = connections[index], connection.isStalled, connection.stalledBy == id {
-        return connection.id
-      }
-    }
-    return nil
-  }
-
-  private func message(_ id: DeliveryID) throws(FaultProblem) -> Delivery {
+  private func queuedMessage(_ id: DeliveryID) throws(FaultProblem) -> Delivery {
     guard let delivery = wheel.payload(at: id.due, order: id.order),
       ProcessID(delivery.target) == id.process
     else { throw FaultProblem(message: "that message is not under way any more") }
-    guard case .parcel = delivery.payload else {
+    guard case .message = delivery.payload else {
       throw FaultProblem(message: "a timer can't be held, dropped or hastened, only messages can")
     }
     return delivery
   }
 
   private func canBeLost(_ delivery: Delivery) -> Bool {
-    guard case .parcel(let parcel) = delivery.payload else { return false }
-    if case .peer = parcel.content { return true }
+    guard case .message(let message) = delivery.payload else { return false }
+    if case .peer = message.content { return true }
     return false
   }
 
   private func isLocalCall(_ delivery: Delivery) -> Bool {
-    guard case .parcel(let parcel) = delivery.payload else { return false }
-    switch parcel.content {
+    guard case .message(let message) = delivery.payload else { return false }
+    switch message.content {
     case .cri, .criMessage, .cloud, .cloudResponse: return true
     default: return false
     }
   }
 
   /// The input's record, caused by nobody in the world; the message's own cause is told in words.
-  private mutating func note(_ deed: String, _ delivery: Delivery) {
-    guard case .parcel(let parcel) = delivery.payload else { return }
+  private mutating func note(_ action: String, _ delivery: Delivery) {
+    guard case .message(let message) = delivery.payload else { return }
     let target = ProcessID(delivery.target)
-    let view = view(of: parcel, to: target)
+    let view = view(of: message, to: target)
     _ = record(
       Note(
         .input, view.subject,
-        "message to \(name(of: target)) \(deed): \(view.words)"), by: nil, cause: .none)
-    hasHeldMessages = true
+        "message to \(name(of: target)) \(action): \(view.words)"), by: nil, cause: .none)
+    faultState.hasHeldMessages = true
   }
 }

@@ -3,16 +3,16 @@ import ControllerRuntime
 import KubeAPI
 
 /// The people outside: their requests, and the answers that came.
-struct UserClient: Sendable {
+package struct UserClient: Sendable {
   private var nextID: RequestID = 1
   private var open = LookupTable<RequestID, Asked>()
   /// What a person asked for and when it was refused or answered.
-  struct Asked: Sendable {
-    let at: Tick
-    let words: String
+  package struct Asked: Sendable {
+    package let at: Tick
+    package let words: String
     let isMutating: Bool
     /// What it was to change. That somebody looked at an object is no news about the object.
-    let subject: ObjectReference?
+    package let subject: ObjectReference?
   }
   private var answers = LookupTable<RequestID, APIResponse>()
   private var watches = LookupTable<RequestID, WatchNews>()
@@ -38,7 +38,7 @@ struct UserClient: Sendable {
   var isIdle: Bool { open.isEmpty && watches.isEmpty }
 
   /// The requests that wait for their answer, in order.
-  var waiting: [(id: RequestID, asked: Asked)] {
+  package var waiting: [(id: RequestID, asked: Asked)] {
     open.sortedKeys.compactMap { id in open[id].map { (id, $0) } }
   }
 

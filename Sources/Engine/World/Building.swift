@@ -35,24 +35,24 @@ extension World {
     addHost("laptop", .laptop, zone: "", ip: "192.168.1.2")
     addHost("cloud", .cloud, zone: "", ip: "169.254.169.254")
 
-    etcdLaunches = EtcdLaunch.founding(spec)
-    etcdClusterID = etcdLaunches.first?.clusterID ?? 0
+    etcd.launches = EtcdLaunch.founding(spec)
+    etcd.clusterID = etcd.launches.first?.clusterID ?? 0
     for host in hosts.indices {
       addProcesses(of: host)
       if hosts[host].role == .master || hosts[host].role == .worker { launch(host) }
     }
-    etcdProcesses = processIDs(.etcd)
-    balancerProcess = processIDs(.loadBalancer).first ?? 0
-    userProcess = processIDs(.user).first ?? 0
-    cloudProcess = processIDs(.cloud).first ?? 0
-    apiServerProcesses = processIDs(.apiServer)
-    proxyProcesses = processIDs(.kubeProxy)
-    loadBalancer = LoadBalancer(servers: apiServerProcesses)
-    raftArrivals = Array(repeating: .zero, count: etcdMembers.count * etcdMembers.count)
-    etcdArrivals = Array(repeating: (.zero, .zero), count: apiServers.count)
-    monitor.prepare(members: etcdMembers.count)
-    etcdSilent = Array(repeating: false, count: apiServers.count)
-    etcdEndpoint = apiServers.indices.map { $0 % max(1, etcdMembers.count) }
+    processes.etcd = processIDs(.etcd)
+    processes.balancer = processIDs(.loadBalancer).first ?? 0
+    processes.user = processIDs(.user).first ?? 0
+    processes.cloud = processIDs(.cloud).first ?? 0
+    processes.apiServers = processIDs(.apiServer)
+    processes.proxies = processIDs(.kubeProxy)
+    loadBalancer = LoadBalancer(servers: processes.apiServers)
+    etcd.raftArrivals = Array(repeating: .zero, count: etcd.members.count * etcd.members.count)
+    etcd.serverArrivals = Array(repeating: (.zero, .zero), count: apiServers.count)
+    monitor.prepare(members: etcd.members.count)
+    etcd.isSilent = Array(repeating: false, count: apiServers.count)
+    etcd.endpoints = apiServers.indices.map { $0 % max(1, etcd.members.count) }
   }
 
   /// `10.<block>.x.y` counted from 1 up.
@@ -75,8 +75,7 @@ extension World {
   private mutating func addHost(_ name: String, _ role: Host.Role, zone: String, ip: String) {
     hostNumbers[name] = hosts.count
     hosts.append(Host(id: hosts.count, name: name, role: role, zone: zone, ip: ip))
-    heardAt.append(PackedTick())
-    renewalNotes.append(nil)
+    heartbeats.addHost()
   }
 
   private mutating func addProcesses(of host: HostID) {
@@ -97,7 +96,6 @@ extension World {
       let id = processes.count
       let index = addComponent(role, process: id, host: host)
       processes.append(Process(id: id, role: role, host: host, index: index))
-      lives.append(Life(incarnation: 0, index: Int32(index), role: role))
       hosts[host].processes.append(id)
     }
   }
@@ -107,9 +105,9 @@ extension World {
   {
     switch role {
     case .etcd:
-      etcdMembers.append(makeEtcdMember(etcdMembers.count, incarnation: 0))
-      disks.append(Disk())
-      return etcdMembers.count - 1
+      etcd.members.append(makeEtcdMember(etcd.members.count, incarnation: 0))
+      etcd.disks.append(Disk())
+      return etcd.members.count - 1
     case .apiServer:
       apiServers.append(makeAPIServer(apiServers.count, host: host, incarnation: 0))
       return apiServers.count - 1

@@ -46,28 +46,28 @@ extension World {
     case .cloud: stepCloud(id, payload, cause: cause)
     case .loadBalancer: stepLoadBalancer(payload, cause: cause)
     case .kubelet:
-      if case .parcel(let parcel) = payload, case .criMessage(let message) = parcel.content {
+      if case .message(let outer) = payload, case .criMessage(let message) = outer.content {
         stepKubelet(id, .runtime(message), cause: cause)
-      } else if case .parcel(let parcel) = payload, case .runtimeGone = parcel.content {
+      } else if case .message(let message) = payload, case .runtimeGone = message.content {
         stepKubelet(id, .runtimeConnectionLost, cause: cause)
-      } else if case .parcel(let parcel) = payload, case .runtimeSilent = parcel.content {
+      } else if case .message(let message) = payload, case .runtimeSilent = message.content {
         stepKubelet(id, .runtimeSilent, cause: cause)
       } else if let event = clientEvent(payload, to: id) {
         stepKubelet(id, .client(event), cause: cause)
       }
     case .cloudControllerManager:
-      if case .parcel(let parcel) = payload, case .cloudResponse(let response) = parcel.content {
+      if case .message(let message) = payload, case .cloudResponse(let response) = message.content {
         stepCloudControllerManager(id, response, cause: cause)
       } else if let event = clientEvent(payload, to: id) {
         stepCloudControllerManager(id, event, cause: cause)
       }
     case .user:
-      if case .parcel(let parcel) = payload,
-        case .etcdClientEvent(let client, let epoch, let event, let header) = parcel.content
+      if case .message(let message) = payload,
+        case .etcdClientEvent(let client, let epoch, let event, let header) = message.content
       {
         hearEtcd(client, epoch, event, header)
-      } else if case .parcel(let parcel) = payload,
-        case .etcdClientPing(let client) = parcel.content
+      } else if case .message(let message) = payload,
+        case .etcdClientPing(let client) = message.content
       {
         pingEtcd(client)
       } else if let event = clientEvent(payload, to: id) {
@@ -82,8 +82,8 @@ extension World {
   private mutating func clientEvent(_ payload: Payload, to id: ProcessID) -> ClientEvent? {
     switch payload {
     case .timer(let raw): return .timer(timerID(raw))
-    case .parcel(let parcel):
-      switch parcel.content {
+    case .message(let message):
+      switch message.content {
       case .apiResponse(let connection, let request, let response):
         return processes[id].connection == connection ? .response(request, response) : nil
       case .watchEvents(let connection, let request, let events):
@@ -100,7 +100,7 @@ extension World {
     }
   }
 
-  func time(of id: ProcessID) -> HostTime { hosts[processes[id].host].clock.read(at: now) }
+  package func time(of id: ProcessID) -> HostTime { hosts[processes[id].host].clock.read(at: now) }
 
   // MARK: API clients
 
@@ -127,7 +127,7 @@ extension World {
     if hasWorked { noteTokens(of: index) }
     let cause = route(id, cause: cause)
     guard !criRequests.isEmpty,
-      let runtime = Self.find(.containerRuntime, hosts[processes[id].host].processes, processes)
+      let runtime = processes.find(.containerRuntime, among: hosts[processes[id].host].processes)
     else { return }
     if processes[runtime].isAlive {
       for request in criRequests {
@@ -168,7 +168,7 @@ extension World {
     let cause = route(id, cause: cause)
     guard !cloudRequests.isEmpty else { return }
     for request in cloudRequests {
-      send(.cloud(id, request), to: cloudProcess, after: cloudLatency(id), cause: cause)
+      send(.cloud(id, request), to: processes.cloud, after: cloudLatency(id), cause: cause)
     }
   }
 
@@ -202,8 +202,8 @@ extension World {
     var cause = cause
     switch payload {
     case .timer(let raw): event = .timer(APIServer.TimerID(rawValue: raw))
-    case .parcel(let parcel):
-      switch parcel.content {
+    case .message(let message):
+      switch message.content {
       case .apiRequest(let connection, let request, let body):
         event = .request(connection, request, body)
       case .apiCancel(let connection, let request): event = .cancel(connection, request)
@@ -273,9 +273,9 @@ extension World {
   }
 
   mutating func send(
-    _ content: Parcel.Content, to id: ProcessID, after span: Span, cause: TraceID
+    _ content: Message.Content, to id: ProcessID, after span: Span, cause: TraceID
   ) {
-    schedule(.parcel(Parcel(content, at: now)), to: id, at: now + span, cause: cause)
+    schedule(.message(Message(content, at: now)), to: id, at: now + span, cause: cause)
   }
 
   // Inlined, as a call in the midst of a step would be handed a copy of the world.
@@ -285,7 +285,7 @@ extension World {
 
   /// The luck of a process in a matter, at this moment.
   func draws(_ matter: Matter, _ id: ProcessID) -> Draws {
-    Draws(luck, matter.rawValue << 32 | UInt64(id), now.microseconds)
+    Draws(hardwareSeed, matter.rawValue << 32 | UInt64(id), now.microseconds)
   }
 
   /// Adds a note to the trace, and what follows from it to the engine's books.
@@ -294,8 +294,10 @@ extension World {
     if note.kind == .write, let subject = note.subject, subject.kind == .lease,
       subject.key.namespace == "kube-node-lease", let host = hostNumbers[subject.key.name]
     {
-      if let last = renewalNotes[host] { note.share(with: last) }
-      if renewalNotes[host].map({ !note.isIdentical(to: $0) }) ?? true { renewalNotes[host] = note }
+      if let last = heartbeats.notes[host] { note.share(with: last) }
+      if heartbeats.notes[host].map({ !note.isIdentical(to: $0) }) ?? true {
+        heartbeats.notes[host] = note
+      }
     }
     let trace = enter(TraceRecord(process: id, note: note), cause: cause)
     if note.kind == .write {
@@ -333,7 +335,7 @@ extension World {
   private static let forerunnerLimit = 256
 
   /// The record that a cause means, as far as it is there.
-  func settled(_ cause: TraceID) -> TraceID {
+  package func settled(_ cause: TraceID) -> TraceID {
     guard let awaited = cause.awaited else { return cause }
     return causeOf(revision: awaited.revision) ?? awaited.otherwise
   }
@@ -342,9 +344,9 @@ extension World {
   mutating func noteRenewal(of key: ObjectKey) {
     let now = now
     if key.namespace == "kube-node-lease" {
-      if let host = hostNumbers[key.name] { heardAt[host].wrappedValue = now }
+      if let host = hostNumbers[key.name] { heartbeats.nodes[host].wrappedValue = now }
     } else if key.namespace == "kube-system", Self.leaderLeases.contains(key.name) {
-      leadersHeardAt[key.name] = now
+      heartbeats.leaders[key.name] = now
     }
   }
 
@@ -359,11 +361,11 @@ extension World {
   }
 
   /// The record of the write that made `revision`, when it is recent.
-  func causeOf(revision: Int64) -> TraceID? { revisionCauses[revision] }
+  package func causeOf(revision: Int64) -> TraceID? { revisionCauses[revision] }
 }
 
 /// A component's timer from the word that waited in the wheel.
-func timerID(_ raw: UInt64) -> TimerID {
+package func timerID(_ raw: UInt64) -> TimerID {
   TimerID(tag: UInt8(raw >> 56), payload: raw & ((1 << 56) - 1))
 }
 
@@ -372,7 +374,7 @@ extension Payload {
   var code: UInt64 {
     switch self {
     case .timer: 1
-    case .parcel: 2
+    case .message: 2
     case .diskDone: 3
     case .control: 4
     }
@@ -381,7 +383,7 @@ extension Payload {
 
 extension Control {
   /// Controls that concern a machine or a connection, whatever life its process is in.
-  var outlivesProcess: Bool {
+  package var outlivesProcess: Bool {
     switch self {
     case .connectionSilent, .powerOn, .shutdownOver, .flap: true
     case .start, .dialFailed, .healthCheck: false

@@ -10,12 +10,12 @@ import Kubelet
 ///
 /// The payload first and the small fields behind it: thus it takes three words, and there are a few
 /// for each machine in every copy of the world.
-struct Delivery: Sendable {
-  let payload: Payload
+package struct Delivery: Sendable {
+  package let payload: Payload
   /// The lower half of the incarnation: nothing waits for so many lives.
   private let life: UInt16
-  let target: Int32
-  let cause: TraceID
+  package let target: Int32
+  package let cause: TraceID
 
   init(target: Int32, incarnation: UInt32, cause: TraceID, payload: Payload) {
     self.payload = payload
@@ -25,21 +25,23 @@ struct Delivery: Sendable {
   }
 
   /// Whether it is meant for this life of its process.
-  func isFor(_ incarnation: UInt32) -> Bool { life == UInt16(truncatingIfNeeded: incarnation) }
+  package func isFor(_ incarnation: UInt32) -> Bool {
+    life == UInt16(truncatingIfNeeded: incarnation)
+  }
 }
 
-enum Payload: Sendable {
+package enum Payload: Sendable {
   /// A component's timer.
   case timer(UInt64)
   /// A message.
-  case parcel(Parcel)
+  case message(World.Message)
   /// The fsync that a write waits for.
   case diskDone(UInt64)
   /// The kernel's own: a process starts, a connection's silence is over its limit.
   case control(Control)
 }
 
-enum Control: Sendable {
+package enum Control: Sendable {
   case start
   case dialFailed
   case connectionSilent(ConnectionID)
@@ -50,47 +52,21 @@ enum Control: Sendable {
   case healthCheck
 }
 
-/// A message under way; immutable, shared between copies of the world.
-final class Parcel: Sendable {
-  let content: Content
-  /// When it was sent; zero where nobody asks.
-  let sentAt: Tick
-  init(_ content: Content, at sentAt: Tick = .zero) {
-    self.content = content
-    self.sentAt = sentAt
+/// The place of something in the queue of all that will happen. It stays the same until then.
+public struct DeliveryID: Hashable, Sendable, Comparable {
+  public let due: Tick
+  /// Counts what is due at the same tick.
+  public let order: Int
+  /// For whom it is; a check that the queue is the one the place was read from.
+  public let process: ProcessID
+
+  public init(due: Tick, order: Int, process: ProcessID) {
+    self.due = due
+    self.order = order
+    self.process = process
   }
 
-  enum Content: Sendable {
-    case apiRequest(ConnectionID, RequestID, APIRequest)
-    case apiCancel(ConnectionID, RequestID)
-    /// An overloaded API server has no turn for a request: too many wait, or it has waited too long.
-    case turnedAway(ConnectionID, RequestID, APIRequest)
-    case connectionClosed(ConnectionID)
-    case apiResponse(ConnectionID, RequestID, APIResponse)
-    case watchEvents(ConnectionID, RequestID, [WatchEvent])
-    case watchClosed(ConnectionID, RequestID, APIStatus?)
-    case disconnected(ConnectionID, String)
-    case peer(PeerMessage)
-    case peerGone(UInt64)
-    /// From an API server's process, in one of its lives.
-    case etcd(from: ProcessID, UInt32, UInt64, EtcdRequest)
-    /// An answer or watch events of etcd; the revision tells what caused them.
-    case etcdEvent(APIServer.Event, revision: Int64)
-    case etcdDisconnected
-    case etcdClientGone(UInt64)
-    /// From a client outside the cluster, named by its connection's token.
-    case etcdOutside(UInt64, UInt64, EtcdRequest)
-    /// To such a client, on one of its connections.
-    case etcdClientEvent(client: UInt64, UInt32, EtcdClientEvent, EtcdHeader?)
-    /// Its keep-alive is due.
-    case etcdClientPing(client: UInt64)
-    case diskFailed
-    indirect case cri(CRIRequest)
-    case criMessage(CRIMessage)
-    case runtimeGone
-    case runtimeSilent
-    case cloud(ProcessID, CloudRequest)
-    case cloudResponse(CloudResponse)
-    case healthProbe(backend: Int, isReady: Bool)
+  public static func < (a: DeliveryID, b: DeliveryID) -> Bool {
+    (a.due, a.order) < (b.due, b.order)
   }
 }

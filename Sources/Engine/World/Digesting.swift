@@ -8,7 +8,7 @@ extension World {
     digest.combine(now)
     digest.combine(events)
     digest.combine(wheel.count)
-    if hasHeldMessages { digest.combine(heldParcels.count) }
+    if faultState.hasHeldMessages { digest.combine(faultState.heldMessages.count) }
     network.digest(into: &digest)
     loadBalancer.digest(into: &digest)
     for host in hosts {
@@ -19,8 +19,8 @@ extension World {
       digest.combine(UInt64(process.state.rawValue))
       digest.combine(UInt64(process.incarnation))
     }
-    for isSilent in etcdSilent { digest.combine(isSilent) }
-    for member in etcdMembers { member.digest(into: &digest) }
+    for isSilent in etcd.isSilent { digest.combine(isSilent) }
+    for member in etcd.members { member.digest(into: &digest) }
     for server in apiServers { server.digest(into: &digest) }
     for scheduler in schedulers { scheduler.digest(into: &digest) }
     for manager in controllerManagers { manager.digest(into: &digest) }

@@ -18,7 +18,7 @@ extension World {
   }
 
   func makeEtcdMember(_ index: Int, incarnation: UInt32) -> EtcdMember {
-    let launch = etcdLaunches[index]
+    let launch = etcd.launches[index]
     let name = spec.etcdMachines[index].name
     var config = EtcdConfig(
       id: launch.memberID, name: name, clusterID: launch.clusterID,

@@ -36,8 +36,8 @@ extension World {
     } catch {
       throw FaultProblem(message: error.description)
     }
-    for index in etcdMembers.indices {
-      let name = hosts[processes[etcdProcesses[index]].host].name
+    for index in etcd.members.indices {
+      let name = hosts[processes[processes.etcd[index]].host].name
       guard let own = restored.members.first(where: { $0.name == name }) else { continue }
       layOut(restored, for: own.id, at: index)
     }

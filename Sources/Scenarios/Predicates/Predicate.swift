@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
 
 /// What a scenario waits for or expects: a question to a world that is true or false now.

@@ -1,5 +1,7 @@
 import Basics
 import Engine
+import Explain
+import Inspection
 import KubeAPI
 
 /// Why a predicate does not hold: the answer that the dashboard's `w` gives about what it asks for.

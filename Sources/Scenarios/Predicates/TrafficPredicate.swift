@@ -1,4 +1,5 @@
 import Engine
+import Inspection
 import KubeAPI
 
 /// How many of a hundred requests to a service succeed: of clients on the nodes, at one instant.

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 
 /// A future that is run on aside, with nothing more done in it, to where another one has come: one
 /// that is a second old has nothing to show for the deed it began with.

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
 import TerminalCore
 

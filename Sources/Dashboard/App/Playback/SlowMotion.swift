@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
 
 /// The way time passes by itself: as fast as it goes while nothing of interest happens, a tenth of

@@ -1,6 +1,7 @@
 import Basics
 import ControllerRuntime
 import Engine
+import Inspection
 import KubeAPI
 
 /// Steps to what mostly leaves no record in the trace: one message or timer, one reconcile.

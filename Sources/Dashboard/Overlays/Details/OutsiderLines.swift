@@ -1,6 +1,7 @@
 import Basics
 import ControllerRuntime
 import Engine
+import Explain
 import KubeAPI
 import TerminalCore
 

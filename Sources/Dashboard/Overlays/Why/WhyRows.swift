@@ -1,5 +1,7 @@
 import Basics
 import Engine
+import Explain
+import Inspection
 import KubeAPI
 
 /// What `w` says beyond the engine's chains: who starts a process again, where a service's clients

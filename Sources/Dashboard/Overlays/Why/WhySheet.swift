@@ -1,5 +1,7 @@
 import Basics
 import Engine
+import Explain
+import Inspection
 import KubeAPI
 
 /// `w`: why it is so, in at most six lines, each to be opened; why something has not happened; and
@@ -144,15 +146,15 @@ extension AppState {
   }
 
   /// The faults in force on a row.
-  private func harm(to row: RowID) -> [Harm] {
+  private func harm(to row: RowID) -> [FaultImpact] {
     let world = timeline.world
     switch row {
     case .node(let name), .host(let name):
-      return world.host(named: name).map { world.harm(toHost: $0.id) } ?? []
-    case .member, .control: return process(of: row).map { world.harm(to: $0.id) } ?? []
+      return world.host(named: name).map { world.faultImpacts(toHost: $0.id) } ?? []
+    case .member, .control: return process(of: row).map { world.faultImpacts(to: $0.id) } ?? []
     case .object(.service, let key):
-      return deadEndpoints(of: key).prefix(2).flatMap { world.harm(toHost: $0.host) }
-    case .pod(let uid): return observation.pods[uid].map { world.harm(toPod: $0.key) } ?? []
+      return deadEndpoints(of: key).prefix(2).flatMap { world.faultImpacts(toHost: $0.host) }
+    case .pod(let uid): return observation.pods[uid].map { world.faultImpacts(toPod: $0.key) } ?? []
     default: return []
     }
   }
@@ -163,14 +165,14 @@ extension AppState {
       if case .step(_, let record)? = line.opens { record } else { nil }
     }
     let harm = harm(to: row).filter { harm in
-      !told.contains { $0 == harm.deed?.record }
+      !told.contains { $0 == harm.recordedInput?.record }
     }
     guard !harm.isEmpty else { return [] }
     var lines = [SheetLine.heading("what is done to \(title(of: row)) now?")]
     for one in harm {
       lines.append(
         SheetLine([
-          Ink("  \(padded(one.deed?.at.clock ?? "", 10)) ", .dim), Ink("you: ", .changed),
+          Ink("  \(padded(one.recordedInput?.at.clock ?? "", 10)) ", .dim), Ink("you: ", .changed),
           Ink("FAULT " + one.fault.text, .changed),
         ]))
       if !one.effect.isEmpty {
@@ -234,7 +236,7 @@ extension AppState {
           ], opens: .step(subject, step.record)))
     }
     if let gap = answer.gap { lines.append(SheetLine("  " + gap, .dim)) }
-    if let root = answer.steps.last(where: { $0.deed != nil }) {
+    if let root = answer.steps.last(where: { $0.recordedInput != nil }) {
       lines.append(
         SheetLine(
           [
@@ -302,16 +304,18 @@ extension AppState {
     var lines = [SheetLine(answer.text)]
     var last = answer
     let others = timeline.why(subject).steps.last { $0.record == record }?.also ?? []
-    let together = [record] + others.filter { timeline.world.deed(of: $0) != nil }
+    let together = [record] + others.filter { timeline.world.recordedInput(of: $0) != nil }
     if answer.verdict == .no, together.count > 1,
       let set = timeline.butFor(together, of: subject)
     {
       lines.append(SheetLine("It was not alone. All \(together.count) left out:"))
       lines.append(SheetLine(set.text))
-      for deed in set.deeds { lines.append(SheetLine("  " + deed.text(in: timeline.world), .dim)) }
+      for deed in set.recordedInputs {
+        lines.append(SheetLine("  " + deed.text(in: timeline.world), .dim))
+      }
       last = set
     }
-    let deed = timeline.world.deed(of: record)?.text(in: timeline.world) ?? "what was done"
+    let deed = timeline.world.recordedInput(of: record)?.text(in: timeline.world) ?? "what was done"
     let name = Self.valueName(of: subject)
     if let actual = last.actual { lines.append(.field("As it is", name + actual)) }
     if let without = last.without { lines.append(.field("Without", name + without, .changed)) }

@@ -1,4 +1,5 @@
 import Engine
+import Explain
 import KubeAPI
 
 /// A question: why something is so, or why something is not.

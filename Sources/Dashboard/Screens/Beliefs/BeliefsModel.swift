@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
 
 /// The rows of the beliefs' view: who takes the chosen object for what.

@@ -2,6 +2,7 @@ import APIServer
 import Basics
 import ControllerRuntime
 import Engine
+import Inspection
 import KubeAPI
 import KubeScheduler
 import MVCC

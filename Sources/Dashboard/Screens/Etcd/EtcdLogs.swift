@@ -1,5 +1,6 @@
 import Engine
 import Etcd
+import Inspection
 import TerminalCore
 import Widgets
 

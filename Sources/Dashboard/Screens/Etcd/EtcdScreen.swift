@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Etcd
 import Etcdctl
+import Inspection
 import MVCC
 import Raft
 import TerminalCore

@@ -38,7 +38,7 @@ struct NetworkModel: ViewModel {
   /// shown.
   struct Proxies: RandomAccessCollection, Sendable {
     private let numbers: [ProcessID]
-    private let processes: PagedVector<Process>
+    private let processes: ProcessTable
     private let hosts: [Host]
 
     init(_ world: World) {

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
 
 /// The rows of the view of what comes next.

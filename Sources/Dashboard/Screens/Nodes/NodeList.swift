@@ -1,4 +1,5 @@
 import Engine
+import Inspection
 import KubeAPI
 
 /// A row for each node, or its place on a map by zones.

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
 
 /// The lists that can have the focus. The first five stand on the overview; the views show some of

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
 
 /// What the timeline strip and the graphs show of one future: a few figures for each virtual second.

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import TerminalCore
 
 /// A message between two processes on its way, as a map draws it.

@@ -1,0 +1,20 @@
+import Basics
+import PersistentCollections
+import SimulationKernel
+
+/// The injected faults and the state that they need.
+package struct FaultState: Sendable {
+  /// Faults that have not been healed, oldest first.
+  var active: [Fault] = []
+  /// Overloaded API servers.
+  var serverLoads: LookupTable<ProcessID, ServerLoad> = LookupTable()
+  var flaps: [Flap] = []
+  var nextFlap: UInt32 = 1
+  package var heldMessages: [HeldMessage] = []
+  /// Whether the user has ever held, delivered or dropped a message.
+  package var hasHeldMessages: Bool = false
+
+  mutating func stopFlapping(from: HostID, to: HostID) {
+    flaps.removeAll { $0.from == from && $0.to == to }
+  }
+}

@@ -1,0 +1,42 @@
+import Basics
+import Controllers
+import Etcd
+import KubeScheduler
+
+extension World {
+  /// `kube-scheduler@master-2`; `you` for the people outside.
+  public func name(of process: ProcessID?) -> String {
+    guard let process, processes.indices.contains(process) else { return "you" }
+    let role = processes[process].role
+    return role == .user ? "you" : "\(role.name)@\(hosts[processes[process].host].name)"
+  }
+
+  /// The process that `kubelet@worker-2` names.
+  public func process(named name: String) -> Process? {
+    let parts = name.split(separator: "@").map(String.init)
+    guard parts.count == 2, let host = host(named: parts[1]) else { return nil }
+    return process(named: parts[0], on: host.id)
+  }
+
+  /// Whether the component's own elector says that it leads.
+  public func believesToLead(_ process: Process) -> Bool {
+    switch process.role {
+    case .scheduler: schedulers[process.index].isLeading
+    case .controllerManager: controllerManagers[process.index].isLeader
+    case .cloudControllerManager: cloudControllerManagers[process.index].isLeader
+    case .etcd: etcd.members[process.index].role == .leader
+    default: false
+    }
+  }
+
+  /// The hosts whose process of this name believes to lead: one, when all is well.
+  public func leaders(of component: String) -> [String] {
+    processes.filter { $0.role.name == component && $0.isRunning && believesToLead($0) }
+      .map { hosts[$0.host].name }
+  }
+
+  /// In `kube-system`: components elect their leaders by them.
+  package static let leaderLeases = [
+    "kube-controller-manager", "kube-scheduler", "cloud-controller-manager",
+  ]
+}

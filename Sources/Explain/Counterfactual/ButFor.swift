@@ -1,0 +1,235 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+import SimulationKernel
+
+/// Whether something would have come about without a cause.
+public struct ButFor: Sendable {
+  public enum Verdict: Sendable, Equatable {
+    /// Without it, it would not have come about.
+    case yes
+    /// It would have come about all the same.
+    case no
+    case inconclusive(String)
+  }
+  /// What was left out, in the order in which it was done.
+  public let recordedInputs: [RecordedInput]
+  public let verdict: Verdict
+  /// What was compared, as it is and as it would have been; nil for "not there".
+  public let actual: String?
+  public let without: String?
+  /// The moment compared.
+  public let at: Tick
+  /// What would be, as a clause: `worker-2 would be Ready`; nil where only values were compared.
+  public internal(set) var outcome: String?
+
+  private var them: String {
+    recordedInputs.count == 1 ? recordedInputs[0].noun : "the \(recordedInputs.count) of them"
+  }
+
+  /// `Yes: without the power loss worker-2 would be Ready`.
+  public var text: String {
+    switch verdict {
+    case .yes: "Yes: without \(them) \(outcome ?? "it would be \(without ?? "none")")"
+    case .no: "No: without \(them) it would be the same"
+    case .inconclusive(let why): "That can't be told: \(why)"
+    }
+  }
+}
+
+extension Timeline {
+  /// Deliveries that a check may cost each time it runs the world again.
+  public static let checkBudget: UInt64 = 1_000_000
+  /// How much later than here a thing may come with other delays and be the same: who misses one
+  /// look at the nodes has the next after 5 s.
+  private static let lateness = Span.seconds(10)
+
+  /// Leaves an input out, lets the world run again from the keyframe before it, and compares `value`
+  /// at the present. All other luck is as it was. Where the outcome is another, the world runs
+  /// again with the input and other delays on the network: if that alone can make it so, and not just
+  /// for a moment, nobody can say that the input did.
+  public func butFor(
+    _ record: TraceID, budget: UInt64 = Timeline.checkBudget, _ value: (World) -> String?
+  ) -> ButFor? {
+    butFor([record], budget: budget, value)
+  }
+
+  /// The same of several inputs at once: of two that would each have sufficed, neither alone is a
+  /// cause, and both together are. Nil where one of them is not known.
+  public func butFor(
+    _ records: [TraceID], budget: UInt64 = Timeline.checkBudget, _ value: (World) -> String?
+  ) -> ButFor? {
+    let recordedInputs = records.compactMap { world.recordedInput(of: $0) }.sorted {
+      $0.record < $1.record
+    }
+    guard let first = recordedInputs.first, recordedInputs.count == records.count else {
+      return nil
+    }
+    let actual = value(world)
+    func answer(_ verdict: ButFor.Verdict, _ without: String? = nil) -> ButFor {
+      ButFor(
+        recordedInputs: recordedInputs, verdict: verdict, actual: actual, without: without, at: now)
+    }
+    // A keyframe of the very tick may be before or after the input: its trace knows.
+    guard
+      let start = future.keyframes.last(where: {
+        $0.world.trace.total < first.record.rawValue && $0.world.now <= first.at
+      })
+    else { return answer(.inconclusive("the timeline begins after it")) }
+    let cost = world.events - min(world.events, start.world.events)
+    guard cost <= budget else {
+      return answer(.inconclusive("\(cost) deliveries back, more than \(budget)"))
+    }
+    var spared = run(from: start, leavingOut: recordedInputs, salt: nil)
+    let without = value(spared)
+    if without == actual { return answer(.no, without) }
+    for salt in [1, 2] as [UInt64] {
+      var chance = run(from: start, leavingOut: [], salt: salt)
+      guard value(chance) == without else { continue }
+      // The present may be the very moment at which it came about, and there it is yet to come.
+      let limit = now + Self.lateness
+      let comesLate = chance.advance(
+        to: limit, every: .milliseconds(100), until: { value($0) == actual })
+      let comesAnyway = spared.advance(
+        to: limit, every: .milliseconds(100), until: { value($0) == actual })
+      if !comesLate || comesAnyway {
+        return answer(.inconclusive("other network delays alone can make it so"), without)
+      }
+    }
+    return answer(.yes, without)
+  }
+
+  /// The same of the value of a field.
+  public func butFor(_ record: TraceID, of subject: WhySubject) -> ButFor? {
+    butFor([record], of: subject)
+  }
+
+  public func butFor(_ records: [TraceID], of subject: WhySubject) -> ButFor? {
+    guard var answer = compare(records, of: subject) else { return nil }
+    answer.outcome = subject.outcome(answer.without, in: world)
+    return answer
+  }
+
+  private func compare(_ records: [TraceID], of subject: WhySubject) -> ButFor? {
+    switch subject {
+    case .field(let object, let path):
+      return butFor(records) { world in
+        world.object(object.kind, object.key).flatMap { FieldDiff.value(at: path, of: $0) }
+      }
+    case .object(let object):
+      return butFor(records) { world in
+        world.object(object.kind, object.key) == nil ? nil : "there"
+      }
+    case .leader(let component): return butFor(records) { $0.leaders(of: component).first }
+    case .process(let id):
+      return butFor(records) { world in "\(world.processes[id].state)" }
+    case .backend(let host):
+      return butFor(records) { world in
+        let backend = world.loadBalancer.backends.first {
+          world.hosts[world.processes[$0.server].host].name == host
+        }
+        return backend.map { $0.isUp ? "in turn" : "skipped" }
+      }
+    case .copies(let object):
+      return butFor(records) { world in
+        guard let owner = world.object(object.kind, object.key)?.metadata.controller else {
+          return nil
+        }
+        let count = world.objects(.pod).count { $0.metadata.controller?.uid == owner.uid }
+        return "\(count) pods of \(owner.kind) \(owner.name)"
+      }
+    case .request, .restore, .revision, .record: return nil
+    }
+  }
+
+  /// The present as it would be without `inputs`, or with other luck on the network.
+  private func run(
+    from keyframe: Keyframe, leavingOut recordedInputs: [RecordedInput], salt: UInt64?
+  ) -> World {
+    var world = keyframe.world
+    if let salt { world.network.reseed(salt) }
+    // While the run is the one that was, an input comes between the same deliveries; from the
+    // first that is left out on, and with other luck, the deliveries are others and inputs come at
+    // their times.
+    var isExact = salt == nil
+    for recorded in future.inputs[min(keyframe.inputs, seen)..<seen] {
+      if isExact { world.advance(to: recorded) } else { world.advance(to: recorded.at) }
+      if recordedInputs.contains(where: { $0.record == recorded.record }) {
+        isExact = false
+      } else {
+        _ = try? world.apply(recorded.input)
+      }
+    }
+    world.advance(to: now)
+    return world
+  }
+}
+
+extension WhySubject {
+  /// What would be, as a clause.
+  ///
+  /// - Parameter value: what was found in the place of what is; nil for nothing.
+  fileprivate func outcome(_ value: String?, in world: World) -> String? {
+    switch self {
+    case .field(let object, let path): Self.outcome(value, of: path, object)
+    case .object(let object): "\(object.text) would \(value == nil ? "not " : "")be there"
+    case .leader(let component): "\(value ?? "no \(component)") would lead"
+    case .process(let id): value.map { "\(world.name(of: id)) would be \($0)" }
+    case .backend(let host): value.map { "kube-apiserver on \(host) would be \($0)" }
+    case .copies(let pod): value.map { "there would be \($0)" } ?? "\(pod.text) would not be there"
+    case .request, .restore, .revision, .record: nil
+    }
+  }
+
+  private static func outcome(
+    _ value: String?, of path: String, _ object: ObjectReference
+  ) -> String {
+    let name = object.key.name
+    switch (path, value) {
+    case ("status.conditions[Ready].status", "True"?): return "\(name) would be Ready"
+    case ("status.conditions[Ready].status", "False"?): return "\(name) would not be Ready"
+    case ("metadata.deletionTimestamp", nil): return "nobody would have deleted \(name)"
+    default: return "\(path) of \(object.text) would be \(value ?? "none")"
+    }
+  }
+}
+
+extension RecordedInput {
+  /// What was done, as a thing that can be left out.
+  fileprivate var noun: String {
+    switch input {
+    case .fail(let fault): fault.noun
+    case .kill(_, let process): "the kill of \(process)"
+    case .heal, .healAll: "the repair"
+    case .request: "the request"
+    default: "what was done"
+    }
+  }
+}
+
+extension Fault {
+  fileprivate var noun: String {
+    switch (target, effect) {
+    case (.cloud, _): "the termination"
+    case (_, .powerOff): "the power loss"
+    case (_, .shutdown): "the shutdown"
+    case (_, .cut): "the cut"
+    case (_, .delay): "the delay"
+    case (_, .loss): "the loss of packets"
+    case (_, .flap): "the flapping"
+    case (.process(_, let name), .stop), (.process(_, let name), .terminate): "the stop of \(name)"
+    case (.process(_, let name), .pause): "the pause of \(name)"
+    case (_, .slow): "the slow disk"
+    case (_, .full): "the full disk"
+    case (_, .lost): "the loss of the disk"
+    case (_, .corruptLog), (_, .corruptValue): "the corruption"
+    case (.clock, _): "the wrong clock"
+    case (_, .overload): "the overload"
+    case (_, .crash), (_, .unsynced): "the crash"
+    case (_, .oomKill): "the OOM kill"
+    case (_, .probes): "the failing probes"
+    default: "the fault"
+    }
+  }
+}

@@ -1,0 +1,87 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+import SimulationKernel
+
+/// A fault in force, and what it does to whom it struck: where nothing has come of it yet, no chain of
+/// causes leads to it.
+public struct FaultImpact: Sendable {
+  public let fault: Fault
+  /// The input that made it; nil where it is no longer known.
+  public let recordedInput: RecordedInput?
+  /// What it does now, read off the present state; empty where the fault's own words say it all.
+  public let effect: String
+}
+
+extension World {
+  /// The faults in force on a process: its own, and those of its machine, its disk and its links.
+  /// The newest comes first.
+  public func faultImpacts(to process: ProcessID) -> [FaultImpact] {
+    faultImpacts { strikes($0, processes[process]) }
+  }
+
+  /// The faults in force on a machine, and on what runs there.
+  public func faultImpacts(toHost host: HostID) -> [FaultImpact] {
+    faultImpacts { $0.concerns(hosts[host].name) || $0.target == .zone(hosts[host].zone) }
+  }
+
+  /// The faults in force on the containers of a pod.
+  public func faultImpacts(toPod pod: ObjectKey) -> [FaultImpact] {
+    faultImpacts {
+      if case .container(pod, _) = $0.target { true } else { false }
+    }
+  }
+
+  private func faultImpacts(where isMeant: (Fault) -> Bool) -> [FaultImpact] {
+    activeFaults.reversed().filter(isMeant).map { fault in
+      let recorded = recordedInputs.last { recorded in
+        guard case .fail(let done) = recorded.input else { return false }
+        // A clock that has jumped is listed with the offset it has since.
+        return done.target == fault.target
+          && (done.effect.words.first == fault.effect.words.first || done.effect.isJump)
+      }
+      return FaultImpact(fault: fault, recordedInput: recorded, effect: effect(of: fault))
+    }
+  }
+
+  private func effect(of fault: Fault) -> String {
+    switch (fault.target, fault.effect) {
+    case (.disk(let name), .slow(let delay)) where etcdLeads(name):
+      // Raft's messages go out before the log is synced, but the next ones wait for that
+      // (server/etcdserver/raft.go).
+      return "it leads: each of etcd's writes waits for its disk, \(delay.brief) or more"
+    case (.disk(let name), .slow): return writes(without: name, "are acknowledged late")
+    case (.disk(let name), .full):
+      let runs = host(named: name).flatMap { process(.etcd, on: $0.id) }?.isRunning ?? false
+      return "its etcd \(runs ? "ends at its next write" : "can't run"); "
+        + writes(without: name, "are not acknowledged")
+    case (.host, .powerOff), (.host, .shutdown), (.cloud, _), (.zone, .powerOff):
+      return "nothing runs there"
+    case (.host, .cut): return "what runs there runs on, and neither hears nor is heard"
+    case (.zone, .cut): return "its machines reach one another, and nobody else"
+    case (.process, .stop), (.process, .terminate): return "nobody starts it until it is healed"
+    case (.process, .pause): return "it does nothing, and its connections stay open"
+    case (.process, .overload): return "requests wait for one another there"
+    default: return ""
+    }
+  }
+
+  /// The hosts of members whose disks are slow or full.
+  var hostsOfBadDisks: [String] {
+    etcd.disks.indices.filter { etcd.disks[$0].delay > .zero || etcd.disks[$0].isFull }
+      .map { hosts[processes[processes.etcd[$0]].host].name }
+  }
+
+  /// Whether etcd's writes need a member whose disk is not as it should be.
+  private func writes(without name: String, _ late: String) -> String {
+    let others = healthyMembers(without: hostsOfBadDisks + [name])
+    return others > etcdVoters / 2
+      ? "etcd's writes go on: the other \(others) of \(etcdVoters) members are a majority"
+      : "etcd's writes \(late): without it \(others) of \(etcdVoters) members are no majority"
+  }
+}
+
+extension Fault.Effect {
+  fileprivate var isJump: Bool { if case .jump = self { true } else { false } }
+}

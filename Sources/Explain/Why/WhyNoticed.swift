@@ -1,0 +1,154 @@
+import Basics
+import Engine
+import KubeAPI
+import SimulationKernel
+
+/// Records that somebody made at a look it takes every few seconds. What it saw brought them about,
+/// and not the timer of the look: that goes back to a start that has nothing to do with it.
+extension Inquiry {
+  /// Whether what set a record off is only where something was noticed: of a failure of etcd the
+  /// timer or the write in hand.
+  func isOnlyNoticed(_ entry: Trace.Entry) -> Bool {
+    let note = entry.record.note
+    if note.kind == .write { return true }
+    guard note.kind == .failure, let id = entry.record.process else { return false }
+    return world.processes[id].role == .etcd
+  }
+
+  // MARK: Leaders
+
+  /// How the leader that a candidate sees came to lead. Nil for any other record, and where the
+  /// candidate has started since: then it is its start that made it look.
+  func election(seenIn entry: Trace.Entry) -> Trace.Entry? {
+    let note = entry.record.note
+    guard note.kind == .observation || note.kind == .leadership, note.subject?.kind == .lease,
+      note.message.contains(" sees leader ") || note.message.hasPrefix("new leader elected: "),
+      let holder = note.message.split(separator: " ").last, let id = entry.record.process
+    else { return nil }
+    let won = "\(holder) became leader"
+    let election = evidence.newest(before: entry.id) {
+      $0.record.note.kind == .leadership && $0.record.note.subject == note.subject
+        && $0.record.note.message == won
+    }
+    guard let election, election.id > start(of: id, before: entry)?.id ?? TraceID.none else {
+      return nil
+    }
+    return election
+  }
+
+  private func start(of process: ProcessID, before entry: Trace.Entry) -> Trace.Entry? {
+    evidence.newest(before: entry.id) {
+      $0.record.process == process && $0.record.note.kind == .lifecycle
+        && $0.record.note.message.hasSuffix("started")
+    }
+  }
+
+  // MARK: API servers
+
+  /// Why an API server has changed the endpoints of the service `kubernetes`.
+  struct ServersChange {
+    /// What was missed of a server that is no longer among them.
+    var basis: Basis?
+    /// What let one come (back); nil where nobody knows what has changed.
+    var cause: Trace.Entry?
+  }
+
+  private static let servers = ObjectReference(
+    .endpointSlice, ObjectKey(namespace: "default", name: "kubernetes"))
+
+  /// What stood behind a write of the servers' own endpoints; nil for any other record.
+  func serversChange(_ entry: Trace.Entry) -> ServersChange? {
+    let note = entry.record.note
+    guard note.kind == .write, note.subject == Self.servers,
+      note.writer?.hasPrefix("system:apiserver") == true
+    else { return nil }
+    guard let (old, new) = evidence.states(of: Self.servers, at: note.revision) else {
+      return ServersChange()
+    }
+    let before = Self.addresses(old)
+    let after = Self.addresses(new)
+    if let gone = servers(at: before.filter { !after.contains($0) }).first {
+      return ServersChange(basis: missing(gone, entry))
+    }
+    let came = servers(at: after.filter { !before.contains($0) })
+    // A server is not heard either while etcd does not take its renewals.
+    let members = world.processes.etcd.map { world.processes[$0] }
+    let causes = came.compactMap { arrival(of: $0, needing: members, before: entry) }
+    return ServersChange(cause: causes.max { $0.id < $1.id })
+  }
+
+  private static func addresses(_ slice: APIObject?) -> [String] {
+    slice?.endpointSlice?.endpoints.flatMap(\.addresses) ?? []
+  }
+
+  private func servers(at addresses: [String]) -> [Process] {
+    world.processes.apiServers.map { world.processes[$0] }.filter {
+      addresses.contains(world.hosts[$0.host].ip)
+    }
+  }
+
+  /// Each server renews a key of its own in etcd; without that the key is gone after its time to
+  /// live, and the others take the server off the endpoints.
+  private func missing(_ server: Process, _ entry: Trace.Entry) -> Basis {
+    // pkg/controlplane/instance.go, DefaultEndpointReconcilerTTL
+    let timeToLive = Span.seconds(15)
+    var silence = timeToLive
+    // The key may have run out up to 10 s before the others looked.
+    if let ended = server.endedAt, ended <= entry.at, entry.at - ended < .minutes(1) {
+      silence = max(silence, entry.at - ended)
+    }
+    return Basis(
+      "ReconcileEndpoints",
+      parameters: [Basis.Parameter("DefaultEndpointReconcilerTTL", timeToLive.brief)],
+      absence: Basis.Absence(
+        "renewals of its key in etcd", from: world.name(of: server.id), silence: silence))
+  }
+
+  // MARK: Container runtimes
+
+  /// What brought a container runtime back, where a kubelet calls its node ready for that. Nil for
+  /// any other record.
+  func runtimeReturn(seenIn entry: Trace.Entry) -> Trace.Entry? {
+    guard let basis = entry.record.note.basis, basis.rule == "runtimeErrors", basis.absence == nil,
+      let kubelet = entry.record.process,
+      let runtime = world.process(.containerRuntime, on: world.processes[kubelet].host)
+    else { return nil }
+    return arrival(of: runtime, before: entry)
+  }
+
+  // MARK: Containers
+
+  /// What last became of a pod's containers before its kubelet wrote a status: it looks at them once
+  /// a second, and what set the look off may be older. Nil for any other record.
+  func containerChange(seenIn entry: Trace.Entry) -> Trace.Entry? {
+    let note = entry.record.note
+    guard note.kind == .write, note.subject?.kind == .pod,
+      note.writer?.hasPrefix("system:node:") == true, entry.cause != .none
+    else { return nil }
+    return evidence.newest(before: entry.id) {
+      $0.id > entry.cause && $0.record.note.kind == .lifecycle
+        && $0.record.note.subject == note.subject
+    }
+  }
+
+  // MARK: Returns
+
+  /// The start of a process, or a repair after it that let it be heard again: of itself, or of what
+  /// it needs for that.
+  private func arrival(
+    of process: Process, needing others: [Process] = [], before entry: Trace.Entry
+  ) -> Trace.Entry? {
+    let start = start(of: process.id, before: entry)
+    let needed = [process] + others
+    let repair = world.recordedInputs.last { recorded in
+      guard recorded.record < entry.id else { return false }
+      switch recorded.input {
+      case .heal(let target): return needed.contains { world.strikes(Fault(target), $0) }
+      case .healAll: return true
+      default: return false
+      }
+    }
+    guard let repair, repair.record > start?.id ?? TraceID.none else { return start }
+    return evidence[repair.record]
+  }
+}
