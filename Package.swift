@@ -99,9 +99,8 @@ let package = Package(
     module(
       "Inspection",
       [
-        "APIServer", "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "KubeAPI",
-        "KubeRegistry",
-        "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections", "Raft",
+        "APIServer", "KubeRegistry", "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd",
+        "KubeAPI", "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections", "Raft",
         "SimulationKernel",
       ]),
     module(
@@ -135,14 +134,16 @@ let package = Package(
       linkerSettings: [.linkedLibrary("ncursesw"), .linkedLibrary("tinfo")]),
     module("Ncurses", ["TerminalCore", "CNcurses"]),
     module(
+      "Session",
+      [
+        "Basics", "FileAccess", "ControllerRuntime", "Engine", "Etcdctl", "Explain", "Inspection",
+        "KubeAPI", "Kubectl", "Manifests", "Scenarios", "TerminalCore",
+      ]),
+    module(
       "Dashboard",
       [
-        "Basics", "FileAccess", "KubeAPI", "Engine", "Inspection", "Explain", "Kubectl", "Etcdctl",
-        "Scenarios",
-        "Manifests",
-        "TerminalCore",
-        "Widgets", "Themes", "APIServer", "MVCC", "Raft", "Etcd", "ControllerRuntime",
-        "KubeScheduler", "KubeProxy", "PersistentCollections",
+        "Basics", "FileAccess", "Engine", "Explain", "Inspection", "KubeAPI", "Manifests",
+        "PersistentCollections", "Session", "TerminalCore", "Themes", "Widgets",
       ]),
     module(
       "Benchmarks",
@@ -150,7 +151,7 @@ let package = Package(
         "Basics", "Scenarios", "KubeAPI", "Engine", "Inspection", "Explain", "Kubectl",
         "SimulationKernel",
         "Raft", "MVCC",
-        "TerminalCore", "Dashboard", "Ncurses",
+        "TerminalCore", "Dashboard", "Session", "Ncurses",
         .target(name: "Gateway", condition: .when(traits: ["Doors"])),
       ]),
     .executableTarget(
@@ -159,7 +160,7 @@ let package = Package(
         "Basics", "FileAccess", "KubeAPI", "Engine", "Inspection", "Manifests", "Kubectl",
         "Scenarios",
         "TerminalCore",
-        "Widgets", "Themes", "Dashboard", "Ncurses", "Benchmarks",
+        "Widgets", "Themes", "Dashboard", "Session", "Ncurses", "Benchmarks",
         arguments,
         .target(name: "Gateway", condition: .when(traits: ["Doors"])),
       ],
@@ -200,7 +201,8 @@ let package = Package(
     tests(
       "Dashboard",
       [
-        "Basics", "KubeAPI", "Kubectl", "Dashboard", "Engine", "Inspection", "Explain", "Scenarios",
+        "Basics", "KubeAPI", "Kubectl", "Dashboard", "Session", "Engine", "Inspection", "Explain",
+        "Scenarios",
         "TerminalCore",
         "Themes",
       ],

@@ -3,6 +3,7 @@ import Dashboard
 import Engine
 import Foundation
 import KubeAPI
+import Session
 import TerminalCore
 
 extension Benchmark {

@@ -6,6 +6,7 @@ import Engine
 import Foundation
 import Ncurses
 import Scenarios
+import Session
 import TerminalCore
 import Themes
 
@@ -49,7 +50,7 @@ struct DashboardCommand: ParsableCommand {
     // Everything is checked before the terminal is touched.
     let user = UserFiles(configurationPath: config)
     let options = options(user)
-    var visitor: (any DashboardVisitor)?
+    var visitor: (any SessionGateway)?
     if serve { visitor = gateway.open(for: options.spec) }
     if plain {
       var narration = PlainSession(options, for: plainSpan, record: record)
@@ -131,7 +132,7 @@ struct DashboardCommand: ParsableCommand {
       options.spec = cluster.applied(to: ClusterSpec())
       options.manifests = DemoApplication.manifests
     } else {
-      options.take(InputFiles.scenario(files, options: cluster))
+      options.session.take(InputFiles.scenario(files, options: cluster))
     }
     return options
   }

@@ -2,6 +2,7 @@ import ArgumentParser
 import Dashboard
 import Engine
 import Foundation
+import Session
 
 #if Doors
   import Gateway
@@ -61,11 +62,11 @@ struct GatewayOptions: ParsableArguments {
 }
 
 #if Doors
-  extension EtcdDesk: DashboardVisitor {}
+  extension EtcdDesk: SessionGateway {}
 
   extension GatewayOptions {
     /// Opens the doors to the members of `spec`, and has the dashboard's loop wake for what comes.
-    func open(for spec: ClusterSpec) -> any DashboardVisitor {
+    func open(for spec: ClusterSpec) -> any SessionGateway {
       let members = spec.etcdMachines.map(\.name)
       let mailbox = Mailbox()
       _ = Self.open(members, at: listening, mailbox)
@@ -75,6 +76,6 @@ struct GatewayOptions: ParsableArguments {
   }
 #else
   extension GatewayOptions {
-    func open(for _: ClusterSpec) -> any DashboardVisitor { Self.notBuilt() }
+    func open(for _: ClusterSpec) -> any SessionGateway { Self.notBuilt() }
   }
 #endif

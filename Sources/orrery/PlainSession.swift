@@ -4,6 +4,7 @@ import Dispatch
 import Engine
 import Foundation
 import Ncurses
+import Session
 
 /// `orrery --plain`: no screen. What happens comes as sentences, one a line; what is typed is done.
 struct PlainSession {

@@ -7,6 +7,7 @@ import Inspection
 import KubeAPI
 import Manifests
 import Scenarios
+import Session
 
 /// `orrery run`: the dashboard's world without the dashboard.
 struct RunCommand: ParsableCommand {

@@ -4,6 +4,7 @@ import Dispatch
 import Engine
 import Foundation
 import Scenarios
+import Session
 
 #if Doors
   import Gateway

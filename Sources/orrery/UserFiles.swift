@@ -1,6 +1,7 @@
 import Dashboard
 import Foundation
 import Manifests
+import Session
 import TerminalCore
 import Themes
 

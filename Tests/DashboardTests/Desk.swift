@@ -5,6 +5,7 @@ import Testing
 import Themes
 
 @testable import Dashboard
+@testable import Session
 
 /// A dashboard without a terminal: keys by name, a clock that is moved by hand.
 struct Desk {
@@ -141,4 +142,12 @@ func expectGolden(_ text: String, _ name: String, _ location: SourceLocation = #
     is:     \(difference?.0 ?? "another number of lines")
     wanted: \(difference?.1 ?? "")
     """, sourceLocation: location)
+}
+
+extension AppState {
+  /// Writable in tests, which set up the world directly.
+  var timeline: WorldTimeline {
+    get { session.timeline }
+    set { session.timeline = newValue }
+  }
 }

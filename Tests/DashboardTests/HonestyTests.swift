@@ -123,7 +123,7 @@ import Testing
         - expect: {etcd: {healthy: 3}}
       """
     var options = Desk.options
-    options.take(try ScenarioReader.read(bytes: Array(text.utf8), file: "short.yaml"))
+    options.session.take(try ScenarioReader.read(bytes: Array(text.utf8), file: "short.yaml"))
     options.isPaused = false
     var desk = Desk(cold: options)
     let start = desk.state.timeline.now

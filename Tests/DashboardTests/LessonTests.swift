@@ -6,6 +6,7 @@ import TerminalCore
 import Testing
 
 @testable import Dashboard
+@testable import Session
 
 /// What a teacher shows with the program, and a student should take from it.
 @Suite struct LessonTests {

@@ -6,6 +6,7 @@ import TerminalCore
 import Testing
 
 @testable import Dashboard
+@testable import Session
 
 /// Small things that are only noticed where they are wrong.
 @Suite struct MannerTests {
@@ -88,7 +89,7 @@ import Testing
         - fail: node/worker-1
       """
     var options = Desk.options
-    options.take(try ScenarioReader.read(bytes: Array(text.utf8), file: "clients.yaml"))
+    options.session.take(try ScenarioReader.read(bytes: Array(text.utf8), file: "clients.yaml"))
     options.manifests = []
     var desk = Desk(cold: options)
     for _ in 0..<2000 where desk.state.isBooting { desk.frame() }
@@ -111,7 +112,7 @@ import Testing
         - wait: 60s
       """
     var options = Desk.options
-    options.take(try ScenarioReader.read(bytes: Array(text.utf8), file: "two.yaml"))
+    options.session.take(try ScenarioReader.read(bytes: Array(text.utf8), file: "two.yaml"))
     options.manifests = []
     var desk = Desk(cold: options)
     for _ in 0..<2000 where desk.state.isBooting { desk.frame() }
@@ -131,7 +132,7 @@ import Testing
       .fail(Fault(.host("worker-2"))), .wait(.seconds(60)), .heal(.host("worker-2")),
       .wait(.seconds(30)),
     ]
-    desk.loop.edit { $0.guide = Guide(steps: steps.map { ScenarioStep($0) }) }
+    desk.loop.edit { $0.session.guide = Guide(steps: steps.map { ScenarioStep($0) }) }
     desk.press("x")
     #expect(desk.state.observation.faults.map(\.target) == [.host("worker-2")])
     #expect(desk.state.guide?.text?.hasPrefix("2/4 let") ?? false, "the wait is not passed over")
@@ -195,19 +196,19 @@ import Testing
         state.refresh()
       }
     }
-    func strike(_ desk: inout Desk, _ node: String) {
+    func inject(_ desk: inout Desk, _ node: String) {
       desk.loop.edit { $0.give(.fail(Fault(.host(node))), said: "") }
     }
     var lost = Desk()
-    strike(&lost, "worker-2")
+    inject(&lost, "worker-2")
     pass(&lost, seconds: 330)
     let hint = lost.state.suggestion ?? ""
     #expect(hint.contains("its pods have ") && hint.contains(" s left: N or + to see"), "\(hint)")
 
     var most = Desk()
-    for number in 2...5 { strike(&most, "worker-\(number)") }
+    for number in 2...5 { inject(&most, "worker-\(number)") }
     pass(&most, seconds: 20)
-    strike(&most, "worker-1")
+    inject(&most, "worker-1")
     pass(&most, seconds: 80)
     #expect(
       most.state.suggestion == "why are the pods of worker-1 not evicted? w on one of them (4)")

@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import Foundation
+import Inspection
 import TerminalCore
 import Testing
 
@@ -109,12 +110,11 @@ struct Monkey {
   private mutating func frame(_ keys: [Key]) {
     let start = Self.cpu()
     desk.frame(keys: keys)
-    for errand in desk.loop.state.takeErrands() where isHarmless(errand) {
-      desk.loop.state.errands.append(errand)
+    for effect in desk.loop.state.takeEffects() where isHarmless(effect) {
+      desk.loop.state.effects.append(effect)
     }
     desk.loop.perform(on: terminal, now: desk.now)
     desk.loop.keepUp(desk.last.buffer, now: desk.now)
-    _ = desk.loop.state.takeWish()
     let spent = Self.cpu() - start
     slowest = max(slowest, spent)
     turns += 1
@@ -124,10 +124,10 @@ struct Monkey {
   }
 
   /// Only the test's own folder is written to.
-  private mutating func isHarmless(_ errand: Errand) -> Bool {
+  private mutating func isHarmless(_ effect: Effect) -> Bool {
     let path: String
-    switch errand {
-    case .copy: return true
+    switch effect {
+    case .copy, .quit, .suspend: return true
     case .export(let to, _), .cast(let to), .record(let to): path = to
     }
     files += path.isEmpty ? 0 : 1
@@ -163,7 +163,7 @@ struct Monkey {
       .escape, .escape, .char(":"), .paste("goto \(40 + 10 * dice.roll(12))s"), .enter,
     ]
     frame(keys)
-    for _ in 0..<40 where desk.state.pursuit != nil { frame([]) }
+    for _ in 0..<40 where desk.state.seek != nil { frame([]) }
     latest = max(latest, desk.state.timeline.now)
     return keys.count
   }
@@ -253,7 +253,7 @@ struct Monkey {
     (desk.width, desk.height) = (80, 24)
     for _ in 0..<40 { frame([.escape]) }
     #expect(desk.state.overlays.isEmpty && desk.state.prompt == nil)
-    #expect(desk.state.pursuit == nil || desk.state.isBooting)
+    #expect(desk.state.seek == nil || desk.state.isBooting)
     frame([.char("?")])
     #expect(desk.state.overlays.count == 1)
     frame([.escape])
@@ -273,7 +273,7 @@ struct Monkey {
     (desk.width, desk.height) = (80, 24)
     desk.frame(keys: [.char("?")])
     desk.frame(keys: [.char("q"), .char("q")])
-    #expect(desk.state.wish == .quit)
+    #expect(desk.state.effects.contains(.quit))
     #expect(desk.loop.finish() == nil)
   }
 }

@@ -4,6 +4,7 @@ import TerminalCore
 import Testing
 
 @testable import Dashboard
+@testable import Session
 
 /// What a person does with keys, and sees.
 @Suite struct StoryTests {
@@ -164,7 +165,7 @@ import Testing
     desk.press(":")
     desk.type("q")
     desk.press("enter")
-    #expect(desk.state.wish == .quit)
+    #expect(desk.state.effects.contains(.quit))
   }
 
   @Test("the demo application is read, and every key is bound once")

@@ -7,6 +7,7 @@ import Testing
 import Themes
 
 @testable import Dashboard
+@testable import Session
 
 /// Configuration, recordings, exports, the palette: what one works with.
 @Suite struct ToolTests {
@@ -169,10 +170,10 @@ import Themes
   func exports() throws {
     var desk = Desk()
     desk.press("y")
-    let errands = desk.loop.state.takeErrands()
-    #expect(errands == [.copy("worker-1")])
+    let effects = desk.loop.state.takeEffects()
+    #expect(effects == [.copy("worker-1")])
     desk.press("enter y")
-    guard case .copy(let text)? = desk.loop.state.takeErrands().first else {
+    guard case .copy(let text)? = desk.loop.state.takeEffects().first else {
       Issue.record("nothing was copied")
       return
     }
@@ -180,7 +181,7 @@ import Themes
     desk.press("esc :")
     desk.type("export a.gif")
     desk.press("enter")
-    let none = desk.loop.state.takeErrands()
+    let none = desk.loop.state.takeEffects()
     #expect(none.isEmpty && desk.text.contains(".svg"))
   }
 

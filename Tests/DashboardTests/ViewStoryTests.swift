@@ -237,7 +237,9 @@ import Testing
     var desk = Desk(width: 200, height: 60)
     desk.press("6")
     let start = desk.microseconds
-    var pod: String? { (desk.state.model as? ControlModel)?.scheduler?.lastDecision?.pod.name }
+    var pod: String? {
+      (desk.state.model as? ControlPlaneStatus)?.scheduler?.lastDecision?.pod.name
+    }
     let first = pod
     desk.command("create deployment late --image=nginx")
     desk.press("esc . .")

@@ -1,5 +1,6 @@
 import KubeAPI
 import Manifests
+import Session
 import TerminalCore
 
 /// What `config.yaml` says: options that are also flags, and the user's own keys.

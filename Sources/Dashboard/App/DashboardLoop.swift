@@ -1,4 +1,5 @@
 import Basics
+import Session
 import TerminalCore
 import Themes
 
@@ -41,7 +42,7 @@ public struct DashboardLoop {
   /// world, and fresh pages for each picture took as long as drawing it.
   private var spare: CellBuffer?
   /// Who asks from outside, where the doors are open.
-  public var visitor: (any DashboardVisitor)?
+  public var visitor: (any SessionGateway)?
 
   /// Real microseconds the world may take of each frame.
   static let worldBudget: UInt64 = 12_000
@@ -49,7 +50,7 @@ public struct DashboardLoop {
   static let visitTime = 2
   /// Real microseconds that a running world waits for its turn at most, however seldom pictures are
   /// drawn: the other half is for the turn itself.
-  private static let longestWait = AppState.longestGap / 2
+  private static let longestWait = ClusterSession.longestGap / 2
   /// Real microseconds between two frames: 30 a second, or fewer for a slow link.
   public var frameTime: UInt64 = 33_000
 
@@ -72,8 +73,7 @@ public struct DashboardLoop {
 
   /// Lets virtual time pass without looking: for measurements, which count the look apart.
   public mutating func pass(_ span: Basics.Span) {
-    state.timeline.advance(to: state.timeline.now + span)
-    state.noteSecond()
+    state.session.pass(span)
   }
 
   /// Reads what the screen shows off the world, as a frame does when the world has moved on.
@@ -83,7 +83,10 @@ public struct DashboardLoop {
   public mutating func take(_ key: Key) { state.handle(key) }
 
   /// Changes the state from outside, as tests do.
-  mutating func edit(_ change: (inout AppState) -> Void) { change(&state) }
+  mutating func edit(_ change: (inout AppState) -> Void) {
+    change(&state)
+    state.run(state.takeCommands())
+  }
 
   /// Writes what is done to the cluster into a scenario file from now on.
   public mutating func record(to path: String) { startRecording(path) }
@@ -129,15 +132,15 @@ public struct DashboardLoop {
     var isStale = false
     while true {
       let keys = Self.keys(from: terminal, within: patience(at: clock(), isStale: isStale))
-      guard handle(keys, on: terminal) else {
+      guard handle(keys) else {
         keepUp(nil, now: clock())
         return
       }
       perform(on: terminal, now: clock())
       let start = clock()
-      let isVisited = state.admit(&visitor)
+      let isVisited = state.session.admit(&visitor)
       state.advance(now: start) { clock() < start + Self.worldBudget }
-      state.answer(&visitor) { clock() < start + Self.worldBudget }
+      answerGateway { clock() < start + Self.worldBudget }
       keepUp(nil, now: start)
       let mayWait = state.isBusy || isVisited || isStale
       if !keys.isEmpty || !mayWait || clock() >= lastDraw + frameTime {
@@ -147,6 +150,13 @@ public struct DashboardLoop {
         isStale = true
       }
     }
+  }
+
+  private mutating func answerGateway(while hasTime: () -> Bool) {
+    var gateway: (any SessionGateway)? = visitor.take()
+    guard gateway != nil else { return }
+    state.updateSession { $0.answer(&gateway, hasTime) }
+    visitor = gateway
   }
 
   /// Real milliseconds that the loop may wait for a key; -1 is for ever.
@@ -174,14 +184,10 @@ public struct DashboardLoop {
   }
 
   /// Does what the keys say; false where one of them ends the program.
-  private mutating func handle(_ keys: [Key], on terminal: some DashboardTerminal) -> Bool {
+  private mutating func handle(_ keys: [Key]) -> Bool {
     for key in keys {
       state.handle(key)
-      switch state.takeWish() {
-      case .quit: return false
-      case .suspend: terminal.suspend()
-      case nil: break
-      }
+      if state.effects.contains(.quit) { return false }
     }
     return true
   }

@@ -1,8 +1,10 @@
 import Engine
+import Inspection
 import TerminalCore
 
 /// What the program does outside for the state, which does no I/O itself.
-public enum Errand: Sendable, Hashable {
+public enum Effect: Sendable, Hashable {
+  case quit, suspend
   /// To the clipboard.
   case copy(String)
   /// The screen as it is, into a file.
@@ -34,17 +36,17 @@ extension AppState {
     guard let format = ExportFormat(path: path) else {
       return say("export FILE: its name ends in .txt, .ansi or .svg", .warn)
     }
-    errands.append(.export(path: path, format))
+    effects.append(.export(path: path, format))
   }
 
   mutating func record(_ path: String) {
     guard !path.isEmpty else { return say("record FILE.yaml, or record off", .warn) }
-    errands.append(.record(path: path == "off" ? "" : path))
+    effects.append(.record(path: path == "off" ? "" : path))
   }
 
   mutating func cast(_ path: String) {
     guard !path.isEmpty else { return say("cast FILE.cast, or cast off", .warn) }
-    errands.append(.cast(path: path == "off" ? "" : path))
+    effects.append(.cast(path: path == "off" ? "" : path))
   }
 
   /// `y`: the name of what is selected, or the text of the popup.
@@ -52,12 +54,12 @@ extension AppState {
     if let sheet = topSheet {
       guard sheet.content != .help else { return say("nothing to copy here") }
       let text = sheet.lines.map { $0.ink.map(\.text).joined() }.joined(separator: "\n") + "\n"
-      errands.append(.copy(text))
+      effects.append(.copy(text))
       return say("\(counted(sheet.lines.count, "line")) copied")
     }
     guard let row = selectedRow else { return say("nothing is selected") }
     let text = title(of: row)
-    errands.append(.copy(text))
+    effects.append(.copy(text))
     say("copied: \(text)")
   }
 
@@ -67,12 +69,12 @@ extension AppState {
   }
 
   /// What the caller has to do outside; asked for once, it is forgotten here.
-  public mutating func takeErrands() -> [Errand] {
-    defer { errands = [] }
-    return errands
+  public mutating func takeEffects() -> [Effect] {
+    defer { effects = [] }
+    return effects
   }
 
-  /// What came of an errand.
+  /// What came of an effect.
   public mutating func report(_ text: String, isProblem: Bool) {
     say(text, isProblem ? .error : .changed)
   }

@@ -1,6 +1,6 @@
 import Basics
 import Engine
-import Etcdctl
+import Session
 
 /// `f`, `H` and `y`: what people do to the cluster.
 extension AppState {
@@ -47,34 +47,31 @@ extension AppState {
       }
       return say("f works on nodes, etcd members and processes; F has harm for pods, too", .warn)
     }
-    if isBroken(target) { return heal(target) }
-    strikeOrAsk(Fault(target))
+    if isBroken(target) { return send(.heal(target)) }
+    injectOrConfirm(Fault(target))
   }
 
   /// Does it at once, or asks where it takes away more than it seems.
-  mutating func strikeOrAsk(_ fault: Fault) {
+  mutating func injectOrConfirm(_ fault: Fault) {
     if let question = question(before: fault) {
       overlays.append(.question(question))
     } else {
-      strike(fault)
+      send(injection(of: fault))
     }
   }
 
   mutating func confirm() {
     guard case .question(let question) = overlays.last else { return }
     overlays.removeLast()
-    switch question.deed {
-    case .fault(let fault): strike(fault)
-    case .etcd(let line, let said):
-      start(EtcdctlInvocation(line: line))
-      say(said, .changed)
-    }
+    send(question.command)
   }
 
-  private mutating func strike(_ fault: Fault) {
-    let cost = cost(of: fault)
-    give(.fail(fault), said: fault.text + (cost.isEmpty ? "" : ": " + cost))
+  func injection(of fault: Fault) -> SessionCommand {
+    let cost: String = cost(of: fault)
+    return .apply(.fail(fault), notice: fault.text + (cost.isEmpty ? "" : ": " + cost))
   }
+
+  mutating func give(_ input: Input, said: String) { send(.apply(input, notice: said)) }
 
   /// What is wrong without a fault in force can't be healed: an alarm of etcd's goes only by etcd's
   /// own ways, and a process that can't run ends again and again.
@@ -87,28 +84,7 @@ extension AppState {
   mutating func healAll() {
     let count = observation.faults.count
     guard count > 0 else { return say(nothingBroken) }
-    give(.healAll, said: "\(counted(count, "fault")) healed")
+    send(.healAll(count: count))
   }
 
-  mutating func heal(_ target: Fault.Target) {
-    give(.heal(target), said: "\(target.text) is healed")
-  }
-
-  mutating func kill(_ process: String, on host: String) {
-    give(.kill(host: host, process: process), said: "\(process) on \(host) is killed")
-  }
-
-  /// Does something to the cluster, and says what; in the past it begins another future.
-  mutating func give(_ input: Input, said: String) {
-    let before = timeline.branchID
-    do throws(FaultProblem) {
-      try timeline.apply(input)
-      refresh()
-      updateSheets(isForced: true)
-      let branch = timeline.branch
-      say(branch.id == before ? said : "\(said): another future, \(branch.name) (B)", .changed)
-    } catch {
-      say(error.message, .error)
-    }
-  }
 }

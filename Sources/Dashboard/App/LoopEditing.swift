@@ -1,21 +1,23 @@
+import Session
+
 /// Texts that commands want edited: `kubectl edit`.
 extension DashboardLoop {
   /// Gives a text to the person's editor, and what became of it to the command.
   mutating func edit(_ text: String, on terminal: some DashboardTerminal) {
     let editor = OutsideFiles.editor
     guard let path = files.draft(text) else {
-      return state.dropDraft("the file to be edited can't be made")
+      return state.run([.cancelEdit(problem: "the file to be edited can't be made")])
     }
     let code = terminal.run(editor.launching(path))
     guard code == 0, let edited = files.text(path) else {
       files.remove(path)
       let problem =
         code == nil ? "unable to launch the editor" : "there was a problem with the editor"
-      return state.dropDraft("\(problem) \"\(editor.name)\"")
+      return state.run([.cancelEdit(problem: "\(problem) \"\(editor.name)\"")])
     }
     if let old = draftPath { files.remove(old) }
     draftPath = path
-    state.takeEdited(edited, in: path)
+    state.run([.finishEdit(edited, file: path)])
   }
 
   /// Forgets the file once its command has made use of it; one that could not, has said where it is.
@@ -27,16 +29,6 @@ extension DashboardLoop {
 }
 
 extension AppState {
-  mutating func takeEdited(_ text: String, in file: String) {
-    command?.takeEdited(text, in: file)
-    pump()
-    updateSheets(isForced: true)
-  }
-
-  mutating func dropDraft(_ problem: String) {
-    command?.dropDraft(problem)
-    updateSheets(isForced: true)
-  }
 
   /// `e`: what is selected, or what the popup is about, in the person's editor.
   mutating func edit() {
@@ -50,6 +42,6 @@ extension AppState {
       return say("e edits objects of the API: a node, a pod, a service")
     }
     let place = object.key.namespace.isEmpty ? "" : " -n \(object.key.namespace)"
-    start("kubectl edit \(object.kind.singular) \(object.key.name)\(place)")
+    send(.run("kubectl edit \(object.kind.singular) \(object.key.name)\(place)"))
   }
 }

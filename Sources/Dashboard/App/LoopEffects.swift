@@ -1,3 +1,4 @@
+import Session
 import TerminalCore
 
 /// What the loop does outside for the state.
@@ -6,8 +7,10 @@ extension DashboardLoop {
   mutating func perform(on terminal: some DashboardTerminal, now: UInt64) {
     settleDraft()
     if let draft = state.command?.draft { edit(draft, on: terminal) }
-    for errand in state.takeErrands() {
-      switch errand {
+    for effect in state.takeEffects() {
+      switch effect {
+      case .quit: break
+      case .suspend: terminal.suspend()
       case .copy(let text):
         terminal.copy(text)
         keepClip?(text)

@@ -2,7 +2,6 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
-import Scenarios
 
 /// The dashboard without a screen: what happens as sentences, for a pipe or a screen reader.
 public struct Narrator: Sendable {
@@ -28,7 +27,7 @@ public struct Narrator: Sendable {
   /// Whether nothing more can happen unless something is typed.
   public var isStill: Bool {
     begun != nil && !state.isRunning && lines.isEmpty && state.command == nil
-      && state.pursuit == nil
+      && state.seek == nil
   }
 
   /// Whether it wants all the time it can get.
@@ -68,10 +67,9 @@ public struct Narrator: Sendable {
   }
 
   private mutating func beginLines() {
-    while begun != nil, state.command == nil, state.pursuit == nil, !isQuit, !lines.isEmpty {
+    while begun != nil, state.command == nil, state.seek == nil, !isQuit, !lines.isEmpty {
       begin(lines.removeFirst())
-      if state.takeWish() == .quit { isQuit = true }
-      _ = state.takeErrands()
+      if state.takeEffects().contains(.quit) { isQuit = true }
       read()
     }
   }
@@ -79,10 +77,10 @@ public struct Narrator: Sendable {
   private mutating func begin(_ line: String) {
     if case .question? = state.overlays.last {
       let words = line.lowercased().split(separator: " ")
-      if words == ["y"] || words == ["yes"] { return state.reduce(.confirm) }
+      if words == ["y"] || words == ["yes"] { return state.handle(Intent.confirm) }
       state.overlays = []
     }
-    state.submit(line)
+    state.handle(Intent.submit(line))
     tellOpened()
     // Nobody sees the line at the bottom that says so.
     guard let new = state.notice, new != notice, new.role == .info else { return }
@@ -97,14 +95,7 @@ public struct Narrator: Sendable {
   }
 
   /// A recording of what was done.
-  public var recordingText: String {
-    var recording = Recording(state.timeline.world.spec)
-    var text = recording.header(name: "plain")
-    for input in state.timeline.inputs {
-      text += recording.step(input.input, at: input.at, events: input.events)
-    }
-    return text + recording.end(state.timeline.world)
-  }
+  public var recordingText: String { state.session.recordingText }
 
   private mutating func say(_ text: String) {
     sentences.append("\(clockText(state.timeline.now))  \(text)")
@@ -154,7 +145,7 @@ public struct Narrator: Sendable {
     where !line.isEmpty {
       sentences.append("  " + line)
     }
-    state.command = nil
+    state.run([.closeCommand])
     state.overlays = []
   }
 

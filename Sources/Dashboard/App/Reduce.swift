@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Session
 import TerminalCore
 
 extension AppState {
@@ -13,13 +14,26 @@ extension AppState {
     }
   }
 
-  /// Takes a key: text for the prompt, else what the key map says.
-  public mutating func handle(_ key: Key) {
+  /// Updates the view for a key and returns what the session has to do. Never changes the world.
+  mutating func reduce(_ key: Key) -> [SessionCommand] {
+    take(key)
+    return takeCommands()
+  }
+
+  /// Adds a command to the reducer's result.
+  mutating func send(_ command: SessionCommand) { commands.append(command) }
+
+  mutating func takeCommands() -> [SessionCommand] {
+    defer { commands = [] }
+    return commands
+  }
+
+  private mutating func take(_ key: Key) {
     let key = inBody(key)
     switch key {
     case .resize, .focus: return
     case .hangup:
-      wish = .quit
+      effects.append(.quit)
       return
     default: isNew = false
     }
@@ -30,25 +44,25 @@ extension AppState {
     }
     if prompt == nil, let plain = key.behindEscape, keys.intent(key, in: context) == nil {
       // Esc and a key that came at once, as over a slow link: two keys.
-      handle(.escape)
-      return handle(plain)
+      take(.escape)
+      return take(plain)
     }
     notice = nil
     if prompt != nil {
-      if key == .ctrl("z") { wish = .suspend } else { reduce(.typed(key)) }
+      if key == .ctrl("z") { effects.append(.suspend) } else { apply(.typed(key)) }
       return
     }
     if context == .menu {
       switch key {
-      case .ctrl("z"): wish = .suspend
-      case .ctrl("c"): wish = .quit
+      case .ctrl("z"): effects.append(.suspend)
+      case .ctrl("c"): effects.append(.quit)
       default: menuKey(key)
       }
       return settleCursors()
     }
     if case .paste = key { return }
     guard let intent = keys.intent(key, in: context) else { return refuse(key) }
-    reduce(intent)
+    apply(intent)
   }
 
   /// In big mode the mouse points at a picture that is spread: the key as if it were not.
@@ -74,36 +88,32 @@ extension AppState {
   }
 
   /// Does what a person wants.
-  public mutating func reduce(_ intent: Intent) {
+  mutating func apply(_ intent: Intent) {
     let insists = wasToldOfSetup
     // A click on a hint is the key it stands for, and comes back here as that.
     if case .click = intent {} else { wasToldOfSetup = false }
+    if overlays.isEmpty, screen.presenter.handle(intent, &self) { return settleCursors() }
     switch intent {
-    case .toggleRun: toggleRun()
-    case .tick: stepTime(.milliseconds(100))
-    case .nextEvent: stepEvent()
-    case .nextWrite where isSearching, .nextReconcile where isSearching,
-      .nextMoment where isSearching:
-      break
-    case .nextReconcile: pursue(.reconcile(Search(from: self)))
-    case .nextWrite: pursue(.write(Search(from: self)))
-    case .nextMoment:
-      refresh()
-      pursue(.moment(Moments(timeline.world), Search(from: self)))
-    case .faster: setSpeed(speed.faster)
-    case .slower: setSpeed(speed.slower)
-    case .rewind: rewind(.seconds(10))
-    case .forward: pursue(.time(destination + .seconds(10)))
+    case .toggleRun: send(.toggleRun)
+    case .tick: send(.step(.milliseconds(100)))
+    case .nextEvent: send(.nextEvent)
+    case .nextReconcile: send(.nextReconcile)
+    case .nextWrite: send(.nextWrite)
+    case .nextMoment: send(.nextMoment)
+    case .faster: send(.setSpeed(speed.faster))
+    case .slower: send(.setSpeed(speed.slower))
+    case .rewind: send(.rewind(.seconds(10)))
+    case .forward: send(.forward(.seconds(10)))
     case .focus(let pane): focus = pane
     case .view(let screen): show(screen)
-    case .sort: sort()
-    case .columns: nextColumns()
-    case .reverseSort: reverseSort()
-    case .arrange: arrange()
-    case .fold: fold()
-    case .changeBefore: jumpToChange(isForward: false, insists: insists)
-    case .changeAfter: jumpToChange(isForward: true)
-    case .message(let deed): doMessage(deed)
+    case .sort: say("nothing to sort here: 4 opens the pods")
+    case .columns: say("columns can be chosen among the pods (4)")
+    case .reverseSort: say("the pods (4) can be sorted")
+    case .arrange: if overlays.isEmpty { say("nothing to arrange here") } else { markRevision() }
+    case .fold: break
+    case .changeBefore: send(.previousChange(entersSetup: insists))
+    case .changeAfter: send(.nextChange)
+    case .message: say("messages are on view 9: there d delivers, b holds, D loses one")
     case .focusNext: moveFocus(1)
     case .focusPrevious: moveFocus(-1)
     case .move(let direction): move(direction)
@@ -115,7 +125,7 @@ extension AppState {
     case .healAll: healAll()
     case .why: why()
     case .runWithout: runWithout()
-    case .doStep: doStep()
+    case .doStep: send(.doScenarioStep)
     case .help: toggleHelp()
     case .prompt: ask(.command)
     case .faultMenu: openFaultMenu()
@@ -126,78 +136,28 @@ extension AppState {
     case .filter: askFilter()
     case .copy: copy()
     case .edit: edit()
-    case .mark: mark("")
+    case .mark: send(.mark(""))
     case .marks: open(.marks)
-    case .goTo(let tick): jump(to: tick)
-    case .goToIn(let branch, let tick): jump(to: tick, in: branch)
+    case .goTo(let tick): send(.jump(tick))
+    case .goToIn(let branch, let tick): send(.jumpInBranch(branch, tick))
     case .branches: open(.branches)
-    case .switchBranch(let id): switchBranch(id)
-    case .compareBranches(let a, let b): compareBranches(a, b)
+    case .switchBranch(let id): send(.switchBranch(id))
+    case .compareBranches(let a, let b): send(.compareBranches(a, b))
     case .nextTheme: nextTheme()
     case .confirm: confirm()
-    case .suspend: wish = .suspend
-    case .quit: wish = .quit
+    case .suspend: effects.append(.suspend)
+    case .quit: effects.append(.quit)
     case .click(let point): click(point)
     case .menuAt(let point):
       guard overlays.isEmpty, row(at: point) != nil else { return }
       click(point)
       openFaultMenu()
     case .drag(let point): drag(point)
-    case .slowMotion: toggleSlowMotion()
+    case .slowMotion: send(.toggleSlowMotion)
     case .typed(let key): type(key)
     case .submit(let line): submit(line)
     }
     settleCursors()
-  }
-
-  /// What the person wants of the program itself; asked for once, it is forgotten.
-  public mutating func takeWish() -> Wish? {
-    defer { wish = nil }
-    return wish
-  }
-
-  // MARK: Time
-
-  private mutating func toggleRun() {
-    if isBooting {
-      startsPaused.toggle()
-      return say(startsPaused ? "it will stand still once it is up" : "it will run once it is up")
-    }
-    guard pursuit == nil else { return pause() }
-    isRunning.toggle()
-    meter.restart()
-  }
-
-  private mutating func stepTime(_ span: TimeSpan) {
-    guard !isBooting else { return }
-    pause()
-    timeline.advance(to: timeline.now + span)
-    afterTime()
-  }
-
-  mutating func pursue(_ goal: Pursuit) {
-    guard !isBooting else { return }
-    pause()
-    pursuit = goal
-  }
-
-  mutating func pause() {
-    isRunning = false
-    pursuit = nil
-    meter.restart()
-  }
-
-  mutating func setSpeed(_ new: Speed) {
-    speed = new
-    meter.restart()
-    say("speed \(new.text)" + (isRunning ? "" : ", once it runs: space"))
-  }
-
-  private mutating func rewind(_ span: TimeSpan) {
-    guard !isBooting else { return }
-    pause()
-    if timeline.now == timeline.start { return say("this is the beginning") }
-    goBack(to: timeline.now - span)
   }
 
   private mutating func nextTheme() {

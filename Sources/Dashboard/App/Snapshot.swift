@@ -155,24 +155,3 @@ struct ActionRow: Sendable {
     return action.role != .kubeProxy || other.action.at - action.at < .seconds(1)
   }
 }
-
-extension Note {
-  /// A leader or a person's hand: what one goes back to, to take another way from there.
-  var isTurn: Bool { kind == .input || kind == .leadership && !isPreVote }
-
-  /// A member without a leader asks who would vote for it: until a majority would, it does so every
-  /// second or two, and nothing has changed.
-  private var isPreVote: Bool { kind == .leadership && message.contains(" asks for pre-votes ") }
-
-  /// What is tried again and again, and said each time.
-  var isRetried: Bool { kind == .failure || isPreVote }
-
-  /// What goes on all the time and tells nothing: leases, heartbeats, events.
-  var isRoutine: Bool {
-    guard kind == .write else { return false }
-    switch subject?.kind {
-    case .lease, .event: return true
-    default: return isHeartbeat
-    }
-  }
-}

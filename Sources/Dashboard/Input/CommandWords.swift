@@ -1,6 +1,7 @@
 import Basics
 import Engine
-import Kubectl
+import Inspection
+import Session
 import TerminalCore
 
 /// A word of the command line that is the dashboard's own, not kubectl's.
@@ -46,8 +47,8 @@ extension AppState {
   mutating func submitOwn(_ words: [String]) -> Bool {
     let rest = Array(words.dropFirst())
     switch words.first {
-    case "q", "quit", "q!": wish = .quit
-    case "help": reduce(.help)
+    case "q", "quit", "q!": effects.append(.quit)
+    case "help": apply(.help)
     case "fail": fail(rest)
     case "heal": heal(rest)
     case "kill": kill(rest)
@@ -60,17 +61,18 @@ extension AppState {
         say("speed X: 1/1000 to 1000, or max", .warn)
         return true
       }
-      setSpeed(new)
+      send(.setSpeed(new))
     case "big": toggleBig()
     case "filter": filter = rest.joined(separator: " ")
     case "goto": goTo(rest.first ?? "")
     case "export": export(rest.first ?? "")
     case "record": record(rest.first ?? "")
     case "cast": cast(rest.first ?? "")
-    case "branch": renameBranch(rest.joined(separator: " "))
+    case "branch":
+      if rest.isEmpty { open(.branches) } else { send(.renameBranch(rest.joined(separator: " "))) }
     case "branches": open(.branches)
-    case "topology": changeTopology(rest.first ?? "")
-    case "mark": mark(rest.joined(separator: " "))
+    case "topology": send(.changeTopology(rest.first ?? ""))
+    case "mark": send(.mark(rest.joined(separator: " ")))
     default: return false
     }
     return true
@@ -85,7 +87,7 @@ extension AppState {
 
   private mutating func fail(_ words: [String]) {
     guard !isBooting else { return sayBooting() }
-    do throws(FaultProblem) { strikeOrAsk(try Fault(words: words)) } catch {
+    do throws(FaultProblem) { injectOrConfirm(try Fault(words: words)) } catch {
       say(error.message, .error)
     }
   }
@@ -95,14 +97,14 @@ extension AppState {
     guard let target = Fault.Target(word) else {
       return say("\"\(word)\" is no target; \(Fault.Target.forms)", .error)
     }
-    heal(target)
+    send(.heal(target))
   }
 
   private mutating func kill(_ words: [String]) {
     guard case .process(let host, let name)? = words.first.flatMap({ Fault.Target($0) }) else {
       return say("kill process/HOST/NAME", .warn)
     }
-    kill(name, on: host)
+    send(.kill(name, on: host))
   }
 
   /// `90s`, `1h2m`, or a clock's `0:01:30`.
@@ -125,7 +127,7 @@ extension AppState {
     guard let tick = Self.tick(text) else {
       return say("goto 90s or goto 0:01:30, counted from power-on", .warn)
     }
-    jump(to: tick)
+    send(.jump(tick))
   }
 
   /// Words that can follow what stands on the line.

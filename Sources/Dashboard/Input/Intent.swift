@@ -23,7 +23,7 @@ public enum Intent: Sendable, Hashable {
   /// Shows what is folded away, or folds it.
   case fold
   /// A message under way is delivered at once, held back, lost.
-  case message(MessageDeed)
+  case message(MessageAction)
   case focusNext, focusPrevious
   case move(Direction)
   /// By so many rows; pages are as high as the pane.
@@ -68,7 +68,7 @@ public enum Intent: Sendable, Hashable {
   case submit(String)
 
   /// What can be done with a message on its way.
-  public enum MessageDeed: Sendable, Hashable { case deliver, hold, drop }
+  public enum MessageAction: Sendable, Hashable { case deliver, hold, drop }
   public enum Direction: Sendable, Hashable { case up, down, left, right }
   public enum Scroll: Sendable, Hashable { case pageUp, pageDown, top, bottom, lines(Int) }
 }

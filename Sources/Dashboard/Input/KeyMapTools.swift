@@ -1,3 +1,5 @@
+import Inspection
+import Session
 import TerminalCore
 
 extension KeyMap {

@@ -19,7 +19,7 @@ extension AppState {
     guard isScrubbing, overlays.isEmpty else { return }
     let track = geometry.timeline
     let x = min(max(point.x, track.x), max(track.right - 1, track.x))
-    if let tick = moment(at: Point(x: x, y: track.y)) { jump(to: tick) }
+    if let tick = moment(at: Point(x: x, y: track.y)) { send(.jump(tick)) }
   }
 
   mutating func click(_ point: Point) {
@@ -28,18 +28,18 @@ extension AppState {
     if let hint = geometry.hints.first(where: { $0.value.contains(point) }),
       keys.entries.indices.contains(hint.key)
     {
-      return reduce(keys.entries[hint.key].intent)
+      return apply(keys.entries[hint.key].intent)
     }
     if topSheet != nil { return clickSheet(point) }
     guard overlays.isEmpty else { return }
-    if let tick = moment(at: point) { return jump(to: tick) }
+    if let tick = moment(at: point) { return send(.jump(tick)) }
     if let tab = geometry.screens.first(where: { $0.value.contains(point) }) {
       return show(tab.key)
     }
     let before = selectedRow
     pick(point)
     // A click on what is selected opens it.
-    if let before, row(at: point) == before, selectedRow == before { open() }
+    if let before, row(at: point) == before, selectedRow == before { apply(.open) }
   }
 
   /// Marks a line of the popup that does something; beside it the popup is closed.

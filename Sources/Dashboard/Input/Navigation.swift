@@ -17,8 +17,8 @@ extension AppState {
     switch direction {
     case .up: select(focus, index: cursor(focus).index - 1)
     case .down: select(focus, index: cursor(focus).index + 1)
-    case .left: moveSideways(-1)
-    case .right: moveSideways(1)
+    case .left: focus = neighbour(-1)
+    case .right: focus = neighbour(1)
     }
   }
 
@@ -35,31 +35,6 @@ extension AppState {
     case .right: sheet.column = min(sheet.column + 8, geometry.sheetHidden)
     }
     return sheet
-  }
-
-  /// To what stands beside the selection, as far as the view has it side by side; else to the pane
-  /// beside.
-  private mutating func moveSideways(_ step: Int) {
-    if focus == .control, moveMaster(step) { return }
-    if screen == .beliefs { return nextBelieved(step) }
-    if let map = model as? TopologyModel, let id = selectedRow,
-      let beside = map.beside(id, step), let index = map.index(of: beside, in: .map)
-    {
-      return select(.map, index: index)
-    }
-    if screen == .etcd, focus == .etcd, row(.etcd, cursor(.etcd).index + step) != nil {
-      return select(.etcd, index: cursor(.etcd).index + step)
-    }
-    focus = neighbour(step)
-  }
-
-  /// To the next master's column; false at the edge.
-  private mutating func moveMaster(_ step: Int) -> Bool {
-    guard case .control(let role, let host) = selectedRow(in: .control),
-      let index = masters.firstIndex(of: host), masters.indices.contains(index + step)
-    else { return false }
-    cursors[Pane.control.rawValue].id = .control(role, host: masters[index + step])
-    return true
   }
 
   /// The pane beside the focused one: the one whose rows are nearest.

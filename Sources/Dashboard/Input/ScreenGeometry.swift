@@ -50,9 +50,9 @@ extension AppState {
   /// from the geometry of the one before has changed.
   mutating func adopt(_ new: ScreenGeometry) -> Bool {
     guard new != geometry else { return false }
-    let before = (cursors, arrangeTitle)
+    let before = (cursors, screen.presenter.hint(for: .arrange, self))
     geometry = new
     settleCursors()
-    return before != (cursors, arrangeTitle)
+    return before != (cursors, screen.presenter.hint(for: .arrange, self))
   }
 }

@@ -1,7 +1,6 @@
 import Basics
 import Engine
 import KubeAPI
-import MVCC
 import TerminalCore
 
 /// What Enter shows of a key of etcd's.
@@ -12,7 +11,7 @@ extension AppState {
     let path = String(parts.first ?? "")
     let revision = parts.count > 1 ? Int64(parts[1]) : nil
     guard let store = timeline.world.store else { return [SheetLine("no member runs", .error)] }
-    let found = revision.map { store.get(Key(path), at: $0) } ?? store.get(Key(path))
+    let found = store.entry(named: path, at: revision)
     guard let kv = found, !kv.isTombstone else {
       return [
         SheetLine(

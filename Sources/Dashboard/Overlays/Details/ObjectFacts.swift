@@ -1,4 +1,5 @@
 import Engine
+import Inspection
 import KubeAPI
 import TerminalCore
 
@@ -46,7 +47,7 @@ extension AppState {
 
   private func serviceLines(_ service: Service) -> [SheetLine] {
     let selector = LabelSelector(matchLabels: service.spec.selector)
-    let row = NetworkModel(timeline.world, RowFilter(service.key.text))
+    let row = NetworkStatus(timeline.world, RowFilter(service.key.text))
       .service(.object(.service, service.key))
     var lines: [SheetLine] = [
       .field("Type", service.spec.type),

@@ -1,7 +1,7 @@
 import Basics
-import ControllerRuntime
 import Engine
 import Explain
+import Inspection
 import KubeAPI
 import TerminalCore
 
@@ -171,7 +171,8 @@ extension AppState {
   }
 
   private func fields(
-    of controller: ControllerHostView.Controller, in role: Process.Role, on leader: String
+    of controller: ControlPlaneStatus.ManagerView.Controller, in role: Process.Role,
+    on leader: String
   ) -> [SheetLine] {
     let busy = controller.queued + controller.inWork + controller.delayed
     let unfinished = timeline.world.awaited(by: controller.name)
@@ -210,7 +211,7 @@ extension AppState {
         ? .row(.node(reference.key.name)) : .row(.object(reference.kind, reference.key)))
   }
 
-  private static func cacheLine(_ cache: ControllerHostView.Cache) -> SheetLine {
+  private static func cacheLine(_ cache: ControlPlaneStatus.ManagerView.Cache) -> SheetLine {
     SheetLine([
       Ink("  " + padded(cache.kind.plural, 18)),
       Ink(padded("\(cache.resourceVersion)", 10), cache.hasSynced ? .text : .warn),

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
 
 /// Other futures: the list of them, and going to one.
@@ -39,37 +40,6 @@ extension AppState {
     return MenuItem(
       nil, "With etcd \(other)", "the same deeds at the same moments",
       .intent(.submit("topology \(other)")))
-  }
-
-  /// The same scenario with etcd in the other place, as a future beside this one.
-  mutating func changeTopology(_ name: String) {
-    guard let topology = ClusterSpec.EtcdTopology(rawValue: name) else {
-      return say("topology stacked or topology external", .warn)
-    }
-    if let setup, setup.stage != .done { return sayBooting() }
-    if putOff(.submit("topology \(name)")) { return }
-    let misses = timeline.inputs.count { Self.namesAPod($0.input) }
-    guard let begun = timeline.begin(on: topology) else {
-      return say("etcd is \(name) here already", .warn)
-    }
-    leaveMoment()
-    pursuit = .time(begun.catchesUp)
-    refresh()
-    updateSheets(isForced: true)
-    let missed =
-      misses == 0
-      ? "" : "; evictions (\(misses)) go by name and may miss"
-    say("the same with etcd \(name)\(missed); B compares", .changed)
-  }
-
-  /// Whether an input is about a pod by its name, as an eviction is: a name that a controller drew.
-  private static func namesAPod(_ input: Input) -> Bool {
-    switch input {
-    case .request(let request):
-      request.kind == .pod && request.isMutating && !request.name.isEmpty
-    case .fail(let fault): if case .container = fault.target { true } else { false }
-    default: false
-    }
   }
 
   /// What a future is known by: the deed that began it. One that goes back to power-on began with
@@ -119,20 +89,6 @@ extension AppState {
     }
   }
 
-  mutating func switchBranch(_ id: BranchID) {
-    let moment = destination
-    leaveMoment()
-    guard timeline.switch(to: id, at: moment) else { return say("that future is forgotten", .warn) }
-    refresh()
-    updateSheets(isForced: true)
-    say("\(timeline.branch.name) at \(clockText(timeline.now))", .changed)
-  }
-
-  mutating func renameBranch(_ name: String) {
-    guard !name.isEmpty else { return open(.branches) }
-    timeline.rename(timeline.branchID, to: name)
-    say("this future is called \(name)")
-  }
 }
 
 extension APIRequest.Body {

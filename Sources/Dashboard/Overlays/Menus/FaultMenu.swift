@@ -1,7 +1,7 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
-import Kubectl
 
 /// What the fault menu is about.
 enum FaultSubject: Sendable, Hashable {
@@ -284,7 +284,7 @@ extension AppState {
   /// The flag that a command on the pod needs where it is not in the usual namespace.
   private func namespaceFlag(_ pod: Pod) -> String {
     let namespace = pod.metadata.namespace
-    return namespace == kubectlContext.defaultNamespace ? "" : " -n " + namespace
+    return namespace == session.defaultNamespace ? "" : " -n " + namespace
   }
 
   /// A tag that no registry has: for the pod's deployment where it has one, as people do it.

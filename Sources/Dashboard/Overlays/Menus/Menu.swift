@@ -235,7 +235,7 @@ extension AppState {
     case .end: menu.select(menu.shown.count - 1)
     case .ctrl("k"):
       leaveMenu(menu)
-      if menu.topic != .palette { reduce(.palette) }
+      if menu.topic != .palette { apply(.palette) }
       return
     case .char("H") where menu.topic == .broken:
       overlays.removeLast()
@@ -306,13 +306,17 @@ extension AppState {
     if case .menu(let topic) = act { return open(topic) }
     closeMenus()
     switch act {
-    case .intent(let intent): reduce(intent)
-    case .fault(let fault): strikeOrAsk(fault)
+    case .intent(let intent): apply(intent)
+    case .fault(let fault): injectOrConfirm(fault)
     case .input(let input, let said):
       give(input, said: said)
       // One of several was healed: the others may be next.
-      if menu.topic == .broken, !observation.faults.isEmpty { open(.broken) }
-    case .kubectl(let line): reduce(.submit(line))
+      if menu.topic == .broken, case .heal(let healed) = input,
+        observation.faults.contains(where: { $0.target != healed })
+      {
+        open(.broken)
+      }
+    case .kubectl(let line): apply(.submit(line))
     case .prompt(let line): ask(.command, text: line)
     case .theme(let name):
       themeName = name

@@ -1,5 +1,6 @@
 import Engine
-import Kubectl
+import Inspection
+import Session
 import TerminalCore
 import Widgets
 
@@ -33,7 +34,7 @@ extension AppState {
     items += CommandWord.all.map {
       MenuItem(nil, ":\($0.name)", $0.summary, .prompt($0.name + ($0.needsMore ? " " : "")))
     }
-    items += KubectlInvocation.verbs.map {
+    items += CommandVocabulary.kubectlVerbs.map {
       MenuItem(nil, "kubectl \($0)", "on the command line", .prompt($0 + " "))
     }
     items += themeNames.map { MenuItem(nil, "Theme: \($0)", "", .theme($0)) }

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import Session
 import TerminalCore
 
 /// Two futures side by side as lines of a popup: what people look for first (where pods run, how
@@ -20,15 +21,15 @@ struct ComparisonLines {
 
   /// - Parameters:
   ///   - shown: the moment that was asked about; a future may have ended before.
-  ///   - rehearsal: the future that was run on for this.
-  func lines(shown: Tick, after rehearsal: Rehearsal? = nil) -> [SheetLine] {
+  ///   - catchUp: the future that was run on for this.
+  func lines(shown: Tick, after catchUp: BranchCatchUp? = nil) -> [SheetLine] {
     let isOne = found.at < found.forkedAt
     var when = "\(isOne ? "they part" : "parted") at \(clockText(found.forkedAt))"
     when += ", compared at \(clockText(found.at))"
     if found.at < shown { when += ", as far as both have come" }
     var head = [SheetLine(when, .dim)]
-    if let rehearsal {
-      let end = "\(rehearsal.name) has come to \(clockText(rehearsal.from))"
+    if let catchUp {
+      let end = "\(catchUp.name) has come to \(clockText(catchUp.from))"
       head.append(SheetLine(end + ": from there on, as it goes if nothing more is done", .dim))
     }
     return head + [SheetLine("")] + figures + [SheetLine("")] + differences
@@ -176,5 +177,18 @@ struct ComparisonLines {
     if pod.node.isEmpty { return pod.summary.status }
     if pod.summary.status == "Running" { return pod.node + (pod.isReady ? "" : ", not ready") }
     return pod.node + " " + pod.summary.status
+  }
+}
+
+extension AppState {
+  mutating func openComparison(
+    _ found: BranchComparison, at moment: Tick, after catchUp: BranchCatchUp?
+  ) {
+    let branches: [Branch] = timeline.branches
+    func name(_ id: BranchID) -> String { branches.first { $0.id == id }?.name ?? "?" }
+    let (first, second): (String, String) = (name(found.first), name(found.second))
+    openSheet(
+      .comparison, "\(first) and \(second)",
+      ComparisonLines(found, first, second).lines(shown: moment, after: catchUp))
   }
 }

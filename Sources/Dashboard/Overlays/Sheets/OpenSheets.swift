@@ -1,4 +1,5 @@
 import Engine
+import Inspection
 
 /// Popups to read: how they open and close, and keep up with the world.
 extension AppState {
@@ -22,13 +23,7 @@ extension AppState {
   mutating func open() {
     guard overlays.isEmpty else { return openLink() }
     guard let row = selectedRow else { return say("nothing is selected") }
-    switch row {
-    case .action: why()
-    case .group: fold()
-    case .key(let key) where key.hasSuffix("/"): toggleDirectory(key)
-    case .pending: goToNext()
-    default: openDetails(of: row)
-    }
+    if case .action = row { why() } else { openDetails(of: row) }
   }
 
   mutating func openDetails(of row: RowID) {
@@ -72,13 +67,13 @@ extension AppState {
   mutating func back() {
     if !overlays.isEmpty {
       if case .sheet(let sheet) = overlays.removeLast() {
-        if sheet.content == .command { dropCommand() }
-        if sheet.content == .stream { dropStream() }
+        if sheet.content == .command { send(.closeCommand) }
+        if sheet.content == .stream { send(.closeStream) }
       }
     } else if isZoomed {
       isZoomed = false
-    } else if pursuit != nil {
-      pause()
+    } else if seek != nil {
+      send(.pause)
     } else if !filter.isEmpty {
       narrow(to: "")
       say("all rows again")

@@ -1,5 +1,6 @@
 import Engine
 import KubeAPI
+import Session
 import TerminalCore
 
 /// A piece of text and what it is for; a theme gives it its colours when it is drawn.
@@ -130,19 +131,6 @@ struct Sheet: Sendable {
     else { return }
     selected = choice
     followsSelection = true
-  }
-}
-
-/// Something to be said yes to before it is done.
-struct Question: Sendable {
-  let title: String
-  let text: String
-  let deed: Deed
-
-  enum Deed: Sendable {
-    case fault(Fault)
-    /// A line of etcd's tools, and what is said once it is done.
-    case etcd(String, said: String)
   }
 }
 

@@ -49,39 +49,4 @@ extension AppState {
     }
   }
 
-  /// Takes what is selected for the object of the beliefs' view, when that is opened.
-  mutating func chooseBelieved() {
-    if let chosen = reference(of: selectedRow) {
-      views.believed = chosen
-    } else if views.believed == nil {
-      views.believed = reference(of: selectedRow(in: .nodes))
-    }
-  }
-
-  /// To the object of the same kind before or after.
-  mutating func nextBelieved(_ step: Int) {
-    guard let now = views.believed else { return }
-    let keys =
-      now.kind == .pod
-      ? observation.pods.map(\.key) : timeline.world.objects(now.kind).map(\.key)
-    guard !keys.isEmpty else { return }
-    let at = keys.firstIndex(of: now.key) ?? 0
-    views.believed = ObjectReference(now.kind, keys[(at + step + keys.count) % keys.count])
-    readModel()
-    settleCursors()
-  }
-
-  /// To the next kind of which there is an object.
-  mutating func nextBelievedKind() {
-    let kinds: [ResourceKind] = [.node, .pod, .deployment, .replicaSet, .service, .endpointSlice]
-    let at = kinds.firstIndex { $0 == views.believed?.kind } ?? kinds.count - 1
-    for offset in 1...kinds.count {
-      let kind = kinds[(at + offset) % kinds.count]
-      guard let first = timeline.world.objects(kind).first else { continue }
-      views.believed = ObjectReference(kind, first.key)
-      readModel()
-      settleCursors()
-      return say("\(kind.plural): h and l go to another one")
-    }
-  }
 }

@@ -62,7 +62,7 @@ struct BeliefsScreen {
         return .text(
           belief.isCurrent ? theme.glyphs.ok : theme.glyphs.warn,
           theme[belief.isCurrent ? .ok : .warn])
-      case 1: return .text(NextScreen.short(belief.who))
+      case 1: return .text(shortProcessName(belief.who))
       case 2: return .text(Self.word(belief.holder), theme[.dim])
       case 3:
         return .text(

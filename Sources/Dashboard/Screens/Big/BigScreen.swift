@@ -1,4 +1,5 @@
 import Engine
+import Inspection
 import TerminalCore
 import Widgets
 
@@ -71,7 +72,7 @@ enum BigScreen {
       "nodes \(ready)/\(observation.nodes.count)   pods \(pods)/\(observation.pods.count)",
       in: room, row: 2, style: theme[.text].adding(.bold))
     let (quorum, role): (String, Role) =
-      if state.isEtcdStarting {
+      if state.observation.isEtcdStarting {
         ("   \(theme.glyphs.pending) no quorum yet", .pending)
       } else if !observation.hasQuorum {
         ("   \(theme.glyphs.error) NO QUORUM", .error)

@@ -1,15 +1,14 @@
 import Basics
-import ControllerRuntime
 import Engine
+import Inspection
 import KubeAPI
-import KubeScheduler
 import TerminalCore
 import Widgets
 
 /// The control plane at work: queues and decisions of the controllers, how fresh the caches are,
 /// and how the scheduler came to its last decision.
 struct ControlScreen {
-  let model: ControlModel
+  let model: ControlPlaneStatus
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let state = canvas.state
@@ -30,7 +29,7 @@ struct ControlScreen {
       canvas.frame.geometry.hasCaches = true
       renderControllers(&canvas, in: caches.rest)
       renderCaches(&canvas, in: caches.right)
-    } else if state.views.showsCaches {
+    } else if state.views.control.showsCaches {
       canvas.frame.geometry.panes[.controllers] = upper
       renderCaches(&canvas, in: upper)
     } else {
@@ -73,7 +72,8 @@ struct ControlScreen {
   }
 
   private static func cell(
-    _ controller: ControllerHostView.Controller, _ column: Int, _ now: Tick, _ theme: Theme
+    _ controller: ControlPlaneStatus.ManagerView.Controller, _ column: Int, _ now: Tick,
+    _ theme: Theme
   ) -> TableCell {
     func count(_ value: Int) -> TableCell {
       .text("\(value)", theme[value > 0 ? .changed : .dim])
@@ -103,7 +103,7 @@ struct ControlScreen {
 
   /// What a controller did last, without its name, which stands beside it.
   private static func lastDecision(
-    of controller: ControllerHostView.Controller, _ theme: Theme
+    of controller: ControlPlaneStatus.ManagerView.Controller, _ theme: Theme
   ) -> TableCell {
     if !controller.isStarted { return .text("waits for its caches", theme[.pending]) }
     let said = controller.lastDecision
@@ -196,7 +196,7 @@ struct ControlScreen {
   }
 
   private static func cell(
-    _ queued: ControlModel.Queued, _ column: Int, _ now: Tick, _ theme: Theme, isWide: Bool
+    _ queued: ControlPlaneStatus.Queued, _ column: Int, _ now: Tick, _ theme: Theme, isWide: Bool
   ) -> TableCell {
     let waiting = queued.waiting
     switch column {
@@ -265,7 +265,7 @@ struct ControlScreen {
 
   /// Why a node was refused; in a narrow table also what its scores were.
   private static func reason(
-    of verdict: Decision.NodeVerdict, _ theme: Theme, isRoomy: Bool
+    of verdict: ControlPlaneStatus.Verdict, _ theme: Theme, isRoomy: Bool
   ) -> TableCell {
     if !verdict.isEvaluated { return .text("not looked at", theme[.dim]) }
     guard verdict.isFeasible else {
@@ -281,7 +281,7 @@ struct ControlScreen {
   }
 
   /// `NodeResourcesFit` as `Fit`: the columns are narrow.
-  static func short(_ plugin: Plugin) -> String {
+  static func short(_ plugin: ControlPlaneStatus.SchedulerPlugin) -> String {
     switch plugin.name {
     case "NodeResourcesFit": "Fit"
     case "NodeResourcesBalancedAllocation": "Bal"

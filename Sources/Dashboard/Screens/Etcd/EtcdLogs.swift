@@ -1,5 +1,4 @@
 import Engine
-import Etcd
 import Inspection
 import TerminalCore
 import Widgets
@@ -7,7 +6,7 @@ import Widgets
 /// The tails of the members' logs under each other, an index a row: who has which entry of which
 /// term, what is committed, and what the entry says.
 struct EtcdLogs {
-  let model: EtcdModel
+  let model: EtcdContents
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let world = canvas.state.timeline.world
@@ -58,7 +57,8 @@ struct EtcdLogs {
 
   /// Applied, committed, or only stored, with the entry's term.
   private func cell(
-    _ entry: EtcdMember.LogEntry?, _ view: EtcdView?, _ index: UInt64, _ theme: Theme
+    _ entry: EtcdContents.LogEntry?, _ view: EtcdContents.MemberView?, _ index: UInt64,
+    _ theme: Theme
   ) -> Span {
     let isAscii = theme.glyphs.alphabet == .ascii
     guard let view else { return Span(isAscii ? "x" : "✗", theme[.error]) }

@@ -1,15 +1,13 @@
 import Basics
 import Engine
-import Etcd
 import Inspection
-import Raft
 import TerminalCore
 import Widgets
 
 /// etcd's members as columns: role, term, vote, indices, what the leader knows of them, and the
 /// timers that decide about the next election.
 struct EtcdMembers {
-  let model: EtcdModel
+  let model: EtcdContents
 
   /// What a row of the columns shows; the last ones go first where there is little room.
   private enum Line: CaseIterable {
@@ -61,7 +59,7 @@ struct EtcdMembers {
   }
 
   private func renderMember(
-    _ index: Int, _ name: String, _ leader: EtcdView?, _ flights: [Flight],
+    _ index: Int, _ name: String, _ leader: EtcdContents.MemberView?, _ flights: [Flight],
     _ canvas: inout Canvas, _ rect: Rect
   ) {
     let state = canvas.state
@@ -85,7 +83,8 @@ struct EtcdMembers {
   }
 
   private func render(
-    _ line: Line, _ member: Observation.Member, _ view: EtcdView, _ leader: EtcdView?,
+    _ line: Line, _ member: Observation.Member, _ view: EtcdContents.MemberView,
+    _ leader: EtcdContents.MemberView?,
     _ flights: [Flight], _ canvas: inout Canvas, _ rect: Rect
   ) {
     let world = canvas.state.timeline.world
@@ -130,7 +129,8 @@ struct EtcdMembers {
 
   /// How the leader keeps track of this member: raft's progress, which only a leader has.
   private func renderProgress(
-    _ view: EtcdView, _ leader: EtcdView?, _ canvas: inout Canvas, _ rect: Rect
+    _ view: EtcdContents.MemberView, _ leader: EtcdContents.MemberView?, _ canvas: inout Canvas,
+    _ rect: Rect
   ) {
     guard let leader else { return canvas.line("by no leader", .error, in: rect) }
     if leader.id == view.id { return canvas.line("-", .dim, in: rect) }
@@ -160,7 +160,7 @@ struct EtcdMembers {
   }
 
   /// Until an election, or until a leader's next look at its quorum.
-  private func renderTimer(_ view: EtcdView, _ canvas: inout Canvas, _ rect: Rect) {
+  private func renderTimer(_ view: EtcdContents.MemberView, _ canvas: inout Canvas, _ rect: Rect) {
     let isLeader = view.role == .leader
     let timing = RaftTiming(canvas.state.timeline.world.spec)
     let total = isLeader ? timing.electionTicks : max(view.randomizedElectionTimeout, 1)
@@ -180,7 +180,8 @@ struct EtcdMembers {
 
   /// Until a leader's next heartbeats, where time is slow enough for the bar to be followed.
   private func renderHeartbeat(
-    _ member: Observation.Member, _ view: EtcdView, _ canvas: inout Canvas, _ rect: Rect
+    _ member: Observation.Member, _ view: EtcdContents.MemberView, _ canvas: inout Canvas,
+    _ rect: Rect
   ) {
     guard view.role == .leader, member.state == .running else {
       return canvas.line("-", .dim, in: rect)

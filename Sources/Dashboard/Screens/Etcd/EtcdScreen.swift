@@ -1,16 +1,12 @@
 import Basics
 import Engine
-import Etcd
-import Etcdctl
 import Inspection
-import MVCC
-import Raft
 import TerminalCore
 import Widgets
 
 /// etcd closely: its members side by side, their logs, and what they hold.
 struct EtcdScreen {
-  let model: EtcdModel
+  let model: EtcdContents
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let state = canvas.state
@@ -90,8 +86,9 @@ struct EtcdScreen {
     renderLeases(view.leaseCount, &canvas, in: rest)
   }
 
-  private static func revisions(of view: EtcdView, _ canvas: borrowing Canvas, width: Int) -> [Span]
-  {
+  private static func revisions(
+    of view: EtcdContents.MemberView, _ canvas: borrowing Canvas, width: Int
+  ) -> [Span] {
     let compacted = max(view.compactRevision, 0)
     let revisions = [
       canvas.span("revision ", .dim), canvas.span("\(view.revision)", .title),
@@ -122,14 +119,14 @@ struct EtcdScreen {
       let left = lease.remaining.map { $0.humanDuration } ?? "?"
       canvas.line(
         [
-          canvas.span("  \(EtcdctlInvocation.text(ofLease: lease.id))  "),
+          canvas.span("  \(leaseText(lease.id))  "),
           canvas.span("\(left) of \(lease.grantedTTL)s left", .warn),
           canvas.span("  " + counted(lease.keys, "key"), .dim),
         ], in: rect, row: 1 + number)
     }
   }
 
-  private func newestView(_ world: World) -> EtcdView? {
+  private func newestView(_ world: World) -> EtcdContents.MemberView? {
     model.members.indices.compactMap { world.etcdView(at: $0) }.max { $0.revision < $1.revision }
   }
 
@@ -173,7 +170,7 @@ struct EtcdScreen {
       })
   }
 
-  private static func name(_ key: EtcdModel.KeyRow, _ isTree: Bool, _ theme: Theme) -> [Span] {
+  private static func name(_ key: EtcdContents.KeyRow, _ isTree: Bool, _ theme: Theme) -> [Span] {
     guard isTree else {
       let glyph = key.isDelete ? theme.glyphs.cross : theme.glyphs.bullet
       return [

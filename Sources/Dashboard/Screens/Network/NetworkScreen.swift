@@ -2,13 +2,13 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
-import KubeProxy
+import Session
 import TerminalCore
 import Widgets
 
 /// Services and where each node's rules send their connections; requests tried all the time.
 struct NetworkScreen {
-  let model: NetworkModel
+  let model: NetworkStatus
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     if canvas.state.isZoomed {
@@ -70,7 +70,7 @@ struct NetworkScreen {
       subtitle: [canvas.span("\(TrafficHistory.requests) requests a second to each", .dim)])
     let theme = canvas.theme
     let (traffic, now) = (canvas.state.track.traffic, canvas.state.timeline.now)
-    func widest(_ text: (NetworkModel.Service) -> String) -> Int {
+    func widest(_ text: (NetworkStatus.Service) -> String) -> Int {
       model.services.prefix(100).map { text($0).count }.max() ?? 0
     }
     let columns = [
@@ -134,7 +134,7 @@ struct NetworkScreen {
         priority: 7),
     ]
     // Cells of a row come one after the other: its proxy is looked at once.
-    var seen: (row: Int, view: KubeProxyView?) = (-1, nil)
+    var seen: (row: Int, view: NetworkStatus.ProxyView?) = (-1, nil)
     canvas.table(.proxies, columns, in: inner) { [proxies = model.proxies] row, column in
       let proxy = proxies[row]
       let isUp = proxy.process.isRunning
@@ -162,7 +162,7 @@ struct NetworkScreen {
 
   /// Whether a node's rules are made from the slices that etcd has now.
   private static func state(
-    of rules: ServiceRules?, _ service: NetworkModel.Service, _ theme: Theme
+    of rules: NetworkStatus.Rules?, _ service: NetworkStatus.Service, _ theme: Theme
   ) -> TableCell {
     guard let rules else {
       return .text(

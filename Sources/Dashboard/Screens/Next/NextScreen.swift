@@ -52,7 +52,7 @@ struct NextScreen {
         let (glyph, word, role) = Self.kind(item, theme.glyphs)
         return .spans([Span(glyph + " ", style(role)), Span(word, theme[.dim])])
       case 3: return .text(item.words, style(.text))
-      case 4: return .text(Self.short(item.owner), theme[.dim])
+      case 4: return .text(shortProcessName(item.owner), theme[.dim])
       case 5: return .text(item.subject.map { $0.key.text } ?? "", theme[.dim])
       case 6: return .text(item.topic.name, style(Self.role(item)))
       default:
@@ -60,20 +60,6 @@ struct NextScreen {
         return .text(item.count > 1 ? "\(item.count)\(more)" : "", theme[.dim])
       }
     }
-  }
-
-  /// `kube-controller-manager@master-1` needs half a row.
-  static func short(_ owner: String) -> String {
-    guard let at = owner.firstIndex(of: "@") else { return owner }
-    let name =
-      switch owner[..<at] {
-      case "kube-controller-manager": "kcm"
-      case "cloud-controller-manager": "ccm"
-      case "kube-apiserver": "apiserver"
-      case "kube-scheduler": "scheduler"
-      default: ""
-      }
-    return name.isEmpty ? owner : name + owner[at...]
   }
 
   /// `0.25 ms`, `2.3 s`, `47 s`, `4m10s`: exact where it is near.
@@ -145,26 +131,4 @@ extension AppState {
     return item
   }
 
-  mutating func doMessage(_ deed: Intent.MessageDeed) {
-    guard screen == .next, let model = model as? NextModel else {
-      return say("messages are on view 9: there d delivers, b holds, D loses one")
-    }
-    guard let item = model.item(selectedRow), let id = item.id,
-      item.kind == .message || item.kind == .held
-    else { return say("only a message can be delivered, held or lost", .warn) }
-    switch deed {
-    case .deliver: give(.deliver(id), said: "delivered: \(item.words)")
-    case .hold: give(.hold(id), said: "held back: \(item.words)")
-    case .drop: give(.drop(id), said: "lost: \(item.words)")
-    }
-  }
-
-  /// Lets time pass until the selected item happens.
-  mutating func goToNext() {
-    guard let model = model as? NextModel, let item = model.item(selectedRow) else { return }
-    guard item.kind != .held else { return say("it is held back: d delivers it", .warn) }
-    pause()
-    pursuit = .time(item.due)
-    say("\(item.words), in \(NextScreen.countdown(item.due - timeline.now))")
-  }
 }

@@ -1,4 +1,5 @@
 import Engine
+import Inspection
 import TerminalCore
 import Widgets
 

@@ -90,7 +90,7 @@ extension AppState {
       var title = entry.title
       var priority = entry.priority
       switch entry.id {
-      case "run": title = pursuit != nil ? "Stop" : isRunning ? "Pause" : "Run"
+      case "run": title = seek != nil ? "Stop" : isRunning ? "Pause" : "Run"
       case "fail":
         guard let target = failTarget else { continue }
         title = failTitle(target)
@@ -110,14 +110,10 @@ extension AppState {
       case "open" where focus == .actions || focus == .trace: continue
       case "open" where screen == .next: title = "Go there"
       case "open" where context == .popup: continue
-      case "arrange":
-        guard context == .main, let words = arrangeTitle else { continue }
-        title = words
-      case "fold":
-        guard let words = foldTitle else { continue }
-        title = words
-      case "sort" where screen != .pods: continue
-      case "columns" where screen != .pods: continue
+      case "arrange", "fold", "sort", "columns":
+        guard context == .main, let label: String = screen.presenter.hint(for: entry.intent, self)
+        else { continue }
+        title = label
       case "deliver", "hold", "drop":
         // At speed one is gone before it is seen, and the line would flicker.
         guard let message = selectedMessage, isSlow || message.kind == .held else { continue }
@@ -210,7 +206,7 @@ extension AppState {
   /// A service whose connections reach nobody, though it and its pods had the time to start.
   private var deadService: String? {
     guard !hasManyPods else { return nil }
-    let services = NetworkModel(timeline.world, RowFilter("")).services
+    let services = NetworkStatus(timeline.world, RowFilter("")).services
     let dead = services.first {
       $0.ready == 0 && $0.type != "ExternalName" && !isStarting(service: $0.key)
     }

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import TerminalCore
 import Widgets
 
@@ -16,7 +17,7 @@ struct Header {
     let mode: Span
     if let setup = state.setup, state.isBooting {
       mode = Span("\(glyphs.running) \(setup.progress(state.observation))", theme[.changed])
-    } else if state.pursuit != nil {
+    } else if state.seek != nil {
       mode = Span("\(glyphs.running) SEEKING", theme[.changed])
     } else if state.isRunning {
       mode = Span("\(glyphs.running) RUN", theme[.ok].adding(.bold))
@@ -50,7 +51,7 @@ struct Header {
   /// To the millisecond where that is what passes: while time stands, or goes slower than real time.
   private var clock: String {
     let isSlow = state.slowMotion != nil || state.speed.perMille.map { $0 < 1000 } ?? false
-    let isStanding = !state.isRunning && !state.isBooting && state.pursuit == nil
+    let isStanding = !state.isRunning && !state.isBooting && state.seek == nil
     return isStanding || isSlow
       ? preciseClockText(state.timeline.now) : clockText(state.timeline.now)
   }
@@ -65,7 +66,7 @@ struct Header {
     }
     if !observation.hasQuorum, !state.isBooting {
       let quorum =
-        state.isEtcdStarting
+        state.observation.isEtcdStarting
         ? Span("\(theme.glyphs.pending) etcd starts, no quorum yet", theme[.pending])
         : Span("\(theme.glyphs.error) NO ETCD QUORUM", theme[.error])
       segments.append(StatusLine.Segment([quorum], priority: 8))

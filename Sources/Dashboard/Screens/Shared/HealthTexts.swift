@@ -1,4 +1,5 @@
 import Engine
+import Inspection
 import TerminalCore
 
 /// How the cluster as a whole is, in few words: faults, alarms, the quorum.
@@ -32,37 +33,32 @@ extension AppState {
     observation.alarms.first.map { "alarm " + $0.kind.name }
   }
 
-  /// How many members etcd can lose; below 0 its quorum is lost.
-  private var spareMembers: Int { observation.healthyMembers - observation.quorum }
-
-  /// Enough members are on their way to a quorum that there has never been: nothing is lost.
-  var isEtcdStarting: Bool {
-    guard !observation.hasQuorum, observation.revision <= 1 else { return false }
-    let coming = observation.members.count { $0.state == .running || $0.state == .starting }
-    return coming >= observation.quorum
-  }
-
   /// What is said where there is no quorum.
-  private var missingQuorum: String { isEtcdStarting ? "no quorum yet" : "QUORUM LOST" }
+  private var missingQuorum: String { observation.isEtcdStarting ? "no quorum yet" : "QUORUM LOST" }
 
   /// `3 members, 3 healthy, quorum 2, can lose 1 more`.
   var quorumText: String {
-    let rest = alarmText ?? (spareMembers >= 0 ? "can lose \(spareMembers) more" : missingQuorum)
+    let rest =
+      alarmText
+      ?? (observation.spareMembers >= 0
+        ? "can lose \(observation.spareMembers) more" : missingQuorum)
     return "\(counted(observation.voters, "member")), \(observation.healthyMembers) healthy, "
       + "quorum \(observation.quorum), \(rest)"
   }
 
   var quorumRole: Role {
-    if isEtcdStarting { return .pending }
-    if spareMembers < 0 || !observation.alarms.isEmpty { return .error }
+    if observation.isEtcdStarting { return .pending }
+    if observation.spareMembers < 0 || !observation.alarms.isEmpty { return .error }
     let isWhole = observation.healthyMembers == observation.voters
-    return spareMembers == 0 && !isWhole ? .warn : .dim
+    return observation.spareMembers == 0 && !isWhole ? .warn : .dim
   }
 
   /// The quorum line, shorter where there is little room.
   func quorumLine(columns: Int) -> String {
     let healthy = "\(observation.healthyMembers)/\(observation.voters) healthy"
-    let rest = alarmText ?? (spareMembers >= 0 ? "can lose \(spareMembers)" : missingQuorum)
+    let rest =
+      alarmText
+      ?? (observation.spareMembers >= 0 ? "can lose \(observation.spareMembers)" : missingQuorum)
     let lines = [
       quorumText, "\(healthy), quorum \(observation.quorum), \(rest)", "\(healthy), \(rest)",
     ]

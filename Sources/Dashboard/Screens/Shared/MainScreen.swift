@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Session
 import TerminalCore
 import Widgets
 
@@ -60,22 +61,7 @@ public enum MainScreen {
     Header(state: state).render(into: &canvas.frame.buffer, in: layout.header, theme: theme)
     canvas.frame.geometry.screens = TabRow(active: state.screen)
       .render(into: &canvas.frame.buffer, in: layout.screens, theme: theme)
-    switch state.screen {
-    case .overview: OverviewScreen(layout: layout).render(&canvas)
-    default:
-      switch state.model {
-      case let list as NodeList: NodesScreen(list: list).render(&canvas, in: layout.main)
-      case let list as PodList: PodsScreen(list: list).render(&canvas, in: layout.main)
-      case let model as EtcdModel: EtcdScreen(model: model).render(&canvas, in: layout.main)
-      case let model as TopologyModel: TopologyScreen(model: model).render(&canvas, in: layout.main)
-      case let model as ControlModel: ControlScreen(model: model).render(&canvas, in: layout.main)
-      case let model as NetworkModel: NetworkScreen(model: model).render(&canvas, in: layout.main)
-      case let model as TraceModel: TraceScreen(model: model).render(&canvas, in: layout.main)
-      case let model as BeliefsModel: BeliefsScreen(model: model).render(&canvas, in: layout.main)
-      case let model as NextModel: NextScreen(model: model).render(&canvas, in: layout.main)
-      default: OverviewScreen(layout: layout).render(&canvas)
-      }
-    }
+    state.screen.presenter.render(&canvas, layout: layout)
     TimelineStrip(state: state).render(&canvas, in: layout.strip)
     Footer(state: state).render(into: &canvas.frame, layout: layout, theme: theme)
   }

@@ -1,3 +1,4 @@
+import Inspection
 import TerminalCore
 
 /// The ten views, in the order of their keys: `1` to `9`, then `0`.

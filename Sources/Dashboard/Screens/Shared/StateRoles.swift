@@ -14,13 +14,13 @@ extension PodState {
 extension Role {
   /// What a pod's STATUS means, as kubectl says it.
   static func pod(_ status: String, isReady: Bool) -> Role {
-    switch status {
-    case "Running": isReady ? .ok : .warn
-    case "Completed", "Succeeded": .dim
-    case "Pending", "ContainerCreating", "PodInitializing": .pending
-    case "Terminating": .terminating
-    // `Init:0/2`: an init container runs, or waits for its turn; `Init:Error` is another matter.
-    default: status.hasPrefix("Init:") && status.contains("/") ? .pending : .error
+    switch PodHealth(status: status, isReady: isReady) {
+    case .ready: .ok
+    case .notReady: .warn
+    case .completed: .dim
+    case .starting: .pending
+    case .terminating: .terminating
+    case .failing: .error
     }
   }
 }

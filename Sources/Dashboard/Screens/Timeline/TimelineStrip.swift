@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import Inspection
+import Session
 import TerminalCore
 import Widgets
 
@@ -181,26 +182,6 @@ struct TimelineStrip {
 }
 
 extension AppState {
-  /// To just before the last change of a leader or of what people did, or to the next. Back into
-  /// the program's own set-up only for who insists: another future from there lacks part of it.
-  mutating func jumpToChange(isForward: Bool, insists: Bool = false) {
-    let found = track.turn(from: timeline.now, isForward: isForward)
-    if isForward, timeline.isInPast, found.map({ $0 > timeline.end }) ?? true {
-      jump(to: timeline.end)
-      return say("on to the end of what has happened here")
-    }
-    if !isForward, !insists, !isInSetup, let opened = openedAt,
-      found.map({ $0 < opened }) ?? true
-    {
-      if timeline.now > opened { jump(to: opened) }
-      wasToldOfSetup = true
-      return say("before this is the set-up: a future from there lacks part of it; [ enters it")
-    }
-    guard let found else {
-      return say(isForward ? "no later change is known: N looks for one" : "nothing changed before")
-    }
-    jump(to: isForward ? found : found - .microseconds(1))
-  }
 
   /// The moment a point of the strip stands for; nil beside it.
   func moment(at point: Point) -> Tick? {

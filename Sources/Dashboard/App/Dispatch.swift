@@ -1,0 +1,95 @@
+import Basics
+import Inspection
+import Session
+import TerminalCore
+
+/// Runs the reducer's commands on the session and shows what comes of them.
+extension AppState {
+  public mutating func handle(_ key: Key) { run(reduce(key)) }
+
+  public mutating func handle(_ intent: Intent) {
+    apply(intent)
+    run(takeCommands())
+  }
+
+  mutating func run(_ commands: [SessionCommand]) {
+    for command in commands { updateSession { $0.perform(command) } }
+  }
+
+  /// Lets virtual time catch up with `now`, in real microseconds, while `hasTime` allows.
+  public mutating func advance(now: UInt64, hasTime: () -> Bool) {
+    realNow = max(now, 1)
+    if let notice, isBusy, now > notice.since + 10_000_000 { self.notice = nil }
+    session.watchedServices =
+      (model as? NetworkStatus)?.services.prefix(NetworkStatus.trafficLimit).map(\.key) ?? []
+    updateSession { $0.advance(now: now, hasTime: hasTime) }
+  }
+
+  mutating func updateSession(_ change: (inout ClusterSession) -> Void) {
+    let before: Tick = timeline.now
+    change(&session)
+    for event in session.takeEvents() { receive(event) }
+    if timeline.now != before || snapshot.isStale(timeline.world) { refreshIfDue() }
+  }
+
+  private mutating func receive(_ event: SessionEvent) {
+    switch event {
+    case .notice(let text, let level): say(text, Role(level))
+    case .refused(let text):
+      say(text, .error)
+      openLongNotice()
+    case .stepped: notice?.isSmallStep = true
+    case .foundRecord: cursors[Pane.actions.rawValue].id = nil
+    case .arrived: notice = nil
+    case .opened: startFresh()
+    case .reachedSetup: wasToldOfSetup = true
+    case .worldChanged:
+      refresh()
+      updateSheets(isForced: true)
+    case .commandStarted: openCommandOutput()
+    case .commandUpdated: updateSheets(isForced: true)
+    case .movedToBackground: moveOutputToBackground()
+    case .needsConfirmation(let question): overlays.append(.question(question))
+    case .compared(let comparison, let moment, let catchUp):
+      openComparison(comparison, at: moment, after: catchUp)
+    case .listedFiles(let paths): fileChoices = paths
+    }
+  }
+
+  /// Reads the world again where it has changed; a big one at most four times a second.
+  private mutating func refreshIfDue() {
+    let isBig = observation.pods.count > 600
+    // Views show etcd's members as they are now: the line that counts them must not lag behind.
+    let isDue =
+      !isBig || !isRunning || realNow >= lastRefresh + 250_000
+      || timeline.world.etcdHealth.healthy != observation.healthyMembers
+    if isDue { refresh() }
+  }
+
+  mutating func refresh() {
+    lastRefresh = realNow
+    let isOtherBranch = snapshot.branch != timeline.branchID
+    // A view that only adds to what it has read would keep the rows of the one that was left.
+    if isOtherBranch { model = PlainModel() }
+    if isOtherBranch || snapshot.isStale(timeline.world) || observation.now != timeline.now {
+      // It holds the rows of all nodes, which would be copied to be changed.
+      if model is NodeList { model = PlainModel() }
+      snapshot.refresh(timeline.world, branch: timeline.branchID)
+      session.noteMoment(turns: snapshot.turns)
+      updateSheets()
+      readModel()
+      settleCursors()
+    }
+  }
+}
+
+extension Role {
+  fileprivate init(_ level: SessionEvent.Level) {
+    switch level {
+    case .info: self = .info
+    case .changed: self = .changed
+    case .warn: self = .warn
+    case .error: self = .error
+    }
+  }
+}

@@ -1,0 +1,23 @@
+import Session
+
+/// The session as the reducer and the screens see it: read-only.
+extension AppState {
+  public var timeline: WorldTimeline { _read { yield session.timeline } }
+  public var isRunning: Bool { session.isRunning }
+  public var isBusy: Bool { session.isBusy }
+  public var isHurried: Bool { session.isHurried }
+  var isBooting: Bool { session.isBooting }
+  var isSlow: Bool { session.isSlow }
+  var hasBranches: Bool { session.hasBranches }
+  var speed: Speed { session.speed }
+  var meter: SpeedMeter { session.meter }
+  var seek: ClusterSession.Seek? { session.seek }
+  var slowMotion: SlowMotion? { session.slowMotion }
+  var setup: Setup? { session.setup }
+  var guide: Guide? { session.guide }
+  var track: TimeTrack { session.track }
+  var bookmarks: [Bookmark] { session.bookmarks }
+  var bookmarksHere: [Bookmark] { session.bookmarksHere }
+  var command: CommandRun? { session.command }
+  var stream: CommandRun? { session.stream }
+}

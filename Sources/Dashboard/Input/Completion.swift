@@ -1,0 +1,114 @@
+import KubeAPI
+import Session
+import Widgets
+
+/// Tab completion on the command line.
+extension AppState {
+  /// What the word before the cursor could become, and the word.
+  func completions(_ input: TextInput) -> (word: String, choices: [String]) {
+    guard promptKind == .command else { return ("", []) }
+    let (words, word) = Self.words(before: input)
+    return (word, candidates(after: words).filter { $0.hasPrefix(word) && $0 != word })
+  }
+
+  /// The words before the one that is being typed, without kubectl's own name, and that one.
+  private static func words(before input: TextInput) -> (done: [String], typed: String) {
+    let head = input.head
+    var words = head.split(separator: " ", omittingEmptySubsequences: true).map(String.init)
+    let word = head.hasSuffix(" ") || words.isEmpty ? "" : words.removeLast()
+    if let first = words.first, CommandVocabulary.kubectlNames.contains(first) {
+      words.removeFirst()
+    }
+    return (words, word)
+  }
+
+  /// Reads what the path that is being typed may become. Once a key, not once a picture: those are
+  /// drawn without a look outside.
+  mutating func readFileChoices() {
+    guard let input = prompt else { return }
+    let (words, word) = Self.words(before: input)
+    fileChoices = []
+    if Self.wantsFile(words) { send(.listFiles(prefix: word)) }
+  }
+
+  /// Whether a manifest of kubectl's comes next.
+  private static func wantsFile(_ words: [String]) -> Bool {
+    guard let verb = words.first, let last = words.last else { return false }
+    return CommandVocabulary.kubectlVerbs.contains(verb) && ["-f", "--filename"].contains(last)
+  }
+
+  private func candidates(after words: [String]) -> [String] {
+    guard let verb = words.first else {
+      return (CommandVocabulary.kubectlVerbs + CommandVocabulary.etcdPrograms + CommandWord.names)
+        .sorted()
+    }
+    if Self.wantsFile(words) { return fileChoices }
+    if CommandVocabulary.etcdPrograms.contains(verb) {
+      return CommandVocabulary.etcdWords(after: words, in: timeline.world)
+    }
+    if let own = ownCandidates(after: words) { return own }
+    let usual = session.defaultNamespace
+    switch (verb, words.count) {
+    case ("cordon", 1), ("uncordon", 1), ("drain", 1), ("taint", 2):
+      return observation.nodes.map(\.name)
+    case ("drain", _): return ["--ignore-daemonsets", "--delete-emptydir-data", "--force"]
+    case ("taint", 1): return ["nodes"]
+    case ("taint", 3): return ["experiment=yes:NoExecute", "experiment=yes:NoSchedule"]
+    case ("set", 1): return ["env", "image", "resources", "selector"]
+    case ("rollout", 1): return CommandVocabulary.rolloutSubcommands
+    case ("set", 2) where words[1] == "selector":
+      return timeline.world.objects(.service).filter { $0.key.namespace == usual }
+        .map { "service/" + $0.key.name }
+    case ("set", 2), ("rollout", 2):
+      return timeline.world.objects(.deployment).filter { $0.key.namespace == usual }
+        .map { "deployment/" + $0.key.name }
+    case ("expose", 1): return ["deployment"]
+    case ("expose", 3): return ["--port="]
+    case ("run", 2): return ["--image="]
+    case ("scale", 1): return ["deployment", "replicaset"]
+    case ("create", 1):
+      return ["configmap", "deployment", "namespace", "secret", "serviceaccount"]
+    case ("create", 2) where words[1] == "secret": return ["generic"]
+    case ("create", _) where ["configmap", "secret"].contains(words[1]):
+      return ["--from-literal=", "--from-file=", "--from-env-file="]
+    case ("apply", 1), ("diff", 1), ("replace", 1): return ["-f"]
+    case ("get", 1), ("describe", 1), ("delete", 1), ("edit", 1), ("label", 1), ("annotate", 1),
+      ("patch", 1):
+      return ResourceKind.allCases.map { verb == "get" ? $0.plural : $0.singular }
+    case ("get", 2), ("describe", 2), ("delete", 2), ("edit", 2), ("scale", 2), ("label", 2),
+      ("annotate", 2),
+      ("patch", 2), ("expose", 2):
+      return ResourceKind(commandLineName: words[1]).map { names(of: $0, in: usual) } ?? []
+    case ("scale", _): return ["--replicas"]
+    default: return []
+    }
+  }
+
+  /// Names that a word of the command line may mean where no namespace is said.
+  func names(of kind: ResourceKind, in usual: String = "default") -> [String] {
+    switch kind {
+    case .node: return observation.nodes.map(\.name)
+    case .pod:
+      return observation.pods.lazy.filter { $0.key.namespace == usual }.prefix(500)
+        .map(\.key.name)
+    case .event, .lease: return []
+    default:
+      return timeline.world.objects(kind).lazy.map(\.key)
+        .filter { $0.namespace.isEmpty || $0.namespace == usual }.prefix(500).map(\.name)
+    }
+  }
+
+  mutating func complete(_ input: inout TextInput) {
+    let (word, choices) = completions(input)
+    guard let first = choices.first else { return say("Tab has nothing to add here") }
+    if choices.count == 1 {
+      // Into a folder one goes on.
+      input.replace(last: word.count, with: first + (first.hasSuffix("/") ? "" : " "))
+      return
+    }
+    let common = choices.dropFirst().reduce(first) { a, b in
+      String(zip(a, b).prefix { $0 == $1 }.map(\.0))
+    }
+    input.replace(last: word.count, with: common.count > word.count ? common : first)
+  }
+}

@@ -1,0 +1,16 @@
+import Inspection
+
+extension AppState {
+  func bookmarkItems() -> [MenuItem] {
+    let here = bookmarksHere
+    let names = timeline.branches
+    return bookmarks.map { mark in
+      let isHere = here.contains(mark)
+      let branch = names.first { $0.id == mark.branch }?.name ?? "a future that is forgotten"
+      let place = isHere ? (mark.at == timeline.now ? ", here" : "") : ", in \(branch)"
+      return MenuItem(
+        nil, mark.name, clockText(mark.at) + place,
+        .intent(isHere ? .goTo(mark.at) : .goToIn(mark.branch, mark.at)))
+    }
+  }
+}

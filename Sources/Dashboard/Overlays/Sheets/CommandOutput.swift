@@ -1,0 +1,71 @@
+import Basics
+import Session
+
+/// Shows what commands print.
+extension AppState {
+  mutating func openCommandOutput() {
+    guard let run: CommandRun = command else { return }
+    if topSheet?.content == .command { overlays.removeLast() }
+    openSheet(.command, run.name + " " + run.line, lines(of: run))
+  }
+
+  /// Keeps a watch's sheet open behind the next command.
+  mutating func moveOutputToBackground() {
+    overlays.removeAll {
+      if case .sheet(let sheet) = $0 { sheet.content == .stream } else { false }
+    }
+    for index in overlays.indices {
+      guard case .sheet(var sheet) = overlays[index], sheet.content == .command else { continue }
+      sheet.content = .stream
+      overlays[index] = .sheet(sheet)
+    }
+  }
+
+  /// Whether a popup shows what is printed until it is closed.
+  func isStreaming(_ sheet: Sheet) -> Bool {
+    switch sheet.content {
+    case .stream: true
+    case .command: command?.isEndless ?? false
+    default: false
+    }
+  }
+
+  /// Tabs as a terminal shows them, to the next eighth column.
+  private static func untabbed(_ line: Substring) -> String {
+    guard line.contains("\t") else { return String(line) }
+    var text = ""
+    for (place, part) in line.split(separator: "\t", omittingEmptySubsequences: false).enumerated()
+    {
+      if place > 0 { text += String(repeating: " ", count: 8 - text.count % 8) }
+      text += part
+    }
+    return text
+  }
+
+  /// The answer so far.
+  func lines(of command: CommandRun) -> [SheetLine] {
+    var lines: [SheetLine] = []
+    for piece in command.pieces where !piece.text.isEmpty {
+      var parts = piece.text.split(separator: "\n", omittingEmptySubsequences: piece.isError)
+      if parts.last?.isEmpty ?? false { parts.removeLast() }
+      for line in parts {
+        lines.append(SheetLine(Self.untabbed(line), piece.isError ? .error : .text))
+      }
+    }
+    if let ending = command.ending {
+      // kubectl itself falls silent.
+      lines.append(SheetLine(ending, .dim))
+    } else if command.isEndless {
+      lines.append(SheetLine("streaming until Esc", .dim))
+    } else if command.draft != nil {
+      lines.append(SheetLine("in your editor", .dim))
+    } else if !command.isFinished {
+      let waited = (timeline.now - command.startedAt).humanDuration
+      let server = command.server.map { " for " + $0 } ?? ""
+      lines.append(SheetLine("waiting\(server), \(waited) so far", .dim))
+    } else if lines.isEmpty {
+      lines.append(SheetLine("(no output)", .dim))
+    }
+    return lines
+  }
+}

@@ -1,0 +1,67 @@
+import KubeAPI
+
+struct BeliefsSettings: Sendable {
+  var subject: ObjectReference?
+}
+
+struct BeliefsPresenter: ScreenPresenter {
+  func read(_ state: inout AppState) -> any ViewModel {
+    BeliefsModel(state.timeline.world, state.views.beliefs.subject)
+  }
+
+  func handle(_ intent: Intent, _ state: inout AppState) -> Bool {
+    switch intent {
+    case .arrange: state.nextBelievedKind()
+    case .move(.left): state.nextBelieved(-1)
+    case .move(.right): state.nextBelieved(1)
+    default: return false
+    }
+    state.readModel()
+    return true
+  }
+
+  func hint(for intent: Intent, _ state: AppState) -> String? {
+    intent == .arrange ? "Another kind" : nil
+  }
+
+  func render(_ canvas: inout Canvas, layout: ScreenLayout) {
+    guard let model = canvas.state.model as? BeliefsModel else { return }
+    BeliefsScreen(model: model).render(&canvas, in: layout.main)
+  }
+
+  func willOpen(_ state: inout AppState) { state.chooseBelieved() }
+}
+
+extension AppState {
+  /// Takes what is selected for the object of the beliefs' view, when that is opened.
+  fileprivate mutating func chooseBelieved() {
+    if let chosen = reference(of: selectedRow) {
+      views.beliefs.subject = chosen
+    } else if views.beliefs.subject == nil {
+      views.beliefs.subject = reference(of: selectedRow(in: .nodes))
+    }
+  }
+
+  /// To the object of the same kind before or after.
+  fileprivate mutating func nextBelieved(_ step: Int) {
+    guard let now = views.beliefs.subject else { return }
+    let keys =
+      now.kind == .pod
+      ? observation.pods.map(\.key) : timeline.world.objects(now.kind).map(\.key)
+    guard !keys.isEmpty else { return }
+    let at = keys.firstIndex(of: now.key) ?? 0
+    views.beliefs.subject = ObjectReference(now.kind, keys[(at + step + keys.count) % keys.count])
+  }
+
+  /// To the next kind of which there is an object.
+  fileprivate mutating func nextBelievedKind() {
+    let kinds: [ResourceKind] = [.node, .pod, .deployment, .replicaSet, .service, .endpointSlice]
+    let at = kinds.firstIndex { $0 == views.beliefs.subject?.kind } ?? kinds.count - 1
+    for offset in 1...kinds.count {
+      let kind = kinds[(at + offset) % kinds.count]
+      guard let first = timeline.world.objects(kind).first else { continue }
+      views.beliefs.subject = ObjectReference(kind, first.key)
+      return say("\(kind.plural): h and l go to another one")
+    }
+  }
+}

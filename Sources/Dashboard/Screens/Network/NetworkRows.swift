@@ -1,0 +1,34 @@
+import Inspection
+import KubeAPI
+
+extension NetworkStatus: ViewModel {
+  func service(_ id: RowID?) -> Service? {
+    guard case .object(.service, let key)? = id else { return nil }
+    return services.first { $0.key == key }
+  }
+
+  func count(_ pane: Pane) -> Int? {
+    switch pane {
+    case .services: services.count
+    case .proxies: proxies.count
+    default: nil
+    }
+  }
+
+  func row(_ pane: Pane, _ index: Int) -> RowID? {
+    switch pane {
+    case .services where services.indices.contains(index): .object(.service, services[index].key)
+    case .proxies where proxies.indices.contains(index):
+      .control(.kubeProxy, host: proxies.node(index))
+    default: nil
+    }
+  }
+
+  func index(of id: RowID, in pane: Pane) -> Int? {
+    switch id {
+    case .object(.service, let key): services.firstIndex { $0.key == key }
+    case .control(.kubeProxy, let host): proxies.indices.first { proxies.node($0) == host }
+    default: nil
+    }
+  }
+}

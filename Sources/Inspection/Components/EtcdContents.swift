@@ -1,0 +1,114 @@
+import Engine
+import Etcd
+import MVCC
+
+/// The rows of etcd's view: members, and keys.
+package struct EtcdContents: Sendable {
+  package typealias MemberView = EtcdView
+  package typealias LogEntry = EtcdMember.LogEntry
+
+  /// Keys as directories that open, or as the newest writes over all of them.
+  package enum Arrangement: Sendable, Hashable { case tree, newest }
+
+  /// A key, a directory of keys, or a write of one.
+  package struct KeyRow: Sendable {
+    package let id: String
+    package let name: String
+    package let depth: Int
+    /// Keys in a directory; nil for a key.
+    package var count: Int?
+    package var isOpen = false
+    package var createRevision: Int64 = 0
+    package var modRevision: Int64 = 0
+    package var version: Int64 = 0
+    package var size = 0
+    package var lease: Int64 = 0
+    package var isDelete = false
+  }
+
+  package let members: [String]
+  package private(set) var keys: [KeyRow] = []
+  package private(set) var revision: Int64 = 0
+  package private(set) var compactRevision: Int64 = 0
+  package private(set) var keyCount = 0
+  package let arrangement: Arrangement
+
+  /// Rows of one directory; who wants more of it narrows it.
+  private static let directoryLimit = 500
+  private static let newestLimit = 500
+
+  package init(_ world: World, arrangement: Arrangement, open: Set<String>, _ filter: String) {
+    members = world.etcdMemberNames
+    self.arrangement = arrangement
+    guard let store = world.store else { return }
+    revision = store.revision
+    compactRevision = max(store.compactRevision, 0)
+    keyCount = store.keyCount
+    switch arrangement {
+    case .tree: addDirectory("", depth: 0, store, open, filter.lowercased())
+    case .newest: addNewest(store, RowFilter(filter))
+    }
+  }
+
+  /// The keys under a prefix, those deeper down counted: goes from key to key and skips what a
+  /// closed directory holds.
+  private mutating func addDirectory(
+    _ prefix: String, depth: Int, _ store: Store, _ open: Set<String>, _ filter: String
+  ) {
+    let end = prefix.isEmpty ? Key.fromKey : Key(prefix).prefixEnd
+    var cursor = prefix.isEmpty ? Key(bytes: [0]) : Key(prefix)
+    for _ in 0..<Self.directoryLimit {
+      let request = RangeRequest(key: cursor, rangeEnd: end, limit: 1, serializable: true)
+      guard let kv = try? store.range(request).kvs.first else { return }
+      let rest = kv.key.text.dropFirst(prefix.count)
+      // A slash in front is part of the first name.
+      guard let slash = rest.dropFirst().firstIndex(of: "/") else {
+        add(kv, name: String(rest), depth: depth, filter)
+        cursor = kv.key.successor
+        continue
+      }
+      let directory = prefix + rest[...slash]
+      var count = RangeRequest(prefix: Key(directory), serializable: true)
+      count.countOnly = true
+      let isOpen = open.contains(directory)
+      keys.append(
+        KeyRow(
+          id: directory, name: String(rest[...slash]), depth: depth,
+          count: (try? store.range(count))?.count ?? 0, isOpen: isOpen))
+      if isOpen { addDirectory(directory, depth: depth + 1, store, open, filter) }
+      cursor = Key(directory).prefixEnd
+    }
+  }
+
+  private mutating func add(_ kv: KeyValue, name: String, depth: Int, _ filter: String) {
+    guard filter.isEmpty || kv.key.text.lowercased().contains(filter) else { return }
+    keys.append(
+      KeyRow(
+        id: kv.key.text, name: name, depth: depth, createRevision: kv.createRevision,
+        modRevision: kv.modRevision, version: kv.version, size: kv.storedSize, lease: kv.lease))
+  }
+
+  /// The history from its end, down to the compaction.
+  private mutating func addNewest(_ store: Store, _ filter: RowFilter) {
+    var index = store.history.endIndex
+    while index > store.history.startIndex, keys.count < Self.newestLimit {
+      index -= 1
+      let kv = store.history[index].kv
+      let text = kv.key.text
+      guard filter.isEmpty || filter.admits(text) else { continue }
+      keys.append(
+        KeyRow(
+          id: "\(text)@\(kv.modRevision)", name: text, depth: 0,
+          createRevision: kv.createRevision, modRevision: kv.modRevision, version: kv.version,
+          size: kv.storedSize, lease: kv.lease, isDelete: kv.isTombstone))
+    }
+  }
+
+}
+
+extension Store {
+  /// A key's value at a revision, or its latest value.
+  package func entry(named path: String, at revision: Int64?) -> KeyValue? {
+    revision.map { get(Key(path), at: $0) } ?? get(Key(path))
+  }
+}

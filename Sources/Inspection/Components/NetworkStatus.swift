@@ -1,0 +1,100 @@
+import Basics
+import Engine
+import KubeAPI
+import KubeProxy
+import PersistentCollections
+
+/// The rows of the network's view: services, and each node's proxy.
+package struct NetworkStatus: Sendable {
+  package typealias Rules = ServiceRules
+  package typealias ProxyView = KubeProxyView
+
+  package struct Service: Sendable {
+    package let key: ObjectKey
+    package let type: String
+    package let address: String
+    package let ports: String
+    package var slices: [APIObject] = []
+    package var ready = 0
+    package var endpoints = 0
+
+    /// Whether the addresses of a slice are reached at a port of the service: those of pods that lack
+    /// the named `targetPort` stand in a slice without ports, and get no connection.
+    package func isReached(_ slice: EndpointSlice) -> Bool { ports.isEmpty || !slice.ports.isEmpty }
+
+    /// How many endpoints a node's rules send connections to.
+    package func reached(by rules: ServiceRules) -> Int {
+      let slices = rules.slices.compactMap(\.endpointSlice)
+      let reached = slices.filter { isReached($0) }
+      // Mostly all are, and have been counted.
+      guard reached.count < slices.count else { return rules.endpointCount }
+      return reached.reduce(0) { $0 + $1.endpoints.count { $0.ready ?? true } }
+    }
+  }
+
+  package struct Proxy: Sendable {
+    package let node: String
+    package let process: Process
+  }
+
+  /// The nodes' proxies, read off the world's tables where one is asked for: of thousands few are
+  /// shown.
+  package struct Proxies: RandomAccessCollection, Sendable {
+    private let numbers: [ProcessID]
+    private let processes: ProcessTable
+    private let hosts: [Host]
+
+    package init(_ world: World) {
+      numbers = world.proxyProcesses
+      processes = world.processes
+      hosts = world.hosts
+    }
+
+    package var startIndex: Int { 0 }
+    package var endIndex: Int { numbers.count }
+    package subscript(index: Int) -> Proxy {
+      let process = processes[numbers[index]]
+      return Proxy(node: hosts[process.host].name, process: process)
+    }
+
+    package func node(_ index: Int) -> String { hosts[processes[numbers[index]].host].name }
+  }
+
+  package private(set) var services: [Service] = []
+  package let proxies: Proxies
+  /// Services of which traffic is tried; more than fit on a screen only cost time.
+  package static let trafficLimit = 60
+
+  package init(_ world: World, _ filter: RowFilter) {
+    proxies = Proxies(world)
+    for object in world.objects(.service) {
+      guard let service = object.service else { continue }
+      let spec = service.spec
+      guard filter.admits(object.key.text, spec.clusterIP, spec.type) else { continue }
+      let ports = spec.ports.map { port in
+        port.nodePort > 0 ? "\(port.port):\(port.nodePort)" : "\(port.port)"
+      }
+      services.append(
+        Service(
+          key: object.key, type: spec.type.isEmpty ? "ClusterIP" : spec.type,
+          address: spec.clusterIP, ports: ports.joined(separator: ",")))
+    }
+    readSlices(world)
+  }
+
+  private mutating func readSlices(_ world: World) {
+    var places: [ObjectKey: Int] = [:]
+    for (index, service) in services.enumerated() { places[service.key] = index }
+    for object in world.objects(.endpointSlice) {
+      guard let name = object.metadata.labels["kubernetes.io/service-name"],
+        let at = places[ObjectKey(namespace: object.metadata.namespace, name: name)],
+        let slice = object.endpointSlice
+      else { continue }
+      services[at].slices.append(object)
+      services[at].endpoints += slice.endpoints.count
+      guard services[at].isReached(slice) else { continue }
+      services[at].ready += slice.endpoints.count { $0.ready ?? true }
+    }
+  }
+
+}

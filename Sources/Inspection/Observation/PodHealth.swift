@@ -1,0 +1,15 @@
+/// What a pod's STATUS column means.
+package enum PodHealth: Sendable {
+  case ready, notReady, completed, starting, terminating, failing
+
+  package init(status: String, isReady: Bool) {
+    switch status {
+    case "Running": self = isReady ? .ready : .notReady
+    case "Completed", "Succeeded": self = .completed
+    case "Pending", "ContainerCreating", "PodInitializing": self = .starting
+    case "Terminating": self = .terminating
+    // `Init:0/2` is progress; `Init:Error` is not.
+    default: self = status.hasPrefix("Init:") && status.contains("/") ? .starting : .failing
+    }
+  }
+}

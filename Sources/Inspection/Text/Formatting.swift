@@ -1,0 +1,40 @@
+import Basics
+
+/// Virtual time since power-on as `0:01:23.4`.
+package func clockText(_ tick: Tick) -> String { tick.clock }
+
+/// The same to the millisecond, for records.
+package func preciseClockText(_ tick: Tick) -> String {
+  let milliseconds = tick.microseconds / 1000
+  let rest = String(1000 + milliseconds % 1000).dropFirst()
+  let seconds = milliseconds / 1000
+  let minutes = twoDigits(seconds / 60 % 60)
+  return "\(seconds / 3600):\(minutes):\(twoDigits(seconds % 60)).\(rest)"
+}
+
+private func twoDigits(_ value: UInt64) -> String { value < 10 ? "0\(value)" : String(value) }
+
+/// `1 pod`, `3 pods`.
+package func counted(_ count: some BinaryInteger, _ noun: String) -> String {
+  count == 1 ? "1 \(noun)" : "\(count) \(noun)s"
+}
+
+/// `kube-controller-manager@master-1` needs half a row.
+package func shortProcessName(_ owner: String) -> String {
+  guard let at = owner.firstIndex(of: "@") else { return owner }
+  let name =
+    switch owner[..<at] {
+    case "kube-controller-manager": "kcm"
+    case "cloud-controller-manager": "ccm"
+    case "kube-apiserver": "apiserver"
+    case "kube-scheduler": "scheduler"
+    default: ""
+    }
+  return name.isEmpty ? owner : name + owner[at...]
+}
+
+/// A lease ID as etcdctl prints it.
+package func leaseText(_ id: Int64) -> String {
+  let digits: String = String(UInt64(bitPattern: id), radix: 16)
+  return String(repeating: "0", count: 16 - digits.count) + digits
+}

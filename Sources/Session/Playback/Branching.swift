@@ -1,0 +1,61 @@
+import Engine
+import Inspection
+
+/// Inputs, and the branches that they start.
+extension ClusterSession {
+  /// Does something to the cluster, and says what; in the past it begins another branch.
+  mutating func give(_ input: Input, said: String) {
+    let before = timeline.branchID
+    do throws(FaultProblem) {
+      try timeline.apply(input)
+      emit(.worldChanged)
+      let branch = timeline.branch
+      say(branch.id == before ? said : "\(said): another future, \(branch.name) (B)", .changed)
+    } catch {
+      emit(.refused(error.message))
+    }
+  }
+
+  mutating func switchBranch(_ id: BranchID) {
+    let moment = destination
+    leaveMoment()
+    guard timeline.switch(to: id, at: moment) else { return say("that future is forgotten", .warn) }
+    emit(.worldChanged)
+    say("\(timeline.branch.name) at \(clockText(timeline.now))", .changed)
+  }
+
+  mutating func renameBranch(_ name: String) {
+    timeline.rename(timeline.branchID, to: name)
+    say("this future is called \(name)")
+  }
+
+  /// The same scenario with etcd in the other place, as a branch beside this one.
+  mutating func changeTopology(_ name: String) {
+    guard let topology = ClusterSpec.EtcdTopology(rawValue: name) else {
+      return say("topology stacked or topology external", .warn)
+    }
+    if let setup, setup.stage != .done { return sayBooting() }
+    if putOff(.changeTopology(name)) { return }
+    let misses = timeline.inputs.count { Self.namesAPod($0.input) }
+    guard let begun = timeline.begin(on: topology) else {
+      return say("etcd is \(name) here already", .warn)
+    }
+    leaveMoment()
+    seek = .time(begun.catchesUp)
+    emit(.worldChanged)
+    let missed =
+      misses == 0
+      ? "" : "; evictions (\(misses)) go by name and may miss"
+    say("the same with etcd \(name)\(missed); B compares", .changed)
+  }
+
+  /// Whether an input is about a pod by its name, as an eviction is: a name that a controller drew.
+  private static func namesAPod(_ input: Input) -> Bool {
+    switch input {
+    case .request(let request):
+      request.kind == .pod && request.isMutating && !request.name.isEmpty
+    case .fail(let fault): if case .container = fault.target { true } else { false }
+    default: false
+    }
+  }
+}

@@ -1,0 +1,256 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+
+/// What makes a moment interesting: a condition, a phase, a leader, a membership, the quorum, who
+/// answers, how a rollout stands, a fault has changed. Heartbeats, leases and counters are left out on
+/// purpose.
+package struct Moments: Sendable {
+  /// Something that changed, in words, and the object that it is about.
+  struct Change: Sendable {
+    let text: String
+    var subject: ObjectReference?
+
+    init(_ text: String, _ subject: ObjectReference? = nil) {
+      self.text = text
+      self.subject = subject
+    }
+  }
+
+  private var nodes: [String: NodeState]
+  private var pods: [UID: PodState]
+  private var rollouts: [ObjectKey: Rollout]
+  /// How many ready endpoints each Service has.
+  private var services: [ObjectKey: Int]
+  private var leaders: [String: String]
+  private var processes: [ProcessID: (name: String, isUp: Bool)]
+  private var faults: Set<Fault.Target>
+  private let hasQuorum: Bool
+  /// Something was written already, so that there was a quorum once.
+  private let isWritten: Bool
+  /// API servers, and how many of them answer, by their `/readyz`.
+  private let servers: (ready: Int, all: Int)
+
+  private struct NodeState: Hashable, Sendable {
+    let status: String
+    /// `unreachable:NoExecute`.
+    let taints: [String]
+
+    init(_ node: Observation.Node) {
+      status = node.ready == "Unknown" ? "NotReady (Unknown)" : node.status
+      taints = node.taints.map {
+        "\($0.key):\($0.effect)".replacing("node.kubernetes.io/", with: "")
+      }
+    }
+
+    /// What has changed, in few words: there is one line for it.
+    func change(since old: NodeState?) -> String {
+      guard let old else { return status }
+      var changes: [String] = []
+      if old.status != status { changes.append("\(old.status) -> \(status)") }
+      let (gone, new) = (
+        old.taints.filter { !taints.contains($0) }, taints.filter { !old.taints.contains($0) }
+      )
+      if !new.isEmpty { changes.append("tainted " + new.joined(separator: ", ")) }
+      if !gone.isEmpty { changes.append("rid of taint " + gone.joined(separator: ", ")) }
+      return changes.joined(separator: ", ")
+    }
+  }
+
+  /// So many pods that start are followed step by step; of more only how each ends up is a moment.
+  private static let few = 3
+
+  private struct PodState: Hashable, Sendable {
+    let key: ObjectKey
+    let status: String
+    let isReady: Bool
+    let node: String
+
+    private var name: String { key.shown }
+
+    init(_ pod: Observation.Pod) {
+      self.init(pod.key, pod.summary, isReady: pod.isReady, node: pod.node)
+    }
+
+    init(_ pod: Pod) {
+      self.init(
+        pod.key, PodSummary(pod), isReady: pod.status.conditions.isTrue("Ready"),
+        node: pod.spec.nodeName)
+    }
+
+    private init(_ key: ObjectKey, _ summary: PodSummary, isReady: Bool, node: String) {
+      self.key = key
+      // An image that can't be had is either at each try, turn about.
+      status = summary.status.replacing("ImagePullBackOff", with: "ErrImagePull")
+      self.isReady = isReady
+      self.node = node
+    }
+
+    /// Created, bound, or its containers are being made.
+    var isStarting: Bool { PodHealth(status: status, isReady: isReady) == .starting }
+
+    /// Whether it runs or fails now, other than before.
+    func hasTurned(since old: PodState?) -> Bool {
+      isReady != (old?.isReady ?? false)
+        || status != old?.status && PodHealth(status: status, isReady: isReady) == .failing
+    }
+
+    /// What has changed, in few words: there is one line for it.
+    func change(since old: PodState?) -> String {
+      guard let old else {
+        let verb = status == "Running" ? "runs" : "is created"
+        return "\(name) \(verb)" + (node.isEmpty ? "" : " on \(node)")
+      }
+      var changes: [String] = []
+      if old.status != status { changes.append("\(old.status) -> \(status)") }
+      if old.node != node, !node.isEmpty { changes.append("goes to \(node)") }
+      if old.isReady != isReady { changes.append(isReady ? "is ready" : "is not ready any more") }
+      return name + " " + changes.joined(separator: ", ")
+    }
+  }
+
+  /// How a Deployment gets on, by its condition Progressing: what lies between the ends is one.
+  private enum Rollout: Hashable, Sendable {
+    case underWay, complete, late
+
+    init(_ deployment: Deployment) {
+      switch deployment.status.conditions["Progressing"]?.reason {
+      case "NewReplicaSetAvailable": self = .complete
+      case "ProgressDeadlineExceeded": self = .late
+      default: self = .underWay
+      }
+    }
+
+    func text(_ key: ObjectKey) -> String {
+      switch self {
+      case .underWay: "deployment \(key.shown) rolls out"
+      case .complete: "deployment \(key.shown) is rolled out"
+      case .late: "deployment \(key.shown) makes no progress (ProgressDeadlineExceeded)"
+      }
+    }
+  }
+
+  init(_ world: World) {
+    let observation = world.observe()
+    nodes = Dictionary(
+      observation.nodes.map { ($0.name, NodeState($0)) }, uniquingKeysWith: { $1 })
+    pods = Dictionary(
+      observation.pods.map { ($0.uid, PodState($0)) }, uniquingKeysWith: { $1 })
+    let deployments = world.objects(.deployment).compactMap(\.deployment)
+    rollouts = Dictionary(
+      deployments.map { ($0.key, Rollout($0)) }, uniquingKeysWith: { $1 })
+    services = Dictionary(
+      NetworkStatus(world, RowFilter("")).services.map { ($0.key, $0.ready) },
+      uniquingKeysWith: { $1 })
+    leaders = [:]
+    processes = [:]
+    for member in observation.members {
+      if member.state == .running, member.role == .leader { leaders["etcd"] = member.name }
+      processes[member.process] = ("etcd on \(member.name)", member.state == .running)
+    }
+    for process in observation.control {
+      let name = "\(process.role.name) on \(process.host)"
+      processes[process.process] = (name, process.state == .running)
+    }
+    for lease in observation.leases { leaders[lease.lease] = lease.holderHost }
+    faults = Set(observation.faults.map(\.target))
+    hasQuorum = observation.hasQuorum
+    isWritten = observation.revision > 1
+    let servers = observation.control.filter { $0.role == .apiServer }
+    self.servers = (servers.count { $0.isReady }, servers.count)
+  }
+
+  /// Whether as many API servers are ready as then, for one that waits for its etcd gives up without
+  /// a record.
+  func hasAsManyServers(as world: World) -> Bool {
+    let ready = world.masterHosts.count { world.isAPIServerReady(on: world.hosts[$0].name) }
+    return ready == servers.ready
+  }
+
+  /// What is other than at an earlier moment, the weightiest first; empty where nothing of interest
+  /// changed.
+  func changes(since old: Moments) -> [Change] {
+    var found: [Change] = []
+    if hasQuorum != old.hasQuorum {
+      let gain = old.isWritten ? "etcd has its quorum again" : "etcd has a quorum"
+      found.append(Change(hasQuorum ? gain : "etcd has lost its quorum"))
+    }
+    addLeaders(since: old, to: &found)
+    if servers.ready != old.servers.ready {
+      found.append(
+        Change(
+          "\(servers.ready) of \(servers.all) API servers are ready, \(old.servers.ready) before"))
+    }
+    for name in nodes.keys.sorted() where old.nodes[name] != nodes[name] {
+      guard let node = nodes[name] else { continue }
+      found.append(
+        Change(
+          "\(name): \(node.change(since: old.nodes[name]))",
+          ObjectReference(.node, ObjectKey(name: name))))
+    }
+    for id in processes.keys.sorted() {
+      guard let now = processes[id], old.processes[id]?.isUp != now.isUp else { continue }
+      found.append(Change(now.name + (now.isUp ? " is up" : " is down")))
+    }
+    addWorkloads(since: old, to: &found)
+    if found.isEmpty, faults != old.faults { found.append(Change("faults changed")) }
+    return found
+  }
+
+  private func addLeaders(since old: Moments, to found: inout [Change]) {
+    for name in leaders.keys.sorted() where old.leaders[name] != leaders[name] {
+      found.append(Change("\(leaders[name] ?? "-") leads as \(name)"))
+    }
+    for name in old.leaders.keys.sorted() where leaders[name] == nil {
+      found.append(Change("nobody leads as \(name)"))
+    }
+  }
+
+  private func addWorkloads(since old: Moments, to found: inout [Change]) {
+    let isCrowd = pods.values.count { $0.isStarting } > Self.few
+    for id in pods.keys.sorted() where old.pods[id] != pods[id] {
+      guard let pod = pods[id] else { continue }
+      if isCrowd, pod.isStarting, old.pods[id]?.isStarting ?? true { continue }
+      found.append(Change(pod.change(since: old.pods[id]), ObjectReference(.pod, pod.key)))
+    }
+    for id in old.pods.keys.sorted() where pods[id] == nil {
+      guard let pod = old.pods[id] else { continue }
+      found.append(Change("\(pod.key.shown) is gone", ObjectReference(.pod, pod.key)))
+    }
+    for key in rollouts.keys.sorted() where old.rollouts[key] != rollouts[key] {
+      guard let rollout = rollouts[key] else { continue }
+      found.append(Change(rollout.text(key), ObjectReference(.deployment, key)))
+    }
+    for key in services.keys.sorted() {
+      guard let now = services[key], now != old.services[key, default: 0] else { continue }
+      found.append(
+        Change(
+          "service \(key.shown) has \(counted(now, "ready endpoint")), "
+            + "\(old.services[key, default: 0]) before"))
+    }
+  }
+
+  /// What a write has turned of a pod or a rollout: the component that did it says no word of it.
+  static func turn(by write: Note, in world: World) -> String? {
+    guard let subject = write.subject, subject.kind == .pod || subject.kind == .deployment else {
+      return nil
+    }
+    let states = world.revisions(of: subject).filter { $0.revision <= write.revision }.suffix(2)
+    guard let new = states.last?.object else { return nil }
+    let old = states.count > 1 ? states.first?.object : nil
+    if let pod = new.pod.map({ PodState($0) }) {
+      let before = old?.pod.map { PodState($0) }
+      return before != nil && pod.hasTurned(since: before) ? pod.change(since: before) : nil
+    }
+    guard let rollout = new.deployment.map({ Rollout($0) }), rollout != .underWay,
+      rollout != old?.deployment.map({ Rollout($0) })
+    else { return nil }
+    return rollout.text(subject.key)
+  }
+}
+
+extension ObjectKey {
+  /// Without the namespace that is meant where none is said.
+  fileprivate var shown: String { namespace == "default" ? name : text }
+}

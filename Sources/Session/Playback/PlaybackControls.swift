@@ -1,0 +1,46 @@
+import Basics
+
+/// Run, pause, step and rewind.
+extension ClusterSession {
+  mutating func toggleRun() {
+    if isBooting {
+      startsPaused.toggle()
+      return say(startsPaused ? "it will stand still once it is up" : "it will run once it is up")
+    }
+    guard seek == nil else { return pause() }
+    isRunning.toggle()
+    meter.restart()
+  }
+
+  mutating func stepTime(_ span: TimeSpan) {
+    guard !isBooting else { return }
+    pause()
+    timeline.advance(to: timeline.now + span)
+    pump()
+  }
+
+  mutating func startSeek(_ goal: Seek) {
+    guard !isBooting else { return }
+    pause()
+    seek = goal
+  }
+
+  mutating func pause() {
+    isRunning = false
+    seek = nil
+    meter.restart()
+  }
+
+  mutating func setSpeed(_ new: Speed) {
+    speed = new
+    meter.restart()
+    say("speed \(new.text)" + (isRunning ? "" : ", once it runs: space"))
+  }
+
+  mutating func rewind(_ span: TimeSpan) {
+    guard !isBooting else { return }
+    pause()
+    if timeline.now == timeline.start { return say("this is the beginning") }
+    goBack(to: timeline.now - span)
+  }
+}

@@ -1,0 +1,99 @@
+import Basics
+import Engine
+import Etcdctl
+import Inspection
+
+/// Everything a front end can ask of a session.
+package enum SessionCommand: Sendable {
+  // Time
+  case toggleRun
+  case pause
+  case setSpeed(Speed)
+  case toggleSlowMotion
+  case step(Basics.Span)
+  case nextEvent
+  case nextWrite
+  case nextReconcile
+  case nextMoment
+  case rewind(Basics.Span)
+  case forward(Basics.Span)
+  case jump(Tick)
+  case previousChange(entersSetup: Bool)
+  case nextChange
+  case mark(String)
+
+  // Branches
+  case jumpInBranch(BranchID, Tick)
+  case switchBranch(BranchID)
+  case renameBranch(String)
+  case compareBranches(BranchID, BranchID)
+  case changeTopology(String)
+
+  // The cluster
+  case apply(Input, notice: String)
+  case doScenarioStep
+
+  // kubectl and etcdctl
+  case run(String)
+  case restore(String, notice: String)
+  case closeCommand
+  case closeStream
+  case finishEdit(String, file: String)
+  case cancelEdit(problem: String)
+  case listFiles(prefix: String)
+}
+
+extension ClusterSession {
+  package mutating func perform(_ request: SessionCommand) {
+    switch request {
+    case .nextWrite where isSearching, .nextReconcile where isSearching,
+      .nextMoment where isSearching:
+      break
+    case .toggleRun: toggleRun()
+    case .pause: pause()
+    case .setSpeed(let speed): setSpeed(speed)
+    case .toggleSlowMotion: toggleSlowMotion()
+    case .step(let span): stepTime(span)
+    case .nextEvent: stepEvent()
+    case .nextWrite: startSeek(.write(Search(from: self)))
+    case .nextReconcile: startSeek(.reconcile(Search(from: self)))
+    case .nextMoment: startSeek(.moment(Moments(timeline.world), Search(from: self)))
+    case .rewind(let span): rewind(span)
+    case .forward(let span): startSeek(.time(destination + span))
+    case .jump(let tick): jump(to: tick)
+    case .previousChange(let entersSetup): jumpToChange(isForward: false, insists: entersSetup)
+    case .nextChange: jumpToChange(isForward: true)
+    case .mark(let name): mark(name)
+    case .jumpInBranch(let branch, let tick): jump(to: tick, in: branch)
+    case .switchBranch(let branch): switchBranch(branch)
+    case .renameBranch(let name): renameBranch(name)
+    case .compareBranches(let first, let second): compareBranches(first, second)
+    case .changeTopology(let name): changeTopology(name)
+    case .apply(let input, let notice): give(input, said: notice)
+    case .doScenarioStep: doStep()
+    case .run(let line): start(line)
+    case .restore(let line, let notice):
+      start(EtcdctlInvocation(line: line))
+      say(notice, .changed)
+    case .closeCommand: dropCommand()
+    case .closeStream: dropStream()
+    case .finishEdit(let text, let file): takeEdited(text, in: file)
+    case .cancelEdit(let problem): dropDraft(problem)
+    case .listFiles(let prefix): emit(.listedFiles(OutsideFiles.manifests(beginning: prefix)))
+    }
+  }
+}
+
+extension SessionCommand {
+  package static func heal(_ target: Fault.Target) -> SessionCommand {
+    .apply(.heal(target), notice: "\(target.text) is healed")
+  }
+
+  package static func healAll(count: Int) -> SessionCommand {
+    .apply(.healAll, notice: "\(counted(count, "fault")) healed")
+  }
+
+  package static func kill(_ process: String, on host: String) -> SessionCommand {
+    .apply(.kill(host: host, process: process), notice: "\(process) on \(host) is killed")
+  }
+}

@@ -1,0 +1,44 @@
+import Basics
+import Inspection
+
+/// What a session reports to its front end.
+package enum SessionEvent: Sendable {
+  package enum Level: Sendable { case info, changed, warn, error }
+
+  case notice(String, Level)
+  /// An error that must be shown in full.
+  case refused(String)
+  /// The last notice describes a single message, timer or reconcile.
+  case stepped
+  /// A search stopped at the newest trace record.
+  case foundRecord
+  /// A seek that the last notice announced has finished.
+  case arrived
+  /// The cluster has booted and its application is running.
+  case opened
+  /// A jump back stopped at the end of the setup.
+  case reachedSetup
+  /// An input or a jump changed the world.
+  case worldChanged
+  case commandStarted
+  /// The foreground command finished or returned from the editor.
+  case commandUpdated
+  /// The foreground watch became the background `stream`.
+  case movedToBackground
+  case needsConfirmation(Question)
+  case compared(BranchComparison, at: Tick, BranchCatchUp?)
+  case listedFiles([String])
+}
+
+/// A command that runs only after the user confirms it.
+package struct Question: Sendable {
+  package let title: String
+  package let text: String
+  package let command: SessionCommand
+
+  package init(title: String, text: String, command: SessionCommand) {
+    self.title = title
+    self.text = text
+    self.command = command
+  }
+}
