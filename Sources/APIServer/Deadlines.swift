@@ -10,10 +10,10 @@ extension APIServer {
         timer.payload == 1 ? ("writes", writeTimeout) : ("requests", configuration.requestTimeout)
       return Deadline(.timeout, "answers 504 to \(what) older than \(limit.brief)", isRoutine: true)
     case TimerTag.second:
-      return Deadline(.poll, "ends watches that are old enough, sends bookmarks", isRoutine: true)
+      return Deadline(.poll, "closes expired watches and sends bookmarks", isRoutine: true)
     case TimerTag.progress:
       return isProgressArmed
-        ? Deadline(.watch, "asks etcd where its watches are (a list waits)") : nil
+        ? Deadline(.watch, "requests watch progress from etcd for a waiting list") : nil
     case TimerTag.compactor:
       return Deadline(
         .compaction,

@@ -96,9 +96,9 @@ extension APIServer {
       list.append(.arm(timer, max(span, .zero)))
     }
     mutating func note(
-      _ kind: Note.Kind, _ subject: ObjectReference? = nil, _ message: String
+      _ kind: Note.Kind, _ subject: ObjectReference? = nil, _ reason: Note.Reason
     ) {
-      note(Note(kind, subject, message))
+      note(Note(kind, subject, reason))
     }
     mutating func note(_ note: Note) {
       list.append(.note(note))

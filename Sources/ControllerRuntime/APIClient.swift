@@ -76,10 +76,10 @@ public struct APIClient<Tag: Sendable>: Sendable {
     if timer.payload == 0 {
       let waiting = heldBack
       return waiting == 0
-        ? nil : Deadline(.rateLimit, "client-side limit lets the next of \(waiting) go")
+        ? nil : Deadline(.rateLimit, "client rate limit releases the next of \(waiting) requests")
     }
     guard pending.contains(timer.payload) else { return nil }
-    return Deadline(.timeout, "gives up a request that is not answered", isRoutine: true)
+    return Deadline(.timeout, "times out an unanswered request", isRoutine: true)
   }
 
   /// Sends `request` as soon as the rate limit lets it. With `timeout`, no answer by then counts as

@@ -84,9 +84,9 @@ public struct Effects: Sendable {
     hasNoted = true
   }
   public mutating func note(
-    _ kind: Note.Kind, _ subject: ObjectReference? = nil, _ message: String
+    _ kind: Note.Kind, _ subject: ObjectReference? = nil, _ reason: Note.Reason
   ) {
-    note(Note(kind, subject, message))
+    note(Note(kind, subject, reason))
   }
   public mutating func because(_ cause: TraceID) {
     guard cause != self.cause || hasNoted else { return }

@@ -45,6 +45,12 @@ public protocol Controller: Sendable, Digestible {
   func purpose(ofDelayed key: ObjectReference) -> Deadline?
   /// Times the controller keeps in mind without a timer of their own.
   func addDeadlines(to list: inout DeadlineList, _ context: ControllerContext)
+  /// The objects that it has done its part for and is now waiting on. "Why" answers show them.
+  func waits(_ context: ControllerContext) -> [ControllerWait]
+  /// What must hold before it removes this finalizer; nil if the finalizer is not its own.
+  func condition(forRemoving finalizer: String) -> String?
+  /// When it will delete the object, unless something changes.
+  func plannedDeletion(of object: ObjectReference, _ context: ControllerContext) -> Tick?
   /// The answer of the cloud to a request made with `context.ask`.
   mutating func answered(
     _ call: ControllerCall, _ result: CloudResponse.Result, _ context: inout ControllerContext
@@ -66,9 +72,14 @@ extension Controller {
   ) {}
   public mutating func timer(_ id: UInt32, _ context: inout ControllerContext) {}
   public func purpose(ofTimer id: UInt32) -> Deadline? {
-    Deadline(.poll, "\(name) looks at everything", isRoutine: true)
+    Deadline(.poll, "\(name) runs its periodic check", isRoutine: true)
   }
   public func purpose(ofDelayed key: ObjectReference) -> Deadline? { nil }
+  public func waits(_ context: ControllerContext) -> [ControllerWait] { [] }
+  public func condition(forRemoving finalizer: String) -> String? { nil }
+  public func plannedDeletion(of object: ObjectReference, _ context: ControllerContext) -> Tick? {
+    nil
+  }
   public func addDeadlines(to list: inout DeadlineList, _ context: ControllerContext) {}
   public mutating func answered(
     _ call: ControllerCall, _ result: CloudResponse.Result, _ context: inout ControllerContext

@@ -26,7 +26,7 @@ struct ControllerLane: Sendable {
   var armedFor: Tick?
   /// When a worker looks at the queue next, while it has not yet.
   var wakeAt: Tick?
-  var lastDecision = ""
+  var lastDecision: Note?
   var lastDecisionAt = Tick.zero
   var reconciles: UInt64 = 0
 }
@@ -190,19 +190,20 @@ public struct ControllerContext: Sendable {
 
   /// Adds a decision to the trace; the newest is shown in the controller's view.
   public mutating func decide(
-    _ subject: ObjectReference?, _ message: String, _ basis: Basis? = nil
+    _ subject: ObjectReference?, _ action: Note.ControllerAction, _ basis: Basis? = nil
   ) {
-    lanes[lane].lastDecision = message
     lanes[lane].lastDecisionAt = now
     var basis = basis
     if !coalesced.isEmpty { basis = (basis ?? Basis(lanes[lane].name)).also(coalesced) }
-    effects.note(Note(.decision, subject, message, basis: basis))
+    let note: Note = Note(.decision, subject, .controller(lanes[lane].name, action), basis: basis)
+    lanes[lane].lastDecision = note
+    effects.note(note)
   }
 
   /// Adds something noticed to the trace.
   public mutating func notice(
-    _ subject: ObjectReference, _ message: String, _ basis: Basis? = nil
+    _ subject: ObjectReference, _ action: Note.ControllerAction, _ basis: Basis? = nil
   ) {
-    effects.note(Note(.observation, subject, message, basis: basis))
+    effects.note(Note(.observation, subject, .controller(lanes[lane].name, action), basis: basis))
   }
 }

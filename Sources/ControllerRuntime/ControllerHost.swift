@@ -189,7 +189,8 @@ public struct ControllerHost: Sendable {
     isOver = true
     context.effects.note(
       Note(
-        .leadership, elector.leaseReference, "\(config.identity) stops: \(reason)",
+        .leadership, elector.leaseReference,
+        .leadershipLost(identity: config.identity, error: reason),
         basis: elector.lossBasis(at: context.now)))
     elector.resign()
     context.effects.exit(code: 1, reason: reason)
@@ -233,12 +234,13 @@ public struct ControllerHost: Sendable {
     case .newLeader(let holder):
       if !holder.isEmpty && holder != config.identity {
         context.effects.note(
-          .observation, elector.leaseReference, "\(config.identity) sees leader \(holder)")
+          .observation, elector.leaseReference,
+          .leaderObserved(identity: config.identity, holder: holder))
       }
     case .startedLeading:
       context.effects.note(
         Note(
-          .leadership, elector.leaseReference, "\(config.identity) became leader",
+          .leadership, elector.leaseReference, .leaderElected(identity: config.identity),
           basis: elector.basis(process: config.process)))
       if let object = response.object {
         send(
@@ -431,11 +433,12 @@ public struct ControllerHost: Sendable {
       let retries = context.lanes[lane].queue.retries(key)
       if let limit = context.lanes[lane].maxRetries, retries >= limit {
         context.effects.note(
-          .failure, key, "\(context.lanes[lane].name) drops \(key.text) after \(limit): \(failure)")
+          .failure, key,
+          .controller(context.lanes[lane].name, .givesUp(retries: limit, error: failure)))
         context.lanes[lane].queue.forget(key)
       } else {
         context.effects.note(
-          .failure, key, "\(context.lanes[lane].name) will retry \(key.text): \(failure)")
+          .failure, key, .controller(context.lanes[lane].name, .retries(error: failure)))
         context.enqueueRateLimited(key)
       }
     } else {

@@ -49,7 +49,7 @@ extension ControllerHost {
           name: lane.name, watches: controller.watches, queued: lane.queue.count,
           inWork: lane.queue.inProgress,
           delayed: lane.queue.waiting, next: lane.queue.peek(5), heldBack: lane.client.heldBack,
-          reconciles: lane.reconciles, lastDecision: lane.lastDecision,
+          reconciles: lane.reconciles, lastDecision: lane.lastDecision?.summary ?? "",
           lastDecisionAt: lane.lastDecisionAt, isStarted: lane.isStarted)
       },
       caches: context.informers.map { informer in

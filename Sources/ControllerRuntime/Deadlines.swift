@@ -11,7 +11,7 @@ extension ControllerHost {
     case Self.electionTimeoutTag:
       guard electionCalls.contains(timer.payload) else { return nil }
       return Deadline(
-        .timeout, elector.leaseReference, "gives up a call for its lease", isRoutine: true)
+        .timeout, elector.leaseReference, "times out a request for its lease", isRoutine: true)
     case Self.informerTag:
       let at = Int(timer.payload)
       guard context.informers.indices.contains(at), context.informers[at].phase == .waiting else {
@@ -28,13 +28,18 @@ extension ControllerHost {
       let queue = context.lanes[lane].queue
       let key = queue.peek(1).first
       let more = queue.count > 1 ? " and \(queue.count - 1) more" : ""
-      return Deadline(
-        .work, key,
-        "\(context.lanes[lane].name) takes \(key?.text ?? "its queue")\(more) into work")
+      let name: String = context.lanes[lane].name
+      var work: Deadline = Deadline(
+        .work, key, "\(name) reconciles \(key?.text ?? "its queue")\(more)")
+      work.controller = name
+      return work
     case Self.periodicTag:
       let lane = Int(timer.payload >> 32)
       guard controllers.indices.contains(lane), context.lanes[lane].isStarted else { return nil }
-      return controllers[lane].purpose(ofTimer: UInt32(truncatingIfNeeded: timer.payload))
+      var periodic: Deadline? = controllers[lane].purpose(
+        ofTimer: UInt32(truncatingIfNeeded: timer.payload))
+      periodic?.controller = context.lanes[lane].name
+      return periodic
     case Self.eventRetryTag:
       if timer.payload == Self.ownEvents { return events.purposeOfRetry() }
       let lane = Int(timer.payload)
@@ -54,6 +59,7 @@ extension ControllerHost {
     if let lease = elector.deadline { list.add(lease) }
     guard isLeader else { return list.items }
     for (at, lane) in context.lanes.enumerated() where lane.isStarted {
+      let first: Int = list.items.count
       for (key, due, cause) in lane.queue.delayedKeys {
         var item = controllers[at].purpose(ofDelayed: key) ?? purpose(lane, key)
         // It may come earlier than wanted, left over from what was called off: then it waits on.
@@ -63,6 +69,7 @@ extension ControllerHost {
         list.add(item)
       }
       controllers[at].addDeadlines(to: &list, context)
+      list.attribute(from: first, to: lane.name)
     }
     return list.items
   }
@@ -71,7 +78,7 @@ extension ControllerHost {
     let tries = lane.queue.retries(key)
     return tries > 0
       ? Deadline(.backoff, key, "\(lane.name) tries \(key.text) again (retry \(tries))")
-      : Deadline(.requeue, key, "\(lane.name) looks at \(key.text) again (requeue after)")
+      : Deadline(.requeue, key, "\(lane.name) reconciles \(key.text) again (requeued)")
   }
 }
 

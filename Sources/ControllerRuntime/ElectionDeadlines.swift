@@ -13,7 +13,7 @@ extension LeaderElector {
     isLeader
       ? Deadline(.lease, leaseReference, "renews its lease (retryPeriod)", isRoutine: true)
       : Deadline(
-        .election, leaseReference, "looks at the lease again (retryPeriod)", isRoutine: true)
+        .election, leaseReference, "checks the lease again (retryPeriod)", isRoutine: true)
   }
 
   /// When it stops leading, or may begin to; nil while neither is in sight.
@@ -27,7 +27,7 @@ extension LeaderElector {
     return takeoverAt.map { at in
       Deadline(
         .lease, due: at, leaseReference,
-        "may take the lease from \(observedHolder) unless that renews it (leaseDuration)",
+        "may take the lease from \(observedHolder) unless it is renewed (leaseDuration)",
         isRoutine: true)
     }
   }

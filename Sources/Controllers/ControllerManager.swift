@@ -35,7 +35,7 @@ public struct ControllerManager: Sendable, Digestible {
   }
 
   public let config: Config
-  private(set) var host: ControllerHost
+  package private(set) var host: ControllerHost
 
   public init(_ config: Config) {
     self.config = config

@@ -34,26 +34,15 @@ extension TaintEvictionController {
   }
 }
 
-extension ControllerManager {
-  /// When a pod is deleted for its node's taints, on the clock of this process's host; nil where
-  /// that is not planned.
-  public func evictionDue(of pod: ObjectKey) -> Tick? {
-    for case let controller as TaintEvictionController in host.controllers {
-      return controller.plans[pod]?.dueAt
-    }
-    return nil
-  }
-}
-
 extension NodeLifecycleController {
   public func purpose(ofTimer id: UInt32) -> Deadline? {
     if id == Timer.monitor {
       return Deadline(
-        .poll, "\(name) looks at every node (node-monitor-period \(config.monitorPeriod.brief))",
+        .poll, "\(name) checks every node (node-monitor-period \(config.monitorPeriod.brief))",
         isRoutine: true)
     }
     guard zones.contains(where: { !$0.queue.waiting.isEmpty }) else { return nil }
-    return Deadline(.taint, "\(name) looks at the next node in line for a NoExecute taint")
+    return Deadline(.taint, "\(name) checks the next node queued for a NoExecute taint")
   }
 
   /// When each node that has not been given up is marked Unknown if no heartbeat comes, and when
@@ -83,7 +72,7 @@ extension NodeLifecycleController {
       let key = ObjectKey(name: node)
       // A node that the cloud gave its zone while it waited stays in line where it was.
       let isReady = context.get(key, as: Node.self)?.status.conditions["Ready"]?.status == "True"
-      let deed = isReady ? "spares \(node), which is Ready by now" : "may taint \(node) NoExecute"
+      let deed = isReady ? "spares \(node), which is Ready again" : "may taint \(node) NoExecute"
       let place = zone.name.isEmpty ? "" : " of zone \(zone.name)"
       list.add(
         Deadline(

@@ -18,7 +18,7 @@ extension KubeProxyWork {
         "writes the rules of \(dirtyOrder.count) changed services (minSyncPeriod "
           + "\(config.minSyncPeriod.brief))")
     case Timer.eventRetry: return events.purposeOfRetry(timer.payload)
-    case Timer.fullSync: return Deadline(.sync, "writes all rules anew", isRoutine: true)
+    case Timer.fullSync: return Deadline(.sync, "resyncs all rules", isRoutine: true)
     default: return nil
     }
   }

@@ -247,8 +247,9 @@ struct KubeProxyWork: Sendable {
     syncs += 1
     effects.note(
       .decision, nil,
-      "kube-proxy on \(config.nodeName) synced \(rules.services.count) services, "
-        + "\(rules.endpointCount) endpoints")
+      .process(
+        "kube-proxy", host: config.nodeName,
+        .syncedRules(services: rules.services.count, endpoints: rules.endpointCount)))
   }
 
   /// Services without a cluster address of their own have no rules.

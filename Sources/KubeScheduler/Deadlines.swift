@@ -33,8 +33,8 @@ extension SchedulerProcess {
       return Deadline(
         .requeue, nil,
         isEnd
-          ? "writes the ends of Event series that are over (each 6m)"
-          : "writes Event series that go on (each 30m)", isRoutine: true)
+          ? "closes finished Event series (every 6m)"
+          : "refreshes ongoing Event series (every 30m)", isRoutine: true)
     case TimerTag.statusRetry:
       guard let patch = heldPatches[timer.payload] else { return nil }
       return Deadline(
@@ -65,7 +65,7 @@ extension SchedulerProcess {
         .scheduling,
         due: unschedulableFlush(after: pod.timestamp + SchedulingQueue.maxInUnschedulablePods),
         pod.info.reference,
-        "\(pod.info.key.text) is tried again though nothing changed "
+        "\(pod.info.key.text) is retried anyway "
           + "(podMaxInUnschedulablePodsDuration 5m)")
       item.cause = pod.cause
       all.append(item)

@@ -51,7 +51,9 @@ extension SchedulerProcess {
     case .startedLeading: startLeading(at: time, into: &effects)
     case .newLeader(let holder):
       if holder != config.identity && !holder.isEmpty {
-        effects.note(.leadership, elector.leaseReference, "new leader elected: \(holder)")
+        effects.note(
+          .leadership, elector.leaseReference,
+          .leaderObserved(identity: config.identity, holder: holder))
       }
     case .stoppedLeading: stopLeading(at: time, into: &effects)
     }
@@ -62,7 +64,7 @@ extension SchedulerProcess {
     loopBeganAt = time.monotonic
     effects.note(
       Note(
-        .leadership, elector.leaseReference, "\(config.identity) became leader",
+        .leadership, elector.leaseReference, .leaderElected(identity: config.identity),
         basis: elector.basis(process: "kube-scheduler")))
     recordLeadership(at: time, into: &effects)
     armRenewDeadline(at: time, into: &effects)
@@ -86,7 +88,7 @@ extension SchedulerProcess {
   /// do not.
   public mutating func terminate(at time: HostTime, into effects: inout Effects) {
     if let request = elector.release(time) {
-      effects.note(.leadership, elector.leaseReference, "\(config.identity) released the lease")
+      effects.note(.leadership, elector.leaseReference, .leaseReleased(identity: config.identity))
       electionClient.call(request, tag: .elect(.update), now: time.monotonic, into: &effects)
     }
     isLeading = false
@@ -98,7 +100,8 @@ extension SchedulerProcess {
     isLeading = false
     effects.note(
       Note(
-        .leadership, elector.leaseReference, "leaderelection lost",
+        .leadership, elector.leaseReference,
+        .leadershipLost(identity: config.identity, error: "leaderelection lost"),
         basis: elector.lossBasis(at: time.monotonic)))
     elector.resign()
     effects.exit(code: 1, reason: "leaderelection lost")

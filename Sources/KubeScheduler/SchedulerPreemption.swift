@@ -19,8 +19,7 @@ extension SchedulerProcess {
     if living.isEmpty { return }
     effects.note(
       .decision, preemptor.reference,
-      "preempting \(living.map(\.key.text).joined(separator: ", ")) on \(node) for "
-        + "pod \(preemptor.key.text)")
+      .preempting(victims: living.map(\.key), node: node))
     preemptions.append(Preemption(preemptor: preemptor.uid, victims: living.map(\.uid)))
     queue.beginPreemption(preemptor.uid)
     clearNominations(below: preemptor, on: node, at: time, into: &effects)
@@ -89,7 +88,7 @@ extension SchedulerProcess {
   ) {
     victimIsGoing(victim.info.uid)
     if status.isNotFound { return }
-    effects.note(.failure, victim.info.reference, "could not be preempted: \(status.message)")
+    effects.note(.failure, victim.info.reference, .preemptionFailed(error: status.message))
     finish(victim.preemptor.uid)
     queue.activate(victim.preemptor.uid, cause: effects.cause)
   }

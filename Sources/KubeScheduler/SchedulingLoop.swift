@@ -139,7 +139,7 @@ extension SchedulerProcess {
     bindings[info.uid] = Binding(pod: queued, node: node)
     effects.note(
       Note(
-        .decision, info.reference, choiceText(info, node, total),
+        .decision, info.reference, .nodeChosen(choice(node, score: total)),
         basis: bindingBasis(node, total, state))
     )
     var request = APIRequest(
@@ -200,21 +200,11 @@ extension SchedulerProcess {
   }
 
   /// What is said before the API server has been asked to bind the pod.
-  private func choiceText(_ info: PodInfo, _ node: String, _ total: Int64) -> String {
-    let table = algorithm.table
-    var text =
-      "chose \(node) for pod \(info.key.text): \(table.feasible.count) of \(cache.nodeCount) "
-      + "nodes feasible"
-    if table.nominatedNodeUsed {
-      text += ", it was nominated there"
-    } else if table.feasible.count > 1 {
-      text += ", score \(total)"
-      if table.best.count > 1 { text += ", drawn from \(table.best.count) with that score" }
-    }
-    if table.evaluated < cache.nodeCount && !table.nominatedNodeUsed {
-      text += " (\(table.evaluated) looked at)"
-    }
-    return text
+  private func choice(_ node: String, score: Int64) -> Note.NodeChoice {
+    Note.NodeChoice(
+      node: node, feasible: algorithm.table.feasible.count, evaluated: algorithm.table.evaluated,
+      total: cache.nodeCount, score: score, tied: algorithm.table.best.count,
+      wasNominated: algorithm.table.nominatedNodeUsed)
   }
 
   /// The answer to a binding.
@@ -258,7 +248,8 @@ extension SchedulerProcess {
     failedCount += 1
     let uid = queued.info.uid
     lastCycle?.message = message
-    effects.note(Note(.failure, queued.info.reference, message, basis: basis))
+    effects.note(
+      Note(.failure, queued.info.reference, .unschedulable(message: message), basis: basis))
     var queued = queued
     let current = informers[InformerIndex.pods].store[queued.info.key]?.pod
     if let current, current.spec.nodeName.isEmpty {

@@ -19,21 +19,21 @@ extension KubeletWork {
       return Deadline(
         .heartbeat, me,
         "renews lease kube-node-lease/\(config.nodeName) "
-          + "(each \(config.leaseRenewInterval.brief))", isRoutine: true)
+          + "(every \(config.leaseRenewInterval.brief))", isRoutine: true)
     case Timer.leaseBackoff:
       guard heartbeat.leaseCallID == nil, !heartbeat.hasLease else { return nil }
       return Deadline(
-        .backoff, me, "looks for its lease again (\(heartbeat.seldom.leaseBackoff.brief))")
+        .backoff, me, "fetches its lease again (\(heartbeat.seldom.leaseBackoff.brief))")
     case Timer.nodeStatus:
       guard heartbeat.seldom.restingSince != nil else { return statusPurpose }
       return Deadline(
         .status, me,
-        "reports the node's status, unless it changes before (nodeStatusReportFrequency "
+        "reports the node's status, or sooner if it changes (nodeStatusReportFrequency "
           + "\(config.nodeStatusReportFrequency.brief))", isRoutine: true)
     case Timer.statusWake: return heartbeat.seldom.isWoken ? statusPurpose : nil
     case Timer.fastStatus:
       guard !node.isFastDone else { return nil }
-      return Deadline(.status, me, "tells the first Ready status at once")
+      return Deadline(.status, me, "reports its first Ready status")
     case Timer.relist:
       guard let first = relist.first else { return nil }
       let pod = workers[first.number]?.wrappedValue
@@ -44,7 +44,7 @@ extension KubeletWork {
       guard let pod: PodWorker = workers[timer.payload]?.wrappedValue else { return nil }
       return Deadline(
         .relist, ObjectReference(.pod, pod.key), "PLEG relists \(pod.key.text) on demand")
-    case Timer.statusBatch: return Deadline(.status, me, "status manager's batch of each 10s")
+    case Timer.statusBatch: return Deadline(.status, me, "syncs pod statuses (every 10s)")
     case Timer.eventRetry: return events.purposeOfRetry(me)
     case Timer.runtimeCheck:
       guard runtime.lostAt != nil else { return nil }
@@ -107,7 +107,7 @@ extension KubeletWork {
       return Deadline(
         .volume, ObjectReference(.pod, worker.key),
         worker.mountBackoff == .zero
-          ? "waits no longer for \(text)"
+          ? "stops waiting for \(text)"
           : "mounts \(text) again (back-off \(worker.mountBackoff.brief))")
     case Timer.references:
       guard let worker = workers[timer.payload]?.wrappedValue,
@@ -115,7 +115,7 @@ extension KubeletWork {
       else { return nil }
       return Deadline(
         .container, ObjectReference(.pod, worker.key),
-        "container \(worker.spec(at).name) of \(worker.key.text) waits no longer for its "
+        "container \(worker.spec(at).name) of \(worker.key.text) stops waiting for its "
           + "ConfigMaps and Secrets")
     case Timer.tokens: return tokenPurpose(timer)
     case Timer.preStop: return holdPurpose(timer)
@@ -147,7 +147,7 @@ extension KubeletWork {
     switch worker.containers[at].hold {
     case .none: return nil
     case .hook: purpose = "preStop hook of \(container) ends"
-    case .turn: purpose = "\(container) is stopped, even if those before it still run"
+    case .turn: purpose = "\(container) is stopped, even if earlier containers are still running"
     }
     return Deadline(.container, ObjectReference(.pod, worker.key), purpose)
   }
@@ -185,9 +185,9 @@ extension ContainerRuntime {
     guard container.exitAt != nil else { return nil }
     let why =
       container.stops.isEmpty
-      ? "ends by itself with exit code \(container.exitCode)"
+      ? "exits with code \(container.exitCode)"
       : container.exitCode == 137
-        ? "gets SIGKILL at the end of its grace period" : "ends on SIGTERM"
+        ? "gets SIGKILL at the end of its grace period" : "exits on SIGTERM"
     return Deadline(
       .container, pod,
       "container \(container.config.name) of \(pod?.key.text ?? "a removed pod") \(why)")

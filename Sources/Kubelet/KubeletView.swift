@@ -17,13 +17,26 @@ public struct KubeletView: Sendable {
     /// Whether its last instance that ended was killed for a failed liveness probe.
     public var wasKilledByLiveness: Bool
   }
+  /// A step of a pod worker. The raw value is for display.
+  public enum Operation: String, Sendable {
+    case mounting = "mounting volumes"
+    case sandbox = "creating the sandbox"
+    case pulling = "pulling the image"
+    case configuring = "reading ConfigMaps and Secrets"
+    case creating = "creating a container"
+    case starting = "starting a container"
+    case postStart = "running the postStart hook"
+    case killing = "stopping containers"
+    case stoppingSandbox = "stopping the sandbox"
+  }
+
   public struct Pod: Sendable {
     public var key: ObjectKey
     public var uid: UID
     /// `syncing`, `terminating`, `terminated`.
     public var state: String
-    /// What its worker waits for: `pulling image`, `starting container`, …; empty when nothing.
-    public var operation: String
+    /// What its worker is waiting for.
+    public var operation: Operation?
     public var phase: String
     public var ip: String
     public var containers: [Container]
@@ -58,18 +71,18 @@ extension KubeletWork {
   }
 
   private func view(of worker: PodWorker) -> KubeletView.Pod {
-    let operation =
+    let operation: KubeletView.Operation? =
       switch worker.operation {
-      case .none: ""
-      case .mounting: "mounting volumes"
-      case .sandbox: "creating sandbox"
-      case .pulling: "pulling image"
-      case .configuring: "reading ConfigMaps and Secrets"
-      case .creating: "creating container"
-      case .starting: "starting container"
-      case .postStart: "running postStart hook"
-      case .restarting, .killing: "stopping containers"
-      case .stoppingSandbox: "stopping sandbox"
+      case .none: nil
+      case .mounting: .mounting
+      case .sandbox: .sandbox
+      case .pulling: .pulling
+      case .configuring: .configuring
+      case .creating: .creating
+      case .starting: .starting
+      case .postStart: .postStart
+      case .restarting, .killing: .killing
+      case .stoppingSandbox: .stoppingSandbox
       }
     let statuses = worker.status.initContainerStatuses + worker.status.containerStatuses
     let containers = worker.containers.indices.map { at in

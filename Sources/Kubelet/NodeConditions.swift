@@ -71,8 +71,8 @@ extension KubeletWork {
         step.effects.note(
           Note(
             .observation, ObjectReference(.node, ObjectKey(name: config.nodeName)),
-            "node \(config.nodeName) is \(problems.isEmpty ? "ready" : "not ready"): "
-              + ready.message, basis: runtimeBasis(step.now)))
+            .nodeReadiness(isReady: problems.isEmpty, message: ready.message),
+            basis: runtimeBasis(step.now)))
       }
     }
     if problems.isEmpty, runtime.downtime != nil { runtime.downtime = nil }

@@ -34,7 +34,7 @@ extension KubeletWork {
     case (.register, .object(let object)):
       step.effects.note(
         .lifecycle, ObjectReference(.node, ObjectKey(name: config.nodeName)),
-        "kubelet registered node \(config.nodeName)")
+        .nodeRegistered)
       registered(object.node, &step)
     case (.register, .status(let status)) where status.isAlreadyExists:
       let get = APIRequest(.get, .node, name: config.nodeName)

@@ -100,7 +100,7 @@ extension KubeletWork {
     record(worker, rejection.reason, rejection.message, type: "Warning", &step)
     step.effects.note(
       .decision, ObjectReference(.pod, worker.key),
-      "pod \(worker.key.text) rejected: \(rejection.message)")
+      .podRejected(message: rejection.message))
     worker.isRejected = true
     worker.failure = (rejection.reason, "Pod was rejected: " + rejection.message)
     terminate(&worker, &step)

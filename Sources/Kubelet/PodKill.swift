@@ -186,7 +186,7 @@ extension KubeletWork {
       setStatus(&worker, status, &step)
     }
     step.effects.note(
-      .lifecycle, ObjectReference(.pod, worker.key), "pod \(worker.key.text) is terminated")
+      .lifecycle, ObjectReference(.pod, worker.key), .podTerminated)
     finish(&worker, &step)
   }
 

@@ -323,7 +323,7 @@ extension KubeletWork {
       record(worker, at, "Started", "Container started", &step)
       step.effects.note(
         .lifecycle, ObjectReference(.pod, worker.key),
-        "container \(worker.spec(at).name) of pod \(worker.key.text) started")
+        .containerStarted(worker.spec(at).name))
       if beginPostStart(&worker, at, &step) { return }
     } else {
       let problem = result.statusMessage

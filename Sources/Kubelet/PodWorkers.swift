@@ -153,7 +153,7 @@ extension KubeletWork {
     if running.isEmpty { call(.stopPodSandbox(sandbox.id), .orphanSandbox(sandbox.id), &step) }
     step.effects.note(
       .decision, ObjectReference(.pod, sandbox.pod),
-      "pod \(sandbox.pod.text) is not in the API any more: kill it")
+      .orphanedPodKilled)
   }
 
   mutating func orphanContainerStopped(_ sandbox: SandboxID, _ step: inout Step) {

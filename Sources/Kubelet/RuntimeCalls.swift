@@ -136,7 +136,7 @@ extension ContainerRuntime {
       config: sandbox, isReady: true, ip: ip, address: address, createdAt: time.wall)
     if !sandbox.hostNetwork, let pool = addresses {
       effects.note(
-        .lifecycle, sandbox.pod, "sandbox of pod \(sandbox.pod.text) has the address \(ip)",
+        .lifecycle, sandbox.pod, .addressAssigned(ip: ip),
         basis: Basis(
           "host-local",
           inputs: [
@@ -290,7 +290,7 @@ extension ContainerRuntime {
     }
     if let pod = sandboxes[container.sandbox]?.config.pod {
       effects.note(
-        .lifecycle, pod, "container \(container.config.name) exited with code \(code) (\(reason))")
+        .lifecycle, pod, .containerExited(container.config.name, code: Int(code), reason: reason))
     }
     effects.event(.exited(ContainerID(rawValue: number), end))
     for id in container.stops { effects.respond(id, .done) }

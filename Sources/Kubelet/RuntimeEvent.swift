@@ -74,9 +74,9 @@ public struct RuntimeEffects: Sendable {
     list.append(.look(container: container, wait))
   }
   mutating func note(
-    _ kind: Note.Kind, _ pod: ObjectKey, _ message: String, basis: Basis? = nil
+    _ kind: Note.Kind, _ pod: ObjectKey, _ reason: Note.Reason, basis: Basis? = nil
   ) {
-    list.append(.note(Note(kind, ObjectReference(.pod, pod), message, basis: basis)))
+    list.append(.note(Note(kind, ObjectReference(.pod, pod), reason, basis: basis)))
     hasNoted = true
   }
   mutating func because(_ cause: TraceID) {

@@ -23,7 +23,7 @@ import Testing
         == "Operation cannot be fulfilled on pods/binding \"web-1\": pod web-1 is already assigned "
         + "to node \"worker-1\"")
     #expect(
-      harness.notes.last { $0.kind == .write }?.message.hasPrefix("bound to worker-1 pod") == true)
+      harness.notes.last { $0.kind == .write }?.summary.hasSuffix(" to worker-1") == true)
   }
 
   @Test func aPodInDeletionIsNotBound() {

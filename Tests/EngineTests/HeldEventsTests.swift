@@ -68,7 +68,7 @@ import Testing
     #expect(world.events(about: .pod, pod.key).isEmpty)
     let held = world.whyNot(.event(pod)).lines(20).joined(separator: "\n")
     #expect(
-      held.contains("held up by: 0:00:") && held.contains("FAULT lb-1 loses power"), "\(held)")
+      held.contains("cause: 0:00:") && held.contains("FAULT lb-1 loses power"), "\(held)")
     try world.apply(.heal(.host("lb-1")))
     world.advance(to: world.now + .seconds(60))
     #expect(!world.events(about: .pod, pod.key).isEmpty)

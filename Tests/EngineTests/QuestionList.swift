@@ -379,7 +379,8 @@ extension ListedQuestion {
       .why(.field(reference("hasty"), "metadata.deletionTimestamp"))
     },
 
-    ListedQuestion("what did the restore leave out", mark: "new was made after it") { hasRule in
+    ListedQuestion("what did the restore leave out", mark: "new was created after the snapshot") {
+      hasRule in
       try restored(hasRule)
     } ask: { _ in
       .why(.restore)
@@ -456,7 +457,7 @@ extension ListedQuestion {
       .whyNot(.running(reference("one").key))
     },
 
-    ListedQuestion("why not Running: no containerd", mark: "its container runtime answers") {
+    ListedQuestion("why not Running: no containerd", mark: "so the pod cannot be started") {
       hasRule in
       try Booted.plain.with { world in
         for node in hasRule ? ["worker-1", "worker-2"] : [] {
@@ -497,7 +498,7 @@ extension ListedQuestion {
       .whyNot(.evicted(try world.pod(on: "worker-2").key))
     },
 
-    ListedQuestion("why no new leader of etcd", mark: "not yet: a majority") { hasRule in
+    ListedQuestion("why no new leader of etcd", mark: "etcd has no quorum") { hasRule in
       try Booted.plain.with { world in
         for host in ["master-1", "master-2"].prefix(hasRule ? 2 : 1) {
           try world.apply(.fail(Fault(.host(host))))
@@ -544,7 +545,7 @@ extension ListedQuestion {
       .whyNot(.unrouted(service: webKey, address: try world.pod(on: "worker-2").status.podIP))
     },
 
-    ListedQuestion("why did the write not commit", mark: "not yet: a majority") { hasRule in
+    ListedQuestion("why did the write not commit", mark: "etcd has no quorum") { hasRule in
       try Booted.plain.with { world in
         for host in ["master-1", "master-2"].prefix(hasRule ? 2 : 1) {
           try world.apply(.fail(Fault(.host(host))))
@@ -557,7 +558,8 @@ extension ListedQuestion {
       .whyNot(.committed)
     },
 
-    ListedQuestion("why is an API server not ready", mark: "not yet: etcd@master-2") { hasRule in
+    ListedQuestion("why is an API server not ready", mark: "cannot reach etcd@master-2") {
+      hasRule in
       try Booted.plain.with { world in
         let process = hasRule ? "etcd" : "kube-scheduler"
         try world.apply(.fail(Fault(.process(host: "master-2", name: process))))
@@ -567,7 +569,7 @@ extension ListedQuestion {
       .whyNot(.serving("master-2"))
     },
 
-    ListedQuestion("why is a request not answered yet", mark: "a majority") { hasRule in
+    ListedQuestion("why is a request not answered yet", mark: "etcd has no quorum") { hasRule in
       try Booted.plain.with { world in
         for host in ["master-1", "master-2"].prefix(hasRule ? 2 : 0) {
           try world.apply(.fail(Fault(.host(host))))
@@ -591,7 +593,7 @@ extension ListedQuestion {
       .whyNot(.drained("worker-2"))
     },
 
-    ListedQuestion("why did drain stop: a dead kubelet", mark: "kubelet can say that it ended") {
+    ListedQuestion("why did drain stop: a dead kubelet", mark: "cannot confirm the deletion") {
       hasRule in
       try Booted.shop().with { world in
         if hasRule { try world.apply(.fail(Fault(.host("worker-2")))) }
@@ -609,7 +611,8 @@ extension ListedQuestion {
       .whyNot(.drained("worker-2"))
     },
 
-    ListedQuestion("why did the restore not bring it", mark: "was made after it") { hasRule in
+    ListedQuestion("why did the restore not bring it", mark: "was created after the snapshot") {
+      hasRule in
       try restored(hasRule)
     } ask: { _ in
       .whyNot(.restored(configReference("new")))
@@ -624,7 +627,7 @@ extension ListedQuestion {
       .whyNot(.event(reference("quiet")))
     },
 
-    ListedQuestion("why no Event: the writer is down", mark: "who would write it runs") { hasRule in
+    ListedQuestion("why no Event: the writer is down", mark: "would report it is down") { hasRule in
       try Booted.plain.with { world in
         for host in hasRule ? ["master-1", "master-2", "master-3"] : [] {
           try world.apply(.fail(Fault(.process(host: host, name: "kube-scheduler"))))
@@ -662,7 +665,7 @@ extension ListedQuestion {
       .whyNot(.rolledOut(webKey))
     },
 
-    ListedQuestion("why has the service no endpoint", mark: "have these labels: 0") { hasRule in
+    ListedQuestion("why has the service no endpoint", mark: "matches the selector") { hasRule in
       try Booted.shop().with { world in
         if hasRule {
           try world.apply(
@@ -678,7 +681,7 @@ extension ListedQuestion {
 
     ListedQuestion(
       "why has the service no endpoint: a port's name",
-      mark: "a port named web in its pods (they have: http)"
+      mark: "no port named web (they have: http)"
     ) { hasRule in
       try Booted.plain.with { world in
         try world.create(yaml: World.pod("one", probed("readinessProbe", port: 80)))
@@ -697,7 +700,8 @@ extension ListedQuestion {
       .whyNot(.endpoints(reference("one").key))
     },
 
-    ListedQuestion("why does a controller do nothing", mark: "its kube-controller-manager holds") {
+    ListedQuestion("why does a controller do nothing", mark: "no kube-controller-manager is active")
+    {
       hasRule in
       try Booted.shop().with { world in
         for host in hasRule ? ["master-1", "master-2", "master-3"] : [] {
@@ -709,8 +713,9 @@ extension ListedQuestion {
       .whyNot(.acting("deployment-controller"))
     },
 
-    ListedQuestion("why does the load balancer send nothing to a server", mark: "its checks reach")
-    { hasRule in
+    ListedQuestion(
+      "why does the load balancer send nothing to a server", mark: "checks cannot reach"
+    ) { hasRule in
       try Booted.plain.with { world in
         if hasRule { try world.apply(.fail(Fault(.host("master-1"), .cut))) }
         world.wait(15)

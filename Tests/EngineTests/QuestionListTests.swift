@@ -16,9 +16,49 @@ struct QuestionListTests {
     try given.check(in: world, Comment(rawValue: question.name))
     #expect(given.reasons.contains(question.mark), "\(given.reasons)")
 
+    #expect(given.opening.allSatisfy { $0.count > 1 && $0.last == "." }, "\(given.opening)")
+    print("ZZ", question.name, "|", given.opening.joined(separator: " "))
+    #if PlantedBugs
+      // With every rendered text replaced, the answer has the same steps and requirements.
+      let reworded = Wording.$replacement.withValue(Self.scramble) {
+        Answer(asked, in: world).reasons
+      }
+      #expect(Self.unscramble(reworded) == given.reasons)
+    #endif
     let other = try question.world(false)
     let without = Answer(try question.ask(other), in: other)
     #expect(!without.reasons.contains(question.mark), "\(without.reasons)")
+  }
+
+  #if PlantedBugs
+    @Test func theSimulationDoesNotReadItsOwnText() throws {
+      let start = try Booted.shop()
+      let leader = try #require(start.leaders(of: "etcd").first)
+      func run() throws -> (digest: UInt64, answer: String) {
+        var world = start
+        try world.apply(.fail(Fault(.host(leader))))
+        world.advance(to: world.now + .seconds(20))
+        return (world.digest().value, Answer(.why(.leader("etcd")), in: world).reasons)
+      }
+      let plain = try run()
+      let reworded = try Wording.$replacement.withValue(Self.scramble) { try run() }
+      #expect(reworded.digest == plain.digest)
+      #expect(reworded.answer != plain.answer)
+      #expect(Self.unscramble(reworded.answer) == plain.answer)
+    }
+  #endif
+
+  /// Moves ASCII into the private use area, where no English matches it.
+  @Sendable static func scramble(_ text: String) -> String { shift(text, 0..<128, by: 0xE000) }
+
+  static func unscramble(_ text: String) -> String { shift(text, 0xE000..<0xE080, by: -0xE000) }
+
+  private static func shift(_ text: String, _ range: Range<Int>, by offset: Int) -> String {
+    let scalars = text.unicodeScalars.map { scalar -> Unicode.Scalar in
+      range.contains(Int(scalar.value))
+        ? Unicode.Scalar(Int(scalar.value) + offset) ?? scalar : scalar
+    }
+    return String(String.UnicodeScalarView(scalars))
   }
 
   /// An answer in full, however it was asked for.
@@ -38,8 +78,12 @@ struct QuestionListTests {
     var reasons: String {
       var lines: [String] = []
       for step in why?.steps ?? [] { lines += [step.text] + (step.basis?.lines ?? []) }
-      lines += whyNot?.lines(20) ?? []
+      if let whyNot { lines += [whyNot.summary, whyNot.advice] + whyNot.lines(20) }
       return lines.joined(separator: "\n")
+    }
+
+    var opening: [String] {
+      [why?.summary, why?.advice, whyNot?.summary, whyNot?.advice].compactMap { $0 }
     }
 
     func check(in world: World, _ comment: Comment) throws {

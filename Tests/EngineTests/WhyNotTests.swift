@@ -15,7 +15,7 @@ struct WhyNotTests {
     let pod = try #require(WhyTests.pods(world).first)
     let answer = world.whyNot(.running(pod.key))
     let unmet = try #require(answer.unmet)
-    #expect(unmet.words == "some node passes every filter: 0 of 5")
+    #expect(unmet.words == "no node fits the pod: Insufficient cpu")
     // Each reason once, that of the most nodes first.
     #expect(
       unmet.details == [
@@ -25,7 +25,7 @@ struct WhyNotTests {
       ])
     let waiter = try #require(answer.waiter)
     #expect(waiter.who == "kube-scheduler@\(world.leaders(of: "kube-scheduler")[0])")
-    #expect(waiter.evidence.contains("a node added or changed"))
+    #expect(waiter.evidence.contains("a node is added or changed"))
     #expect(answer.lines().count <= 6)
     let due = try #require(waiter.earliest)
     #expect(due > world.now && due < world.now + .minutes(6))
@@ -38,7 +38,7 @@ struct WhyNotTests {
     world.advance(to: world.now + .seconds(5))
     let pod = try #require(WhyTests.pods(world).first)
     let answer = world.whyNot(.running(pod.key))
-    #expect(answer.unmet?.words == "a scheduler leads")
+    #expect(answer.summary == "The pod cannot be scheduled because no kube-scheduler is running.")
     let waiter = try #require(answer.waiter)
     #expect(waiter.who == nil)
     let deed = try #require(waiter.suppressor)
@@ -51,18 +51,21 @@ struct WhyNotTests {
     let pod = try #require(WhyTests.pods(world).first { $0.spec.nodeName == "worker-2" })
     // First the grace, then the toleration, then nobody.
     let early = world.whyNot(.evicted(pod.key))
-    #expect(early.unmet?.words == "its node is known to be not ready: Ready=True")
+    #expect(early.unmet?.words == "worker-2 still counts as Ready")
     #expect(early.waiter?.item?.topic == .grace)
     #expect(early.waiter?.who?.hasPrefix("kube-controller-manager@") == true)
     world.advance(to: world.now + .seconds(50))
     let late = world.whyNot(.evicted(pod.key))
-    #expect(late.unmet?.words == "its toleration has run out (tolerationSeconds 300)")
+    #expect(
+      late.unmet?.words == "the pod tolerates the taint on worker-2 for now (tolerationSeconds 300)"
+    )
     let due = try #require(late.waiter?.earliest)
     #expect(late.waiter?.item?.topic == .toleration)
     #expect(world.whyNot(.running(pod.key)).waiter?.suppressor != nil)
     world.advance(to: due + .seconds(2))
     let dying = world.whyNot(.gone(pod.reference))
-    #expect(dying.unmet?.words == "its node's kubelet can say that it ended")
+    #expect(dying.summary == "worker-2 is off, so its kubelet cannot confirm the deletion.")
+    #expect(dying.advice == "Power it on, delete the node, or force-delete the pod.")
     #expect(dying.waiter?.who == nil)
     #expect(dying.waiter?.suppressor?.text(in: world) == "FAULT worker-2 loses power")
     for answer in [early, late, dying] { #expect(answer.lines().count <= 6) }
@@ -74,14 +77,14 @@ struct WhyNotTests {
     try world.apply(.fail(Fault(.host("master-2"))))
     world.advance(to: world.now + .seconds(10))
     let leader = world.whyNot(.leader("etcd"))
-    #expect(leader.unmet?.words == "a majority (2 of 3) runs and reaches one another: 1")
+    #expect(leader.unmet?.words == "etcd has no quorum (1 of 3 members available, 2 needed)")
     #expect(leader.unmet?.details.contains("etcd@master-1: FAULT master-1 loses power") == true)
     #expect(leader.waiter?.who == nil)
     // With the first of them gone the cluster still wrote.
     let blamed = leader.waiter?.suppressor?.text(in: world)
     #expect(blamed == "FAULT master-2 loses power")
     let ready = world.whyNot(.markedNotReady("master-2"))
-    #expect(ready.unmet?.words == "somebody can write that it is not ready")
+    #expect(ready.unmet?.words == "the node's status cannot be updated")
     #expect(ready.waiter?.suppressor?.text(in: world) == blamed)
     let write = world.whyNot(.committed)
     #expect(write.unmet?.words == leader.unmet?.words)
@@ -100,7 +103,7 @@ struct WhyNotTests {
     try world.apply(.fail(Fault(.disk("master-1"))))
     let writes = world.whyNot(.committed)
     #expect(writes.unmet == nil)
-    #expect(writes.requirements.contains { $0.words.hasSuffix("; slow: master-1") })
+    #expect(writes.requirements.contains { $0.words.hasSuffix("disk on master-1") })
     let etcd = try #require(
       world.host(named: "master-1").flatMap { world.process(.etcd, on: $0.id) })
     #expect(world.faultImpacts(to: etcd.id).map(\.fault) == [Fault(.disk("master-1"))])
@@ -109,12 +112,12 @@ struct WhyNotTests {
     try world.apply(.fail(Fault(.disk("master-2"))))
     try world.apply(.fail(Fault(.host("worker-2"))))
     let answer = world.whyNot(.committed)
-    let disks = "a majority of disks is neither slow nor full; slow: master-1, master-2"
-    #expect(answer.lines().contains("not yet: " + disks))
+    let disks = "every commit needs a slow or full disk (master-1, master-2)"
+    #expect(answer.lines().contains("blocked: " + disks))
     #expect(
       answer.waiter?.suppressor?.text(in: world)
         == "FAULT the disk of master-2: fsync takes 500ms more")
-    #expect(world.faultImpacts(to: etcd.id)[0].effect.contains("no majority"))
+    #expect(world.faultImpacts(to: etcd.id)[0].effect.contains("not a majority"))
   }
 
   /// What it knew of its backends outlives it. A master's own components don't need it: they lead on.
@@ -126,7 +129,8 @@ struct WhyNotTests {
     try world.apply(.fail(fault))
     let deed = try #require(world.recordedInputs.last).record
     let writes = world.whyNot(.committed)
-    #expect(writes.unmet?.words == "an API server runs and the load balancer sends to it")
+    #expect(
+      writes.unmet?.words == "the load balancer is down, so clients cannot reach an API server")
     #expect(writes.waiter?.suppressor?.record == deed)
     #expect(world.whyNot(.leader("kube-controller-manager")).unmet == nil)
   }
@@ -138,7 +142,7 @@ struct WhyNotTests {
     let answer = world.whyNot(.leader("etcd"))
     let told = try #require(answer.unmet).details.prefix(lost.count)
     #expect(Array(told) == lost.map { "etcd@\($0): FAULT \($0) loses power" })
-    #expect(answer.waiter?.evidence == "1 more member must come back")
+    #expect(answer.waiter?.evidence == "Bring back 1 more etcd member")
     #expect(answer.waiter?.suppressor?.text(in: world) == "FAULT master-5 loses power")
   }
 
@@ -156,7 +160,10 @@ struct WhyNotTests {
     }
     #expect(isSilent)
     let answer = world.whyNot(.markedNotReady("worker-1"))
-    #expect(answer.unmet?.words == "no heartbeat came for the grace it has", "\(answer.lines())")
+    #expect(
+      answer.unmet?.words
+        == "worker-1 is missing heartbeats, but the node stays Ready until its grace period ends",
+      "\(answer.lines())")
     #expect(answer.requirements.first?.words.hasSuffix(": " + deed) == true)
     #expect(answer.waiter?.item?.topic == .grace)
   }
@@ -168,7 +175,7 @@ struct WhyNotTests {
     for _ in 0..<2 {
       #expect(world.silentProcess(ofNode: "master-1") == nil)
       let answer = world.whyNot(.markedNotReady("master-1"))
-      #expect(answer.waiter?.evidence.hasPrefix("master-1 is well") == true, "\(answer.lines())")
+      #expect(answer.summary == "master-1 is healthy.", "\(answer.lines())")
       world.advance(to: world.now + .seconds(30))
     }
   }
@@ -186,7 +193,7 @@ struct WhyNotTests {
       answer.unmet?.details.last
         == "worker-1 can't reach worker-2: FAULT link worker-1 -> worker-2 is cut")
     #expect(answer.waiter?.who == nil && answer.waiter?.earliest == nil)
-    #expect(answer.waiter?.evidence.contains("nobody notices") == true)
+    #expect(answer.summary.contains("its probes run on worker-2"))
     #expect(answer.lines().count <= 6)
   }
 
@@ -200,12 +207,12 @@ struct WhyNotTests {
     world.advance(to: world.now + .seconds(60))
     try world.apply(.fail(Fault(.host("worker-2"))))
     world.advance(to: world.now + .seconds(90))
-    let alarm = "no alarm is raised: NOSPACE of \(world.etcdMemberName(full.memberID))"
+    let alarm = "etcd has raised alarm NOSPACE on \(world.etcdMemberName(full.memberID))"
     let writes = world.whyNot(.committed)
     #expect(writes.unmet?.words == alarm)
     let answer = world.whyNot(.markedNotReady("worker-2"))
-    #expect(answer.unmet?.words == "a controller manager leads")
-    #expect(answer.unmet?.details.contains("not yet: " + alarm) == true, "\(answer.lines(20))")
+    #expect(answer.unmet?.words == "no controller manager is active")
+    #expect(answer.unmet?.details.contains(alarm) == true, "\(answer.lines(20))")
     #expect(answer.waiter?.evidence == writes.waiter?.evidence)
     #expect(answer.waiter?.evidence.hasSuffix("then defrag, then alarm disarm") == true)
     #expect(answer.lines().count <= 6)
@@ -236,7 +243,7 @@ struct WhyNotTests {
     world.advance(to: world.now + .seconds(8))
     let fresh = ObjectKey(namespace: "default", name: "fresh")
     for answer in [world.whyNot(.running(fresh)), world.whyNot(.gone(old.reference))] {
-      #expect(answer.unmet?.words == "its container runtime answers")
+      #expect(answer.summary.hasPrefix("containerd on worker-2 is "))
       #expect(answer.waiter?.suppressor?.record == struck)
     }
   }
@@ -247,7 +254,7 @@ struct WhyNotTests {
     try world.apply(.fail(Fault(.process(host: old, name: "kube-controller-manager"))))
     world.advance(to: world.now + .seconds(4))
     let answer = world.whyNot(.leader("kube-controller-manager"))
-    #expect(answer.unmet?.words == "the lease is free, or was not renewed for its duration")
+    #expect(answer.unmet?.words == "no replica has taken over the leader lease yet")
     let waiter = try #require(answer.waiter)
     #expect(waiter.evidence.contains("may take the lease from \(old)"))
     let due = try #require(waiter.earliest)
@@ -265,7 +272,7 @@ struct WhyNotTests {
     let answer = world.whyNot(.rescheduled(pod.key))
     #expect(answer.unmet?.isMet == false)
     #expect(answer.waiter?.who == nil)
-    #expect(answer.waiter?.evidence.contains("no component moves a running pod") == true)
+    #expect(answer.summary.contains("no component moves a running pod"))
     let quiet = world.whyNot(.anything)
     #expect(quiet.waiter?.item != nil)
     #expect(world.whyNot(.running(pod.key)).unmet == nil)
@@ -276,7 +283,7 @@ struct WhyNotTests {
     let pod = try #require(WhyTests.pods(world).first { $0.spec.nodeName == "worker-2" })
     let service = ObjectKey(namespace: "default", name: "web")
     let early = world.whyNot(.unrouted(service: service, address: pod.status.podIP))
-    #expect(early.unmet?.words == "its pod is not ready any more, or gone")
+    #expect(early.unmet?.words == "worker-2 is off, but its pod is still a ready endpoint")
     #expect(early.waiter?.item?.topic == .grace)
     world.advance(to: world.now + .seconds(60))
     let late = world.whyNot(.unrouted(service: service, address: pod.status.podIP))
@@ -314,7 +321,7 @@ struct WhyNotTests {
     #expect(near.first?.hasPrefix("app=web: web-") == true)
     #expect(near.first?.hasSuffix(" and 3 more") == true)
     let far = try details("kube-system")
-    #expect(far.first == "pods of another namespace have them: default (4)")
+    #expect(far.first == "matching pods in other namespaces: default (4)")
   }
 
   @Test func beliefsDifferWhereAWatchIsCut() throws {

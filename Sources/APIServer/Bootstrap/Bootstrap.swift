@@ -45,6 +45,8 @@ extension APIServer {
     isReady = Self.systemNamespaces.allSatisfy {
       cache(.namespace).get(ObjectKey(name: $0)) != nil
     }
-    if isReady { effects.note(.lifecycle, nil, "kube-apiserver on \(configuration.name) is ready") }
+    if isReady {
+      effects.note(.lifecycle, nil, .process("kube-apiserver", host: configuration.name, .ready))
+    }
   }
 }

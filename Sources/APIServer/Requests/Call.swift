@@ -83,9 +83,9 @@ struct Call: Sendable {
     return given.first { !$0.isEmpty } ?? "Unknown"
   }
   /// What a trace calls a change of an object.
-  var deed: String {
-    guard case .patch(let patch) = request.body else { return "updated" }
-    return patch.format == .apply ? "applied to" : "patched"
+  var change: Note.Write {
+    guard case .patch(let patch) = request.body else { return .updated }
+    return patch.format == .apply ? .applied : .patched
   }
 }
 
@@ -114,7 +114,7 @@ struct Proposal: Sendable {
   /// Keys given back.
   var releases: [Key] = []
   /// What a trace calls it: `created`, `updated`, `bound`, …
-  var deed: String
+  var change: Note.Write
   /// The object is removed in a second transaction: a deletion whose grace is over first shows
   /// that it is (registry/generic, store.go).
   var isRemovedNext = false

@@ -39,7 +39,7 @@ extension APIServer {
     compactor.time += 1
     compactor.revision = result.revision
     guard target > 0 else { return }
-    effects.note(.decision, nil, "compacts etcd to revision \(target)")
+    effects.note(.decision, nil, .compactionRequested(revision: target))
     ask(.compact(revision: target), for: .compactor, into: &effects)
   }
 }

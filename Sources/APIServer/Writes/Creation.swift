@@ -72,7 +72,7 @@ extension APIServer {
     case .admitted(let admitted): object = admitted
     case .stopped(let outcome): return outcome
     }
-    var proposal = Proposal(action: .create, object: object, expected: 0, deed: "created")
+    var proposal = Proposal(action: .create, object: object, expected: 0, change: .created)
     if let service = object.service {
       // Addresses and ports come first (BeginCreate): where they are wrong, nothing else is said.
       let causes = service.validateAddresses()

@@ -61,7 +61,7 @@ extension APIServer {
     let isHeld = !metadata.finalizers.isEmpty
     guard grace == .graceful || isHeld else {
       var proposal = Proposal(
-        action: .remove, object: current, expected: current.resourceVersion, deed: "deleted")
+        action: .remove, object: current, expected: current.resourceVersion, change: .deleted)
       proposal.releases = releases(current)
       return .propose(proposal)
     }
@@ -69,14 +69,14 @@ extension APIServer {
     let marked = metadata
     let object = current.withMetadata { $0 = marked }
     if marked == current.metadata { return .unchanged(current) }
-    let deed: String
+    let change: Note.Write
     if isHeld {
-      deed = "marked for deletion (finalizers \(marked.finalizers.joined(separator: ", ")))"
+      change = .awaitsFinalizers(marked.finalizers)
     } else {
-      deed = "marked for deletion (grace \(marked.deletionGracePeriodSeconds ?? 0) s)"
+      change = .markedForDeletion(graceSeconds: Int(marked.deletionGracePeriodSeconds ?? 0))
     }
     var proposal = Proposal(
-      action: .replace, object: object, expected: current.resourceVersion, deed: deed)
+      action: .replace, object: object, expected: current.resourceVersion, change: change)
     proposal.isRemovedNext = !isHeld && marked.deletionGracePeriodSeconds == 0
     return .propose(proposal)
   }
@@ -163,7 +163,7 @@ extension APIServer {
     return .propose(
       Proposal(
         action: .replace, object: marked.boxed, expected: namespace.resourceVersion,
-        deed: "marked for deletion (Terminating)"))
+        change: .markedTerminating))
   }
 
   // MARK: Collections

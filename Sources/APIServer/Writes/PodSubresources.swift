@@ -40,7 +40,7 @@ extension APIServer {
     return .propose(
       Proposal(
         action: .replace, object: pod.boxed, expected: current.resourceVersion,
-        deed: "bound to \(node)"))
+        change: .bound(node: node)))
   }
 
   private func bindingProblem(_ pod: Pod) -> String? {

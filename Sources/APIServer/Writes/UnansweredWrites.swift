@@ -31,7 +31,7 @@ extension APIServer {
     let call = unanswered.remove(at: index)
     let cause = effects.cause
     var note = Note(
-      wrote: proposal.object.reference, deed: proposal.deed, revision: event.kv.modRevision,
+      wrote: proposal.object.reference, change: proposal.change, revision: event.kv.modRevision,
       subresource: call.request.subresource, user: call.request.user)
     note.isHeartbeat = proposal.isHeartbeat
     note.basis = Basis(

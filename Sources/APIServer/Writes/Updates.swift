@@ -79,14 +79,13 @@ extension APIServer {
     if request.subresource == nil { warn(of: object, old: current, call) }
     var proposal = Proposal(
       action: .replace, object: object, expected: current.resourceVersion,
-      deed: call.deed)
-    if let subresource = request.subresource { proposal.deed += " " + subresource.rawValue + " of" }
+      change: call.change)
     if request.subresource == .status, let new = object.node, let old = current.node {
       proposal.isHeartbeat = new.status.isHeartbeat(after: old.status)
     }
     if endsDeletion(object, old) {
       proposal.action = .remove
-      proposal.deed = "deleted, its last finalizer gone,"
+      proposal.change = .finalized
       proposal.releases = releases(object)
     } else if request.subresource == nil, let service = object.service {
       switch allocate(service, old: current.service) {
@@ -190,7 +189,7 @@ extension APIServer {
     return .propose(
       Proposal(
         action: .replace, object: object, expected: current.resourceVersion,
-        deed: "scaled to \(replicas)"))
+        change: .scaled(replicas: Int(replicas))))
   }
 }
 

@@ -140,7 +140,7 @@ extension APIServer {
     if call.request.options.dryRun { return finish(id, .object(proposal.object), into: &effects) }
     let object = proposal.object.at(resourceVersion: result.revision)
     var note = Note(
-      wrote: object.reference, deed: proposal.deed, revision: result.revision,
+      wrote: object.reference, change: proposal.change, revision: result.revision,
       subresource: call.request.subresource, user: call.request.user)
     note.isHeartbeat = proposal.isHeartbeat
     effects.note(note)
@@ -148,7 +148,7 @@ extension APIServer {
       calls[id]?.current = object
       calls[id]?.isCurrentFresh = true
       var removal = Proposal(
-        action: .remove, object: object, expected: object.resourceVersion, deed: "deleted")
+        action: .remove, object: object, expected: object.resourceVersion, change: .deleted)
       removal.releases = releases(object)
       propose(id, removal, time, into: &effects)
       return

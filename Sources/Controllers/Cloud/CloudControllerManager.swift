@@ -24,7 +24,7 @@ public struct CloudControllerManager: Sendable, Digestible {
   }
 
   public let config: Config
-  private(set) var host: ControllerHost
+  package private(set) var host: ControllerHost
 
   public init(_ config: Config) {
     self.config = config

@@ -89,8 +89,7 @@ public struct CloudNodeController: Controller {
     if call.step == Step.initialize {
       context.decide(
         key,
-        "\(name) initializes \(key.name) as \(instance.providerID) in zone \"\(instance.zone)\" "
-          + "and takes the uninitialized taint away"
+        .initializesNode(providerID: instance.providerID, zone: instance.zone)
       )
       context.call(.update(initialized(node, instance)), step: Step.node)
     } else {

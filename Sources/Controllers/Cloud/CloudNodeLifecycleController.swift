@@ -46,7 +46,7 @@ public struct CloudNodeLifecycleController: Controller {
       guard isShutDown(node) else { return }
       var copy = node
       copy.spec.taints.removeAll { $0.key == Taint.cloudShutdown }
-      context.decide(key, "\(name) takes the shutdown taint off \(key.name): it is ready again")
+      context.decide(key, .removesShutdownTaint)
       return context.call(.update(copy), step: Step.taint)
     }
     context.ask(
@@ -59,7 +59,7 @@ public struct CloudNodeLifecycleController: Controller {
     guard let key = call.key, let node = context.get(key.key, as: Node.self) else { return .ok }
     switch result {
     case .noInstance:
-      context.decide(key, "\(name) deletes node \(key.name): its machine does not exist any more")
+      context.decide(key, .deletes(.instanceGone))
       context.event(
         node.boxed, reason: "DeletingNode",
         message: "Deleting node \(key.name) because it does not exist in the cloud provider")
@@ -71,11 +71,11 @@ public struct CloudNodeLifecycleController: Controller {
         Taint(
           key: Taint.cloudShutdown, effect: "NoSchedule",
           timeAdded: context.time.wall.truncatedToSeconds))
-      context.decide(key, "\(name) taints \(key.name): its machine is shut down")
+      context.decide(key, .addsShutdownTaint)
       context.call(.update(copy), step: Step.taint)
     // The next round asks again.
     case .failed(let message):
-      context.notice(key, "\(name) could not ask for \(key.name): \(message)")
+      context.notice(key, .instanceLookupFailed(error: message))
     default: break
     }
     return .ok

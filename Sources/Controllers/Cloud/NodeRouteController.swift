@@ -53,7 +53,7 @@ public struct NodeRouteController: Controller {
     guard case .failed(let message) = result else {
       routed[key.name] = node.spec.podCIDR
       context.decide(
-        key, "\(name) has \(node.spec.podCIDR) routed to \(key.name)")
+        key, .createsRoute(cidr: node.spec.podCIDR))
       setCondition(node, isRouted: true, &context)
       return .ok
     }

@@ -89,7 +89,7 @@ public struct ServiceLBController: Controller {
       guard hasFinalizer(service) else { return }
       context.event(
         service.boxed, reason: "DeletingLoadBalancer", message: "Deleting load balancer")
-      context.decide(key, "\(name) has the load balancer of \(key.name) deleted")
+      context.decide(key, .deletesLoadBalancer)
       return context.ask(
         .deleteLoadBalancer(service: key.key, uid: service.metadata.uid), step: Step.remove)
     }
@@ -118,8 +118,7 @@ public struct ServiceLBController: Controller {
     asked[service.key] = wanted
     context.decide(
       service.reference,
-      "\(name) ensures the load balancer of \(service.metadata.name) "
-        + "for \(counted(nodes.count, "node"))"
+      .ensuresLoadBalancer(nodes: nodes.count)
     )
     context.ask(
       .ensureLoadBalancer(
@@ -213,7 +212,7 @@ public struct ServiceLBController: Controller {
     var copy = service
     copy.status.ingress = [ingress]
     context.decide(
-      service.reference, "\(name) publishes address \(ip) of \(service.metadata.name)")
+      service.reference, .publishesAddress(ip))
     context.call(.update(copy, .status), step: Step.status)
   }
 

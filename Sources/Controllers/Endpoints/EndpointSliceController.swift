@@ -257,9 +257,12 @@ public struct EndpointSliceController: Controller {
       updated[at].metadata.annotations[EndpointTriggers.annotation] = time
     }
     guard created.count + updated.count + deleted.count > 0 else { return }
+    let before: Int = existing.reduce(0) { sum, slice in
+      sum + slice.endpoints.count { $0.ready ?? true }
+    }
     context.decide(
       service.reference,
-      "\(name) writes the endpoints of \(service.metadata.name): \(figures.text)")
+      .writesEndpoints(desired: figures.ready, current: before, changes: figures.text))
     for slice in created { context.call(.create(slice)) }
     for slice in updated { context.call(.update(slice)) }
     for slice in deleted { context.call(.delete(.endpointSlice, slice.key)) }

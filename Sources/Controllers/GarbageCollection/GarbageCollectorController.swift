@@ -191,7 +191,7 @@ public struct GarbageCollectorController: Controller {
       count += 1
     }
     context.decide(
-      object.reference, "\(name) orphans \(counted(count, "dependent")) of \(metadata.name)")
+      object.reference, .orphans(dependents: count))
     context.then(
       .update(object: without(Self.orphan, object)), step: Step.finalizer)
   }
@@ -211,10 +211,10 @@ public struct GarbageCollectorController: Controller {
     }
     guard blocking == 0 else {
       context.notice(
-        object.reference, "\(name): \(metadata.name) waits for \(counted(blocking, "dependent"))")
+        object.reference, .awaitsDependents(blocking))
       return
     }
-    context.decide(object.reference, "\(name) lets \(metadata.name) go: no dependent is left")
+    context.decide(object.reference, .finishesDeletion)
     context.call(.update(object: without(Self.foreground, object)), step: Step.finalizer)
   }
 
@@ -298,7 +298,7 @@ public struct GarbageCollectorController: Controller {
     let metadata = suspect.object.metadata
     if !suspect.solid.isEmpty {
       context.decide(
-        key, "\(name) keeps \(key.name): another owner is there; the absent ones are struck out")
+        key, .dropsMissingOwners)
       let kept = suspect.object.withMetadata {
         $0.ownerReferences.removeAll { gone.contains($0.uid) }
       }
@@ -316,8 +316,8 @@ public struct GarbageCollectorController: Controller {
     }
     let owner = metadata.ownerReferences.first { gone.contains($0.uid) }
     let owned = owner.map { "\($0.kind) \($0.name)" } ?? "its owner"
-    let why = suspect.waiting.isEmpty ? "\(owned) is gone" : "\(owned) waits to be deleted"
-    context.decide(key, "\(name) deletes \(key.kind.singular) \(key.name) (\(policy)): \(why)")
+    context.decide(
+      key, .deletes(.ownerDeleted(owned, isGone: suspect.waiting.isEmpty, policy: policy)))
     var request = APIRequest.delete(key.kind, key.key, uid: metadata.uid)
     request.options.propagationPolicy = policy
     context.call(request, step: Step.delete)

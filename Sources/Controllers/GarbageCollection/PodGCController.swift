@@ -25,8 +25,9 @@ public struct PodGCController: Controller {
   private let terminatedThreshold: Int
 
   /// Missing nodes, and from when they may be asked for.
-  private var missing: [(node: String, askAt: Tick)] = []
-  private var reasons = LookupTable<ObjectReference, String>()
+  private(set) var missing: [(node: String, askAt: Tick)] = []
+  private(set) var nextPass: Tick = .zero
+  private var reasons = LookupTable<ObjectReference, Note.DeletionCause>()
 
   public init(terminatedThreshold: Int = 12_500) {
     self.terminatedThreshold = terminatedThreshold
@@ -40,6 +41,7 @@ public struct PodGCController: Controller {
 
   public mutating func timer(_ id: UInt32, _ context: inout ControllerContext) {
     context.arm(0, after: Self.period)
+    nextPass = context.now + Self.period
     let pods = context[.pod].objects
     var finished: [Pod] = []
     var absent: [String] = []
@@ -58,7 +60,7 @@ public struct PodGCController: Controller {
     let name = pod.spec.nodeName
     if name.isEmpty {
       if pod.metadata.deletionTimestamp != nil {
-        collect(pod.reference, "it terminates and was never scheduled", &context)
+        collect(pod.reference, .neverScheduled, &context)
       }
       return
     }
@@ -69,7 +71,7 @@ public struct PodGCController: Controller {
     guard pod.metadata.deletionTimestamp != nil, !node.status.conditions.isTrue("Ready"),
       node.spec.taints.contains(where: { $0.key == Taint.outOfService })
     else { return }
-    collect(pod.reference, "it terminates on \(name), which is out of service", &context)
+    collect(pod.reference, .nodeOutOfService(name), &context)
   }
 
   private mutating func collectFinished(_ pods: [Pod], _ context: inout ControllerContext) {
@@ -84,7 +86,7 @@ public struct PodGCController: Controller {
       return a.metadata.name < b.metadata.name
     }
     for pod in ordered.prefix(excess) {
-      collect(pod.reference, "more than \(terminatedThreshold) pods have finished", &context)
+      collect(pod.reference, .tooManyFinished(limit: terminatedThreshold), &context)
     }
   }
 
@@ -95,7 +97,7 @@ public struct PodGCController: Controller {
       missing.append((name, context.now + Self.quarantine))
       context.notice(
         ObjectReference(.node, ObjectKey(name: name)),
-        "\(self.name) misses node \(name); its pods are given up in 40s at the earliest")
+        .nodeMissing(quarantine: Self.quarantine))
     }
     for at in missing.indices where missing[at].askAt <= context.now {
       // Asked again after another quarantine if it is still needed then.
@@ -105,7 +107,7 @@ public struct PodGCController: Controller {
   }
 
   private mutating func collect(
-    _ pod: ObjectReference, _ why: String, _ context: inout ControllerContext
+    _ pod: ObjectReference, _ why: Note.DeletionCause, _ context: inout ControllerContext
   ) {
     reasons[pod] = why
     context.enqueue(pod)
@@ -115,11 +117,11 @@ public struct PodGCController: Controller {
 
   public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
     guard let pod = context.get(key.key, as: Pod.self), let why = reasons[key] else { return }
-    context.decide(key, "\(name) deletes pod \(key.name): \(why)")
+    context.decide(key, .deletes(why))
     if !pod.isFinished {
       var copy = pod
       copy.status.phase = "Failed"
-      if why == Self.nodeIsGone {
+      if why == .nodeGone {
         copy.status.conditions.set(
           Condition(
             type: "DisruptionTarget", status: "True", reason: "DeletionByPodGC",
@@ -132,15 +134,13 @@ public struct PodGCController: Controller {
     context.then(request, step: Step.delete)
   }
 
-  private static let nodeIsGone = "its node no longer exists"
-
   public mutating func answered(
     _ call: ControllerCall, _ response: APIResponse, _ context: inout ControllerContext
   ) -> CallOutcome {
     guard call.step == Step.node else { return .unlessGone(response) }
     guard response.refusal?.isNotFound == true else { return .ok }
     for (key, _) in context[.pod].onNode(call.target.name) {
-      collect(ObjectReference(.pod, key), Self.nodeIsGone, &context)
+      collect(ObjectReference(.pod, key), .nodeGone, &context)
     }
     return .ok
   }

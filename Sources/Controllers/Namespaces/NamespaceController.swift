@@ -80,7 +80,7 @@ public struct NamespaceController: Controller {
     }
     let others = ResourceKind.allCases.filter { $0.isNamespaced && $0 != .pod }
     work[key] = Work(namespace: namespace, kinds: Array(others.reversed()) + [.pod])
-    context.decide(key, "\(name) empties namespace \(key.name), pods first")
+    context.decide(key, .emptiesNamespace)
     context.call(APIRequest(.list, .pod, namespace: key.name), step: Step.estimate)
     return .ok
   }
@@ -189,13 +189,13 @@ public struct NamespaceController: Controller {
     if item.estimate > 0 {
       let wait = item.estimate / 2 + 1
       context.notice(
-        key, "\(name): content remains in \(key.name), looking again in \(wait)s")
+        key, .awaitsEmptyNamespace(retry: .seconds(wait)))
       context.enqueue(key, after: .seconds(wait))
       return .ok
     }
     guard var copy = namespace else { return .retry("the status of \(key.name) changed meanwhile") }
     copy.spec.finalizers.removeAll { $0 == "kubernetes" }
-    context.decide(key, "\(name) finalizes namespace \(key.name): it is empty")
+    context.decide(key, .finalizesNamespace)
     context.call(.update(copy, .finalize), step: Step.finalize)
     return .ok
   }

@@ -35,13 +35,13 @@ public struct RootCACertPublisher: Controller {
       + "guaranteed across distributions of Kubernetes clusters."
     wanted.data["ca.crt"] = certificate
     guard let map = context.get(wanted.key, as: ConfigMap.self) else {
-      context.decide(key, "\(name) publishes \(Self.mapName) in \(key.name)")
+      context.decide(key, .createsMissing("configmap", named: Self.mapName))
       return context.call(.create(wanted))
     }
     guard map.data != wanted.data else { return }
     var copy = map
     copy.data = wanted.data
-    context.decide(key, "\(name) repairs \(Self.mapName) in \(key.name)")
+    context.decide(key, .repairs("configmap", named: Self.mapName))
     context.call(.update(copy))
   }
 

@@ -28,7 +28,7 @@ public struct ServiceAccountController: Controller {
       namespace.status.phase == "Active", namespace.metadata.deletionTimestamp == nil,
       context[.serviceAccount][ObjectKey(namespace: key.name, name: "default")] == nil
     else { return }
-    context.decide(key, "\(name) creates service account default in \(key.name)")
+    context.decide(key, .createsMissing("service account", named: "default"))
     context.call(.create(ServiceAccount(name: "default", namespace: key.name)))
   }
 

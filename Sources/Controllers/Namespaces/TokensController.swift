@@ -53,7 +53,7 @@ public struct TokensController: Controller {
       ObjectKey(namespace: key.key.namespace, name: name), as: ServiceAccount.self)
     let claimed = secret.metadata.annotations[Self.accountUID] ?? ""
     guard let account, claimed.isEmpty || claimed == account.metadata.uid.text else {
-      context.decide(key, "\(self.name) deletes secret \(key.name): account \(name) is gone")
+      context.decide(key, .deletes(.accountGone(name)))
       return context.call(
         .delete(.secret, key.key, uid: secret.metadata.uid), step: Step.write)
     }
@@ -79,7 +79,7 @@ public struct TokensController: Controller {
     copy.data["token"] = Base64.encode(token.utf8)
     copy.data["namespace"] = Base64.encode(key.key.namespace.utf8)
     copy.data["ca.crt"] = Base64.encode(certificate.utf8)
-    context.decide(key, "\(name) puts a token of \(call.target.name) into secret \(key.name)")
+    context.decide(key, .issuesToken(account: call.target.name))
     context.call(.update(copy), step: Step.write)
     return .ok
   }

@@ -88,12 +88,8 @@ extension NodeLifecycleController {
       current = copy.status.conditions["Ready"]
       if current != observed {
         let lag = renewalLag(of: name, context)
-        let missed = lag == nil ? "heartbeat" : "newer heartbeat"
-        let late = lag.map { "; its leases come with a renewTime \($0.brief) behind" } ?? ""
         context.decide(
-          node.reference,
-          "\(self.name) marks \(name) Ready=Unknown: no \(missed) for \(silence.wholeSeconds)s, "
-            + "grace \(grace.wholeSeconds)s\(late)",
+          node.reference, .marksUnknown(silence: silence, grace: grace, clockLag: lag),
           unknownBasis(name, silence, grace, isFirst: observed == nil, context)
         )
         // What follows waits for the answer: pods are marked when the node is.

@@ -93,7 +93,7 @@ public struct NodeIPAMController: Controller {
     }
     promised[key] = at
     let block = CIDR(base: cluster.base + UInt32(at) << UInt32(32 - maskSize), prefix: maskSize)
-    context.decide(key, "\(name) gives \(key.name) the pod addresses \(block.text)")
+    context.decide(key, .assignsPodCIDR(block.text))
     let spec = JSONObject([
       ("podCIDR", .string(block.text)), ("podCIDRs", .array([.string(block.text)])),
     ])

@@ -85,15 +85,14 @@ extension NodeLifecycleController {
   }
 
   func tellTaints(_ old: Node, _ new: Node, _ context: inout ControllerContext) {
-    let name = old.metadata.name
     for taint in new.spec.taints where !old.spec.taints.contains(where: taint.matches) {
       context.decide(
-        old.reference, "\(self.name) taints \(name) with \(taint.key):\(taint.effect)",
+        old.reference, .addsTaint(key: taint.key, effect: taint.effect),
         taintBasis(old))
     }
     for taint in old.spec.taints where !new.spec.taints.contains(where: taint.matches) {
       context.decide(
-        old.reference, "\(self.name) removes taint \(taint.key):\(taint.effect) from \(name)",
+        old.reference, .removesTaint(key: taint.key, effect: taint.effect),
         taintBasis(old))
     }
   }

@@ -59,7 +59,7 @@ public struct TaintEvictionController: Controller {
     tainted[name] = taints.isEmpty ? nil : taints
     for (key, object) in context[.pod].onNode(name) {
       if taints.isEmpty {
-        cancel(key, "the taints are gone from \(name)", &context)
+        cancel(key, .taintsRemoved(node: name), &context)
       } else if let pod = object.pod {
         judge(pod, taints, &context)
       }
@@ -68,7 +68,7 @@ public struct TaintEvictionController: Controller {
 
   private mutating func observe(_ delta: Delta, _ pod: Pod, _ context: inout ControllerContext) {
     switch delta {
-    case .deleted: return cancel(pod.key, "the pod is gone", &context)
+    case .deleted: return cancel(pod.key, .podGone, &context)
     case .updated(let old, _):
       guard let before = old.pod,
         before.spec.nodeName != pod.spec.nodeName
@@ -89,7 +89,7 @@ public struct TaintEvictionController: Controller {
     let used = taints.map { taint in pod.spec.tolerations.first { $0.tolerates(taint) } }
     let isTolerated = used.allSatisfy { $0 != nil }
     guard isTolerated else {
-      cancel(pod.key, "it goes at once", &context)
+      cancel(pod.key, .evictedNow, &context)
       return plan(pod, createdAt: context.now, tolerated: .zero, &context)
     }
     // Every toleration that matches a taint counts, not only the first.
@@ -97,14 +97,14 @@ public struct TaintEvictionController: Controller {
       .filter { toleration in taints.contains { toleration.tolerates($0) } }
       .compactMap(\.tolerationSeconds).min()
     guard let seconds else {
-      return cancel(pod.key, "it tolerates the taints for ever", &context)
+      return cancel(pod.key, .toleratedForever, &context)
     }
     let tolerated = Span.seconds(Int(max(0, seconds)))
     var createdAt = context.now
     if let earlier = plans[pod.key] {
       createdAt = earlier.createdAt
       if createdAt + tolerated < context.now + tolerated { return }
-      cancel(pod.key, "its time is counted anew", &context)
+      cancel(pod.key, .rescheduled, &context)
     }
     plan(pod, createdAt: createdAt, tolerated: tolerated, &context)
   }
@@ -118,8 +118,8 @@ public struct TaintEvictionController: Controller {
     if tolerated > .zero {
       context.notice(
         pod.reference,
-        "\(name) will delete pod \(pod.metadata.name) from \(pod.spec.nodeName) "
-          + "in \(tolerated.wholeSeconds)s", basis(pod.spec.nodeName, tolerated)
+        .schedulesEviction(node: pod.spec.nodeName, delay: tolerated),
+        basis(pod.spec.nodeName, tolerated)
       )
     }
     context.enqueue(pod.reference, after: tolerated)
@@ -143,14 +143,14 @@ public struct TaintEvictionController: Controller {
   }
 
   private mutating func cancel(
-    _ key: ObjectKey, _ why: String, _ context: inout ControllerContext
+    _ key: ObjectKey, _ why: Note.CancellationCause, _ context: inout ControllerContext
   ) {
     guard let plan = plans[key], plan.tries == 0 else { return }
     plans.removeValue(forKey: key)
     // As its timer is stopped: a later plan has causes of its own.
     context.withdraw(ObjectReference(.pod, key))
     context.decide(
-      ObjectReference(.pod, key), "\(name) cancels the deletion of pod \(key.name): \(why)")
+      ObjectReference(.pod, key), .cancelsEviction(why))
     context.event(
       target(key), reason: "TaintManagerEviction",
       message: "Cancelling deletion of Pod \(key.text)")
@@ -180,11 +180,8 @@ public struct TaintEvictionController: Controller {
   private func tell(
     _ key: ObjectReference, _ plan: Plan, _ context: inout ControllerContext
   ) {
-    let why =
-      plan.tolerated > .zero
-      ? "toleration of \(plan.tolerated.wholeSeconds)s ran out" : "it does not tolerate the taint"
     context.decide(
-      key, "\(name) deletes pod \(key.name) from \(plan.node): \(why)",
+      key, .evicts(node: plan.node, tolerated: plan.tolerated),
       basis(plan.node, plan.tolerated))
     context.event(
       target(key.key), reason: "TaintManagerEviction",

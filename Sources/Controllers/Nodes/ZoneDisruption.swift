@@ -14,7 +14,7 @@ extension NodeLifecycleController {
     if allAre && allWere { return }
     if allAre {
       context.decide(
-        nil, "\(name) stops all evictions: no node of any zone is ready (master disruption mode)")
+        nil, .suspendsEvictions)
       for (_, object) in context[.node].objects {
         guard let node = object.node, let zone = zoneOfNode[node.metadata.name] else { continue }
         markReachable(node, zone, &context)
@@ -26,7 +26,7 @@ extension NodeLifecycleController {
       return
     }
     if allWere {
-      context.decide(nil, "\(name) leaves master disruption mode: some nodes are ready again")
+      context.decide(nil, .resumesEvictions)
       // Nobody was heard for long, perhaps through our own fault: everyone gets a fresh start.
       for name in knownNames { health.beat(name, at: context.now) }
     }
@@ -44,11 +44,11 @@ extension NodeLifecycleController {
     let interval = config.interval(for: state, size: zone.size)
     zones[at].state = state
     zones[at].queue.setInterval(interval, now: context.now)
-    let rate = interval.map { "one node per \($0.wholeSeconds)s" } ?? "no node at all"
     context.decide(
       nil,
-      "\(name) puts zone \"\(zone.name)\" in state \(state.rawValue): "
-        + "\(zone.notReady) of \(zone.size) nodes not ready; taints \(rate)"
+      .zoneChanged(
+        zone.name, state: state.rawValue, notReady: zone.notReady, size: zone.size,
+        interval: interval)
     )
   }
 }

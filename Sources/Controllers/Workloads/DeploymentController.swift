@@ -137,7 +137,7 @@ public struct DeploymentController: Controller {
     }
     guard let current = rollout.current else { return create(rollout, &context) }
     rollout.scale(
-      current, to: rollout.deployment.wanted, why: "want \(rollout.deployment.wanted)")
+      current, to: rollout.deployment.wanted, why: .replicas(Int(rollout.deployment.wanted)))
     finishIfComplete(rollout, &context)
     write(rollout, status: rollout.rolloutStatus(), &context)
   }
@@ -185,7 +185,7 @@ public struct DeploymentController: Controller {
       else { continue }
       var copy = set
       copy.metadata.ownerReferences.append(.controller(of: deployment))
-      context.decide(set.reference, "\(name) adopts replica set \(key.name): its labels match")
+      context.decide(set.reference, .adopts(owner: deployment.metadata.name))
       context.call(.update(copy), step: Step.adopt)
     }
     return sets
@@ -222,7 +222,7 @@ public struct DeploymentController: Controller {
       else { continue }
       context.decide(
         set.reference,
-        "\(name) deletes old replica set \(set.metadata.name): history is limited to \(limit)")
+        .deletes(.historyLimit(Int(limit))))
       context.call(.delete(.replicaSet, set.key), step: Step.delete)
     }
   }
@@ -235,8 +235,7 @@ public struct DeploymentController: Controller {
     told[reference] = Told(deployment: rollout.deployment, scalings: [], created: set)
     context.decide(
       reference,
-      "\(name) creates replica set \(set.metadata.name) with \(set.wanted): "
-        + "no replica set has this template"
+      .createsReplicaSet(set.metadata.name, replicas: Int(set.wanted))
     )
     context.call(.create(set), step: Step.create)
   }
@@ -287,14 +286,14 @@ public struct DeploymentController: Controller {
       let direction = scaling.to > scaling.from ? "up" : "down"
       let text = "replica set \(set) from \(scaling.from) to \(scaling.to)"
       context.decide(
-        key, "\(name) scaled \(direction) \(text): \(scaling.why)",
+        key, .scaled(set, from: Int(scaling.from), to: Int(scaling.to), scaling.why),
         Basis(
           "rollout",
           inputs: [
             Basis.Input(
               "spec.replicas", String(item.deployment.spec.replicas ?? 1),
               of: item.deployment.reference),
-            Basis.Input("rule", scaling.why, .memory),
+            Basis.Input("rule", scaling.why.text, .memory),
           ]))
       context.event(
         item.deployment.boxed, reason: "ScalingReplicaSet",
@@ -360,7 +359,7 @@ public struct DeploymentController: Controller {
     var copy = deployment
     copy.status.collisionCount = (deployment.status.collisionCount ?? 0) + 1
     context.notice(
-      deployment.reference, "\(name) found a hash collision on \(set.metadata.name)")
+      deployment.reference, .hashCollision(set.metadata.name))
     context.call(.update(copy, .status), step: Step.status)
     return .retry("replica set \(set.metadata.name) exists with another template")
   }

@@ -91,8 +91,3 @@ extension APIRequest {
 extension ObjectReference {
   var name: String { key.name }
 }
-
-/// `1 pod`, `3 pods`.
-func counted(_ count: Int, _ noun: String) -> String {
-  count == 1 ? "1 " + noun : "\(count) \(noun)s"
-}

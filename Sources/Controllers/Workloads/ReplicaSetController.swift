@@ -185,8 +185,7 @@ public struct ReplicaSetController: Controller {
       copy.metadata.ownerReferences.removeAll { $0.uid == set.metadata.uid }
       context.decide(
         pod.reference,
-        "\(name) lets go of pod \(pod.metadata.name): "
-          + "its labels no longer match \(set.metadata.name)"
+        .releases(owner: set.metadata.name)
       )
       context.call(.update(copy), step: Step.adopt)
     }
@@ -208,7 +207,7 @@ public struct ReplicaSetController: Controller {
       var copy = pod
       copy.metadata.ownerReferences.append(.controller(of: set))
       context.decide(
-        pod.reference, "\(name) adopts pod \(key.name) for \(set.metadata.name): its labels match")
+        pod.reference, .adopts(owner: set.metadata.name))
       context.call(.update(copy), step: Step.adopt)
       active.append(pod)
     }
@@ -285,8 +284,7 @@ public struct ReplicaSetController: Controller {
     for pod in doomed {
       context.decide(
         pod.reference,
-        "\(name) deletes pod \(pod.metadata.name): "
-          + "want \(set.spec.replicas ?? 1), have \(item.have)", basis(item)
+        .deletesReplica(desired: Int(set.wanted), current: Int(item.have)), basis(item)
       )
       context.call(
         .delete(.pod, pod.key, uid: pod.metadata.uid), step: Step.delete)
@@ -333,7 +331,7 @@ public struct ReplicaSetController: Controller {
       let name = pod.metadata.name
       context.decide(
         pod.reference,
-        "\(self.name) created pod \(name): want \(item.set.spec.replicas ?? 1), have \(item.have)",
+        .createdReplica(desired: Int(item.set.wanted), current: Int(item.have)),
         basis(item))
       context.event(
         item.set.boxed, reason: "SuccessfulCreate", message: "Created pod: \(name)")

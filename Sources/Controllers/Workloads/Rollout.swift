@@ -9,7 +9,7 @@ struct Rollout {
     var name: String
     var from: Int32
     var to: Int32
-    var why: String
+    var why: Note.ScalingRule
   }
 
   /// As on record, and as it shall be.
@@ -64,7 +64,8 @@ struct Rollout {
   /// Gives a set another size; with `force`, its annotations are brought up to date even where the
   /// size is right (`scaleReplicaSet`). True when the size changed.
   @discardableResult
-  mutating func scale(_ at: Int, to size: Int32, force: Bool = false, why: String) -> Bool {
+  mutating func scale(_ at: Int, to size: Int32, force: Bool = false, why: Note.ScalingRule) -> Bool
+  {
     let from = sets[at].wanted
     if !force && from == size { return false }
     let annotated = sets[at].setReplicasAnnotations(deployment)
@@ -174,11 +175,11 @@ struct Rollout {
     let have = sets[current].wanted
     if have == deployment.wanted { return false }
     if have > deployment.wanted {
-      return scale(current, to: deployment.wanted, why: "want \(deployment.wanted)")
+      return scale(current, to: deployment.wanted, why: .replicas(Int(deployment.wanted)))
     }
     return scale(
       current, to: newSize(have),
-      why: "at most \(deployment.wanted + deployment.maxSurge) pods, have \(specTotal)")
+      why: .maxSurge(limit: Int(deployment.wanted + deployment.maxSurge), current: Int(specTotal)))
   }
 
   private mutating func shrinkOld() -> Bool {
@@ -203,7 +204,7 @@ struct Rollout {
       guard set.wanted > 0, set.wanted != set.status.availableReplicas else { continue }
       let count = min(most - total, set.wanted - set.status.availableReplicas)
       guard count > 0 else { continue }
-      scale(at, to: set.wanted - count, why: "\(counted(Int(count), "old pod")) not available")
+      scale(at, to: set.wanted - count, why: .unavailable(Int(count)))
       total += count
     }
     return total
@@ -221,7 +222,7 @@ struct Rollout {
       let count = min(have, budget - total)
       scale(
         at, to: have - count,
-        why: "\(available) available, \(deployment.minAvailable) must stay")
+        why: .minAvailable(Int(deployment.minAvailable), current: Int(available)))
       total += count
     }
     return total
@@ -233,7 +234,7 @@ struct Rollout {
   mutating func shrinkAllOld() -> Bool {
     var isChanged = false
     for at in old where sets[at].wanted > 0 {
-      if scale(at, to: 0, why: "strategy Recreate") { isChanged = true }
+      if scale(at, to: 0, why: .recreate) { isChanged = true }
     }
     return isChanged
   }
@@ -246,12 +247,12 @@ struct Rollout {
     let active = active
     if active.count <= 1 {
       let latest = active.first ?? current ?? old.last
-      if let latest { scale(latest, to: deployment.wanted, why: "want \(deployment.wanted)") }
+      if let latest { scale(latest, to: deployment.wanted, why: .replicas(Int(deployment.wanted))) }
       return
     }
     if isSaturated {
       for at in old where sets[at].wanted > 0 {
-        scale(at, to: 0, why: "the new replica set is complete")
+        scale(at, to: 0, why: .rolloutComplete)
       }
       return
     }
@@ -290,7 +291,7 @@ struct Rollout {
     for (position, at) in ordered.enumerated() {
       scale(
         at, to: sizes[position], force: true,
-        why: "its share of \(toAdd > 0 ? "+" : "")\(toAdd) for want \(deployment.wanted)")
+        why: .proportional(change: Int(toAdd), desired: Int(deployment.wanted)))
     }
   }
 

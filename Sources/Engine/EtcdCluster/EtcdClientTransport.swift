@@ -68,7 +68,8 @@ extension World {
     var cause = TraceID.none
     if let words = request.intervention {
       cause = record(
-        Note(.input, nil, "etcdctl \(words) on etcd@\(hosts[host].name)"), by: nil, cause: .none)
+        Note(.input, nil, .etcdRequestSent(command: words, member: hosts[host].name)), by: nil,
+        cause: .none)
       monitor.observeIntervention(request)
     }
     let request = request.boxed

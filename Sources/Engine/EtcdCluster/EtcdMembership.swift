@@ -154,8 +154,7 @@ extension World {
     }
     let note = Note(
       .input, nil,
-      "etcd on \(restore.host) is restored from a snapshot of revision "
-        + "\(restored.state.store.revision)")
+      .member(restore.host, .restored(revision: restored.state.store.revision)))
     // The members after the first are given the same: that takes nothing away any more.
     let isFirst = !continuesRestore(restored, of: restore)
     let cause = isFirst ? report(restored, of: restore, note) : record(note, by: nil, cause: .none)
@@ -219,8 +218,7 @@ extension World {
     }
     let note = Note(
       .input, nil,
-      "etcd on \(host) is started with an empty data directory and "
-        + "--initial-cluster-state existing")
+      .member(host, .joining))
     let cause = record(note, by: nil, cause: .none)
     stopForMaintenance(process, cause: cause)
     etcd.disks[index].erase()
@@ -305,7 +303,7 @@ extension World {
     _ = record(
       Note(
         .failure, nil,
-        "etcd on \(name): request sent was ignored by remote peer \(peer) due to \(reason)"),
+        .member(name, .ignoredByPeer(peer, error: reason))),
       by: processes.etcd[from], cause: cause)
   }
 }

@@ -4,7 +4,7 @@ import KubeAPI
 import MVCC
 import Raft
 
-/// What an etcd member noticed, in words. Votes and progress that nobody asks about are left out.
+/// What an etcd member noticed, as trace records. Single votes and progress are left out.
 extension World {
   package func memberName(_ id: UInt64) -> String {
     guard let index = memberIndex(id) ?? etcd.launches.firstIndex(where: { $0.memberID == id })
@@ -14,58 +14,59 @@ extension World {
 
   func describe(_ note: EtcdNote, member: Int) -> Note? {
     let host = hosts[processes[processes.etcd[member]].host].name
-    let name = "etcd on " + host
     switch note {
     case .started(let term, let snapshot, let commit, let last):
-      let found =
+      let event: Note.MemberEvent =
         last == 0
-        ? "an empty log" : "snapshot \(snapshot), commit \(commit), log up to \(last), term \(term)"
-      return Note(.lifecycle, nil, "\(name) started with \(found)")
-    case .raft(let event): return describe(event, name)
+        ? .startedEmpty
+        : .recovered(snapshot: snapshot, commit: commit, lastIndex: last, term: term)
+      return Note(.lifecycle, nil, .member(host, event))
+    case .raft(let event): return describe(event, host)
     case .snapshotSaved(let index):
-      return Note(.observation, nil, "\(name) saved snapshot \(index)")
+      return Note(.observation, nil, .member(host, .snapshotSaved(index: index)))
     case .snapshotSent(let to, let index, _):
-      return Note(.observation, nil, "\(name) sends snapshot \(index) to \(memberName(to))")
+      return Note(
+        .observation, nil, .member(host, .snapshotSent(index: index, peer: memberName(to))))
     case .snapshotSendFailed(let to, let span):
       let peer = memberName(to)
       return Note(
-        .failure, nil, "\(name) could not send a snapshot to \(peer)",
+        .failure, nil, .member(host, .snapshotFailed(peer: peer)),
         basis: Basis(
           "snapshotSender.send",
-          absence: Basis.Absence("a sign of its arrival", from: "etcd@\(peer)", silence: span)))
+          absence: Basis.Absence("an acknowledgment", from: "etcd@\(peer)", silence: span)))
     case .snapshotInstalled(let index, let revision):
       return Note(
-        .observation, nil, "\(name) installed snapshot \(index), now at revision \(revision)")
+        .observation, nil, .member(host, .snapshotInstalled(index: index, revision: revision)))
     case .slowFsync(let span):
       // server/storage/wal/wal.go
       let limit = Basis.Parameter("warnSyncDuration", "1s")
       return Note(
-        .failure, nil, "\(name): slow fsync took \(span.microseconds / 1000) ms",
+        .failure, nil, .member(host, .slowFsync(span)),
         basis: Basis("WAL.sync", parameters: [limit], absence: lateWrite(host, span)))
     case .lateHeartbeat(let span):
       return Note(
         .failure, nil,
-        "\(name): leader failed to send out heartbeat on time, \(span.microseconds / 1000) ms late; "
-          + "it is overloaded, likely from slow disk",
+        .member(host, .lateHeartbeat(span)),
         basis: Basis("TimeoutDetector.Observe", absence: lateWrite(host, span)))
     case .compacted(let revision):
-      return Note(.observation, nil, "\(name) compacted revision \(revision)")
+      return Note(.observation, nil, .member(host, .compacted(revision: revision)))
     case .requestTimedOut(let error):
       let limit = etcd.members[member].config.requestTimeout
       return Note(
-        .failure, nil, "\(name): \(error.message)",
+        .failure, nil, .member(host, .requestTimedOut(error: error.message)),
         basis: Basis(
           "EtcdServer.Cfg.ReqTimeout", parameters: [Basis.Parameter("ReqTimeout", limit.brief)],
-          absence: Basis.Absence("the word of a majority", from: "etcd", silence: limit)))
+          absence: Basis.Absence("responses from a majority", from: "etcd", silence: limit)))
     case .alarmRaised(let alarm):
       return Note(
-        .failure, nil, "\(name) raised alarm \(alarm.kind.name)", basis: basis(alarm, at: member))
+        .failure, nil, .member(host, .alarmRaised(alarm.kind.name)), basis: basis(alarm, at: member)
+      )
     case .memberAdded(let added):
-      return Note(.leadership, nil, "\(name) sees \(memberName(added.id)) added")
+      return Note(.leadership, nil, .member(host, .memberAdded(memberName(added.id))))
     case .memberPromoted(let id):
-      return Note(.leadership, nil, "\(name) sees \(memberName(id)) promoted")
+      return Note(.leadership, nil, .member(host, .memberPromoted(memberName(id))))
     case .memberRemoved(let id):
-      return Note(.leadership, nil, "\(name) sees \(memberName(id)) removed")
+      return Note(.leadership, nil, .member(host, .memberRemoved(memberName(id))))
     case .fastForwardedElection, .leaseExpired, .readIndexRetried, .watchesLostLeader: return nil
     }
   }
@@ -97,46 +98,55 @@ extension World {
 
   /// What a member misses whose disk takes long.
   private func lateWrite(_ host: String, _ silence: Span) -> Basis.Absence {
-    Basis.Absence("the end of a write", from: Fault.Target.disk(host).text, silence: silence)
+    Basis.Absence("a completed write", from: Fault.Target.disk(host).text, silence: silence)
   }
 
-  private func describe(_ event: RaftEvent, _ name: String) -> Note? {
+  private func describe(_ event: RaftEvent, _ host: String) -> Note? {
     switch event.kind {
     case .becameLeader:
-      return Note(.leadership, nil, "\(name) became leader of term \(event.term)")
+      return Note(.leadership, nil, .member(host, .becameLeader(term: event.term)))
     case .becamePreCandidate(let reason):
       return Note(
-        .leadership, nil, "\(name) asks for pre-votes in term \(event.term): \(words(reason))",
+        .leadership, nil, .member(host, .preVote(term: event.term, trigger(reason))),
         basis: basis(reason, event.term))
     case .becameCandidate(let reason):
       return Note(
-        .leadership, nil, "\(name) campaigns for term \(event.term): \(words(reason))",
+        .leadership, nil, .member(host, .campaign(term: event.term, trigger(reason))),
         basis: basis(reason, event.term))
     case .becameFollower(_, let reason):
       switch reason {
       case .quorumLost:
         return Note(
           .leadership, nil,
-          "\(name) stepped down in term \(event.term): no majority answered for an election timeout",
+          .member(host, .lostQuorum(term: event.term)),
           basis: Basis(
             "checkQuorum", parameters: [electionTimeout],
             absence: Basis.Absence(
-              "answers of a majority", from: "etcd", silence: RaftTiming(spec).election)))
+              "responses from a majority", from: "etcd", silence: RaftTiming(spec).election)))
       case .higherTerm(let from, _):
         return Note(
-          .leadership, nil, "\(name) follows term \(event.term), heard from \(memberName(from))")
+          .leadership, nil, .member(host, .sawHigherTerm(event.term, peer: memberName(from))))
       case .electionLost:
-        return Note(.leadership, nil, "\(name) lost the election of term \(event.term)")
+        return Note(.leadership, nil, .member(host, .lostElection(term: event.term)))
       default: return nil
       }
     case .leaderChanged(let leader):
       return leader == 0
-        ? Note(.leadership, nil, "\(name) has no leader in term \(event.term)")
+        ? Note(.leadership, nil, .member(host, .lostLeader(term: event.term)))
         : Note(
-          .leadership, nil, "\(name) follows \(memberName(leader)) in term \(event.term)")
+          .leadership, nil, .member(host, .follows(leader: memberName(leader), term: event.term)))
     case .transferStarted(let to):
-      return Note(.leadership, nil, "\(name) hands leadership to \(memberName(to))")
+      return Note(.leadership, nil, .member(host, .transfersLeadership(peer: memberName(to))))
     default: return nil
+    }
+  }
+
+  private func trigger(_ reason: RaftEvent.CampaignReason) -> Note.CampaignTrigger {
+    switch reason {
+    case .electionTimeout(let ticks): .timeout(span(ofTicks: ticks))
+    case .requested: .requested
+    case .preVoteWon: .wonPreVote
+    case .transfer(let from): .transfer(leader: memberName(from))
     }
   }
 
@@ -153,8 +163,7 @@ extension World {
     guard case .electionTimeout(let ticks) = reason else { return nil }
     // Whom the members followed last, by what the trace says.
     let followed = trace.newest(1, scanning: 8192) { entry in
-      entry.record.note.kind == .leadership
-        && entry.record.note.message.contains("became leader of")
+      if case .member(_, .becameLeader) = entry.record.note.reason { true } else { false }
     }.first?.record.process
     return Basis(
       "campaign",
@@ -165,15 +174,5 @@ extension World {
         Basis.Absence(
           "heartbeats of the leader", from: self.name(of: $0), silence: span(ofTicks: ticks))
       })
-  }
-
-  private func words(_ reason: RaftEvent.CampaignReason) -> String {
-    switch reason {
-    case .electionTimeout(let ticks):
-      "no leader heard for \(span(ofTicks: ticks).microseconds / 1000) ms"
-    case .requested: "asked to"
-    case .preVoteWon: "a majority would vote for it"
-    case .transfer(let from): "\(memberName(from)) hands over"
-    }
   }
 }

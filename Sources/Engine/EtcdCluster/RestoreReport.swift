@@ -19,12 +19,14 @@ public final class RestoreReport: Sendable {
     /// The newest revision of it before the restore; 0 for one that had been deleted.
     public let revision: Int64
 
-    /// `deployment default/web was created after it (revision 812): gone`
+    /// What the restore did to the object.
     public var text: String {
       switch kind {
-      case .created: "\(object.text) was made after it (revision \(revision)): gone"
-      case .changed: "\(object.text) was changed after it (revision \(revision)): as it was before"
-      case .deleted: "\(object.text) was deleted after it: back again"
+      case .created:
+        "\(object.text) was created after the snapshot (revision \(revision)) and is lost"
+      case .changed:
+        "\(object.text) was changed after the snapshot (revision \(revision)) and is rolled back"
+      case .deleted: "\(object.text) was deleted after the snapshot and is back"
       }
     }
   }

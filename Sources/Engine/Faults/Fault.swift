@@ -153,10 +153,10 @@ extension Fault {
     case (.zone(let name), .cut): "zone \(name) is cut off from the others"
     case (.cloud(let name), _): "instance \(name) is terminated in the cloud"
     case (.process(let host, let name), .stop): "\(name) on \(host) is stopped"
-    case (.process(let host, let name), .terminate): "\(name) on \(host) is asked to end"
+    case (.process(let host, let name), .terminate): "\(name) on \(host) is sent SIGTERM"
     case (.process(let host, let name), .pause): "\(name) on \(host) is paused"
     case (.process(let host, let name), .overload(let span)):
-      "\(name) on \(host) is overloaded: \(span.text) a request"
+      "\(name) on \(host) is overloaded: \(span.text) per request"
     case (.container(let pod, let name), .crash(let code)):
       "\(Self.container(name, of: pod)) crashes with exit code \(code)"
     case (.container(let pod, let name), .oomKill):
@@ -172,10 +172,10 @@ extension Fault {
     case (_, .full): "\(place) is full"
     case (.link, .flap(let up, let down)):
       "\(place) flaps: \(up.text) up, \(down.text) down"
-    case (.disk(let name), .unsynced): "what the disk of \(name) had not synced is lost"
-    case (.disk(let name), .lost): "the disk of \(name) is lost, an empty one is put in"
-    case (.disk(let name), .corruptLog): "bits rot in the write-ahead log of \(name)"
-    case (.disk(let name), .corruptValue): "bits rot in a value on the disk of \(name)"
+    case (.disk(let name), .unsynced): "the disk of \(name) loses its unsynced writes"
+    case (.disk(let name), .lost): "the disk of \(name) is replaced with an empty one"
+    case (.disk(let name), .corruptLog): "the write-ahead log of \(name) is corrupted"
+    case (.disk(let name), .corruptValue): "a value on the disk of \(name) is corrupted"
     case (_, .offset(let span)):
       "\(place) is \(Self.size(span)) \(span < .zero ? "behind" : "ahead")"
     case (_, .jump(let span)):

@@ -161,7 +161,7 @@ extension World {
     guard processes[id].role == .apiServer else {
       throw FaultProblem(message: "only a kube-apiserver can be overloaded")
     }
-    guard cost > .zero else { throw FaultProblem(message: "an overload is a time above 0") }
+    guard cost > .zero else { throw FaultProblem(message: "an overload needs a duration above 0") }
     faultState.serverLoads[id] = ServerLoad(cost: cost)
   }
 
@@ -192,7 +192,7 @@ extension World {
     }
     guard let host = host(named: object.spec.nodeName),
       let runtime = process(.containerRuntime, on: host.id)
-    else { throw FaultProblem(message: "pod \(pod.text) is on no node") }
+    else { throw FaultProblem(message: "pod \(pod.text) is not scheduled") }
     guard host.isPowered, runtime.isAlive else {
       throw FaultProblem(
         message: host.isPowered

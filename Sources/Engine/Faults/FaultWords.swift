@@ -23,7 +23,7 @@ extension Fault {
       throw FaultProblem(message: "expected a target such as node/worker-2")
     }
     guard let target = Target(first) else {
-      throw FaultProblem(message: "\"\(first)\" is no target; \(Target.forms)")
+      throw FaultProblem(message: "\"\(first)\" is not a target; \(Target.forms)")
     }
     self.init(target)
     if words.count > 1 { effect = try Effect(words: Array(words.dropFirst())) }
@@ -141,7 +141,8 @@ extension Fault.Effect {
     case "probes": self = .probes(try ProbeFaults(names: figure ?? ""))
     default:
       throw FaultProblem(
-        message: "\"\(name)\" is no effect; there are \(Self.names.joined(separator: ", "))")
+        message:
+          "\"\(name)\" is not an effect; expected one of \(Self.names.joined(separator: ", "))")
     }
   }
 }
@@ -160,7 +161,8 @@ extension ProbeFaults {
     self = []
     for word in names.split(separator: ",") where word != "none" {
       guard let found = Self.all.first(where: { $0.name == word }) else {
-        throw FaultProblem(message: "\"\(word)\" is no probe: liveness, readiness, startup or none")
+        throw FaultProblem(
+          message: "\"\(word)\" is not a probe: expected liveness, readiness, startup or none")
       }
       insert(found.fault)
     }

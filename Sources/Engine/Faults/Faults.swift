@@ -12,7 +12,7 @@ extension World {
     case .healAll: while let fault = activeFaults.last { try heal(fault.target) }
     case .kill(let host, let name):
       let process = try process(name, on: host)
-      let note = Note(.input, nil, "\(name) on \(host) is killed")
+      let note = Note(.input, nil, .process(name, host: host, .killed))
       kill(process, cause: record(note, by: nil, cause: .none))
     case .etcdOpen(let member): return try openEtcd(member)
     case .etcdRequest(let client, let request): return try requestEtcd(client, request)
@@ -37,7 +37,7 @@ extension World {
     let cause =
       request.isMutating
       ? record(
-        Note(.input, ObjectReference(request.kind, request.key), "kubectl: \(words)"), by: nil,
+        Note(.input, ObjectReference(request.kind, request.key), .requestSent(words)), by: nil,
         cause: .none)
       : TraceID.none
     sendToServer(processes.user, .apiRequest(0, id, request), cause: cause)
@@ -86,7 +86,10 @@ extension World {
       }
     case .container(let pod, let name): _ = try runtime(of: pod, container: name)
     }
-    let cause = record(Note(.input, subject(of: fault), fault.text), by: nil, cause: .none)
+    let cause = record(
+      Note(
+        .input, subject(of: fault),
+        .faultInjected(target: fault.target.text, description: fault.text)), by: nil, cause: .none)
     switch (fault.target, fault.effect) {
     case (.host(let name), .powerOff): powerOff(try hostID(name), cause: cause)
     case (.host(let name), .cut):
@@ -132,10 +135,10 @@ extension World {
       etcd.disks[try disk(name)].corrupt((log.startIndex + log.endIndex) / 2)
     case (.disk(let name), .corruptValue):
       guard let key = etcd.members[try disk(name)].corruptValue() else {
-        throw FaultProblem(message: "etcd on \(name) does not run, or holds no key")
+        throw FaultProblem(message: "etcd on \(name) is not running or has no keys")
       }
       _ = record(
-        Note(.observation, nil, "on \(name) alone, \(key) is not what was written"), by: nil,
+        Note(.observation, nil, .valueCorrupted(path: "\(key)", host: name)), by: nil,
         cause: cause)
     case (.clock(let name), .offset(let span)):
       hosts[try hostID(name)].clock.setOffset(span)
@@ -147,7 +150,7 @@ extension World {
       hosts[id].clock.setOffset(hosts[id].clock.offset + span)
       return list(Fault(fault.target, .offset(hosts[id].clock.offset)))
     default:
-      throw FaultProblem(message: "\(fault.target.text) can't suffer that")
+      throw FaultProblem(message: "\(fault.target.text) does not support that fault")
     }
     if !fault.isMomentary { list(fault) }
   }
@@ -186,7 +189,7 @@ extension World {
     case .delay(let span): state.delay = span
     case .loss(let percent):
       guard (0...100).contains(percent) else {
-        throw FaultProblem(message: "a loss is 0 to 100 percent")
+        throw FaultProblem(message: "packet loss must be 0 to 100 percent")
       }
       state.lossPercent = UInt64(percent)
     default: throw FaultProblem(message: "a link can be cut, delayed or lossy")
@@ -203,7 +206,7 @@ extension World {
   }
 
   private mutating func heal(_ target: Fault.Target) throws(FaultProblem) {
-    let cause = record(Note(.input, nil, "\(target.text) is healed"), by: nil, cause: .none)
+    let cause = record(Note(.input, nil, .faultHealed(target: target.text)), by: nil, cause: .none)
     faultState.active.removeAll { $0.target == target }
     switch target {
     case .host(let name):

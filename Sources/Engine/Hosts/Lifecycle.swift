@@ -17,7 +17,7 @@ extension World {
     let isNode = hosts[host].role == .master || hosts[host].role == .worker
     let cause =
       isNode || hosts[host].role == .etcd
-      ? record(Note(.lifecycle, nil, "\(hosts[host].name) is powered on"), by: nil, cause: cause)
+      ? record(Note(.lifecycle, nil, .poweredOn(host: hosts[host].name)), by: nil, cause: cause)
       : cause
     cloud.setState(hosts[host].name, .running)
     var at = now
@@ -117,7 +117,8 @@ extension World {
   mutating func exit(_ id: ProcessID, code: Int, reason: String, cause: TraceID) {
     let host = hosts[processes[id].host].name
     let note = Note(
-      .lifecycle, nil, "\(processes[id].role.name) on \(host) exits with code \(code): \(reason)")
+      .lifecycle, nil,
+      .process(processes[id].role.name, host: host, .exited(code: Int(code), error: reason)))
     kill(id, cause: record(note, by: id, cause: cause))
   }
 
@@ -134,7 +135,8 @@ extension World {
     if process.role != .user && process.role != .cloud && process.role != .loadBalancer {
       let host = hosts[process.host].name
       cause = record(
-        Note(.lifecycle, nil, "\(process.role.name) on \(host) started"), by: id, cause: cause)
+        Note(.lifecycle, nil, .process(process.role.name, host: host, .started)), by: id,
+        cause: cause)
     }
     processes[id].startedBy = cause
     let host = process.host
@@ -258,8 +260,7 @@ extension World {
       Note(
         .observation, nil,
         backend.isUp
-          ? "load balancer: kube-apiserver on \(name) is up"
-          : "load balancer: kube-apiserver on \(name) is down after \(LoadBalancer.fall) failed checks",
+          ? .backendUp(host: name) : .backendDown(host: name, failedChecks: LoadBalancer.fall),
         basis: checkBasis(backend, name)),
       by: process(.loadBalancer, on: 0)?.id, cause: cause == .none ? since : cause)
     if !backend.isUp { closeConnections(throughBalancerTo: backend.server) }

@@ -33,7 +33,7 @@ extension World {
     case .apiCancel(_, let request):
       addressed = .apiCancel(id, request)
       monitor.watchEnded(id, request)
-    default: preconditionFailure("not a client's parcel")
+    default: preconditionFailure("not a client message")
     }
     transmit(id, toServer: true, Message(addressed, at: now), extra: handshake, cause: cause)
   }

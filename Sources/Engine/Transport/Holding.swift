@@ -18,7 +18,7 @@ extension World {
   mutating func deliver(_ id: DeliveryID) throws(FaultProblem) {
     if let at = faultState.heldMessages.firstIndex(where: { $0.id == id }) {
       let held = faultState.heldMessages.remove(at: at)
-      note("is let go", held.delivery)
+      note(.released, held.delivery)
       return wheel.schedule(held.delivery, at: now)
     }
     if let connection = stalledConnection(id) {
@@ -28,7 +28,7 @@ extension World {
       return
     }
     let delivery = try queuedMessage(id)
-    note("is delivered at once", delivery)
+    note(.delivered, delivery)
     guard let stream = stream(of: delivery) else {
       _ = wheel.remove(at: id.due, order: id.order)
       return wheel.schedule(delivery, at: now)
@@ -42,7 +42,7 @@ extension World {
     let delivery = try queuedMessage(id)
     switch stream(of: delivery) {
     case .client(let connection, let isToServer):
-      note("is held back", delivery)
+      note(.held, delivery)
       let waiting = take(from: .client(connection, isToServer: isToServer), where: { $0 >= id })
       fallSilent(connection)
       api.connections[Int(connection)]?.isStalled = true
@@ -60,7 +60,7 @@ extension World {
       guard canBeLost(delivery) || isLocalCall(delivery) else {
         throw FaultProblem(message: "only messages between processes can be held")
       }
-      note("is held back", delivery)
+      note(.held, delivery)
       _ = wheel.remove(at: id.due, order: id.order)
       faultState.heldMessages.append(HeldMessage(id: id, delivery: delivery))
     }
@@ -71,7 +71,7 @@ extension World {
       guard canBeLost(faultState.heldMessages[at].delivery) else {
         throw FaultProblem(message: "a call within a host can't get lost")
       }
-      note("is lost", faultState.heldMessages.remove(at: at).delivery)
+      note(.dropped, faultState.heldMessages.remove(at: at).delivery)
       return
     }
     if let connection = stalledConnection(id) {
@@ -80,11 +80,11 @@ extension World {
     let delivery = try queuedMessage(id)
     switch stream(of: delivery) {
     case .client(let connection, let isToServer):
-      note("is lost: its connection is reset", delivery)
+      note(.connectionReset, delivery)
       _ = take(from: .client(connection, isToServer: isToServer), where: { $0 >= id })
       reset(connection, reason: "read: connection reset by peer")
     case .etcd(let server, _):
-      note("is lost: its connection is dead", delivery)
+      note(.connectionReset, delivery)
       _ = take(from: .etcd(server: server, isToServer: true), where: { $0 >= id })
       _ = take(from: .etcd(server: server, isToServer: false), where: { $0 >= id })
       loseEtcd(server)
@@ -92,7 +92,7 @@ extension World {
       guard canBeLost(delivery) else {
         throw FaultProblem(message: "a call within a host can't get lost")
       }
-      note("is lost", delivery)
+      note(.dropped, delivery)
       _ = wheel.remove(at: id.due, order: id.order)
     }
   }
@@ -142,9 +142,10 @@ extension World {
   private func queuedMessage(_ id: DeliveryID) throws(FaultProblem) -> Delivery {
     guard let delivery = wheel.payload(at: id.due, order: id.order),
       ProcessID(delivery.target) == id.process
-    else { throw FaultProblem(message: "that message is not under way any more") }
+    else { throw FaultProblem(message: "that message is no longer in flight") }
     guard case .message = delivery.payload else {
-      throw FaultProblem(message: "a timer can't be held, dropped or hastened, only messages can")
+      throw FaultProblem(
+        message: "only messages can be held, dropped or delivered early, not timers")
     }
     return delivery
   }
@@ -164,14 +165,15 @@ extension World {
   }
 
   /// The input's record, caused by nobody in the world; the message's own cause is told in words.
-  private mutating func note(_ action: String, _ delivery: Delivery) {
+  private mutating func note(_ action: Note.Interception, _ delivery: Delivery) {
     guard case .message(let message) = delivery.payload else { return }
     let target = ProcessID(delivery.target)
     let view = view(of: message, to: target)
     _ = record(
       Note(
         .input, view.subject,
-        "message to \(name(of: target)) \(action): \(view.words)"), by: nil, cause: .none)
+        .messageIntercepted(action, recipient: name(of: target), message: view.words)), by: nil,
+      cause: .none)
     faultState.hasHeldMessages = true
   }
 }

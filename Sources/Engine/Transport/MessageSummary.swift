@@ -31,11 +31,11 @@ extension World {
       return view
     case .apiCancel(let connection, _):
       return MessageSummary(
-        topic: .api, words: "closes a watch or gives up a request",
+        topic: .api, words: "closes a watch or cancels a request",
         from: api.connections[Int(connection)]?.client)
     case .turnedAway(let connection, _, let request):
       var view = words(request)
-      view.words = "answers 429, as its turn does not come: " + view.words
+      view.words = "rejects with 429 (overloaded): " + view.words
       view.from = api.connections[Int(connection)]?.client
       return view
     case .watchEvents(let connection, _, let events):
@@ -44,7 +44,7 @@ extension World {
       return view
     case .watchClosed(let connection, _, let status):
       return MessageSummary(
-        topic: .watch, words: status.map { "watch ends: \($0.message)" } ?? "watch ends in order",
+        topic: .watch, words: status.map { "watch ends: \($0.message)" } ?? "watch ends normally",
         from: api.connections[Int(connection)]?.server)
     case .connectionClosed:
       return MessageSummary(topic: .connection, words: "a client's connection closed")
@@ -70,15 +70,15 @@ extension World {
       return view
     case .etcdClientEvent(_, _, let event, _):
       let name = "\(event)".prefix { $0 != "(" }
-      return MessageSummary(topic: .etcd, words: "etcd to a client outside: \(name)")
+      return MessageSummary(topic: .etcd, words: "etcd to an external client: \(name)")
     case .etcdClientPing:
       return MessageSummary(
-        topic: .connection, words: "keep-alive of a client outside", isRoutine: true)
+        topic: .connection, words: "keep-alive from an external client", isRoutine: true)
     case .etcdDisconnected:
       return MessageSummary(topic: .connection, words: "connection to etcd lost")
     case .etcdClientGone:
       return MessageSummary(topic: .connection, words: "a client's connection closed")
-    case .diskFailed: return MessageSummary(topic: .disk, words: "no room for the database")
+    case .diskFailed: return MessageSummary(topic: .disk, words: "no disk space for the database")
     case .cri(let request):
       return MessageSummary(
         topic: .runtime, words: "\(request.name)",
@@ -90,7 +90,7 @@ extension World {
     case .runtimeGone:
       return MessageSummary(topic: .connection, words: "connection to the container runtime lost")
     case .runtimeSilent:
-      return MessageSummary(topic: .runtime, words: "the container runtime answers no more")
+      return MessageSummary(topic: .runtime, words: "the container runtime stops responding")
     case .cloud(let from, let request):
       return MessageSummary(
         topic: .cloud, words: "asks the cloud: \(request.operation.words)", from: from)
@@ -174,11 +174,11 @@ extension World {
     case .ping, .pong:
       return MessageSummary(topic: .heartbeat, words: "stream ping", isRoutine: true, from: from)
     case .removed:
-      return MessageSummary(topic: .raft, words: "refusal of a removed member", from: from)
+      return MessageSummary(topic: .raft, words: "rejects a removed member", from: from)
     case .leaseRenew, .leaseAnswer, .leaseTimeToLive, .leaseNotLeader:
       return MessageSummary(topic: .lease, words: "lease keep-alive", isRoutine: true, from: from)
     case .hash, .hashAnswer:
-      return MessageSummary(topic: .etcd, words: "comparison of hashes", from: from)
+      return MessageSummary(topic: .etcd, words: "hash check", from: from)
     case .promote: return MessageSummary(topic: .raft, words: "promotion of a learner", from: from)
     }
   }
@@ -237,7 +237,7 @@ extension World {
         let name = "\(response)".prefix { $0 != "(" }
         return MessageSummary(topic: .etcd, words: "answer: \(name)")
       }
-    default: return MessageSummary(topic: .etcd, words: "an answer of etcd")
+    default: return MessageSummary(topic: .etcd, words: "a response from etcd")
     }
   }
 
@@ -249,7 +249,7 @@ extension World {
     case .event(.exited(_, let exit)):
       return "container exited with code \(exit.exitCode) (\(exit.reason))"
     case .event(.sandboxStopped): return "sandbox stopped"
-    case .event(.probesChanged): return "probes answer otherwise from now on"
+    case .event(.probesChanged): return "probe results have changed"
     }
   }
 }
@@ -264,7 +264,7 @@ extension CloudRequest.Operation {
     switch self {
     case .instance(_, let node): "instance of \(node)"
     case .ensureLoadBalancer(let service, _, _, _): "load balancer of \(service.text)"
-    case .deleteLoadBalancer(let service, _): "no load balancer of \(service.text)"
+    case .deleteLoadBalancer(let service, _): "delete the load balancer of \(service.text)"
     case .ensureRoute(let node, let cidr): "route \(cidr) to \(node)"
     }
   }

@@ -63,12 +63,11 @@ package struct UserClient: Sendable {
         parameters: [Basis.Parameter("slow from", Self.slow.brief)],
         absence: latency < Self.slow
           ? nil : Basis.Absence("an answer", from: "kube-apiserver", silence: latency))
-      effects.note(
-        Note(
-          isRefused ? .failure : .observation, asked.subject,
-          refusal.flatMap {
-            isRefused ? "kubectl: \(asked.words) was answered \($0.code): \($0.message)" : nil
-          } ?? "kubectl: \(asked.words) took \(latency.secondsText)", basis: basis))
+      var reason: Note.Reason = .requestSlow(asked.words, latency: latency)
+      if let refusal, isRefused {
+        reason = .requestRefused(asked.words, code: Int(refusal.code), message: refusal.message)
+      }
+      effects.note(Note(isRefused ? .failure : .observation, asked.subject, reason, basis: basis))
     case .watch(let id, let events):
       watches.modify(id) { $0.add(events) }
     case .watchClosed(let id, let status): end(id, status)
@@ -78,7 +77,7 @@ package struct UserClient: Sendable {
         guard let asked = open.removeValue(forKey: id) else { continue }
         effects.note(
           Note(
-            .failure, asked.subject, "kubectl: \(asked.words) got no answer: \(reason)",
+            .failure, asked.subject, .requestUnanswered(asked.words, error: reason),
             basis: Basis(
               "request", inputs: [Basis.Input("latency", (now - asked.at).secondsText, .clock)],
               absence: Basis.Absence(

@@ -48,7 +48,8 @@ extension ClusterSpec.ComponentFlag {
     (
       "etcd",
       [
-        ("heartbeat-interval", .milliseconds), ("election-timeout", .milliseconds),
+        ("heartbeat-interval", .milliseconds), ("pre-vote", .truth),
+        ("election-timeout", .milliseconds),
         ("snapshot-count", .count),
         ("snapshot-catchup-entries", .count), ("corrupt-check-time", .duration),
         ("experimental-corrupt-check-time", .duration),

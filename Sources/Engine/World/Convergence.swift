@@ -37,7 +37,7 @@ extension World {
     }
     for lease in ["kube-controller-manager", "kube-scheduler"]
     where object(.lease, ObjectKey(namespace: "kube-system", name: lease)) == nil {
-      miss("nobody leads as \(lease)")
+      miss("\(lease) has no leader")
     }
     for deployment in objects(.deployment).compactMap(\.deployment) {
       let wanted = deployment.spec.replicas ?? 1

@@ -25,6 +25,7 @@ extension World {
       initialCluster: launch.initialCluster,
       seed: spec.seed &* 31 &+ UInt64(index) << 32 &+ UInt64(incarnation))
     config.joinsExisting = launch.joinsExisting
+    config.preVote = spec.flag("etcd", "pre-vote") != "false"
     config.peerURLs = [EtcdLaunch.peerURL(name)]
     config.clientURLs = [EtcdLaunch.clientURL(name)]
     let timing = RaftTiming(spec)

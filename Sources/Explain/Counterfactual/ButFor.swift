@@ -25,7 +25,7 @@ public struct ButFor: Sendable {
   public internal(set) var outcome: String?
 
   private var them: String {
-    recordedInputs.count == 1 ? recordedInputs[0].noun : "the \(recordedInputs.count) of them"
+    recordedInputs.count == 1 ? recordedInputs[0].noun : "these \(recordedInputs.count) actions"
   }
 
   /// `Yes: without the power loss worker-2 would be Ready`.
@@ -33,7 +33,7 @@ public struct ButFor: Sendable {
     switch verdict {
     case .yes: "Yes: without \(them) \(outcome ?? "it would be \(without ?? "none")")"
     case .no: "No: without \(them) it would be the same"
-    case .inconclusive(let why): "That can't be told: \(why)"
+    case .inconclusive(let why): "Inconclusive: \(why)"
     }
   }
 }
@@ -79,7 +79,7 @@ extension Timeline {
     else { return answer(.inconclusive("the timeline begins after it")) }
     let cost = world.events - min(world.events, start.world.events)
     guard cost <= budget else {
-      return answer(.inconclusive("\(cost) deliveries back, more than \(budget)"))
+      return answer(.inconclusive("the replay needs \(cost) events and the limit is \(budget)"))
     }
     var spared = run(from: start, leavingOut: recordedInputs, salt: nil)
     let without = value(spared)
@@ -94,7 +94,8 @@ extension Timeline {
       let comesAnyway = spared.advance(
         to: limit, every: .milliseconds(100), until: { value($0) == actual })
       if !comesLate || comesAnyway {
-        return answer(.inconclusive("other network delays alone can make it so"), without)
+        return answer(
+          .inconclusive("different network delays alone can change the outcome"), without)
       }
     }
     return answer(.yes, without)
@@ -119,7 +120,7 @@ extension Timeline {
       }
     case .object(let object):
       return butFor(records) { world in
-        world.object(object.kind, object.key) == nil ? nil : "there"
+        world.object(object.kind, object.key) == nil ? nil : "exists"
       }
     case .leader(let component): return butFor(records) { $0.leaders(of: component).first }
     case .process(let id):
@@ -129,7 +130,7 @@ extension Timeline {
         let backend = world.loadBalancer.backends.first {
           world.hosts[world.processes[$0.server].host].name == host
         }
-        return backend.map { $0.isUp ? "in turn" : "skipped" }
+        return backend.map { $0.isUp ? "in rotation" : "skipped" }
       }
     case .copies(let object):
       return butFor(records) { world in
@@ -173,11 +174,11 @@ extension WhySubject {
   fileprivate func outcome(_ value: String?, in world: World) -> String? {
     switch self {
     case .field(let object, let path): Self.outcome(value, of: path, object)
-    case .object(let object): "\(object.text) would \(value == nil ? "not " : "")be there"
+    case .object(let object): "\(object.text) would \(value == nil ? "not " : "")exist"
     case .leader(let component): "\(value ?? "no \(component)") would lead"
     case .process(let id): value.map { "\(world.name(of: id)) would be \($0)" }
     case .backend(let host): value.map { "kube-apiserver on \(host) would be \($0)" }
-    case .copies(let pod): value.map { "there would be \($0)" } ?? "\(pod.text) would not be there"
+    case .copies(let pod): value.map { "there would be \($0)" } ?? "\(pod.text) would not exist"
     case .request, .restore, .revision, .record: nil
     }
   }
@@ -189,7 +190,7 @@ extension WhySubject {
     switch (path, value) {
     case ("status.conditions[Ready].status", "True"?): return "\(name) would be Ready"
     case ("status.conditions[Ready].status", "False"?): return "\(name) would not be Ready"
-    case ("metadata.deletionTimestamp", nil): return "nobody would have deleted \(name)"
+    case ("metadata.deletionTimestamp", nil): return "\(name) would not have been deleted"
     default: return "\(path) of \(object.text) would be \(value ?? "none")"
     }
   }
@@ -200,10 +201,10 @@ extension RecordedInput {
   fileprivate var noun: String {
     switch input {
     case .fail(let fault): fault.noun
-    case .kill(_, let process): "the kill of \(process)"
+    case .kill(_, let process): "killing \(process)"
     case .heal, .healAll: "the repair"
     case .request: "the request"
-    default: "what was done"
+    default: "that action"
     }
   }
 }
@@ -216,10 +217,10 @@ extension Fault {
     case (_, .shutdown): "the shutdown"
     case (_, .cut): "the cut"
     case (_, .delay): "the delay"
-    case (_, .loss): "the loss of packets"
+    case (_, .loss): "the packet loss"
     case (_, .flap): "the flapping"
-    case (.process(_, let name), .stop), (.process(_, let name), .terminate): "the stop of \(name)"
-    case (.process(_, let name), .pause): "the pause of \(name)"
+    case (.process(_, let name), .stop), (.process(_, let name), .terminate): "stopping \(name)"
+    case (.process(_, let name), .pause): "pausing \(name)"
     case (_, .slow): "the slow disk"
     case (_, .full): "the full disk"
     case (_, .lost): "the loss of the disk"

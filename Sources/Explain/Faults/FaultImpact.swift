@@ -12,6 +12,11 @@ public struct FaultImpact: Sendable {
   public let recordedInput: RecordedInput?
   /// What it does now, read off the present state; empty where the fault's own words say it all.
   public let effect: String
+
+  /// The fault and its effect in one sentence.
+  public var summary: String { "A fault is active: \(fault.text)." }
+  /// What to do about it, in one sentence.
+  public var advice: String { (fault.remedy ?? "Rewind to undo it").asSentence }
 }
 
 extension World {
@@ -50,19 +55,19 @@ extension World {
     case (.disk(let name), .slow(let delay)) where etcdLeads(name):
       // Raft's messages go out before the log is synced, but the next ones wait for that
       // (server/etcdserver/raft.go).
-      return "it leads: each of etcd's writes waits for its disk, \(delay.brief) or more"
+      return "it is the leader, so every etcd write waits for its disk, \(delay.brief) or more"
     case (.disk(let name), .slow): return writes(without: name, "are acknowledged late")
     case (.disk(let name), .full):
       let runs = host(named: name).flatMap { process(.etcd, on: $0.id) }?.isRunning ?? false
-      return "its etcd \(runs ? "ends at its next write" : "can't run"); "
+      return "its etcd \(runs ? "exits on its next write" : "can't run"); "
         + writes(without: name, "are not acknowledged")
     case (.host, .powerOff), (.host, .shutdown), (.cloud, _), (.zone, .powerOff):
       return "nothing runs there"
-    case (.host, .cut): return "what runs there runs on, and neither hears nor is heard"
-    case (.zone, .cut): return "its machines reach one another, and nobody else"
-    case (.process, .stop), (.process, .terminate): return "nobody starts it until it is healed"
+    case (.host, .cut): return "its processes keep running but cannot send or receive"
+    case (.zone, .cut): return "its machines can reach only each other"
+    case (.process, .stop), (.process, .terminate): return "it stays down until it is healed"
     case (.process, .pause): return "it does nothing, and its connections stay open"
-    case (.process, .overload): return "requests wait for one another there"
+    case (.process, .overload): return "requests are queuing"
     default: return ""
     }
   }
@@ -77,8 +82,8 @@ extension World {
   private func writes(without name: String, _ late: String) -> String {
     let others = healthyMembers(without: hostsOfBadDisks + [name])
     return others > etcdVoters / 2
-      ? "etcd's writes go on: the other \(others) of \(etcdVoters) members are a majority"
-      : "etcd's writes \(late): without it \(others) of \(etcdVoters) members are no majority"
+      ? "etcd writes continue: the other \(others) of \(etcdVoters) members are a majority"
+      : "etcd writes \(late): without it \(others) of \(etcdVoters) members are not a majority"
   }
 }
 

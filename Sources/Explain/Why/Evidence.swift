@@ -28,10 +28,11 @@ struct Evidence {
       let note = entry.record.note
       if note.kind == .write, note.revision > 0 {
         found.append((note.revision, entry.id))
-      } else if note.kind == .decision, let rule = note.basis?.rule,
-        rule == "manageReplicas" || rule == "rollout"
-      {
-        told.append((entry.cause, entry.id))
+      } else if case .controller(_, let action) = note.reason {
+        switch action {
+        case .createdReplica, .deletesReplica, .scaled: told.append((entry.cause, entry.id))
+        default: break
+        }
       }
       return false
     }

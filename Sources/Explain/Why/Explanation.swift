@@ -86,6 +86,10 @@ public struct Explanation: Sendable {
   public let steps: [Step]
   /// Why the chain ends before a root, where it does.
   public let gap: String?
+  /// The answer in one sentence.
+  public internal(set) var summary: String = ""
+  /// What to do about it, in one sentence.
+  public internal(set) var advice: String = "No action is needed."
 
   /// The inputs and starts the chain leads to.
   public var roots: [TraceID] { steps.filter(\.isRoot).map(\.record) }
@@ -147,7 +151,7 @@ extension Basis {
     }
     for option in alternatives {
       lines.append(
-        "\(option.isChosen ? "chosen" : "instead"): \(option.option) \(option.by): \(option.reason)"
+        "\(option.isChosen ? "chosen" : "rejected"): \(option.option) \(option.by): \(option.reason)"
       )
     }
     if let absence {

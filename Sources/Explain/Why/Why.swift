@@ -29,7 +29,7 @@ struct Inquiry {
 
   init(_ evidence: Evidence) { self.evidence = evidence }
 
-  func answer(_ subject: WhySubject) -> Explanation {
+  func chain(for subject: WhySubject) -> Explanation {
     switch subject {
     case .field(let object, let path):
       let value =
@@ -37,14 +37,16 @@ struct Inquiry {
       let question = "why \(object.text) \(path) = \(value ?? "none")?"
       return explain(evidence.lastWriter(object, path), question)
     case .object(let object):
-      return explain(evidence.lastWriter(object, nil), "why is \(object.text) as it is?")
+      return explain(evidence.lastWriter(object, nil), "why is \(object.text) in this state?")
     case .revision(let revision):
       return explain(evidence.write(revision), "why revision \(revision)?")
     case .record(let id):
       let words = evidence[id]?.record.note.message ?? "record \(id.rawValue)"
       return explain(evidence[id], "why: \(words)?")
     case .process(let id):
-      guard world.processes.indices.contains(id) else { return nothing("why no such process?") }
+      guard world.processes.indices.contains(id) else {
+        return nothing("why is the process down?", "there is no such process")
+      }
       let process = world.processes[id]
       let name = world.name(of: id)
       let isUp = process.state == .running
@@ -56,11 +58,16 @@ struct Inquiry {
       return explain(
         isUp ? start : evidence[process.endedBy], "why is \(name) \(isUp ? "up" : "down")?")
     case .leader(let component):
-      return explain(leadership(of: component), "why does this \(component) lead?")
+      return explain(leadership(of: component), "why is this \(component) the leader?")
     case .backend(let host): return backend(host)
     case .request:
       return explain(
-        newest { $0.record.note.basis?.rule == "request" },
+        newest { entry in
+          switch entry.record.note.reason {
+          case .requestRefused, .requestSlow, .requestUnanswered: true
+          default: false
+          }
+        },
         "why was the last request slow, or refused?")
     case .copies(let pod): return copies(of: pod)
     case .restore: return restore()
@@ -72,7 +79,7 @@ struct Inquiry {
     return world.trace.newest(1, scanning: .max) { entry in
       guard entry.record.note.kind == .leadership, let id = entry.record.process,
         world.processes[id].role.name == component,
-        entry.record.note.message.contains("became leader")
+        entry.record.note.isElectionWin
       else { return false }
       return leader.map { world.hosts[world.processes[id].host].name == $0 } ?? true
     }.first
@@ -116,14 +123,14 @@ struct Inquiry {
         }
         if steps.last?.isRoot == true { break }
         if isOnlyNoticed(entry) {
-          gap = "nothing that was done is known to have kept \(absence.what) away"
+          gap = "no known fault prevented \(absence.what)"
           break
         }
       }
       guard let cause = change == nil ? self.cause(of: entry) : change?.cause else {
         gap =
           entry.cause == .none
-          ? "its record names no cause" : "the trace does not reach further back"
+          ? "no earlier cause is recorded" : "the trace does not reach further back"
         break
       }
       here = cause
@@ -147,7 +154,7 @@ struct Inquiry {
     if note.kind == .leadership, let id = entry.record.process, world.processes[id].role == .etcd {
       let before = evidence.newest(before: entry.id) {
         $0.record.process == id
-          && ($0.record.note.kind == .leadership || $0.record.note.message.hasSuffix("started"))
+          && ($0.record.note.kind == .leadership || $0.record.note.isProcessStart)
       }
       if let before { return before }
     }
@@ -165,7 +172,7 @@ struct Inquiry {
     guard entry.cause == .none, let id = entry.record.process else { return nil }
     return evidence.newest(before: entry.id) {
       $0.record.process == id && $0.record.note.kind == .lifecycle
-        && $0.record.note.message.hasSuffix("started")
+        && $0.record.note.isProcessStart
     }
   }
 
@@ -180,7 +187,7 @@ struct Inquiry {
       steps.append(
         Explanation.Step(
           record: last.id, at: last.at, who: who(last),
-          words: "the last that came: \(words(of: last))", edge: .read, role: .context,
+          words: "last heartbeat: \(words(of: last))", edge: .read, role: .context,
           basis: nil, recordedInput: nil, isRoot: false))
     }
     if case .disk(let host)? = Fault.Target(absence.from) {
@@ -211,11 +218,11 @@ struct Inquiry {
     guard !world.strikes(recorded, process), let server = path.first,
       path.contains(where: { world.strikes(recorded, $0) })
     else { return nil }
-    let only = "the only API server that \(world.name(of: process.id)) asks"
+    let only = "the only API server that \(world.name(of: process.id)) uses"
     let isStruck = world.strikes(recorded, server)
     return Explanation.Step(
       record: recorded.record, at: recorded.at, who: world.name(of: server.id),
-      words: isStruck ? only : only + ", and it asks only the etcd member beside it",
+      words: isStruck ? only : only + ", and it uses only its local etcd member",
       edge: .read, role: .context, basis: nil, recordedInput: nil, isRoot: false)
   }
 
@@ -254,15 +261,12 @@ struct Inquiry {
 
   /// What one wants to hear of for itself: a victory, the start of a container.
   private func isTurn(_ entry: Trace.Entry) -> Bool {
-    let note = entry.record.note
-    return isVictory(entry)
-      || note.kind == .lifecycle && note.subject?.kind == .pod && note.message.hasSuffix(" started")
+    if case .containerStarted = entry.record.note.reason { true } else { isVictory(entry) }
   }
 
   /// Whether a member of etcd won an election.
   private func isVictory(_ entry: Trace.Entry) -> Bool {
-    entry.record.note.kind == .leadership
-      && entry.record.note.message.contains(" became leader of term ")
+    if case .member(_, .becameLeader) = entry.record.note.reason { true } else { false }
   }
 
   /// What comes from outside, and the first start of a machine.
@@ -281,22 +285,12 @@ struct Inquiry {
     return .message
   }
 
-  /// What a record says, without saying again who: that is told before it.
-  private func words(_ message: String, without actor: String) -> String {
-    message.hasPrefix(actor + " ") ? String(message.dropFirst(actor.count + 1)) : message
-  }
-
   func words(of entry: Trace.Entry) -> String {
     let note = entry.record.note
-    let message = note.message
-    guard note.kind == .write else {
-      let actor = who(entry).split(separator: "@").first.map(String.init) ?? ""
-      return words(message, without: actor)
-        + (isVictory(entry) ? ": a majority voted for it" : "")
-    }
-    let parts = message.split(separator: " ", omittingEmptySubsequences: false)
-    return parts.count > 2 && parts[parts.count - 2] == "for"
-      ? parts.dropLast(2).joined(separator: " ") : message
+    if note.kind == .write { return "\(note.summary) at revision \(note.revision)" }
+    // Without an author, the text has to name the actor.
+    if entry.record.process == nil { return note.message }
+    return note.summary + (isVictory(entry) ? ": a majority voted for it" : "")
   }
 
   // MARK: Who
@@ -306,19 +300,17 @@ struct Inquiry {
     let note = entry.record.note
     if note.kind == .write { return requester(entry) }
     guard let id = entry.record.process else {
-      return note.kind == .lifecycle ? "the machines" : "you"
+      return note.kind == .lifecycle ? "cluster" : "you"
     }
     let process = world.name(of: id)
-    // A controller says its own name first.
-    if let word = note.message.split(separator: " ").first, word.hasSuffix("-controller") {
-      return "\(word)@\(world.hosts[world.processes[id].host].name)"
+    if let controller: String = note.controller {
+      return "\(controller)@\(world.hosts[world.processes[id].host].name)"
     }
     return process
   }
 
   private func requester(_ entry: Trace.Entry) -> String {
-    let words = entry.record.note.message
-    guard let user = words.split(separator: " ").last.map(String.init) else { return "?" }
+    guard let user: String = entry.record.note.writer else { return "?" }
     if user.hasPrefix("system:node:") { return "kubelet@" + user.dropFirst("system:node:".count) }
     if user == "kubernetes-admin" { return "you" }
     if user.hasPrefix("system:apiserver") { return world.name(of: entry.record.process) }

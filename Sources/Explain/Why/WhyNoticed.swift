@@ -21,14 +21,12 @@ extension Inquiry {
   /// candidate has started since: then it is its start that made it look.
   func election(seenIn entry: Trace.Entry) -> Trace.Entry? {
     let note = entry.record.note
-    guard note.kind == .observation || note.kind == .leadership, note.subject?.kind == .lease,
-      note.message.contains(" sees leader ") || note.message.hasPrefix("new leader elected: "),
-      let holder = note.message.split(separator: " ").last, let id = entry.record.process
-    else { return nil }
-    let won = "\(holder) became leader"
+    guard case .leaderObserved(_, let holder) = note.reason, let id = entry.record.process else {
+      return nil
+    }
     let election = evidence.newest(before: entry.id) {
       $0.record.note.kind == .leadership && $0.record.note.subject == note.subject
-        && $0.record.note.message == won
+        && $0.record.note.reason == .leaderElected(identity: holder)
     }
     guard let election, election.id > start(of: id, before: entry)?.id ?? TraceID.none else {
       return nil
@@ -39,7 +37,7 @@ extension Inquiry {
   private func start(of process: ProcessID, before entry: Trace.Entry) -> Trace.Entry? {
     evidence.newest(before: entry.id) {
       $0.record.process == process && $0.record.note.kind == .lifecycle
-        && $0.record.note.message.hasSuffix("started")
+        && $0.record.note.isProcessStart
     }
   }
 
@@ -109,7 +107,8 @@ extension Inquiry {
   /// What brought a container runtime back, where a kubelet calls its node ready for that. Nil for
   /// any other record.
   func runtimeReturn(seenIn entry: Trace.Entry) -> Trace.Entry? {
-    guard let basis = entry.record.note.basis, basis.rule == "runtimeErrors", basis.absence == nil,
+    guard case .nodeReadiness = entry.record.note.reason, let basis = entry.record.note.basis,
+      basis.absence == nil,
       let kubelet = entry.record.process,
       let runtime = world.process(.containerRuntime, on: world.processes[kubelet].host)
     else { return nil }

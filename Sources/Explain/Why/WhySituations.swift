@@ -6,12 +6,15 @@ import SimulationKernel
 /// Questions about more than one object: a server that is skipped, two pods for one, what a restore
 /// took away.
 extension Inquiry {
-  func backend(_ host: String) -> Explanation {
+  func isBackendUp(_ host: String) -> Bool {
     let server = world.host(named: host).flatMap { world.process(.apiServer, on: $0.id) }
-    let isUp = world.loadBalancer.backends.first { $0.server == server?.id }?.isUp ?? false
-    let words = "load balancer: kube-apiserver on \(host) is "
+    return world.loadBalancer.backends.first { $0.server == server?.id }?.isUp ?? false
+  }
+
+  func backend(_ host: String) -> Explanation {
+    let isUp: Bool = isBackendUp(host)
     return explain(
-      newest { $0.record.note.message.hasPrefix(words) },
+      newest { $0.record.note.backend == host },
       "why does the load balancer \(isUp ? "send to" : "skip") kube-apiserver on \(host)?")
   }
 
@@ -39,14 +42,13 @@ extension Inquiry {
     guard let old, let left = deletion(of: old) else {
       return nothing(
         question,
-        "there are not: none of its kind is on its way out; \(siblings.count) others "
-          + "are wanted beside it")
+        "there is no duplicate: none of its \(siblings.count) sibling pods is terminating")
     }
     let replacements = (isLeaving ? siblings : [pod]).compactMap { pod in
       evidence.lastWriter(pod.reference, "metadata.uid").map { (pod, $0) }
     }.filter { $0.1.record.note.revision > left }
     guard let (fresh, entry) = replacements.min(by: { $0.1.id < $1.1.id }) else {
-      return nothing(question, "there are not: nothing was made in its place so far")
+      return nothing(question, "no replacement has been created yet")
     }
     var answer = explain(
       entry,
@@ -57,7 +59,8 @@ extension Inquiry {
       steps.insert(
         Explanation.Step(
           record: deletion.id, at: deletion.at, who: who(deletion),
-          words: "\(old.key.name) is to go, and \(stay(of: old))", edge: .read, role: .necessary,
+          words: "\(old.key.name) is terminating, and \(stay(of: old))", edge: .read,
+          role: .necessary,
           basis: deletion.record.note.basis, recordedInput: nil, isRoot: false), at: 1)
       answer = Explanation(question: answer.question, steps: steps, gap: answer.gap)
     }
@@ -73,18 +76,18 @@ extension Inquiry {
   private func stay(of pod: Pod) -> String {
     guard let host = world.host(named: pod.spec.nodeName),
       let kubelet = world.process(.kubelet, on: host.id)
-    else { return "its node is no machine of ours" }
+    else { return "its node does not exist" }
     if !host.isPowered {
-      return "its containers ended with the power of \(host.name); no kubelet can say so"
+      return "\(host.name) is off, so its kubelet cannot confirm the deletion"
     }
     if !kubelet.isRunning {
-      return "its containers may still run: kubelet@\(host.name) does not, and cannot say"
+      return "its containers may still be running: kubelet@\(host.name) is down"
     }
     let server = world.processes.first { $0.role == .apiServer && world.isOpen($0.host, host.id) }
     if server == nil || !world.isOpen(host.id, 0) {
-      return "its containers still run: kubelet@\(host.name) has not heard of it"
+      return "its containers are still running: kubelet@\(host.name) has not seen the deletion"
     }
-    return "its containers have their grace of \(pod.metadata.deletionGracePeriodSeconds ?? 30)s"
+    return "its containers have a grace period of \(pod.metadata.deletionGracePeriodSeconds ?? 30)s"
   }
 
   /// The restore is the root; what it left out are writes after the snapshot.
@@ -92,7 +95,7 @@ extension Inquiry {
     guard let report = world.restores.last, let root = evidence[report.record] else {
       return nothing(
         "what did the restore leave out?",
-        world.restores.isEmpty ? "nobody has restored a snapshot" : "the trace no longer holds it")
+        world.restores.isEmpty ? "no snapshot has been restored" : "the trace no longer holds it")
     }
     let question =
       "what did the restore leave out? \(report.losses.count) objects; revisions "

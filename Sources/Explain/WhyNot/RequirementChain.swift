@@ -1,33 +1,59 @@
-import Engine
-
-/// The requirements of a goal, put down one after another as they are looked at: the first that is
-/// not met is mostly where the answer is given.
+/// Collects a goal's requirements in the order in which they are checked.
 struct RequirementChain {
   let question: String
-  private var requirements: [WhyNot.Requirement] = []
+  private var requirements: [WhyNot.Requirement]
 
-  init(_ question: String) { self.question = question }
-
-  /// - Parameter details: a line each, of what speaks for or against it.
-  mutating func require(_ words: String, _ isMet: Bool, _ details: [String] = []) {
-    requirements.append(WhyNot.Requirement(words, isMet, details))
+  init(_ question: String, after other: WhyNot? = nil) {
+    self.question = question
+    requirements = other?.requirements ?? []
   }
 
-  /// What another goal requires as one requirement of this one; false where something of it is
-  /// missing.
+  mutating func pass(_ fact: String) {
+    requirements.append(WhyNot.Requirement(words: fact, isMet: true))
+  }
+
+  /// - Parameter problem: must read well alone, because it opens the answer.
+  mutating func fail(
+    _ problem: String, _ details: [String] = [], cause: String? = nil, advice: String? = nil
+  ) {
+    requirements.append(
+      WhyNot.Requirement(
+        words: problem, isMet: false, details: details, cause: cause, advice: advice))
+  }
+
+  /// Records a problem that follows from another goal not being reached.
+  mutating func fail(_ problem: String, because other: WhyNot, _ details: [String]? = nil) {
+    fail(
+      problem, details ?? other.obstacle, cause: other.unmet.map { $0.cause ?? $0.words },
+      advice: other.unmet?.advice)
+  }
+
   @discardableResult
-  mutating func require(_ words: String, _ other: WhyNot) -> Bool {
-    require(words, other.unmet == nil, other.obstacle)
+  mutating func require(
+    _ isMet: Bool, _ fact: String, else problem: String, _ details: [String] = []
+  ) -> Bool {
+    if isMet { pass(fact) } else { fail(problem, details) }
+    return isMet
+  }
+
+  @discardableResult
+  mutating func require(_ other: WhyNot, _ fact: String, else problem: String) -> Bool {
+    if other.unmet == nil { pass(fact) } else { fail(problem, because: other) }
     return other.unmet == nil
   }
 
   func answer(_ waiter: WhyNot.Waiter?) -> WhyNot {
     WhyNot(question: question, requirements: requirements, waiter: waiter)
   }
-}
 
-extension WhyNot.Requirement {
-  init(_ words: String, _ isMet: Bool, _ details: [String] = []) {
-    self.init(words: words, isMet: isMet, details: details)
+  /// Ends the chain with a problem that only the user can fix.
+  func blocked(_ problem: String, _ details: [String] = [], advice: String) -> WhyNot {
+    var chain: RequirementChain = self
+    chain.fail(problem, details)
+    return chain.answer(WhyNot.Waiter(nil, advice))
+  }
+
+  func notFound(_ noun: String) -> WhyNot {
+    blocked("the \(noun) does not exist", advice: "Check the name, or create it")
   }
 }

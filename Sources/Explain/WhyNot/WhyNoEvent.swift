@@ -13,7 +13,7 @@ extension World {
     var chain = RequirementChain("why is there no Event about \(object.text)?")
     let events = allEvents(about: object.kind, object.key)
     guard events.isEmpty else {
-      chain.require("there are Events: \(events.count)", true)
+      chain.pass("it has \(Wording.count(events.count, "Event"))")
       return chain.answer(nil)
     }
     // What the trace holds of it: Events once written, and what was noticed or decided.
@@ -28,38 +28,25 @@ extension World {
       return note.subject == object && note.kind != .write && note.kind != .input
     }.first
     let reporters = self.reporters(of: object)
-    chain.require(
-      said.map { "something was noticed about it: at \($0.at.clock) \($0.record.note.message)" }
-        ?? "something was noticed about it, or decided", said != nil || written != nil)
     guard said != nil || written != nil else {
-      return chain.answer(
-        WhyNot.Waiter(
-          nil,
-          "Events tell of what \(reporters.map(\.role.name).joined(separator: ", ")) notice or "
-            + "decide: so far nothing, or so long ago that the trace has dropped it"))
+      return chain.blocked(
+        "no component has reported anything about it recently", advice: "No action is needed")
     }
+    if let said { chain.pass("last activity at \(said.at.clock): \(said.record.note.message)") }
     if let written {
       let ttl = spec.duration("kube-apiserver", "event-ttl") ?? .hours(1)
       let isOver = now - written.at > ttl
       let age = "\((now - written.at).brief) old; event-ttl \(ttl.brief)"
-      chain.require(
-        isOver
-          ? "something was told since the last one ran out (\(age))"
-          : "the last one has not run out (\(age))", !isOver)
-      return chain.answer(
-        WhyNot.Waiter(
-          nil,
-          isOver
-            ? "the API server wrote it with a lease of \(ttl.brief), and etcd removed it with that: "
-              + "only something new makes a new one"
-            : "it was deleted, or its namespace was"))
+      return chain.blocked(
+        isOver ? "its last Event has expired (\(age))" : "its last Event was deleted (\(age))",
+        advice: isOver ? "Raise --event-ttl to keep Events longer" : "Wait for a new Event")
     }
     let down = reporters.filter { !$0.isRunning }
     chain.require(
-      "who would write it runs: \(reporters.map { name(of: $0.id) }.joined(separator: ", "))",
-      down.isEmpty, down.map(state))
+      down.isEmpty, "its reporters are running", else: "the component that would report it is down",
+      down.map(state))
     let writes = whyNotCommitted(isLocal: reporters.allSatisfy { localServer(of: $0.id) != nil })
-    chain.require("the API server carries writes out", writes)
+    chain.require(writes, "writes are committed", else: "no Event can be written")
     if !down.isEmpty || writes.unmet != nil {
       let start = next { item in
         item.topic == .start && down.contains { $0.id == item.process }
@@ -68,37 +55,33 @@ extension World {
         start.map { WhyNot.Waiter($0, suppressor: down.compactMap(suppressor).first) }
           ?? WhyNot.Waiter(
             nil,
-            "what a writer had not posted when it died is not written later, nor what an API "
-              + "server refused",
+            "Heal the fault; lost Events are not written later",
             suppressor: down.compactMap(suppressor).first ?? writes.waiter?.suppressor))
     }
     for reporter in reporters {
       let held = heldEvents(reporter)
       guard held.failures > 0 else { continue }
-      chain.require(
-        "its writer reaches an API server: \(held.count) Events wait, the first was tried "
-          + "\(held.failures) of 12 times, 10s apart", false)
+      chain.fail(
+        "\(name(of: reporter.id)) cannot reach an API server: \(held.count) Events wait, "
+          + "the first was tried \(held.failures) of 12 times, 10s apart")
       let retry = next { $0.process == reporter.id && $0.topic == .retry }
       return chain.answer(
         retry.map { WhyNot.Waiter($0) }
-          ?? WhyNot.Waiter(name(of: reporter.id), "waits for the answer to the Event in hand"))
+          ?? WhyNot.Waiter(name(of: reporter.id), "waits for the API server to respond"))
     }
     if let held = reporters.compactMap({ eventsHeldUntil($0, about: object) }).max() {
-      chain.require(
-        "its writer's spam filter lets it pass (25 of a type about one object, then one in 5m)",
-        false)
+      chain.fail("the spam filter is dropping its Events (25 at once, then one every 5m)")
       return chain.answer(
         WhyNot.Waiter(
           reporters.first.map { name(of: $0.id) }, "may write the next one", earliest: held))
     }
-    chain.require("what was noticed is worth an Event", false)
+    chain.fail("nothing that happened to it has produced an Event")
     let message = next { $0.kind == .message && $0.subject?.kind == .event }
     return chain.answer(
       message.map { WhyNot.Waiter($0) }
         ?? WhyNot.Waiter(
           nil,
-          "not everything is: Events tell people of placing, pulling, starting, killing, "
-            + "failing, scaling"))
+          "Look at the trace, which records more than Events do"))
   }
 
   /// Who writes Events about an object of this kind.

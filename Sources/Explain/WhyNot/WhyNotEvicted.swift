@@ -42,7 +42,7 @@ extension World {
       return state(of: silent)
     }
     let struck = silencers(of: silent, since: now - age, until: now).first
-    return "\(name(of: silent.id)) runs, and no newer heartbeat has come for \(age.brief)"
+    return "\(name(of: silent.id)) is running, but no new heartbeat has arrived for \(age.brief)"
       + (struck.map { ": " + $0.text(in: self) } ?? "")
   }
 
@@ -52,34 +52,39 @@ extension World {
     var chain = RequirementChain("why does node \(name) still count as ready?")
     let reference = ObjectReference(.node, ObjectKey(name: name))
     guard let node = object(.node, reference.key)?.node else {
-      chain.require("there is such a node", false)
-      return chain.answer(WhyNot.Waiter(nil, "no kubelet has registered it"))
+      return chain.notFound("node")
     }
     guard node.status.conditions.isTrue("Ready") else {
-      chain.require("it does not any more", true)
+      chain.pass("\(name) is already NotReady")
       return chain.answer(nil)
     }
     guard let silent = silentProcess(ofNode: name) else {
-      chain.require("something is wrong with it", false)
-      return chain.answer(
-        WhyNot.Waiter(nil, "\(name) is well: nothing marks it, and nothing evicts its pods"))
+      return chain.blocked("\(name) is healthy", advice: "No action is needed")
     }
-    chain.require("something is wrong with it: \(complaint(about: silent))", true)
+    chain.pass(complaint(about: silent))
     let etcd = whyNoEtcdLeader()
     guard etcd.unmet == nil else {
-      chain.require("somebody can write that it is not ready", etcd)
+      chain.fail("the node's status cannot be updated", because: etcd)
       return chain.answer(etcd.waiter)
     }
     if silent.role == .containerRuntime { return whyNotReported(reference, silent, chain) }
     let election = whyNoLeader("kube-controller-manager")
-    guard chain.require("a controller manager leads", election) else {
+    guard
+      chain.require(
+        election, "a controller manager is active", else: "no controller manager is active")
+    else {
       return chain.answer(election.waiter)
     }
-    chain.require("no heartbeat came for the grace it has", false)
+    let silence: String = silent.isRunning ? "\(name) is missing heartbeats" : problem(with: silent)
+    chain.fail(
+      "\(silence), but the node stays Ready until its grace period ends",
+      advice: suppressors(of: silent, from: now, to: now).first?.remedy.map {
+        $0 + ", or wait for NotReady"
+      })
     let grace = next { $0.topic == .grace && $0.subject == reference }
     return chain.answer(
       grace.map { WhyNot.Waiter($0) }
-        ?? WhyNot.Waiter("node-lifecycle-controller", "has yet to look at the nodes"))
+        ?? WhyNot.Waiter("node-lifecycle-controller", "checks the nodes"))
   }
 
   /// From a container runtime that is gone to the node's status, which the kubelet computes each 10 s.
@@ -89,7 +94,8 @@ extension World {
     var chain = chain
     // pkg/kubelet/kubelet.go, maxWaitForContainerRuntime
     let patience = Span.seconds(30)
-    chain.require("its kubelet has missed the container runtime for \(patience.brief)", false)
+    chain.fail(
+      "\(problem(with: runtime)), but the kubelet waits \(patience.brief) before reporting it")
     if let start = restart(of: runtime) { return chain.answer(start) }
     let kubelet = process(.kubelet, on: runtime.host)
     let look = next { $0.process == kubelet?.id && $0.topic == .status && $0.subject == node }
@@ -105,25 +111,30 @@ extension World {
 
   func whyNotEvicted(_ key: ObjectKey) -> WhyNot {
     var chain = RequirementChain("why is pod \(key.text) not evicted yet?")
-    guard let pod = object(.pod, key)?.pod, !pod.spec.nodeName.isEmpty,
-      let node = object(.node, ObjectKey(name: pod.spec.nodeName))?.node
-    else {
-      chain.require("it is bound to a node", false)
-      return chain.answer(WhyNot.Waiter(nil, "it is on no node"))
+    guard let pod: Pod = object(.pod, key)?.pod else { return chain.notFound("pod") }
+    guard !pod.spec.nodeName.isEmpty else {
+      return chain.blocked("the pod has no node to be evicted from", advice: "No action is needed")
     }
-    chain.require("it is bound to a node: \(pod.spec.nodeName)", true)
+    chain.pass("the pod is bound to \(pod.spec.nodeName)")
     if pod.metadata.deletionTimestamp != nil {
-      chain.require("its deletion is under way", true)
+      chain.pass("the pod is already being deleted")
       return chain.answer(whyNotGone(pod.reference).waiter)
     }
     let election = whyNoLeader("kube-controller-manager")
-    guard chain.require("a controller manager leads", election) else {
+    guard
+      chain.require(
+        election, "a controller manager is active", else: "no controller manager is active")
+    else {
       return chain.answer(election.waiter)
+    }
+    guard let node: Node = object(.node, ObjectKey(name: pod.spec.nodeName))?.node else {
+      return whyNotCollected(pod, chain)
     }
     let ready = node.status.conditions["Ready"]?.status ?? "Unknown"
     let taints = node.spec.taints.filter { $0.effect == "NoExecute" }
     let isLost = !taints.isEmpty || ready != "True"
-    chain.require("its node is known to be not ready: Ready=\(ready)", isLost)
+    chain.require(
+      isLost, "the node has Ready=\(ready)", else: "\(pod.spec.nodeName) still counts as Ready")
     guard isLost else { return chain.answer(whyStillReady(pod.spec.nodeName).waiter) }
     return taints.isEmpty ? whyNotTainted(node, chain) : whyStillTolerated(pod, taints, chain)
   }
@@ -135,19 +146,24 @@ extension World {
     let zones = zoneStates.filter { zone in
       zone.state != .normal && zone.state != .initial && zone.name == own
     }
-    chain.require(
-      "its node has a NoExecute taint", false,
+    chain.fail(
+      zones.isEmpty
+        ? "the node has no NoExecute taint yet"
+        : "the node has no NoExecute taint: evictions are throttled while much of its zone is down",
       zones.flatMap(disruption))
-    if let taint = next({ $0.topic == .taint || $0.words.contains("NoExecute") }) {
+    if let taint = next({ $0.topic == .taint }) {
       return chain.answer(WhyNot.Waiter(taint))
     }
     guard zones.isEmpty,
       let interval = leadingControllerManager?.config.nodeLifecycle.evictionInterval
-    else { return chain.answer(WhyNot.Waiter(nil, "its zone's rate lets no node be tainted")) }
+    else {
+      return chain.answer(
+        WhyNot.Waiter(nil, "Bring more nodes in the zone back, or delete the pod"))
+    }
     return chain.answer(
       WhyNot.Waiter(
         "node-lifecycle-controller@\(leaders(of: "kube-controller-manager").first ?? "")",
-        "has noticed, and taints it next (node-eviction-rate: one each \(interval.brief))"))
+        "taints it next (node-eviction-rate: one every \(interval.brief))"))
   }
 
   /// How much of a zone is lost, and what follows from that for its taints.
@@ -159,8 +175,8 @@ extension World {
     guard zone.state == .partialDisruption, let limit else { return [figures] }
     return [
       figures,
-      "from \(ZoneState.disruptedPercent) % on none is tainted in a zone of at most \(limit) nodes, "
-        + "and few in a larger one",
+      "at \(ZoneState.disruptedPercent)% or more, tainting stops in zones of up to \(limit) nodes "
+        + "and slows down in larger ones",
     ]
   }
 
@@ -169,25 +185,27 @@ extension World {
     _ pod: Pod, _ taints: [Taint], _ chain: RequirementChain
   ) -> WhyNot {
     var chain = chain
-    chain.require(
-      "its node has a NoExecute taint: \(taints.map(\.key).joined(separator: ", "))", true)
+    chain.pass("it is tainted \(taints.map(\.key).joined(separator: ", "))")
     let seconds = pod.spec.tolerations.filter { toleration in
       taints.contains { toleration.tolerates($0) }
     }.compactMap(\.tolerationSeconds).min()
     let isTolerated = taints.allSatisfy { taint in
       pod.spec.tolerations.contains { $0.tolerates(taint) }
     }
-    let patience =
-      seconds.map { " (tolerationSeconds \($0))" }
-      ?? (isTolerated ? " (it tolerates for ever)" : ": it has none")
-    chain.require("its toleration has run out" + patience, false)
+    let limit: String = seconds.map { "for now (tolerationSeconds \($0))" } ?? "indefinitely"
+    let remedy: String? = silentProcess(ofNode: pod.spec.nodeName).flatMap(suppressor)?.remedy
+    chain.fail(
+      isTolerated
+        ? "the pod tolerates the taint on \(pod.spec.nodeName) \(limit)"
+        : "the pod's eviction has not gone through yet",
+      advice: seconds == nil ? nil : remedy.map { $0 + ", or wait for the eviction" })
     let due = next { $0.topic == .toleration && $0.subject == pod.reference && !$0.isRoutine }
     if let due { return chain.answer(WhyNot.Waiter(due)) }
     return chain.answer(
       seconds == nil && isTolerated
-        ? WhyNot.Waiter(nil, "it tolerates the taint for ever")
+        ? WhyNot.Waiter(nil, "Bring the node back, or delete the pod")
         : WhyNot.Waiter(
           "taint-eviction-controller",
-          "deletes it; after 5 tries in vain it waits until the node's taints change"))
+          "deletes it; after 5 failed attempts it waits until the node's taints change"))
   }
 }

@@ -1,4 +1,5 @@
 import Basics
+import ControllerRuntime
 import Engine
 import Inspection
 import KubeAPI
@@ -10,20 +11,22 @@ extension World {
   func whyNotGone(_ object: ObjectReference) -> WhyNot {
     var chain = RequirementChain("why is \(object.kind.singular) \(object.key.text) not gone?")
     guard let found = self.object(object.kind, object.key) else {
-      chain.require("it is gone", true)
+      chain.pass("it is gone")
       return chain.answer(nil)
     }
     let isDeleted = found.metadata.deletionTimestamp != nil
-    chain.require("somebody deleted it", isDeleted)
-    guard isDeleted else { return chain.answer(WhyNot.Waiter(nil, "nobody has deleted it")) }
+    guard isDeleted else {
+      return chain.blocked("it has not been deleted", advice: "Delete it with kubectl delete")
+    }
+    chain.pass("deletion was requested")
     if found.kind == .namespace {
       let content = content(of: object.key.name)
       guard content.isEmpty else { return whyNotEmptied(object, content, chain) }
-      chain.require("nothing is left in it", true)
+      chain.pass("the namespace is empty")
     }
     let finalizers = found.metadata.finalizers + (found.namespace?.spec.finalizers ?? [])
     if let first = finalizers.first {
-      chain.require("no finalizer is left: \(finalizers.joined(separator: ", "))", false)
+      chain.fail("the deletion is waiting for finalizer \(finalizers.joined(separator: ", "))")
       return chain.answer(waiter(for: first, on: object))
     }
     return found.pod.map { whyNotEnded($0, chain) } ?? chain.answer(nil)
@@ -31,7 +34,7 @@ extension World {
 
   /// What keeps a pod that is being deleted, in a line of another answer.
   func whatHolds(_ pod: Pod) -> String {
-    whyNotGone(pod.reference).unmet?.lack ?? "leaves"
+    whyNotGone(pod.reference).unmet?.words ?? "terminating"
   }
 
   /// Who ends the last of these pods: whoever has no time of its own may never do it.
@@ -50,30 +53,19 @@ extension World {
 
   // MARK: Finalizers
 
-  /// Of the finalizers that controllers set: which takes it off, and when.
-  private static func owner(
-    of finalizer: String
-  ) -> (controller: String, condition: String)? {
-    switch finalizer {
-    case "kubernetes": ("namespace-controller", "the namespace is empty")
-    case "foregroundDeletion": ("garbage-collector-controller", "what it owns is gone")
-    case "orphan": ("garbage-collector-controller", "what it owns is nobody's")
-    case "service.kubernetes.io/load-balancer-cleanup":
-      ("service-lb-controller", "its load balancer is gone")
-    default: nil
-    }
-  }
-
   private func waiter(for finalizer: String, on object: ObjectReference) -> WhyNot.Waiter? {
-    guard let (controller, condition) = Self.owner(of: finalizer) else {
-      return WhyNot.Waiter(nil, "until whoever set finalizer \(finalizer) takes it off")
+    guard
+      let (controller, condition) = controllerHosts.compactMap({ $0.owner(ofFinalizer: finalizer) })
+        .first
+    else {
+      return WhyNot.Waiter(nil, "Remove finalizer \(finalizer); no controller here handles it")
     }
     let idle = whyNotActing(controller)
     // What a controller needs first is a process that leads.
     guard idle.requirements.first?.isMet ?? false else { return idle.waiter }
-    let turn = next { $0.subject == object && $0.words.contains(controller) }
+    let turn = next { $0.subject == object && $0.controller == controller }
     return WhyNot.Waiter(
-      who: controller, evidence: "takes finalizer \(finalizer) off once \(condition)",
+      who: controller, evidence: "removes finalizer \(finalizer) once \(condition)",
       earliest: turn?.due, item: turn, suppressor: nil)
   }
 
@@ -99,7 +91,7 @@ extension World {
         "\($0.reference.text) has finalizer \($0.metadata.finalizers.joined(separator: ", "))"
       }
     }
-    chain.require("nothing is left in it: " + Self.counts(content), false, details)
+    chain.fail("the namespace still contains " + Self.counts(content), details)
     if !pods.isEmpty, pods.allSatisfy({ $0.metadata.deletionTimestamp != nil }) {
       return chain.answer(lastWaiter(of: pods))
     }
@@ -119,38 +111,42 @@ extension World {
 
   // MARK: Pods
 
+  /// A pod whose Node object is gone is left to the pod garbage collector.
+  func whyNotCollected(_ pod: Pod, _ chain: RequirementChain) -> WhyNot {
+    var chain: RequirementChain = chain
+    chain.fail("the pod's node no longer exists, so the pod is waiting for garbage collection")
+    return chain.answer(
+      WhyNot.Waiter(
+        "pod-garbage-collector-controller", "deletes the pod", earliest: evictionDue(of: pod.key)))
+  }
+
   /// From the kubelet to the containers.
   private func whyNotEnded(_ pod: Pod, _ chain: RequirementChain) -> WhyNot {
     var chain = chain
-    let canSay = "its node's kubelet can say that it ended"
     guard let host = host(named: pod.spec.nodeName), let kubelet = process(.kubelet, on: host.id)
     else {
-      chain.require(canSay, false)
-      let collector = next { $0.words.hasPrefix("pod-garbage-collector") }
-      return chain.answer(
-        collector.map { WhyNot.Waiter($0) } ?? WhyNot.Waiter(nil, "it is on no machine"))
+      return whyNotCollected(pod, chain)
     }
     let isHeard = kubelet.isRunning && isOpen(host.id, 0)
-    chain.require(canSay, isHeard, [state(of: kubelet)])
     guard isHeard else {
+      if object(.node, ObjectKey(name: host.name)) == nil { return whyNotCollected(pod, chain) }
+      let subject: String = host.isPowered && !kubelet.isRunning ? "it" : "its kubelet"
+      chain.fail("\(problem(with: kubelet)), so \(subject) cannot confirm the deletion")
+      let fix: String = host.isPowered ? remedy(for: kubelet) : "Power it on"
       return chain.answer(
         WhyNot.Waiter(
-          nil, "only its kubelet, or who deletes the node or forces the pod, can finish it",
+          nil, "\(fix), delete the node, or force-delete the pod",
           suppressor: suppressor(of: kubelet)))
     }
     if let runtime = process(.containerRuntime, on: host.id), !runtime.isRunning {
-      chain.require("its container runtime answers", false, [state(of: runtime)])
-      return chain.answer(
-        restart(of: runtime)
-          ?? WhyNot.Waiter(
-            nil, "without it the kubelet can neither end its containers nor see them end",
-            suppressor: suppressor(of: runtime)))
+      chain.fail("\(problem(with: runtime)), so the kubelet cannot stop the containers")
+      return chain.answer(recovery(of: runtime))
     }
-    chain.require(
-      "its containers have ended (grace \(pod.metadata.deletionGracePeriodSeconds ?? 30)s)", false)
+    let grace: Int = Int(pod.metadata.deletionGracePeriodSeconds ?? 30)
+    chain.fail("the containers are still stopping (grace period \(grace)s)")
     let step = next { $0.subject == pod.reference && processes[$0.process].host == host.id }
     return chain.answer(
       step.map { WhyNot.Waiter($0) }
-        ?? WhyNot.Waiter(name(of: kubelet.id), "hears of the deletion and stops its containers"))
+        ?? WhyNot.Waiter(name(of: kubelet.id), "sees the deletion and stops its containers"))
   }
 }

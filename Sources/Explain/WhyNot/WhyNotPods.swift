@@ -2,212 +2,121 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
-import KubeScheduler
 import Kubelet
-import SimulationKernel
 
-/// The requirement chains of pods.
+/// Why a pod is not running and ready.
 extension World {
-  private func requirement(
-    _ words: String, _ isMet: Bool, _ details: [String] = []
-  ) -> WhyNot.Requirement {
-    WhyNot.Requirement(words: words, isMet: isMet, details: details)
-  }
-
   func whyNotRunning(_ key: ObjectKey) -> WhyNot {
-    let runs = object(.pod, key)?.pod?.status.phase == "Running"
-    let question = "why is pod \(key.text) not \(runs ? "ready" : "running")?"
-    func answer(_ list: [WhyNot.Requirement], _ waiter: WhyNot.Waiter?) -> WhyNot {
-      WhyNot(question: question, requirements: list, waiter: waiter)
-    }
-    guard let pod = object(.pod, key)?.pod else {
-      return answer(
-        [requirement("there is such a pod", false)],
-        WhyNot.Waiter(nil, "nobody is asked to create it"))
-    }
-    var list = [requirement("there is such a pod", true)]
+    let found: Pod? = object(.pod, key)?.pod
+    let goal: String = found?.status.phase == "Running" ? "ready" : "running"
+    var chain: RequirementChain = RequirementChain("why is pod \(key.text) not \(goal)?")
+    guard let pod: Pod = found else { return chain.notFound("pod") }
     if pod.metadata.deletionTimestamp != nil {
-      list.append(requirement("it is not being deleted", false))
-      return answer(list, whyNotGone(pod.reference).waiter)
+      chain.fail("the pod is being deleted")
+      return chain.answer(whyNotGone(pod.reference).waiter)
     }
-    let isBound = !pod.spec.nodeName.isEmpty
-    guard isBound else {
-      let (more, waiter) = whyUnbound(pod)
-      return answer(list + more, waiter)
-    }
-    list.append(requirement("it is bound to a node: \(pod.spec.nodeName)", true))
-    let (more, waiter) = whyNotStarted(pod)
-    return answer(list + more, waiter)
-  }
-
-  /// What keeps a pod from being ready, in a line of another answer.
-  func whatIsMissing(to pod: Pod) -> String {
-    guard let unmet = whyNotRunning(pod.key).unmet else { return "ready any moment" }
-    // On its node the first detail is the cause; before, there is one for every kind of node.
-    let cause = pod.spec.nodeName.isEmpty ? nil : unmet.details.first
-    return unmet.lack + (cause.map { "; \($0)" } ?? "")
-  }
-
-  /// From the scheduler's leader to the verdict on every node.
-  private func whyUnbound(_ pod: Pod) -> ([WhyNot.Requirement], WhyNot.Waiter?) {
-    guard let leader = leaders(of: "kube-scheduler").first, let host = host(named: leader),
-      let process = process(.scheduler, on: host.id)
+    if pod.spec.nodeName.isEmpty { return whyNotScheduled(pod, chain) }
+    chain.pass("the pod is bound to \(pod.spec.nodeName)")
+    guard let host: Host = host(named: pod.spec.nodeName),
+      let kubelet: Process = process(.kubelet, on: host.id)
     else {
-      let election = whyNoLeader("kube-scheduler")
-      return (
-        [requirement("a scheduler leads", false, election.obstacle)], election.waiter
-      )
+      return chain.blocked(
+        "there is no machine named \(pod.spec.nodeName)",
+        advice: "Recreate the pod with a valid nodeName")
     }
-    var list = [requirement("a scheduler leads: \(leader)", true)]
-    let scheduler = schedulers[process.index]
-    guard let waiting = scheduler.waiting(pod.metadata.uid) else {
-      list.append(requirement("the scheduler has it in its queue", false))
-      let message = next {
-        $0.process == process.id && ($0.subject == pod.reference || $0.topic == .watch)
-      }
-      return (
-        list,
-        message.map { WhyNot.Waiter($0) }
-          ?? WhyNot.Waiter(name(of: process.id), "hears of the pod, or its binding is under way")
-      )
-    }
-    if let gate = waiting.gate {
-      list.append(requirement("no scheduling gate: \(gate)", false))
-      return (
-        list, WhyNot.Waiter(nil, "until somebody takes the gate off, or its victims are gone")
-      )
-    }
-    let verdict = scheduler.verdicts(for: pod.key)
-    let nodes = verdict?.nodes ?? []
-    let fits = nodes.filter(\.isFeasible)
-    list.append(
-      requirement(
-        "some node passes every filter: \(fits.count) of \(nodes.count)", !fits.isEmpty,
-        refusals(nodes, of: pod)))
-    let retry = next { $0.process == process.id && $0.subject == pod.reference }
-    let cycle = next { $0.process == process.id && $0.topic == .scheduling && $0.kind == .timer }
-    if !fits.isEmpty {
-      list.append(requirement("its turn has come", false))
-      return (list, (retry ?? cycle).map { WhyNot.Waiter($0) })
-    }
-    let names = waiting.rejectors.map(\.name).joined(separator: ", ")
-    let evidence =
-      "a change that may help \(names.isEmpty ? "it" : names): a node added or changed, a pod gone"
-    guard let retry else { return (list, WhyNot.Waiter(name(of: process.id), evidence)) }
-    return (
-      list,
-      WhyNot.Waiter(
-        who: retry.owner, evidence: evidence + "; without one, " + retry.words,
-        earliest: retry.due, item: retry, suppressor: nil)
-    )
-  }
-
-  /// Each reason once with the nodes that have it, that of the most nodes first.
-  private func refusals(_ nodes: [Decision.NodeVerdict], of pod: Pod) -> [String] {
-    var groups: [(words: String, nodes: [String])] = []
-    for node in nodes where !node.isFeasible {
-      let words =
-        "\(node.plugin?.name ?? "PreFilter"): " + node.reasons.joined(separator: ", ")
-        + (node.plugin == .taintToleration ? untolerated(by: pod, on: node.name) : "")
-      if let at = groups.firstIndex(where: { $0.words == words }) {
-        groups[at].nodes.append(node.name)
-      } else {
-        groups.append((words, [node.name]))
-      }
-    }
-    let order = groups.indices.sorted { a, b in
-      (-groups[a].nodes.count, a) < (-groups[b].nodes.count, b)
-    }
-    return order.map { at in
-      let names = groups[at].nodes
-      let few = names.prefix(3).joined(separator: ", ")
-      return "\(names.count == 1 ? "" : "\(names.count) nodes, ")"
-        + "\(few)\(names.count > 3 ? ", …" : ""): \(groups[at].words)"
-    }
-  }
-
-  /// The taint that turns the pod away, as `kubectl taint` writes it: the scheduler's own words only
-  /// say that there is one.
-  private func untolerated(by pod: Pod, on node: String) -> String {
-    let taints = object(.node, ObjectKey(name: node))?.node?.spec.taints ?? []
-    let first = TaintToleration.firstUntolerated(pod.spec.tolerations, taints)
-    return first.map { " (\($0.text))" } ?? ""
-  }
-
-  /// From the node to the container.
-  private func whyNotStarted(_ pod: Pod) -> ([WhyNot.Requirement], WhyNot.Waiter?) {
-    var list: [WhyNot.Requirement] = []
-    guard let host = host(named: pod.spec.nodeName), let kubelet = process(.kubelet, on: host.id)
-    else {
-      return (
-        [requirement("there is a machine \(pod.spec.nodeName)", false)],
-        WhyNot.Waiter(nil, "no kubelet of that name exists")
-      )
-    }
-    guard kubelet.isRunning else {
-      list.append(requirement("its kubelet runs", false, [state(of: kubelet)]))
-      return (list, restart(of: kubelet) ?? eviction(of: pod, without: kubelet))
-    }
-    list.append(requirement("its kubelet runs", true))
-    // Containers that run do without it: a pod that is ready stays so for a while.
-    if let runtime = process(.containerRuntime, on: host.id), !runtime.isRunning,
+    guard kubelet.isRunning else { return stalled(pod, without: kubelet, chain) }
+    chain.pass("its kubelet is running")
+    // Containers outlive their runtime, so a ready pod stays ready for a while.
+    if let runtime: Process = process(.containerRuntime, on: host.id), !runtime.isRunning,
       !pod.status.conditions.isTrue("Ready")
     {
-      list.append(requirement("its container runtime answers", false, [state(of: runtime)]))
-      return (list, restart(of: runtime) ?? eviction(of: pod, without: runtime))
+      return stalled(pod, without: runtime, chain)
     }
-    let view = kubelets[kubelet.index].view(at: time(of: kubelet.id).monotonic)
-    guard let worker = view.pods.first(where: { $0.uid == pod.metadata.uid }) else {
-      list.append(requirement("its kubelet has heard of it", false))
-      let message = next { $0.process == kubelet.id && $0.subject == pod.reference }
-      return (
-        list,
-        message.map { WhyNot.Waiter($0) }
-          ?? WhyNot.Waiter(
-            name(of: kubelet.id), "a watch event with the pod",
-            suppressor: suppressors(of: kubelet, from: now, to: now).first)
-      )
-    }
-    list.append(requirement("its kubelet has heard of it", true))
-    let broken = worker.containers.filter { !$0.isReady }
-    var details = broken.map { "container \($0.name): \(Self.words($0, of: pod))" }
-    if worker.operation == "mounting volumes", let problem = worker.mountProblem {
-      // What keeps every container waiting is told first: few details are shown.
-      details.insert("its worker is mounting volumes: \(problem)", at: 0)
-    } else if !worker.operation.isEmpty {
-      details.append("its worker is \(worker.operation)")
-    }
-    list.append(
-      requirement(
-        broken.isEmpty ? "all its containers run and are ready" : "all its containers are ready",
-        broken.isEmpty, details))
-    let status = pod.status.conditions.isTrue("Ready")
-    list.append(requirement("the API has been told", status))
-    let step = next { item in
-      item.subject == pod.reference && !item.isRoutine
-        && (item.process == kubelet.id || processes[item.process].host == host.id)
-    }
-    let isImage = worker.operation == "pulling image"
-    let pull = isImage ? next { $0.topic == .image && processes[$0.process].host == host.id } : nil
-    guard broken.isEmpty && status else {
-      return (
-        list,
-        (step ?? pull).map { WhyNot.Waiter($0) }
-          ?? WhyNot.Waiter(
-            name(of: kubelet.id),
-            worker.operation.isEmpty
-              ? "its probes, or a change of its containers" : "its worker is \(worker.operation)")
-      )
-    }
-    return (list, nil)
+    return whyNotStarted(pod, by: kubelet, chain)
   }
 
-  /// What comes next for a pod whose node misses a process that nobody is about to start.
-  private func eviction(of pod: Pod, without missing: Process) -> WhyNot.Waiter {
-    let eviction = whyNotEvicted(pod.key).waiter
-    return WhyNot.Waiter(
-      who: eviction?.who, evidence: eviction?.evidence ?? "until its node is back",
-      earliest: eviction?.earliest, item: eviction?.item, suppressor: suppressor(of: missing))
+  /// Why a pod is not ready, as one line of another answer.
+  func whatIsMissing(to pod: Pod) -> String {
+    whyNotRunning(pod.key).unmet?.words ?? "about to become ready"
+  }
+
+  private func stalled(_ pod: Pod, without missing: Process, _ chain: RequirementChain) -> WhyNot {
+    var chain: RequirementChain = chain
+    chain.fail(
+      "\(problem(with: missing)), so the pod cannot be started or checked", [state(of: missing)])
+    guard restart(of: missing) == nil, let eviction: WhyNot.Waiter = whyNotEvicted(pod.key).waiter,
+      eviction.who != nil
+    else { return chain.answer(recovery(of: missing)) }
+    return chain.answer(
+      WhyNot.Waiter(
+        who: eviction.who, evidence: eviction.evidence, earliest: eviction.earliest,
+        item: eviction.item, suppressor: suppressor(of: missing)))
+  }
+
+  private func whyNotStarted(_ pod: Pod, by kubelet: Process, _ chain: RequirementChain) -> WhyNot {
+    var chain: RequirementChain = chain
+    if pod.status.phase == "Succeeded" || pod.status.phase == "Failed" {
+      return chain.blocked(
+        "the pod has finished with status \(PodSummary(pod).status)",
+        advice: "Recreate it to run it again")
+    }
+    let view: KubeletView = kubelets[kubelet.index].view(at: time(of: kubelet.id).monotonic)
+    guard let worker: KubeletView.Pod = view.pods.first(where: { $0.uid == pod.metadata.uid })
+    else {
+      chain.fail("the kubelet on \(pod.spec.nodeName) has not received the pod")
+      let message: PendingItem? = next { $0.process == kubelet.id && $0.subject == pod.reference }
+      return chain.answer(
+        message.map { WhyNot.Waiter($0) }
+          ?? WhyNot.Waiter(
+            name(of: kubelet.id), "receives the pod in a watch event",
+            suppressor: suppressors(of: kubelet, from: now, to: now).first))
+    }
+    let unready: [KubeletView.Container] = worker.containers.filter { !$0.isReady }
+    let states: [String] = unready.map {
+      "the container \($0.name) is not ready: \(Self.words($0, of: pod))"
+    }
+    if worker.operation == .mounting, let error: String = worker.mountProblem {
+      chain.fail(
+        "the kubelet cannot mount a volume: \(error)", states,
+        advice: "Create what the volume refers to, or fix the pod's volumes")
+    } else if let first: KubeletView.Container = unready.first {
+      chain.fail(
+        states[0], Array(states.dropFirst()),
+        advice: faultImpacts(toPod: pod.key).first?.fault.remedy ?? Self.advice(for: first))
+    } else if chain.require(
+      pod.status.conditions.isTrue("Ready"), "the pod is running and ready",
+      else: "the containers are ready, but the pod's status does not say so yet")
+    {
+      return chain.answer(nil)
+    }
+    let step: PendingItem? = next { item in
+      guard processes[item.process].host == kubelet.host else { return false }
+      return item.subject == pod.reference && !item.isRoutine
+        || item.topic == .image && worker.operation == .pulling
+    }
+    return chain.answer(
+      step.map { WhyNot.Waiter($0) }
+        ?? WhyNot.Waiter(
+          name(of: kubelet.id),
+          worker.operation.map { "is \($0.rawValue)" }
+            ?? "waits for a probe or a container to change"))
+  }
+
+  /// Nil if the container only needs more time.
+  private static func advice(for container: KubeletView.Container) -> String? {
+    if container.wasKilledByLiveness || container.probeProblem != nil {
+      return "Check the probe's port, path and timing"
+    }
+    switch container.state {
+    case .waiting("ErrImagePull", _), .waiting("ImagePullBackOff", _),
+      .waiting("InvalidImageName", _), .waiting("ErrImageNeverPull", _):
+      return "Check the image name and tag"
+    case .waiting("CreateContainerConfigError", _):
+      return "Fix the container's configuration, or create what it refers to"
+    case .waiting("CrashLoopBackOff", _), .terminated:
+      return "Check the container's command and memory limit"
+    default: return nil
+    }
   }
 
   private static func words(_ container: KubeletView.Container, of pod: Pod) -> String {
@@ -232,7 +141,7 @@ extension World {
       let probe = spec?.startupProbe != nil && !isStarted ? "startup" : "readiness"
       return "running, its \(probe) probe "
         + (container.probeProblem == nil ? "has not passed" : "fails\(found)")
-    default: return "not made yet"
+    default: return "not created yet"
     }
   }
 
@@ -240,28 +149,5 @@ extension World {
   private static func words(ofProblem found: String?) -> String {
     let lines = (found ?? "").split(whereSeparator: \.isNewline)
     return lines.isEmpty ? "" : ": " + lines.joined(separator: " ")
-  }
-
-  func whyNotRescheduled(_ key: ObjectKey) -> WhyNot {
-    let question = "why is pod \(key.text) not moved back?"
-    guard let pod = object(.pod, key)?.pod else {
-      return WhyNot(
-        question: question, requirements: [requirement("there is such a pod", false)],
-        waiter: WhyNot.Waiter(
-          nil, "a pod that was deleted does not come back: its owner made others"))
-    }
-    let isBound = !pod.spec.nodeName.isEmpty
-    return WhyNot(
-      question: question,
-      requirements: [
-        requirement("there is such a pod", true),
-        requirement(
-          "it has no node: the scheduler places only pods without one"
-            + (isBound ? ", this one is on \(pod.spec.nodeName)" : ""), !isBound),
-      ],
-      waiter: isBound
-        ? WhyNot.Waiter(
-          nil, "no component moves a running pod; delete or drain it, and its owner makes another")
-        : whyNotRunning(key).waiter)
   }
 }

@@ -8,11 +8,11 @@ extension World {
   func whyServerNotReady(_ place: String) -> WhyNot {
     var chain = RequirementChain("why is kube-apiserver on \(place) not ready?")
     guard let host = host(named: place), let server = process(.apiServer, on: host.id) else {
-      chain.require("there is one on \(place)", false)
-      return chain.answer(WhyNot.Waiter(nil, "API servers run on masters"))
+      return chain.blocked("there is no API server on \(place)", advice: "Ask about a master")
     }
-    chain.require("it runs", server.isRunning, [state(of: server)])
-    guard server.isRunning else { return chain.answer(comeback(of: server)) }
+    chain.require(
+      server.isRunning, "it is running", else: problem(with: server), [state(of: server)])
+    guard server.isRunning else { return chain.answer(recovery(of: server)) }
 
     let isStacked = spec.etcd == .stacked
     let members = (isStacked ? [processes.etcd[etcd.endpoints[server.index]]] : processes.etcd)
@@ -20,33 +20,31 @@ extension World {
     let reached = members.filter {
       $0.isRunning && hosts[$0.host].isPowered && isOpen(host.id, $0.host)
     }
-    let name = isStacked ? "\(self.name(of: members[0].id)), the only member it asks," : "a member"
-    chain.require("\(name) runs and is reached", !reached.isEmpty, members.map(state))
-    guard !reached.isEmpty else { return chain.answer(comeback(of: members[0])) }
+    let name =
+      isStacked ? "\(self.name(of: members[0].id)), the only member it uses" : "any etcd member"
+    chain.require(
+      !reached.isEmpty, "it reaches etcd", else: "the API server cannot reach \(name)",
+      members.map(state))
+    guard !reached.isEmpty else { return chain.answer(recovery(of: members[0])) }
 
     let election = whyNoEtcdLeader()
     let isLed = reached.contains { etcd.members[$0.index].leader != 0 }
-    chain.require("that member knows a leader", isLed, election.obstacle)
+    chain.require(
+      isLed, "its etcd member has a leader", else: "its etcd member has no leader",
+      election.obstacle)
     guard isLed else {
       // Who hears a leader grants no pre-vote: a majority that it reaches is no help then.
       let missing =
-        leaders(of: "etcd").first.map { "the leader, \($0), or another member leads" }
-        ?? "a majority again"
+        leaders(of: "etcd").first.map { "the leader, \($0)" }
+        ?? "a majority"
       return chain.answer(
         election.waiter
           ?? WhyNot.Waiter(
-            nil, "until it reaches " + missing, suppressor: suppressor(of: reached[0])))
+            nil, "Reconnect the member to " + missing, suppressor: suppressor(of: reached[0])))
     }
     let isReady = isAPIServerReady(on: place)
-    chain.require("its start is done", isReady)
+    chain.require(isReady, "the API server is ready", else: "the API server is still starting")
     return chain.answer(
-      isReady ? nil : WhyNot.Waiter(self.name(of: server.id), "goes on with its start"))
-  }
-
-  /// Who starts a process again, or what keeps it from being started or heard.
-  private func comeback(of process: Process) -> WhyNot.Waiter {
-    restart(of: process)
-      ?? WhyNot.Waiter(
-        nil, "until \(name(of: process.id)) is back", suppressor: suppressor(of: process))
+      isReady ? nil : WhyNot.Waiter(self.name(of: server.id), "finishes starting"))
   }
 }

@@ -16,58 +16,58 @@ extension World {
       let balancer = process(.loadBalancer, on: 0)
     else {
       let names = loadBalancer.backends.map { hosts[processes[$0.server].host].name }
-      return WhyNot(
-        question: question, requirements: [WhyNot.Requirement("it is one of its backends", false)],
-        waiter: WhyNot.Waiter(nil, "the backends are \(names.joined(separator: ", "))"))
+      return RequirementChain(question).blocked(
+        "\(place) is not a backend", advice: "Ask about one of \(names.joined(separator: ", "))")
     }
     let runs = hosts[0].isPowered && balancer.isRunning
     var chain = RequirementChain(question)
-    chain.require("the load balancer runs", runs, [state(of: balancer)])
-    guard runs else {
-      let start = next { $0.topic == .start && $0.process == balancer.id }
-      let struck = suppressor(of: balancer)
-      return chain.answer(
-        start.map { WhyNot.Waiter($0, suppressor: struck) }
-          ?? WhyNot.Waiter(nil, "until the load balancer is back", suppressor: struck))
-    }
+    chain.require(
+      runs, "the load balancer is running", else: "the load balancer is down", [state(of: balancer)]
+    )
+    guard runs else { return chain.answer(recovery(of: balancer)) }
     let check = next { $0.kind == .timer && $0.topic == .poll && $0.process == balancer.id }
     let interval = LoadBalancer.interval
     if backend.isUp {
       let failed = backend.failures
-      chain.require(
+      chain.pass(
         failed == 0
-          ? "it is in turn: its last check passed"
-          : "it is in turn still: \(failed) of \(LoadBalancer.fall) checks in a row have failed",
-        true)
+          ? "the server is in rotation: its last health check passed"
+          : "the server is still in rotation: \(failed) of \(LoadBalancer.fall) checks have failed")
       guard failed > 0, let due = check?.due else { return chain.answer(nil) }
       return chain.answer(
         WhyNot.Waiter(
           name(of: balancer.id),
-          "takes it out after \(LoadBalancer.fall) failed checks in a row, one each "
+          "takes it out after \(LoadBalancer.fall) failed checks in a row, one every "
             + interval.brief, earliest: due + interval * (LoadBalancer.fall - failed - 1)))
     }
     let struck = suppressor(of: server) ?? suppressor(of: balancer)
     let reaches = host.isPowered && isOpen(0, host.id)
-    chain.require("its checks reach \(place)", reaches, [state(of: server)])
     chain.require(
-      "kube-apiserver accepts connections there", server.isRunning, [state(of: server)])
+      reaches, "health checks reach \(place)", else: "the health checks cannot reach \(place)",
+      [state(of: server)])
+    chain.require(
+      server.isRunning, "the server is running",
+      else: "\(problem(with: server)), so its health checks fail", [state(of: server)])
     let passed = min(backend.successes, LoadBalancer.rise)
     chain.require(
-      "\(LoadBalancer.rise) checks in a row have passed: \(passed)", passed >= LoadBalancer.rise)
+      passed >= LoadBalancer.rise, "its health checks pass",
+      else: "only \(passed) of \(LoadBalancer.rise) required health checks have passed")
     guard reaches, server.isRunning else {
       let start = next { $0.topic == .start && $0.process == server.id }
-      let after = "; then \(LoadBalancer.rise) checks must pass, one each \(interval.brief)"
+      let after = "; then \(LoadBalancer.rise) checks must pass, one every \(interval.brief)"
       return chain.answer(
         start.map {
           WhyNot.Waiter(
             who: $0.owner, evidence: $0.words + after, earliest: $0.due, item: $0,
             suppressor: struck)
-        } ?? WhyNot.Waiter(nil, "until it is there again" + after, suppressor: struck))
+        }
+          ?? WhyNot.Waiter(
+            nil, (struck?.remedy ?? "Bring the server back") + after, suppressor: struck))
     }
     return chain.answer(
       WhyNot.Waiter(
         who: name(of: balancer.id),
-        evidence: "takes it back after \(LoadBalancer.rise) checks in a row, one each "
+        evidence: "takes it back after \(LoadBalancer.rise) checks in a row, one every "
           + interval.brief,
         earliest: check.map { $0.due + interval * max(0, LoadBalancer.rise - passed - 1) },
         item: check, suppressor: nil))
@@ -77,10 +77,9 @@ extension World {
 
   func whyNotAnswered() -> WhyNot {
     guard let (id, asked) = user.waiting.first else {
-      return WhyNot(
-        question: "why is a request not answered?",
-        requirements: [WhyNot.Requirement("a request waits for its answer", false)],
-        waiter: WhyNot.Waiter(nil, "every request has had its answer"))
+      var chain: RequirementChain = RequirementChain("why is a request not answered?")
+      chain.pass("every request has been answered")
+      return chain.answer(nil)
     }
     let question =
       "why is kubectl: \(asked.words) not answered, after \((now - asked.at).brief)?"
@@ -88,18 +87,19 @@ extension World {
     let between = processes.filter { $0.role == .apiServer || $0.role == .loadBalancer }
     let way = processes[processes.user].connection
     guard way != 0, let connection = api.connections[Int(way)] else {
-      chain.require(
-        "kubectl is connected to an API server", false,
+      chain.fail(
+        "kubectl cannot connect to an API server",
         (api.dialFailures[processes.user].map { [$0] } ?? []) + between.map(state))
       let dial = next { $0.process == processes.user && $0.topic == .connection }
       let struck = between.compactMap(suppressor).first
       return chain.answer(
         dial.map { WhyNot.Waiter($0, suppressor: struck) }
-          ?? WhyNot.Waiter(nil, "kubectl does not dial again by itself", suppressor: struck))
+          ?? WhyNot.Waiter(
+            nil, "Run the command again once an API server is reachable", suppressor: struck))
     }
     let server = processes[connection.server]
     let place = hosts[server.host].name
-    chain.require("kubectl is connected to kube-apiserver on \(place)", true)
+    chain.pass("kubectl is connected to kube-apiserver on \(place)")
     let view =
       server.isAlive ? apiServers[server.index].call(of: way, request: id) : nil
     let message = next { item in
@@ -109,19 +109,20 @@ extension World {
     guard let view else {
       let isSilent = connection.silentSince != nil
       chain.require(
-        "the request or its answer gets through", !isSilent && message != nil,
+        !isSilent && message != nil, "the request or its response is in transit",
+        else: "the API server on \(place) is not responding",
         [state(of: server)])
       return chain.answer(
         message.map { WhyNot.Waiter($0) }
           ?? next { $0.process == processes.user && $0.topic == .connection }.map {
             WhyNot.Waiter($0, suppressor: suppressor(of: server))
-          } ?? WhyNot.Waiter(nil, "nothing is under way", suppressor: suppressor(of: server)))
+          } ?? WhyNot.Waiter(nil, remedy(for: server), suppressor: suppressor(of: server)))
     }
-    chain.require("the API server works on it: \(view.stage)", true)
+    chain.pass("the API server is handling it: \(view.stage)")
     let writes = whyNotCommitted()
-    chain.require("etcd carries writes out", writes)
+    chain.require(writes, "etcd is working on the request", else: "the request is stuck")
     let left = view.deadline - time(of: server.id).monotonic
-    let limit = "the client is told 504 when the request is \(view.timeout.brief) old"
+    let limit = "the request times out with 504 after \(view.timeout.brief)"
     let struck = writes.waiter?.suppressor ?? suppressor(of: server)
     let fsync = next { $0.topic == .disk || $0.topic == .etcd }
     return chain.answer(
@@ -136,18 +137,13 @@ extension World {
   // MARK: Endpoints
 
   func whyNoEndpoints(_ key: ObjectKey) -> WhyNot {
-    var chain = RequirementChain("why has service \(key.text) no endpoint?")
+    var chain = RequirementChain("why does service \(key.text) have no endpoints?")
     let service = object(.service, key)?.service
-    chain.require("there is such a service", service != nil)
-    guard let spec = service?.spec else {
-      return chain.answer(WhyNot.Waiter(nil, "nobody is asked to create it"))
-    }
-    chain.require(
-      spec.selector.isEmpty ? "it has a selector" : "it has a selector: \(spec.selector.text)",
-      !spec.selector.isEmpty)
+    guard let spec = service?.spec else { return chain.notFound("service") }
     guard !spec.selector.isEmpty else {
-      return chain.answer(
-        WhyNot.Waiter(nil, "without a selector, people write the endpoint slices themselves"))
+      return chain.blocked(
+        "the service has no selector, so no controller manages its endpoints",
+        advice: "Add a selector, or write its EndpointSlices yourself")
     }
     let everywhere = objects(.pod).compactMap(\.pod).filter {
       !["Succeeded", "Failed"].contains($0.status.phase)
@@ -155,14 +151,14 @@ extension World {
     let pods = everywhere.filter { $0.metadata.namespace == key.namespace }
     let chosen = pods.filter { spec.selector.isSubset(of: $0.metadata.labels) }
     chain.require(
-      "pods in \(key.namespace) have these labels: \(chosen.count) of \(pods.count)",
-      !chosen.isEmpty,
+      !chosen.isEmpty, "\(spec.selector.text) selects \(Wording.count(chosen.count, "pod"))",
+      else: "no pod in \(key.namespace) matches the selector \(spec.selector.text)",
       chosen.isEmpty
         ? Self.namespaces(of: everywhere, with: spec.selector)
           + NearLabels(selector: spec.selector).lines(pods, limit: 4) : [])
     guard !chosen.isEmpty else {
       return chain.answer(
-        WhyNot.Waiter(nil, "until the selector or the labels of pods are changed, or pods come"))
+        WhyNot.Waiter(nil, "Fix the selector or the pods' labels, or create matching pods"))
     }
     // Before readiness: a wrong name stays wrong, whatever becomes of the pods.
     for port in spec.ports {
@@ -171,10 +167,11 @@ extension World {
       let isThere = names.contains(name)
       let others = names.isEmpty ? "they name none" : "they have: \(names.joined(separator: ", "))"
       chain.require(
-        "a port named \(name) in its pods" + (isThere ? "" : " (\(others))"), isThere)
+        isThere, "the pods have a port named \(name)",
+        else: "the pods have no port named \(name) (\(others))")
       guard isThere else {
         return chain.answer(
-          WhyNot.Waiter(nil, "until the service's targetPort or the name in the pods is changed"))
+          WhyNot.Waiter(nil, "Fix the service's targetPort or the pods' port name"))
       }
     }
     let ready = chosen.filter {
@@ -182,28 +179,29 @@ extension World {
         && !$0.status.podIP.isEmpty
     }
     let waiting = chosen.filter { pod in !ready.contains { $0.key == pod.key } }
-    chain.require(
-      "one of them is ready and is not being deleted: \(ready.count) of \(chosen.count)",
-      !ready.isEmpty || spec.publishNotReadyAddresses,
-      waiting.prefix(4).map { "\($0.metadata.name): \(whatIsMissing(to: $0))" })
     if ready.isEmpty, !spec.publishNotReadyAddresses {
-      return chain.answer(waiting.first.flatMap { whyNotRunning($0.key).waiter })
+      let first: WhyNot = whyNotRunning(waiting[0].key)
+      chain.fail(
+        "none of the service's pods is ready", because: first,
+        waiting.prefix(4).map { "\($0.metadata.name): \(whatIsMissing(to: $0))" })
+      return chain.answer(first.waiter)
     }
-    let election = whyNoLeader("kube-controller-manager")
-    guard chain.require("a controller manager leads", election) else {
-      return chain.answer(election.waiter)
-    }
+    chain.pass("\(ready.count) of \(chosen.count) are ready")
     let listed = objects(.endpointSlice).compactMap(\.endpointSlice).filter {
       $0.metadata.namespace == key.namespace
         && $0.metadata.labels["kubernetes.io/service-name"] == key.name
     }.flatMap(\.endpoints).filter { $0.ready ?? true }
-    chain.require(
-      "an endpoint slice of it says so: \(listed.count) addresses", !listed.isEmpty)
-    guard listed.isEmpty else { return chain.answer(nil) }
-    let work = next { $0.words.contains("endpointslice-controller") }
+    guard listed.isEmpty else {
+      chain.pass("the service has \(Wording.count(listed.count, "ready endpoint"))")
+      return chain.answer(nil)
+    }
+    let election: WhyNot = whyNoLeader("kube-controller-manager")
+    chain.fail("the EndpointSlice does not list the ready pods yet", because: election)
+    guard election.unmet == nil else { return chain.answer(election.waiter) }
+    let work = next { $0.controller == "endpointslice-controller" }
     return chain.answer(
       work.map { WhyNot.Waiter($0) }
-        ?? WhyNot.Waiter("endpointslice-controller", "a watch event with a pod or the service"))
+        ?? WhyNot.Waiter("endpointslice-controller", "acts on the next watch event"))
   }
 
   /// Where else pods have the labels: a service finds those of its own namespace only.
@@ -216,7 +214,7 @@ extension World {
     }
     guard !found.isEmpty else { return [] }
     let places = found.prefix(3).map { "\($0.name) (\($0.count))" }.joined(separator: ", ")
-    return ["pods of another namespace have them: \(places)\(found.count > 3 ? ", …" : "")"]
+    return ["matching pods in other namespaces: \(places)\(found.count > 3 ? ", …" : "")"]
   }
 
   /// The names a service may call the pods' ports by, each once.

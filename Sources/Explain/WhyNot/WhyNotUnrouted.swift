@@ -12,19 +12,21 @@ extension World {
     var chain = RequirementChain("why is service \(service.text) still sending to \(address)?")
     let pod = objects(.pod).compactMap(\.pod).first { $0.status.podIP == address }
     if let pod, pod.status.conditions.isTrue("Ready") { return whyStillCounted(pod, chain) }
-    chain.require("its pod is not ready any more, or gone", true)
+    chain.pass("no ready pod has that address")
     let slices = objects(.endpointSlice).compactMap(\.endpointSlice).filter {
       $0.metadata.namespace == service.namespace
         && $0.metadata.labels["kubernetes.io/service-name"] == service.name
     }
     let endpoint = slices.flatMap(\.endpoints).first { $0.addresses.contains(address) }
     let isReady = endpoint.map { $0.ready ?? true } ?? false
-    chain.require("the endpoint slice says so", !isReady)
+    chain.require(
+      !isReady, "the EndpointSlice is up to date",
+      else: "the EndpointSlice still lists \(address) as ready")
     if isReady {
-      let work = next { $0.words.contains("endpointslice-controller") }
+      let work = next { $0.controller == "endpointslice-controller" }
       return chain.answer(
         work.map { WhyNot.Waiter($0) }
-          ?? WhyNot.Waiter("endpointslice-controller", "a watch event with the pod"))
+          ?? WhyNot.Waiter("endpointslice-controller", "acts on the next watch event"))
     }
     return whyStillInRules(service, address, chain)
   }
@@ -38,19 +40,20 @@ extension World {
     let host = silentProcess(ofNode: node) == nil ? self.host(named: node) : nil
     let clients = host.map { self.clients(cutOffFrom: $0) } ?? []
     guard let host, let first = clients.first else {
-      chain.require("its pod is not ready any more, or gone", false, details)
+      let silent: Process? = silentProcess(ofNode: node)
+      chain.fail(
+        silent.map { "\(problem(with: $0)), but its pod is still a ready endpoint" }
+          ?? "the pod is a ready endpoint", details,
+        advice: silent.map { remedy(for: $0) + ", or wait until the node is NotReady" })
       return chain.answer(whyNotEvicted(pod.key).waiter)
     }
     let names =
       clients.prefix(3).map(\.name).joined(separator: ", ") + (clients.count > 3 ? ", …" : "")
     let cut = self.cut(between: first, host)
     details.append("\(names) can't reach \(node)" + (cut.map { ": \($0.text(in: self))" } ?? ""))
-    chain.require("its pod is not ready any more, or gone", false, details)
-    return chain.answer(
-      WhyNot.Waiter(
-        nil,
-        "its probes come from \(node) itself and pass, so nobody notices; connections from "
-          + "\(names) to it time out until the way is open again"))
+    return chain.blocked(
+      "\(names) cannot reach the pod, which stays ready because its probes run on \(node)", details,
+      advice: cut?.remedy ?? "Heal the network")
   }
 
   /// From the endpoint slice to the rules of every node.
@@ -67,13 +70,15 @@ extension World {
         } == true
     }
     chain.require(
-      "every node's rules say so: \(stale.count) do not", stale.isEmpty, stale.map(state))
+      stale.isEmpty, "no node routes to it any more",
+      else: "the rules on \(Wording.count(stale.count, "node")) are out of date", stale.map(state))
     guard !stale.isEmpty else { return chain.answer(nil) }
     let struck = stale.compactMap(suppressor).first
     let sync = next { item in stale.contains { $0.id == item.process } && !item.isRoutine }
     return chain.answer(
       sync.map { WhyNot.Waiter($0, suppressor: struck) }
-        ?? WhyNot.Waiter(nil, "their kube-proxies must hear of it", suppressor: struck))
+        ?? WhyNot.Waiter(
+          nil, struck?.remedy ?? "Wait for kube-proxy to receive the change", suppressor: struck))
   }
 
   /// The nodes whose clients have no way to a machine, though both have power.

@@ -63,10 +63,11 @@ extension World {
     processes.first { $0.role == .controllerManager && $0.isRunning && believesToLead($0) }
   }
 
-  /// When a pod will be evicted from its lost node; nil where that is not planned.
+  /// When a pod on a lost node will be evicted or garbage collected, whichever comes first.
   public func evictionDue(of pod: ObjectKey) -> Tick? {
     guard let leader = leadingControllerManagerProcess,
-      let due = controllerManagers[leader.index].evictionDue(of: pod)
+      let due = controllerManagers[leader.index].host.plannedDeletion(
+        of: ObjectReference(.pod, pod))
     else { return nil }
     let clock = hosts[leader.host].clock
     return now + max(.zero, clock.worldSpan(due - clock.read(at: now).monotonic))

@@ -13,7 +13,7 @@ extension World {
           kind: .held, topic: view.topic, due: id.due, id: id, process: id.process,
           owner: name(of: id.process), from: view.from,
           sentAt: message.sentAt == .zero ? nil : message.sentAt, subject: view.subject,
-          words: view.words, cause: cause, isRoutine: false))
+          text: view.words, cause: cause, isRoutine: false))
     }
     for held in faultState.heldMessages {
       if case .message(let message) = held.delivery.payload {

@@ -32,8 +32,11 @@ public struct PendingItem: Sendable {
   public let from: ProcessID?
   public let sentAt: Tick?
   public let subject: ObjectReference?
-  /// What happens, in the field's words.
-  public let words: String
+  /// The controller that it belongs to, in a process that runs several.
+  public internal(set) var controller: String?
+  let text: String
+  /// What happens. For display only.
+  public var words: String { Wording.rendered(text) }
   public let cause: TraceID
   /// It comes round again and again while all is well.
   public let isRoutine: Bool
@@ -178,14 +181,16 @@ extension World {
     ) -> PendingItem {
       PendingItem(
         kind: kind, topic: topic, due: tick, id: place, process: id, owner: name(of: id),
-        from: from, sentAt: sentAt, subject: subject, words: words, cause: settled(delivery.cause),
+        from: from, sentAt: sentAt, subject: subject, text: words, cause: settled(delivery.cause),
         isRoutine: isRoutine)
     }
     switch delivery.payload {
     case .timer(let raw):
       guard isCurrent, let purpose = purpose(of: raw, for: id) else { return nil }
-      return make(
+      var timer: PendingItem = make(
         .timer, purpose.topic, purpose.words, purpose.subject, isRoutine: purpose.isRoutine)
+      timer.controller = purpose.controller
+      return timer
     case .message(let message):
       guard isCurrent else { return nil }
       let view = view(of: message, to: id)
@@ -213,12 +218,13 @@ extension World {
         else { return nil }
         return make(
           .timer, .connection,
-          "gives up its silent connection (ReadIdleTimeout 30s, PingTimeout 15s)")
+          "closes its unresponsive connection (ReadIdleTimeout 30s, PingTimeout 15s)")
       case .powerOn(let host):
         return make(.timer, .start, "\(hosts[HostID(host)].name) is powered on")
       case .shutdownOver(let host):
         return make(
-          .timer, .timeout, "\(hosts[HostID(host)].name) loses its power: the shutdown had its time"
+          .timer, .timeout,
+          "\(hosts[HostID(host)].name) powers off: the shutdown grace period is over"
         )
       case .flap:
         return make(.timer, .connection, "a flapping link changes its state")
@@ -301,7 +307,8 @@ extension World {
         PendingItem(
           kind: .deadline, topic: deadline.topic, due: due, id: nil, process: id,
           owner: name(of: id), from: nil, sentAt: nil, subject: deadline.subject,
-          words: deadline.words, cause: settled(deadline.cause), isRoutine: deadline.isRoutine,
+          controller: deadline.controller, text: deadline.words, cause: settled(deadline.cause),
+          isRoutine: deadline.isRoutine,
           count: deadline.count))
     }
   }
@@ -318,7 +325,7 @@ extension World {
       all.add(
         Deadline(
           .election, due: present + tick * max(0, left),
-          "steps down unless a majority was heard (CheckQuorum)", isRoutine: true))
+          "steps down unless a majority responds (CheckQuorum)", isRoutine: true))
     } else if !view.isLearner {
       let left = view.randomizedElectionTimeout - view.electionElapsed
       let isWaiting = view.leader == 0 || view.electionElapsed > 3

@@ -27,7 +27,10 @@ extension Predicate {
 
   /// What is missing, what keeps it away and who acts next; empty where nothing is missing.
   private static func lines(of answer: WhyNot) -> [String] {
-    answer.unmet == nil ? [] : answer.answer().filter { $0.part != .met }.map(\.text)
+    answer.unmet == nil
+      ? []
+      : ["\(answer.summary) \(answer.advice)"]
+        + answer.answer().filter { $0.part != .met && $0.part != .missing }.map(\.text)
   }
 
   /// What to ask, the most telling first: the next is asked where there is no answer.
@@ -68,7 +71,7 @@ extension Predicate {
       guard event.isPresent, let kind = event.kind, let name = event.name else { return [] }
       let key = ObjectKey(namespace: kind.isNamespaced ? event.namespace : "", name: name)
       return [.whyNot(.event(ObjectReference(kind, key)))]
-    case .traffic(let traffic): return [.whyNot(.endpoints(traffic.service))]
+    case .traffic(let traffic): return [.whyNot(.reachable(traffic.service))]
     case .proxy, .phantoms, .converged: return []
     }
   }

@@ -17,7 +17,9 @@ public struct Deadline: Sendable {
   /// On the monotonic clock of the host that the component runs on.
   public var due: Tick
   public var subject: ObjectReference?
-  /// What happens then, in the field's words.
+  /// The controller that waits, in a process that runs several.
+  public var controller: String?
+  /// What happens then. For display only.
   public let words: String
   /// It comes round again and again while all is well: heartbeats, periodic looks.
   public var isRoutine: Bool
@@ -60,6 +62,11 @@ public struct DeadlineList: Sendable {
 
   public mutating func add(_ deadline: Deadline) {
     add(deadline.topic, due: deadline.due, isRoutine: deadline.isRoutine) { deadline }
+  }
+
+  /// Names the controller of the items from `start` on.
+  public mutating func attribute(from start: Int, to controller: String) {
+    for index in start..<items.count { items[index].controller = controller }
   }
 
   /// Adds what `make` makes, which is not called for what folds away.

@@ -1,0 +1,50 @@
+import Basics
+import Engine
+import KubeAPI
+
+extension RecordedInput {
+  /// How to undo the input, as an instruction; nil if there is nothing to heal.
+  var remedy: String? {
+    if case .fail(let fault) = input { fault.remedy } else { nil }
+  }
+
+  /// What the user did, as a clause: `you powered off worker-2`.
+  func clause(in world: World) -> String {
+    switch input {
+    case .fail(let fault): return "you " + fault.pastAction
+    case .kill(let host, let process): return "you killed \(process) on \(host)"
+    case .heal(let target): return "you healed \(target.text)"
+    case .healAll: return "you healed all faults"
+    case .etcdRestore: return "you restored an etcd snapshot"
+    case .request(let request):
+      let object: String =
+        request.name.isEmpty ? request.kind.plural : "\(request.kind.singular) \(request.name)"
+      return "you sent a request to \(request.verb.rawValue) \(object)"
+    default: return "you made a change (\(text(in: world)))"
+    }
+  }
+}
+
+extension Fault {
+  var remedy: String? {
+    guard !isMomentary else { return nil }
+    switch (target, effect) {
+    case (.host(let name), .powerOff), (.host(let name), .shutdown): return "Power \(name) on"
+    case (.host(let name), .cut): return "Reconnect \(name)"
+    default: return "Heal \(target.text)"
+    }
+  }
+
+  fileprivate var pastAction: String {
+    switch (target, effect) {
+    case (.host(let name), .powerOff): "powered off \(name)"
+    case (.host(let name), .shutdown): "shut down \(name)"
+    case (.host(let name), .cut): "disconnected \(name)"
+    case (.cloud(let name), _): "terminated instance \(name)"
+    case (.process(let host, let name), .stop), (.process(let host, let name), .terminate):
+      "stopped \(name) on \(host)"
+    case (.process(let host, let name), .pause): "paused \(name) on \(host)"
+    default: "injected a fault (\(text))"
+    }
+  }
+}

@@ -1,0 +1,55 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+
+extension World {
+  /// The input that keeps a process from working now.
+  func suppressor(of process: Process) -> RecordedInput? {
+    suppressors(of: process, from: now, to: now).first { strikes($0, process) }
+  }
+
+  /// The input after which too few of some processes were left, of those that keep them from working
+  /// now: what struck one before could still be borne.
+  func decisiveFault(against processes: [Process], needing needed: Int) -> RecordedInput? {
+    let struck = processes.compactMap(suppressor).sorted { $0.record < $1.record }
+    let borne = max(0, processes.count - needed)
+    return struck.filter(\.silences).dropFirst(borne).first ?? struck.last
+  }
+
+  /// `etcd@master-1: FAULT master-1 loses power`.
+  func state(of process: Process) -> String {
+    let name = self.name(of: process.id)
+    if let recorded = suppressor(of: process) { return "\(name): \(recorded.text(in: self))" }
+    switch process.state {
+    case .running: return "\(name): running"
+    case .paused: return "\(name): paused"
+    case .starting: return "\(name): being started"
+    case .stopped: return "\(name): stopped"
+    }
+  }
+
+  /// What is wrong with a process, as a clause: `worker-2 is off`.
+  func problem(with process: Process) -> String {
+    let host: Host = hosts[process.host]
+    if !host.isPowered { return "\(host.name) is off" }
+    let name: String = "\(process.role.name) on \(host.name)"
+    switch process.state {
+    case .stopped: return "\(name) is stopped"
+    case .starting: return "\(name) is still starting"
+    case .paused: return "\(name) is paused"
+    case .running: return "\(host.name) is unreachable"
+    }
+  }
+
+  /// How to get a process working again, as an instruction.
+  func remedy(for process: Process) -> String {
+    suppressor(of: process)?.remedy ?? "Wait for \(name(of: process.id)) to come back"
+  }
+
+  /// The scheduled restart of a process, or else what the user must do.
+  func recovery(of process: Process) -> WhyNot.Waiter {
+    restart(of: process)
+      ?? WhyNot.Waiter(nil, remedy(for: process), suppressor: suppressor(of: process))
+  }
+}

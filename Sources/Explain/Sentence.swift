@@ -1,0 +1,13 @@
+extension String {
+  /// Clauses often begin with a name such as `etcd` or `worker-2`, which must keep its case.
+  private static let ordinaryOpenings: [Substring] = [
+    "a", "all", "an", "every", "it", "its", "no", "none", "nothing", "only", "the", "there", "this",
+  ]
+
+  /// The clause as a sentence.
+  var asSentence: String {
+    let isOrdinary: Bool = Self.ordinaryOpenings.contains(prefix { $0 != " " })
+    let text: String = isOrdinary ? prefix(1).uppercased() + dropFirst() : self
+    return text.last == "." ? text : text + "."
+  }
+}

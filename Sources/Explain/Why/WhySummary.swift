@@ -1,0 +1,69 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+
+/// The opening of an answer to "why?": what is the case, its root cause, and what to do.
+extension Inquiry {
+  func answer(_ subject: WhySubject) -> Explanation {
+    var answer: Explanation = chain(for: subject)
+    guard let effect: Explanation.Step = answer.steps.first else {
+      answer.summary = (answer.gap ?? "").asSentence
+      return answer
+    }
+    let fact: String = self.fact(subject) ?? "this (\(effect.words)) happened"
+    let last: Explanation.Step =
+      answer.steps.last(where: \.isRoot) ?? answer.steps[answer.steps.count - 1]
+    guard let input: RecordedInput = last.recordedInput else {
+      let origin: String =
+        last.isRoot
+        ? "which goes back to the cluster's startup" : "but \(answer.gap ?? "its cause is unknown")"
+      answer.summary = "\(fact), \(origin)".asSentence
+      if !last.isRoot { answer.advice = "Open a step to see what it was based on." }
+      return answer
+    }
+    answer.summary = "\(fact) because \(input.clause(in: world)) at \(input.at.clock)".asSentence
+    if world.end(of: input) == nil, let remedy: String = input.remedy {
+      answer.advice = "\(remedy), or rewind to before the fault."
+    } else if subject == .restore {
+      answer.advice = "Apply any lost changes again."
+    } else if evidence[effect.record]?.record.note.kind == .failure {
+      answer.advice = "Check the error, then try again."
+    }
+    return answer
+  }
+
+  /// The state that was asked about, as a clause; nil where only the record describes it.
+  private func fact(_ subject: WhySubject) -> String? {
+    switch subject {
+    case .field(let object, let path): return fact(object, path)
+    case .object(let object):
+      let exists: Bool = world.object(object.kind, object.key) != nil
+      return
+        "the \(object.kind.singular) \(object.key.name) was \(exists ? "last written" : "deleted")"
+    case .revision(let revision): return "etcd wrote revision \(revision)"
+    case .process(let id): return "\(world.name(of: id)) is \(world.processes[id].state)"
+    case .leader(let component):
+      return world.leaders(of: component).first.map { "\($0) is the \(component) leader" }
+    case .backend(let host):
+      return "the load balancer \(isBackendUp(host) ? "sends to" : "skips") \(host)"
+    case .copies: return "the pod has a replacement"
+    case .restore:
+      return "etcd rolled back \(Wording.count(world.restores.last?.losses.count ?? 0, "object"))"
+    case .record, .request: return nil
+    }
+  }
+
+  private func fact(_ object: ObjectReference, _ path: String) -> String {
+    let name: String = object.key.name
+    guard let current: APIObject = world.object(object.kind, object.key) else {
+      return "the \(object.kind.singular) \(name) was deleted"
+    }
+    switch (path, FieldDiff.value(at: path, of: current)) {
+    case ("status.conditions[Ready].status", let value?):
+      return "\(name) is \(value == "True" ? "Ready" : "not Ready")"
+    case ("metadata.deletionTimestamp", _?): return "\(name) is Terminating"
+    case (_, let value): return "\(path) of \(name) is \(value ?? "not set")"
+    }
+  }
+}

@@ -1,0 +1,174 @@
+import Basics
+import ControllerRuntime
+import Controllers
+import Engine
+import Inspection
+import KubeAPI
+
+/// Explains any controller from what it reports about itself.
+extension World {
+  /// The component that runs a controller: its role.
+  private func component(of controller: String) -> Process.Role? {
+    let roles: [(Process.Role, [ControllerHostView.Controller])] = [
+      (.controllerManager, controllerManagers.first?.view.controllers ?? []),
+      (.cloudControllerManager, cloudControllerManagers.first?.view.controllers ?? []),
+    ]
+    return roles.first { $0.1.contains { $0.name == controller } }?.0
+  }
+
+  /// The names of all controllers, in the order of their managers.
+  public var controllerNames: [String] {
+    (controllerManagers.first?.view.controllers ?? []).map(\.name)
+      + (cloudControllerManagers.first?.view.controllers ?? []).map(\.name)
+  }
+
+  func whyNotActing(_ controller: String) -> WhyNot {
+    var chain = RequirementChain("why does \(controller) do nothing?")
+    guard let role = component(of: controller) else {
+      return chain.blocked("there is no such controller", controllerNames, advice: "Check the name")
+    }
+    let election = whyNoLeader(role.name)
+    guard election.unmet == nil, let leader = leaders(of: role.name).first,
+      let host = host(named: leader), let process = process(role, on: host.id),
+      let view = role == .controllerManager
+        ? controllerManagerView(on: host.id) : cloudControllerManagerView(on: host.id),
+      let lane = view.controllers.first(where: { $0.name == controller })
+    else {
+      chain.fail("no \(role.name) is active", because: election)
+      return chain.answer(election.waiter)
+    }
+    chain.pass("\(name(of: process.id)) holds the lease")
+    let unsynced = view.caches.filter { !$0.hasSynced }
+    chain.require(
+      lane.isStarted, "its caches have synced", else: "its caches have not synced yet",
+      unsynced.map { "\($0.kind.plural): \($0.phase)" })
+    guard lane.isStarted else {
+      let sync = next { $0.process == process.id && !$0.isRoutine }
+      return chain.answer(sync.map { WhyNot.Waiter($0) })
+    }
+    let lagging = view.caches.filter { cache in
+      let newest = objects(cache.kind).map(\.resourceVersion).max() ?? 0
+      // What was written just now is still on its way.
+      let writtenAt = causeOf(revision: newest).flatMap { trace[$0]?.at } ?? .zero
+      return lane.watches.contains(cache.kind) && newest > cache.resourceVersion
+        && writtenAt + .seconds(1) < now
+    }
+    chain.require(
+      lagging.isEmpty, "they are up to date", else: "its caches are behind etcd",
+      lagging.map { cache in
+        let newest = objects(cache.kind).map(\.resourceVersion).max() ?? 0
+        return "\(cache.kind.plural): revision \(cache.resourceVersion), etcd has \(newest)"
+      })
+    guard lagging.isEmpty else {
+      let event = next { $0.process == process.id && $0.topic == .watch }
+      return chain.answer(
+        event.map { WhyNot.Waiter($0) }
+          ?? WhyNot.Waiter(
+            name(of: process.id), "receives a watch event from its API server",
+            suppressor: suppressors(of: process, from: now, to: now).first))
+    }
+    chain.require(
+      lane.heldBack == 0, "it is not rate limited",
+      else: "its rate limit is delaying \(Wording.count(lane.heldBack, "request"))")
+    let own = next { $0.process == process.id && $0.controller == controller }
+    guard lane.heldBack == 0 else {
+      let token = next { $0.process == process.id && $0.topic == .rateLimit }
+      return chain.answer((token ?? own).map { WhyNot.Waiter($0) })
+    }
+    let busy = lane.queued + lane.inWork
+    let unfinished = awaited(by: controller)
+    var details: [String] = Array(unfinished.dropFirst().prefix(2))
+    if !lane.lastDecision.isEmpty {
+      details.append("last decision, at \(lane.lastDecisionAt.clock): \(lane.lastDecision)")
+    }
+    if busy > 0 {
+      chain.pass(
+        "it is working: \(lane.queued) queued, \(lane.inWork) active, \(lane.delayed) delayed")
+    } else if let first: String = unfinished.first {
+      chain.fail("it is waiting: " + first, details, advice: "Ask why about that object")
+    } else if lane.delayed > 0 {
+      chain.fail("it has \(Wording.count(lane.delayed, "item")) scheduled for later", details)
+    } else {
+      chain.fail(
+        "it has nothing to do: its work queue is empty", details, advice: "No action is needed")
+    }
+    return chain.answer(
+      own.map { WhyNot.Waiter($0) }
+        ?? WhyNot.Waiter(name(of: process.id), "acts on the next watch event"))
+  }
+
+  var controllerHosts: [ControllerHost] {
+    controllerManagers.map(\.host) + cloudControllerManagers.map(\.host)
+  }
+
+  private var waits: [(controller: String, wait: ControllerWait)] {
+    masterHosts.flatMap { hosts[$0].processes }.flatMap {
+      id -> [(controller: String, wait: ControllerWait)] in
+      let process: Process = processes[id]
+      guard process.isRunning, believesToLead(process) else { return [] }
+      switch process.role {
+      case .controllerManager: return controllerManagers[process.index].host.waits
+      case .cloudControllerManager: return cloudControllerManagers[process.index].host.waits
+      default: return []
+      }
+    }
+  }
+
+  /// What a controller is waiting for, one line per object.
+  public func awaited(by controller: String) -> [String] {
+    waits.filter { $0.controller == controller }.map(\.wait.text)
+  }
+
+  /// The pending retry of a failed reconcile, and the error if the trace still has it.
+  func failedReconcile(of object: ObjectReference) -> (retry: PendingItem, problem: String)? {
+    guard
+      let retry: PendingItem = next({
+        $0.topic == .backoff && $0.subject == object && $0.controller != nil
+      }), let controller: String = retry.controller
+    else { return nil }
+    var problem: String = "\(controller) fails to reconcile \(object.text)"
+    _ = trace.newest(1, scanning: .max) { entry in
+      guard entry.record.note.subject == object,
+        case .controller(controller, .retries(let error)) = entry.record.note.reason
+      else { return false }
+      problem += ": " + error
+      return true
+    }
+    return (retry, problem)
+  }
+
+  func whyNotReconciled(_ object: ObjectReference) -> WhyNot {
+    var chain: RequirementChain = RequirementChain(
+      "why is \(object.text) not in its desired state?")
+    if let (retry, problem) = failedReconcile(of: object) {
+      chain.fail(problem, advice: "Fix that error; the controller retries by itself")
+      return chain.answer(WhyNot.Waiter(retry))
+    }
+    guard let (controller, wait) = waits.first(where: { $0.wait.subject == object }) else {
+      chain.pass("no controller is waiting on it")
+      return chain.answer(nil)
+    }
+    let owner: UID? = self.object(object.kind, object.key)?.metadata.uid
+    let unready: Pod? = objects(.pod).compactMap(\.pod).first {
+      $0.metadata.controller?.uid == owner && !$0.status.conditions.isTrue("Ready")
+    }
+    guard let pod: WhyNot = unready.map({ whyNotRunning($0.key) }) else {
+      chain.fail("the " + wait.text)
+      return chain.answer(WhyNot.Waiter(controller, "acts on the next watch event"))
+    }
+    chain.fail("the " + wait.text, because: pod)
+    return chain.answer(pod.waiter)
+  }
+
+  func whyNothing() -> WhyNot {
+    var chain: RequirementChain = RequirementChain("why does nothing happen?")
+    guard let event: PendingItem = nextEvent else {
+      chain.fail(
+        "the cluster is idle: only heartbeats and periodic checks are scheduled",
+        advice: "Change a workload or inject a fault")
+      return chain.answer(pending(limit: 1).first.map { WhyNot.Waiter($0) })
+    }
+    chain.pass("the next event other than a heartbeat is \((event.due - now).brief) away")
+    return chain.answer(WhyNot.Waiter(event))
+  }
+}

@@ -1,0 +1,156 @@
+import Basics
+import Engine
+import Etcd
+import Inspection
+import KubeAPI
+import SimulationKernel
+
+/// What leaders and writes depend on.
+extension World {
+  func whyNoEtcdLeader() -> WhyNot {
+    var chain: RequirementChain = RequirementChain("why does etcd have no leader?")
+    let members: [Process] = processes.etcd.map { processes[$0] }
+    let quorum: Int = etcdVoters / 2 + 1
+    let healthy: Int = healthyMembers()
+    guard healthy >= quorum else {
+      // Few details are shown, so the missing members come first.
+      let ordered: [Process] = members.filter { !$0.isRunning } + members.filter(\.isRunning)
+      chain.fail(
+        "etcd has no quorum (\(healthy) of \(etcdVoters) members available, \(quorum) needed)",
+        ordered.map(state))
+      return chain.answer(
+        recovery(
+          of: members, needing: quorum,
+          "Bring back \(Wording.count(quorum - healthy, "more etcd member"))"))
+    }
+    chain.pass("etcd has quorum (\(healthy) of \(etcdVoters))")
+    if let leader: String = leaders(of: "etcd").first {
+      chain.pass("\(leader) is the etcd leader")
+      return chain.answer(nil)
+    }
+    chain.fail("etcd is still electing a leader")
+    return chain.answer(next(.election, among: members).map { WhyNot.Waiter($0) })
+  }
+
+  /// - Parameter isLocal: true for a master's own components, which bypass the load balancer.
+  func whyNotCommitted(isLocal: Bool = false) -> WhyNot {
+    let election: WhyNot = whyNoEtcdLeader()
+    var chain: RequirementChain = RequirementChain("why are writes not committed?", after: election)
+    guard election.unmet == nil else { return chain.answer(election.waiter) }
+    if let blocked: WhyNot.Waiter = checkAlarms(&chain) ?? checkServers(&chain, isLocal: isLocal)
+      ?? checkDisks(&chain)
+    {
+      return chain.answer(blocked)
+    }
+    chain.pass("nothing is blocking writes")
+    return chain.answer(
+      user.waiting.first.map {
+        WhyNot.Waiter("etcd", "finishes \($0.asked.words), sent \((now - $0.asked.at).brief) ago")
+      })
+  }
+
+  /// An alarm stays raised after its cause is gone, until it is disarmed.
+  private func checkAlarms(_ chain: inout RequirementChain) -> WhyNot.Waiter? {
+    let alarms: [Alarm] = newestEtcdState?.alarms ?? []
+    let raised: String = alarms.map { "\($0.kind.name) on \(etcdMemberName($0.memberID))" }.joined(
+      separator: ", ")
+    if chain.require(alarms.isEmpty, "no alarm is raised", else: "etcd has raised alarm \(raised)")
+    {
+      return nil
+    }
+    let advice: String =
+      alarms.contains { $0.kind == .noSpace }
+      ? "Free space with etcdctl compaction REV, then defrag, then alarm disarm"
+      : "Replace the corrupt member, then run etcdctl alarm disarm"
+    let isCorrupt: Bool = alarms.contains { $0.kind == .corrupt }
+    return WhyNot.Waiter(
+      nil, advice, suppressor: faultOfDisk { isCorrupt && $0.effect == .corruptValue })
+  }
+
+  private func checkServers(_ chain: inout RequirementChain, isLocal: Bool) -> WhyNot.Waiter? {
+    if !isLocal, let balancer: Process = process(.loadBalancer, on: 0), !balancer.isRunning {
+      chain.fail(
+        "the load balancer is down, so clients cannot reach an API server", [state(of: balancer)])
+      return recovery(of: balancer)
+    }
+    let servers: [Process] = processes.apiServers.map { processes[$0] }
+    let isUp: Bool =
+      isLocal ? servers.contains(where: \.isRunning) : loadBalancer.backends.contains(where: \.isUp)
+    if chain.require(
+      isUp, "an API server is available", else: "no API server is available", servers.map(state))
+    {
+      return nil
+    }
+    if !isLocal, let balancer: Process = process(.loadBalancer, on: 0),
+      suppressor(of: balancer) != nil
+    {
+      return recovery(of: balancer)
+    }
+    return recovery(of: servers, needing: 1, "Bring back an API server")
+  }
+
+  /// A bad disk delays writes only if the other members are not a majority.
+  private func checkDisks(_ chain: inout RequirementChain) -> WhyNot.Waiter? {
+    let bad: [String] = hostsOfBadDisks
+    if bad.isEmpty { return nil }
+    let names: String = bad.joined(separator: ", ")
+    if chain.require(
+      healthyMembers(without: bad) > etcdVoters / 2,
+      "a majority can commit without the slow or full disk on \(names)",
+      else: "every commit needs a slow or full disk (\(names))")
+    {
+      return nil
+    }
+    let fault: RecordedInput? = faultOfDisk { fault in bad.contains { fault.target == .disk($0) } }
+    return WhyNot.Waiter(nil, fault?.remedy ?? "Heal the disks", suppressor: fault)
+  }
+
+  /// The newest input that struck a disk so, and is not healed.
+  private func faultOfDisk(_ isMeant: (Fault) -> Bool) -> RecordedInput? {
+    recordedInputs.last { recorded in
+      guard case .fail(let fault) = recorded.input, case .disk = fault.target else { return false }
+      return isMeant(fault) && end(of: recorded) == nil
+    }
+  }
+
+  func whyNoLeader(_ component: String) -> WhyNot {
+    var chain: RequirementChain = RequirementChain("why does \(component) have no leader?")
+    let candidates: [Process] = processes.filter { $0.role.name == component }
+    let running: [Process] = candidates.filter(\.isRunning)
+    guard
+      chain.require(
+        !running.isEmpty, "\(running.count) of \(candidates.count) replicas are running",
+        else: "no \(component) is running", candidates.map(state))
+    else {
+      return chain.answer(
+        recovery(
+          of: candidates, needing: 1,
+          candidates.isEmpty ? "Check the name" : "Bring back a \(component)"))
+    }
+    let writes: WhyNot = whyNotCommitted(isLocal: true)
+    guard
+      chain.require(
+        writes, "the leader lease can be written", else: "the leader lease cannot be written")
+    else { return chain.answer(writes.waiter) }
+    if let leader: String = leaders(of: component).first {
+      chain.pass("\(leader) is the leader")
+      return chain.answer(nil)
+    }
+    chain.fail("no replica has taken over the leader lease yet")
+    let takeover: PendingItem? = next { item in
+      item.topic == .lease && item.kind == .deadline && running.contains { $0.id == item.process }
+    }
+    return chain.answer(takeover.map { WhyNot.Waiter($0) })
+  }
+
+  private func next(_ topic: Deadline.Topic, among group: [Process]) -> PendingItem? {
+    next { item in item.topic == topic && group.contains { $0.id == item.process } }
+  }
+
+  private func recovery(of group: [Process], needing needed: Int, _ advice: String) -> WhyNot.Waiter
+  {
+    let fault: RecordedInput? = decisiveFault(against: group, needing: needed)
+    return next(.start, among: group).map { WhyNot.Waiter($0, suppressor: fault) }
+      ?? WhyNot.Waiter(nil, advice, suppressor: fault)
+  }
+}

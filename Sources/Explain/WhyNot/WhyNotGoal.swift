@@ -1,0 +1,75 @@
+import Engine
+import KubeAPI
+
+/// What can be asked "why not?" of.
+public enum WhyNotGoal: Sendable, Hashable {
+  /// The pod is not running and ready.
+  case running(ObjectKey)
+  /// The pod is not evicted from its node.
+  case evicted(ObjectKey)
+  /// What is being deleted is still there.
+  case gone(ObjectReference)
+  /// The pod is not back on the node it once was on.
+  case rescheduled(ObjectKey)
+  /// A node that is silent, or has no container runtime, still counts as ready.
+  case markedNotReady(String)
+  /// Nobody leads, by the binary's name.
+  case leader(String)
+  /// Writes are not carried out.
+  case committed
+  /// Nodes still send a service's connections to an address.
+  case unrouted(service: ObjectKey, address: String)
+  /// Nothing happens.
+  case anything
+  /// The load balancer sends nothing to the API server on a host.
+  case balanced(String)
+  /// The API server on a host runs and is not ready.
+  case serving(String)
+  /// kubectl's request is not answered yet.
+  case answered
+  /// A node's drain does not end.
+  case drained(String)
+  /// There is no Event about an object.
+  case event(ObjectReference)
+  /// A restore did not bring an object.
+  case restored(ObjectReference)
+  /// A deployment's rollout is not done.
+  case rolledOut(ObjectKey)
+  /// A service has no endpoint.
+  case endpoints(ObjectKey)
+  /// A controller, by its name, does nothing.
+  case acting(String)
+  /// Requests to a service fail.
+  case reachable(ObjectKey)
+  /// A controller is waiting on an object of any kind, or fails to reconcile it.
+  case reconciled(ObjectReference)
+}
+
+extension World {
+  /// Why a goal is not reached now. Read off the present state: nothing is changed.
+  public func whyNot(_ goal: WhyNotGoal) -> WhyNot {
+    switch goal {
+    case .running(let key): return whyNotRunning(key)
+    case .evicted(let key): return whyNotEvicted(key)
+    case .gone(let object): return whyNotGone(object)
+    case .markedNotReady(let node): return whyStillReady(node)
+    case .rescheduled(let key): return whyNotRescheduled(key)
+    case .leader(let component):
+      return component == "etcd" ? whyNoEtcdLeader() : whyNoLeader(component)
+    case .committed: return whyNotCommitted()
+    case .unrouted(let service, let address): return whyStillRouted(service, address)
+    case .anything: return whyNothing()
+    case .balanced(let host): return whyNotBalanced(host)
+    case .serving(let host): return whyServerNotReady(host)
+    case .answered: return whyNotAnswered()
+    case .drained(let node): return whyNotDrained(node)
+    case .event(let object): return whyNoEvent(object)
+    case .restored(let object): return whyNotRestored(object)
+    case .rolledOut(let deployment): return whyNotRolledOut(deployment)
+    case .endpoints(let service): return whyNoEndpoints(service)
+    case .acting(let controller): return whyNotActing(controller)
+    case .reachable(let service): return whyNotReachable(service)
+    case .reconciled(let object): return whyNotReconciled(object)
+    }
+  }
+}

@@ -1,0 +1,106 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+import KubeProxy
+
+/// Why requests to a Service fail, from the caches down to the pods.
+extension World {
+  private static let sampledRequests: Int = 200
+
+  func whyNotReachable(_ key: ObjectKey) -> WhyNot {
+    var chain: RequirementChain = RequirementChain("why do requests to service \(key.text) fail?")
+    guard let service: Service = object(.service, key)?.service else {
+      return chain.notFound("service")
+    }
+    let sample: TrafficSample = traffic(to: [key], requests: Self.sampledRequests)[0]
+    guard let failure: ConnectionFailure = sample.mainFailure else {
+      chain.pass("no requests to the service are failing")
+      return chain.answer(nil)
+    }
+    let share: String = sample.succeeded == 0 ? "all" : "a share of the"
+    let problem: String = "\(share) requests to \(key.name) fail (\(failure.words))"
+    let slices: [EndpointSlice] = objects(.endpointSlice).compactMap(\.endpointSlice).filter {
+      $0.metadata.namespace == key.namespace
+        && $0.metadata.labels["kubernetes.io/service-name"] == key.name
+    }
+    let stale: [Belief] = ([service.reference] + slices.map(\.reference)).flatMap {
+      beliefs(about: $0).differing
+    }
+    let staleLines: [String] = stale.map { "\($0.who) sees: \($0.value)" }
+    let wasRolledBack: Bool = ([service.reference] + slices.map(\.reference)).contains(
+      where: isUnchangedSinceRollback)
+    if wasRolledBack, stale.contains(where: { $0.holder != .etcd }) {
+      chain.fail(
+        problem, staleLines, cause: "caches still hold the state from before the etcd restore")
+      return chain.answer(
+        WhyNot.Waiter(
+          nil,
+          "Restart the control plane, the kubelets and kube-proxy so that they list everything again"
+        ))
+    }
+    if let (retry, error) = failedReconcile(of: service.reference) {
+      chain.fail(
+        problem, cause: error,
+        advice: wasRolledBack
+          ? "Restart \(retry.owner), which still remembers its writes from before the etcd restore"
+          : nil)
+      return chain.answer(WhyNot.Waiter(retry))
+    }
+    let endpoints: WhyNot = whyNoEndpoints(key)
+    if endpoints.unmet != nil, !service.spec.selector.isEmpty || failure == .noEndpoint {
+      chain.fail(problem, because: endpoints)
+      return chain.answer(endpoints.waiter)
+    }
+    chain.pass("the service has ready endpoints")
+    if let outdated: Belief = stale.first(where: { processes[$0.process].role == .kubeProxy }) {
+      chain.fail(problem, staleLines, cause: "the rules of \(outdated.who) are out of date")
+      return chain.answer(
+        WhyNot.Waiter(
+          outdated.who, "receives the change in a watch event",
+          suppressor: suppressors(of: processes[outdated.process], from: now, to: now).first))
+    }
+    return whyConnectionsFail(to: service, with: failure, problem, chain)
+  }
+
+  /// Whether the last restore rolled the object back and nothing has written it since.
+  private func isUnchangedSinceRollback(_ reference: ObjectReference) -> Bool {
+    guard let report: RestoreReport = restores.last, report.loss(of: reference) != nil else {
+      return false
+    }
+    return object(reference.kind, reference.key)?.resourceVersion ?? 0 <= report.snapshotRevision
+  }
+
+  /// Explains the first connection that fails in this way.
+  private func whyConnectionsFail(
+    to service: Service, with failure: ConnectionFailure, _ problem: String,
+    _ chain: RequirementChain
+  ) -> WhyNot {
+    var chain: RequirementChain = chain
+    let port: ServicePort = service.spec.ports[0]
+    let frontend: Frontend = Frontend(
+      ip: service.spec.clusterIP, port: port.port,
+      protocolName: port.protocolName.isEmpty ? "TCP" : port.protocolName)
+    for id in processes.proxies where hosts[processes[id].host].isPowered {
+      let proxy: Process = processes[id]
+      let backends: [Backend] = proxies[proxy.index].rules.backends(of: frontend) ?? []
+      let broken: Backend? = backends.first { outcome(from: proxy.host, to: $0) == failure }
+      if backends.isEmpty || broken != nil && !proxy.isRunning {
+        chain.fail(problem, [state(of: proxy)], cause: "\(name(of: id)) has not updated its rules")
+        return chain.answer(
+          proxy.isRunning ? WhyNot.Waiter(name(of: id), "syncs its rules") : recovery(of: proxy))
+      }
+      guard let broken else { continue }
+      if failure == .refused {
+        chain.fail(problem, cause: "nothing is listening on \(broken.ip):\(broken.port)")
+        return chain.answer(
+          WhyNot.Waiter(nil, "Check that the pod is running and that targetPort matches its port"))
+      }
+      let routing: WhyNot = whyStillRouted(service.key, broken.ip)
+      chain.fail(problem, because: routing)
+      return chain.answer(routing.waiter)
+    }
+    chain.fail(problem)
+    return chain.answer(nil)
+  }
+}

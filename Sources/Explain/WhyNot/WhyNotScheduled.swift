@@ -1,0 +1,138 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+import KubeScheduler
+
+/// Why a pod has no node.
+extension World {
+  func whyNotScheduled(_ pod: Pod, _ chain: RequirementChain) -> WhyNot {
+    var chain: RequirementChain = chain
+    guard let leader: String = leaders(of: "kube-scheduler").first,
+      let host: Host = host(named: leader), let process: Process = process(.scheduler, on: host.id)
+    else {
+      let election: WhyNot = whyNoLeader("kube-scheduler")
+      chain.fail("the pod cannot be scheduled", because: election)
+      return chain.answer(election.waiter)
+    }
+    chain.pass("the scheduler on \(leader) is active")
+    let scheduler: SchedulerProcess = schedulers[process.index]
+    guard let waiting = scheduler.waiting(pod.metadata.uid) else {
+      chain.fail("the pod is not in the scheduler's queue")
+      let message: PendingItem? = next {
+        $0.process == process.id && ($0.subject == pod.reference || $0.topic == .watch)
+      }
+      return chain.answer(
+        message.map { WhyNot.Waiter($0) }
+          ?? WhyNot.Waiter(name(of: process.id), "receives the pod, or finishes binding it"))
+    }
+    if let gate = waiting.gate {
+      return chain.blocked(
+        "the pod is gated: \(gate)",
+        advice: "Remove its scheduling gates, or wait for any preemption to finish")
+    }
+    let nodes: [Decision.NodeVerdict] = scheduler.verdicts(for: pod.key)?.nodes ?? []
+    let retry: PendingItem? = next { $0.process == process.id && $0.subject == pod.reference }
+    let feasible: Int = nodes.count(where: \.isFeasible)
+    if feasible > 0 {
+      chain.pass("\(feasible) of \(nodes.count) nodes pass every filter")
+      chain.fail("the pod is waiting its turn in the scheduler's queue")
+      let cycle: PendingItem? = next {
+        $0.process == process.id && $0.topic == .scheduling && $0.kind == .timer
+      }
+      return chain.answer((retry ?? cycle).map { WhyNot.Waiter($0) })
+    }
+    let (problem, advice): (String, String) = diagnosis(of: pod, nodes)
+    chain.fail(problem, refusals(nodes, of: pod), advice: advice)
+    let trigger: String = "retries when a node is added or changed, or a pod is deleted"
+    return chain.answer(
+      WhyNot.Waiter(
+        who: name(of: process.id),
+        evidence: trigger + (retry.map { "; otherwise " + $0.words } ?? ""), earliest: retry?.due,
+        item: retry, suppressor: nil))
+  }
+
+  /// Names the filter that stopped the nodes that came closest to fitting.
+  private func diagnosis(of pod: Pod, _ nodes: [Decision.NodeVerdict]) -> (String, String) {
+    let selector: StringMap = pod.spec.nodeSelector
+    let labeled: Set<String> = Set(
+      objects(.node).filter { selector.isSubset(of: $0.metadata.labels) }.map(\.key.name))
+    if labeled.isEmpty, !selector.isEmpty {
+      return (
+        "the pod needs \(selector.text); no node has it",
+        "Label a node with \(selector.text), or change the nodeSelector"
+      )
+    }
+    let eligible: [Decision.NodeVerdict] = nodes.filter { labeled.contains($0.name) }
+    let untainted: [Decision.NodeVerdict] = eligible.filter { $0.plugin != .taintToleration }
+    let noNode: String = selector.isEmpty ? "no node" : "no node with \(selector.text)"
+    guard
+      let closest: Decision.NodeVerdict = untainted.first(where: { $0.plugin != .nodeUnschedulable }
+      ) ?? untainted.first ?? eligible.first
+    else {
+      return ("no node is available", "Add a node")
+    }
+    let advice: String =
+      switch closest.plugin {
+      case .nodeResourcesFit?: "Lower its requests, delete other pods, or add a node"
+      case .taintToleration?: "Add a toleration, or remove a taint"
+      case .nodeUnschedulable?: "Uncordon a node"
+      default: "Relax the pod's constraints, or add a node that meets them"
+      }
+    return ("\(noNode) fits the pod: \(closest.reasons.joined(separator: ", "))", advice)
+  }
+
+  /// The entries of the pod's node selector that a node lacks.
+  private func missingLabels(of pod: Pod, on node: String) -> String {
+    let labels: StringMap? = object(.node, ObjectKey(name: node))?.metadata.labels
+    let missing: [String] = pod.spec.nodeSelector.entries.filter { labels?[$0.key] != $0.value }.map
+    { "\($0.key)=\($0.value)" }
+    return missing.isEmpty ? "" : " (needs \(missing.joined(separator: ",")))"
+  }
+
+  /// Each reason once with the nodes that have it, that of the most nodes first.
+  private func refusals(_ nodes: [Decision.NodeVerdict], of pod: Pod) -> [String] {
+    var groups: [(words: String, nodes: [String])] = []
+    for node in nodes where !node.isFeasible {
+      let words: String =
+        "\(node.plugin?.name ?? "PreFilter"): " + node.reasons.joined(separator: ", ")
+        + (node.plugin == .taintToleration ? untolerated(by: pod, on: node.name) : "")
+        + (node.plugin == .nodeAffinity ? missingLabels(of: pod, on: node.name) : "")
+      if let at = groups.firstIndex(where: { $0.words == words }) {
+        groups[at].nodes.append(node.name)
+      } else {
+        groups.append((words, [node.name]))
+      }
+    }
+    let order = groups.indices.sorted { a, b in
+      (-groups[a].nodes.count, a) < (-groups[b].nodes.count, b)
+    }
+    return order.map { at in
+      let names = groups[at].nodes
+      let few = names.prefix(3).joined(separator: ", ")
+      return "\(names.count == 1 ? "" : "\(names.count) nodes, ")"
+        + "\(few)\(names.count > 3 ? ", …" : ""): \(groups[at].words)"
+    }
+  }
+
+  /// The taint that turns the pod away, as `kubectl taint` writes it: the scheduler's own words only
+  /// say that there is one.
+  private func untolerated(by pod: Pod, on node: String) -> String {
+    let taints = object(.node, ObjectKey(name: node))?.node?.spec.taints ?? []
+    let first = TaintToleration.firstUntolerated(pod.spec.tolerations, taints)
+    return first.map { " (\($0.text))" } ?? ""
+  }
+
+  func whyNotRescheduled(_ key: ObjectKey) -> WhyNot {
+    let chain: RequirementChain = RequirementChain("why is pod \(key.text) not moved back?")
+    guard let pod: Pod = object(.pod, key)?.pod else {
+      return chain.blocked(
+        "the pod does not exist, and a deleted pod never comes back",
+        advice: "Look for the replacement that its owner created")
+    }
+    if pod.spec.nodeName.isEmpty { return whyNotScheduled(pod, chain) }
+    return chain.blocked(
+      "the pod is bound to \(pod.spec.nodeName), and no component moves a running pod",
+      advice: "Delete it or drain its node, and its owner will create a new one")
+  }
+}

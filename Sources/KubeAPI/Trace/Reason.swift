@@ -1,0 +1,154 @@
+import Basics
+
+extension Note {
+  /// What a record reports, as a code with values. Match on this, never on the text.
+  public enum Reason: Sendable, Equatable {
+    /// Stored inline, because most records are writes.
+    case write(Write, user: String)
+    indirect case controller(String, ControllerAction)
+    indirect case member(String, MemberEvent)
+    indirect case process(String, host: String, ProcessEvent)
+    indirect case poweredOn(host: String)
+    indirect case compactionRequested(revision: Int64)
+    indirect case backendUp(host: String)
+    indirect case backendDown(host: String, failedChecks: Int)
+
+    // Leader election
+    indirect case leaderElected(identity: String)
+    indirect case leaderObserved(identity: String, holder: String)
+    indirect case leadershipLost(identity: String, error: String)
+    indirect case leaseReleased(identity: String)
+
+    // Scheduler
+    indirect case nodeChosen(NodeChoice)
+    indirect case unschedulable(message: String)
+    indirect case preempting(victims: [ObjectKey], node: String)
+    indirect case preemptionFailed(error: String)
+
+    // Kubelet and container runtime
+    case nodeRegistered
+    indirect case nodeReadiness(isReady: Bool, message: String)
+    indirect case podRejected(message: String)
+    case podTerminated
+    case orphanedPodKilled
+    indirect case addressAssigned(ip: String)
+    indirect case containerStarted(String)
+    indirect case containerExited(String, code: Int, reason: String)
+
+    // Clients. A request is given as its verb and path.
+    indirect case requestSent(String)
+    indirect case requestRefused(String, code: Int, message: String)
+    indirect case requestSlow(String, latency: Span)
+    indirect case requestUnanswered(String, error: String)
+    indirect case etcdRequestSent(command: String, member: String)
+
+    // Faults. A target is given in scenario syntax, such as `node/worker-2`.
+    indirect case faultInjected(target: String, description: String)
+    indirect case faultHealed(target: String)
+    indirect case valueCorrupted(path: String, host: String)
+    indirect case messageIntercepted(Interception, recipient: String, message: String)
+    /// Free text that no code may interpret.
+    indirect case remark(String)
+  }
+
+  /// What an API server did to an object.
+  public enum Write: Sendable, Equatable {
+    case created
+    case updated
+    case patched
+    case applied
+    case deleted
+    case finalized
+    case markedTerminating
+    indirect case markedForDeletion(graceSeconds: Int)
+    indirect case awaitsFinalizers([String])
+    indirect case bound(node: String)
+    indirect case scaled(replicas: Int)
+  }
+
+  /// A step in the life of a process.
+  public enum ProcessEvent: Sendable, Equatable {
+    case started
+    case ready
+    case killed
+    case exited(code: Int, error: String)
+    case syncedRules(services: Int, endpoints: Int)
+  }
+
+  /// What the user did to a message in flight.
+  public enum Interception: Sendable, Equatable {
+    case released
+    case delivered
+    case held
+    case dropped
+    case connectionReset
+  }
+
+  /// The outcome of a scheduling cycle.
+  public struct NodeChoice: Sendable, Equatable {
+    public let node: String
+    public let feasible: Int
+    public let evaluated: Int
+    public let total: Int
+    public let score: Int64
+    /// The number of nodes with the best score.
+    public let tied: Int
+    public let wasNominated: Bool
+
+    public init(
+      node: String, feasible: Int, evaluated: Int, total: Int, score: Int64, tied: Int,
+      wasNominated: Bool
+    ) {
+      self.node = node
+      self.feasible = feasible
+      self.evaluated = evaluated
+      self.total = total
+      self.score = score
+      self.tied = tied
+      self.wasNominated = wasNominated
+    }
+  }
+}
+
+extension Note {
+  /// The controller that made this record.
+  public var controller: String? {
+    if case .controller(let name, _) = reason { name } else { nil }
+  }
+
+  /// The user that a write was made for.
+  public var writer: String? {
+    guard case .write(_, let user) = reason else { return nil }
+    return user.isEmpty ? "system:anonymous" : user
+  }
+
+  /// The target of an injected or healed fault, in scenario syntax.
+  public var faultTarget: String? {
+    switch reason {
+    case .faultInjected(let target, _), .faultHealed(let target): target
+    case .process(let name, let host, .killed): "process/\(host)/\(name)"
+    case .member(let host, _) where kind == .input: "process/\(host)/etcd"
+    default: nil
+    }
+  }
+
+  /// The host of the API server that the load balancer marked up or down.
+  public var backend: String? {
+    switch reason {
+    case .backendUp(let host), .backendDown(let host, _): host
+    default: nil
+    }
+  }
+
+  public var isProcessStart: Bool {
+    if case .process(_, _, .started) = reason { true } else { false }
+  }
+
+  /// Whether the author won a Raft election or acquired a leader Lease.
+  public var isElectionWin: Bool {
+    switch reason {
+    case .leaderElected, .member(_, .becameLeader): true
+    default: false
+    }
+  }
+}
