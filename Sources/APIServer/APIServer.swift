@@ -52,7 +52,12 @@ public struct APIServer: Sendable {
   var drawnNames = DrawnNames()
   /// What identities were drawn for at the last moment at which there were any.
   var drawnUIDs: (at: Tick, subjects: [UInt64]) = (.zero, [])
-  /// What each kind's watch has brought, by `ResourceKind.rawValue`.
+  /// The built-in resources, and the custom ones whose definitions this server has seen.
+  public internal(set) var registry: ResourceRegistry = ResourceRegistry()
+  /// The terminating definitions for which a request of this server is under way.
+  var finalizing: [String] = []
+  /// Each kind's position in `caches` and `watchers`; -1 until it has a cache.
+  var slots: KindTable<Int> = KindTable(repeating: -1)
   var caches = BoxedVector<WatchCache>()
   var watchers: [Watchers] = []
   /// Where each open watch is.
@@ -111,14 +116,13 @@ public struct APIServer: Sendable {
   struct ParkedWatch: Sendable {
     var client: Client
     var request: APIRequest
-    var selection: Selection
     var cause: TraceID
   }
 
   /// What a request to etcd is for.
   enum Asked: Sendable {
     case call(UInt64)
-    case list(ResourceKind)
+    case list(ResourceKind, revision: Int64)
     case watch(ResourceKind)
     case eventLease
     case compactor
@@ -150,7 +154,10 @@ public struct APIServer: Sendable {
   /// Takes over the storage of another server's caches wherever they hold the same: what this one
   /// holds does not change.
   public mutating func share(with other: APIServer) {
-    for kind in caches.indices { caches[kind].share(with: other.caches[kind]) }
+    for index in caches.indices {
+      let theirs: Int = other.slots[caches[index].kind]
+      if theirs >= 0 { caches[index].share(with: other.caches[theirs]) }
+    }
   }
 
   /// What the cache of a kind holds, by the keys of etcd.
@@ -187,7 +194,7 @@ public struct APIServer: Sendable {
   ) {
     // An open watch keeps its number.
     if case .watchCreated = response {
-      if case .watch(let kind)? = feeds[id] { caches[Int(kind.rawValue)].isWatching = true }
+      if case .watch(let kind)? = feeds[id] { caches[slots[kind]].isWatching = true }
       return
     }
     guard let purpose = asked.removeValue(forKey: id) ?? feeds.removeValue(forKey: id) else {
@@ -203,7 +210,7 @@ public struct APIServer: Sendable {
   /// A new process: memory is empty, the number sequences go on so that no late answer fits.
   private mutating func start(_ time: HostTime, into effects: inout Effects) {
     forgetAll()
-    for kind in ResourceKind.allCases where WatchCache.isKept(kind) {
+    for kind in ResourceKind.essential where WatchCache.isKept(kind) {
       listFeed(kind, into: &effects)
     }
     effects.arm(TimerID(tag: TimerTag.second), after: .seconds(1))
@@ -211,8 +218,12 @@ public struct APIServer: Sendable {
   }
 
   private mutating func forgetAll() {
-    caches = BoxedVector(ResourceKind.allCases.map { WatchCache($0) })
-    watchers = ResourceKind.allCases.map { _ in Watchers() }
+    registry = ResourceRegistry()
+    finalizing = []
+    slots = KindTable(repeating: -1)
+    caches = BoxedVector()
+    watchers = []
+    for kind in ResourceKind.essential { addCache(kind) }
     watches = PersistentMap()
     parkedWatches = []
     calls = LookupTable()
@@ -240,7 +251,7 @@ public struct APIServer: Sendable {
     case TimerTag.compactor: compact(into: &effects)
     case TimerTag.masterLease: reconcileMasters(time, into: &effects)
     case TimerTag.feed:
-      if let kind = ResourceKind(rawValue: UInt8(timer.payload)) { feed(kind, into: &effects) }
+      if let kind: ResourceKind = cachedKind(at: Int(timer.payload)) { feed(kind, into: &effects) }
     case TimerTag.retry: retry(timer.payload, time, into: &effects)
     case TimerTag.freshness: endStale(timer.payload, time, into: &effects)
     default: break
@@ -259,7 +270,10 @@ public struct APIServer: Sendable {
     return id
   }
 
-  func cache(_ kind: ResourceKind) -> WatchCache { caches[Int(kind.rawValue)] }
+  func cache(_ kind: ResourceKind) -> WatchCache {
+    let index: Int = slots[kind]
+    return index >= 0 ? caches[index] : WatchCache(kind)
+  }
 
   /// Every kind that is held in memory has had its first list.
   var areCachesReady: Bool {

@@ -22,7 +22,7 @@ extension APIServer {
     case TimerTag.masterLease:
       return Deadline(.lease, "renews its address in service kubernetes", isRoutine: true)
     case TimerTag.feed:
-      guard let kind = ResourceKind(rawValue: UInt8(truncatingIfNeeded: timer.payload)),
+      guard let kind = cachedKind(at: Int(timer.payload)),
         cache(kind).feed == 0
       else { return nil }
       return Deadline(.retry, "lists or watches \(kind.plural) in etcd again")

@@ -29,12 +29,12 @@ extension APIServer {
       name: configuration.name, isReady: isReady, readsInFlight: readsInFlight,
       writesInFlight: writesInFlight, answered: answered, turnedAway: turnedAway,
       watches: watches.count, etcdRequestsOpen: asked.count + feeds.count,
-      caches: ResourceKind.allCases.map { kind in
+      caches: caches.indices.compactMap(cachedKind).map { kind in
         let cache = cache(kind)
         return CacheView(
           kind: kind, isReady: cache.isReady, revision: cache.revision,
           objects: cache.objects.count, history: cache.historyCount,
-          watches: watchers[Int(kind.rawValue)].count)
+          watches: watchers[slots[kind]].count)
       })
   }
 

@@ -17,6 +17,8 @@ public protocol Controller: Sendable, Digestible {
   var workers: Int { get }
   /// The kinds whose changes `observe` wants, in the order of `ResourceKind`.
   var watches: [ResourceKind] { get }
+  /// Whether `observe` also wants every discovered kind: see `ControllerContext.discoveredKinds`.
+  var watchesDiscoveredKinds: Bool { get }
   /// Kinds it only reads from the cache: it starts when these have synced too.
   var reads: [ResourceKind] { get }
   /// How often a failing key is tried again before it is dropped; nil: for ever.
@@ -60,6 +62,7 @@ public protocol Controller: Sendable, Digestible {
 extension Controller {
   public var eventSource: String { name }
   public var rateScale: (qps: Int, burst: Int) { (1, 1) }
+  public var watchesDiscoveredKinds: Bool { false }
   public var reads: [ResourceKind] { [] }
   public var maxRetries: Int? { nil }
   public var retryDelays: (base: Span, ceiling: Span) { (.milliseconds(5), .seconds(1000)) }

@@ -40,7 +40,11 @@ public struct ControllerContext: Sendable {
   public internal(set) var cloudRequests: [CloudRequest] = []
   var informers: [Informer] = []
   /// The informer of a kind; -1 where there is none.
-  var informerOfKind = [Int](repeating: -1, count: ResourceKind.allCases.count)
+  var informerOfKind: KindTable<Int> = KindTable(repeating: -1)
+  /// The built-in resources, and the custom ones whose definitions this process has seen.
+  public internal(set) var registry: ResourceRegistry = ResourceRegistry()
+  /// The kinds beyond the essential ones that have an informer, sorted. Others have no objects.
+  public internal(set) var discoveredKinds: [ResourceKind] = []
   var lanes: [ControllerLane] = []
   /// The controller at work, and its key.
   var lane = 0
@@ -61,10 +65,16 @@ public struct ControllerContext: Sendable {
   /// The cache of a kind that the host watches.
   public subscript(kind: ResourceKind) -> Store {
     _read {
-      let at = informerOfKind[Int(kind.rawValue)]
-      precondition(at >= 0, "no controller of this host watches \(kind.plural)")
-      yield informers[at].store
+      let at = informerOfKind[kind]
+      precondition(
+        at >= 0 || !kind.isEssential, "no controller of this host watches \(kind.plural)")
+      if at >= 0 { yield informers[at].store } else { yield Store() }
     }
+  }
+
+  /// Whether the caches of all discovered kinds have had their first list.
+  public var hasSyncedDiscoveredKinds: Bool {
+    discoveredKinds.allSatisfy { informers[informerOfKind[$0]].hasSynced }
   }
 
   public func get<T: Resource>(_ key: ObjectKey, as type: T.Type = T.self) -> T? {

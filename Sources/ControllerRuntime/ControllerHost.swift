@@ -18,7 +18,7 @@ public struct ControllerHost: Sendable {
     public var qps = 20
     public var burst = 30
     public var election = LeaderElector.Timing()
-    /// The indices of each kind's cache.
+    /// The indices of each kind's cache. A discovered kind has `ownerUID` unless it is listed.
     public var indices: [(ResourceKind, [Store.Index])] = []
     public init(process: String, identity: String, seed: UInt64) {
       self.process = process
@@ -57,7 +57,13 @@ public struct ControllerHost: Sendable {
   private(set) var electionCalls = LookupTable<RequestID, LeaderElector.Call>()
   private var nextElectionID: RequestID = 1
   /// The controllers that want each kind's changes.
-  private var interested: [[Int]] = []
+  var interested: KindTable<[Int]> = KindTable(repeating: [])
+  /// The list or watch that each custom kind's informer sent last.
+  var informerRequests: KindTable<RequestID> = KindTable(repeating: 0)
+  /// The non-essential built-in kinds that have had objects. The owner only appends to it.
+  public var kindsInUse: [ResourceKind] = []
+  /// How many of `kindsInUse` this process has looked at.
+  var kindsSeen: Int = 0
   private var hasStartedInformers = false
   private var isOver = false
 
@@ -110,6 +116,7 @@ public struct ControllerHost: Sendable {
       return
     }
     if isOver { return }
+    if hasStartedInformers, kindsSeen < kindsInUse.count { discoverKindsInUse() }
     switch event {
     case .started: break
     case .timer(let timer): handle(timer)
@@ -159,9 +166,11 @@ public struct ControllerHost: Sendable {
     var fresh = ControllerContext(time: context.time)
     swap(&fresh.effects, &context.effects)
     context = fresh
-    interested = [[Int]](repeating: [], count: ResourceKind.allCases.count)
+    interested = KindTable(repeating: [])
+    informerRequests = KindTable(repeating: 0)
+    kindsSeen = 0
     for (at, controller) in controllers.enumerated() {
-      for kind in controller.watches { interested[Int(kind.rawValue)].append(at) }
+      for kind in controller.watches { interested[kind].append(at) }
       let delays = controller.retryDelays
       let scale = controller.rateScale
       context.lanes.append(
@@ -173,14 +182,14 @@ public struct ControllerHost: Sendable {
             timerTag: Self.laneClientTag + UInt8(at),
             firstID: (Self.firstLane + UInt64(at)) << Self.rangeBits | 1),
           events: EventBroadcaster(component: controller.eventSource),
-          needs: controller.watches + controller.reads))
+          needs: (controller.watches + controller.reads).filter(\.isEssential)))
     }
-    let kinds = ResourceKind.allCases.filter { kind in
+    let kinds = ResourceKind.essential.filter { kind in
       context.lanes.contains { $0.needs.contains(kind) }
     }
     for kind in kinds {
       let indices = config.indices.first { $0.0 == kind }?.1 ?? []
-      context.informerOfKind[Int(kind.rawValue)] = context.informers.count
+      context.informerOfKind[kind] = context.informers.count
       context.informers.append(Informer(kind, indices: indices))
     }
   }
@@ -264,8 +273,10 @@ public struct ControllerHost: Sendable {
     }
   }
 
-  private mutating func sendInformer(_ at: Int, _ request: APIRequest, _ call: Informer.Call) {
-    base.call(request, tag: .informer(at, call), now: context.now, into: &context.effects)
+  mutating func sendInformer(_ at: Int, _ request: APIRequest, _ call: Informer.Call) {
+    let id: RequestID = base.call(
+      request, tag: .informer(at, call), now: context.now, into: &context.effects)
+    if request.kind.isCustom { informerRequests[request.kind] = id }
   }
 
   private mutating func follow(_ at: Int, _ next: Informer.Next) {
@@ -277,9 +288,10 @@ public struct ControllerHost: Sendable {
     }
   }
 
-  private mutating func deliver(_ kind: ResourceKind, _ deltas: [Delta]) {
+  mutating func deliver(_ kind: ResourceKind, _ deltas: [Delta]) {
     for delta in deltas {
-      for lane in interested[Int(kind.rawValue)] {
+      if kind == .customResourceDefinition { definitionChanged(delta) }
+      for lane in interested[kind] {
         enter(lane, nil)
         controllers[lane].observe(delta, &context)
       }

@@ -52,8 +52,9 @@ extension ControllerHost {
           reconciles: lane.reconciles, lastDecision: lane.lastDecision?.summary ?? "",
           lastDecisionAt: lane.lastDecisionAt, isStarted: lane.isStarted)
       },
-      caches: context.informers.map { informer in
-        ControllerHostView.Cache(
+      caches: context.informers.indices.filter(isActive).map { index in
+        let informer: Informer = context.informers[index]
+        return ControllerHostView.Cache(
           kind: informer.kind, resourceVersion: informer.resourceVersion,
           count: informer.store.count, phase: informer.phase, hasSynced: informer.hasSynced)
       })

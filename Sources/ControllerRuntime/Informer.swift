@@ -12,7 +12,7 @@ public struct Informer: Sendable {
 
   public enum Phase: Sendable { case idle, listing, watching, waiting }
 
-  public let kind: ResourceKind
+  public private(set) var kind: ResourceKind
   public let namespace: String
   public let fieldSelector: FieldSelector?
   public let labelSelector: LabelSelector?
@@ -43,6 +43,13 @@ public struct Informer: Sendable {
     with objects: PersistentMap<Key, APIObject>
   ) {
     store.share(with: objects)
+  }
+
+  /// Lists again in another version of its kind. The store is kept, so no deletion is missed.
+  mutating func restart(as kind: ResourceKind) {
+    self.kind = kind
+    phase = .idle
+    listFrom = nil
   }
 
   /// The request to send next, when there is one to send: at the start and after each event.
@@ -170,7 +177,7 @@ public struct Informer: Sendable {
       listFrom = nil
     }
     phase = .waiting
-    var draws = Draws(luck, 0x696E_666F << 8 | UInt64(kind.rawValue), now.microseconds)
+    var draws = Draws(luck, 0x696E_666F << 8 | kind.seed, now.microseconds)
     return .retry(after: draws.jitter(backoff.next(0), by: Ratio(1, 1)))
   }
 }

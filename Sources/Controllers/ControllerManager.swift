@@ -44,7 +44,7 @@ public struct ControllerManager: Sendable, Digestible {
     hostConfig.qps = config.qps
     hostConfig.burst = config.burst
     hostConfig.election = config.election
-    hostConfig.indices = ResourceKind.allCases.map { kind in
+    hostConfig.indices = ResourceKind.essential.map { kind in
       switch kind {
       case .pod: (kind, [.nodeName, .ownerUID])
       // Written all the time by every kubelet.
@@ -89,6 +89,12 @@ public struct ControllerManager: Sendable, Digestible {
     _ kind: ResourceKind, with objects: PersistentMap<Key, APIObject>
   ) {
     host.share(kind, with: objects)
+  }
+
+  /// The non-essential built-in kinds that have had objects, and so need informers.
+  public var kindsInUse: [ResourceKind] {
+    get { host.kindsInUse }
+    set { host.kindsInUse = newValue }
   }
 
   public var isLeader: Bool { host.isLeader }

@@ -102,12 +102,8 @@ struct ObjectCache: Sendable {
 
     /// Binary data makes files, not variables.
     private static func has(_ key: String, _ object: APIObject, isFile: Bool) -> Bool {
-      switch object.body {
-      case .configMap(let map):
-        return map.data[key] != nil || (isFile && map.binaryData[key] != nil)
-      case .secret(let secret): return secret.data[key] != nil
-      default: return false
-      }
+      guard let map: ConfigMap = object.configMap else { return object.secret?.data[key] != nil }
+      return map.data[key] != nil || (isFile && map.binaryData[key] != nil)
     }
   }
   var entries = LookupTable<ObjectReference, Entry>()

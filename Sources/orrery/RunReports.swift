@@ -79,7 +79,7 @@ struct JSONReport {
     report["digest"] = .string(world.digest().hexadecimal)
     report["events"] = .integer(Int64(world.events))
     report["expectations"] = .array(runner.outcomes.map(Self.expectation))
-    let items = ResourceKind.allCases.flatMap { world.objects($0) }.map { $0.json() }
+    let items = world.kindsInUse.flatMap { world.objects($0) }.map { $0.json() }
     report["objects"] = .object(
       JSONObject([
         ("apiVersion", .string("v1")), ("items", .array(items)), ("kind", .string("List")),

@@ -114,7 +114,7 @@ import Testing
     try harness.store.compact(harness.store.revision)
     harness.advance(.seconds(3))
     #expect(harness.closed[watch] != nil)
-    #expect(harness.servers[0].view.caches[Int(ResourceKind.pod.rawValue)].objects == 5)
+    #expect(harness.servers[0].cacheView(.pod).objects == 5)
   }
 
   @Test func twoWritersOfOneObjectLoseNothing() {
@@ -157,7 +157,7 @@ import Testing
     for i in 0..<1200 { harness.create(ConfigMap(name: "c\(i)", namespace: "default")) }
     harness.advance(.seconds(25))
     #expect(harness.events[watch]?.count == 1200)
-    let cached = harness.servers[0].view.caches[Int(ResourceKind.configMap.rawValue)].objects
+    let cached = harness.servers[0].cacheView(.configMap).objects
     #expect(cached == 1200)
   }
 }

@@ -366,3 +366,7 @@ func pod(_ name: String, labels: StringMap = [:], namespace: String = "default")
   pod.spec.terminationGracePeriodSeconds = 30
   return pod
 }
+
+extension APIServer {
+  func cacheView(_ kind: ResourceKind) -> CacheView { view.caches[slots[kind]] }
+}

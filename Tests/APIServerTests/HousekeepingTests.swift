@@ -61,15 +61,15 @@ import Testing
     harness.create(pod("web-1"))
     let before = harness
     harness.create(pod("web-2"))
-    #expect(harness.servers[0].view.caches[Int(ResourceKind.pod.rawValue)].objects == 2)
-    #expect(before.servers[0].view.caches[Int(ResourceKind.pod.rawValue)].objects == 1)
+    #expect(harness.servers[0].cacheView(.pod).objects == 2)
+    #expect(before.servers[0].cacheView(.pod).objects == 1)
   }
 
   @Test func eventsAreReadFromEtcdAndHeldOnlyForWhoWatchesThem() {
     var harness = Harness.ready()
     for index in 0..<5 { harness.create(event("e\(index)")) }
     func cached() -> Int {
-      harness.servers[0].view.caches[Int(ResourceKind.event.rawValue)].objects
+      harness.servers[0].cacheView(.event).objects
     }
     #expect(cached() == 0)
     var page = APIRequest(.list, .event, namespace: "default")

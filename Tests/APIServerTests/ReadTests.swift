@@ -35,7 +35,7 @@ import Testing
   @Test func aRevisionFromTheFutureTimesOut() {
     var harness = Harness.ready()
     harness.create(pod("web-1"))
-    let current = harness.servers[0].view.caches[Int(ResourceKind.pod.rawValue)].revision
+    let current = harness.servers[0].cacheView(.pod).revision
     var request = APIRequest(.list, .pod)
     request.options.resourceVersion = current + 1000
     let id = harness.send(request)

@@ -1,4 +1,5 @@
 import KubeAPI
+import KubeRegistry
 import Testing
 
 @Suite struct DefaultsTests {
@@ -121,6 +122,13 @@ import Testing
     #expect(!pod.boxed.raisesGeneration(from: before))
     pod.spec.nodeName = "worker-1"
     #expect(pod.boxed.raisesGeneration(from: before))
-    #expect(ResourceKind.allCases.filter(\.countsGenerations).count == 4)
+    #expect(ResourceKind.essential.count { $0.traits.contains(.generation) } == 4)
+  }
+}
+
+extension APIObject {
+  fileprivate func raisesGeneration(from old: APIObject) -> Bool {
+    kind.strategy.prepareForUpdate(self, old: old, subresource: nil).metadata.generation
+      > old.metadata.generation
   }
 }

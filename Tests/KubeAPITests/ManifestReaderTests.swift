@@ -1,5 +1,6 @@
 import Foundation
 import KubeAPI
+import KubeRegistry
 import Manifests
 import Testing
 

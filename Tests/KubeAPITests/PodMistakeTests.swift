@@ -1,4 +1,5 @@
 import KubeAPI
+import KubeRegistry
 import Testing
 
 /// What people get wrong inside a pod, and every cause that the API names, in its order.

@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import KubeRegistry
 import Manifests
 import Testing
 
@@ -7,7 +8,7 @@ import Testing
 /// refused.
 @Suite struct RandomObjectTests {
   @Test(arguments: ResourceKind.allCases) func roundTrips(kind: ResourceKind) throws {
-    var random = PRNG(seed: 11, stream: UInt64(kind.rawValue))
+    var random = PRNG(seed: 11, stream: kind.seed)
     for _ in 0..<40 {
       let document = SchemaSampler.document(kind, &random)
       let object = try APIObject(json: document)
@@ -29,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: ResourceKind.allCases) func anUnknownFieldAnywhereIsRefused(kind: ResourceKind) {
-    var random = PRNG(seed: 12, stream: UInt64(kind.rawValue))
+    var random = PRNG(seed: 12, stream: kind.seed)
     for _ in 0..<20 {
       var document = SchemaSampler.document(kind, &random)
       guard SchemaSampler.insertUnknown(into: &document, &random) else { continue }
@@ -43,7 +44,7 @@ import Testing
   @Test(arguments: [ResourceKind.pod, .node, .event]) func patchesFieldsAsTheWhole(
     kind: ResourceKind
   ) throws {
-    var random = PRNG(seed: 13, stream: UInt64(kind.rawValue))
+    var random = PRNG(seed: 13, stream: kind.seed)
     for _ in 0..<60 {
       let object = try APIObject(json: SchemaSampler.document(kind, &random))
       let patch = SchemaSampler.change(kind, &random)

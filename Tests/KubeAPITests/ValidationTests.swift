@@ -1,4 +1,5 @@
 import KubeAPI
+import KubeRegistry
 import Testing
 
 @Suite struct ValidationTests {

@@ -3,17 +3,16 @@ import KubeAPI
 
 /// The ServiceAccount plugin: a pod runs as an account that exists, and finds the account's token,
 /// the cluster's root certificate and its own namespace in a volume.
-extension APIServer {
+struct ServiceAccountAdmission: PodAdmissionPlugin {
   private static let mirrorAnnotation = "kubernetes.io/config.mirror"
   private static let mountPath = "/var/run/secrets/kubernetes.io/serviceaccount"
 
-  /// nil lets the pod pass, perhaps changed.
-  mutating func serviceAccount(_ pod: inout Pod, _ call: Call) -> Outcome? {
+  func admit(pod: inout Pod, _ call: Call, _ server: APIServer) -> Outcome? {
     // A mirror pod only reports what a kubelet runs anyway.
     if pod.metadata.annotations[Self.mirrorAnnotation] != nil { return nil }
     if pod.spec.serviceAccountName.isEmpty { pod.spec.serviceAccountName = "default" }
     let key = ObjectKey(namespace: call.request.namespace, name: pod.spec.serviceAccountName)
-    switch dependency(.serviceAccount, key, call) {
+    switch server.dependency(.serviceAccount, key, call) {
     case .unknown: return .lookUp(.serviceAccount, key)
     case .absent:
       return .refuse(
@@ -22,7 +21,7 @@ extension APIServer {
           "error looking up service account \(key.text): serviceaccount \"\(key.name)\" not found"))
     case .found(let object):
       guard let account = object.serviceAccount else { return nil }
-      if isMounted(account, pod) { mountToken(&pod) }
+      if isMounted(account, pod) { mountToken(&pod, server) }
       if !account.imagePullSecrets.isEmpty, pod.spec.carried["imagePullSecrets"] == nil {
         pod.spec.carried["imagePullSecrets"] = .array(
           account.imagePullSecrets.map { .object(JSONObject([("name", .string($0))])) })
@@ -36,10 +35,10 @@ extension APIServer {
     return account.automountServiceAccountToken ?? true
   }
 
-  private mutating func mountToken(_ pod: inout Pod) {
+  private func mountToken(_ pod: inout Pod, _ server: APIServer) {
     let name =
       "kube-api-access-"
-      + suffix(Self.subject(.serviceAccount, pod.metadata.namespace, pod.metadata.name))
+      + server.suffix(APIServer.subject(.serviceAccount, pod.metadata.namespace, pod.metadata.name))
     var isUsed = false
     let mount = JSONValue.object(
       JSONObject([
@@ -92,7 +91,9 @@ extension APIServer {
       ("defaultMode", .integer(420)), ("sources", .array([token, root, downward])))
     return Carried(JSONObject([("projected", projected)]))
   }()
+}
 
+extension APIServer {
   /// Accounts that controllers make by themselves: a pod may come a moment before them.
   func mayAppear(_ reference: ObjectReference, _ call: Call) -> Bool {
     reference.kind == .serviceAccount && reference.key.name == "default"

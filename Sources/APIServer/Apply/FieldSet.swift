@@ -10,7 +10,7 @@ struct FieldSet: Sendable, Equatable {
   init(tree: JSONObject) { self.tree = tree }
 
   /// What an applied document sets. What names the object belongs to nobody.
-  init(applied document: JSONObject) {
+  init(applied document: JSONObject, _ schema: FieldOutline) {
     var document = document
     document["apiVersion"] = nil
     document["kind"] = nil
@@ -18,28 +18,30 @@ struct FieldSet: Sendable, Equatable {
       for name in ["name", "namespace", "managedFields"] { metadata[name] = nil }
       document["metadata"] = metadata.isEmpty ? nil : .object(metadata)
     }
-    tree = Self.fields(of: document)
+    tree = Self.fields(of: document, schema)
   }
 
   var isEmpty: Bool { tree.isEmpty }
 
-  private static func fields(of object: JSONObject) -> JSONObject {
+  private static func fields(of object: JSONObject, _ schema: FieldOutline) -> JSONObject {
     var out = JSONObject()
-    for field in object.fields { out["f:" + field.key] = .object(child(field.key, field.value)) }
+    for field in object.fields {
+      out["f:" + field.key] = .object(child(field.value, schema[field.key]))
+    }
     return out
   }
 
-  private static func child(_ name: String, _ value: JSONValue) -> JSONObject {
+  private static func child(_ value: JSONValue, _ schema: FieldOutline) -> JSONObject {
     switch value {
-    case .object(let object): return fields(of: object)
+    case .object(let object) where !schema.isAtomic: return fields(of: object, schema)
     case .array(let items):
       var out = JSONObject()
-      switch ListType(of: name, items) {
+      switch schema.listType {
       case .atomic: break
       case .set: for item in items { out["v:" + item.text()] = .object(JSONObject()) }
       case .map(let keys):
         for case .object(let item) in items {
-          var inner = fields(of: item)
+          var inner = fields(of: item, schema.item)
           inner["."] = .object(JSONObject())
           out[ListType.label(item, keys)] = .object(inner)
         }
@@ -69,38 +71,7 @@ struct FieldSet: Sendable, Equatable {
   }
 }
 
-/// How server-side apply merges a list: by keys, as a set, or as one value
-/// (`+listType` and `+listMapKey` of the API's types).
-enum ListType: Equatable {
-  case atomic
-  case set
-  case map([String])
-
-  init(of field: String, _ items: [JSONValue]) {
-    switch field {
-    case "containers", "initContainers", "ephemeralContainers", "volumes", "env",
-      "imagePullSecrets", "schedulingGates":
-      self = .map(["name"])
-    case "volumeMounts": self = .map(["mountPath"])
-    case "volumeDevices": self = .map(["devicePath"])
-    case "hostAliases": self = .map(["ip"])
-    case "conditions": self = .map(["type"])
-    case "ownerReferences": self = .map(["uid"])
-    case "topologySpreadConstraints": self = .map(["topologyKey", "whenUnsatisfiable"])
-    case "finalizers": self = .set
-    case "ports":
-      // A container's ports, a service's, and an endpoint slice's, whose list is atomic.
-      if case .object(let first)? = items.first, first["containerPort"] != nil {
-        self = .map(["containerPort", "protocol"])
-      } else if case .object(let first)? = items.first, first["port"] != nil {
-        self = .map(["port", "protocol"])
-      } else {
-        self = .atomic
-      }
-    default: self = .atomic
-    }
-  }
-
+extension ListType {
   /// The values of the keys; a protocol left out is TCP.
   static func keyValues(_ item: JSONObject, _ keys: [String]) -> JSONObject {
     var values = JSONObject()
@@ -118,24 +89,25 @@ enum ListType: Equatable {
   }
 
   /// A place in a document, as errors of an apply name it: `.spec.containers[name="app"].image`.
-  static func text(of path: FieldPath, in document: JSONValue) -> String {
+  static func text(of path: FieldPath, in document: JSONValue, _ root: FieldOutline) -> String {
     var text = ""
     var value: JSONValue? = document
-    var field = ""
+    var schema: FieldOutline = root
     for element in path.elements {
       switch element {
       case .key(let key):
         text += "." + key
         value = value?[key]
-        field = key
+        schema = schema[key]
       case .index(let index):
         let items = value?.arrayValue ?? []
         value = items.indices.contains(index) ? items[index] : nil
-        if case .map(let keys) = ListType(of: field, items), case .object(let item)? = value {
+        if case .map(let keys) = schema.listType, case .object(let item)? = value {
           text += place(keyValues(item, keys))
         } else {
           text += "[\(index)]"
         }
+        schema = schema.item
       }
     }
     return text

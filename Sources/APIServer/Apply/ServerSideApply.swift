@@ -10,6 +10,7 @@ struct ServerSideApply {
   let manager: String
   let force: Bool
   let apiVersion: String
+  let schema: FieldOutline
   let now: Timestamp
 
   private struct Entry {
@@ -24,7 +25,7 @@ struct ServerSideApply {
   ) throws(APIStatus) -> JSONObject {
     var entries = Self.entries(of: live)
     let mine = entries.firstIndex { $0.manager == manager }
-    let fields = FieldSet(applied: document)
+    let fields = FieldSet(applied: document, schema)
     var conflicts: [(manager: String, paths: [String])] = []
     var others = FieldSet()
     for at in entries.indices where at != mine {
@@ -45,9 +46,9 @@ struct ServerSideApply {
     var result = live
     if let mine {
       let gone = entries[mine].fields.subtracting(fields).subtracting(others)
-      Self.remove(gone.tree, from: &result)
+      Self.remove(gone.tree, from: &result, schema)
     }
-    Self.merge(document, into: &result)
+    Self.merge(document, into: &result, schema)
     record(fields, &entries, mine)
     entries.removeAll { $0.fields.isEmpty && $0.manager != manager }
     Self.setEntries(entries, in: &result)
@@ -132,23 +133,25 @@ struct ServerSideApply {
     return out
   }
 
-  private static func merge(_ document: JSONObject, into live: inout JSONObject) {
+  private static func merge(
+    _ document: JSONObject, into live: inout JSONObject, _ schema: FieldOutline
+  ) {
     for field in document.fields {
       switch (live[field.key], field.value) {
-      case (.object(var old)?, .object(let new)):
-        merge(new, into: &old)
+      case (.object(var old)?, .object(let new)) where !schema[field.key].isAtomic:
+        merge(new, into: &old, schema[field.key])
         live[field.key] = .object(old)
       case (.array(let old)?, .array(let new)):
-        live[field.key] = .array(merge(new, into: old, field.key))
+        live[field.key] = .array(merge(new, into: old, schema[field.key]))
       default: live[field.key] = field.value
       }
     }
   }
 
   private static func merge(
-    _ new: [JSONValue], into old: [JSONValue], _ field: String
+    _ new: [JSONValue], into old: [JSONValue], _ schema: FieldOutline
   ) -> [JSONValue] {
-    switch ListType(of: field, new) {
+    switch schema.listType {
     case .atomic: return new
     case .set: return old + new.filter { !old.contains($0) }
     case .map(let keys):
@@ -158,7 +161,7 @@ struct ServerSideApply {
         if let at = index(of: ListType.keyValues(object, keys), keys, in: out),
           case .object(var current) = out[at]
         {
-          merge(object, into: &current)
+          merge(object, into: &current, schema.item)
           out[at] = .object(current)
         } else {
           out.append(item)
@@ -177,16 +180,18 @@ struct ServerSideApply {
     }
   }
 
-  private static func remove(_ tree: JSONObject, from object: inout JSONObject) {
+  private static func remove(
+    _ tree: JSONObject, from object: inout JSONObject, _ schema: FieldOutline
+  ) {
     for branch in tree.fields {
       guard branch.key.hasPrefix("f:"), case .object(let inner) = branch.value else { continue }
       let name = String(branch.key.dropFirst(2))
       switch object[name] {
       case .object(var nested)? where !inner.isEmpty:
-        remove(inner, from: &nested)
+        remove(inner, from: &nested, schema[name])
         object[name] = nested.isEmpty ? nil : .object(nested)
       case .array(let items)? where !inner.isEmpty:
-        let kept = remove(inner, from: items, name)
+        let kept = remove(inner, from: items, schema[name])
         object[name] = kept.isEmpty ? nil : .array(kept)
       default: object[name] = nil
       }
@@ -194,16 +199,16 @@ struct ServerSideApply {
   }
 
   private static func remove(
-    _ tree: JSONObject, from items: [JSONValue], _ field: String
+    _ tree: JSONObject, from items: [JSONValue], _ schema: FieldOutline
   ) -> [JSONValue] {
-    let type = ListType(of: field, items)
+    let type = schema.listType
     return items.compactMap { item in
       if case .map(let keys) = type, case .object(var object) = item,
         case .object(let inner)? = tree[ListType.label(object, keys)]
       {
         // An item that was this manager's as a whole goes as a whole.
         if inner["."] != nil { return nil }
-        remove(inner, from: &object)
+        remove(inner, from: &object, schema.item)
         return .object(object)
       }
       return tree["v:" + item.text()] == nil ? item : nil

@@ -6,6 +6,7 @@ enum OwnTask: Sendable, Equatable {
   case namespace(String)
   case kubernetesService
   case kubernetesSlice
+  case finalizeDefinition(String)
 }
 
 /// The objects a server makes when they are missing: the system namespaces, and the `kubernetes`

@@ -16,7 +16,7 @@ struct Call: Sendable {
   }
 
   enum Stage: Sendable, Equatable {
-    /// Waits until the caches have their first lists.
+    /// Waits until the caches that it needs have their first lists.
     case parked
     /// GET: the object is asked of etcd.
     case getting
@@ -123,7 +123,7 @@ struct Proposal: Sendable {
 
   struct Claim: Sendable {
     var key: Key
-    var value: String
+    var value: Blob
     /// Chosen by the server: another is drawn when it is taken.
     var isDrawn: Bool
     /// What the client is told when a key that it asked for is taken.

@@ -12,7 +12,10 @@ extension APIServer {
     _ client: Client, _ request: APIRequest, _ time: HostTime, into effects: inout Effects
   ) {
     var request = request
-    if let refusal = authenticate(&request, time) ?? APIServer.check(request) {
+    // A request for a custom resource is checked once its definition is known.
+    if let refusal = authenticate(&request, time)
+      ?? (request.kind.isCustom ? nil : Self.check(request))
+    {
       effects.respond(client, .status(refusal))
       return
     }
@@ -42,7 +45,7 @@ extension APIServer {
   }
 
   /// What no server can make sense of.
-  private static func check(_ request: APIRequest) -> APIStatus? {
+  static func check(_ request: APIRequest) -> APIStatus? {
     switch request.verb {
     case .get, .update, .patch, .delete:
       if request.name.isEmpty { return .badRequest("name is required") }
@@ -56,11 +59,7 @@ extension APIServer {
       return .badRequest("an empty namespace may not be set during creation")
     }
     guard let subresource = request.subresource else { return nil }
-    guard request.kind.subresources.contains(subresource) else {
-      return APIStatus(
-        code: 404, reason: .notFound, message: "the server could not find the requested resource")
-    }
-    return nil
+    return request.kind.definition.subresources.contains(subresource) ? nil : .unknownResource
   }
 
   /// Enters a call in the books.
@@ -86,14 +85,18 @@ extension APIServer {
     return id
   }
 
-  /// Starts a call, or parks it until the caches are filled.
+  /// Starts a call, or parks it until the caches that it needs are filled.
   mutating func route(_ id: UInt64, _ time: HostTime, into effects: inout Effects) {
-    guard let call = calls[id] else { return }
-    if call.request.verb == .get {
-      startGet(id, into: &effects)
-      return
+    guard var call = calls[id] else { return }
+    let kind: ResourceKind = call.request.kind
+    var canStart: Bool = call.request.verb == .get || hasCaches(for: kind)
+    if !kind.isEssential {
+      do throws(APIStatus) { canStart = try resolve(&call.request, into: &effects) } catch {
+        return finish(id, .status(error), into: &effects)
+      }
+      calls[id] = call
     }
-    guard areCachesReady else {
+    guard canStart else {
       calls[id]?.stage = .parked
       parked.append(id)
       return
@@ -101,12 +104,13 @@ extension APIServer {
     switch call.request.verb {
     case .list: startList(id, time, into: &effects)
     case .deletecollection: startCollection(id, time, into: &effects)
-    case .get, .watch: break
+    case .get: startGet(id, into: &effects)
+    case .watch: break
     case .create, .update, .patch, .delete: startWrite(id, time, into: &effects)
     }
   }
 
-  /// The caches are filled: what waited for them goes on in the order it came.
+  /// A cache is filled: what waited for it goes on in the order it came.
   mutating func unpark(_ time: HostTime, into effects: inout Effects) {
     let waiting = parked
     parked = []
@@ -116,12 +120,11 @@ extension APIServer {
       route(id, time, into: &effects)
     }
     let parked = parkedWatches
-    parkedWatches = parked.filter { !cache($0.request.kind).isReady }
-    for watch in parked where cache(watch.request.kind).isReady {
+    parkedWatches = []
+    for watch in parked {
       effects.because(watch.cause)
-      open(watch, time, into: &effects)
+      openWatch(watch.client, watch.request, time, into: &effects)
     }
-    if !isReady { bootstrap(time, into: &effects) }
   }
 
   /// etcd's answer to what a call asked: the call goes on from its stage.
@@ -210,8 +213,10 @@ extension APIServer {
     case .client(let client):
       release(call, client)
       answered += 1
+      let response: APIResponse = response.converted(to: call.request.kind)
       let isWarned = !call.warnings.isEmpty
       effects.respond(client, isWarned ? .warned(call.warnings, response) : response)
+    case .own(.finalizeDefinition(let name)): finalizing.removeAll { $0 == name }
     case .own, .nobody: break
     case .collection(let parent): deletedOne(parent, response, into: &effects)
     }
@@ -268,7 +273,7 @@ extension APIServer {
   /// The client no longer waits.
   mutating func drop(_ client: Client) {
     if let place = watches.removeValue(forKey: client) {
-      watchers[Int(place.kind.rawValue)].remove(place.slot, kind: place.kind)
+      watchers[slots[place.kind]].remove(place.slot, kind: place.kind)
     }
     parkedWatches.removeAll { $0.client == client }
     if let id = callOfClient[client], let call = calls.removeValue(forKey: id) {
@@ -304,20 +309,6 @@ extension APIRequest.Verb {
     switch self {
     case .get, .create, .update, .patch, .delete: true
     case .list, .watch, .deletecollection: false
-    }
-  }
-}
-
-extension ResourceKind {
-  /// The subresources each kind serves.
-  var subresources: [APIRequest.Subresource] {
-    switch self {
-    case .pod: [.status, .binding, .eviction]
-    case .node, .service: [.status]
-    case .namespace: [.status, .finalize]
-    case .deployment, .replicaSet: [.status, .scale]
-    case .serviceAccount: [.token]
-    case .endpointSlice, .configMap, .secret, .event, .lease: []
     }
   }
 }

@@ -63,7 +63,7 @@ extension APIServer {
       askPage(id, into: &effects)
       return
     }
-    guard WatchCache.isKept(call.request.kind) else {
+    guard call.request.kind != .event, cache(call.request.kind).isReady else {
       askPage(id, into: &effects)
       return
     }
@@ -94,7 +94,7 @@ extension APIServer {
       return
     }
     calls[id]?.stage = .awaitingRevision(revision)
-    caches[Int(call.request.kind.rawValue)].waiting.append((revision, id))
+    caches[slots[call.request.kind]].waiting.append((revision, id))
     effects.arm(TimerID(tag: TimerTag.freshness, payload: id), after: Self.freshnessTimeout)
   }
 
@@ -102,7 +102,7 @@ extension APIServer {
   mutating func endStale(_ id: UInt64, _ time: HostTime, into effects: inout Effects) {
     guard let call = calls[id], case .awaitingRevision(let revision) = call.stage else { return }
     let kind = call.request.kind
-    caches[Int(kind.rawValue)].waiting.removeAll { $0.call == id }
+    caches[slots[kind]].waiting.removeAll { $0.call == id }
     effects.because(call.cause)
     let message =
       "Timeout: Too large resource version: \(revision), current: \(cache(kind).revision)"

@@ -4,10 +4,8 @@ import MVCC
 
 /// Where objects lie in etcd: `/registry/pods/default/web-1`, `/registry/minions/worker-1`.
 enum StorageKey {
-  private static let prefixes: [Key] = ResourceKind.allCases.map { Key($0.registryPrefix) }
-
   /// Everything of one kind.
-  static func prefix(_ kind: ResourceKind) -> Key { prefixes[Int(kind.rawValue)] }
+  static func prefix(_ kind: ResourceKind) -> Key { Key(bytes: kind.definition.storagePrefixBytes) }
 
   /// Everything of one kind in one namespace; of the whole kind where `namespace` is empty.
   static func prefix(_ kind: ResourceKind, namespace: String) -> Key {
@@ -19,7 +17,7 @@ enum StorageKey {
   }
 
   static func object(_ kind: ResourceKind, _ key: ObjectKey) -> Key {
-    let prefix = prefix(kind).bytes
+    let prefix: [UInt8] = kind.definition.storagePrefixBytes
     var bytes: [UInt8] = []
     bytes.reserveCapacity(prefix.count + key.namespace.utf8.count + 1 + key.name.utf8.count)
     bytes.append(contentsOf: prefix)
@@ -41,13 +39,11 @@ enum StorageKey {
   static let compactRevision = Key("compact_rev_key")
   /// The addresses of the API servers that are alive, each under its own lease.
   static let masterLeases = Key("/registry/masterleases/")
-  /// The cluster IPs in use, one key each, as `ipaddresses.networking.k8s.io` has them.
-  static let ipAddresses = Key("/registry/ipaddresses/")
   /// The node ports in use, one key each.
   static let nodePorts = Key("/registry/ranges/servicenodeports/")
 
   static func ipAddress(_ address: String) -> Key {
-    Key(bytes: ipAddresses.bytes + Array(address.utf8))
+    object(.ipAddress, ObjectKey(name: address))
   }
   static func nodePort(_ port: Int32) -> Key {
     Key(bytes: nodePorts.bytes + Array(String(port).utf8))

@@ -9,9 +9,13 @@ extension APIServer {
   /// How long after a failure a cache asks again.
   static let feedRetry = Span.seconds(1)
 
-  mutating func listFeed(_ kind: ResourceKind, into effects: inout Effects) {
-    let request = RangeRequest(prefix: StorageKey.prefix(kind))
-    caches[Int(kind.rawValue)].feed = ask(.range(request), for: .list(kind), into: &effects)
+  /// - Parameter revision: 0 for the newest.
+  mutating func listFeed(_ kind: ResourceKind, at revision: Int64 = 0, into effects: inout Effects)
+  {
+    var request: RangeRequest = RangeRequest(prefix: StorageKey.prefix(kind))
+    request.revision = revision
+    caches[slots[kind]].feed = ask(
+      .range(request), for: .list(kind, revision: revision), into: &effects)
   }
 
   private mutating func watchFeed(_ kind: ResourceKind, into effects: inout Effects) {
@@ -20,12 +24,12 @@ extension APIServer {
       progressNotify: true)
     let create = EtcdRequest.watchCreate(
       id: Int64(nextAsked), request, requireLeader: true)
-    caches[Int(kind.rawValue)].feed = ask(create, for: .watch(kind), into: &effects)
+    caches[slots[kind]].feed = ask(create, for: .watch(kind), into: &effects)
   }
 
   /// Lists or watches, whichever is next, unless that is under way.
   mutating func feed(_ kind: ResourceKind, into effects: inout Effects) {
-    guard caches[Int(kind.rawValue)].feed == 0 else { return }
+    guard caches[slots[kind]].feed == 0 else { return }
     if cache(kind).isReady {
       watchFeed(kind, into: &effects)
     } else {
@@ -34,18 +38,21 @@ extension APIServer {
   }
 
   mutating func listed(
-    _ kind: ResourceKind, _ answer: Result<EtcdResponse, EtcdError>, _ time: HostTime,
+    _ kind: ResourceKind, at revision: Int64, _ answer: Result<EtcdResponse, EtcdError>,
+    _ time: HostTime,
     into effects: inout Effects
   ) {
-    caches[Int(kind.rawValue)].feed = 0
+    caches[slots[kind]].feed = 0
     guard case .success(.range(let found)) = answer else {
       effects.arm(
-        TimerID(tag: TimerTag.feed, payload: UInt64(kind.rawValue)), after: Self.feedRetry)
+        TimerID(tag: TimerTag.feed, payload: UInt64(slots[kind])), after: Self.feedRetry)
       return
     }
-    caches[Int(kind.rawValue)].replace(found.kvs, revision: found.revision)
+    caches[slots[kind]].replace(found.kvs, revision: revision > 0 ? revision : found.revision)
     watchFeed(kind, into: &effects)
-    if areCachesReady { unpark(time, into: &effects) }
+    if kind == .customResourceDefinition { reloadDefinitions(into: &effects) }
+    unpark(time, into: &effects)
+    if !isReady, WatchCache.isKept(kind), areCachesReady { bootstrap(time, into: &effects) }
   }
 
   mutating func received(
@@ -62,7 +69,7 @@ extension APIServer {
       feedEnded(kind, .compacted, into: &effects)
       return
     }
-    let index = Int(kind.rawValue)
+    let index = slots[kind]
     let cause = effects.cause
     for event in response.events {
       // A watch that catches up brings many revisions at once, each with a write of its own behind it.
@@ -75,10 +82,12 @@ extension APIServer {
           event, at: time.monotonic, sharing: &recent)
       else { continue }
       watchers[index].publish(change, into: &effects)
+      if kind == .customResourceDefinition { definitionChanged(change, into: &effects) }
     }
     // With events, the answer's revision is the store's: a watch that is still catching up has not
     // got that far. Without, it is a promise that everything up to it was told.
     if response.isProgress { caches[index].progress(response.revision) }
+    if !kind.isEssential { finalizeDefinitions(time, into: &effects) }
     if !isReady, kind == .namespace { becomeReady(into: &effects) }
     releaseWaiting(kind, time, into: &effects)
   }
@@ -86,21 +95,21 @@ extension APIServer {
   /// A notice for the whole stream speaks of the watches that are on it: a kind whose watch ended
   /// and is not back yet has missed what came meanwhile.
   mutating func progressed(to revision: Int64, _ time: HostTime, into effects: inout Effects) {
-    for kind in ResourceKind.allCases where cache(kind).isReady && cache(kind).isWatching {
-      caches[Int(kind.rawValue)].progress(revision)
-      releaseWaiting(kind, time, into: &effects)
+    for index in caches.indices where caches[index].isReady && caches[index].isWatching {
+      caches[index].progress(revision)
+      releaseWaiting(caches[index].kind, time, into: &effects)
     }
   }
 
   /// A watch on etcd ended. What is compacted can't be caught up with: the cache starts over, and
   /// so do its watches.
   mutating func feedEnded(_ kind: ResourceKind, _ error: EtcdError, into effects: inout Effects) {
-    let index = Int(kind.rawValue)
+    let index = slots[kind]
     caches[index].feed = 0
     caches[index].isWatching = false
     guard error == .compacted else {
       effects.arm(
-        TimerID(tag: TimerTag.feed, payload: UInt64(kind.rawValue)), after: Self.feedRetry)
+        TimerID(tag: TimerTag.feed, payload: UInt64(slots[kind])), after: Self.feedRetry)
       return
     }
     caches[index].reset()
@@ -136,7 +145,7 @@ extension APIServer {
   private mutating func releaseWaiting(
     _ kind: ResourceKind, _ time: HostTime, into effects: inout Effects
   ) {
-    let index = Int(kind.rawValue)
+    let index = slots[kind]
     guard !caches[index].waiting.isEmpty else { return }
     let revision = caches[index].revision
     let due = caches[index].waiting.filter { $0.revision <= revision }
@@ -157,10 +166,10 @@ extension APIServer {
     for (_, purpose) in lost {
       switch purpose {
       case .watch(let kind):
-        caches[Int(kind.rawValue)].feed = 0
-        caches[Int(kind.rawValue)].isWatching = false
+        caches[slots[kind]].feed = 0
+        caches[slots[kind]].isWatching = false
         effects.arm(
-          TimerID(tag: TimerTag.feed, payload: UInt64(kind.rawValue)), after: Self.feedRetry)
+          TimerID(tag: TimerTag.feed, payload: UInt64(slots[kind])), after: Self.feedRetry)
       default: answered(purpose, .failure(gone), time, into: &effects)
       }
     }
@@ -173,7 +182,7 @@ extension APIServer {
   ) {
     switch purpose {
     case .call(let id): proceed(id, answer, time, into: &effects)
-    case .list(let kind): listed(kind, answer, time, into: &effects)
+    case .list(let kind, let revision): listed(kind, at: revision, answer, time, into: &effects)
     case .watch(let kind):
       if case .failure(let error) = answer { feedEnded(kind, error, into: &effects) }
     case .eventLease: leaseGranted(answer, time, into: &effects)

@@ -81,10 +81,9 @@ struct WatchCache: Sendable {
 
   init(_ kind: ResourceKind) { self.kind = kind }
 
-  /// Whether the kind is held in memory from the start. Events are not: there are many, hardly
-  /// anybody reads them, and reads go to etcd (storage/cachersize, 0 for events). Their cache is
-  /// filled when somebody watches them.
-  static func isKept(_ kind: ResourceKind) -> Bool { kind != .event }
+  /// Whether the kind is cached from the start. Other kinds are read from etcd until somebody
+  /// watches them. That includes events, which are many and rarely read.
+  static func isKept(_ kind: ResourceKind) -> Bool { kind.isEssential && kind != .event }
 
   /// Where an object lies in etcd. Known objects' keys are the cache's own, as the log of each member
   /// keeps thousands.

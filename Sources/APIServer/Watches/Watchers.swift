@@ -1,16 +1,23 @@
 import Basics
 import KubeAPI
+import KubeRegistry
 import PersistentCollections
 
 /// One open watch.
 struct Watcher: Sendable {
   let client: APIServer.Client
+  /// In the version that the client asked for.
+  let kind: ResourceKind
   let selection: Selection
   /// Only later changes are sent.
   let from: Int64
   let wantsBookmarks: Bool
   /// When the server ends it.
   let deadline: Tick
+
+  func converted(_ events: [WatchEvent]) -> [WatchEvent] {
+    kind.isCustom ? events.map { WatchEvent($0.kind, $0.object.converted(to: kind)) } : events
+  }
 }
 
 /// The open watches of one kind, found by what they can match: a change to a pod concerns the
@@ -97,7 +104,7 @@ struct Watchers: Sendable {
     guard let watcher = slots[slot], batch.change.revision > watcher.from,
       let kind = batch.change.seen(through: watcher.selection)
     else { return }
-    effects.watchEvents(watcher.client, batch.events(kind))
+    effects.watchEvents(watcher.client, watcher.converted(batch.events(kind)))
   }
 
   /// The arrays made of one change so far, by kind of event.

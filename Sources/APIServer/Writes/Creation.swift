@@ -1,12 +1,13 @@
 import Basics
 import KubeAPI
+import KubeRegistry
 
 /// CREATE: name, identity, admission, defaults, validation, and then the transaction.
 extension APIServer {
   /// What a draw is about: luck goes with it, whatever else this server had to decide.
   static func subject(_ kind: ResourceKind, _ namespace: String, _ name: String) -> UInt64 {
     var digest = Digest()
-    digest.combine(UInt64(kind.rawValue))
+    digest.combine(kind.seed)
     digest.combine(namespace)
     digest.combine(name)
     return digest.value
@@ -45,7 +46,9 @@ extension APIServer {
             + request.kind.kind))
     }
     let metadata = body.metadata
-    if !metadata.namespace.isEmpty && metadata.namespace != request.namespace {
+    if request.kind.isNamespaced, !metadata.namespace.isEmpty,
+      metadata.namespace != request.namespace
+    {
       return .refuse(
         .badRequest(
           "the namespace of the provided object does not match the namespace sent on the request"))
@@ -63,21 +66,22 @@ extension APIServer {
   /// Also an update's of an object that does not exist, where the kind allows that.
   mutating func creation(of body: APIObject, _ call: Call, _ time: HostTime) -> Outcome {
     let request = call.request
-    if request.kind.isNamespaced {
-      if let outcome = namespaceLifecycle(call) { return outcome }
+    if request.kind.isCustom, registry.customResource(request.kind)?.isTerminating != false {
+      return .refuse(
+        .forbidden(
+          request.kind, call.nameInAdmission,
+          "create not allowed while custom resource definition is terminating"))
     }
     var object = body.withMetadata { fill(&$0, request, time) }
-    object = prepareForCreate(object.defaulted(), time)
-    switch admit(object, call) {
-    case .admitted(let admitted): object = admitted
-    case .stopped(let outcome): return outcome
-    }
+    object = request.kind.strategy.prepareForCreate(
+      object.defaulted(), now: time.wall.truncatedToSeconds)
+    if let outcome: Outcome = admit(&object, .create, call) { return outcome }
     var proposal = Proposal(action: .create, object: object, expected: 0, change: .created)
     if let service = object.service {
       // Addresses and ports come first (BeginCreate): where they are wrong, nothing else is said.
       let causes = service.validateAddresses()
       if !causes.isEmpty { return .refuse(.invalid(.service, service.metadata.name, causes)) }
-      switch allocate(service, old: nil) {
+      switch allocate(service, old: nil, time) {
       case .success(let allocated): proposal.take(allocated)
       case .failure(let status): return .refuse(status)
       }
@@ -101,77 +105,12 @@ extension APIServer {
     metadata.creationTimestamp = time.wall.truncatedToSeconds
     metadata.deletionTimestamp = nil
     metadata.deletionGracePeriodSeconds = nil
-    if request.kind.hasGeneration { metadata.generation = 1 }
+    if request.kind.traits.contains(.generation) { metadata.generation = 1 }
   }
 }
 
 extension ObjectMeta {
   fileprivate func resourceVersionIsSet(_ object: APIObject) -> Bool {
     object.resourceVersion != 0
-  }
-}
-
-extension ResourceKind {
-  /// The kinds whose registry counts generations.
-  var hasGeneration: Bool {
-    switch self {
-    case .pod, .deployment, .replicaSet, .endpointSlice: true
-    case .namespace, .node, .service, .configMap, .secret, .serviceAccount, .event, .lease: false
-    }
-  }
-
-  /// A PUT of an object that does not exist creates it.
-  var allowsCreateOnUpdate: Bool {
-    switch self {
-    case .lease, .event, .service: true
-    default: false
-    }
-  }
-
-  /// A PUT without a resource version is taken whatever the current one is.
-  var allowsUnconditionalUpdate: Bool { self != .lease }
-}
-
-/// What each registry's strategy does to a new object before it is validated
-/// (`PrepareForCreate`).
-extension APIServer {
-  mutating func prepareForCreate(_ object: APIObject, _ time: HostTime) -> APIObject {
-    switch object.body {
-    case .pod(var pod):
-      pod.status = PodStatus()
-      pod.status.phase = "Pending"
-      pod.status.qosClass = pod.spec.computedQOSClass
-      if !pod.spec.schedulingGates.isEmpty {
-        pod.status.conditions.set(
-          Condition(
-            type: "PodScheduled", status: "False", reason: "SchedulingGated",
-            message: "Scheduling is blocked due to non-empty scheduling gates"),
-          now: time.wall.truncatedToSeconds)
-      }
-      pod.mergeLabelKeys()
-      return pod.boxed
-    case .namespace(var namespace):
-      namespace.status = NamespaceStatus()
-      namespace.status.phase = "Active"
-      if !namespace.spec.finalizers.contains("kubernetes") {
-        namespace.spec.finalizers.append("kubernetes")
-      }
-      // The label by which namespaces are selected by name.
-      namespace.metadata.labels["kubernetes.io/metadata.name"] = namespace.metadata.name
-      return namespace.boxed
-    case .deployment(var deployment):
-      deployment.status = DeploymentStatus()
-      return deployment.boxed
-    case .replicaSet(var replicaSet):
-      replicaSet.status = ReplicaSetStatus()
-      return replicaSet.boxed
-    case .service(var service):
-      service.status = ServiceStatus()
-      service.spec.normalizeClusterIPs(old: nil)
-      service.spec.setFamilies(old: nil)
-      return service.boxed
-    case .node, .endpointSlice, .configMap, .secret, .serviceAccount, .event, .lease:
-      return object
-    }
   }
 }

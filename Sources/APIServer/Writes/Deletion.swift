@@ -58,6 +58,11 @@ extension APIServer {
     let grace = gracefulDeletion(of: current, &metadata, request, time)
     if grace == .pending { return .unchanged(current) }
     metadata.finalizers = finalizers(metadata.finalizers, request.options.propagationPolicy)
+    if request.kind == .customResourceDefinition, metadata.deletionTimestamp == nil,
+      CustomResource(current) != nil, !metadata.finalizers.contains(Self.cleanupFinalizer)
+    {
+      metadata.finalizers.append(Self.cleanupFinalizer)
+    }
     let isHeld = !metadata.finalizers.isEmpty
     guard grace == .graceful || isHeld else {
       var proposal = Proposal(

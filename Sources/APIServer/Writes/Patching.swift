@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import KubeRegistry
 
 /// PATCH: the current object as JSON, changed, and read back as an object.
 extension APIServer {
@@ -37,20 +38,21 @@ extension APIServer {
     }
     if let status = Self.undeclared(in: patch.document, request) { throw status }
     let document = try applied(current?.json(), patch.document, request, time)
-    do { return try APIObject(json: document) } catch { throw error.status }
+    do { return try APIObject(json: document, as: request.kind) } catch { throw error.status }
   }
 
   /// What is said of an applied document with fields that the API does not know. They are never left
   /// out here: they could belong to nobody (`structuredMergeManager.Apply`).
   private static func undeclared(in document: JSONValue, _ request: APIRequest) -> APIStatus? {
     do throws(DecodingProblem) {
-      _ = try APIObject(json: document)
+      _ = try APIObject(json: document, as: request.kind)
       return nil
     } catch {
       // What else is wrong with it is said where it is needed.
       guard error.kind == .strict else { return nil }
       let places = error.details.map { detail in
-        ListType.text(of: detail.path, in: document) + ": field not declared in schema"
+        ListType.text(of: detail.path, in: document, request.kind.root)
+          + ": field not declared in schema"
       }
       let list = places.count == 1 ? places[0] : "errors:" + places.map { "\n  " + $0 }.joined()
       let kind = request.kind
@@ -87,7 +89,8 @@ extension APIServer {
     }
     let apply = ServerSideApply(
       manager: request.options.fieldManager, force: request.options.force,
-      apiVersion: request.kind.apiVersion, now: time.wall.truncatedToSeconds)
+      apiVersion: request.kind.apiVersion, schema: request.kind.root,
+      now: time.wall.truncatedToSeconds)
     return .object(try apply.apply(wanted, to: base))
   }
 }

@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import KubeRegistry
 import MVCC
 
 /// A range of IPv4 addresses, as `10.96.0.0/12`.
@@ -56,9 +57,9 @@ extension APIServer {
   }
 
   /// What a new or changed service takes and gives back.
-  mutating func allocate(_ service: Service, old: Service?) -> AllocationResult {
+  mutating func allocate(_ service: Service, old: Service?, _ time: HostTime) -> AllocationResult {
     var result = Allocation(service: service)
-    if let status = allocateClusterIP(&result, old) { return .failure(status) }
+    if let status = allocateClusterIP(&result, old, time) { return .failure(status) }
     if let status = allocateNodePorts(&result, old) { return .failure(status) }
     if let status = allocateHealthCheckPort(&result, old) { return .failure(status) }
     return .success(result)
@@ -94,7 +95,7 @@ extension APIServer {
   // MARK: Cluster IPs
 
   private mutating func allocateClusterIP(
-    _ result: inout Allocation, _ old: Service?
+    _ result: inout Allocation, _ old: Service?, _ time: HostTime
   ) -> APIStatus? {
     var spec = result.service.spec
     if spec.type == "ExternalName" {
@@ -123,7 +124,7 @@ extension APIServer {
     result.claims.append(
       Proposal.Claim(
         key: StorageKey.ipAddress(spec.clusterIP),
-        value: "services/\(result.service.metadata.namespace)/\(name)", isDrawn: isDrawn,
+        value: .boxed(ipAddress(of: result.service, time)), isDrawn: isDrawn,
         refusal: .invalid(
           .service, name, field: "spec.clusterIPs",
           "Invalid value: [\"\(spec.clusterIP)\"]: failed to allocate IP \(spec.clusterIP): "
@@ -182,7 +183,7 @@ extension APIServer {
       guard range.contains(port.nodePort) else { return refusal(outOfRange) }
       result.claims.append(
         Proposal.Claim(
-          key: StorageKey.nodePort(port.nodePort), value: key.text,
+          key: StorageKey.nodePort(port.nodePort), value: Blob(key.text),
           isDrawn: drawn.contains(port.nodePort),
           refusal: refusal(Self.taken)))
     }
@@ -214,7 +215,7 @@ extension APIServer {
     }
     result.claims.append(
       Proposal.Claim(
-        key: StorageKey.nodePort(port), value: service.key.text, isDrawn: wanted == 0,
+        key: StorageKey.nodePort(port), value: Blob(service.key.text), isDrawn: wanted == 0,
         refusal: refusal(Self.taken)))
     return nil
   }

@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import KubeRegistry
 
 /// UPDATE and PATCH, of an object and of its subresources.
 extension APIServer {
@@ -13,7 +14,7 @@ extension APIServer {
         }
       }
       guard request.verb == .update, request.subresource == nil,
-        request.kind.allowsCreateOnUpdate, case .object(let body) = request.body,
+        request.kind.traits.contains(.createOnUpdate), case .object(let body) = request.body,
         body.resourceVersion == 0
       else { return .refuse(.notFound(request.kind, request.name)) }
       return creation(of: body, call, time)
@@ -27,6 +28,12 @@ extension APIServer {
               + " (\(request.name))"))
       }
       return replace(current, by: body, call, time)
+    case .patch(let patch) where request.subresource == .scale && current.unstructured != nil:
+      // The patch is of a Scale, whose replica count may be anywhere in the object.
+      guard let count: Int64 = patch.document["spec"]?["replicas"]?.integerValue else {
+        return .refuse(.badRequest("expected a merge patch that sets spec.replicas"))
+      }
+      return scale(current, to: Int32(clamping: count), 0, call, time)
     case .patch(let patch):
       switch patched(current, patch, call, time) {
       case .success(let body): return replace(current, by: body, call, time)
@@ -46,7 +53,7 @@ extension APIServer {
     let kind = request.kind
     if let status = updatePrecondition(failedBy: current, request) { return .refuse(status) }
     if body.resourceVersion == 0 {
-      guard kind.allowsUnconditionalUpdate || request.verb == .patch else {
+      guard !kind.traits.contains(.conditionalUpdate) || request.verb == .patch else {
         return .refuse(
           .invalid(
             kind, request.name, field: "metadata.resourceVersion",
@@ -66,8 +73,10 @@ extension APIServer {
     }
     var object =
       request.verb == .patch || body.sharesDefaulted(with: current) ? body : body.defaulted()
-    if request.subresource == nil { object = admitUpdate(object) }
-    object = prepareForUpdate(object, current, request.subresource)
+    if request.subresource == nil, let outcome: Outcome = admit(&object, .update, call) {
+      return outcome
+    }
+    object = kind.strategy.prepareForUpdate(object, old: current, subresource: request.subresource)
     object = keepSystemFields(of: old, in: object)
     if object.resourceVersion != current.resourceVersion {
       object = object.at(resourceVersion: current.resourceVersion)
@@ -88,7 +97,7 @@ extension APIServer {
       proposal.change = .finalized
       proposal.releases = releases(object)
     } else if request.subresource == nil, let service = object.service {
-      switch allocate(service, old: current.service) {
+      switch allocate(service, old: current.service, time) {
       case .success(let allocated): proposal.take(allocated)
       case .failure(let status): return .refuse(status)
       }
@@ -172,19 +181,13 @@ extension APIServer {
               field: "spec.replicas")
           ]))
     }
-    let object: APIObject
-    switch current.body {
-    case .deployment(var deployment):
-      if deployment.spec.replicas == replicas { return .unchanged(current) }
-      deployment.spec.replicas = replicas
-      deployment.metadata.generation += 1
-      object = deployment.boxed
-    case .replicaSet(var replicaSet):
-      if replicaSet.spec.replicas == replicas { return .unchanged(current) }
-      replicaSet.spec.replicas = replicas
-      replicaSet.metadata.generation += 1
-      object = replicaSet.boxed
-    default: return .refuse(.badRequest("this kind has no scale"))
+    guard let scaled: APIObject = call.request.kind.strategy.scaled(current, to: replicas) else {
+      return .refuse(.badRequest("this kind has no scale"))
+    }
+    if scaled.body == current.body { return .unchanged(current) }
+    let object: APIObject = scaled.withMetadata { $0.generation += 1 }
+    if object.kind.isCustom, let status: APIStatus = updateFailure(object, current) {
+      return .refuse(status)
     }
     return .propose(
       Proposal(

@@ -1,4 +1,5 @@
 import KubeAPI
+import KubeRegistry
 
 /// Where the object model's defaults and rules come in.
 extension APIServer {

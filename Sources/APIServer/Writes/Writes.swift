@@ -1,6 +1,7 @@
 import Basics
 import Etcd
 import KubeAPI
+import KubeRegistry
 import MVCC
 
 /// The one way anything is written (storage/etcd3, GuaranteedUpdate): take the original from the
@@ -32,7 +33,8 @@ extension APIServer {
 
   /// One try: what the request comes to with the original as known.
   mutating func attempt(_ id: UInt64, _ time: HostTime, into effects: inout Effects) {
-    guard let call = calls[id] else { return }
+    guard var call = calls[id] else { return }
+    if call.request.kind.isCustom { call.current = call.current?.converted(to: call.request.kind) }
     switch outcome(of: call, time) {
     case .propose(let proposal): propose(id, proposal, time, into: &effects)
     case .unchanged(let object):
@@ -103,13 +105,15 @@ extension APIServer {
       let stored =
         proposal.object.resourceVersion == 0
         ? proposal.object : proposal.object.at(resourceVersion: 0)
-      txn.success = [.put(PutRequest(key: key, value: .boxed(stored), lease: lease))]
+      txn.success = [
+        .put(PutRequest(key: key, value: .boxed(inStorageVersion(stored)), lease: lease))
+      ]
     case .remove:
       txn.success = [.deleteRange(DeleteRangeRequest(key: key))]
     }
     for claim in proposal.claims {
       txn.compare.append(Compare(key: claim.key, .equal, .mod(0)))
-      txn.success.append(.put(PutRequest(key: claim.key, value: Blob(claim.value))))
+      txn.success.append(.put(PutRequest(key: claim.key, value: claim.value)))
       txn.failure.append(.range(RangeRequest(key: claim.key)))
     }
     for key in proposal.releases {

@@ -35,10 +35,8 @@ public struct GarbageCollectorController: Controller {
   /// `--concurrent-gc-syncs`
   public let workers = 20
   public let rateScale = (qps: 2, burst: 1)
-  public let watches: [ResourceKind] = [
-    .namespace, .node, .pod, .service, .endpointSlice, .configMap, .secret, .serviceAccount,
-    .lease, .deployment, .replicaSet,
-  ]
+  public let watches: [ResourceKind] = ResourceKind.essential.filter { $0 != .event }
+  public let watchesDiscoveredKinds: Bool = true
   private var suspects = LookupTable<ObjectReference, Suspect>()
   /// Identities known to be gone: the newest 500 (`ReferenceCache`).
   private var absent = LookupSet<UID>()
@@ -58,8 +56,21 @@ public struct GarbageCollectorController: Controller {
       if !metadata.ownerReferences.isEmpty && isSuspicious(metadata, context) {
         context.enqueue(object.reference)
       }
+      if let resource: CustomResource = CustomResource(object) {
+        recheckDependents(of: resource.storage, &context)
+      }
     case .updated(let old, let new): updated(old.metadata, new, &context)
     case .deleted(let object): deleted(object, &context)
+    }
+  }
+
+  /// Owners of a kind that was unknown until now could not be checked when their dependents came.
+  private func recheckDependents(of ownerKind: ResourceKind, _ context: inout ControllerContext) {
+    for kind in watches + context.discoveredKinds {
+      for (_, object) in context[kind].objects
+      where object.metadata.ownerReferences.contains(where: { $0.kind == ownerKind.kind }) {
+        context.enqueue(object.reference)
+      }
     }
   }
 
@@ -112,12 +123,14 @@ public struct GarbageCollectorController: Controller {
 
   /// Whether an owner is not in the cache, or waits for its dependents to go.
   private func isSuspicious(_ metadata: ObjectMeta, _ context: ControllerContext) -> Bool {
-    if metadata.namespace.isEmpty, metadata.ownerReferences.contains(where: isNamespaced) {
+    if metadata.namespace.isEmpty,
+      metadata.ownerReferences.contains(where: { isNamespaced($0, context) })
+    {
       return false
     }
     return metadata.ownerReferences.contains { owner in
-      guard ResourceKind(apiVersion: owner.apiVersion, kind: owner.kind) != nil else {
-        return false
+      guard context.registry.kind(apiVersion: owner.apiVersion, kind: owner.kind) != nil else {
+        return absent.contains(owner.uid)
       }
       guard let cached = cachedOwner(owner, metadata.namespace, context) else { return true }
       let its = cached.metadata
@@ -127,21 +140,23 @@ public struct GarbageCollectorController: Controller {
 
   /// A cluster-scoped object can't have such an owner: one that names it is let be
   /// (`namespacedOwnerOfClusterScopedObjectErr`).
-  private func isNamespaced(_ owner: OwnerReference) -> Bool {
-    ResourceKind(apiVersion: owner.apiVersion, kind: owner.kind)?.isNamespaced == true
+  private func isNamespaced(_ owner: OwnerReference, _ context: ControllerContext) -> Bool {
+    context.registry.kind(apiVersion: owner.apiVersion, kind: owner.kind)?.isNamespaced == true
   }
 
   private func cachedOwner(
     _ owner: OwnerReference, _ namespace: String, _ context: ControllerContext
   ) -> APIObject? {
-    guard let reference = reference(owner, namespace), reference.kind != .event,
+    guard let reference = reference(owner, namespace, context), reference.kind != .event,
       let object = context[reference.kind][reference.key], object.metadata.uid == owner.uid
     else { return nil }
     return object
   }
 
-  private func reference(_ owner: OwnerReference, _ namespace: String) -> ObjectReference? {
-    ResourceKind(apiVersion: owner.apiVersion, kind: owner.kind).map { kind in
+  private func reference(_ owner: OwnerReference, _ namespace: String, _ context: ControllerContext)
+    -> ObjectReference?
+  {
+    context.registry.kind(apiVersion: owner.apiVersion, kind: owner.kind).map { kind in
       ObjectReference(
         kind, ObjectKey(namespace: kind.isNamespaced ? namespace : "", name: owner.name))
     }
@@ -149,7 +164,7 @@ public struct GarbageCollectorController: Controller {
 
   private func dependents(of uid: UID, _ context: ControllerContext) -> [ObjectReference] {
     var found: [ObjectReference] = []
-    for kind in watches {
+    for kind in context.discoveredKinds.isEmpty ? watches : watches + context.discoveredKinds {
       for key in context[kind].keys(ownedBy: uid) { found.append(ObjectReference(kind, key)) }
     }
     return found
@@ -167,6 +182,10 @@ public struct GarbageCollectorController: Controller {
     guard let object = context[key.kind][key.key] else { return }
     let metadata = object.metadata
     if metadata.deletionTimestamp != nil {
+      // A kind that is still being listed may have dependents.
+      guard context.hasSyncedDiscoveredKinds else {
+        return context.enqueue(key, after: .seconds(1))
+      }
       if metadata.finalizers.contains(Self.orphan) {
         return orphanDependents(object, metadata, &context)
       }
@@ -176,7 +195,7 @@ public struct GarbageCollectorController: Controller {
       return
     }
     guard isSuspicious(metadata, context) else { return }
-    context.call(.get(key.kind, key.key), step: Step.item)
+    context.call(.get(object.kind, key.key), step: Step.item)
   }
 
   /// `attemptToOrphan`: takes the owner out of its dependents, then lets it go.
@@ -253,7 +272,7 @@ public struct GarbageCollectorController: Controller {
     for (position, owner) in metadata.ownerReferences.enumerated() {
       if absent.contains(owner.uid) {
         suspect.dangling.append(owner.uid)
-      } else if let reference = reference(owner, metadata.namespace) {
+      } else if let reference = reference(owner, metadata.namespace, context) {
         suspect.unanswered += 1
         context.call(.get(reference.kind, reference.key), step: Step.owner + position)
       } else {
@@ -279,7 +298,7 @@ public struct GarbageCollectorController: Controller {
       let isWaiting =
         owner.deletionTimestamp != nil && owner.finalizers.contains(Self.foreground)
       if isWaiting { suspect.waiting.append(uid) } else { suspect.solid.append(uid) }
-    } else if response.object != nil || response.refusal?.isNotFound == true {
+    } else if response.object != nil || response.refusal?.isObjectNotFound == true {
       suspect.dangling.append(uid)
       noteAbsent(uid)
     } else {

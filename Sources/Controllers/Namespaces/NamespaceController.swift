@@ -52,6 +52,7 @@ public struct NamespaceController: Controller {
 
   public mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
     guard context[.namespace][key.key] != nil else { return }
+    guard context.hasSyncedDiscoveredKinds else { return context.enqueue(key, after: .seconds(1)) }
     context.call(.get(.namespace, key.key), step: Step.get)
   }
 
@@ -78,7 +79,9 @@ public struct NamespaceController: Controller {
     guard namespace.metadata.deletionTimestamp != nil, !namespace.spec.finalizers.isEmpty else {
       return .ok
     }
-    let others = ResourceKind.allCases.filter { $0.isNamespaced && $0 != .pod }
+    let others = (ResourceKind.essential + context.discoveredKinds).filter {
+      $0.isNamespaced && $0 != .pod
+    }
     work[key] = Work(namespace: namespace, kinds: Array(others.reversed()) + [.pod])
     context.decide(key, .emptiesNamespace)
     context.call(APIRequest(.list, .pod, namespace: key.name), step: Step.estimate)
@@ -148,7 +151,7 @@ public struct NamespaceController: Controller {
     } else if hasFinalizers {
       item.estimate = max(item.estimate, Self.finalizerEstimate)
     } else {
-      let version = kind.group.isEmpty ? "/v1" : kind.group + "/v1"
+      let version = kind.group + "/" + kind.version
       item.errors.append(
         "unexpected items still remain in namespace: \(key.name) for gvr: \(version), "
           + "Resource=\(kind.plural)")

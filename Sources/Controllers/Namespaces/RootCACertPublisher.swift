@@ -14,9 +14,10 @@ public struct RootCACertPublisher: Controller {
   public init(certificate: String) { self.certificate = certificate }
 
   public mutating func observe(_ delta: Delta, _ context: inout ControllerContext) {
-    switch delta.object.body {
+    switch delta.object.kind {
     case .namespace: context.enqueue(delta.object.reference)
-    case .configMap(let map):
+    case .configMap:
+      guard let map: ConfigMap = delta.object.configMap else { return }
       if case .added = delta { return }
       guard map.metadata.name == Self.mapName else { return }
       context.enqueue(ObjectReference(.namespace, ObjectKey(name: map.metadata.namespace)))

@@ -13,9 +13,10 @@ public struct ServiceAccountController: Controller {
   public init() {}
 
   public mutating func observe(_ delta: Delta, _ context: inout ControllerContext) {
-    switch delta.object.body {
+    switch delta.object.kind {
     case .namespace: context.enqueue(delta.object.reference)
-    case .serviceAccount(let account):
+    case .serviceAccount:
+      guard let account: ServiceAccount = delta.object.serviceAccount else { return }
       guard case .deleted = delta, account.metadata.name == "default" else { return }
       context.enqueue(
         ObjectReference(.namespace, ObjectKey(name: account.metadata.namespace)))

@@ -28,11 +28,13 @@ public struct TokensController: Controller {
   public init(certificate: String) { self.certificate = certificate }
 
   public mutating func observe(_ delta: Delta, _ context: inout ControllerContext) {
-    switch delta.object.body {
-    case .secret(let secret):
+    switch delta.object.kind {
+    case .secret:
+      guard let secret: Secret = delta.object.secret else { return }
       if case .deleted = delta { return }
       if secret.type == Self.secretType { context.enqueue(secret.reference) }
-    case .serviceAccount(let account):
+    case .serviceAccount:
+      guard let account: ServiceAccount = delta.object.serviceAccount else { return }
       var found: [ObjectReference] = []
       context[.secret].forEach(inNamespace: account.metadata.namespace) { object in
         guard let secret = object.secret, secret.type == Self.secretType,

@@ -179,6 +179,7 @@ extension World {
     etcd.clusterID = restored.clusterID
     etcd.restoreCount += 1
     etcd.lastStore = restored.state.store
+    activateKinds(in: restored.state.store)
     monitor.restored(restored.state.store, index: restored.state.index, at: now)
   }
 

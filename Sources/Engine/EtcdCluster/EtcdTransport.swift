@@ -152,18 +152,16 @@ extension World {
     if monitor.observe(revision, of: index, at: now),
       let store = etcd.members.withUnsafeBufferPointer({ $0[index].store })
     {
-      noteRenewals(in: store, after: monitor.appliedRevision)
+      noteWrites(in: store, after: monitor.appliedRevision)
       monitor.apply(store, at: now)
     }
   }
 
-  private mutating func noteRenewals(in store: MVCC.Store, after revision: Int64) {
+  private mutating func noteWrites(in store: MVCC.Store, after revision: Int64) {
     var position = store.firstPosition(atOrAfter: revision + 1)
     while position < store.history.endIndex {
-      if let object = StoredObject.object(in: store.history[position].kv.value),
-        object.kind == .lease
-      {
-        noteRenewal(of: object.key)
+      if let object = StoredObject.object(in: store.history[position].kv.value) {
+        if object.kind == .lease { noteRenewal(of: object.key) } else { activateKind(of: object) }
       }
       position += 1
     }

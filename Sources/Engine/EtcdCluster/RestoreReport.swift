@@ -80,7 +80,11 @@ extension RestoreReport.Difference {
     var losses: [RestoreReport.Loss] = []
     var routine = 0
     func add(_ kv: KeyValue, _ kind: RestoreReport.Loss.Kind) {
-      guard let object = World.reference(storedAs: kv.key.text) else { return }
+      let stored: APIObject? = StoredObject.object(in: kv.value)
+      // An allocated address comes and goes with its service.
+      guard let object = World.reference(storedAs: kv.key.text) ?? stored?.reference,
+        object.kind != .ipAddress
+      else { return }
       if object.kind == .lease || object.kind == .event {
         routine += 1
       } else {
@@ -129,15 +133,6 @@ extension RestoreReport.Difference {
 extension World {
   /// `/registry/pods/default/web-1` is a pod.
   public static func reference(storedAs path: String) -> ObjectReference? {
-    for kind in ResourceKind.allCases where path.hasPrefix(kind.registryPrefix) {
-      let parts = path.dropFirst(kind.registryPrefix.count).split(separator: "/").map(String.init)
-      if kind.isNamespaced, parts.count == 2 {
-        return ObjectReference(kind, ObjectKey(namespace: parts[0], name: parts[1]))
-      }
-      if !kind.isNamespaced, parts.count == 1 {
-        return ObjectReference(kind, ObjectKey(name: parts[0]))
-      }
-    }
-    return nil
+    ResourceRegistry().reference(storedAs: path)
   }
 }

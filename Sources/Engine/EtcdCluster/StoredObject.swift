@@ -19,10 +19,7 @@ package enum StoredObject {
   /// The object that JSON under one of the registry's keys describes; nil where it is none of the
   /// key's kind.
   package static func object(under key: Key, bytes: [UInt8]) -> APIObject? {
-    guard let object = try? APIObject(decoding: bytes),
-      key.bytes.starts(with: Array(object.kind.registryPrefix.utf8))
-    else { return nil }
-    return object
+    APIObject.stored(bytes, underKey: key.text)
   }
 
   package static func object(in blob: Blob) -> APIObject? {

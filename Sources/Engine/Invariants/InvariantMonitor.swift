@@ -61,7 +61,7 @@ public struct InvariantMonitor: Sendable {
   private var revisions: [Int64] = []
   private var incarnations: [UInt32] = []
   public private(set) var appliedRevision: Int64 = 1
-  private var kindRevisions: [PersistentLog<UInt32>]
+  private var kindRevisions: KindTable<PersistentLog<UInt32>>
   /// From which the revisions in `kindRevisions` count, so that each takes half a word.
   private var firstRevision: Int64 = 0
   /// A restore went back behind this revision: numbers up to it were given twice.
@@ -98,7 +98,7 @@ public struct InvariantMonitor: Sendable {
   private var sent = PersistentMap<WatchKey, Int64>()
 
   init() {
-    kindRevisions = ResourceKind.allCases.map { _ in PersistentLog() }
+    kindRevisions = KindTable(repeating: PersistentLog())
   }
 
   mutating func prepare(members: Int) {
@@ -120,7 +120,7 @@ public struct InvariantMonitor: Sendable {
     reused = max(reused, appliedRevision)
     appliedRevision = store.revision
     firstRevision = store.revision
-    kindRevisions = ResourceKind.allCases.map { _ in PersistentLog() }
+    kindRevisions = KindTable(repeating: PersistentLog())
     nodes = PersistentMap()
     for kind in [ResourceKind.node, .pod] {
       let request = RangeRequest(prefix: Key(kind.registryPrefix), serializable: true)
@@ -275,11 +275,11 @@ public struct InvariantMonitor: Sendable {
     let new = event.kv.isTombstone ? nil : StoredObject.object(in: event.kv.value)
     guard let kind = (new ?? old)?.kind else { return }
     let isIntervention = interventions.contains { $0.contains(event.kv.key) }
-    kindRevisions[Int(kind.rawValue)].append(
+    kindRevisions[kind].append(
       UInt32(clamping: event.kv.modRevision - firstRevision))
-    if kindRevisions[Int(kind.rawValue)].count > 40_000 {
-      let end = kindRevisions[Int(kind.rawValue)].endIndex
-      kindRevisions[Int(kind.rawValue)].dropPrefix(before: end - 20_000)
+    if kindRevisions[kind].count > 40_000 {
+      let end = kindRevisions[kind].endIndex
+      kindRevisions[kind].dropPrefix(before: end - 20_000)
     }
     switch kind {
     case .pod: applyPod(old: old?.pod, new: new?.pod, isIntervention: isIntervention, at: now)
@@ -424,7 +424,7 @@ public struct InvariantMonitor: Sendable {
 
   /// A revision of the kind strictly between two.
   private func missed(_ kind: ResourceKind, between low: Int64, and high: Int64) -> Int64? {
-    let log = kindRevisions[Int(kind.rawValue)]
+    let log = kindRevisions[kind]
     func revision(_ place: Int) -> Int64 { firstRevision + Int64(log[place]) }
     let low = max(low, reused)
     // What is sent is new, as a rule: the search begins at the end.

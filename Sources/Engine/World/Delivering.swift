@@ -110,7 +110,9 @@ extension World {
     let time = time(of: id)
     switch processes[id].role {
     case .scheduler: schedulers[index].step(event, at: time, into: &effects)
-    case .controllerManager: controllerManagers[index].step(event, at: time, into: &effects)
+    case .controllerManager:
+      if !activatedKinds.isEmpty { controllerManagers[index].kindsInUse = activatedKinds }
+      controllerManagers[index].step(event, at: time, into: &effects)
     case .kubeProxy: proxies[index].step(event, at: time, into: &effects)
     case .user: user.step(event, at: now, into: &effects)
     default: preconditionFailure("\(processes[id].role) is no plain API client")

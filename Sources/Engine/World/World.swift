@@ -29,6 +29,8 @@ public struct World: Sendable {
   public internal(set) var cloud: SimulatedCloud
   /// Broken rules, the first of each kind; empty in a world that is right.
   public internal(set) var monitor: InvariantMonitor
+  /// The non-essential built-in kinds that have had objects, in the order of their first use.
+  var activatedKinds: [ResourceKind] = []
   /// What was done to this world and not undone, in order.
   public var activeFaults: [Fault] { faultState.active }
 

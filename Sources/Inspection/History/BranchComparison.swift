@@ -66,7 +66,8 @@ extension Timeline {
       parted: parted.store, left: BranchHistory(of: a, from: parted, to: left),
       right: BranchHistory(of: b, from: parted, to: right), branches: (first, second))
     var differences: [BranchComparison.Difference] = []
-    for kind in ResourceKind.allCases where kind != .lease && kind != .event {
+    for kind in Set(left.kindsInUse + right.kindsInUse).sorted()
+    where kind != .lease && kind != .event {
       differences += pair.differences(of: kind)
     }
     differences.sort { ($0.since, $0.object) < ($1.since, $1.object) }

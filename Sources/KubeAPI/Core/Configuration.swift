@@ -13,11 +13,8 @@ public struct ConfigMap: Sendable, Equatable {
 
 extension ConfigMap: Resource {
   public static var kind: ResourceKind { .configMap }
-  public static func extract(_ body: APIObject.Body) -> ConfigMap? {
-    guard case .configMap(let object) = body else { return nil }
-    return object
-  }
-  public var body: APIObject.Body { .configMap(self) }
+  public static func extract(_ body: APIObject.Body) -> ConfigMap? { body.unboxed() }
+  public var body: APIObject.Body { .typed(TypedBody(content: self)) }
 }
 
 /// A secret; `data` holds base64 text, as the API shows it.
@@ -32,11 +29,8 @@ public struct Secret: Sendable, Equatable {
 
 extension Secret: Resource {
   public static var kind: ResourceKind { .secret }
-  public static func extract(_ body: APIObject.Body) -> Secret? {
-    guard case .secret(let object) = body else { return nil }
-    return object
-  }
-  public var body: APIObject.Body { .secret(self) }
+  public static func extract(_ body: APIObject.Body) -> Secret? { body.unboxed() }
+  public var body: APIObject.Body { .typed(TypedBody(content: self)) }
 }
 
 public struct ServiceAccount: Sendable, Equatable {
@@ -50,9 +44,6 @@ public struct ServiceAccount: Sendable, Equatable {
 
 extension ServiceAccount: Resource {
   public static var kind: ResourceKind { .serviceAccount }
-  public static func extract(_ body: APIObject.Body) -> ServiceAccount? {
-    guard case .serviceAccount(let object) = body else { return nil }
-    return object
-  }
-  public var body: APIObject.Body { .serviceAccount(self) }
+  public static func extract(_ body: APIObject.Body) -> ServiceAccount? { body.unboxed() }
+  public var body: APIObject.Body { .typed(TypedBody(content: self)) }
 }

@@ -160,3 +160,13 @@ extension Event: Resource {
   }
   public var body: APIObject.Body { .event(self) }
 }
+
+extension Event {
+  /// The message as it stands in lists, without the white space around it: a failed probe's is what
+  /// its command wrote, line ends and all.
+  public var printedMessage: String {
+    let rest = message.drop(while: \.isWhitespace)
+    guard let last = rest.lastIndex(where: { !$0.isWhitespace }) else { return "" }
+    return String(rest[...last])
+  }
+}

@@ -121,7 +121,7 @@ public enum PodResources {
 
 extension ResourceList {
   /// A JSON object of quantities; entries that are none are left out.
-  init?(json: JSONValue?) {
+  package init?(json: JSONValue?) {
     guard case .object(let object)? = json else { return nil }
     self.init()
     for field in object.fields {

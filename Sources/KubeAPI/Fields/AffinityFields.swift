@@ -1,5 +1,5 @@
 extension Affinity: APIStruct {
-  static let table = FieldTable<Affinity>(
+  package static let table = FieldTable<Affinity>(
     "Affinity",
     [
       Field("nodeAffinity", \.nodeAffinity),
@@ -9,7 +9,7 @@ extension Affinity: APIStruct {
 }
 
 extension NodeAffinity: APIStruct {
-  static let table = FieldTable<NodeAffinity>(
+  package static let table = FieldTable<NodeAffinity>(
     "NodeAffinity",
     [
       Field("preferredDuringSchedulingIgnoredDuringExecution", \.preferred),
@@ -26,7 +26,7 @@ extension NodeAffinity: APIStruct {
 }
 
 extension NodeSelectorTerm: APIStruct {
-  static let table = FieldTable<NodeSelectorTerm>(
+  package static let table = FieldTable<NodeSelectorTerm>(
     "NodeSelectorTerm",
     [
       Field("matchExpressions", \.matchExpressions),
@@ -35,7 +35,7 @@ extension NodeSelectorTerm: APIStruct {
 }
 
 extension PreferredSchedulingTerm: APIStruct {
-  static let table = FieldTable<PreferredSchedulingTerm>(
+  package static let table = FieldTable<PreferredSchedulingTerm>(
     "PreferredSchedulingTerm",
     [
       Field("preference", \.preference),
@@ -45,7 +45,7 @@ extension PreferredSchedulingTerm: APIStruct {
 
 extension PodAffinity: APIStruct {
   /// Anti-affinity has the same fields.
-  static let table = FieldTable<PodAffinity>(
+  package static let table = FieldTable<PodAffinity>(
     "PodAffinity",
     [
       Field("preferredDuringSchedulingIgnoredDuringExecution", \.preferred),
@@ -54,7 +54,7 @@ extension PodAffinity: APIStruct {
 }
 
 extension PodAffinityTerm: APIStruct {
-  static let table = FieldTable<PodAffinityTerm>(
+  package static let table = FieldTable<PodAffinityTerm>(
     "PodAffinityTerm",
     [
       Field("labelSelector", \.labelSelector),
@@ -67,7 +67,7 @@ extension PodAffinityTerm: APIStruct {
 }
 
 extension WeightedPodAffinityTerm: APIStruct {
-  static let table = FieldTable<WeightedPodAffinityTerm>(
+  package static let table = FieldTable<WeightedPodAffinityTerm>(
     "WeightedPodAffinityTerm",
     [
       Field("podAffinityTerm", \.podAffinityTerm),
@@ -76,7 +76,7 @@ extension WeightedPodAffinityTerm: APIStruct {
 }
 
 extension TopologySpreadConstraint: APIStruct {
-  static let table = FieldTable<TopologySpreadConstraint>(
+  package static let table = FieldTable<TopologySpreadConstraint>(
     "TopologySpreadConstraint",
     [
       Field("labelSelector", \.labelSelector),

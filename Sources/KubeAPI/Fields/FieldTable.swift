@@ -2,24 +2,24 @@ import Basics
 
 /// A struct of the API, described once by the table of its fields; reading, writing and digesting
 /// follow from it, and what its `Carried` holds follows from the schema.
-protocol APIStruct: FieldValue {
+package protocol APIStruct: FieldValue {
   init()
   static var table: FieldTable<Self> { get }
 }
 
 extension APIStruct {
-  static var zero: Self { Self() }
+  package static var zero: Self { Self() }
 
-  init(json: JSONValue) {
+  package init(json: JSONValue) {
     self.init()
     guard case .object(let object) = json else { return }
     Self.table.read(object, into: &self)
   }
 
-  var json: JSONValue { .object(Self.table.write(self)) }
+  package var json: JSONValue { .object(Self.table.write(self)) }
   /// `omitempty` has no effect on a struct; a pointer to one is an `Optional`.
-  var isOmitted: Bool { false }
-  func digest(into digest: inout Digest) { Self.table.digest(self, into: &digest) }
+  package var isOmitted: Bool { false }
+  package func digest(into digest: inout Digest) { Self.table.digest(self, into: &digest) }
 }
 
 /// One field of a struct.
@@ -121,7 +121,7 @@ struct Field<Root>: Sendable {
 }
 
 /// The fields of a struct in alphabetical order, which is the order they are written in.
-struct FieldTable<Root>: Sendable {
+package struct FieldTable<Root>: Sendable {
   private struct Row: Sendable {
     let field: Field<Root>
     let isAlwaysWritten: Bool

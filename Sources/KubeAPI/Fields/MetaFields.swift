@@ -2,7 +2,7 @@ import Basics
 
 extension ObjectMeta: APIStruct {
   /// `resourceVersion`, which the object itself holds, is among the carried until it is read.
-  static let table = FieldTable<ObjectMeta>(
+  package static let table = FieldTable<ObjectMeta>(
     "ObjectMeta", carried: \ObjectMeta.carried,
     [
       Field("annotations", \.annotations),
@@ -21,7 +21,7 @@ extension ObjectMeta: APIStruct {
 }
 
 extension OwnerReference: APIStruct {
-  static let table = FieldTable<OwnerReference>(
+  package static let table = FieldTable<OwnerReference>(
     "OwnerReference",
     [
       Field("apiVersion", \.apiVersion),
@@ -34,7 +34,7 @@ extension OwnerReference: APIStruct {
 }
 
 extension TargetReference: APIStruct {
-  static let table = FieldTable<TargetReference>(
+  package static let table = FieldTable<TargetReference>(
     "ObjectReference",
     [
       Field("apiVersion", \.apiVersion),
@@ -49,7 +49,7 @@ extension TargetReference: APIStruct {
 
 extension SelectorRequirement: APIStruct {
   /// A node selector's requirement has the same fields.
-  static let table = FieldTable<SelectorRequirement>(
+  package static let table = FieldTable<SelectorRequirement>(
     "LabelSelectorRequirement",
     [
       Field("key", \.key),
@@ -59,7 +59,7 @@ extension SelectorRequirement: APIStruct {
 }
 
 extension LabelSelector: APIStruct {
-  static let table = FieldTable<LabelSelector>(
+  package static let table = FieldTable<LabelSelector>(
     "LabelSelector",
     [
       Field("matchExpressions", \.matchExpressions),
@@ -68,7 +68,7 @@ extension LabelSelector: APIStruct {
 }
 
 extension Condition: APIStruct {
-  static let table = pods
+  package static let table = pods
 
   private static let common: [Field<Condition>] = [
     Field("lastTransitionTime", \.lastTransitionTime),
@@ -93,7 +93,7 @@ extension Condition: APIStruct {
   static let generic = FieldTable<Condition>(
     "Condition", common + [Field("observedGeneration", \.observedGeneration)])
 
-  func digest(into digest: inout Digest) {
+  package func digest(into digest: inout Digest) {
     Self.pods.digest(self, into: &digest)
     lastHeartbeatTime.digest(into: &digest)
     lastUpdateTime.digest(into: &digest)

@@ -1,5 +1,5 @@
 extension NodeSpec: APIStruct {
-  static let table = FieldTable<NodeSpec>(
+  package static let table = FieldTable<NodeSpec>(
     "NodeSpec", carried: \NodeSpec.carried,
     [
       Field("podCIDR", \.podCIDR),
@@ -11,7 +11,7 @@ extension NodeSpec: APIStruct {
 }
 
 extension Taint: APIStruct {
-  static let table = FieldTable<Taint>(
+  package static let table = FieldTable<Taint>(
     "Taint",
     [
       Field("effect", \.effect),
@@ -22,7 +22,7 @@ extension Taint: APIStruct {
 }
 
 extension NodeStatus: APIStruct {
-  static let table = FieldTable<NodeStatus>(
+  package static let table = FieldTable<NodeStatus>(
     "NodeStatus", carried: \NodeStatus.carried,
     [
       Field("addresses", \.addresses),
@@ -75,22 +75,22 @@ extension NodeStatus: APIStruct {
 }
 
 extension NodeAddress: APIStruct {
-  static let table = FieldTable<NodeAddress>(
+  package static let table = FieldTable<NodeAddress>(
     "NodeAddress", [Field("address", \.address), Field("type", \.type)])
 }
 
 extension ContainerImage: APIStruct {
-  static let table = FieldTable<ContainerImage>(
+  package static let table = FieldTable<ContainerImage>(
     "ContainerImage", [Field("names", \.names), Field("sizeBytes", \.sizeBytes)])
 }
 
 extension NamespaceSpec: APIStruct {
-  static let table = FieldTable<NamespaceSpec>(
+  package static let table = FieldTable<NamespaceSpec>(
     "NamespaceSpec", [Field("finalizers", \.finalizers)])
 }
 
 extension NamespaceStatus: APIStruct {
-  static let table = FieldTable<NamespaceStatus>(
+  package static let table = FieldTable<NamespaceStatus>(
     "NamespaceStatus",
     [
       .structs("conditions", \.conditions, Condition.namespaces),

@@ -4,29 +4,29 @@ import Basics
 // `APIObject.json`.
 
 extension Namespace: APIStruct {
-  static let table = FieldTable<Namespace>(
+  package static let table = FieldTable<Namespace>(
     "Namespace",
     [Field("metadata", \.metadata), Field("spec", \.spec), Field("status", \.status)])
 }
 
 extension Node: APIStruct {
-  static let table = FieldTable<Node>(
+  package static let table = FieldTable<Node>(
     "Node", [Field("metadata", \.metadata), Field("spec", \.spec), Field("status", \.status)])
 }
 
 extension Pod: APIStruct {
-  static let table = FieldTable<Pod>(
+  package static let table = FieldTable<Pod>(
     "Pod", [Field("metadata", \.metadata), Field("spec", \.spec), Field("status", \.status)])
 }
 
 extension Service: APIStruct {
-  static let table = FieldTable<Service>(
+  package static let table = FieldTable<Service>(
     "Service",
     [Field("metadata", \.metadata), Field("spec", \.spec), Field("status", \.status)])
 }
 
 extension EndpointSlice: APIStruct {
-  static let table = FieldTable<EndpointSlice>(
+  package static let table = FieldTable<EndpointSlice>(
     "EndpointSlice",
     [
       Field("addressType", \.addressType),
@@ -37,7 +37,7 @@ extension EndpointSlice: APIStruct {
 }
 
 extension ConfigMap: APIStruct {
-  static let table = FieldTable<ConfigMap>(
+  package static let table = FieldTable<ConfigMap>(
     "ConfigMap",
     [
       Field("binaryData", \.binaryData),
@@ -49,7 +49,7 @@ extension ConfigMap: APIStruct {
 
 extension Secret: APIStruct {
   /// `stringData` is write-only: the API server folds it into `data`, over what is there.
-  static let table = FieldTable<Secret>(
+  package static let table = FieldTable<Secret>(
     "Secret",
     [
       Field("data", \.data),
@@ -68,7 +68,7 @@ extension Secret: APIStruct {
 }
 
 extension ServiceAccount: APIStruct {
-  static let table = FieldTable<ServiceAccount>(
+  package static let table = FieldTable<ServiceAccount>(
     "ServiceAccount",
     [
       Field("automountServiceAccountToken", \.automountServiceAccountToken),
@@ -79,7 +79,7 @@ extension ServiceAccount: APIStruct {
 }
 
 extension Event: APIStruct {
-  static let table = FieldTable<Event>(
+  package static let table = FieldTable<Event>(
     "Event", carried: \Event.carried,
     [
       Field("action", \.action),
@@ -140,18 +140,18 @@ extension Event: APIStruct {
 }
 
 extension Lease: APIStruct {
-  static let table = FieldTable<Lease>(
+  package static let table = FieldTable<Lease>(
     "Lease", [Field("metadata", \.metadata), Field("spec", \.spec)])
 }
 
 extension Deployment: APIStruct {
-  static let table = FieldTable<Deployment>(
+  package static let table = FieldTable<Deployment>(
     "Deployment",
     [Field("metadata", \.metadata), Field("spec", \.spec), Field("status", \.status)])
 }
 
 extension ReplicaSet: APIStruct {
-  static let table = FieldTable<ReplicaSet>(
+  package static let table = FieldTable<ReplicaSet>(
     "ReplicaSet",
     [Field("metadata", \.metadata), Field("spec", \.spec), Field("status", \.status)])
 }

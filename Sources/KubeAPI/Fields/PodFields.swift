@@ -1,7 +1,7 @@
 import Basics
 
 extension PodSpec: APIStruct {
-  static let table = FieldTable<PodSpec>(
+  package static let table = FieldTable<PodSpec>(
     "PodSpec", carried: \PodSpec.carried,
     [
       Field("activeDeadlineSeconds", \.activeDeadlineSeconds),
@@ -28,11 +28,12 @@ extension PodSpec: APIStruct {
 }
 
 extension Volume: APIStruct {
-  static let table = FieldTable<Volume>("Volume", carried: \Volume.carried, [Field("name", \.name)])
+  package static let table = FieldTable<Volume>(
+    "Volume", carried: \Volume.carried, [Field("name", \.name)])
 }
 
 extension Container: APIStruct {
-  static let table = FieldTable<Container>(
+  package static let table = FieldTable<Container>(
     "Container", carried: \Container.carried,
     [
       Field("args", \.args),
@@ -50,7 +51,7 @@ extension Container: APIStruct {
 }
 
 extension ContainerPort: APIStruct {
-  static let table = FieldTable<ContainerPort>(
+  package static let table = FieldTable<ContainerPort>(
     "ContainerPort",
     [
       Field("containerPort", \.containerPort),
@@ -62,7 +63,7 @@ extension ContainerPort: APIStruct {
 }
 
 extension ResourceRequirements: APIStruct {
-  static let table = FieldTable<ResourceRequirements>(
+  package static let table = FieldTable<ResourceRequirements>(
     "ResourceRequirements", carried: \ResourceRequirements.carried,
     [
       Field("limits", \.limits),
@@ -71,7 +72,7 @@ extension ResourceRequirements: APIStruct {
 }
 
 extension Probe: APIStruct {
-  static let table = FieldTable<Probe>(
+  package static let table = FieldTable<Probe>(
     "Probe", carried: \Probe.carried,
     [
       Field("failureThreshold", \.failureThreshold),
@@ -84,7 +85,7 @@ extension Probe: APIStruct {
 }
 
 extension Toleration: APIStruct {
-  static let table = FieldTable<Toleration>(
+  package static let table = FieldTable<Toleration>(
     "Toleration",
     [
       Field("effect", \.effect),
@@ -96,7 +97,7 @@ extension Toleration: APIStruct {
 }
 
 extension PodStatus: APIStruct {
-  static let table = FieldTable<PodStatus>(
+  package static let table = FieldTable<PodStatus>(
     "PodStatus", carried: \PodStatus.carried,
     [
       .structs("conditions", \.conditions, Condition.pods),
@@ -115,7 +116,7 @@ extension PodStatus: APIStruct {
 }
 
 extension ContainerStatus: APIStruct {
-  static let table = FieldTable<ContainerStatus>(
+  package static let table = FieldTable<ContainerStatus>(
     "ContainerStatus", carried: \ContainerStatus.carried,
     [
       Field("containerID", \.containerID),
@@ -131,9 +132,9 @@ extension ContainerStatus: APIStruct {
 }
 
 extension ContainerState: FieldValue {
-  static var zero: ContainerState { .none }
+  package static var zero: ContainerState { .none }
 
-  init(json: JSONValue) {
+  package init(json: JSONValue) {
     self = .none
     if let waiting = json["waiting"], case .object = waiting {
       self = .waiting(
@@ -146,7 +147,7 @@ extension ContainerState: FieldValue {
     }
   }
 
-  var json: JSONValue {
+  package var json: JSONValue {
     switch self {
     case .none: return .object(JSONObject())
     case .waiting(let reason, let message):
@@ -162,9 +163,9 @@ extension ContainerState: FieldValue {
     }
   }
 
-  var isOmitted: Bool { false }
+  package var isOmitted: Bool { false }
 
-  func digest(into digest: inout Digest) {
+  package func digest(into digest: inout Digest) {
     switch self {
     case .none: digest.combine(0)
     case .waiting(let reason, let message):
@@ -182,7 +183,7 @@ extension ContainerState: FieldValue {
 }
 
 extension ContainerTermination: APIStruct {
-  static let table = FieldTable<ContainerTermination>(
+  package static let table = FieldTable<ContainerTermination>(
     "ContainerStateTerminated",
     [
       Field("containerID", \.containerID),

@@ -1,7 +1,7 @@
 import Basics
 
 extension ServiceSpec: APIStruct {
-  static let table = FieldTable<ServiceSpec>(
+  package static let table = FieldTable<ServiceSpec>(
     "ServiceSpec", carried: \ServiceSpec.carried,
     [
       Field("allocateLoadBalancerNodePorts", \.allocateLoadBalancerNodePorts),
@@ -22,7 +22,7 @@ extension ServiceSpec: APIStruct {
 }
 
 extension ServicePort: APIStruct {
-  static let table = FieldTable<ServicePort>(
+  package static let table = FieldTable<ServicePort>(
     "ServicePort",
     [
       Field("appProtocol", \.appProtocol),
@@ -35,7 +35,7 @@ extension ServicePort: APIStruct {
 }
 
 extension ServiceStatus: APIStruct {
-  static let table = FieldTable<ServiceStatus>(
+  package static let table = FieldTable<ServiceStatus>(
     "ServiceStatus",
     [
       .structs("conditions", \.conditions, Condition.generic),
@@ -53,7 +53,7 @@ extension ServiceStatus: APIStruct {
 }
 
 extension LoadBalancerIngress: APIStruct {
-  static let table = FieldTable<LoadBalancerIngress>(
+  package static let table = FieldTable<LoadBalancerIngress>(
     "LoadBalancerIngress", carried: \LoadBalancerIngress.carried,
     [
       Field("hostname", \.hostname),
@@ -63,7 +63,7 @@ extension LoadBalancerIngress: APIStruct {
 }
 
 extension Endpoint: APIStruct {
-  static let table = FieldTable<Endpoint>(
+  package static let table = FieldTable<Endpoint>(
     "Endpoint", carried: \Endpoint.carried,
     [
       Field("addresses", \.addresses),
@@ -96,7 +96,7 @@ extension Endpoint: APIStruct {
 }
 
 extension EndpointPort: APIStruct {
-  static let table = FieldTable<EndpointPort>(
+  package static let table = FieldTable<EndpointPort>(
     "EndpointPort",
     [
       Field("appProtocol", \.appProtocol),
@@ -107,7 +107,7 @@ extension EndpointPort: APIStruct {
 }
 
 extension LeaseSpec: APIStruct {
-  static let table = FieldTable<LeaseSpec>(
+  package static let table = FieldTable<LeaseSpec>(
     "LeaseSpec", carried: \LeaseSpec.carried,
     [
       .micro("acquireTime", \.acquireTime),

@@ -1,12 +1,12 @@
 import Basics
 
 extension PodTemplateSpec: APIStruct {
-  static let table = FieldTable<PodTemplateSpec>(
+  package static let table = FieldTable<PodTemplateSpec>(
     "PodTemplateSpec", [Field("metadata", \.metadata), Field("spec", \.spec)])
 }
 
 extension DeploymentSpec: APIStruct {
-  static let table = FieldTable<DeploymentSpec>(
+  package static let table = FieldTable<DeploymentSpec>(
     "DeploymentSpec",
     [
       Field("minReadySeconds", \.minReadySeconds),
@@ -46,7 +46,7 @@ extension DeploymentSpec: APIStruct {
 }
 
 extension DeploymentStatus: APIStruct {
-  static let table = FieldTable<DeploymentStatus>(
+  package static let table = FieldTable<DeploymentStatus>(
     "DeploymentStatus",
     [
       Field("availableReplicas", \.availableReplicas),
@@ -62,7 +62,7 @@ extension DeploymentStatus: APIStruct {
 }
 
 extension ReplicaSetSpec: APIStruct {
-  static let table = FieldTable<ReplicaSetSpec>(
+  package static let table = FieldTable<ReplicaSetSpec>(
     "ReplicaSetSpec",
     [
       Field("minReadySeconds", \.minReadySeconds),
@@ -73,7 +73,7 @@ extension ReplicaSetSpec: APIStruct {
 }
 
 extension ReplicaSetStatus: APIStruct {
-  static let table = FieldTable<ReplicaSetStatus>(
+  package static let table = FieldTable<ReplicaSetStatus>(
     "ReplicaSetStatus",
     [
       Field("availableReplicas", \.availableReplicas),

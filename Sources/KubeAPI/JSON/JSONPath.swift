@@ -53,6 +53,11 @@ public struct JSONPath: Sendable, Equatable {
     guard let found = try? template.results(in: json).first else { return nil }
     return isMany || found.count > 1 ? .array(found) : found.first
   }
+
+  /// Every value at this path.
+  public func values(in json: JSONValue) -> [JSONValue] {
+    (try? template.results(in: json).first) ?? []
+  }
 }
 
 extension APIObject {

@@ -29,7 +29,7 @@ extension JSONValue {
 
 extension JSONObject {
   /// Puts the fields in the order of their keys' bytes, as Go does.
-  mutating func sortFields() {
+  package mutating func sortFields() {
     for index in fields.indices.dropFirst() where fields[index].key < fields[index - 1].key {
       fields.sort { $0.key < $1.key }
       return

@@ -1,11 +1,11 @@
 /// The rules for names, labels and keys (`apimachinery/pkg/util/validation`): each returns what is
 /// wrong with a text, in the API's words, and nothing for a good one, which costs no allocation.
-enum NameRules {
+package enum NameRules {
   private static let labelRegex = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
   private static let keyRegex = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]"
 
   /// RFC 1123 label: names of containers, namespaces, ports of services.
-  static func dns1123Label(_ text: String) -> [String] {
+  package static func dns1123Label(_ text: String) -> [String] {
     let isLabel = Scan.isLabel(text.utf8[...])
     if isLabel && text.utf8.count <= 63 { return [] }
     var problems: [String] = []
@@ -23,7 +23,7 @@ enum NameRules {
   }
 
   /// RFC 1123 subdomain: names of most objects.
-  static func dns1123Subdomain(_ text: String) -> [String] {
+  package static func dns1123Subdomain(_ text: String) -> [String] {
     let isSubdomain = Scan.isSubdomain(text.utf8[...])
     if isSubdomain && text.utf8.count <= 253 { return [] }
     var problems: [String] = []
@@ -39,7 +39,7 @@ enum NameRules {
   }
 
   /// The key of a label, taint, annotation or finalizer: a name with an optional DNS prefix.
-  static func labelKey(_ text: String) -> [String] {
+  package static func labelKey(_ text: String) -> [String] {
     let utf8 = text.utf8
     let slash = utf8.firstIndex(of: UInt8(ascii: "/"))
     let name = slash.map { utf8[utf8.index(after: $0)...] } ?? utf8[...]
@@ -75,7 +75,7 @@ enum NameRules {
   }
 
   /// The value of a label or taint.
-  static func labelValue(_ text: String) -> [String] {
+  package static func labelValue(_ text: String) -> [String] {
     let isValue = text.isEmpty || Scan.isKey(text.utf8[...])
     if isValue && text.utf8.count <= 63 { return [] }
     var problems: [String] = []
@@ -91,7 +91,7 @@ enum NameRules {
   }
 
   /// The name of an environment variable.
-  static func variable(_ text: String) -> [String] {
+  package static func variable(_ text: String) -> [String] {
     let isName =
       !text.isEmpty && !(48...57).contains(text.utf8.first ?? 48)
       && text.utf8.allSatisfy { Scan.isAlphanumeric($0) || $0 == 45 || $0 == 46 || $0 == 95 }
@@ -107,7 +107,7 @@ enum NameRules {
   }
 
   /// A key of a config map's or secret's data.
-  static func configMapKey(_ text: String) -> [String] {
+  package static func configMapKey(_ text: String) -> [String] {
     let isKey =
       !text.isEmpty
       && text.utf8.allSatisfy { Scan.isAlphanumeric($0) || $0 == 45 || $0 == 46 || $0 == 95 }
@@ -137,7 +137,7 @@ enum NameRules {
   }
 
   /// The name of a container's port (RFC 6335 service name).
-  static func portName(_ text: String) -> [String] {
+  package static func portName(_ text: String) -> [String] {
     let utf8 = text.utf8
     var problems: [String] = []
     if utf8.count > 15 { problems.append(longerThan(15, "characters")) }
@@ -158,7 +158,7 @@ enum NameRules {
   }
 
   /// The name of an environment variable, under the relaxed rule of 1.34 and later.
-  static func environmentVariable(_ text: String) -> [String] {
+  package static func environmentVariable(_ text: String) -> [String] {
     if text.isEmpty { return ["environment variable name must be non-empty"] }
     if text.utf8.allSatisfy({ (0x20...0x7E).contains($0) && $0 != UInt8(ascii: "=") }) {
       return []

@@ -25,7 +25,7 @@ public struct Quantity: Sendable, Hashable {
   }
 
   /// The amount `mantissa` × 10^`scale`, brought to canonical parts.
-  init(mantissa: Int64, scale: Int, format: Format) {
+  package init(mantissa: Int64, scale: Int, format: Format) {
     var mantissa = mantissa
     var scale = mantissa == 0 ? -3 : scale
     while scale > -3 {
@@ -59,7 +59,7 @@ public struct Quantity: Sendable, Hashable {
 
   public var isZero: Bool { mantissa == 0 }
 
-  var isFinerThanMilli: Bool { scale < -3 }
+  package var isFinerThanMilli: Bool { scale < -3 }
 
   private func scaled(to target: Int8) -> Int64 {
     var result = mantissa

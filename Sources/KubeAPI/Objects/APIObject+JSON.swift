@@ -3,14 +3,19 @@ import Basics
 extension APIObject {
   /// The object that a JSON document describes, refused as the API server refuses it under
   /// strict field validation.
-  public convenience init(json: JSONValue) throws(DecodingProblem) {
+  ///
+  /// - Parameter expected: needed for a custom kind. A document may always be of a built-in kind.
+  public convenience init(json: JSONValue, as expected: ResourceKind? = nil) throws(DecodingProblem)
+  {
     var unknown: [String]?
-    try self.init(json: json, unknown: &unknown)
+    try self.init(json: json, as: expected, unknown: &unknown)
   }
 
   /// The same; but where `unknown` is a list, fields that the API does not know are left out, and
   /// the list gets a word on each.
-  convenience init(json: JSONValue, unknown: inout [String]?) throws(DecodingProblem) {
+  convenience init(json: JSONValue, as expected: ResourceKind?, unknown: inout [String]?)
+    throws(DecodingProblem)
+  {
     guard case .object(let object) = json else {
       throw DecodingProblem(
         .type,
@@ -23,7 +28,7 @@ extension APIObject {
               + "\"json:\\\"kind,omitempty\\\"\" }")
         ])
     }
-    let kind = try ResourceKind(ofDocument: object)
+    let kind = try ResourceKind(ofDocument: object, expected: expected)
     self.init(try Self.decode(object, as: kind, &unknown))
   }
 
@@ -37,48 +42,42 @@ extension APIObject {
     try self.init(json: json)
   }
 
-  private static func check(
-    _ object: JSONObject, as kind: ResourceKind, _ unknown: inout [String]?
-  ) throws(DecodingProblem) {
-    do throws(DecodingProblem) {
-      try SchemaCheck.check(object, as: kind.kind, ignoring: ["apiVersion", "kind"])
-    } catch {
-      guard error.kind == .strict, unknown != nil else { throw error }
-      unknown? += error.details.map(\.message)
+  /// Checks a document against its schema. A custom object is pruned here, and the types of its
+  /// fields are left to validation.
+  private static func check(_ object: inout JSONObject, as kind: ResourceKind)
+    throws(DecodingProblem)
+  {
+    let schema: Schema.Reference = kind.definition.schema
+    guard kind.isCustom else {
+      return try SchemaCheck.check(object, as: schema, ignoring: ["apiVersion", "kind"])
+    }
+    if let mistake: String = SchemaCheck.metadataMistake(in: object) {
+      throw DecodingProblem(
+        .type, [DecodingProblem.Detail(path: FieldPath([.key("metadata")]), message: mistake)])
+    }
+    var unknown: [FieldPath] = []
+    object =
+      Schema.Shape.named(schema).pruned(JSONValue.object(object).sorted, unknown: &unknown)
+      .objectValue ?? object
+    guard unknown.isEmpty else {
+      throw DecodingProblem(
+        .strict,
+        unknown.map { DecodingProblem.Detail(path: $0, message: "unknown field \"\($0)\"") })
     }
   }
 
   private static func decode(
     _ object: JSONObject, as kind: ResourceKind, _ unknown: inout [String]?
   ) throws(DecodingProblem) -> Body {
-    do {
-      // What it does not know it does not read either.
-      try check(object, as: kind, &unknown)
-      switch kind {
-      case .namespace: return .namespace(try read(object))
-      case .node: return .node(try read(object))
-      case .pod:
-        var pod: Pod = try read(object)
-        pod.spec.foldServiceAccount()
-        return .pod(pod)
-      case .service: return .service(try read(object))
-      case .endpointSlice: return .endpointSlice(try read(object))
-      case .configMap: return .configMap(try read(object))
-      case .secret: return .secret(try read(object))
-      case .serviceAccount: return .serviceAccount(try read(object))
-      case .event: return .event(try read(object))
-      case .lease: return .lease(try read(object))
-      case .deployment:
-        var deployment: Deployment = try read(object)
-        deployment.spec.template.spec.foldServiceAccount()
-        return .deployment(deployment)
-      case .replicaSet:
-        var replicaSet: ReplicaSet = try read(object)
-        replicaSet.spec.template.spec.foldServiceAccount()
-        return .replicaSet(replicaSet)
+    var object: JSONObject = object
+    do throws(DecodingProblem) {
+      do throws(DecodingProblem) { try check(&object, as: kind) } catch {
+        guard error.kind == .strict, unknown != nil else { throw error }
+        unknown? += error.details.map(\.message)
       }
+      return try read(object, as: kind)
     } catch {
-      var problem = error
+      var problem: DecodingProblem = error
       problem.objectKind = kind.kind
       problem.objectVersion = kind.version
       throw problem
@@ -86,51 +85,30 @@ extension APIObject {
   }
 
   /// Reads a checked document, and takes the resource version out of the metadata.
-  private static func read<R: Resource & APIStruct>(
-    _ object: JSONObject
-  ) throws(DecodingProblem) -> R {
-    var resource = R()
-    R.table.read(object, into: &resource)
-    if let version = resource.metadata.carried["resourceVersion"]?.stringValue {
-      guard let number = Int64(version), number >= 0 else {
-        let path = FieldPath([.key("metadata"), .key("resourceVersion")])
-        throw DecodingProblem(
-          .type,
-          [
-            DecodingProblem.Detail(
-              path: path,
-              message: "\(path): Invalid value: \"\(version)\": must be a whole number")
-          ])
+  private static func read(_ object: JSONObject, as kind: ResourceKind) throws(DecodingProblem)
+    -> Body
+  {
+    var content: any ObjectContent =
+      if let type: any TypedContent.Type = ResourceKind.swiftTypes[kind] {
+        type.init(document: object)
+      } else {
+        Unstructured.read(object, as: kind)
       }
-      resource.resourceVersion = number
-      resource.metadata.carried["resourceVersion"] = nil
+    if let version: String = content.metadata.carried["resourceVersion"]?.stringValue {
+      guard let number: Int64 = Int64(version), number >= 0 else {
+        let path: FieldPath = FieldPath([.key("metadata"), .key("resourceVersion")])
+        let message: String = "\(path): Invalid value: \"\(version)\": must be a whole number"
+        throw DecodingProblem(.type, [DecodingProblem.Detail(path: path, message: message)])
+      }
+      content.resourceVersion = number
+      content.metadata.carried["resourceVersion"] = nil
     }
-    return resource
+    return content.body
   }
 
   /// The object as the API shows it, fields in alphabetical order.
   public func json() -> JSONValue {
-    var object: JSONObject
-    switch body {
-    case .namespace(let x): object = Namespace.table.write(x)
-    case .node(let x): object = Node.table.write(x)
-    case .pod(let x):
-      object = Pod.table.write(x)
-      object.spreadServiceAccount(["spec"])
-    case .service(let x): object = Service.table.write(x)
-    case .endpointSlice(let x): object = EndpointSlice.table.write(x)
-    case .configMap(let x): object = ConfigMap.table.write(x)
-    case .secret(let x): object = Secret.table.write(x)
-    case .serviceAccount(let x): object = ServiceAccount.table.write(x)
-    case .event(let x): object = Event.table.write(x)
-    case .lease(let x): object = Lease.table.write(x)
-    case .deployment(let x):
-      object = Deployment.table.write(x)
-      object.spreadServiceAccount(["spec", "template", "spec"])
-    case .replicaSet(let x):
-      object = ReplicaSet.table.write(x)
-      object.spreadServiceAccount(["spec", "template", "spec"])
-    }
+    var object: JSONObject = content.document
     let version = resourceVersion
     if version != 0, case .object(var metadata)? = object["metadata"] {
       metadata["resourceVersion"] = .string(String(version))
@@ -146,7 +124,7 @@ extension APIObject {
 
 extension ResourceKind {
   /// The kind that a document's `apiVersion` and `kind` name.
-  init(ofDocument object: JSONObject) throws(DecodingProblem) {
+  init(ofDocument object: JSONObject, expected: ResourceKind?) throws(DecodingProblem) {
     func refuse(_ key: String, _ message: String) -> DecodingProblem {
       DecodingProblem(
         .unknownKind, [DecodingProblem.Detail(path: FieldPath([.key(key)]), message: message)])
@@ -160,6 +138,10 @@ extension ResourceKind {
       throw refuse(
         "apiVersion", "Object 'apiVersion' is missing in '\(JSONValue.object(object).text())'")
     }
+    if let expected, expected.kind == kind, expected.apiVersion == version {
+      self = expected
+      return
+    }
     guard let found = ResourceKind(apiVersion: version, kind: kind) else {
       throw refuse("kind", "no matches for kind \"\(kind)\" in version \"\(version)\"")
     }
@@ -167,35 +149,9 @@ extension ResourceKind {
   }
 }
 
-extension PodSpec {
-  /// `serviceAccount` is the deprecated alias of `serviceAccountName`: the server keeps one value
-  /// and shows it under both names.
-  fileprivate mutating func foldServiceAccount() {
-    guard let alias = carried["serviceAccount"]?.stringValue else { return }
-    if serviceAccountName.isEmpty { serviceAccountName = alias }
-    carried["serviceAccount"] = nil
-  }
-}
-
-extension JSONObject {
-  /// Writes the alias beside the name, in the pod spec at `path`.
-  fileprivate mutating func spreadServiceAccount(_ path: ArraySlice<String>) {
-    if let key = path.first {
-      guard let at = fields.firstIndex(where: { $0.key == key }),
-        case .object(var inner) = fields[at].value
-      else { return }
-      inner.spreadServiceAccount(path.dropFirst())
-      fields[at].value = .object(inner)
-    } else if let name = self["serviceAccountName"] {
-      self["serviceAccount"] = name
-      sortFields()
-    }
-  }
-}
-
 extension JSONValue {
   /// What Go's decoder calls a value of this type.
-  var goKind: String {
+  package var goKind: String {
     switch self {
     case .null: "null"
     case .bool: "bool"

@@ -25,6 +25,12 @@ extension APIObject {
     do {
       switch patch.format {
       case .merge: after = before.mergePatched(with: patch.document)
+      case .strategicMerge where kind.isCustom:
+        throw APIStatus(
+          code: 415, reason: .unsupportedMediaType,
+          message: "the body of the request was in an unknown format - accepted media types "
+            + "include: application/json-patch+json, application/merge-patch+json, "
+            + "application/apply-patch+yaml")
       case .strategicMerge:
         after = try StrategicMerge.apply(patch.document, to: before, kind: kind)
       case .json: after = try before.jsonPatched(with: patch.document)
@@ -52,7 +58,7 @@ extension APIObject {
       throw .internalError("\(error)")
     }
     do throws(DecodingProblem) {
-      return try APIObject(json: after, unknown: &unknown)
+      return try APIObject(json: after, as: kind, unknown: &unknown)
     } catch {
       // A strategic patch is not decoded from text: what is wrong with it is told in other words.
       guard patch.format == .strategicMerge, case .object(let object) = after else {

@@ -32,7 +32,7 @@ public enum ClientSideApply {
     return try? JSONParser.parse(text)
   }
 
-  /// The three-way strategic merge patch (`CreateThreeWayMergePatch`).
+  /// The three-way patch, in `kind.mergeFormat` (`CreateThreeWayMergePatch`).
   /// - Parameters:
   ///   - original: the manifest applied last.
   ///   - modified: the manifest now, as `withLastApplied` makes it.
@@ -45,7 +45,8 @@ public enum ClientSideApply {
       original: original?.objectValue ?? JSONObject(),
       modified: modified.objectValue ?? JSONObject(),
       current: current.objectValue ?? JSONObject())
-    return .object(try objects.patch(.named(kind.kind), retainsKeys: false)).sorted
+    let shape: Schema.Shape = kind.isCustom ? .any : .named(kind.definition.schema)
+    return .object(try objects.patch(shape, retainsKeys: false)).sorted
   }
 }
 

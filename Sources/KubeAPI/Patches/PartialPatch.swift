@@ -39,7 +39,7 @@ extension Resource where Self: APIStruct {
     }
     // What the patch takes away has the value that a new object has: only a whole one tells it.
     guard case .object(let fields) = after, names.allSatisfy({ fields[$0] != nil }),
-      (try? SchemaCheck.check(fields, as: Self.kind.kind)) != nil
+      (try? SchemaCheck.check(fields, as: Self.kind.definition.schema)) != nil
     else { return nil }
     var copy = self
     Self.table.read(fields, only: names, into: &copy)

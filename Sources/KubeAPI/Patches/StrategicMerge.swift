@@ -12,7 +12,7 @@ public enum StrategicMerge {
     guard case .object(let original) = original else {
       throw PatchProblem("invalid JSON document")
     }
-    return .object(try merge(original, patch, .named(kind.kind)))
+    return .object(try merge(original, patch, .named(kind.definition.schema)))
   }
 
   static let directive = "$patch"

@@ -5,7 +5,7 @@ import Basics
 enum TypeMismatch {
   /// The first mismatch in a document of `kind`.
   static func first(in object: JSONObject, as kind: ResourceKind) -> String? {
-    fields(of: object, Schema.named(kind.kind))
+    fields(of: object, Schema.named(kind.definition.schema))
   }
 
   private static func fields(of object: JSONObject, _ type: Schema.Struct) -> String? {

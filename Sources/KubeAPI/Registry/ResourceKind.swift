@@ -1,94 +1,122 @@
-/// The kinds of object the engine acts on.
-public enum ResourceKind: UInt8, CaseIterable, Sendable, Hashable, Comparable {
-  case namespace, node, pod, service, endpointSlice, configMap, secret, serviceAccount, event
-  case lease, deployment, replicaSet
+/// A handle to the immutable definition of a resource, built-in or custom.
+///
+/// A built-in kind is a number, so copying and comparing it is cheap. Custom kinds are equal when
+/// their group and plural are, whichever version or revision of the definition they refer to.
+public struct ResourceKind: Sendable, Hashable, Comparable {
+  @usableFromInline enum Storage: Sendable {
+    /// A position in `resources.json`. It is never stored, digested or used as a seed.
+    case builtIn(UInt16)
+    case custom(ResourceDefinition)
+  }
 
-  public static func < (a: ResourceKind, b: ResourceKind) -> Bool { a.rawValue < b.rawValue }
+  @usableFromInline let storage: Storage
 
+  @inlinable init(_ storage: Storage) { self.storage = storage }
+
+  @inlinable public static var namespace: ResourceKind { ResourceKind(.builtIn(0)) }
+  @inlinable public static var node: ResourceKind { ResourceKind(.builtIn(1)) }
+  @inlinable public static var pod: ResourceKind { ResourceKind(.builtIn(2)) }
+  @inlinable public static var service: ResourceKind { ResourceKind(.builtIn(3)) }
+  @inlinable public static var endpointSlice: ResourceKind { ResourceKind(.builtIn(4)) }
+  @inlinable public static var configMap: ResourceKind { ResourceKind(.builtIn(5)) }
+  @inlinable public static var secret: ResourceKind { ResourceKind(.builtIn(6)) }
+  @inlinable public static var serviceAccount: ResourceKind { ResourceKind(.builtIn(7)) }
+  @inlinable public static var event: ResourceKind { ResourceKind(.builtIn(8)) }
+  @inlinable public static var lease: ResourceKind { ResourceKind(.builtIn(9)) }
+  @inlinable public static var deployment: ResourceKind { ResourceKind(.builtIn(10)) }
+  @inlinable public static var replicaSet: ResourceKind { ResourceKind(.builtIn(11)) }
+  @inlinable public static var customResourceDefinition: ResourceKind { ResourceKind(.builtIn(12)) }
+  @inlinable public static var ipAddress: ResourceKind { ResourceKind(.builtIn(13)) }
+
+  /// The kinds that components use in every cluster. Others cost nothing until they have objects.
+  public static let essential: [ResourceKind] = ResourceRegistry.builtInKinds.filter(\.isEssential)
+  public static var allCases: [ResourceKind] { essential }
+
+  @inlinable public var isEssential: Bool { self <= .replicaSet }
+
+  @inlinable public var isCustom: Bool {
+    if case .custom = storage { true } else { false }
+  }
+
+  public var definition: ResourceDefinition {
+    switch storage {
+    case .builtIn(let index): ResourceDefinition.builtIn[Int(index)]
+    case .custom(let definition): definition
+    }
+  }
+
+  /// Read on every request, so kept where that takes no retain.
+  private static let builtInTraits: [ResourceDefinition.Traits] =
+    ResourceDefinition.builtIn.map(\.traits)
+
+  public var traits: ResourceDefinition.Traits {
+    switch storage {
+    case .builtIn(let index): Self.builtInTraits[Int(index)]
+    case .custom(let definition): definition.traits
+    }
+  }
+
+  @inlinable public static func == (a: ResourceKind, b: ResourceKind) -> Bool {
+    switch (a.storage, b.storage) {
+    case (.builtIn(let a), .builtIn(let b)): a == b
+    case (.custom(let a), .custom(let b)): a.groupResource == b.groupResource
+    default: false
+    }
+  }
+
+  @inlinable public static func < (a: ResourceKind, b: ResourceKind) -> Bool {
+    switch (a.storage, b.storage) {
+    case (.builtIn(let a), .builtIn(let b)): a < b
+    case (.custom(let a), .custom(let b)): a.groupResource < b.groupResource
+    default: b.isCustom
+    }
+  }
+
+  @inlinable public func hash(into hasher: inout Hasher) {
+    switch storage {
+    case .builtIn(let index): hasher.combine(index)
+    case .custom(let definition): hasher.combine(definition.groupResource)
+    }
+  }
+}
+
+extension ResourceKind: CustomStringConvertible {
   /// The `kind:` of a manifest.
-  public var kind: String { info.kind }
+  public var kind: String { definition.kind }
   /// The plural, as in URLs: `pods`.
-  public var plural: String { info.plural }
+  public var plural: String { definition.plural }
   /// The singular: `pod`.
-  public var singular: String { info.singular }
-  public var shortNames: [String] { info.shortNames }
+  public var singular: String { definition.singular }
+  public var shortNames: [String] { definition.shortNames }
   /// The API group; empty for the core group.
-  public var group: String { info.group }
-  public var version: String { "v1" }
+  public var group: String { definition.group }
+  public var version: String { definition.version }
   /// `v1`, `apps/v1`.
-  public var apiVersion: String { group.isEmpty ? version : group + "/" + version }
-  public var isNamespaced: Bool { self != .namespace && self != .node }
-  /// Whether it is of kubectl's category `all`.
-  public var isInAll: Bool { [.pod, .service, .deployment, .replicaSet].contains(self) }
+  public var apiVersion: String { definition.apiVersion }
+  public var isNamespaced: Bool { traits.contains(.namespaced) }
+  /// Whether it is in kubectl's category `all`.
+  public var isInAll: Bool { definition.categories.contains("all") }
   /// `pods`, `deployments.apps`: the resource as error messages name it.
-  public var groupResource: String { group.isEmpty ? plural : plural + "." + group }
+  public var groupResource: String { definition.groupResource }
+  /// The key prefix in etcd, with the trailing slash.
+  public var registryPrefix: String { definition.storagePrefix }
+  /// What stands for the kind in digests and random draws.
+  public var seed: UInt64 { definition.seed }
+  /// The merging patch that kubectl sends. Custom resources have no strategic merge.
+  public var mergeFormat: Patch.Format { isCustom ? .merge : .strategicMerge }
+  public var description: String { singular }
 
-  /// The key prefix in etcd, with the trailing slash. Nodes, services, leases and endpoint slices
-  /// keep their historic places (kube-apiserver's storage factory).
-  public var registryPrefix: String {
-    switch self {
-    case .node: "/registry/minions/"
-    case .service: "/registry/services/specs/"
-    default: "/registry/" + plural + "/"
-    }
-  }
-
-  private struct Info {
-    let kind: String
-    let plural: String
-    let singular: String
-    let shortNames: [String]
-    let group: String
-  }
-
-  private var info: Info { Self.table[Int(rawValue)] }
-
-  private static let table: [Info] = [
-    Info(
-      kind: "Namespace", plural: "namespaces", singular: "namespace", shortNames: ["ns"], group: ""),
-    Info(kind: "Node", plural: "nodes", singular: "node", shortNames: ["no"], group: ""),
-    Info(kind: "Pod", plural: "pods", singular: "pod", shortNames: ["po"], group: ""),
-    Info(kind: "Service", plural: "services", singular: "service", shortNames: ["svc"], group: ""),
-    Info(
-      kind: "EndpointSlice", plural: "endpointslices", singular: "endpointslice", shortNames: [],
-      group: "discovery.k8s.io"),
-    Info(
-      kind: "ConfigMap", plural: "configmaps", singular: "configmap", shortNames: ["cm"], group: ""),
-    Info(kind: "Secret", plural: "secrets", singular: "secret", shortNames: [], group: ""),
-    Info(
-      kind: "ServiceAccount", plural: "serviceaccounts", singular: "serviceaccount",
-      shortNames: ["sa"], group: ""),
-    Info(kind: "Event", plural: "events", singular: "event", shortNames: ["ev"], group: ""),
-    Info(
-      kind: "Lease", plural: "leases", singular: "lease", shortNames: [],
-      group: "coordination.k8s.io"),
-    Info(
-      kind: "Deployment", plural: "deployments", singular: "deployment", shortNames: ["deploy"],
-      group: "apps"),
-    Info(
-      kind: "ReplicaSet", plural: "replicasets", singular: "replicaset", shortNames: ["rs"],
-      group: "apps"),
-  ]
-
-  /// The kind that `kubectl` means by `name`: kind, plural, singular or short name, any case, with
-  /// or without the group, of which its beginning will do, or version and group: `deploy.v1.apps`.
+  /// The built-in kind that kubectl means by `name`. A `ResourceRegistry` finds custom kinds too.
   public init?(commandLineName name: String) {
-    let parts = name.lowercased().split(
-      separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
-    let found = Self.allCases.first { kind in
-      guard ([kind.plural, kind.singular] + kind.shortNames).contains(String(parts[0])) else {
-        return false
-      }
-      return parts.count == 1 || kind.group.hasPrefix(parts[1])
-        || parts[1] == kind.version + "." + kind.group
+    guard let found: ResourceKind = ResourceRegistry().kind(commandLineName: name) else {
+      return nil
     }
-    guard let found else { return nil }
     self = found
   }
 
-  /// The kind with this `apiVersion` and `kind`.
+  /// The built-in kind with this `apiVersion` and `kind`.
   public init?(apiVersion: String, kind: String) {
-    guard let found = Self.allCases.first(where: { $0.kind == kind && $0.apiVersion == apiVersion })
+    guard let found: ResourceKind = ResourceRegistry().kind(apiVersion: apiVersion, kind: kind)
     else { return nil }
     self = found
   }

@@ -12,8 +12,8 @@ public struct APIRequest: Sendable {
 
   // The small fields side by side, and the rare and large ones in boxes: a request is copied at each
   // step of its way.
-  public var verb: Verb
   public var kind: ResourceKind
+  public var verb: Verb
   public var subresource: Subresource?
   /// The first request of a program, which has no connection yet.
   public var dialsAnew = false

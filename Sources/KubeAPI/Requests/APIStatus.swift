@@ -97,6 +97,26 @@ public struct APIStatus: Error, Sendable, Equatable {
   /// Whether it is no server's word but an error of the transport.
   public var isTransport: Bool { code == 0 }
   public var isNotFound: Bool { reason == .notFound }
+  /// The object is missing, as opposed to its resource, which a lagging server may not know yet.
+  public var isObjectNotFound: Bool { isNotFound && !name.isEmpty }
   public var isConflict: Bool { reason == .conflict }
   public var isAlreadyExists: Bool { reason == .alreadyExists }
+}
+
+extension APIStatus {
+  /// The 422 for an object that fails validation (`errors.NewInvalid`):
+  /// `Deployment.apps "web" is invalid: [spec.replicas: Invalid value: -1: …, …]`.
+  public static func invalid(_ kind: ResourceKind, _ name: String, _ causes: [Cause]) -> APIStatus {
+    var texts: [String] = []
+    for cause in causes {
+      let text = cause.field + ": " + cause.message
+      if !texts.contains(text) { texts.append(text) }
+    }
+    let qualified = kind.group.isEmpty ? kind.kind : kind.kind + "." + kind.group
+    var message = "\(qualified) \"\(name)\" is invalid"
+    if texts.count == 1 { message += ": " + texts[0] }
+    if texts.count > 1 { message += ": [" + texts.joined(separator: ", ") + "]" }
+    return APIStatus(
+      code: 422, reason: .invalid, message: message, kind: kind.kind, name: name, causes: causes)
+  }
 }

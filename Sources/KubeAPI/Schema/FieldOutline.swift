@@ -1,47 +1,56 @@
-/// What the schema says of a field, for people to read: its name, its type, and what it takes.
+/// What the schema says about one field, and the way to the fields below it.
 public struct FieldOutline: Sendable {
-  public let name: String
-  /// Whether an object has to have it.
-  public let isRequired: Bool
-  private let shape: Schema.Shape
+  fileprivate let field: Schema.Field
 
-  fileprivate init(_ name: String, _ shape: Schema.Shape) {
-    self.name = name
-    self.shape = shape
-    isRequired = false
-  }
+  public var name: String { field.name }
+  public var isRequired: Bool { field.isRequired }
+  public var listType: ListType { field.listType ?? .atomic }
+  /// Whether server-side apply treats this object as one value.
+  public var isAtomic: Bool { field.listType == .atomic }
 
-  fileprivate init(_ field: Schema.Field) {
-    name = field.name
-    shape = field.shape
-    isRequired = field.isRequired
-  }
-
-  /// The values it takes, where it does not take any.
+  /// The values that it allows; empty if it allows any.
   public var values: [String] {
-    var inner = shape
+    var inner: Schema.Shape = field.shape
     while case .pointer(let pointee) = inner { inner = pointee }
-    guard case .scalar(.string, let goName?) = inner else { return [] }
+    guard case .scalar(.string, let goName?) = inner else { return field.values }
     return Schema.values(of: goName) ?? []
   }
 
   /// The type as the API's OpenAPI documents name it: `integer`, `[]Container`, `map[string]string`.
-  public var type: String { shape.outline }
+  public var type: String { field.shape.outline }
+
+  /// The built-in struct that `fields` belong to. A struct may contain itself.
+  public var structName: String? { field.shape.leafType }
 
   /// The fields below it: those of the struct that it is, or that it is a list or a map of.
   public var fields: [FieldOutline] {
-    guard let name = shape.leafType else { return [] }
-    return Schema.named(name).fields.map(FieldOutline.init)
+    var shape: Schema.Shape = field.shape
+    while let inner: Schema.Shape = shape.items { shape = inner }
+    return shape.structure?.fields.map(FieldOutline.init) ?? []
+  }
+
+  /// An item of this list or map.
+  public var item: FieldOutline {
+    FieldOutline(field: Schema.Field(name, field.shape.items ?? .any))
+  }
+
+  /// A field of this struct, or a value of this map. An undeclared field allows anything.
+  public subscript(key: String) -> FieldOutline {
+    field.shape.structure?.field(key).map(FieldOutline.init) ?? item
   }
 }
 
 extension ResourceKind {
-  /// The fields of its objects, in the order of their names.
+  /// The schema of a whole object.
+  public var root: FieldOutline {
+    FieldOutline(field: Schema.Field(kind, .named(definition.schema)))
+  }
+
+  /// The fields of its objects, sorted by name.
   public var outline: [FieldOutline] {
-    // The schema has no rows for the two that every kind has.
-    let own = ["apiVersion", "kind"].map { FieldOutline($0, .scalar(.string, goName: nil)) }
-    let rest = Schema.named(kind).fields.map(FieldOutline.init)
-    return (own + rest).sorted { $0.name < $1.name }
+    // Built-in types have no rows for the two fields that every kind has.
+    let implied: [FieldOutline] = isCustom ? [] : Schema.typeMeta.map(FieldOutline.init)
+    return (implied + root.fields).sorted { $0.name < $1.name }
   }
 }
 
@@ -51,7 +60,8 @@ extension Schema.Shape {
     case .pointer(let inner): return inner.outline
     case .list(let inner): return "[]" + inner.outline
     case .map(let inner, _): return "map[string]" + inner.outline
-    case .named(let name): return name
+    case .named(let name): return name.name
+    case .scalar(.any, let goName?): return String(goName.drop { $0 != "." }.dropFirst())
     case .scalar(let scalar, _): return scalar.outline
     }
   }
@@ -65,8 +75,8 @@ extension Schema.Scalar {
     case .bool: "boolean"
     case .quantity: "Quantity"
     case .intOrString: "IntOrString"
-    // Only who manages which fields is written in a form that has no type.
-    case .any: "FieldsV1"
+    case .float64: "number"
+    case .any: "Object"
     }
   }
 }

@@ -1,31 +1,54 @@
-import Basics
-
-/// What the real API knows of its types: field names, JSON shapes, Go types, patch strategies.
-/// Decoding checks every document against it, so that what the API would refuse is refused.
-enum Schema {
-  /// A struct of the API.
-  final class Struct: Sendable {
-    let name: String
+/// The API's types: field names, JSON shapes, Go types, merge rules and protobuf numbers. Strict
+/// decoding, pruning, patches, server-side apply and `kubectl explain` all read it.
+package enum Schema {
+  package final class Struct: Sendable {
+    package let name: String
     /// Sorted by name.
-    let fields: [Field]
-    init(name: String, fields: [Field]) {
+    package let fields: [Field]
+    /// Fields that it does not declare are kept.
+    let preservesUnknownFields: Bool
+
+    init(name: String, fields: [Field], preservesUnknownFields: Bool = false) {
       self.name = name
       self.fields = fields
+      self.preservesUnknownFields = preservesUnknownFields
     }
-    func field(_ name: String) -> Field? { fields.first { $0.name == name } }
+
+    package func field(_ name: String) -> Field? { fields.first { $0.name == name } }
   }
 
-  /// A field of a struct.
-  struct Field: Sendable {
-    let name: String
-    let shape: Shape
+  package final class Field: Sendable {
+    package let name: String
+    package let shape: Shape
     /// Written even when it holds nothing (no `omitempty`, or a struct, on which Go ignores it).
     let isAlwaysWritten: Bool
-    /// Whether the API's OpenAPI documents call for it.
+    /// Whether the API's OpenAPI documents require it.
     let isRequired: Bool
     /// How a strategic merge patch merges this list; nil replaces it.
     let mergeKey: MergeKey?
     let retainsKeys: Bool
+    /// How server-side apply merges this list or object; nil for the default.
+    let listType: ListType?
+    /// The protobuf field number, after those of the inlined messages that contain the field.
+    package let protobufPath: [Int]
+    /// The values that a custom resource's field allows. Built-in fields have them by Go type.
+    let values: [String]
+
+    init(
+      _ name: String, _ shape: Shape, isAlwaysWritten: Bool = false, isRequired: Bool = false,
+      mergeKey: MergeKey? = nil, retainsKeys: Bool = false, listType: ListType? = nil,
+      protobufPath: [Int] = [], values: [String] = []
+    ) {
+      self.name = name
+      self.shape = shape
+      self.isAlwaysWritten = isAlwaysWritten
+      self.isRequired = isRequired
+      self.mergeKey = mergeKey
+      self.retainsKeys = retainsKeys
+      self.listType = listType
+      self.protobufPath = protobufPath
+      self.values = values
+    }
   }
 
   enum MergeKey: Sendable, Equatable {
@@ -35,88 +58,49 @@ enum Schema {
     case value
   }
 
-  indirect enum Shape: Sendable {
+  package indirect enum Shape: Sendable {
     /// Present and empty is not absent.
     case pointer(Shape)
     case list(Shape)
     case map(Shape, goName: String?)
     case scalar(Scalar, goName: String?)
-    case named(String)
+    case named(Reference)
+
+    static let any: Shape = .scalar(.any, goName: nil)
   }
 
-  enum Scalar: String, Sendable {
-    case string, int32, int64, bool, quantity, time, microTime, intOrString, bytes, any
+  package enum Scalar: String, Sendable {
+    case string, int32, int64, float64, bool, quantity, time, microTime, intOrString, bytes, any
   }
 
-  /// The struct of this name; asking for one that is not in the table is a bug.
-  static func named(_ name: String) -> Struct {
-    guard let found = table[name] else { preconditionFailure("no type \(name) in the schema") }
-    return found
-  }
+  /// Where to find a struct. OpenAPI schemas are converted one level at a time, when needed.
+  package enum Reference: Sendable {
+    case builtIn(String)
+    case openAPI(JSONValue)
+    /// An OpenAPI schema that implicitly has `apiVersion`, `kind` and `metadata`.
+    case resource(JSONValue)
 
-  static func contains(_ name: String) -> Bool { table[name] != nil }
-
-  /// Every type, in the order of their names.
-  static let allTypes = parse(text)
-
-  private static let table: LookupTable<String, Struct> = {
-    var table = LookupTable<String, Struct>()
-    for type in allTypes { table[type.name] = type }
-    return table
-  }()
-
-  /// The types of a table text, in its order.
-  static func parse(_ text: String) -> [Struct] {
-    paragraphs(text).map { Struct(name: $0.name, fields: $0.words.map(field)) }
-  }
-
-  /// The paragraphs of a table text, whose further lines are set in: a name, and what it has.
-  static func paragraphs(_ text: String) -> [(name: String, words: [Substring])] {
-    var paragraphs: [(name: String, words: [Substring])] = []
-    for line in text.split(separator: "\n") {
-      let words = line.split(separator: " ")
-      if line.first == " " {
-        paragraphs[paragraphs.count - 1].words += words
-      } else if let name = words.first {
-        paragraphs.append((String(name), Array(words.dropFirst())))
-      }
+    /// The type's name, without a package.
+    var name: String {
+      guard case .builtIn(let name) = self else { return "Object" }
+      return Schema.named(name).name
     }
-    return paragraphs
   }
 
-  private static func field(_ word: Substring) -> Field {
-    guard let colon = word.firstIndex(of: ":") else { preconditionFailure("no shape: \(word)") }
-    var rest = word[word.index(after: colon)...]
-    let retains = rest.last == "~"
-    if retains { rest.removeLast() }
-    var mergeKey: MergeKey?
-    if let at = rest.firstIndex(of: "@") {
-      let key = rest[rest.index(after: at)...]
-      mergeKey = key.isEmpty ? .value : .field(String(key))
-      rest = rest[..<at]
+  package static func named(_ reference: Reference) -> Struct {
+    switch reference {
+    case .builtIn(let name): named(name)
+    case .openAPI(let schema): structure(openAPI: schema, isResource: false)
+    case .resource(let schema): structure(openAPI: schema, isResource: true)
     }
-    var mark = ""
-    while let last = rest.last, "!?+".contains(last) {
-      mark = String(last) + mark; rest.removeLast()
-    }
-    return Field(
-      name: String(word[..<colon]), shape: shape(rest), isAlwaysWritten: mark.first == "!",
-      isRequired: mark == "!" || mark == "+", mergeKey: mergeKey, retainsKeys: retains)
   }
+}
 
-  private static func shape(_ text: Substring) -> Shape {
-    if text.first == "*" { return .pointer(shape(text.dropFirst())) }
-    if text.first == "[" { return .list(shape(text.dropFirst().dropLast())) }
-    let parts = text.split(separator: "=", maxSplits: 1)
-    let outer = text.first == "{" && text.last != "}" || text.first != "{"
-    let goName = outer && parts.count == 2 ? String(parts[1]) : nil
-    if text.first == "{" {
-      let body = goName == nil ? text : parts[0]
-      return .map(shape(body.dropFirst().dropLast()), goName: goName)
-    }
-    if let scalar = Scalar(rawValue: String(parts[0])) { return .scalar(scalar, goName: goName) }
-    return .named(String(text))
-  }
+/// How server-side apply merges a list: as one value, as a set, or by the keys of its items.
+public enum ListType: Sendable, Equatable {
+  case atomic
+  case set
+  case map([String])
 }
 
 extension Schema.Shape {
@@ -128,7 +112,7 @@ extension Schema.Shape {
       if case .pointer(let pointee) = inner { return "[]*" + pointee.goType }
       return "[]" + inner.goType
     case .map(let inner, let goName): return goName ?? "map[string]" + inner.goType
-    case .named(let name): return "v1." + name
+    case .named(let name): return "v1." + name.name
     case .scalar(let scalar, let goName):
       if let goName { return goName }
       switch scalar {
@@ -152,12 +136,12 @@ extension Schema.Shape {
     }
   }
 
-  /// The name of the struct at the end of pointers, lists and maps.
-  var leafType: String? {
+  /// The name of the built-in struct at the end of pointers, lists and maps.
+  package var leafType: String? {
     switch self {
     case .pointer(let inner), .list(let inner), .map(let inner, _): return inner.leafType
-    case .named(let name): return name
-    case .scalar: return nil
+    case .named(.builtIn(let name)): return name
+    case .named, .scalar: return nil
     }
   }
 

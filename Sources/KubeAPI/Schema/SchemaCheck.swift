@@ -15,7 +15,7 @@ struct SchemaCheck {
 
   /// Checks `object` against the type `name`; `ignoring` are fields of the root not to look at.
   static func check(
-    _ object: JSONObject, as name: String, ignoring: [String] = []
+    _ object: JSONObject, as name: Schema.Reference, ignoring: [String] = []
   ) throws(DecodingProblem) {
     var check = SchemaCheck()
     check.fields(of: object, Schema.named(name), ignoring: ignoring)
@@ -28,7 +28,7 @@ struct SchemaCheck {
     var check = SchemaCheck()
     check.structName = "metadataOnlyObject"
     check.path.elements = [.key("metadata")]
-    check.value(object["metadata"] ?? .null, .named("ObjectMeta"))
+    check.value(object["metadata"] ?? .null, .named(.builtIn("ObjectMeta")))
     return check.wrongType?.message
   }
 
@@ -46,6 +46,9 @@ struct SchemaCheck {
     of object: JSONObject, _ type: Schema.Struct, ignoring: [String] = []
   ) {
     let outer = structName
+    let outerMaps: Int = inMap
+    inMap = 0
+    defer { inMap = outerMaps }
     // kubectl sends keys sorted, so that is the order in which the server meets them.
     var last: String?
     for field in object.fields.sorted(by: { $0.key < $1.key }) {
@@ -118,6 +121,7 @@ struct SchemaCheck {
   ) {
     switch (scalar, value) {
     case (.any, _), (.string, .string), (.bool, .bool), (.int64, .integer): break
+    case (.float64, .integer), (.float64, .number): break
     case (.int32, .integer(let number)):
       if Int32(exactly: number) == nil { refuse(value, shape) }
     case (.quantity, _): quantity(value)

@@ -56,7 +56,7 @@ extension Schema.Scalar {
 }
 
 extension Schema.Struct {
-  func normal(_ object: JSONObject) -> JSONObject {
+  package func normal(_ object: JSONObject) -> JSONObject {
     var out = JSONObject()
     for field in fields {
       let value = field.shape.normal(object[field.name] ?? .null)

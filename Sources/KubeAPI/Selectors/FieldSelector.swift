@@ -101,38 +101,16 @@ extension FieldSelector {
 extension ResourceKind {
   /// The fields that a field selector may name (the kinds' `AddFieldLabelConversionsFor…`).
   public var selectableFields: [String] {
-    switch self {
-    case .pod:
-      return [
-        "metadata.name", "metadata.namespace", "spec.nodeName", "spec.host", "spec.restartPolicy",
-        "spec.schedulerName", "spec.serviceAccountName", "spec.hostNetwork", "status.phase",
-        "status.podIP", "status.podIPs", "status.nominatedNodeName",
-      ]
-    case .node: return ["metadata.name", "spec.unschedulable"]
-    case .namespace: return ["metadata.name", "status.phase"]
-    case .secret: return ["metadata.name", "metadata.namespace", "type"]
-    case .service:
-      return ["metadata.name", "metadata.namespace", "spec.clusterIP", "spec.type"]
-    case .event:
-      return [
-        "metadata.name", "metadata.namespace", "involvedObject.kind", "involvedObject.namespace",
-        "involvedObject.name", "involvedObject.uid", "involvedObject.apiVersion",
-        "involvedObject.resourceVersion", "involvedObject.fieldPath", "reason",
-        "reportingComponent", "source", "type",
-      ]
-    default: return ["metadata.name", "metadata.namespace"]
-    }
+    let own: [String] = definition.selectableFields
+    return ["metadata.name"] + (isNamespaced || own.isEmpty ? ["metadata.namespace"] : []) + own
   }
 
   fileprivate func unknown(field: String) -> APIStatus {
-    switch self {
-    case .pod, .node, .namespace, .secret, .service, .event:
-      .badRequest("field label not supported: \(field)")
-    default:
-      .badRequest(
-        "\"\(field)\" is not a known field selector: only \"metadata.name\", "
-          + "\"metadata.namespace\"")
+    guard definition.selectableFields.isEmpty, !isCustom else {
+      return .badRequest("field label not supported: \(field)")
     }
+    return .badRequest(
+      "\"\(field)\" is not a known field selector: only \"metadata.name\", \"metadata.namespace\"")
   }
 }
 
@@ -147,7 +125,9 @@ extension APIObject {
     case .namespace(let namespace):
       return field == "status.phase" ? namespace.status.phase : nil
     case .event(let event): return event.selectableField(field)
-    case .secret(let secret) where field == "type": return secret.type
+    case .typed where kind.definition.selectableFields.contains(field),
+      .unstructured where field != "metadata.namespace":
+      return json().objectValue?[path: field]?.goText ?? ""
     case .service(let service) where field == "spec.clusterIP": return service.spec.clusterIP
     case .service(let service) where field == "spec.type": return service.spec.type
     default: return field == "metadata.namespace" ? metadata.namespace : nil

@@ -2,9 +2,11 @@
 ///
 /// Extending an untracked path does no work. This is a plain value because the optimiser clones a
 /// check for every closure passed to it, which makes release builds slow.
-struct ValidationPath: ExpressibleByStringInterpolation {
+struct ValidationPath: ExpressibleByStringInterpolation, CustomStringConvertible {
   /// Nil while paths are not tracked.
   private(set) var text: String?
+
+  var description: String { text ?? "" }
 
   static var untracked: ValidationPath { ValidationPath(nil) }
 

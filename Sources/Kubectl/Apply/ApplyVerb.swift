@@ -132,7 +132,7 @@ struct ApplyVerb: KubectlVerb {
     // What can't be applied again needs no memory of it.
     let json = written.name.isEmpty ? plain : ClientSideApply.withLastApplied(plain)
     let object: APIObject
-    do throws(DecodingProblem) { object = try APIObject(json: json) } catch {
+    do throws(DecodingProblem) { object = try APIObject(json: json, as: written.kind) } catch {
       // The server's words: it would have to read what can't be sent to it.
       return failed(.status(error.status.about("creating", written.file)), &io)
     }
@@ -164,7 +164,7 @@ struct ApplyVerb: KubectlVerb {
       }
       if dryRun == .client { return done("configured", &io) }
       var request = APIRequest(.patch, current.kind, namespace: key.namespace, name: key.name)
-      request.body = .patch(Patch(.strategicMerge, patch))
+      request.body = .patch(Patch(current.kind.mergeFormat, patch))
       request.options.fieldManager = "kubectl-client-side-apply"
       request.options.fieldValidation = .strict
       request.options.dryRun = dryRun == .server

@@ -84,7 +84,10 @@ struct DiffVerb: KubectlVerb {
 
   private func create(_ io: inout KubectlIO) {
     do throws(DecodingProblem) {
-      ask(.create, .object(try APIObject(json: objects[next].json(in: namespace))), &io)
+      ask(
+        .create,
+        .object(try APIObject(json: objects[next].json(in: namespace), as: objects[next].kind)), &io
+      )
     } catch { fail(error.status, &io) }
   }
 
@@ -95,7 +98,7 @@ struct DiffVerb: KubectlVerb {
         modified: ClientSideApply.withoutLastApplied(objects[next].json(in: namespace)),
         current: current.json(), kind: current.kind)
       if patch.objectValue?.isEmpty == true { return compare(current, now, &io) }
-      ask(.patch, .patch(Patch(.strategicMerge, patch)), &io)
+      ask(.patch, .patch(Patch(current.kind.mergeFormat, patch)), &io)
     } catch {
       io.failureCode = 2
       io.fail("error: " + error.message)

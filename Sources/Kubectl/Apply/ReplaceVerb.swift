@@ -119,7 +119,7 @@ struct ReplaceVerb: KubectlVerb {
       json = ClientSideApply.withLastApplied(json)
     }
     do throws(DecodingProblem) {
-      let object = try APIObject(json: json)
+      let object = try APIObject(json: json, as: written.kind)
       request.body = .object(version.map { object.at(resourceVersion: $0) } ?? object)
       io.send(request)
     } catch {

@@ -46,7 +46,7 @@ struct CreateVerb: KubectlVerb {
       problems = files.problems
       for written in files.objects {
         do throws(DecodingProblem) {
-          objects.append(try APIObject(json: written.json))
+          objects.append(try APIObject(json: written.json, as: written.kind))
           sources.append(written.file)
         } catch {
           // The server's words: it would have to read what can't be sent to it.

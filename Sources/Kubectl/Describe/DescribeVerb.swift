@@ -174,13 +174,19 @@ private struct Related {
     case .namespace(let namespace):
       text.namespace(namespace)
       return text.text
-    case .configMap(let map): text.configMap(map)
-    case .secret(let secret):
-      text.secret(secret)
-      return text.text
-    case .serviceAccount(let account): text.serviceAccount(account)
+    case .typed:
+      if let secret: Secret = object.secret {
+        text.secret(secret)
+        return text.text
+      } else if let map: ConfigMap = object.configMap {
+        text.configMap(map)
+      } else if let account: ServiceAccount = object.serviceAccount {
+        text.serviceAccount(account)
+      } else {
+        text.fields(of: object)
+      }
     case .endpointSlice(let slice): text.endpointSlice(slice)
-    case .lease, .event: text.fields(of: object)
+    case .lease, .event, .unstructured: text.fields(of: object)
     }
     if hasEvents { text.events(own(object), now) }
     return text.text

@@ -60,7 +60,9 @@ struct ExplainVerb: KubectlVerb {
     io.print("")
   }
 
-  private func list(_ fields: [FieldOutline], depth: Int, _ io: inout KubectlIO) {
+  private func list(
+    _ fields: [FieldOutline], depth: Int, within outer: [String] = [], _ io: inout KubectlIO
+  ) {
     let margin = String(repeating: " ", count: depth * 2)
     for field in fields {
       io.print(
@@ -72,7 +74,11 @@ struct ExplainVerb: KubectlVerb {
             + (values.prefix(4) + (values.count > 4 ? ["...."] : []))
             .joined(separator: ", "))
       }
-      if isRecursive { list(field.fields, depth: depth + 1, &io) }
+      // A schema's schema contains itself.
+      let type: [String] = field.structName.map { [$0] } ?? []
+      if isRecursive, !type.contains(where: outer.contains) {
+        list(field.fields, depth: depth + 1, within: outer + type, &io)
+      }
     }
   }
 }

@@ -131,7 +131,7 @@ struct EditVerb: KubectlVerb {
       if showsPatch { io.print("Patch: " + patch.text()) }
       var request = APIRequest(
         .patch, object.kind, namespace: object.metadata.namespace, name: object.metadata.name)
-      request.body = .patch(Patch(.strategicMerge, patch))
+      request.body = .patch(Patch(object.kind.mergeFormat, patch))
       request.options.fieldManager = "kubectl-edit"
       request.options.fieldValidation = .strict
       io.send(request, tag: ObjectQuery.firstFreeTag)

@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import KubeRegistry
 
 /// `kubectl scale`.
 struct ScaleVerb: KubectlVerb {
@@ -90,7 +91,7 @@ struct ScaleVerb: KubectlVerb {
       return absent = []
     }
     let (kind, name) = named[next]
-    guard kind == .deployment || kind == .replicaSet else {
+    guard kind.replicasPath != nil else {
       return io.fail(
         "Error from server (NotFound): the server could not find the requested resource")
     }
@@ -123,7 +124,7 @@ struct ScaleVerb: KubectlVerb {
       return io.fail(status)
     case (.get, .object) where dryRun == .client:
       // What has to hold before is the server's business.
-      io.print("\(kind.singular).\(kind.group)/\(name) scaled\(dryRun.suffix)")
+      io.print("\(kind.printed(name)) scaled\(dryRun.suffix)")
     case (.get, .object(let object)):
       if let problem = unmetPrecondition(object) { return io.fail("error: " + problem) }
       var update = APIRequest(.update, kind, namespace: namespace, name: name)
@@ -133,7 +134,7 @@ struct ScaleVerb: KubectlVerb {
       return io.send(update)
     default:
       noteCause(kind, name, &io)
-      io.print("\(kind.singular).\(kind.group)/\(name) scaled\(dryRun.suffix)")
+      io.print("\(kind.printed(name)) scaled\(dryRun.suffix)")
     }
     next += 1
     askNext(&io)
@@ -151,7 +152,8 @@ struct ScaleVerb: KubectlVerb {
   }
 
   private func unmetPrecondition(_ object: APIObject) -> String? {
-    let size = Int(object.deployment?.spec.replicas ?? object.replicaSet?.spec.replicas ?? 0)
+    let path: String = object.kind.replicasPath ?? ""
+    let size: Int = Int(object.json().objectValue?[path: path]?.integerValue ?? 0)
     if let currentReplicas, currentReplicas != size {
       return "Expected replicas to be \(currentReplicas), was \(size)"
     }

@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import KubeRegistry
 import Manifests
 
 /// `kubectl get`.

@@ -1,0 +1,28 @@
+import Basics
+import KubeAPI
+
+extension APIServer {
+  private static let managedByLabel: String = "ipaddress.kubernetes.io/managed-by"
+
+  /// The IPAddress object that reserves a service's cluster IP.
+  mutating func ipAddress(of service: Service, _ time: HostTime) -> APIObject {
+    var address: Unstructured = Unstructured(.ipAddress)
+    address.metadata.name = service.spec.clusterIP
+    address.metadata.uid = newUID(Self.subject(.ipAddress, "", service.spec.clusterIP), time)
+    address.metadata.creationTimestamp = time.wall.truncatedToSeconds
+    address.metadata.labels["ipaddress.kubernetes.io/ip-family"] = "IPv4"
+    address.metadata.labels[Self.managedByLabel] = "ipallocator.k8s.io"
+    let parent: StringMap = [
+      "name": service.metadata.name, "namespace": service.metadata.namespace,
+      "resource": "services",
+    ]
+    address.fields[path: "spec.parentRef"] = parent.json
+    return address.boxed
+  }
+
+  /// Whether API servers create and delete `object` by themselves, so no controller needs to see it.
+  public static func manages(_ object: APIObject) -> Bool {
+    object.kind == .ipAddress && object.metadata.labels[managedByLabel] != nil
+      && object.metadata.finalizers.isEmpty
+  }
+}

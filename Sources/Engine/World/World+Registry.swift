@@ -1,0 +1,34 @@
+import APIServer
+import KubeAPI
+import MVCC
+
+extension World {
+  /// What the cluster serves, according to the CustomResourceDefinitions in etcd.
+  public var registry: ResourceRegistry {
+    guard activatedKinds.contains(.customResourceDefinition) else { return ResourceRegistry() }
+    return ResourceRegistry(definitions: objects(.customResourceDefinition))
+  }
+
+  /// The kinds that may have objects, apart from the IPAddresses of services.
+  public var kindsInUse: [ResourceKind] {
+    ResourceKind.essential + activatedKinds.sorted() + registry.customKinds
+  }
+
+  /// Watches on resources that never had an object carry nothing, so they are not simulated. Once a
+  /// kind is activated, the controller manager lists and watches it over the network like any other.
+  mutating func activateKind(of object: APIObject) {
+    let kind: ResourceKind = object.kind
+    guard !kind.isEssential, !kind.isCustom, !activatedKinds.contains(kind),
+      !APIServer.manages(object)
+    else { return }
+    activatedKinds.append(kind)
+  }
+
+  /// A snapshot may come from another cluster, with kinds that this one has not used.
+  mutating func activateKinds(in store: MVCC.Store) {
+    let everything: RangeRequest = RangeRequest(prefix: StoredObject.registry, serializable: true)
+    for kv in (try? store.range(everything))?.kvs ?? [] {
+      if let object: APIObject = StoredObject.object(in: kv.value) { activateKind(of: object) }
+    }
+  }
+}

@@ -1,0 +1,80 @@
+import Basics
+import KubeAPI
+
+struct PodStrategy: TypedStrategy {
+  typealias Object = Pod
+
+  func applyDefaults(_ pod: inout Pod) -> Bool { pod.applyDefaults() }
+
+  func created(_ object: Pod, now: Timestamp) -> Pod? {
+    var pod: Pod = object
+    pod.status = PodStatus()
+    pod.status.phase = "Pending"
+    pod.status.qosClass = pod.spec.computedQOSClass
+    if !pod.spec.schedulingGates.isEmpty {
+      pod.status.conditions.set(
+        Condition(
+          type: "PodScheduled", status: "False", reason: "SchedulingGated",
+          message: "Scheduling is blocked due to non-empty scheduling gates"),
+        now: now)
+    }
+    pod.mergeLabelKeys()
+    return pod
+  }
+
+  func updated(_ object: Pod, old: Pod, subresource: APIRequest.Subresource?) -> Pod? {
+    var pod: Pod = object
+    if subresource == .status {
+      if !pod.$spec.isIdentical(to: old.$spec) { pod.$spec = old.$spec }
+      if pod.metadata.ownerReferences != old.metadata.ownerReferences {
+        pod.metadata.ownerReferences = old.metadata.ownerReferences
+      }
+      if pod.metadata.generation != old.metadata.generation {
+        pod.metadata.generation = old.metadata.generation
+      }
+      if pod.status.qosClass.isEmpty { pod.status.qosClass = old.status.qosClass }
+      if pod.status.observedGeneration == 0 {
+        pod.status.observedGeneration = old.status.observedGeneration
+      }
+      return pod
+    }
+    pod.status = old.status
+    // Priority: what admission once gave stays.
+    if pod.spec.priority == nil { pod.spec.priority = old.spec.priority }
+    if pod.spec.preemptionPolicy == nil {
+      pod.spec.preemptionPolicy = old.spec.preemptionPolicy
+    }
+    pod.setGeneration(after: old, isSpecChange: pod.$spec != old.$spec)
+    return pod
+  }
+
+  func checkCreate(_ pod: Pod, _ validator: inout Validator) {
+    validator.pod(pod)
+  }
+
+  func checkUpdate(_ pod: Pod, old: Pod, _ validator: inout Validator) {
+    validator.podUpdate(pod, old)
+  }
+
+  func warnings(about pod: Pod, old: Pod?) -> [String] {
+    // Updates get none: there are many, and hardly any comes from a person.
+    if old != nil { return [] }
+    return pod.nameWarnings("the Pod's hostname") + PodWarnings.texts(pod.spec, under: "spec")
+  }
+
+  func cells(_ pod: Pod, age: String, now: Timestamp) -> [String] {
+    let summary: PodSummary = PodSummary(pod)
+    var restarts: String = String(summary.restarts)
+    if summary.restarts > 0, let last: Timestamp = summary.lastRestart {
+      restarts += " (\((now - last).humanDuration) ago)"
+    }
+    let gates: [String] = pod.spec.readinessGates
+    let passed: Int = gates.count { pod.status.conditions.isTrue($0) }
+    return [
+      pod.metadata.name, "\(summary.readyContainers)/\(summary.totalContainers)",
+      summary.status, restarts, age, Cell.orNone(pod.status.podIP),
+      Cell.orNone(pod.spec.nodeName), Cell.orNone(pod.status.nominatedNodeName),
+      gates.isEmpty ? "<none>" : "\(passed)/\(gates.count)",
+    ]
+  }
+}

@@ -1,0 +1,59 @@
+import Basics
+import KubeAPI
+
+/// What an API server does differently for each kind. A strategy depends on the object alone;
+/// whatever needs the cluster belongs in admission.
+public protocol RESTStrategy: Sendable {
+  /// The object with its defaults; the same instance if none is missing.
+  func defaulted(_ object: APIObject) -> APIObject
+  /// Resets the fields that a client may not set on a new object.
+  func prepareForCreate(_ object: APIObject, now: Timestamp) -> APIObject
+  /// Keeps the fields of `old` that this update may not change, and counts the generation.
+  func prepareForUpdate(_ object: APIObject, old: APIObject, subresource: APIRequest.Subresource?)
+    -> APIObject
+  /// What is wrong with a defaulted object. `old` is nil for a new one.
+  func validate(_ object: APIObject, old: APIObject?) -> [APIStatus.Cause]
+  /// What the client is told about a valid object.
+  func warnings(_ object: APIObject, old: APIObject?) -> [String]
+  /// The object with another replica count; nil if the kind cannot be scaled.
+  func scaled(_ object: APIObject, to replicas: Int32) -> APIObject?
+  /// The cells of each object, one for each of the kind's columns.
+  func rows(_ objects: [APIObject], of kind: ResourceKind, now: Timestamp) -> [[String]]
+}
+
+extension ResourceKind {
+  public var strategy: any RESTStrategy {
+    isCustom ? CustomResourceStrategy() : Self.strategies[self]
+  }
+
+  /// A built-in kind that is not listed here is handled by its data alone.
+  private static let strategies: KindTable<any RESTStrategy> = {
+    var table: KindTable<any RESTStrategy> = KindTable(repeating: StoredStrategy())
+    table[.namespace] = NamespaceStrategy()
+    table[.node] = NodeStrategy()
+    table[.pod] = PodStrategy()
+    table[.service] = ServiceStrategy()
+    table[.endpointSlice] = EndpointSliceStrategy()
+    table[.configMap] = ConfigMapStrategy()
+    table[.secret] = SecretStrategy()
+    table[.serviceAccount] = ServiceAccountStrategy()
+    table[.event] = EventStrategy()
+    table[.lease] = LeaseStrategy()
+    table[.deployment] = DeploymentStrategy()
+    table[.replicaSet] = ReplicaSetStrategy()
+    table[.customResourceDefinition] = CustomResourceDefinitionStrategy()
+    return table
+  }()
+}
+
+extension APIObject {
+  public func defaulted() -> APIObject { kind.strategy.defaulted(self) }
+  public func validateCreate() -> [APIStatus.Cause] { kind.strategy.validate(self, old: nil) }
+
+  public func validateUpdate(old: APIObject) -> [APIStatus.Cause] {
+    precondition(old.kind == kind, "an update of a \(old.kind) by a \(kind)")
+    return kind.strategy.validate(self, old: old)
+  }
+
+  public func warnings(old: APIObject?) -> [String] { kind.strategy.warnings(self, old: old) }
+}

@@ -1,0 +1,104 @@
+import KubeAPI
+
+/// A built-in kind whose defaults and rules are data in `resources.json`.
+struct StoredStrategy: UnstructuredStrategy {
+  func defaultedFields(of object: Unstructured) -> JSONObject {
+    let definition: ResourceDefinition = object.kind.definition
+    let schema: Schema.Struct = Schema.named(definition.schema)
+    var fields: JSONObject = schema.normal(object.fields)
+    for case .array(let rule) in definition.entry.items("defaults") {
+      if rule.count > 2, !fields.meets(String(json: rule[2])) { continue }
+      fields.visit(String(json: rule[0])) { _, value in if value.isUnset { value = rule[1] } }
+    }
+    fields.visit(definition.entry.string("podTemplate")) { _, value in
+      guard var template: PodTemplateSpec = value.map(PodTemplateSpec.init(json:)) else { return }
+      if template.applyDefaults() { value = template.json }
+    }
+    fields["metadata"] = nil
+    return fields
+  }
+
+  func check(_ object: Unstructured, old: Unstructured?, _ validator: inout Validator) {
+    let entry: JSONValue = object.kind.definition.entry
+    var fields: JSONObject = object.fields
+    for pattern in entry.strings("required") {
+      fields.visit(pattern) { path, value in if value.isUnset { validator.required(path) } }
+    }
+    for path in entry.strings("immutable") {
+      guard let old, fields[path: path] != old.fields[path: path] else { continue }
+      validator.invalid(ValidationPath(path), fields[path: path] ?? .null, "field is immutable")
+    }
+    fields.visit(entry.string("podTemplate")) { path, value in
+      guard let template: PodTemplateSpec = value.map(PodTemplateSpec.init(json:)) else { return }
+      validator.podSpec(path + ".spec", template.spec)
+      // That has checked the template's enumerations too.
+      value = nil
+    }
+    validator.enumerations(validator.root, .object(fields), object.kind.root)
+  }
+
+  func warnings(_ object: APIObject, old: APIObject?) -> [String] {
+    guard old == nil, object.kind.traits.contains(.storedOnly) else { return [] }
+    return ["\(object.kind.plural) are stored, but nothing acts on them in this simulation"]
+  }
+}
+
+extension Validator {
+  fileprivate mutating func enumerations(_ path: Path, _ value: JSONValue, _ outline: FieldOutline)
+  {
+    switch value {
+    case .object(let object):
+      for field in object.fields {
+        enumerations(path.child(field.key), field.value, outline[field.key])
+      }
+    case .array(let items):
+      for index in items.indices { enumerations("\(path)[\(index)]", items[index], outline.item) }
+    case .string(let text) where !text.isEmpty:
+      let allowed: [String] = outline.values
+      if !allowed.isEmpty, !allowed.contains(text) { notSupported(path, value, allowed) }
+    default: break
+    }
+  }
+}
+
+extension JSONValue? {
+  fileprivate var isUnset: Bool {
+    self == nil || self == .null || self == .string("") || self == .array([])
+  }
+}
+
+extension JSONObject {
+  /// Whether `path` is set, or for `path=text`, has that value.
+  fileprivate func meets(_ condition: String) -> Bool {
+    let parts: [String] = condition.split(separator: "=").map(String.init)
+    let value: JSONValue? = self[path: parts[0]]
+    return parts.count == 1 ? !value.isUnset : value == .string(parts[1])
+  }
+
+  /// Visits each field that matches `pattern` and whose parent exists. A `*` is any list item.
+  fileprivate mutating func visit(
+    _ pattern: String, _ body: (ValidationPath, inout JSONValue?) -> Void
+  ) {
+    guard !pattern.isEmpty else { return }
+    let steps: [String] = pattern.split(separator: ".").map(String.init)
+    self = Self.visited(.object(self), steps[...], "", body)?.objectValue ?? self
+  }
+
+  private static func visited(
+    _ value: JSONValue?, _ steps: ArraySlice<String>, _ path: ValidationPath,
+    _ body: (ValidationPath, inout JSONValue?) -> Void
+  ) -> JSONValue? {
+    switch (steps.first, value) {
+    case (nil, var leaf):
+      body(path, &leaf)
+      return leaf
+    case ("*", .array(let items)?):
+      return .array(
+        items.indices.compactMap { visited(items[$0], steps.dropFirst(), "\(path)[\($0)]", body) })
+    case (let key?, .object(var object)?):
+      object[key] = visited(object[key], steps.dropFirst(), path.child(key), body)
+      return .object(object)
+    default: return value
+    }
+  }
+}

@@ -1,0 +1,76 @@
+import KubeAPI
+
+/// Addresses as text.
+enum IPAddress {
+  static let problem = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"
+
+  /// What an endpoint's address may not be (`ValidateEndpointIP`); nil for a good one.
+  static func endpointProblem(_ address: UInt32) -> String? {
+    if address == 0 { return "may not be unspecified (0.0.0.0)" }
+    if address >> 24 == 127 { return "may not be in the loopback range (127.0.0.0/8, ::1/128)" }
+    if address >> 16 == 169 << 8 | 254 {
+      return "may not be in the link-local range (169.254.0.0/16, fe80::/10)"
+    }
+    if address >> 8 == 224 << 16 {
+      return "may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)"
+    }
+    return nil
+  }
+
+  /// Why a text is no range of addresses; nil for a good one.
+  static func rangeProblem(_ text: String) -> String? {
+    let parts = text.split(separator: "/", omittingEmptySubsequences: false)
+    let number = parts.first.flatMap(ipv4)
+    guard parts.count == 2, let length = Int(parts[1]), number != nil || isIPv6(String(parts[0])),
+      (0...(number == nil ? 128 : 32)).contains(length)
+    else { return "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)" }
+    let rest = number.map { $0 << length } ?? 0
+    return rest == 0 ? nil : "must not have bits set beyond the prefix length"
+  }
+
+  static func isValid(_ text: String) -> Bool { ipv4(text[...]) != nil || isIPv6(text) }
+
+  /// The number that dotted decimal spells; nil for any other text.
+  static func ipv4(_ text: Substring) -> UInt32? {
+    var address: UInt32 = 0
+    var octet: UInt32 = 0
+    var digits = 0
+    var octets = 1
+    for byte in text.utf8 {
+      if byte == UInt8(ascii: ".") {
+        guard digits > 0, octets < 4 else { return nil }
+        address = address << 8 | octet
+        octets += 1
+        octet = 0
+        digits = 0
+      } else {
+        // To some programs a leading zero means octal.
+        guard (48...57).contains(byte), digits == 0 || octet != 0 else { return nil }
+        octet = octet * 10 + UInt32(byte - 48)
+        digits += 1
+        if octet > 255 { return nil }
+      }
+    }
+    return octets == 4 && digits > 0 ? address << 8 | octet : nil
+  }
+
+  static func isIPv6(_ text: String) -> Bool {
+    guard text.utf8.contains(UInt8(ascii: ":")) else { return false }
+    let halves = text.split(separator: "::", omittingEmptySubsequences: false)
+    guard halves.count <= 2 else { return false }
+    var groups = 0
+    for half in halves where !half.isEmpty {
+      let parts = half.split(separator: ":", omittingEmptySubsequences: false)
+      for (index, part) in parts.enumerated() {
+        if index == parts.count - 1, part.contains(".") {
+          guard ipv4(part) != nil else { return false }
+          groups += 2
+          continue
+        }
+        guard (1...4).contains(part.count), part.allSatisfy(\.isHexDigit) else { return false }
+        groups += 1
+      }
+    }
+    return halves.count == 2 ? groups < 8 : groups == 8
+  }
+}

@@ -1,0 +1,64 @@
+import KubeAPI
+
+// How a pod's names become addresses (pkg/apis/core/validation/validation.go).
+
+extension Validator {
+  private static let maximumNameServers = 3
+  private static let maximumSearches = 32
+
+  mutating func dnsPolicy(_ path: Path, _ policy: JSONValue?) {
+    switch policy?.stringValue {
+    case nil: required(path)
+    case "ClusterFirstWithHostNet", "ClusterFirst", "Default", "None": break
+    case let policy?:
+      notSupported(
+        path, policy.json, ["ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"])
+    }
+  }
+
+  mutating func dnsConfig(_ path: Path, _ carried: Carried) {
+    let config = carried["dnsConfig"]
+    let servers = config?["nameservers"]?.arrayValue ?? []
+    // Who takes no name servers from the cluster or the node must bring some.
+    if carried["dnsPolicy"]?.stringValue == "None" {
+      if config == nil {
+        return required(path, "must provide `dnsConfig` when `dnsPolicy` is None")
+      }
+      if servers.isEmpty {
+        return required(
+          path + ".nameservers",
+          "must provide at least one DNS nameserver when `dnsPolicy` is None")
+      }
+    }
+    guard let config else { return }
+    if servers.count > Self.maximumNameServers {
+      invalid(
+        path + ".nameservers", .array(servers),
+        "must not have more than \(Self.maximumNameServers) nameservers")
+    }
+    for (index, server) in servers.enumerated() {
+      address("\(path).nameservers[\(index)]", server.stringValue ?? "")
+    }
+    let searches = config["searches"]?.arrayValue ?? []
+    if searches.count > Self.maximumSearches {
+      invalid(
+        path + ".searches", .array(searches),
+        "must not have more than \(Self.maximumSearches) search paths")
+    }
+    for (index, option) in (config["options"]?.arrayValue ?? []).enumerated()
+    where option["name"]?.stringValue?.isEmpty ?? true {
+      required("\(path).options[\(index)]", "must not be empty")
+    }
+  }
+
+  mutating func hostAliases(_ path: Path, _ aliases: JSONValue?) {
+    for (index, alias) in (aliases?.arrayValue ?? []).enumerated() {
+      let place: Path = "\(path)[\(index)]"
+      address(place + ".ip", alias["ip"]?.stringValue ?? "")
+      for (at, entry) in (alias["hostnames"]?.arrayValue ?? []).enumerated() {
+        let name = entry.stringValue ?? ""
+        check("\(place).hostnames[\(at)]", name, NameRules.dns1123Subdomain(name))
+      }
+    }
+  }
+}

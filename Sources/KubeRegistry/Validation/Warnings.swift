@@ -1,0 +1,51 @@
+import KubeAPI
+
+// What the API server remarks on an object that it accepts.
+extension Resource {
+  func templateWarnings(_ template: PodTemplateSpec, _ old: Self?) -> [String] {
+    if let old, old.metadata.generation == metadata.generation { return [] }
+    return (old == nil ? nameWarnings("Pod names and hostnames") : [])
+      + PodWarnings.texts(template.spec, under: "spec.template.spec")
+  }
+
+  func nameWarnings(_ use: String) -> [String] {
+    let problems = NameRules.dns1123Label(metadata.name)
+    if problems.isEmpty { return [] }
+    return [
+      "metadata.name: this is used in \(use), which can result in surprising behavior; a DNS label "
+        + "is recommended: [\(problems.joined(separator: " "))]"
+    ]
+  }
+}
+
+extension ServiceSpec {
+  /// pkg/api/service/warnings.go.
+  var warnings: [String] {
+    var found: [String] = []
+    let hasExternalIPs = carried["externalIPs"]?.arrayValue?.isEmpty == false
+    let isHeadless = type == "ClusterIP" && clusterIP == "None"
+    if isHeadless {
+      if carried["loadBalancerIP"] != nil {
+        found.append("spec.loadBalancerIP is ignored for headless services")
+      }
+      if hasExternalIPs { found.append("spec.externalIPs is ignored for headless services") }
+      if sessionAffinity != "None" {
+        found.append("spec.SessionAffinity is ignored for headless services")
+      }
+    }
+    if hasExternalIPs, type == "ExternalName" {
+      found.append("spec.externalIPs is ignored when spec.type is \"ExternalName\"")
+    } else if hasExternalIPs, !isHeadless {
+      found.append(
+        "spec.externalIPs is deprecated and may no longer be implemented in some clusters")
+    }
+    if type != "ExternalName", !externalName.isEmpty {
+      found.append("spec.externalName is ignored when spec.type is not \"ExternalName\"")
+    }
+    if carried["trafficDistribution"]?.stringValue == "PreferClose" {
+      found.append(
+        "spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"")
+    }
+    return found
+  }
+}
