@@ -1,3 +1,4 @@
+import Scenarios
 import Basics
 import Engine
 import Foundation

@@ -1,5 +1,4 @@
 import Basics
-import Engine
 import KubeAPI
 import Manifests
 
@@ -174,7 +173,7 @@ public struct KubectlInvocation: Sendable {
 
   /// What its watch brought; kubectl ends with the watch, and says nothing of it unless the watch
   /// was refused.
-  public mutating func follow(_ news: WatchNews, now: Timestamp) {
+  public mutating func follow(_ news: WatchEvents, now: Timestamp) {
     guard var verb, let watch else { return }
     var io = KubectlIO()
     verb.follow(news.events, now: now, &io)

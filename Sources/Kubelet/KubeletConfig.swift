@@ -60,16 +60,16 @@ public struct KubeletConfig: Sendable {
       default: eventBurst = number
       }
     case "node-status-update-frequency":
-      guard let span = GoDuration.parse(value), span > .zero else { return false }
+      guard let span: Span = try? Span(input: value), span > .zero else { return false }
       nodeStatusUpdateFrequency = span
     case "node-status-report-frequency":
-      guard let span = GoDuration.parse(value), span > .zero else { return false }
+      guard let span: Span = try? Span(input: value), span > .zero else { return false }
       nodeStatusReportFrequency = span
     case "node-lease-duration-seconds":
       guard let number = Int32(value), number > 0 else { return false }
       nodeLeaseDurationSeconds = number
     case "max-container-restart-period":
-      guard let span = GoDuration.parse(value), span >= .seconds(1) else { return false }
+      guard let span: Span = try? Span(input: value), span >= .seconds(1) else { return false }
       maxContainerRestartPeriod = span
     default: return false
     }
@@ -121,37 +121,5 @@ enum GoDuration {
     var digits = String(value % unit + unit).dropFirst()
     while digits.last == "0" { digits.removeLast() }
     return String(value / unit) + (digits.isEmpty ? "" : "." + digits)
-  }
-
-  /// Whole numbers with `ms`, `s`, `m`, `h`, one after another: `1m30s`.
-  static func parse(_ text: String) -> Span? {
-    var total = Span.zero
-    var digits = ""
-    var unit = ""
-    var isAny = false
-    func close(_ total: inout Span) -> Bool {
-      guard let number = Int(digits), number < 1_000_000,
-        let size = [
-          "ms": Span.milliseconds(1), "s": .seconds(1), "m": .minutes(1), "h": .hours(1),
-        ][
-          unit]
-      else { return false }
-      total = total + size * number
-      return true
-    }
-    for character in text {
-      if character.isNumber {
-        if !unit.isEmpty {
-          guard close(&total) else { return nil }
-          digits = ""
-          unit = ""
-        }
-        digits.append(character)
-      } else {
-        unit.append(character)
-      }
-      isAny = true
-    }
-    return isAny && close(&total) ? total : nil
   }
 }

@@ -105,6 +105,5 @@ import Testing
     #expect(GoDuration.text(.milliseconds(1234)) == "1.234s")
     #expect(GoDuration.text(.milliseconds(850)) == "850ms")
     #expect(GoDuration.text(.seconds(200)) == "3m20s")
-    #expect(GoDuration.parse("1m30s") == .seconds(90))
   }
 }

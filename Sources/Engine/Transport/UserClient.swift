@@ -15,9 +15,7 @@ package struct UserClient: Sendable {
     package let subject: ObjectReference?
   }
   private var answers = LookupTable<RequestID, APIResponse>()
-  private var watches = LookupTable<RequestID, WatchNews>()
-  /// More news than these, which nobody has taken, are of no use to anybody: the person has gone.
-  static let mostNews = 10_000
+  private var watches = LookupTable<RequestID, WatchEvents>()
   /// From here on a request is slow: the API server logs the steps of those (`LogIfLong`).
   static let slow = Span.milliseconds(500)
 
@@ -25,7 +23,7 @@ package struct UserClient: Sendable {
     let id = nextID
     nextID += 1
     if request.verb == .watch {
-      watches[id] = WatchNews()
+      watches[id] = WatchEvents()
       return id
     }
     open[id] = Asked(
@@ -89,18 +87,14 @@ package struct UserClient: Sendable {
   }
 
   private mutating func end(_ id: RequestID, _ status: APIStatus?) {
-    watches.modify(id) { news in
-      guard !news.isOver else { return }
-      news.isOver = true
-      news.status = status
-    }
+    watches.modify(id) { $0.end(status) }
   }
 
   /// What a watch brought since the last time; nil where there is none of that number, or its end
   /// was told.
-  mutating func takeNews(_ id: RequestID) -> WatchNews? {
+  mutating func takeNews(_ id: RequestID) -> WatchEvents? {
     guard let news = watches[id] else { return nil }
-    if news.isOver { watches.removeValue(forKey: id) } else { watches[id] = WatchNews() }
+    if news.isOver { watches.removeValue(forKey: id) } else { watches[id] = WatchEvents() }
     return news
   }
 
@@ -109,23 +103,7 @@ package struct UserClient: Sendable {
   func hasAnswer(_ id: RequestID) -> Bool { answers.contains(id) }
 }
 
-/// What a person's watch brought.
-public struct WatchNews: Sendable {
-  public private(set) var events: [WatchEvent] = []
-  /// The watch has ended.
-  public fileprivate(set) var isOver = false
-  /// Why it ended, or was refused; nil where its server ended it as they do after a while.
-  public fileprivate(set) var status: APIStatus?
-
-  fileprivate mutating func add(_ more: [WatchEvent]) {
-    guard !isOver, events.count + more.count <= UserClient.mostNews else {
-      events = []
-      isOver = true
-      return
-    }
-    events += more
-  }
-}
+public typealias WatchNews = WatchEvents
 
 extension Span {
   /// In seconds to the millisecond: `3.214s`.

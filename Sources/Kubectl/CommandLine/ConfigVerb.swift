@@ -1,5 +1,4 @@
 import Basics
-import Engine
 import KubeAPI
 import Manifests
 
@@ -116,7 +115,8 @@ struct ConfigVerb: KubectlVerb {
             (
               "cluster",
               object(
-                ("certificate-authority-data", omitted), ("server", .string(World.apiServerURL)))
+                ("certificate-authority-data", omitted),
+                ("server", .string(ControlPlaneEndpoint.url)))
             ), ("name", .string(KubectlContext.cluster)))
         ])
       ),

@@ -1,5 +1,4 @@
 import Basics
-import Engine
 
 /// The values that flags can have: pflag reads each as it comes, in the words of Go's libraries.
 extension KubectlFlags {

@@ -1,5 +1,4 @@
 import Basics
-import Engine
 import KubeAPI
 
 /// kubectl's flags and words, taken apart.

@@ -1,5 +1,4 @@
 import Basics
-import Engine
 import KubeAPI
 
 /// `kubectl cluster-info`, `api-resources`, `api-versions` and `top`: what is known of the cluster
@@ -56,7 +55,7 @@ struct DiscoveryVerb: KubectlVerb {
     if case .status(let status) = response, status.isTransport { return io.fail(status) }
     switch topic {
     case .clusterInfo:
-      io.print("Kubernetes control plane is running at \(World.apiServerURL)")
+      io.print("Kubernetes control plane is running at \(ControlPlaneEndpoint.url)")
       io.print(
         "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.")
     case .resources: printResources(&io)

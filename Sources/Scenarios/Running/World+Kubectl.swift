@@ -1,3 +1,4 @@
+import Kubectl
 import Basics
 import Engine
 import KubeAPI

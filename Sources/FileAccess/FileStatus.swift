@@ -1,0 +1,38 @@
+import Foundation
+
+/// What a path or descriptor refers to, after following symbolic links.
+public struct FileStatus {
+  private var info: stat = stat()
+
+  /// Nil if nothing is there; `errno` then says why.
+  public init?(_ path: String) {
+    // The C library would silently use the part before a NUL.
+    errno = EINVAL
+    guard !path.utf8.contains(0), stat(path, &info) == 0 else { return nil }
+  }
+
+  init?(descriptor: Int32) {
+    guard fstat(descriptor, &info) == 0 else { return nil }
+  }
+
+  public var isFolder: Bool { format == S_IFDIR }
+  public var isRegular: Bool { format == S_IFREG }
+  public var size: Int { Int(info.st_size) }
+  public var mode: mode_t { info.st_mode & 0o777 }
+
+  /// A pipe, a terminal or a device such as `/dev/null`.
+  var isStream: Bool { format == S_IFIFO || format == S_IFCHR }
+  var owner: uid_t { info.st_uid }
+  var group: gid_t { info.st_gid }
+  private var format: mode_t { info.st_mode & S_IFMT }
+
+  func isSameFile(as other: FileStatus?) -> Bool {
+    info.st_dev == other?.info.st_dev && info.st_ino == other?.info.st_ino
+  }
+
+  /// The owner of the symbolic link at `path`; nil if it is not a link.
+  public static func linkOwner(_ path: String) -> uid_t? {
+    var info: stat = stat()
+    return lstat(path, &info) == 0 && info.st_mode & S_IFMT == S_IFLNK ? info.st_uid : nil
+  }
+}

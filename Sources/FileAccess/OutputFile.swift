@@ -1,0 +1,117 @@
+import Foundation
+
+/// A path that is safe to write.
+///
+/// An output may replace an empty file or an earlier output of its own type. Anything else needs
+/// `force`. Create the value before the work starts, so that a bad path costs the user nothing.
+public struct OutputFile: Sendable {
+  public let path: String
+  private let type: OutputType
+  private let force: Bool
+
+  /// Checks the path without changing it.
+  ///
+  /// - Parameter inputs: files that this run reads, which only `force` replaces.
+  public init(
+    _ path: String, as type: OutputType, force: Bool = false, inputs: [String] = []
+  ) throws(FileProblem) {
+    self.path = path
+    self.type = type
+    self.force = force
+    if !force, let status: FileStatus = FileStatus(path), status.isRegular,
+      inputs.contains(where: {
+        status.isSameFile(as: $0 == "-" ? FileStatus(descriptor: STDIN_FILENO) : FileStatus($0))
+      })
+    {
+      throw FileProblem(path, "the file is an input of this run", kind: .occupied)
+    }
+    if case .new = try destination() { _ = try stage(beside: path) }
+  }
+
+  public func write(_ text: String) throws(FileProblem) { try write(Array(text.utf8)) }
+
+  /// Writes the whole file, or leaves the old one untouched. A replaced file keeps its mode.
+  public func write(_ bytes: [UInt8]) throws(FileProblem) {
+    let target: String = Paths.canonical(path)
+    switch try destination() {
+    case .new: try stage(beside: target).commit(bytes, to: target, shown: path)
+    case .file(let old) where access(Paths.folder(of: target), W_OK) == 0:
+      let staged: TemporaryFile = try stage(beside: target)
+      // Only root may give a file away, so this is allowed to fail.
+      _ = fchown(staged.descriptor.number, old.owner, old.group)
+      _ = fchmod(staged.descriptor.number, old.mode)
+      try staged.commit(bytes, to: target, shown: path)
+    // A stream, or a writable file in a read-only folder, cannot be staged.
+    case let other: try descriptor(for: other).write(bytes)
+    }
+  }
+
+  /// Empties the file and keeps it open for appending.
+  public func open() throws(FileProblem) -> AppendingFile {
+    AppendingFile(path: path, try descriptor(for: destination()))
+  }
+
+  private enum Destination {
+    case new
+    case file(FileStatus)
+    case stream
+    /// Standard output or error, which may be redirected to a file.
+    case inherited(Int32)
+  }
+
+  private var mode: mode_t { type.isPrivate ? 0o600 : 0o644 }
+
+  /// Runs again before each write, because the file may have changed since the start.
+  private func destination() throws(FileProblem) -> Destination {
+    if !type.isPrivate, let number: Int32 = ["/dev/stdout": 1, "/dev/stderr": 2][path] {
+      return .inherited(number)
+    }
+    let linkOwner: uid_t? = FileStatus.linkOwner(path)
+    if let linkOwner, linkOwner != geteuid(), linkOwner != 0 {
+      throw FileProblem(path, "the path is another user's symbolic link")
+    }
+    guard let status: FileStatus = FileStatus(path) else {
+      guard errno == ENOENT, !path.isEmpty else { throw FileProblem(path) }
+      guard linkOwner == nil else { throw FileProblem(path, "the path is a broken symbolic link") }
+      return .new
+    }
+    guard !status.isFolder else { throw FileProblem(path, code: EISDIR) }
+    guard access(path, W_OK) == 0 else { throw FileProblem(path) }
+    if status.isStream, !type.isPrivate { return .stream }
+    guard status.isRegular else { throw FileProblem(path, "the path is not a regular file") }
+    if force { return .file(status) }
+    let head: [UInt8] = try Descriptor(Foundation.open(path, O_RDONLY | O_CLOEXEC), path: path)
+      .read(upTo: OutputType.headLength)
+    guard head.isEmpty || type.matches(head, status.size) else {
+      throw FileProblem(path, "the file exists and is not \(type.name)", kind: .occupied)
+    }
+    return .file(status)
+  }
+
+  private func descriptor(for destination: Destination) throws(FileProblem) -> Descriptor {
+    let flags: Int32
+    switch destination {
+    case .inherited(let number): return try Descriptor(dup(number), path: path)
+    case .new: flags = O_CREAT | O_EXCL
+    case .file: flags = O_TRUNC
+    case .stream: flags = 0
+    }
+    return try Descriptor(Foundation.open(path, O_WRONLY | O_CLOEXEC | flags, mode), path: path)
+  }
+
+  private func stage(beside target: String) throws(FileProblem) -> TemporaryFile {
+    try TemporaryFile(in: Paths.folder(of: target), mode: mode, for: path)
+  }
+}
+
+extension TemporaryFile {
+  /// A hidden file in which the new contents of `shown` are prepared.
+  convenience init(in folder: String, mode: mode_t, for shown: String) throws(FileProblem) {
+    try self.init(prefix: Paths.join(folder, ".orrery-"), suffix: ".part", mode: mode, for: shown)
+  }
+
+  func commit(_ bytes: [UInt8], to target: String, shown: String) throws(FileProblem) {
+    try descriptor.write(bytes)
+    guard fsync(descriptor.number) == 0, rename(path, target) == 0 else { throw FileProblem(shown) }
+  }
+}

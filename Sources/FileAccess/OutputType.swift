@@ -1,0 +1,61 @@
+import Foundation
+
+/// A type of file that Orrery writes, and how to recognise an earlier one.
+public struct OutputType: Sendable {
+  /// With its article: `a recording`.
+  let name: String
+  /// A private file is created with mode 0600, and is never written to a pipe or device.
+  let isPrivate: Bool
+  /// Takes the first `headLength` bytes of a file, and its size.
+  let matches: @Sendable ([UInt8], Int) -> Bool
+
+  static let headLength: Int = 1 << 20
+}
+
+extension OutputType {
+  /// A text format, recognised by the start of the file.
+  public init(_ name: String, matches: @escaping @Sendable (String) -> Bool) {
+    self.init(name: name, isPrivate: false) { head, _ in
+      matches(String(decoding: head, as: UTF8.self))
+    }
+  }
+
+  /// Text that has no signature, so it replaces only an empty file.
+  public static let text: OutputType = OutputType("empty") { _ in false }
+
+  /// A recording is also a scenario. One with expectations or waits added is the user's own work.
+  public static let recording: OutputType = OutputType("a recording") { head in
+    ["apiVersion: orrery/v1\n", "\ncluster: {\"", "\nstart: power-on\n"]
+      .allSatisfy { head.contains($0) }
+      && !["expect", "until", "wait"].contains { head.contains("\n  - \($0):") }
+  }
+
+  public static let cast: OutputType = OutputType("an Orrery asciicast") {
+    firstLine(of: $0, begins: "{\"version\": 2,", has: "\"title\": \"orrery\"")
+  }
+
+  public static let trace: OutputType = OutputType("a trace") {
+    firstLine(of: $0, begins: "{\"cause\":", has: "\"who\":")
+  }
+
+  /// The operations that `orrery fuzz --history` writes.
+  public static let history: OutputType = OutputType("an operation history") {
+    firstLine(of: $0, begins: "{\"client\":", has: "\"seed\":")
+  }
+
+  public static let svg: OutputType = OutputType("an Orrery screenshot") {
+    firstLine(
+      of: $0, begins: "<svg ",
+      has: "font-family=\"monospace\" font-size=\"15\" xml:space=\"preserve\">")
+  }
+
+  /// A bbolt database followed by its SHA-256. A live database has no checksum, and does not match.
+  public static let snapshot: OutputType = OutputType(name: "an etcd snapshot", isPrivate: true) {
+    head, size in
+    head.dropFirst(16).starts(with: [0xED, 0xDA, 0x0C, 0xED]) && size % 512 == 32
+  }
+
+  private static func firstLine(of head: String, begins start: String, has part: String) -> Bool {
+    head.hasPrefix(start) && head.prefix { $0 != "\n" }.contains(part)
+  }
+}

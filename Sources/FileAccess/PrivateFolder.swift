@@ -1,0 +1,35 @@
+import Foundation
+
+/// A folder of Orrery's own that only this user can read: mode 0700, with files of mode 0600.
+public struct PrivateFolder: Sendable {
+  public let path: String
+
+  public init(_ path: String) { self.path = path }
+
+  /// `$XDG_STATE_HOME/orrery`, which holds the command history.
+  public static var state: PrivateFolder {
+    PrivateFolder(Paths.userFolder("XDG_STATE_HOME", fallback: ".local/state"))
+  }
+
+  /// The text of a file; nil if it is missing or unreadable.
+  public func read(_ name: String) -> String? { try? InputFile.text(Paths.join(path, name)) }
+
+  /// Replaces a file as a whole. A symbolic link in its place is replaced, not followed.
+  public func write(_ text: String, as name: String) throws(FileProblem) {
+    try? FileManager.default.createDirectory(
+      atPath: path, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+    // The folder may already exist with a wider mode.
+    guard chmod(path, 0o700) == 0 else { throw FileProblem(path) }
+    let target: String = Paths.join(path, name)
+    try TemporaryFile(in: path, mode: 0o600, for: target)
+      .commit(Array(text.utf8), to: target, shown: target)
+  }
+}
+
+extension Paths {
+  /// Orrery's folder in an XDG base directory; `fallback` is relative to the home directory.
+  public static func userFolder(_ variable: String, fallback: String) -> String {
+    let base: String = ProcessInfo.processInfo.environment[variable] ?? ""
+    return join(base.hasPrefix("/") ? base : expanded("~/" + fallback), "orrery")
+  }
+}
