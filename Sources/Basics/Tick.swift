@@ -42,8 +42,10 @@ public struct Span: Hashable, Comparable, Sendable {
   @inlinable public static func milliseconds(_ n: Int) -> Span {
     Span(microseconds: Int64(n) * 1_000)
   }
+  /// Saturates at Go's longest duration, 292 years: API fields hold any 64-bit count of seconds.
   @inlinable public static func seconds(_ n: Int) -> Span {
-    Span(microseconds: Int64(n) * 1_000_000)
+    let limit: Int = 9_223_372_036
+    return Span(microseconds: Int64(n > limit ? limit : n < -limit ? -limit : n) * 1_000_000)
   }
   @inlinable public static func minutes(_ n: Int) -> Span { .seconds(n * 60) }
   @inlinable public static func hours(_ n: Int) -> Span { .seconds(n * 3_600) }
