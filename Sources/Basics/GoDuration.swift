@@ -2,6 +2,9 @@
 public struct DurationProblem: Error, Sendable, Equatable {
   /// Says what was expected, and names the limit if that is the cause.
   public let message: String
+
+  public static let tooLong: DurationProblem = DurationProblem(
+    message: "expected a duration of at most 8760h (the limit is one year)")
 }
 
 extension Span {
@@ -25,7 +28,7 @@ extension Span {
     guard let span: Span = Span(goDuration: text),
       abs(span.microseconds) <= Self.longestInput.microseconds
     else {
-      throw DurationProblem(message: "expected a duration of at most 8760h (the limit is one year)")
+      throw .tooLong
     }
     self = span
   }

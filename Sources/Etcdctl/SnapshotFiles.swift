@@ -1,85 +1,50 @@
-import Basics
-import Foundation
+import FileAccess
 
-/// Why a file could not be read or written, as etcd's tools say it.
+/// Why a snapshot could not be saved.
 struct SnapshotFileProblem: Error {
   let message: String
 }
 
-/// Snapshots on the user's own disk: the one place where a world touches it.
-enum SnapshotFiles {
-  /// Files larger than this are refused unread.
-  static let limit = 2 << 30
+/// Snapshots on the user's disk.
+public enum SnapshotFiles {
+  static let limit: Int = 2 << 30
 
-  /// Writes a file whole or not at all: beside it first, synced, and then renamed. A disk that is
-  /// full leaves nothing behind.
+  /// Writes the whole snapshot or nothing. It replaces only an empty file or another snapshot.
   static func save(_ bytes: [UInt8], to name: String) throws(SnapshotFileProblem) {
-    let path = expanded(name)
-    let part = path + ".part"
-    let file = open(part, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
-    guard file >= 0 else {
-      throw SnapshotFileProblem(message: "could not open \(part) (open \(part): \(reason()))")
+    let path: String = Paths.expanded(name)
+    do throws(FileProblem) { try OutputFile(path, as: .snapshot).write(bytes) } catch {
+      let part: String = path + ".part"
+      throw SnapshotFileProblem(
+        message: error.kind == .missing
+          ? "could not open \(part) (open \(part): \(error.goReason))"
+          : "could not write \(path) (\(error.goReason))")
     }
-    var problem = put(bytes, into: file, part)
-    if problem == nil, fsync(file) != 0 { problem = "fsync \(part): \(reason())" }
-    if close(file) != 0, problem == nil { problem = "close \(part): \(reason())" }
-    if problem == nil, rename(part, path) != 0 {
-      problem = "could not rename \(part) to \(path) (\(reason()))"
-    }
-    guard let problem else { return }
-    unlink(part)
-    throw SnapshotFileProblem(message: problem)
   }
 
-  private static func put(_ bytes: [UInt8], into file: Int32, _ path: String) -> String? {
-    bytes.withUnsafeBytes { buffer in
-      var offset = 0
-      while offset < buffer.count {
-        let count = write(
-          file, buffer.baseAddress?.advanced(by: offset), buffer.count - offset)
-        if count < 0 {
-          if errno == EINTR { continue }
-          return "write \(path): \(reason())"
-        }
-        offset += count
-      }
+  static func bytes(of name: String) throws(EtcdctlProblem) -> [UInt8] {
+    let path: String = name == "-" ? "./-" : Paths.expanded(name)
+    guard FileStatus(path)?.isRegular ?? true else {
+      throw EtcdctlProblem("\(path) is not a regular file", code: 1)
+    }
+    do throws(FileProblem) { return try InputFile.read(path, limit: limit) } catch {
+      let call: String = error.kind == .missing ? "stat" : "open"
+      throw EtcdctlProblem("\(call) \(path): \(error.goReason)", code: 1)
+    }
+  }
+
+  /// The file that a command reads or writes; `command` begins with the program's name.
+  public static func file(of command: [String]) -> (name: String, isWritten: Bool)? {
+    guard let words: [String] = try? EtcdctlArguments(Array(command.dropFirst())).words else {
       return nil
     }
+    if words.count > 1, words[0] == "hashkv" { return (words[1], false) }
+    return words.count > 2 && words[0] == "snapshot" ? (words[2], words[1] == "save") : nil
   }
 
-  /// The bytes of a file.
-  static func bytes(of name: String) throws(EtcdctlProblem) -> [UInt8] {
-    let path = expanded(name)
-    var info = stat()
-    guard stat(path, &info) == 0 else {
-      throw EtcdctlProblem("stat \(path): \(reason())", code: 1)
-    }
-    guard info.st_mode & S_IFMT == S_IFREG else {
-      throw EtcdctlProblem("\(path) is no file", code: 1)
-    }
-    guard info.st_size <= limit else {
-      throw EtcdctlProblem("\(path) is larger than \(limit) bytes", code: 1)
-    }
-    guard let data = FileManager.default.contents(atPath: path) else {
-      throw EtcdctlProblem("open \(path): permission denied", code: 1)
-    }
-    return Array(data)
-  }
-
-  /// A name as a shell would hand it on: `~/` and `$TMPDIR/` at its beginning mean folders.
-  private static func expanded(_ name: String) -> String {
-    if name.hasPrefix("~/") {
-      return FileManager.default.homeDirectoryForCurrentUser.path + name.dropFirst()
-    }
-    if name.hasPrefix("$TMPDIR/") {
-      return FileManager.default.temporaryDirectory.path + name.dropFirst("$TMPDIR".count)
-    }
-    return name
-  }
-
-  /// What the last call failed for, as Go says it: the C library's text in small letters.
-  private static func reason() -> String {
-    let text = String(cString: strerror(errno))
-    return text.prefix(1).lowercased() + text.dropFirst()
+  /// The command, with a file that only `scope`'s folder has replaced by its path.
+  public static func resolve(_ command: [String], in scope: FileScope) -> [String] {
+    guard case (let name, false)? = file(of: command), scope.resolve(name) != Paths.expanded(name)
+    else { return command }
+    return command.map { $0 == name ? scope.resolve(name) : $0 }
   }
 }

@@ -151,7 +151,7 @@ public struct KubectlInvocation: Sendable {
       for warning in warnings { take(Piece(text: "Warning: \(warning)\n", isError: true)) }
       response = answer
     }
-    advance(.answer(request, response, now))
+    advance(.answer(request, response.asClientReports(request.request), now))
   }
 
   /// What the person's editor made of the draft, and the file that it is in.
@@ -200,6 +200,8 @@ public struct KubectlInvocation: Sendable {
   }
 
   private mutating func take(_ piece: Piece) {
+    var piece: Piece = piece
+    if piece.isError { piece.text = piece.text.escapingControls }
     pieces.append(piece)
     if piece.isError { errorOutput += piece.text } else { output += piece.text }
   }
@@ -207,7 +209,9 @@ public struct KubectlInvocation: Sendable {
   private mutating func emit(_ request: KubectlRequest) {
     open[nextToken] = request
     if request.request.verb == .watch { watch = nextToken }
-    outgoing.append(Outgoing(token: nextToken, request: request.request, delay: request.delay))
+    outgoing.append(
+      Outgoing(
+        token: nextToken, request: request.request.clearingVersionOnCreate, delay: request.delay))
     nextToken += 1
   }
 

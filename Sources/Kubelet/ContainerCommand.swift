@@ -27,6 +27,8 @@ public struct ContainerCommand: Sendable, Equatable {
     public var after: Span
   }
 
+  /// A process that sleeps this long is treated as one that never exits.
+  private static let forever: Span = .longestInput * 100
   private static let shells = ["sh", "bash", "ash", "dash"]
   private static let instant = [
     "echo", "printf", "touch", "rm", "cat", "date", "mkdir", "cp", "mv", "ls", "chmod", "chown",
@@ -119,8 +121,8 @@ public struct ContainerCommand: Sendable, Equatable {
     switch program {
     case "sleep":
       guard words.count > 1, let span = Self.duration(words[1]) else { return isHook ? 0 : nil }
-      elapsed = elapsed + span
-      return 0
+      elapsed = min(elapsed + span, Self.forever)
+      return elapsed < Self.forever || isHook ? 0 : nil
     case "false":
       elapsed = elapsed + .milliseconds(5)
       return 1
@@ -152,7 +154,7 @@ public struct ContainerCommand: Sendable, Equatable {
     guard let first = parts.first, let whole = Int64(first.isEmpty ? "0" : first),
       whole >= 0, whole < 1_000_000_000, parts.count <= 2
     else { return nil }
-    var micros = whole * unit
+    var micros: Int64 = min(whole, forever.microseconds / unit) * unit
     if parts.count == 2, let fraction = Int64(parts[1]), parts[1].count <= 6, fraction >= 0 {
       var scale: Int64 = 1
       for _ in parts[1] { scale *= 10 }

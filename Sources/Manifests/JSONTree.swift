@@ -13,16 +13,26 @@ struct JSONTree {
   private var offset = 0
   private var place = (line: 1, column: 1)
 
-  /// The tree of `text`; nil where that is no JSON object, as YAML in braces is not.
+  /// One tree for each JSON object in the text; nil if it is not JSON, as YAML in braces is not.
   static func read(
-    _ text: String, file: String, _ repeated: YAMLTree.RepeatedKeys
-  ) throws(ManifestProblem) -> YAMLTree? {
-    let isSpace = { (byte: UInt8) in " \t\r\n".utf8.contains(byte) }
-    guard text.utf8.first(where: { !isSpace($0) }) == UInt8(ascii: "{") else { return nil }
-    let bytes = Array(text.utf8)
-    guard let (value, starts) = try? JSONParser.parseWithStarts(bytes) else { return nil }
-    var reader = JSONTree(bytes, file, repeated, starts)
-    return try reader.tree(value)
+    _ bytes: [UInt8], file: String, _ repeated: YAMLTree.RepeatedKeys
+  ) throws(ManifestProblem) -> [YAMLTree]? {
+    guard bytes.first(where: { !" \t\n".utf8.contains($0) }) == UInt8(ascii: "{") else {
+      return nil
+    }
+    var values: [JSONValue] = []
+    var starts: [Int] = []
+    for part in JSONStream.parts(of: bytes) {
+      guard
+        let parsed: (value: JSONValue, starts: [Int]) = try? JSONParser.parseWithStarts(Array(part))
+      else { return nil }
+      values.append(parsed.value)
+      starts += parsed.starts.map { $0 + part.startIndex }
+    }
+    var reader: JSONTree = JSONTree(bytes, file, repeated, starts)
+    var trees: [YAMLTree] = []
+    for value in values { trees.append(try reader.tree(value)) }
+    return trees
   }
 
   private init(

@@ -1,4 +1,3 @@
-import Foundation
 import KubeAPI
 
 /// One object of a manifest file.
@@ -32,11 +31,6 @@ public struct WrittenObject: Sendable {
 
 /// Reads manifests: YAML or JSON, one or more documents, `kind: List` taken apart.
 public enum ManifestReader {
-  /// The objects of the file at `path`; `-` is standard input.
-  public static func read(path: String) throws(ManifestProblem) -> [ManifestDocument] {
-    try read(bytes: try bytes(path: path), file: path)
-  }
-
   public static func read(text: String, file: String) throws(ManifestProblem) -> [ManifestDocument]
   {
     try read(bytes: Array(text.utf8), file: file)
@@ -46,13 +40,6 @@ public enum ManifestReader {
   public static func read(
     bytes: [UInt8], file: String
   ) throws(ManifestProblem) -> [ManifestDocument] {
-    if file.hasSuffix(".json") {
-      // Of a file that says it is JSON the errors of a JSON parser are the better ones.
-      do { _ = try JSONParser.parse(bytes) } catch {
-        throw ManifestProblem(
-          SourceLocation(file: file, line: error.line, column: error.column), error.message)
-      }
-    }
     var documents: [ManifestDocument] = []
     try read(bytes, file) { (tree) throws(ManifestProblem) in
       documents.append(try document(tree, file))
@@ -87,7 +74,7 @@ public enum ManifestReader {
     _ bytes: [UInt8], _ file: String, take: (YAMLTree) throws(ManifestProblem) -> Void
   ) throws(ManifestProblem) {
     var isEmpty = true
-    for tree in try YAMLTree.documents(bytes, file: file, repeatedKeys: .lastWins) {
+    for tree in try trees(bytes, file: file) {
       try objects(tree, file) { (tree) throws(ManifestProblem) in
         isEmpty = false
         try take(tree)
@@ -99,76 +86,18 @@ public enum ManifestReader {
     }
   }
 
-  /// The bytes of a file, refused before they are read where they are too many.
-  public static func bytes(path: String) throws(ManifestProblem) -> [UInt8] {
-    let location = SourceLocation(file: path)
-    if path == "-" { return try bytes(FileHandle.standardInput, location) }
-    guard FileManager.default.fileExists(atPath: path) else {
-      throw ManifestProblem(
-        location, "the path \"\(path)\" does not exist", kind: .missingFile)
-    }
-    if isFolder(path) {
-      throw ManifestProblem(location, "is a directory; expected a manifest file")
-    }
-    let attributes = try? FileManager.default.attributesOfItem(atPath: path)
-    let size = (attributes?[.size] as? NSNumber)?.intValue ?? 0
-    guard size <= YAMLTree.maximumBytes else { throw tooLarge(location, "\(size)") }
-    guard let handle = FileHandle(forReadingAtPath: path) else {
-      throw ManifestProblem(location, "cannot be read; check its permissions")
-    }
-    defer { try? handle.close() }
-    return try bytes(handle, location)
-  }
-
-  /// The regular files of a folder, in the order of their names; nil where `path` is no folder.
-  public static func files(inFolder path: String) -> [String]? {
-    guard isFolder(path) else { return nil }
-    let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-    return names.sorted().filter { name in
-      let found = try? FileManager.default.attributesOfItem(atPath: path + "/" + name)
-      return found?[.type] as? FileAttributeType == .typeRegular
-    }
-  }
-
-  /// The files that `-f path` means: that one, or of a folder those that are named as manifests are,
-  /// and where `isRecursive` those of the folders in it.
-  public static func paths(_ path: String, isRecursive: Bool) -> [String] {
-    guard isFolder(path) else { return [path] }
-    let folder = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
-    let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
-    return names.sorted().flatMap { name -> [String] in
-      let inner = folder + "/" + name
-      if isFolder(inner) { return isRecursive ? paths(inner, isRecursive: true) : [] }
-      return [".json", ".yaml", ".yml"].contains(where: name.hasSuffix) ? [inner] : []
-    }
-  }
-
-  private static func isFolder(_ path: String) -> Bool {
-    var isDirectory: ObjCBool = false
-    return FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory)
-      && isDirectory.boolValue
-  }
-
-  /// A pipe or device tells no size: read up to the limit.
-  private static func bytes(
-    _ handle: FileHandle, _ location: SourceLocation
-  ) throws(ManifestProblem) -> [UInt8] {
-    var bytes: [UInt8] = []
-    while bytes.count <= YAMLTree.maximumBytes {
-      let chunk: Data?
-      do { chunk = try handle.read(upToCount: 1 << 20) } catch {
-        throw ManifestProblem(location, "cannot be read: \(error.localizedDescription)")
+  /// The documents of a manifest file.
+  static func trees(_ bytes: [UInt8], file: String) throws(ManifestProblem) -> [YAMLTree] {
+    // A JSON parser gives the better errors for a file that claims to be JSON.
+    if file.hasSuffix(".json") {
+      let text: [UInt8] = Array(try TextDecoding.text(bytes, file: file).utf8)
+      try YAMLScreen.check(text, file: file)
+      if !text.isEmpty, let error: JSONSyntaxError = JSONStream.error(in: text) {
+        throw ManifestProblem(
+          SourceLocation(file: file, line: error.line, column: error.column), error.message)
       }
-      guard let chunk, !chunk.isEmpty else { return bytes }
-      bytes += chunk
     }
-    throw tooLarge(location, "more than \(YAMLTree.maximumBytes)")
-  }
-
-  static func tooLarge(_ location: SourceLocation, _ size: String) -> ManifestProblem {
-    ManifestProblem(
-      location,
-      "the file has \(size) bytes; expected at most \(YAMLTree.maximumBytes) (16 MiB)")
+    return try YAMLTree.documents(bytes, file: file, repeatedKeys: .lastWins)
   }
 
   // MARK: Objects
@@ -193,10 +122,24 @@ public enum ManifestReader {
         "expected a Kubernetes object, a mapping with apiVersion and kind, found "
           + kindName(tree.json))
     }
+    try Kustomization.check(tree, file: file)
+    guard tree.json["apiVersion"] != .string("orrery/v1") else {
+      throw ManifestProblem(
+        SourceLocation(file: file, tree.place),
+        "expected a manifest; a scenario must be the only file given")
+    }
     if let kind = tree.json["kind"]?.stringValue, kind.hasSuffix("List"),
       let items = tree["items"], case .array = items.json
     {
-      for item in items.items { try objects(item, file, take: take) }
+      for var item in items.items {
+        // The items of a typed list, such as a PodList, do not repeat their kind.
+        if kind != "List", case .object(var fields) = item.json, fields["kind"] == nil {
+          fields["kind"] = .string(String(kind.dropLast("List".count)))
+          fields["apiVersion"] = tree.json["apiVersion"]
+          item.json = .object(fields)
+        }
+        try objects(item, file, take: take)
+      }
     } else {
       try take(tree)
     }

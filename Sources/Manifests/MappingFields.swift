@@ -1,26 +1,36 @@
 /// The fields of one mapping while it is read, each key once.
 struct MappingFields {
-  private(set) var all: [YAMLTree.Field] = []
+  private var entries: [(field: YAMLTree.Field, isMerged: Bool)] = []
   private var places: [String: Int] = [:]
 
-  /// Takes a field that the mapping itself has; false where there is one of that key that stays.
+  /// The mapping's own fields, then those that only a merge key supplied.
+  var all: [YAMLTree.Field] {
+    let own: [YAMLTree.Field] = entries.compactMap { $0.isMerged ? nil : $0.field }
+    guard own.count < entries.count else { return own }
+    return own
+      + entries.indices.filter { entries[$0].isMerged && places[entries[$0].field.key] == $0 }
+      .map { entries[$0].field }
+  }
+
+  /// Takes one of the mapping's own fields; false if it repeats a key and that is refused.
   mutating func take(_ field: YAMLTree.Field, _ repeated: YAMLTree.RepeatedKeys) -> Bool {
-    guard let place = places[field.key] else {
-      add(field)
+    guard let place: Int = places[field.key], !entries[place].isMerged else {
+      add(field, isMerged: false)
       return true
     }
     guard repeated == .lastWins else { return false }
-    all[place] = field
+    entries[place] = (field, false)
     return true
   }
 
-  /// Takes a field that is merged in: what is there already wins over it.
-  mutating func merge(_ field: YAMLTree.Field) {
-    if places[field.key] == nil { add(field) }
+  /// Takes a merged field. It replaces an earlier merged one, and an own one if `overrides`.
+  mutating func merge(_ field: YAMLTree.Field, overrides: Bool) {
+    guard let place: Int = places[field.key] else { return add(field, isMerged: true) }
+    if overrides || entries[place].isMerged { entries[place].field = field }
   }
 
-  private mutating func add(_ field: YAMLTree.Field) {
-    places[field.key] = all.count
-    all.append(field)
+  private mutating func add(_ field: YAMLTree.Field, isMerged: Bool) {
+    places[field.key] = entries.count
+    entries.append((field, isMerged))
   }
 }

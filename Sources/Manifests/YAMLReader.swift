@@ -6,12 +6,18 @@ struct YAMLReader {
   let file: String
   let text: String
   private let repeatedKeys: YAMLTree.RepeatedKeys
-  /// Nodes that aliases may still add; the screen has estimated, this counts.
-  private var budget = 0
-  private static let maximumNodes = 500_000
+  private(set) var limits: InputLimits
+  private var depth: Int = 0
+  /// In kubectl, a merge key overrides the keys above it; in YAML's specification it does not.
+  /// Kubernetes objects get kubectl's rule, inside a scenario too.
+  private var isInManifest: Bool
+  /// Yams gives every plain key a tag by its own rules. This one says that it had none.
+  private static let untagged: String = "untagged"
   private var overridden = OverriddenKeys()
 
-  init(file: String, text: String, _ repeatedKeys: YAMLTree.RepeatedKeys) {
+  init(file: String, text: String, _ repeatedKeys: YAMLTree.RepeatedKeys, _ limits: InputLimits) {
+    self.limits = limits
+    isInManifest = repeatedKeys == .lastWins
     self.file = file
     self.text = text
     self.repeatedKeys = repeatedKeys
@@ -19,15 +25,17 @@ struct YAMLReader {
 
   mutating func documents() throws(ManifestProblem) -> [YAMLTree] {
     var source = Self.source(text)
+    let allowance: InputLimits = limits
     while true {
+      limits = allowance
       do {
         return try trees(of: source)
       } catch let problem as ManifestProblem {
         throw problem
       } catch let error as YamlError {
         // Yams takes no key twice: it reads on once the first of them is another.
-        guard repeatedKeys == .lastWins,
-          case .duplicatedKeysInMapping(_, let context) = error,
+        guard case .duplicatedKeysInMapping(let keys, let context) = error,
+          repeatedKeys == .lastWins || keys.first == "<<",
           let rest = overridden.renaming(context.mark, in: source)
         else { throw self.problem(error) }
         source = rest
@@ -45,9 +53,9 @@ struct YAMLReader {
   }
 
   private mutating func trees(of source: String) throws -> [YAMLTree] {
-    budget = Self.maximumNodes
     var trees: [YAMLTree] = []
-    let parser = try Parser(yaml: source, encoding: .utf8)
+    let resolver: Resolver = try Resolver.basic.appending(Tag.Name(rawValue: Self.untagged), "^")
+    let parser: Parser = try Parser(yaml: source, resolver: resolver, encoding: .utf8)
     while let node = try parser.nextRoot() {
       let tree = try self.tree(node)
       if tree.json != .null { trees.append(tree) }
@@ -64,10 +72,10 @@ struct YAMLReader {
   }
 
   private mutating func tree(_ node: Yams.Node) throws(ManifestProblem) -> YAMLTree {
-    budget -= 1
-    guard budget > 0 else {
-      throw problem(place(node), "yaml: document contains excessive aliasing")
-    }
+    try count(node)
+    guard depth <= InputLimits.depth else { throw problem(place(node), InputLimits.tooDeep) }
+    depth += 1
+    defer { depth -= 1 }
     switch node {
     case .scalar(let scalar):
       return YAMLTree(place: place(node), json: try value(scalar, node))
@@ -86,28 +94,45 @@ struct YAMLReader {
     _ mapping: Yams.Node.Mapping, _ node: Yams.Node
   ) throws(ManifestProblem) -> YAMLTree {
     var fields = MappingFields()
-    var merged: [YAMLTree.Field] = []
-    for (key, value) in mapping where !overridden.contains(place(key)) {
-      if case .scalar(let scalar) = key, scalar.style == .plain, scalar.string == "<<" {
-        merged += try merge(value)
+    let wasInManifest: Bool = isInManifest
+    defer { isInManifest = wasInManifest }
+    if !isInManifest, depth > 1 {
+      isInManifest = mapping.contains { $0.key.scalar?.string == "apiVersion" }
+    }
+    for (key, value) in mapping {
+      if isMergeKey(key) {
+        for field in try merge(value) { fields.merge(field, overrides: isInManifest) }
         continue
       }
+      if overridden.contains(place(key)) { continue }
+      try count(key)
       let name = try self.key(key)
       let field = YAMLTree.Field(key: name, place: place(key), tree: try tree(value))
       guard fields.take(field, repeatedKeys) else {
         throw .repeated(name, SourceLocation(file: file, field.place))
       }
     }
-    // What a mapping says itself wins over what it merges in, and the first merged over later.
-    for field in merged { fields.merge(field) }
     return YAMLTree(place: place(node), fields: fields.all)
   }
 
+  private mutating func count(_ node: Yams.Node) throws(ManifestProblem) {
+    if let refusal: String = limits.count(bytes: node.scalar?.string.utf8.count ?? 0) {
+      throw problem(place(node), refusal)
+    }
+  }
+
+  private func isMergeKey(_ node: Yams.Node) -> Bool {
+    guard case .scalar(let scalar) = node else { return false }
+    return scalar.string == "<<" && ["", "!!merge"].contains(tag(of: scalar))
+      || overridden.merges.contains(place(node))
+  }
+
+  /// The fields to merge, weakest first: the first mapping of a sequence wins.
   private mutating func merge(_ node: Yams.Node) throws(ManifestProblem) -> [YAMLTree.Field] {
     let sources: [Yams.Node] =
       if case .sequence(let sequence) = node { Array(sequence) } else { [node] }
     var fields: [YAMLTree.Field] = []
-    for source in sources {
+    for source in sources.reversed() {
       guard case .mapping = source else {
         throw problem(place(node), "map merge requires map or sequence of maps as the value")
       }
@@ -121,6 +146,9 @@ struct YAMLReader {
     guard case .scalar(let scalar) = node else {
       throw problem(place(node), "expected a plain text as the key of a mapping")
     }
+    if tag(of: scalar).isEmpty, YAMLScalar.nonFinite(scalar.string) != nil {
+      return String(scalar.string.lowercased().trimmingPrefix("+"))
+    }
     switch try value(scalar, node) {
     case .string(let text), .number(let text): return text
     case .integer(let number): return String(number)
@@ -130,36 +158,23 @@ struct YAMLReader {
     }
   }
 
+  /// The tag in its short form, such as `!!str`; empty for a plain scalar without one.
+  private func tag(of scalar: Yams.Node.Scalar) -> String {
+    let tag: String = scalar.tag.description
+    if tag.isEmpty || tag == Self.untagged { return scalar.style == .plain ? "" : "!!str" }
+    let standard: String = "tag:yaml.org,2002:"
+    return tag.hasPrefix(standard) ? "!!" + tag.dropFirst(standard.count) : tag
+  }
+
   private func value(_ scalar: Yams.Node.Scalar, _ node: Yams.Node) throws(ManifestProblem)
     -> JSONValue
   {
-    let tag = scalar.tag.description
-    if tag.isEmpty || tag == "!" {
-      return scalar.style == .plain && tag.isEmpty
-        ? YAMLScalar.resolve(scalar.string) : .string(scalar.string)
-    }
-    return try value(scalar.string, tag: tag, node)
-  }
-
-  private func value(
-    _ text: String, tag: String, _ node: Yams.Node
-  ) throws(ManifestProblem) -> JSONValue {
-    let resolved = YAMLScalar.resolve(text)
-    let short = tag.replacing("tag:yaml.org,2002:", with: "!!")
-    switch (short, resolved) {
-    case ("!!str", _), ("!!timestamp", _): return .string(text)
-    case ("!!int", .integer), ("!!float", .integer), ("!!float", .number), ("!!bool", .bool),
-      ("!!null", .null):
-      return resolved
-    case ("!!binary", _):
-      guard let bytes = Base64.decode(text) else {
-        throw problem(place(node), "!!binary value contains invalid base64 data")
-      }
-      return .string(String(decoding: bytes, as: UTF8.self))
-    case ("!!int", _), ("!!float", _), ("!!bool", _), ("!!null", _):
-      throw problem(place(node), "cannot decode `\(text)` as a \(short)")
-    // A tag of somebody's own means nothing to Kubernetes.
-    default: return resolved
+    do throws(YAMLScalar.Problem) {
+      return try YAMLScalar.value(scalar.string, tag: tag(of: scalar))
+    } catch {
+      var found: ManifestProblem = problem(place(node), error.message + error.hint)
+      found.yamlWords = error.message
+      throw found
     }
   }
 
@@ -181,7 +196,11 @@ struct YAMLReader {
     case .duplicatedKeysInMapping(let duplicates, let context):
       let name = duplicates.first ?? ""
       let place = repetition(of: name, after: context.mark)
-      return .repeated(name, SourceLocation(file: file, place))
+      var found: ManifestProblem = .repeated(name, SourceLocation(file: file, place))
+      if overridden.isFull {
+        found.message += "; the limit is \(InputLimits.repeatedKeys) repeated keys"
+      }
+      return found
     default:
       return ManifestProblem(SourceLocation(file: file), "yaml: cannot be read")
     }

@@ -26,7 +26,7 @@ enum YAMLScalar {
   /// Whether a plain `text` would be read as something else than this string.
   static func isAmbiguous(_ text: String) -> Bool {
     if case .string = resolve(text) {
-      return text == "<<" || isTimestamp(text) || isBase60(text) || isNotFinite(text)
+      return text == "<<" || isTimestamp(text) || isBase60(text) || nonFinite(text) != nil
     }
     return true
   }
@@ -158,7 +158,54 @@ enum YAMLScalar {
       } && parts[0].allSatisfy { $0.isNumber || $0 == "_" } && !parts[0].isEmpty
   }
 
-  private static func isNotFinite(_ text: String) -> Bool {
-    [".nan", ".inf", "+.inf", "-.inf"].contains(text.lowercased())
+  /// Go's name for an infinity or a NaN; nil for any other text.
+  static func nonFinite(_ text: String) -> String? {
+    guard text.utf8.count == 4 || text.utf8.count == 5 else { return nil }
+    switch text {
+    case ".inf", ".Inf", ".INF", "+.inf", "+.Inf", "+.INF": return "+Inf"
+    case "-.inf", "-.Inf", "-.INF": return "-Inf"
+    case ".nan", ".NaN", ".NAN": return "NaN"
+    default: return nil
+    }
+  }
+
+  // MARK: Tags
+
+  struct Problem: Error {
+    /// What kubectl says.
+    let message: String
+    var hint: String = ""
+  }
+
+  /// The value of a scalar; `tag` is empty for a plain one without a tag.
+  static func value(_ text: String, tag: String) throws(Problem) -> JSONValue {
+    switch tag {
+    case "": break
+    case "!!int", "!!float", "!!bool", "!!null", "!!timestamp":
+      let found: String = implicitTag(of: text)
+      guard found == tag || (found == "!!int" && tag == "!!float") else {
+        throw Problem(message: "cannot decode \(found) `\(text)` as a \(tag)")
+      }
+    case "!!binary":
+      guard let bytes: [UInt8] = Base64.decode(text.filter { !$0.isNewline }) else {
+        throw Problem(message: "!!binary value contains invalid base64 data")
+      }
+      return .string(String(decoding: bytes, as: UTF8.self))
+    // Any other tag makes the scalar a string.
+    default: return .string(text)
+    }
+    guard let name: String = nonFinite(text) else { return resolve(text) }
+    throw Problem(
+      message: "json: unsupported value: \(name)",
+      hint: "; expected a finite number, or \"\(text)\" in quotes")
+  }
+
+  private static func implicitTag(of text: String) -> String {
+    switch resolve(text) {
+    case .null: "!!null"
+    case .bool: "!!bool"
+    case .integer, .number: integer(text.replacing("_", with: "")) == nil ? "!!float" : "!!int"
+    default: nonFinite(text) != nil ? "!!float" : isTimestamp(text) ? "!!timestamp" : "!!str"
+    }
   }
 }

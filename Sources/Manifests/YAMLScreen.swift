@@ -1,147 +1,157 @@
-/// A quick look at a YAML text before it is parsed: refuses what would cost more memory or stack
-/// than its size warrants (nested aliases that expand without end, very deep nesting).
+/// Checks depth and alias expansion before Yams parses a text.
 ///
-/// It knows quotes, comments, block scalars and brackets, and takes the rest roughly: what it
-/// counts as part of an anchored node is at least what is part of it.
+/// Yams recurses once per level and expands aliases that are used as keys, so a small file could
+/// exhaust the stack or run for hours. This scan only estimates; `YAMLReader` then counts exactly.
 struct YAMLScreen {
-  struct Refusal: Error {
-    var line: Int
-    var column: Int
-    var message: String
-  }
-
-  /// Nodes that all aliases together may stand for.
-  private static let maximumExpansion = 200_000
-  private static let maximumDepth = 100
-
   private struct Anchor {
-    var name: [UInt8]
-    /// The indentation of the line it is on.
-    var indent: Int
-    /// Nodes it stands for, its aliases expanded.
-    var weight: Int
+    let name: ArraySlice<UInt8>
+    /// The depth of the collection that holds its node.
+    let depth: Int
+    /// The count of values before its node.
+    let start: Int
   }
 
-  private var open: [Anchor] = []
-  private var closed: [[UInt8]: Int] = [:]
-  private var expansion = 0
-  private var flowDepth = 0
-  private var indents: [Int] = []
-  private var quote: UInt8?
-  /// Indentation above which lines belong to a block scalar.
-  private var blockIndent: Int?
+  private enum Scalar: Equatable {
+    case plain
+    case quoted(UInt8)
+    case block
+  }
 
-  static func check(_ bytes: [UInt8]) throws(Refusal) {
-    var screen = YAMLScreen()
-    var number = 1
-    for line in bytes.split(separator: 0x0A, omittingEmptySubsequences: false) {
-      try screen.look(at: Array(line), number)
+  private var openAnchors: [Anchor] = []
+  private var sizes: [ArraySlice<UInt8>: Int] = [:]
+  private var values: Int = 0
+  private var aliasedValues: Int = 0
+  /// The open block collections, each as twice its column. A sequence adds one, because it may
+  /// stand in the same column as its key.
+  private var levels: [Int] = []
+  private var flowDepth: Int = 0
+  private var scalar: Scalar?
+  /// The column of the node that a colon would turn into a key.
+  private var keyColumn: Int?
+
+  private var depth: Int { levels.count + flowDepth }
+
+  static func check(_ bytes: [UInt8], file: String) throws(ManifestProblem) {
+    var screen: YAMLScreen = YAMLScreen()
+    var number: Int = 0
+    var start: Int = 0
+    while start < bytes.count {
+      let end: Int = bytes[start...].firstIndex(of: 0x0A) ?? bytes.count
+      let line: [UInt8] = Array(bytes[start..<end])
+      start = end + 1
       number += 1
-    }
-  }
-
-  private mutating func look(at line: [UInt8], _ number: Int) throws(Refusal) {
-    let indent = line.prefix { $0 == 0x20 }.count
-    if let block = blockIndent {
-      if indent == line.count || indent > block { return }
-      blockIndent = nil
-    }
-    if quote == nil, flowDepth == 0, indent < line.count {
-      close(downTo: indent)
-      while let last = indents.last, last >= indent { indents.removeLast() }
-      indents.append(indent)
-    }
-    grow(by: 1)
-    var at = quote == nil ? indent : 0
-    while at < line.count {
-      at = try token(line, at, indent, number)
-    }
-  }
-
-  private mutating func close(downTo indent: Int) {
-    while let last = open.last, last.indent >= indent {
-      closed[last.name] = last.weight
-      open.removeLast()
-    }
-  }
-
-  private mutating func grow(by weight: Int) {
-    for index in open.indices {
-      open[index].weight = min(open[index].weight + weight, Self.maximumExpansion + 1)
-    }
-  }
-
-  /// Looks at what begins at `at`; answers where to go on.
-  private mutating func token(
-    _ line: [UInt8], _ at: Int, _ indent: Int, _ number: Int
-  ) throws(Refusal) -> Int {
-    let byte = line[at]
-    if let open = quote {
-      if byte == UInt8(ascii: "\\"), open == UInt8(ascii: "\"") { return at + 2 }
-      if byte == open { quote = nil }
-      return at + 1
-    }
-    let isStart = at == 0 || " \t[{,:-?".utf8.contains(line[at - 1])
-    switch byte {
-    case UInt8(ascii: "\""), UInt8(ascii: "'"):
-      if isStart { quote = byte }
-    case UInt8(ascii: "#"):
-      if at == 0 || line[at - 1] == 0x20 || line[at - 1] == 0x09 { return line.count }
-    case UInt8(ascii: "&"):
-      if isStart { return anchor(line, at, indent) }
-    case UInt8(ascii: "*"):
-      if isStart { return try alias(line, at, number) }
-    case UInt8(ascii: "["), UInt8(ascii: "{"):
-      if isStart || flowDepth > 0 { flowDepth += 1 }
-    case UInt8(ascii: "]"), UInt8(ascii: "}"):
-      flowDepth = max(0, flowDepth - 1)
-    case UInt8(ascii: ","): grow(by: 1)
-    case UInt8(ascii: "|"), UInt8(ascii: ">"):
-      if isStart, flowDepth == 0, isBlockHeader(line[(at + 1)...]) {
-        blockIndent = indent
-        return line.count
+      var at: Int = screen.begin(line)
+      while at < line.count {
+        let next: Int = screen.scan(line, at)
+        if let refusal: String = screen.refusal {
+          throw ManifestProblem(SourceLocation(file: file, line: number, column: at + 1), refusal)
+        }
+        at = next
       }
-    case UInt8(ascii: "-"), UInt8(ascii: "?"):
-      // Compact nesting: `- - - a`.
-      if isStart, flowDepth == 0, at + 1 < line.count, line[at + 1] == 0x20 {
-        indents.append(at + 2)
-      }
-    default: break
     }
-    if flowDepth + indents.count > Self.maximumDepth {
-      throw Refusal(
-        line: number, column: at + 1, message: "nested deeper than \(Self.maximumDepth) levels")
+  }
+
+  private var refusal: String? {
+    if depth > InputLimits.depth { return InputLimits.tooDeep }
+    if aliasedValues > InputLimits.aliasedValues { return InputLimits.tooManyAliases }
+    return values > InputLimits.values ? InputLimits.tooManyValues : nil
+  }
+
+  /// Returns the column at which to start scanning a line.
+  private mutating func begin(_ line: [UInt8]) -> Int {
+    keyColumn = nil
+    if line.starts(with: "---".utf8), isBlank(line, 3) {
+      (levels, flowDepth, scalar) = ([], 0, nil)
+      closeAnchors()
+      return 3
+    }
+    guard let indent: Int = line.firstIndex(where: { $0 != 0x20 }) else { return line.count }
+    if flowDepth == 0, scalar == .plain || scalar == .block, 2 * indent <= levels.last ?? -1 {
+      scalar = nil
+    }
+    return scalar == .block ? line.count : indent
+  }
+
+  /// Scans the token at `at`; returns where the next one may begin.
+  private mutating func scan(_ line: [UInt8], _ at: Int) -> Int {
+    if case .quoted(let quote)? = scalar { return skip(quote, line, at) }
+    if isBlank(line, at) { return at + 1 }
+    let column: Int = keyColumn ?? at
+    keyColumn = column
+    let isInText: Bool = scalar != nil
+    let isPunctuation: Bool = !isInText || flowDepth > 0
+    switch Unicode.Scalar(line[at]) {
+    case "#" where at == 0 || isBlank(line, at - 1):
+      scalar = nil
+      return line.count
+    case ":" where isBlank(line, at + 1) || (flowDepth > 0 && !isInText): enter(2 * column)
+    case "[" where isPunctuation, "{" where isPunctuation:
+      scalar = nil
+      flowDepth += 1
+      values += 1
+    case "," where isPunctuation, "]" where isPunctuation, "}" where isPunctuation:
+      scalar = nil
+      closeAnchors()
+      if line[at] == UInt8(ascii: ",") { values += 1 } else { flowDepth = max(0, flowDepth - 1) }
+    case _ where isInText:
+      // Letters never end a plain scalar.
+      return line[(at + 1)...].firstIndex { $0 < 0x61 || $0 > 0x7A } ?? line.count
+    case "-" where isBlank(line, at + 1): enter(2 * at + 1)
+    case "?" where isBlank(line, at + 1) || flowDepth > 0: enter(2 * at)
+    case "\"", "'": scalar = .quoted(line[at])
+    case "|", ">":
+      scalar = .block
+      return line.count
+    case "!": return line[at...].firstIndex { " \t,".utf8.contains($0) } ?? line.count
+    case "&", "*": return reference(line, at)
+    default: scalar = .plain
     }
     return at + 1
   }
 
-  private func isBlockHeader(_ rest: ArraySlice<UInt8>) -> Bool {
-    let after = rest.drop { "+-0123456789".utf8.contains($0) }.drop { $0 == 0x20 || $0 == 0x0D }
-    return after.isEmpty || after.first == UInt8(ascii: "#")
+  private func isBlank(_ line: [UInt8], _ at: Int) -> Bool {
+    at >= line.count || line[at] == 0x20 || line[at] == 0x09
   }
 
-  private func name(_ line: [UInt8], _ at: Int) -> [UInt8] {
-    Array(line[(at + 1)...].prefix { !" \t,[]{}\r".utf8.contains($0) })
-  }
-
-  private mutating func anchor(_ line: [UInt8], _ at: Int, _ indent: Int) -> Int {
-    let name = name(line, at)
-    open.append(Anchor(name: name, indent: indent, weight: 1))
-    return at + 1 + name.count
-  }
-
-  private mutating func alias(
-    _ line: [UInt8], _ at: Int, _ number: Int
-  ) throws(Refusal) -> Int {
-    let name = name(line, at)
-    // An anchor on a line that is still open may be complete already, as in a flow sequence.
-    let weight = closed[name] ?? open.last { $0.name == name }?.weight ?? 1
-    grow(by: weight)
-    expansion += weight
-    if expansion > Self.maximumExpansion {
-      throw Refusal(
-        line: number, column: at + 1, message: "yaml: document contains excessive aliasing")
+  private mutating func skip(_ quote: UInt8, _ line: [UInt8], _ start: Int) -> Int {
+    var at: Int = start
+    while at < line.count, line[at] != quote {
+      at += line[at] == UInt8(ascii: "\\") && quote == UInt8(ascii: "\"") ? 2 : 1
     }
-    return at + 1 + name.count
+    if at < line.count { scalar = nil }
+    return at + 1
+  }
+
+  /// Begins an entry of the block collection at `level`.
+  private mutating func enter(_ level: Int) {
+    scalar = nil
+    guard flowDepth == 0 else { return }
+    keyColumn = nil
+    while let last: Int = levels.last, last >= level { levels.removeLast() }
+    levels.append(level)
+    closeAnchors()
+    values += 1
+  }
+
+  private mutating func closeAnchors() {
+    while let anchor: Anchor = openAnchors.last, anchor.depth >= depth {
+      sizes[anchor.name] = values - anchor.start + 1
+      openAnchors.removeLast()
+    }
+  }
+
+  /// Scans an anchor or an alias.
+  private mutating func reference(_ line: [UInt8], _ at: Int) -> Int {
+    let name: ArraySlice<UInt8> = line[(at + 1)...].prefix { !" \t,:[]{}".utf8.contains($0) }
+    if line[at] == UInt8(ascii: "&") {
+      openAnchors.append(Anchor(name: name, depth: depth, start: values))
+    } else {
+      // An alias that is a key comes before the colon that closes the previous entry.
+      let open: Anchor? = openAnchors.suffix(InputLimits.depth).last { $0.name == name }
+      let size: Int = open.map { values - $0.start + 1 } ?? sizes[name] ?? 1
+      values += size - 1
+      aliasedValues += size
+    }
+    return name.endIndex
   }
 }

@@ -1,3 +1,4 @@
+import FileAccess
 import KubeAPI
 
 /// A YAML or JSON document: its value as JSON, and where each part of it was written.
@@ -72,24 +73,15 @@ extension SourceLocation {
 }
 
 extension YAMLTree {
-  /// The largest text read: 16 MiB.
-  public static let maximumBytes = 16 << 20
-
   /// Every document of a YAML or JSON text; empty ones are left out.
   /// - Parameters:
-  ///   - bytes: UTF-8, with or without a byte order mark.
+  ///   - bytes: text in an encoding that `TextDecoding` reads.
   ///   - file: what errors call it.
   public static func documents(
     _ bytes: [UInt8], file: String, repeatedKeys: RepeatedKeys = .refused
   ) throws(ManifestProblem) -> [YAMLTree] {
-    let text = try decode(bytes, file)
-    do { try YAMLScreen.check(bytes) } catch {
-      throw ManifestProblem(
-        SourceLocation(file: file, line: error.line, column: error.column), error.message)
-    }
-    if let tree = try JSONTree.read(text, file: file, repeatedKeys) { return [tree] }
-    var reader = YAMLReader(file: file, text: text, repeatedKeys)
-    return try reader.documents()
+    var limits: InputLimits = InputLimits()
+    return try documents(bytes, file: file, repeatedKeys: repeatedKeys, limits: &limits)
   }
 
   public static func documents(
@@ -98,39 +90,21 @@ extension YAMLTree {
     try documents(Array(text.utf8), file: file, repeatedKeys: repeatedKeys)
   }
 
-  /// The bytes as text, or the first of them that is none.
-  private static func decode(_ bytes: [UInt8], _ file: String) throws(ManifestProblem) -> String {
-    guard bytes.count <= maximumBytes else {
-      throw ManifestReader.tooLarge(SourceLocation(file: file), "\(bytes.count)")
+  /// The same for one part of a file, whose parts share `limits`.
+  public static func documents(
+    _ bytes: [UInt8], file: String, repeatedKeys: RepeatedKeys, limits: inout InputLimits
+  ) throws(ManifestProblem) -> [YAMLTree] {
+    guard bytes.count <= InputLimits.bytes else {
+      throw ManifestProblem(
+        SourceLocation(file: file),
+        InputFile.tooLarge(file, "\(bytes.count)", limit: InputLimits.bytes).reason)
     }
-    if let zero = bytes.firstIndex(of: 0) {
-      throw binary("a NUL byte", zero, bytes, file)
-    }
-    guard let text = String(validating: bytes, as: UTF8.self) else {
-      throw binary("bytes that are no UTF-8", firstInvalid(bytes), bytes, file)
-    }
-    return text.hasPrefix("\u{FEFF}") ? String(text.unicodeScalars.dropFirst()) : text
-  }
-
-  private static func binary(
-    _ what: String, _ offset: Int, _ bytes: [UInt8], _ file: String
-  ) -> ManifestProblem {
-    let place = SourceText.place(of: offset, in: bytes)
-    return ManifestProblem(
-      SourceLocation(file: file, line: place.line, column: place.column),
-      "found \(what); expected YAML or JSON text, not a binary file")
-  }
-
-  /// Where the bytes stop being UTF-8.
-  private static func firstInvalid(_ bytes: [UInt8]) -> Int {
-    var iterator = bytes.makeIterator()
-    var codec = UTF8()
-    var offset = 0
-    while true {
-      switch codec.decode(&iterator) {
-      case .scalarValue(let scalar): offset += UTF8.width(scalar)
-      case .emptyInput, .error: return min(offset, bytes.count)
-      }
-    }
+    let text: String = try TextDecoding.text(bytes, file: file)
+    let utf8: [UInt8] = Array(text.utf8)
+    try YAMLScreen.check(utf8, file: file)
+    if let trees: [YAMLTree] = try JSONTree.read(utf8, file: file, repeatedKeys) { return trees }
+    var reader: YAMLReader = YAMLReader(file: file, text: text, repeatedKeys, limits)
+    defer { limits = reader.limits }
+    return try reader.documents()
   }
 }

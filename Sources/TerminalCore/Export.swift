@@ -84,12 +84,15 @@ extension CellBuffer {
 
   private static func escaped(_ text: String) -> String {
     var out = ""
-    for character in text {
-      switch character {
+    // A combining mark would hide `<` inside a Character.
+    for scalar in text.unicodeScalars {
+      switch scalar {
       case "<": out += "&lt;"
       case ">": out += "&gt;"
       case "&": out += "&amp;"
-      default: out.append(character)
+      // XML does not allow these, even as character references.
+      case "\0"..."\u{1F}", "\u{FFFE}", "\u{FFFF}": out += "\u{FFFD}"
+      default: out.unicodeScalars.append(scalar)
       }
     }
     return out
@@ -109,14 +112,22 @@ public struct Asciicast: Sendable {
       + Self.quoted(Array(title.utf8)) + "}\n"
   }
 
-  /// The line for a picture shown at `milliseconds` since the start; empty when nothing changed.
+  /// The lines for a frame shown at `milliseconds` since the start; empty when nothing changed.
   public mutating func frame(_ buffer: CellBuffer, milliseconds: Int) -> String {
+    var lines: String = ""
+    if let old: CellBuffer = last, old.width != buffer.width || old.height != buffer.height {
+      lines = Self.event("r", Array("\(buffer.width)x\(buffer.height)".utf8), milliseconds)
+      last = nil
+    }
     encoder.draw(buffer, over: last)
     last = buffer
-    let bytes = encoder.take()
-    if bytes.isEmpty { return "" }
-    let fraction = String(milliseconds % 1000 + 1000).dropFirst()
-    return "[\(milliseconds / 1000).\(fraction), \"o\", \(Self.quoted(bytes))]\n"
+    let bytes: [UInt8] = encoder.take()
+    return bytes.isEmpty ? lines : lines + Self.event("o", bytes, milliseconds)
+  }
+
+  private static func event(_ code: String, _ data: [UInt8], _ milliseconds: Int) -> String {
+    let fraction: Substring = String(milliseconds % 1000 + 1000).dropFirst()
+    return "[\(milliseconds / 1000).\(fraction), \"\(code)\", \(quoted(data))]\n"
   }
 
   private static func quoted(_ bytes: [UInt8]) -> String {

@@ -285,7 +285,7 @@ import Testing
     }
     #expect(
       problem?.description
-        == "f.yaml:1:7: found bytes that are no UTF-8; expected YAML or JSON text, not a binary file"
+        == "f.yaml:1:7: found invalid UTF-8; expected YAML or JSON text, not a binary file"
     )
   }
 
@@ -296,9 +296,9 @@ import Testing
     }
     #expect(missing?.message == "the path \"/no/such/file.yaml\" does not exist")
     let directory = #expect(throws: ManifestProblem.self) {
-      try ManifestReader.read(path: folder)
+      try ManifestReader.bytes(path: folder)
     }
-    #expect(directory?.message == "is a directory; expected a manifest file")
+    #expect(directory?.message == "is a directory; expected a file")
     let large = folder + "/kubeapi-large-\(UUID().uuidString).yaml"
     #expect(FileManager.default.createFile(atPath: large, contents: nil))
     defer { try? FileManager.default.removeItem(atPath: large) }
@@ -319,11 +319,11 @@ import Testing
     let problem = #expect(throws: ManifestProblem.self) {
       try ManifestReader.read(text: bomb, file: "f.yaml")
     }
-    #expect(problem?.message == "yaml: document contains excessive aliasing")
+    #expect(problem?.message.hasSuffix("the limit on alias expansion is 200000 values") == true)
     let keyed = #expect(throws: ManifestProblem.self) {
       try ManifestReader.read(text: bomb + "? *a9\n: x\n", file: "f.yaml")
     }
-    #expect(keyed?.message == "yaml: document contains excessive aliasing")
+    #expect(keyed?.message.hasSuffix("the limit on alias expansion is 200000 values") == true)
     // Many aliases to something small are fine.
     let items = (0..<2000).map { "  k\($0): *v" }.joined(separator: "\n")
     let fine = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: &v c}\ndata:\n" + items

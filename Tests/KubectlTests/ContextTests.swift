@@ -82,7 +82,7 @@ struct ContextTests {
   }
 
   @Test(arguments: [
-    ("get pods --raw /healthz", "raw"), ("apply -k .", "kustomize"),
+    ("get pods --raw /healthz", "raw"),
     ("get pods --as=other", "as"),
   ])
   func flagsThatAreNotSimulated(_ line: String, _ flag: String) throws {

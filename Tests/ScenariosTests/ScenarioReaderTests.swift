@@ -58,7 +58,7 @@ struct ScenarioReaderTests {
     ),
     (
       head + "timeline:\n  - fail: link/a/b\n    loss: 120\n",
-      "s.yaml:5:11: loss needs a number, such as loss 20"
+      "s.yaml:5:11: loss needs a number from 0 to 100, such as loss 20"
     ),
     (
       head + "timeline:\n  - kill: node/worker-2\n", "s.yaml:4:11: expected process/HOST/NAME"

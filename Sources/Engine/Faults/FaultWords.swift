@@ -99,14 +99,18 @@ extension Fault.Effect {
     let name = words.first ?? ""
     let figure = words.count > 1 ? words[1] : nil
     func span(_ text: String?, _ example: String) throws(FaultProblem) -> Span {
-      guard let span = text.flatMap(Span.init(goDuration:)) else {
-        throw FaultProblem(message: "\(name) needs a time, such as \(name) \(example)")
+      do throws(DurationProblem) { return try Span(input: text ?? "", allowsNegative: true) } catch
+      {
+        throw FaultProblem(
+          message: error == .tooLong
+            ? "\(name): \(error.message)" : "\(name) needs a time, such as \(name) \(example)")
       }
-      return span
     }
     func number(_ range: ClosedRange<Int>, _ example: Int) throws(FaultProblem) -> Int {
       guard let number = figure.flatMap({ Int($0) }), range.contains(number) else {
-        throw FaultProblem(message: "\(name) needs a number, such as \(name) \(example)")
+        throw FaultProblem(
+          message: "\(name) needs a number from \(range.lowerBound) to \(range.upperBound), "
+            + "such as \(name) \(example)")
       }
       return number
     }

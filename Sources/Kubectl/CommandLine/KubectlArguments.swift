@@ -1,3 +1,4 @@
+import Manifests
 import Basics
 import KubeAPI
 
@@ -44,6 +45,7 @@ struct KubectlArguments {
       separator: "=", maxSplits: 1, omittingEmptySubsequences: false
     ).map(String.init)
     let name = parts[0]
+    if name == "kustomize" { throw Self.kustomization(parts.dropFirst().first ?? rest.first) }
     if let refusal = known.refusal(of: name, written: "flag: --\(name)") { throw refusal }
     let value = parts.count == 2 ? parts[1] : known.valueAlone(of: name) ?? rest.popFirst()
     guard let value else { throw known.problem("flag needs an argument: --\(name)") }
@@ -59,6 +61,7 @@ struct KubectlArguments {
     while let letter = letters.popFirst() {
       let written = "shorthand flag: '\(letter)' in -\(letter)\(letters)"
       let name = known.name(of: letter) ?? ""
+      if word == "-k" { throw Self.kustomization(rest.first) }
       if let refusal = known.refusal(of: name, written: written) { throw refusal }
       if letters.first != "=", let alone = known.valueAlone(of: name) {
         flags.append((name, alone))
@@ -71,6 +74,10 @@ struct KubectlArguments {
       flags.append((name, try known.checked(value, of: name)))
       return
     }
+  }
+
+  static func kustomization(_ folder: String?) -> KubectlProblem {
+    KubectlProblem(message: "error: " + Kustomization.advice(folder: folder ?? "DIR"))
   }
 
   subscript(flag: String) -> String? { flags.last { $0.name == flag }?.value }
@@ -120,6 +127,11 @@ struct KubectlArguments {
         message: "error: all resources must be specified before \(kind) changes: \(word)")
     }
     return (Array(words[..<first]), Array(words[first...]))
+  }
+
+  /// Replaces each flag's value by any number of values.
+  mutating func rewriteFlags(_ values: (_ name: String, _ value: String) -> [String]) {
+    flags = flags.flatMap { flag in values(flag.name, flag.value).map { (flag.name, $0) } }
   }
 
   /// Takes a flag off.

@@ -114,6 +114,7 @@ extension KubectlInvocation {
       guard let topic else { return HelpVerb(help) }
       return HelpVerb(try entry(topic).help)
     }
+    if verb == "kustomize" { throw KubectlArguments.kustomization(command.words.dropFirst().first) }
     let entry = try entry(verb, behind: first)
     // Before their flags, of which this simulation knows nothing either.
     if let refusal = Unsimulated.refusal(of: command.words) {
@@ -122,6 +123,9 @@ extension KubectlInvocation {
     var arguments = try KubectlArguments(Array(command.words.dropFirst()), of: command.name)
     arguments.isInteractive = isInteractive
     arguments.context = context
+    if arguments.resolvePaths(in: context.files).contains("-"), isInteractive {
+      throw KubectlProblem(message: "error: standard input is the keyboard here; name a file")
+    }
     isRecorded = arguments["record"] != nil
     return arguments.isSet("help") ? HelpVerb(entry.help) : try entry.make(arguments)
   }

@@ -66,7 +66,7 @@ struct DataSources {
       guard ManifestReader.files(inFolder: path) == nil else {
         throw KubectlProblem(message: "error: env \(what) file cannot be a directory")
       }
-      let text = String(decoding: try Self.bytes(path), as: UTF8.self)
+      let text = TextDecoding.text(try Self.bytes(path))
       for line in text.split(whereSeparator: \.isNewline) {
         let line = line.drop(while: \.isWhitespace)
         guard let first = line.first, first != "#" else { continue }

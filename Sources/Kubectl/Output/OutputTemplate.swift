@@ -51,7 +51,7 @@ struct OutputTemplate: Sendable {
   /// The text of a file that a format names.
   static func text(of path: String, _ name: String) throws(KubectlProblem) -> String {
     do throws(ManifestProblem) {
-      return String(decoding: try ManifestReader.bytes(path: path), as: UTF8.self)
+      return TextDecoding.text(try ManifestReader.bytes(path: path))
     } catch {
       let why = error.kind == .missingFile ? "no such file or directory" : error.message
       throw KubectlProblem(message: "error: error reading \(name), open \(path): \(why)")

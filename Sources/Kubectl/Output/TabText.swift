@@ -1,3 +1,5 @@
+import Basics
+
 /// Text whose tabs become columns, as Go's `text/tabwriter` makes them: a column is as wide as its
 /// widest cell in neighbouring lines, and the last cell of a line belongs to none.
 struct TabText {
@@ -11,7 +13,7 @@ struct TabText {
   ///   - minimumWidth: of a column, padding included; 0 in `describe`, 6 in tables.
   ///   - padding: blanks after the widest cell; 2 in `describe`, 3 in tables.
   static func aligned(_ text: String, minimumWidth: Int = 0, padding: Int = 2) -> String {
-    var layout = TabText(text, minimumWidth, padding)
+    var layout = TabText(text.escapingControls, minimumWidth, padding)
     layout.format(0, layout.lines.count)
     return layout.out
   }
@@ -24,6 +26,7 @@ struct TabText {
 
   /// The same where rows come one after the other: a column stays as wide as it ever was.
   static func table(_ rows: [[String]], remembering widths: inout [Int]) -> String {
+    let rows: [[String]] = rows.map { $0.map(\.escapingControls) }
     var text = ""
     for row in rows {
       for (column, cell) in row.dropLast().enumerated() {
@@ -88,7 +91,7 @@ struct TabText {
   static func expanded(_ text: String) -> String {
     var out = ""
     var column = 0
-    for character in text {
+    for character in text.escapingControls {
       switch character {
       case "\t":
         let blanks = 8 - column % 8

@@ -77,6 +77,7 @@ struct ManifestFiles {
 
   private mutating func read(_ path: String, isValidated: Bool) throws(KubectlProblem) {
     do throws(ManifestProblem) {
+      try Kustomization.check(path: path)
       let bytes = try ManifestReader.bytes(path: path)
       let stream = ManifestStream(bytes, of: path, isValidated: isValidated, &problems)
       objects += stream.objects

@@ -14,20 +14,24 @@ struct ManifestStream {
   ) {
     self.file = file
     self.isValidated = isValidated
-    read(bytes, &problems)
+    read(Array(TextDecoding.text(bytes).utf8), &problems)
   }
 
   private mutating func read(_ bytes: [UInt8], _ problems: inout FileProblems) {
     let (documents, refusal) = Self.documents(bytes)
+    var limits: InputLimits = InputLimits()
     for (index, document) in documents.enumerated() {
       do throws(ManifestProblem) {
-        for tree in try YAMLTree.documents(document, file: file, repeatedKeys: .lastWins) {
+        for tree in try YAMLTree.documents(
+          document, file: file, repeatedKeys: .lastWins, limits: &limits)
+        {
           guard take(tree, &problems) else { return }
         }
       } catch {
+        let parser: String = error.yamlWords.hasPrefix("json: ") ? "" : "yaml: "
         let why =
           Self.jsonWords(index == 0 ? document : [])
-          ?? "error converting YAML to JSON: yaml: " + Self.goWords(error)
+          ?? "error converting YAML to JSON: " + parser + Self.goWords(error)
         return problems.add(.words("error parsing \(file): \(why)"))
       }
     }
@@ -99,7 +103,7 @@ struct ManifestStream {
   private static func jsonWords(_ document: [UInt8]) -> String? {
     let isSpace = { (byte: UInt8) in " \t\r\n".utf8.contains(byte) }
     guard document.first(where: { !isSpace($0) }) == UInt8(ascii: "{") else { return nil }
-    do throws(JSONSyntaxError) { _ = try JSONParser.parse(document) } catch {
+    if let error: JSONSyntaxError = JSONStream.error(in: document) {
       let isCut = error.message == "unexpected end of JSON input"
       return isCut ? "unexpected EOF" : "json: offset \(error.offset + 1): \(error.message)"
     }

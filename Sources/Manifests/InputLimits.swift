@@ -1,0 +1,30 @@
+/// The limits on one YAML or JSON file. Each refusal names its limit, as `Manual/limits.md` does.
+public struct InputLimits: Sendable {
+  public static let bytes: Int = 16 << 20
+  static let depth: Int = 100
+  static let values: Int = 2_000_000
+  /// How many values all aliases together may stand for.
+  static let aliasedValues: Int = 200_000
+  /// Each repeated key costs another pass over the text.
+  static let repeatedKeys: Int = 100
+
+  static let tooDeep: String = "nested deeper than the limit of \(depth) levels"
+  static let tooManyValues: String = "the file has more values than the limit of \(values)"
+  static let tooManyAliases: String = aliasing + "\(aliasedValues) values"
+  private static let aliasing: String =
+    "yaml: document contains excessive aliasing; the limit on alias expansion is "
+
+  private var valuesLeft: Int = InputLimits.values
+  private var bytesLeft: Int = InputLimits.bytes
+
+  /// A full allowance, which the documents of one file share.
+  public init() {}
+
+  /// Counts one value after alias expansion; returns the refusal if that exceeds a limit.
+  mutating func count(bytes: Int) -> String? {
+    valuesLeft -= 1
+    bytesLeft -= bytes
+    if bytesLeft < 0 { return Self.aliasing + "\(Self.bytes >> 20) MiB of text" }
+    return valuesLeft < 0 ? Self.tooManyValues : nil
+  }
+}

@@ -1,0 +1,76 @@
+import FileAccess
+import KubeAPI
+
+extension ManifestReader {
+  /// The objects in a file, or in the manifests of a folder; `-` is standard input.
+  public static func read(
+    path: String, isRecursive: Bool = false
+  ) throws(ManifestProblem) -> [ManifestDocument] {
+    try Kustomization.check(path: path)
+    guard isFolder(path) else { return try read(bytes: try bytes(path: path), file: path) }
+    let files: [String] = paths(path, isRecursive: isRecursive)
+    for file in files { try Kustomization.check(path: file) }
+    var documents: [ManifestDocument] = []
+    for file in files {
+      let found: [YAMLTree] = try trees(try bytes(path: file), file: file)
+      for tree in found { documents += try objects(in: tree, file: file) }
+    }
+    guard !documents.isEmpty else {
+      let isDeeper: Bool = paths(path, isRecursive: true).count > files.count
+      throw ManifestProblem(
+        SourceLocation(file: path),
+        "no objects found in the directory; expected .yaml, .yml or .json files"
+          + (isDeeper ? " (-R reads subdirectories)" : ""))
+    }
+    // File names give no useful order: deployment.yaml sorts before namespace.yaml.
+    return documents.filter(\.isNamespace) + documents.filter { !$0.isNamespace }
+  }
+
+  /// The bytes of a file, up to the size limit.
+  public static func bytes(path: String) throws(ManifestProblem) -> [UInt8] {
+    let location: SourceLocation = SourceLocation(file: path)
+    guard !isFolder(path) else {
+      throw ManifestProblem(location, "is a directory; expected a file")
+    }
+    do throws(FileProblem) { return try InputFile.read(path, limit: InputLimits.bytes) } catch {
+      switch error.kind {
+      case .missing:
+        throw ManifestProblem(location, "the path \"\(path)\" does not exist", kind: .missingFile)
+      case .tooLarge: throw ManifestProblem(location, error.reason)
+      case .occupied, .other: throw ManifestProblem(location, "cannot be read: \(error.goReason)")
+      }
+    }
+  }
+
+  /// The sorted names of a folder's regular files, without links; nil if `path` is not a folder.
+  public static func files(inFolder path: String) -> [String]? {
+    guard isFolder(path) else { return nil }
+    return Paths.names(in: path).filter { name in
+      let file: String = Paths.join(path, name)
+      return FileStatus(file)?.isRegular == true && FileStatus.linkOwner(file) == nil
+    }
+  }
+
+  /// The files that `-f path` means: the file itself, or the manifests in a folder.
+  public static func paths(_ path: String, isRecursive: Bool) -> [String] {
+    guard isFolder(path) else { return [path] }
+    // macOS leaves a binary `._name` beside each file in archives and on shared drives.
+    return Paths.names(in: path).filter { !$0.hasPrefix("._") }.flatMap { name -> [String] in
+      let inner: String = Paths.join(path, name)
+      guard isFolder(inner) else {
+        return [".json", ".yaml", ".yml"].contains(where: name.hasSuffix) ? [inner] : []
+      }
+      // A link to a folder could form a loop. kubectl does not follow one either.
+      return isRecursive && FileStatus.linkOwner(inner) == nil
+        ? paths(inner, isRecursive: true) : []
+    }
+  }
+
+  public static func isFolder(_ path: String) -> Bool {
+    path != "-" && FileStatus(path)?.isFolder == true
+  }
+}
+
+extension ManifestDocument {
+  var isNamespace: Bool { json["kind"] == .string("Namespace") }
+}
