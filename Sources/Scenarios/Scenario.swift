@@ -11,6 +11,8 @@ public struct Scenario: Sendable {
   public var steps: [ScenarioStep]
   /// The timeline begins at power-on and not on a cluster at rest, as that of a recording.
   public var startsAtPowerOn = false
+  /// The revision of the engine that recorded it.
+  public var engineRevision: Int?
 
   public init(
     name: String, title: String = "", cluster: ClusterSpec = ClusterSpec(),
@@ -66,6 +68,8 @@ public struct ScenarioStep: Sendable {
   /// The moment at which it is done: virtual time since power-on, after so many deliveries.
   public var at: Tick?
   public var events: UInt64?
+  /// The command that sent a recorded input.
+  public var command: RecordedCommand?
   /// What a `kubectl` or `etcdctl` step must print somewhere, on either stream.
   public var expectedOutput: String?
   /// How long the step may take, where it says so: a command is interrupted then.

@@ -12,7 +12,8 @@ struct FuzzCommand: ParsableCommand {
     discussion: """
       Each seed is run twice: as a whole cluster under a load, and as etcd alone under outside \
       clients. A history has one operation a line, in the order of calls: see --history. Exit code \
-      3 says that something is wrong; then the scenario that shows it is printed.
+      3 means that a seed failed. Each failure is shrunk to the faults that matter and written to \
+      the working directory as a scenario, fuzz-SEED.yaml, for `orrery run`.
       """)
 
   @Option(help: "The first seed.") var seed: UInt64 = 1
@@ -43,14 +44,41 @@ struct FuzzCommand: ParsableCommand {
       if !etcd && lines == nil {
         let result = Fuzzer(seed: number, span: length).run()
         say(result.text)
-        if !result.isGood { failures += 1 }
+        if !result.isGood {
+          failures += 1
+          save(result.scenario)
+        }
       }
       let result = EtcdFuzzer(seed: number).run()
       say(result.text)
-      if !result.isGood { failures += 1 }
+      if !result.isGood {
+        failures += 1
+        save(result.scenario)
+      }
       try lines?.write(HistoryLines.text(result.history, seed: number))
     }
     if failures > 0 { throw ExitCode(3) }
+  }
+
+  /// Shrinks a failure, prints it, and writes it to a file that did not exist before.
+  private func save(_ scenario: FuzzScenario) {
+    say("  shrinking \(scenario.inputCount) faults, repairs and commands")
+    let shrunk: FuzzScenario? = scenario.shrunk()
+    say(shrunk.map { "  \($0.inputCount) left:" } ?? "  not shrunk: the scenario does not fail")
+    let text: String = (shrunk ?? scenario).text
+    say(text)
+    var path: String = scenario.name + ".yaml"
+    var copies: Int = 1
+    while FileManager.default.fileExists(atPath: path) {
+      copies += 1
+      path = "\(scenario.name)-\(copies).yaml"
+    }
+    do {
+      try Data(text.utf8).write(to: URL(fileURLWithPath: path), options: .withoutOverwriting)
+      say("  to repeat it: orrery run \(path)")
+    } catch {
+      say("  cannot write \(path): \(error.localizedDescription)")
+    }
   }
 
   /// Written at once, so that what was found is seen when the rest is cut short.

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Engine
 import Foundation
+import Scenarios
 
 /// The `orrery` command: reads arguments and hands over.
 @main
@@ -12,6 +13,7 @@ struct Orrery: ParsableCommand {
       Without a subcommand it opens the dashboard: on manifests, on a scenario, or on a small demo \
       application.
       """,
+    version: "orrery 0.2.0 (engine revision \(Recording.engineRevision))",
     subcommands: [
       DashboardCommand.self, RunCommand.self, ServeCommand.self, FuzzCommand.self,
       BenchCommand.self,

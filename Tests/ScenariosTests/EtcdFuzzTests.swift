@@ -69,7 +69,8 @@ struct EtcdFuzzTests {
 
   @Test func `The scenario of a run does the same again`() throws {
     let result = EtcdFuzzer(seed: 5).run()
-    let scenario = try ScenarioReader.read(bytes: Array(result.scenario.utf8), file: "fuzz.yaml")
+    let scenario = try ScenarioReader.read(
+      bytes: Array(result.scenario.text.utf8), file: "fuzz.yaml")
     var runner = ScenarioRunner(scenario)
     try runner.run()
     #expect(runner.world.digest().hexadecimal == result.digest)

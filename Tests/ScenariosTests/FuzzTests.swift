@@ -28,6 +28,6 @@ struct FuzzTests {
     let one = Fuzzer(seed: 77, span: .minutes(2)).run()
     let two = Fuzzer(seed: 77, span: .minutes(2)).run()
     #expect(one.digest == two.digest)
-    #expect(one.script == two.script)
+    #expect(one.scenario.text == two.scenario.text)
   }
 }

@@ -14,6 +14,7 @@ struct ShippedScenarioTests {
     #expect(runner.isFinished)
     #expect(runner.outcomes.count > 10)
     #expect(runner.world.invariantProblems() == [])
+    try expectReplay(runner.recordingText, endsIn: runner.world)
   }
 
   @Test(arguments: ["etcd-disaster.yaml", "etcd-restore.yaml", "replace-a-member.yaml"])
@@ -27,5 +28,6 @@ struct ShippedScenarioTests {
     #expect(isFinished)
     let violations = runner.world.monitor.violations
     #expect(violations.isEmpty)
+    try expectReplay(runner.recordingText, endsIn: runner.world)
   }
 }

@@ -25,7 +25,7 @@ public struct EtcdFuzzer: Sendable {
     public let virtualTime: Span
     public let digest: String
     /// A scenario that does the same again.
-    public let scenario: String
+    public let scenario: FuzzScenario
 
     public var isGood: Bool { breaches.isEmpty && violations.isEmpty }
 
@@ -34,7 +34,7 @@ public struct EtcdFuzzer: Sendable {
       breaches.map(\.check.rawValue) + violations.map(\.rule.rawValue)
     }
 
-    /// One line where all is well; the evidence and the scenario too where it is not.
+    /// One line where all is well; the evidence too where it is not.
     public var text: String {
       let answered = history.count { $0.isAnswered }
       let open = history.count { $0.outcome == .unknown }
@@ -49,7 +49,6 @@ public struct EtcdFuzzer: Sendable {
       for violation in violations {
         line += "\n  \(violation.rule.rawValue): \(violation.evidence) at \(violation.at.seconds)s"
       }
-      if !isGood { line += "\n" + scenario }
       return line
     }
   }
@@ -60,7 +59,7 @@ public struct EtcdFuzzer: Sendable {
   private var world: World
   private var clients: EtcdWorkload
   private var prng: PRNG
-  private var script = ScenarioScript()
+  private var script: FuzzScenario
   private var faults = 0
   private var names: [String] { spec.machines.map(\.name) }
 
@@ -81,12 +80,13 @@ public struct EtcdFuzzer: Sendable {
       ]
     }
     self.spec = spec
+    script = FuzzScenario(name: "fuzz-etcd-\(seed)", spec)
     world = World(spec, traceCapacity: 2_000)
     if let bug { world.plant(bug) }
     world.powerOn()
     world.advance(to: .zero + Self.boot)
     clients = EtcdWorkload(seed: seed, members: spec.machines.map(\.name), at: world.now)
-    script.add("- etcdClients: start\n    seed: \(seed)")
+    script.require("etcdClients: start\n    seed: \(seed)")
   }
 
   /// Time for machines to start and members to elect.
@@ -109,14 +109,14 @@ public struct EtcdFuzzer: Sendable {
     }
     give(.healAll)
     recover()
-    script.add("- etcdClients: judge")
+    script.require("etcdClients: judge")
     let isDecided = clients.judge(world)
     return Result(
       seed: seed, breaches: clients.breaches, violations: world.monitor.violations,
       history: clients.history, isUndecided: !isDecided, faults: faults,
       pastReads: clients.pastReads, watchEvents: clients.watchEvents, events: world.events,
       virtualTime: world.now - .zero, digest: world.digest().hexadecimal,
-      scenario: script.text(spec, name: "fuzz-etcd-\(seed)"))
+      scenario: script)
   }
 
   private mutating func advance(_ span: Span) {
@@ -137,9 +137,10 @@ public struct EtcdFuzzer: Sendable {
       clients.breaches.append(
         EtcdWorkload.Breach(
           check: .goesOn, at: world.now, evidence: "no write was answered for five seconds"))
+      script.require("etcdctl: put recovered yes")
     }
     clients.stop()
-    script.add("- etcdClients: stop")
+    script.require("etcdClients: stop")
     advance(.seconds(20))
     if isClean { clients.judgeWatches(world) }
   }
@@ -214,7 +215,7 @@ public struct EtcdFuzzer: Sendable {
   }
 
   private mutating func give(_ input: Input) {
-    script.give(input)
-    _ = try? world.apply(input)
+    do { try world.applyAtomically(input) } catch { return }
+    script.add(input)
   }
 }

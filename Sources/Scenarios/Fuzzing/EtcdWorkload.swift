@@ -72,6 +72,8 @@ public struct EtcdWorkload: Sendable {
   public internal(set) var pastReads = 0
   public internal(set) var watchEvents = 0
   var clients: [Client]
+  /// What the clients sent during the latest `advance`.
+  private(set) var log: InputLog = InputLog()
   var ledger = EtcdLedger()
   /// No compaction beyond this was asked for.
   var compacted: Int64 = 0
@@ -102,6 +104,7 @@ public struct EtcdWorkload: Sendable {
 
   /// Lets the world go on to `deadline` with the clients at work.
   public mutating func advance(_ world: inout World, to deadline: Tick) {
+    log = InputLog()
     while true {
       let due = clients.reduce(deadline) { min($0, $1.due) }
       while world.now < due, world.step(through: due) {
@@ -176,7 +179,8 @@ public struct EtcdWorkload: Sendable {
     if clients[number].connection == nil || prng.index(below: 30) == 0 {
       close(number, &world)
       clients[number].member = members[prng.index(below: members.count)]
-      guard let opened = try? world.apply(.etcdOpen(member: clients[number].member)) else { return }
+      guard let opened = try? log.apply(.etcdOpen(member: clients[number].member), to: &world)
+      else { return }
       clients[number].connection = opened
     }
     switch clients[number].role {
@@ -200,7 +204,7 @@ public struct EtcdWorkload: Sendable {
     _ request: EtcdRequest, _ asked: Asked, _ number: Int, _ world: inout World
   ) {
     guard let connection = clients[number].connection,
-      let id = try? world.apply(.etcdRequest(client: connection, request))
+      let id = try? log.apply(.etcdRequest(client: connection, request), to: &world)
     else { return }
     let patience = prng.span(.seconds(2), .seconds(9))
     clients[number].request = (id, asked, world.now + patience)
@@ -315,7 +319,7 @@ public struct EtcdWorkload: Sendable {
     guard let connection = clients[number].connection else { return }
     clients[number].connection = nil
     clients[number].watchPosition = nil
-    _ = try? world.apply(.etcdClose(client: connection))
+    _ = try? log.apply(.etcdClose(client: connection), to: &world)
   }
 
   /// The connection is over; what was under way stays open.

@@ -16,13 +16,12 @@ public struct Fuzzer: Sendable {
     public let events: UInt64
     public let virtualTime: Span
     public let digest: String
-    /// The cluster and what was done to it, a line each with its time in microseconds; of one that
-    /// never converged also what kubectl shows at the end.
-    public let script: [String]
+    /// A scenario that repeats the run.
+    public let scenario: FuzzScenario
 
     public var isGood: Bool { violations.isEmpty && missing.isEmpty }
 
-    /// One line where all is well; the script too where it is not.
+    /// One line where all is well; the evidence too where it is not.
     public var text: String {
       var line =
         "seed \(seed): \(isGood ? "ok" : "FAILED"), \(faults) faults, \(events) events, "
@@ -31,7 +30,6 @@ public struct Fuzzer: Sendable {
         line += "\n  \(violation.rule.rawValue): \(violation.evidence) at \(violation.at.seconds)s"
       }
       for what in missing.prefix(5) { line += "\n  never converged: \(what)" }
-      if !isGood { line += "\n  " + script.joined(separator: "\n  ") }
       return line
     }
   }
@@ -40,10 +38,13 @@ public struct Fuzzer: Sendable {
   public let span: Span
   private var prng: PRNG
   private var world: World
-  private var script: [String] = []
+  private var scenario: FuzzScenario
+  private let recovery: Span
   private var faults = 0
 
-  public init(seed: UInt64, span: Span) {
+  /// - Parameter recovery: how long the cluster has to converge once everything is healed.
+  public init(seed: UInt64, span: Span, recovery: Span = .minutes(45)) {
+    self.recovery = recovery
     self.seed = seed
     self.span = span
     var prng = PRNG(seed: seed, stream: 99)
@@ -54,9 +55,7 @@ public struct Fuzzer: Sendable {
     world = World(
       ClusterSpec(masters: masters, workers: workers, zones: zones, etcd: etcd, seed: seed))
     self.prng = prng
-    script.append(
-      "cluster: masters \(masters), workers \(workers), zones \(zones), etcd \(etcd.rawValue), "
-        + "seed \(seed)")
+    scenario = FuzzScenario(name: "fuzz-\(seed)", world.spec)
     world.powerOn()
   }
 
@@ -69,42 +68,42 @@ public struct Fuzzer: Sendable {
   private mutating func go() -> Result {
     world.converge(deadline: world.now + .minutes(5))
     load()
-    world.advance(to: world.now + .seconds(30))
+    wait(.seconds(30))
     let end = world.now + span
     while world.now < end, world.monitor.violations.isEmpty {
       act()
-      world.advance(to: world.now + prng.span(.milliseconds(100), .seconds(40)))
+      wait(prng.span(.milliseconds(100), .seconds(40)))
     }
-    give(.healAll, "heal: all")
-    let deadline = world.now + .minutes(45)
-    while world.now < deadline, world.monitor.violations.isEmpty {
-      if world.converge(deadline: min(deadline, world.now + .minutes(1))) { break }
+    give(.healAll)
+    // A cluster that could not write looks quiet at first.
+    wait(Convergence.quietSpan)
+    scenario.require("until: converged\n    timeout: \(recovery.text)")
+    world.advance(to: world.now + recovery, every: .seconds(1)) { world in
+      !world.monitor.violations.isEmpty || world.convergence().isConverged
     }
     let state = world.convergence()
-    if !state.isConverged, world.monitor.violations.isEmpty {
-      for line in ["get nodes", "get pods -o wide", "events"] {
-        var look = KubectlInvocation(line: line)
-        world.run(&look, for: .seconds(70))
-        script.append("$ kubectl \(line)")
-        script += (look.output + look.errorOutput).split(separator: "\n").map(String.init)
-      }
-    }
     return Result(
       seed: seed, violations: world.monitor.violations,
       missing: state.isConverged ? [] : state.missing + (state.missing.isEmpty ? ["quiet"] : []),
       faults: faults, events: world.events, virtualTime: world.now - .zero,
-      digest: world.digest().hexadecimal, script: script)
+      digest: world.digest().hexadecimal, scenario: scenario)
   }
 
-  private mutating func give(_ input: Input, _ words: String) {
-    script.append("\(world.now.microseconds) \(words)")
-    _ = try? world.apply(input)
+  private mutating func wait(_ span: Span) {
+    world.advance(to: world.now + span)
+    scenario.wait(span)
+  }
+
+  private mutating func give(_ input: Input) {
+    do { try world.applyAtomically(input) } catch { return }
+    scenario.add(input)
   }
 
   private mutating func kubectl(_ line: String) {
-    script.append("\(world.now.microseconds) kubectl \(line)")
+    let timeout: Span = .seconds(70)
+    scenario.kubectl(line, timeout: timeout)
     var invocation = KubectlInvocation(line: line)
-    world.run(&invocation, for: .seconds(70))
+    world.run(&invocation, for: timeout)
   }
 
   private mutating func load() {
@@ -137,7 +136,7 @@ public struct Fuzzer: Sendable {
     case 6:
       faults += 1
       let name = names[prng.index(below: names.count)]
-      give(.kill(host: host.name, process: name), "kill: process/\(host.name)/\(name)")
+      give(.kill(host: host.name, process: name))
     case 7 where carriesEtcd:
       fail(Fault(.disk(host.name), .slow(prng.span(.milliseconds(10), .seconds(2)))))
     case 8: fail(Fault(.clock(host.name), .offset(prng.span(.seconds(-120), .seconds(120)))))
@@ -157,12 +156,12 @@ public struct Fuzzer: Sendable {
     default:
       guard !world.activeFaults.isEmpty else { return }
       let target = world.activeFaults[prng.index(below: world.activeFaults.count)].target
-      give(.heal(target), "heal: \(target.text)")
+      give(.heal(target))
     }
   }
 
   private mutating func fail(_ fault: Fault) {
     faults += 1
-    give(.fail(fault), "fail: \(fault.target.text) (\(fault.text))")
+    give(.fail(fault))
   }
 }

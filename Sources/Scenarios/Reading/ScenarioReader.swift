@@ -30,6 +30,7 @@ public enum ScenarioReader {
 /// One reading of one file.
 struct ScenarioReading {
   let file: String
+  let tables: RecordingTables = RecordingTables()
 
   func problem(_ tree: YAMLTree, _ message: String) -> ManifestProblem {
     problem(tree.place, message)
@@ -118,7 +119,8 @@ struct ScenarioReading {
   // MARK: The file
 
   func scenario(_ tree: YAMLTree) throws(ManifestProblem) -> Scenario {
-    try check(tree, ["apiVersion", "kind", "metadata", "cluster", "start", "timeline"])
+    try check(
+      tree, ["apiVersion", "kind", "metadata", "cluster", "start", "timeline", "engineRevision"])
     guard tree["kind"]?.json == .string("Scenario") else {
       throw problem(tree["kind"] ?? tree, "expected kind: Scenario")
     }
@@ -129,6 +131,9 @@ struct ScenarioReading {
       if let title = metadata["title"] { scenario.title = try text(title) }
     }
     if let cluster = tree["cluster"] { scenario.cluster = try self.cluster(cluster) }
+    if let revision: YAMLTree = tree["engineRevision"] {
+      scenario.engineRevision = try integer(revision, 0...Int.max)
+    }
     if let start = tree["start"] {
       switch try text(start) {
       case "power-on": scenario.startsAtPowerOn = true

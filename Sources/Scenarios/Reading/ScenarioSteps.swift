@@ -25,7 +25,8 @@ extension ScenarioReading {
       case .until, .expect: ScenarioReading.timeWords
       case .reach: ["digest"]
       case .etcdClients: ["seed"]
-      case .apply, .heal, .kill, .wait, .fault, .request, .message, .client: []
+      case .heal, .kill, .fault, .request, .client: ["command"]
+      case .apply, .wait, .message: []
       }
     }
   }
@@ -41,6 +42,11 @@ extension ScenarioReading {
     var step = ScenarioStep(try action(verb, first.tree, beside: tree), source: source(tree))
     step.at = try optional(verb == .reach ? first.tree : tree["at"], span).map { .zero + $0 }
     if let events = tree["events"] { step.events = UInt64(try integer(events, 0...Int.max)) }
+    if let command: YAMLTree = tree["command"] {
+      step.command = try recorded(command) { json throws(RecordingProblem) in
+        try tables.commands.decode(json)
+      }
+    }
     step.expectedOutput = try optional(tree["output"], text)
     step.timeout = try limit(tree, first.tree)
     if let count = tree["count"] { step.count = try integer(count, 1...1_000_000) }
@@ -93,15 +99,20 @@ extension ScenarioReading {
     case .fault: return .fail(try recordedFault(value))
     case .request: return .request(try recorded(value, RequestCoding.decode))
     case .message: return .input(try message(value))
-    case .client: return .input(try recorded(value, EtcdCoding.decode))
+    case .client:
+      return .input(
+        try recorded(value) { json throws(RecordingProblem) in
+          try EtcdCoding.decode(json, snapshots: &tables.snapshots)
+        })
     }
   }
 
   // MARK: Parts of steps
 
-  /// The exit code expected of a command: 0 where nothing is said.
-  private func exitCode(_ step: YAMLTree) throws(ManifestProblem) -> Int32 {
+  /// The exit code expected of a command: 0 by default, nil for `any`.
+  private func exitCode(_ step: YAMLTree) throws(ManifestProblem) -> Int32? {
     guard let field = step["exitCode"] else { return 0 }
+    if field.json == .string("any") { return nil }
     return Int32(try integer(field, 0...255))
   }
 
@@ -137,7 +148,7 @@ extension ScenarioReading {
 
   /// A fault by its words, as `fail` on the dashboard's command line has them.
   private func recordedFault(_ tree: YAMLTree) throws(ManifestProblem) -> Fault {
-    let words = try text(tree).split(separator: " ").map(String.init)
+    let words: [String] = ShellWords.split(try text(tree))
     do throws(FaultProblem) { return try Fault(words: words) } catch {
       throw problem(tree, error.message)
     }

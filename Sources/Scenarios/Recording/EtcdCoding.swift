@@ -11,7 +11,7 @@ enum EtcdCoding {
   // MARK: Inputs
 
   /// Nil for an input that is none of etcd's.
-  static func encode(_ input: Input) -> JSONValue? {
+  static func encode(_ input: Input, snapshots: inout SnapshotTable) -> JSONValue? {
     switch input {
     case .etcdOpen(let member): .array([.string("open"), .string(member)])
     case .etcdClose(let client): .array([.string("close"), number(client)])
@@ -24,13 +24,13 @@ enum EtcdCoding {
         .array(
           restore.cluster.map { .array([.string($0.name)] + $0.peerURLs.map { .string($0) }) }),
         .string(restore.token), number(restore.bump), .bool(restore.skipHashCheck),
-        .string(Base64.encode(restore.snapshot)),
+        snapshots.encode(restore.snapshot),
       ])
     default: nil
     }
   }
 
-  static func decode(_ json: JSONValue) throws(Problem) -> Input {
+  static func decode(_ json: JSONValue, snapshots: inout SnapshotTable) throws(Problem) -> Input {
     guard case .array(let parts) = json, case .string(let word)? = parts.first else {
       throw Problem(message: "expected [open, HOST], [request, CLIENT, …] or the like")
     }
@@ -43,9 +43,9 @@ enum EtcdCoding {
         client: try identity(parts, 1), try request(try part(parts, 2)))
     case "restore":
       guard case .array(let members) = try part(parts, 2),
-        case .bool(let skips) = try part(parts, 5),
-        let bytes = Base64.decode(try text(parts, 6))
-      else { throw Problem(message: "a restore needs members, a flag and a file in base64") }
+        case .bool(let skips) = try part(parts, 5)
+      else { throw Problem(message: "a restore needs members, a flag and a snapshot") }
+      let bytes: [UInt8] = try snapshots.decode(try part(parts, 6))
       var cluster: [(name: String, peerURLs: [String])] = []
       for member in members {
         guard case .array(let words) = member else { throw Problem(message: "expected a member") }
@@ -93,8 +93,11 @@ enum EtcdCoding {
     case .memberList(let linearizable): return list("members", [.bool(linearizable)])
     case .memberAdd(let member):
       return list(
-        "add",
-        [number(member.id), .bool(member.isLearner)] + member.peerURLs.map { .string($0) })
+        "add-member",
+        [
+          number(member.id), .bool(member.isLearner), .string(member.name),
+          .array(member.clientURLs.map(JSONValue.string)),
+        ] + member.peerURLs.map(JSONValue.string))
     case .memberRemove(let id): return list("remove", [number(id)])
     case .memberPromote(let id): return list("promote", [number(id)])
     case .memberUpdate(let id, let urls):
@@ -154,7 +157,13 @@ enum EtcdCoding {
     case "progress": return .watchProgress
     case "status": return .status
     case "members": return .memberList(linearizable: try flag(parts, 1))
-    case "add":
+    case "add-member":
+      return .memberAdd(
+        ClusterMember(
+          id: try identity(parts, 1), name: try text(parts, 3), peerURLs: try urls(from: 5),
+          clientURLs: try self.parts(try part(parts, 4)).compactMap(\.stringValue),
+          isLearner: try flag(parts, 2)))
+    case "add":  // Recordings without an engine revision.
       return .memberAdd(
         ClusterMember(
           id: try identity(parts, 1), peerURLs: try urls(from: 3), isLearner: try flag(parts, 2)))

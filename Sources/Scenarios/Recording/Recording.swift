@@ -7,12 +7,36 @@ import KubeAPI
 /// A recording begins at power-on and says of every input at which tick it came and after how many
 /// deliveries: at one tick there may be some before it and some after.
 public struct Recording: Sendable {
+  /// Identifies the engine's behaviour. Raise it in any release that changes a digest.
+  public static let engineRevision: Int = 1
+
   private let spec: ClusterSpec
+  private var commands: CommandTable = CommandTable()
+  private var snapshots: SnapshotTable = SnapshotTable()
 
   public init(_ spec: ClusterSpec) { self.spec = spec }
 
+  /// The whole file for the inputs that led to `world`.
+  public func text(of inputs: [Timeline.Recorded], endingIn world: World, name: String) -> String {
+    var recording: Recording = self
+    var text: String = header(name: name)
+    for input in inputs { text += recording.step(input) }
+    return text + end(world)
+  }
+
+  /// The whole file for a timeline's current branch, to its end.
+  public static func text(of timeline: Timeline, name: String) -> String {
+    Recording(timeline.initialSpec).text(
+      of: timeline.inputs, endingIn: timeline.latestWorld, name: name)
+  }
+
   /// The file up to its first step.
   public func header(name: String) -> String {
+    preamble(name: name) + "engineRevision: \(Self.engineRevision)\nstart: power-on\ntimeline:\n"
+  }
+
+  /// The first lines of any scenario on this cluster.
+  func preamble(name: String) -> String {
     var cluster = JSONObject([
       ("etcd", .string(spec.etcd.rawValue)), ("seed", .unsigned(spec.seed)),
     ])
@@ -39,10 +63,8 @@ public struct Recording: Sendable {
     return """
       apiVersion: orrery/v1
       kind: Scenario
-      metadata: {name: \(JSONValue.string(name).text())}
-      cluster: \(JSONValue.object(cluster).text())
-      start: power-on
-      timeline:
+      metadata: {name: \(Self.quoted(name))}
+      cluster: \(Self.yaml(.object(cluster)))
 
       """
   }
@@ -79,20 +101,34 @@ public struct Recording: Sendable {
 
   /// The lines of one input.
   public mutating func step(_ input: Input, at tick: Tick, events: UInt64) -> String {
-    let words: String
-    switch input {
-    case .request(let request): words = "request: \(RequestCoding.encode(request).text())"
-    case .fail(let fault): words = "fault: \(Self.quoted(fault.words.joined(separator: " ")))"
-    case .heal(let target): words = "heal: \(Self.quoted(target.text))"
-    case .healAll: words = "heal: all"
-    case .kill(let host, let process): words = "kill: \(Self.quoted("process/\(host)/\(process)"))"
-    case .deliver(let id): words = "message: [deliver, \(Self.place(id))]"
-    case .hold(let id): words = "message: [hold, \(Self.place(id))]"
-    case .drop(let id): words = "message: [drop, \(Self.place(id))]"
-    case .etcdOpen, .etcdRequest, .etcdClose, .etcdRestore, .etcdJoin:
-      words = "client: \(EtcdCoding.encode(input)?.text() ?? "")"
+    step(Timeline.Recorded(at: tick, events: events, input: input, command: nil))
+  }
+
+  /// The lines of one input, with the command that sent it.
+  public mutating func step(_ recorded: Timeline.Recorded) -> String {
+    var text: String = "  - \(action(recorded.input))\n"
+    if let command: RecordedCommand = recorded.command {
+      text += "    command: \(Self.yaml(commands.encode(command)))\n"
     }
-    return "  - \(words)\n    at: \(tick.microseconds)us\n    events: \(events)\n"
+    text += "    at: \(recorded.at.microseconds)us\n"
+    // An input carried over from another topology has no count until it has been played.
+    return recorded.events == .max ? text : text + "    events: \(recorded.events)\n"
+  }
+
+  /// The first line of an input's step.
+  mutating func action(_ input: Input) -> String {
+    switch input {
+    case .request(let request): "request: \(Self.yaml(RequestCoding.encode(request)))"
+    case .fail(let fault): "fault: \(Self.quoted(Self.shellLine(fault.words)))"
+    case .heal(let target): "heal: \(Self.quoted(target.text))"
+    case .healAll: "heal: all"
+    case .kill(let host, let process): "kill: \(Self.quoted("process/\(host)/\(process)"))"
+    case .deliver(let id): "message: [deliver, \(Self.place(id))]"
+    case .hold(let id): "message: [hold, \(Self.place(id))]"
+    case .drop(let id): "message: [drop, \(Self.place(id))]"
+    case .etcdOpen, .etcdRequest, .etcdClose, .etcdRestore, .etcdJoin:
+      "client: \(Self.yaml(EtcdCoding.encode(input, snapshots: &snapshots) ?? .null))"
+    }
   }
 
   private static func place(_ id: DeliveryID) -> String {
@@ -105,7 +141,32 @@ public struct Recording: Sendable {
       + "    digest: \"\(world.digest().hexadecimal)\"\n"
   }
 
-  private static func quoted(_ text: String) -> String { JSONValue.string(text).text() }
+  private static func quoted(_ text: String) -> String { yaml(.string(text)) }
+
+  /// JSON, with escapes for the characters that YAML refuses or reads as line breaks.
+  private static func yaml(_ json: JSONValue) -> String {
+    let text: String = json.text()
+    guard text.utf8.contains(where: { $0 >= 0x7F }) else { return text }
+    var escaped: String = ""
+    for scalar in text.unicodeScalars {
+      switch scalar.value {
+      case 0x7F...0x9F: escaped += "\\u00" + String(scalar.value, radix: 16)
+      case 0x2028, 0x2029, 0xFEFF, 0xFFFE, 0xFFFF:
+        escaped += "\\u" + String(scalar.value, radix: 16)
+      default: escaped.unicodeScalars.append(scalar)
+      }
+    }
+    return escaped
+  }
+
+  /// Joins words so that `ShellWords.split` gives them back.
+  static func shellLine(_ words: [String]) -> String {
+    words.map { word -> String in
+      let isPlain: Bool =
+        !word.isEmpty && !word.contains { $0.isWhitespace || "'\"\\#$".contains($0) }
+      return isPlain ? word : "'" + word.replacing("'", with: "'\\''") + "'"
+    }.joined(separator: " ")
+  }
 }
 
 /// Something in a recording that can't be read back.
@@ -117,15 +178,5 @@ extension JSONValue {
   /// A number that may be too large for `integer`, as half of all seeds are.
   public static func unsigned(_ number: UInt64) -> JSONValue {
     Int64(exactly: number).map { .integer($0) } ?? .number(String(number))
-  }
-}
-
-extension World {
-  /// Goes to the very moment at which an input came: `tick`, after `events` deliveries.
-  public mutating func reach(_ tick: Tick, events: UInt64?) {
-    guard let events else { return advance(to: tick) }
-    while self.events < events, step(through: tick) {}
-    // What is due at this tick and did not happen before the input happens after it.
-    if now < tick { advance(to: tick) }
   }
 }

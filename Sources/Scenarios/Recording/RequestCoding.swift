@@ -10,6 +10,9 @@ enum RequestCoding {
     func put(_ key: String, _ text: String) {
       if !text.isEmpty { fields[key] = .string(text) }
     }
+    put("group", request.kind.group)
+    put("version", request.kind.version)
+    if request.dialsAnew { fields["dialsAnew"] = .bool(true) }
     put("namespace", request.namespace)
     put("name", request.name)
     put("subresource", request.subresource?.rawValue ?? "")
@@ -98,6 +101,7 @@ enum RequestCoding {
       }
       request.subresource = found
     }
+    request.dialsAnew = json["dialsAnew"]?.boolValue ?? false
     request.user = text("user")
     request.bearerToken = text("bearerToken")
     request.body = try body(json)

@@ -10,9 +10,10 @@ public struct ScenarioRunner: Sendable {
   public private(set) var world: World
   /// What was done and what came of it, in the order of time.
   public private(set) var entries: [Entry] = []
-  /// Every input the world was given, as text of a scenario file.
-  public private(set) var recorded = ""
-  private var recording: Recording
+  /// Every input the world was given.
+  public var inputs: [Timeline.Recorded] { log.inputs }
+  private var log: InputLog = InputLog()
+  private var replay: Replay?
   private var next = 0
   /// Outside etcd clients at work.
   private var clients: EtcdWorkload?
@@ -21,9 +22,7 @@ public struct ScenarioRunner: Sendable {
 
   /// The world of the scenario's cluster, booted and at rest: that is when a timeline begins.
   public init(_ scenario: Scenario) {
-    self.scenario = scenario
-    recording = Recording(scenario.cluster)
-    world = World(scenario.cluster)
+    self.init(scenario, world: World(scenario.cluster))
     world.powerOn()
     if scenario.startsAtPowerOn { return }
     if scenario.cluster.masters.isEmpty {
@@ -32,6 +31,13 @@ public struct ScenarioRunner: Sendable {
     } else {
       world.converge(deadline: world.now + .minutes(5))
     }
+  }
+
+  /// Runs the scenario's steps on an existing world.
+  public init(_ scenario: Scenario, world: World) {
+    self.scenario = scenario
+    self.world = world
+    replay = Replay(scenario)
   }
 
   public var isFinished: Bool { next >= scenario.steps.count }
@@ -50,6 +56,10 @@ public struct ScenarioRunner: Sendable {
   public mutating func runNext() throws(ScenarioProblem) -> Bool {
     let step = scenario.steps[next]
     next += 1
+    if let acts: [Act] = replay?.play(step, on: &world, log: &log) {
+      entries += acts.map(Entry.act)
+      return true
+    }
     if let at = step.at { world.reach(at, events: step.events) }
     switch step.action {
     case .apply(let manifests):
@@ -82,6 +92,7 @@ public struct ScenarioRunner: Sendable {
   private mutating func advance(to deadline: Tick) {
     if clients != nil {
       clients?.advance(&world, to: deadline)
+      log.append(contentsOf: clients?.log ?? InputLog())
     } else {
       world.advance(to: deadline)
     }
@@ -109,9 +120,8 @@ public struct ScenarioRunner: Sendable {
   }
 
   private mutating func give(_ input: Input, _ step: ScenarioStep) throws(ScenarioProblem) {
-    recorded += recording.step(input, at: world.now, events: world.events)
     do throws(FaultProblem) {
-      try world.apply(input)
+      try log.apply(input, to: &world)
     } catch {
       throw ScenarioProblem(source: step.source, message: error.message)
     }
@@ -121,7 +131,7 @@ public struct ScenarioRunner: Sendable {
 
   /// What an input does; nil for what only looks, or meddles with messages: of those a recording
   /// may have thousands.
-  private static func words(_ input: Input) -> String? {
+  static func words(_ input: Input) -> String? {
     switch input {
     case .fail(let fault): fault.text
     case .heal(let target): "\(target.text) is healed"
@@ -135,8 +145,8 @@ public struct ScenarioRunner: Sendable {
 
   /// A recording of this run, whole: what it was given, and what came of it.
   public var recordingText: String {
-    recording.header(name: scenario.name.isEmpty ? "recording" : scenario.name) + recorded
-      + recording.end(world)
+    Recording(scenario.cluster).text(
+      of: inputs, endingIn: world, name: scenario.name.isEmpty ? "recording" : scenario.name)
   }
 
   private mutating func compare(_ digest: String, _ step: ScenarioStep) {
@@ -181,13 +191,11 @@ public struct ScenarioRunner: Sendable {
     let begun = world.now
     context = invocation.context
     var invocation = invocation
-    var text = ""
-    var recording = recording
+    var sent: InputLog = InputLog(command: RecordedCommand(invocation))
     world.run(&invocation, for: step.timeout ?? ScenarioStep.defaultTimeout) { request, world in
-      text += recording.step(.request(request), at: world.now, events: world.events)
+      sent.append(.request(request), in: world)
     }
-    recorded += text
-    self.recording = recording
+    log.append(contentsOf: sent)
     return judge(
       Act(
         source: step.source, text: words, at: begun, end: world.now,
@@ -200,11 +208,11 @@ public struct ScenarioRunner: Sendable {
   ) -> Bool {
     let begun = world.now
     var invocation = invocation
-    var door = RecordedDoor(world: world, recording: recording)
+    var door = RecordedDoor(
+      world: world, log: InputLog(command: RecordedCommand(invocation.arguments)))
     door.run(&invocation, for: step.timeout ?? .minutes(10))
     world = door.world
-    recording = door.recording
-    recorded += door.text
+    log.append(contentsOf: door.log)
     return judge(
       Act(
         source: step.source, text: invocation.arguments.joined(separator: " "), at: begun,
@@ -242,8 +250,7 @@ public struct ScenarioProblem: Error, Sendable, Equatable {
 /// A world whose etcd clients' inputs are put down as they come.
 private struct RecordedDoor: EtcdDoor {
   var world: World
-  var recording: Recording
-  var text = ""
+  var log: InputLog
 
   var now: Tick { world.now }
   var etcdHosts: [String] { world.etcdHosts }
@@ -253,8 +260,7 @@ private struct RecordedDoor: EtcdDoor {
   func etcdHeader(_ client: UInt64) -> EtcdHeader? { world.etcdHeader(client) }
 
   mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64? {
-    text += recording.step(input, at: world.now, events: world.events)
-    return try world.apply(input)
+    try log.apply(input, to: &world)
   }
 
   mutating func takeEtcdEvents(_ client: UInt64) -> [EtcdClientEvent] {

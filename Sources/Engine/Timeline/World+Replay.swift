@@ -1,0 +1,27 @@
+import Basics
+
+extension World {
+  /// Advances to the moment of an input: `tick`, after `events` deliveries. Without a count, after
+  /// every delivery due at that tick.
+  public mutating func reach(_ tick: Tick, events: UInt64?) {
+    while self.events < events ?? .max, step(through: tick) {}
+    // A count that is too low, as in an edited recording, must not leave deliveries in the past.
+    while let next: Tick = nextTick, next < tick { step(through: tick) }
+    now = max(now, tick)
+  }
+
+  /// Applies an input, and leaves the world unchanged if it is refused. Refused inputs are not
+  /// recorded, so anything they left behind would be missing from a replay.
+  @discardableResult
+  public mutating func applyAtomically(_ input: Input) throws(FaultProblem) -> UInt64? {
+    switch input {
+    // These are frequent, and are checked before anything changes: they need no copy.
+    case .request, .etcdOpen, .etcdRequest, .etcdClose: return try apply(input)
+    default:
+      var changed: World = self
+      let number: UInt64? = try changed.apply(input)
+      self = changed
+      return number
+    }
+  }
+}

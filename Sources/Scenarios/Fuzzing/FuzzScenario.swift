@@ -1,0 +1,97 @@
+import Basics
+import Engine
+
+/// A fuzzer's run as a scenario file, which can be shrunk to the steps that make it fail.
+public struct FuzzScenario: Sendable {
+  private enum Step: Sendable {
+    case wait(Span)
+    /// A fault, repair or command, which shrinking may remove.
+    case optional(String)
+    case required(String)
+  }
+
+  public let name: String
+  private let spec: ClusterSpec
+  private var steps: [Step] = []
+
+  init(name: String, _ spec: ClusterSpec) {
+    self.name = name
+    self.spec = spec
+  }
+
+  mutating func wait(_ span: Span) { steps.append(.wait(span)) }
+
+  /// Adds a step that shrinking keeps.
+  mutating func require(_ step: String) { steps.append(.required(step)) }
+
+  mutating func kubectl(_ line: String, timeout: Span) {
+    steps.append(.optional("kubectl: \(line)\n    exitCode: any\n    timeout: \(timeout.text)"))
+  }
+
+  mutating func add(_ input: Input) {
+    var recording: Recording = Recording(spec)
+    let step: String = recording.action(input)
+    // Without the repair, any fault would keep the cluster from recovering.
+    if case .healAll = input { require(step) } else { steps.append(.optional(step)) }
+  }
+
+  /// The scenario file.
+  public var text: String {
+    var text: String = Recording(spec).preamble(name: name) + "timeline:\n"
+    var waited: Span = .zero
+    for step in steps {
+      switch step {
+      case .wait(let span): waited = waited + span
+      case .optional(let line), .required(let line):
+        if waited > .zero { text += "  - wait: \(waited.text)\n" }
+        waited = .zero
+        text += "  - \(line)\n"
+      }
+    }
+    return text
+  }
+
+  // MARK: Shrinking
+
+  /// The number of faults, repairs and commands.
+  public var inputCount: Int { removable.count }
+
+  private var removable: [Int] {
+    steps.indices.filter { if case .optional = steps[$0] { true } else { false } }
+  }
+
+  /// Removes steps, in ever smaller groups, for as long as the same check fails (delta debugging).
+  /// Returns nil if the scenario does not fail.
+  ///
+  /// - Parameter budget: the largest number of trial runs.
+  public func shrunk(budget: Int = 200) -> FuzzScenario? {
+    guard let original: String = failure() else { return nil }
+    var best: FuzzScenario = self
+    var runs: Int = 0
+    var size: Int = inputCount
+    while runs < budget {
+      size = max(1, (min(size, best.inputCount) + 1) / 2)
+      let before: Int = best.inputCount
+      var position: Int = 0
+      while position < best.inputCount, runs < budget {
+        var candidate: FuzzScenario = best
+        for index in best.removable[position...].prefix(size).reversed() {
+          candidate.steps.remove(at: index)
+        }
+        runs += 1
+        if candidate.failure() == original { best = candidate } else { position += size }
+      }
+      if size == 1, best.inputCount == before { break }
+    }
+    return best
+  }
+
+  /// Runs the file as `orrery run` would, and names the first check that fails.
+  private func failure() -> String? {
+    guard let scenario: Scenario = try? ScenarioReader.read(bytes: Array(text.utf8), file: name)
+    else { return nil }
+    var runner: ScenarioRunner = ScenarioRunner(scenario)
+    try? runner.run()
+    return runner.world.monitor.violations.first?.rule.rawValue ?? runner.failed.first?.text
+  }
+}

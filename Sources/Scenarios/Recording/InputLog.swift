@@ -1,0 +1,23 @@
+import Engine
+
+/// The inputs that a world accepted during a headless run.
+struct InputLog: Sendable {
+  private(set) var inputs: [Timeline.Recorded] = []
+  /// The command that new inputs are attributed to.
+  var command: RecordedCommand?
+
+  /// Applies an input, and logs it unless the world refuses it.
+  @discardableResult
+  mutating func apply(_ input: Input, to world: inout World) throws(FaultProblem) -> UInt64? {
+    let number: UInt64? = try world.applyAtomically(input)
+    append(input, in: world)
+    return number
+  }
+
+  mutating func append(_ input: Input, in world: World) {
+    inputs.append(
+      Timeline.Recorded(at: world.now, events: world.events, input: input, command: command))
+  }
+
+  mutating func append(contentsOf other: InputLog) { inputs += other.inputs }
+}
