@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Foundation
 import Inspection
+import Scenarios
 import TerminalCore
 import Testing
 
@@ -45,6 +46,14 @@ import Testing
     monkey.expectEnd()
     if Self.number("ORRERY_RANDOM_KEYS") != nil { print(monkey.figures) }
   }
+
+  /// `ORRERY_REPLAY_RUNS=200` sets the number of runs.
+  @Test(arguments: 0..<(number("ORRERY_REPLAY_RUNS") ?? 3))
+  func recordedRunsReplay(run: Int) throws {
+    var monkey = try Monkey(seed: Self.seeds[0] + UInt64(run))
+    defer { monkey.cleanUp() }
+    try monkey.expectReplay(turns: 60)
+  }
 }
 
 /// Somebody who presses whatever there is.
@@ -58,6 +67,7 @@ struct Monkey {
   private var slowest: Double = 0
   private var turns = 0
   private var files = 0
+  private var keepsRecording = false
   private var branches = 0
   private var latest = Tick.zero
 
@@ -128,6 +138,7 @@ struct Monkey {
     let path: String
     switch effect {
     case .copy, .quit, .suspend: return true
+    case .record where keepsRecording: return false
     case .export(let to, _), .cast(let to), .record(let to): path = to
     }
     files += path.isEmpty ? 0 : 1
@@ -246,6 +257,31 @@ struct Monkey {
   }
 
   // MARK: What must hold
+
+  /// Records random keys, commands, faults and rewinds, and replays the file.
+  mutating func expectReplay(turns: Int) throws {
+    let path = folder.path + "/replay.yaml"
+    keepsRecording = true
+    desk.loop.record(to: path)
+    while desk.state.isBooting { frame([]) }
+    for _ in 0..<turns {
+      guard dice.roll(3) == 0 else {
+        _ = play()
+        continue
+      }
+      let rare = ["get pods -w", "topology external", "topology stacked", "fail disk/worker-1"]
+      let typed = dice.roll(8) == 0 ? pick(rare) : line()
+      frame([.escape, .escape, .char(":"), .paste(typed), .enter])
+      for _ in 0..<dice.roll(4) { frame([]) }
+    }
+    if dice.roll(2) == 0 { frame([.escape, .escape, .char("<")]) }
+    #expect(desk.loop.finish() == nil)
+    var replay = ScenarioRunner(try ScenarioReader.read(path: path))
+    try replay.run()
+    let (replayed, recorded) = (replay.world.digest(), desk.state.timeline.latestWorld.digest())
+    #expect(replayed == recorded, "seed \(seed)")
+    #expect(replay.outcomes.map(\.holds) == [true], "seed \(seed)")
+  }
 
   /// Esc leads out of everything, and then keys mean what they always mean.
   mutating func expectWayOut() {

@@ -48,7 +48,7 @@ import Themes
     #expect(runner.failed.isEmpty && !runner.outcomes.isEmpty)
     #expect(runner.world.now == desk.state.timeline.now)
     // What ran was recorded as it ran, too: the recording of a replay is the recording.
-    #expect(runner.recorded == ScenarioRunner.recorded(in: path))
+    #expect(runner.recordingText == (try String(contentsOfFile: path, encoding: .utf8)))
   }
 
   @Test("configuration: options and keys, or one line that says what is wrong and where")
@@ -314,15 +314,5 @@ import Themes
       total += encoder.take().count
     }
     #expect(total < 100_000, "\(total) bytes in ten seconds")
-  }
-}
-
-extension ScenarioRunner {
-  /// The steps of a recording, as they stand in its file.
-  static func recorded(in path: String) -> String {
-    let text = (try? String(contentsOfFile: path, encoding: .utf8)) ?? ""
-    let start = text.range(of: "timeline:\n")?.upperBound ?? text.endIndex
-    let end = text.range(of: "  - reach:", options: .backwards)?.lowerBound ?? text.endIndex
-    return start <= end ? String(text[start..<end]) : ""
   }
 }

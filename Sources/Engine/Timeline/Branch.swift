@@ -87,7 +87,7 @@ package struct Future: Sendable {
     var seen = keyframe.inputs
     while seen < inputs.count, inputs[seen].at <= tick {
       world.advance(to: inputs[seen])
-      _ = try? world.apply(inputs[seen].input)
+      _ = try? world.applyAtomically(inputs[seen].input)
       seen += 1
     }
     world.advance(to: tick)

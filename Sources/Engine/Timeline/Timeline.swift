@@ -13,12 +13,15 @@ public struct Timeline: Sendable {
     /// How many deliveries had happened: at one tick there may be some before and some after.
     public let events: UInt64
     public let input: Input
+    public var command: RecordedCommand?
     /// The record of the input it was; none of what left no record, as a read.
     package var record = TraceID.none
   }
 
   /// The state shown now.
   public private(set) var world: World
+  /// The command that new inputs are attributed to. Set it only while that command sends.
+  public var command: RecordedCommand?
   package var futures: [Future]
   /// The place of the branch shown.
   private(set) var current = 0
@@ -64,6 +67,10 @@ public struct Timeline: Sendable {
   public var inputs: [Recorded] { future.inputs }
   /// True while what is shown is not the newest that happened.
   public var isInPast: Bool { world.now < future.end || seen < future.inputs.count }
+  /// The cluster that this branch started with.
+  public var initialSpec: ClusterSpec { future.keyframes[0].world.spec }
+  /// The world at the end of this branch, even while the past is shown.
+  public var latestWorld: World { isInPast ? world(of: branchID, at: end) ?? world : world }
   public var keyframeCount: Int { future.keyframes.count }
 
   package var future: Future {
@@ -75,11 +82,11 @@ public struct Timeline: Sendable {
   @discardableResult
   public mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64? {
     let done = world.recordedInputs.endIndex
-    let answer = try world.apply(input)
+    let answer = try world.applyAtomically(input)
     if isInPast { fork() }
     let record = world.recordedInputs[done...].first?.record ?? TraceID.none
     future.inputs.append(
-      Recorded(at: world.now, events: world.events, input: input, record: record))
+      Recorded(at: world.now, events: world.events, input: input, command: command, record: record))
     seen = future.inputs.count
     future.end = world.now
     return answer
@@ -182,12 +189,13 @@ public struct Timeline: Sendable {
     // It was accepted once; in the same state it is accepted again.
     let recorded = future.inputs[seen]
     let done = world.recordedInputs.endIndex
-    _ = try? world.apply(recorded.input)
+    _ = try? world.applyAtomically(recorded.input)
     if recorded.events == .max {
       // Its place at its tick was not known before.
       let record = world.recordedInputs[done...].first?.record ?? TraceID.none
       future.inputs[seen] = Recorded(
-        at: world.now, events: world.events, input: recorded.input, record: record)
+        at: world.now, events: world.events, input: recorded.input, command: recorded.command,
+        record: record)
     }
     seen += 1
   }
@@ -267,8 +275,15 @@ extension World {
 
   /// Goes on to the moment of an input: to its tick, and between the same deliveries.
   package mutating func advance(to input: Timeline.Recorded) {
-    while events < input.events, step(through: input.at) {}
-    if let next = nextTick, next <= input.at, events < input.events { advance(to: input.at) }
-    now = max(now, input.at)
+    reach(input.at, events: input.events)
+  }
+}
+
+extension Timeline.Recorded {
+  public init(at: Tick, events: UInt64, input: Input, command: RecordedCommand?) {
+    self.at = at
+    self.events = events
+    self.input = input
+    self.command = command
   }
 }

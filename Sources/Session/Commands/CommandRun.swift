@@ -3,6 +3,7 @@ import Engine
 import Etcdctl
 import KubeAPI
 import Kubectl
+import Scenarios
 
 /// A command under way on a timeline: what it asks is sent, what is answered is handed to it, and
 /// nothing waits.
@@ -13,6 +14,7 @@ package struct CommandRun: Sendable {
   }
 
   private var program: Program
+  private let recorded: RecordedCommand
   package let line: String
   package let startedAt: Tick
   /// When the last answer came, or it began: `rollout status` asks again and again.
@@ -29,6 +31,7 @@ package struct CommandRun: Sendable {
 
   package init(_ invocation: KubectlInvocation, line: String, at now: Tick) {
     program = .kubectl(invocation)
+    recorded = RecordedCommand(invocation)
     self.line = line
     startedAt = now
     heardAt = now
@@ -36,6 +39,7 @@ package struct CommandRun: Sendable {
 
   package init(_ invocation: EtcdctlInvocation, line: String, at now: Tick) {
     program = .etcd(invocation)
+    recorded = RecordedCommand(invocation.arguments)
     self.line = line
     startedAt = now
     heardAt = now
@@ -145,6 +149,8 @@ package struct CommandRun: Sendable {
 
   /// Sends and hears what there is now.
   package mutating func pump(_ timeline: inout Timeline) {
+    timeline.command = recorded
+    defer { timeline.command = nil }
     switch program {
     case .kubectl(var invocation):
       pump(&invocation, &timeline)

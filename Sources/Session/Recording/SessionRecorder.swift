@@ -7,6 +7,7 @@ package struct SessionRecorder {
   package let path: String
   private var file: GrowingFile
   private var recording: Recording
+  private var branch: BranchID
   private var written = 0
   private var hasBegun = false
   private var last: (at: UInt64, events: UInt64) = (0, 0)
@@ -16,7 +17,8 @@ package struct SessionRecorder {
     guard let file = GrowingFile(path: path) else { return nil }
     self.path = path
     self.file = file
-    recording = Recording(timeline.world.spec)
+    branch = timeline.branchID
+    recording = Recording(timeline.initialSpec)
   }
 
   private static func key(_ input: Timeline.Recorded) -> (at: UInt64, events: UInt64) {
@@ -29,20 +31,22 @@ package struct SessionRecorder {
     let inputs = timeline.inputs
     var text = ""
     let isSame =
-      written <= inputs.count && (written == 0 || Self.key(inputs[written - 1]) == last)
+      branch == timeline.branchID && written <= inputs.count
+      && (written == 0 || Self.key(inputs[written - 1]) == last)
     if !isSame {
       guard let fresh = GrowingFile(path: path) else { return OutsideFiles.problem(path) }
       file = fresh
       written = 0
       hasBegun = false
-      recording = Recording(timeline.world.spec)
+      branch = timeline.branchID
+      recording = Recording(timeline.initialSpec)
     }
     if !hasBegun {
       hasBegun = true
       text = recording.header(name: name)
     }
     for input in inputs[written...] {
-      text += recording.step(input.input, at: input.at, events: input.events)
+      text += recording.step(input)
       last = Self.key(input)
     }
     written = inputs.count
@@ -53,9 +57,9 @@ package struct SessionRecorder {
     path.split(separator: "/").last.map(String.init) ?? "recording"
   }
 
-  /// The last lines, with the digest of the world as it is.
+  /// The last lines, with the digest at the end of the branch.
   package mutating func finish(_ timeline: Timeline) -> String? {
-    update(timeline) ?? file.append(Array(recording.end(timeline.world).utf8))
+    update(timeline) ?? file.append(Array(recording.end(timeline.latestWorld).utf8))
   }
 }
 
