@@ -49,10 +49,10 @@ public struct KubeletConfig: Sendable {
   public mutating func set(flag name: String, to value: String) -> Bool {
     switch name {
     case "max-pods":
-      guard let number = Int64(value), number > 0 else { return false }
+      guard let number = Int64(value), (1...1_000_000).contains(number) else { return false }
       maxPods = number
     case "kube-api-qps", "kube-api-burst", "event-qps", "event-burst":
-      guard let number = Int(value), number > 0 else { return false }
+      guard let number = Int(value), (1...1_000_000).contains(number) else { return false }
       switch name {
       case "kube-api-qps": kubeAPIQPS = number
       case "kube-api-burst": kubeAPIBurst = number

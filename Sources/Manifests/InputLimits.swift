@@ -1,6 +1,10 @@
+import KubeAPI
+
 /// The limits on one YAML or JSON file. Each refusal names its limit, as `Manual/limits.md` does.
 public struct InputLimits: Sendable {
   public static let bytes: Int = 16 << 20
+  /// The most pods that Kubernetes supports in one cluster.
+  static let replicas: Int64 = 150_000
   static let depth: Int = 100
   static let values: Int = 2_000_000
   /// How many values all aliases together may stand for.
@@ -19,6 +23,16 @@ public struct InputLimits: Sendable {
 
   /// A full allowance, which the documents of one file share.
   public init() {}
+
+  /// Refuses a workload whose pods would exhaust the memory.
+  static func checkReplicas(_ object: YAMLTree, file: String) throws(ManifestProblem) {
+    guard object.json["apiVersion"] == .string("apps/v1"),
+      let field: YAMLTree = object["spec"]?["replicas"], case .integer(let count) = field.json,
+      count > replicas
+    else { return }
+    throw ManifestProblem(
+      SourceLocation(file: file, field.place), "\(count) replicas exceed the limit of \(replicas)")
+  }
 
   /// Counts one value after alias expansion; returns the refusal if that exceeds a limit.
   mutating func count(bytes: Int) -> String? {

@@ -148,6 +148,7 @@ public enum ManifestReader {
   private static func document(
     _ tree: YAMLTree, _ file: String
   ) throws(ManifestProblem) -> ManifestDocument {
+    try InputLimits.checkReplicas(tree, file: file)
     let location = SourceLocation(file: file, tree.place)
     let object: APIObject
     do { object = try APIObject(json: tree.json) } catch { throw problem(error, tree, file) }

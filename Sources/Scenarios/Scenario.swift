@@ -1,3 +1,4 @@
+import FileAccess
 import Basics
 import Engine
 import KubeAPI
@@ -65,6 +66,8 @@ public struct ScenarioStep: Sendable {
   public var action: Action
   /// `file:line`, for messages.
   public var source: String
+  /// Where a command looks for the files that it names.
+  public var files: FileScope = FileScope()
   /// The moment at which it is done: virtual time since power-on, after so many deliveries.
   public var at: Tick?
   public var events: UInt64?

@@ -1,3 +1,4 @@
+import FileAccess
 import ArgumentParser
 import Basics
 import Dashboard
@@ -17,10 +18,11 @@ struct DashboardCommand: ParsableCommand {
 
   @Argument(
     help: """
-      Manifests (YAML or JSON, - for standard input) to apply instead of the demo application, or \
-      a scenario, whose steps are then proposed one by one.
+      Manifests (YAML, JSON or directories, - for standard input) to apply instead of the demo \
+      application, or a scenario, whose steps are then proposed one by one.
       """)
   var files: [String] = []
+  @OptionGroup var manifests: ManifestOptions
   @OptionGroup var cluster: ClusterOptions
   @Option(help: "How fast virtual time passes: 1/1000 to 1000, or max. Default: 1.")
   var speed: String?
@@ -41,6 +43,7 @@ struct DashboardCommand: ParsableCommand {
   var fps: Int?
   @Option(help: "Write what is done as a scenario that replays bit for bit.") var record: String?
   @Option(help: "Write the session as an asciicast.") var cast: String?
+  @Flag(help: "Let an output replace any file.") var force: Bool = false
   @Option(help: "The configuration. Default: $XDG_CONFIG_HOME/orrery/config.yaml.")
   var config: String?
   @Flag(help: "Serve etcd's gRPC API, as `orrery serve` does.") var serve = false
@@ -49,11 +52,20 @@ struct DashboardCommand: ParsableCommand {
   mutating func run() throws {
     // Everything is checked before the terminal is touched.
     let user = UserFiles(configurationPath: config)
-    let options = options(user)
+    if plain, cast != nil { Failure.badInput("--cast records the screen, and --plain has none") }
+    let input: InputFiles = InputFiles(
+      files, cluster: cluster, options: manifests,
+      fallback: files.isEmpty ? DemoApplication.manifests : [],
+      asksFirst: isatty(STDOUT_FILENO) == 1)
+    var outputs: OutputPaths = OutputPaths(force: force, inputs: input.paths)
+    let recordFile: OutputFile? = outputs.claim("--record", record, as: .recording)
+    _ = outputs.claim("--cast", cast, as: .cast)
+    if !plain, !files.isEmpty { Console.attachKeyboard() }
+    let options = options(user, input.scenario)
     var visitor: (any SessionGateway)?
     if serve { visitor = gateway.open(for: options.spec) }
     if plain {
-      var narration = PlainSession(options, for: plainSpan, record: record)
+      var narration = PlainSession(options, for: plainSpan, record: recordFile)
       return narration.run()
     }
     var configuration = Terminal.Configuration(
@@ -98,11 +110,7 @@ struct DashboardCommand: ParsableCommand {
   }
 
   private var plainSpan: Basics.Span? {
-    guard let span else { return nil }
-    guard let length = Basics.Span(goDuration: span), length > .zero else {
-      Failure.badInput("--for \(span): expected a duration such as 90s or 10m")
-    }
-    return length
+    span.map { Basics.Span.option("--for", $0, allowsZero: false) }
   }
 
   private func depth(_ user: UserFiles) -> ColorDepth? {
@@ -113,7 +121,7 @@ struct DashboardCommand: ParsableCommand {
     return depth
   }
 
-  private func options(_ user: UserFiles) -> AppState.Options {
+  private func options(_ user: UserFiles, _ scenario: Scenario) -> AppState.Options {
     var options = AppState.Options()
     options.themeNames = user.themeNames
     options.themeName = theme ?? user.configuration.theme ?? ThemeLibrary.standard.name
@@ -128,12 +136,7 @@ struct DashboardCommand: ParsableCommand {
     options.keys = user.configuration.keys
     options.history = UserFiles.history
     options.plantedBug = Self.trap
-    if files.isEmpty {
-      options.spec = cluster.applied(to: ClusterSpec())
-      options.manifests = DemoApplication.manifests
-    } else {
-      options.session.take(InputFiles.scenario(files, options: cluster))
-    }
+    options.session.take(scenario)
     return options
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 import Foundation
 
 /// The ways a command ends that is not well.
@@ -14,6 +15,6 @@ enum Failure {
   }
 
   private static func oneLine(_ text: String) -> String {
-    text.split(whereSeparator: \.isNewline).joined(separator: " ")
+    text.escapingControls.split(whereSeparator: \.isNewline).joined(separator: " ")
   }
 }

@@ -1,3 +1,4 @@
+import FileAccess
 import ArgumentParser
 import Basics
 import Engine
@@ -25,20 +26,26 @@ struct FuzzCommand: ParsableCommand {
     help: ArgumentHelp(
       "Write what etcd's clients saw to this file as JSON lines, for checkers of others; implies --etcd.",
       valueName: "file")) var history: String?
+  @Flag(help: "Let an output replace any file.") var force: Bool = false
 
   mutating func validate() throws {
     guard seeds > 0 else { throw ValidationError("--seeds \(seeds): expected 1 or more") }
     guard !seed.addingReportingOverflow(UInt64(seeds - 1)).overflow else {
       throw ValidationError("--seeds \(seeds): there are not so many from \(seed) on")
     }
-    if Span(goDuration: span).map({ $0 <= .zero }) ?? true {
-      throw ValidationError("--for \(span): expected a duration such as 90s or 10m")
-    }
   }
 
   mutating func run() throws {
-    let length = Span(goDuration: span) ?? .minutes(10)
-    let lines = try history.map(HistoryFile.init)
+    do throws(FileProblem) { if try countFailures() == 0 { return } } catch {
+      Failure.badInput("--history \(error)")
+    }
+    throw ExitCode(3)
+  }
+
+  private func countFailures() throws(FileProblem) -> Int {
+    let length: Span = Span.option("--for", span, allowsZero: false)
+    var outputs: OutputPaths = OutputPaths(force: force)
+    let lines: AppendingFile? = try outputs.claim("--history", history, as: .history)?.open()
     var failures = 0
     for number in seed...(seed + UInt64(seeds - 1)) {
       if !etcd && lines == nil {
@@ -55,9 +62,9 @@ struct FuzzCommand: ParsableCommand {
         failures += 1
         save(result.scenario)
       }
-      try lines?.write(HistoryLines.text(result.history, seed: number))
+      try lines?.append(HistoryLines.text(result.history, seed: number))
     }
-    if failures > 0 { throw ExitCode(3) }
+    return failures
   }
 
   /// Shrinks a failure, prints it, and writes it to a file that did not exist before.
@@ -83,26 +90,4 @@ struct FuzzCommand: ParsableCommand {
 
   /// Written at once, so that what was found is seen when the rest is cut short.
   private func say(_ text: String) { FileHandle.standardOutput.write(Data((text + "\n").utf8)) }
-}
-
-/// The file of `--history`.
-private struct HistoryFile {
-  private let handle: FileHandle
-  private let path: String
-
-  init(_ path: String) throws {
-    self.path = path
-    guard FileManager.default.createFile(atPath: path, contents: nil),
-      let handle = FileHandle(forWritingAtPath: path)
-    else { throw ValidationError("--history \(path): can't be written") }
-    self.handle = handle
-  }
-
-  func write(_ text: String) throws {
-    do {
-      try handle.write(contentsOf: Data(text.utf8))
-    } catch {
-      throw ValidationError("--history \(path): can't be written: \(error.localizedDescription)")
-    }
-  }
 }

@@ -1,47 +1,92 @@
+import ArgumentParser
 import Engine
+import FileAccess
 import KubeAPI
 import Manifests
 import Scenarios
 
-/// What the arguments of a command name: a scenario, or manifests to be applied.
-enum InputFiles {
-  /// The scenario that `paths` amount to: the scenario file itself, or one that applies the
-  /// manifests. Ends the process with one line and exit code 2 where something can't be read.
-  static func scenario(_ paths: [String], options: ClusterOptions) -> Scenario {
-    do throws(ManifestProblem) { return try read(paths, options) } catch {
+/// The flags that say how manifests on the command line are read.
+struct ManifestOptions: ParsableArguments {
+  @Option(name: .shortAndLong, help: "The namespace for the manifests; created if it is missing.")
+  var namespace: String?
+  @Flag(name: [.customShort("R"), .long], help: "Read the subdirectories of a directory too.")
+  var recursive: Bool = false
+
+  mutating func validate() throws {
+    guard let namespace, namespace.wholeMatch(of: /[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/) == nil
+    else { return }
+    throw ValidationError(
+      "--namespace \(namespace): expected at most 63 lower-case letters, digits and hyphens")
+  }
+}
+
+/// What a command's file arguments hold: one scenario, or manifests to apply.
+struct InputFiles {
+  private(set) var scenario: Scenario = Scenario(name: "manifests")
+  /// Every file that the run uses, which no output may replace.
+  private(set) var paths: [String]
+
+  /// Reads the files, or exits with code 2.
+  ///
+  /// - Parameters:
+  ///   - fallback: the manifests to apply if there are no arguments.
+  ///   - asksFirst: whether a scenario needs the user's consent to use files outside its folder.
+  init(
+    _ arguments: [String], cluster: ClusterOptions, options: ManifestOptions? = nil,
+    fallback: [ManifestDocument] = [], asksFirst: Bool = false
+  ) {
+    paths = arguments
+    do throws(ManifestProblem) {
+      var files: [[ManifestDocument]] = arguments.isEmpty ? [fallback] : []
+      for path in arguments {
+        switch try Self.read(path, isAlone: arguments.count == 1, options) {
+        case .manifests(let documents): files.append(documents)
+        case .scenario(let trees):
+          let uses: [FileUse] = FileUse.all(in: trees[0], file: path)
+          Console.disclose(uses, asksFirst: asksFirst)
+          paths += uses.map(\.path)
+          scenario = try ScenarioReader.read(trees, file: path)
+        }
+      }
+      paths += Set(files.joined().map(\.location.file))
+      files = try ManifestImport.prepare(files, namespace: options?.namespace)
+      scenario.steps += zip(files, arguments + ["demo"]).map {
+        ScenarioStep(.apply($0), source: $1)
+      }
+    } catch {
       Failure.badInput(error.description)
     }
+    scenario.cluster = cluster.applied(to: scenario.cluster)
+  }
+
+  static func scenario(_ arguments: [String], options: ClusterOptions) -> Scenario {
+    InputFiles(arguments, cluster: options).scenario
+  }
+
+  private enum Contents {
+    case manifests([ManifestDocument])
+    case scenario([YAMLTree])
   }
 
   private static func read(
-    _ paths: [String], _ options: ClusterOptions
-  ) throws(ManifestProblem) -> Scenario {
-    var scenario = Scenario(name: "manifests")
-    for path in paths {
-      let bytes = try ManifestReader.bytes(path: path)
-      if isScenario(bytes) {
-        guard paths.count == 1 else {
-          throw ManifestProblem(
-            SourceLocation(file: path), "a scenario must be the only file given")
-        }
-        scenario = try ScenarioReader.read(bytes: bytes, file: path)
-      } else {
-        let manifests = try ManifestReader.read(bytes: bytes, file: path)
-        scenario.steps.append(ScenarioStep(.apply(manifests), source: path))
-      }
+    _ path: String, isAlone: Bool, _ options: ManifestOptions?
+  ) throws(ManifestProblem) -> Contents {
+    let location: SourceLocation = SourceLocation(file: path)
+    guard !path.hasPrefix("http://"), !path.hasPrefix("https://") else {
+      throw ManifestProblem(location, "expected a file; for a URL, run: curl -L URL | orrery -")
     }
-    scenario.cluster = options.applied(to: scenario.cluster)
-    return scenario
-  }
-
-  /// Only its first lines are looked at: what is no scenario is a manifest, and errors are the
-  /// manifest reader's.
-  private static func isScenario(_ bytes: [UInt8]) -> Bool {
-    let head = String(decoding: bytes.prefix(4096), as: UTF8.self)
-    guard head.contains("orrery/v1") else { return false }
-    return head.split(separator: "\n").contains { line in
-      line.hasPrefix("apiVersion:") && line.contains("orrery/v1")
-        || line.contains("\"apiVersion\"") && line.contains("orrery/v1")
+    guard isAlone, !ManifestReader.isFolder(path) else {
+      return .manifests(
+        try ManifestReader.read(path: path, isRecursive: options?.recursive == true))
     }
+    try Kustomization.check(path: path)
+    let bytes: [UInt8] = try ManifestReader.bytes(path: path)
+    guard let trees: [YAMLTree] = try ScenarioReader.documents(ifScenario: bytes, file: path) else {
+      return .manifests(try ManifestReader.read(bytes: bytes, file: path))
+    }
+    guard options?.namespace == nil else {
+      throw ManifestProblem(location, "-n is for manifests; a scenario names its own namespaces")
+    }
+    return .scenario(trees)
   }
 }

@@ -1,3 +1,4 @@
+import FileAccess
 import Basics
 import Dashboard
 import Dispatch
@@ -14,9 +15,9 @@ struct PlainSession {
   private var isInputOpen = true
   /// Somebody takes what is said.
   private var isHeard = true
-  private let record: String?
+  private let record: OutputFile?
 
-  init(_ options: AppState.Options, for span: Span?, record: String?) {
+  init(_ options: AppState.Options, for span: Span?, record: OutputFile?) {
     narrator = Narrator(options)
     self.span = span
     self.record = record
@@ -40,19 +41,14 @@ struct PlainSession {
       if !isInputOpen, narrator.isStill { break }
     }
     for sentence in narrator.takeSentences() { say(sentence) }
-    finish()
+    record?.writeOrExit(narrator.recordingText)
     Terminal.obeySignal()
   }
 
-  private func finish() {
-    guard let record else { return }
-    if let problem = OutsideFiles().write(Array(narrator.recordingText.utf8), to: record) {
-      Failure.badInput(problem)
-    }
-  }
-
   private mutating func say(_ line: String) {
-    do { try FileHandle.standardOutput.write(contentsOf: Data((line + "\n").utf8)) } catch {
+    do {
+      try FileHandle.standardOutput.write(contentsOf: Data((line.escapingControls + "\n").utf8))
+    } catch {
       isHeard = false
     }
   }

@@ -1,13 +1,12 @@
+import FileAccess
 import ArgumentParser
 import Basics
-import Dashboard
 import Engine
 import Foundation
 import Inspection
 import KubeAPI
 import Manifests
 import Scenarios
-import Session
 
 /// `orrery run`: the dashboard's world without the dashboard.
 struct RunCommand: ParsableCommand {
@@ -28,7 +27,7 @@ struct RunCommand: ParsableCommand {
 
   enum Output: String, ExpressibleByArgument, CaseIterable { case text, json }
 
-  @Argument(help: "A scenario, or manifests (YAML or JSON); - is standard input.")
+  @Argument(help: "A scenario, or manifests (YAML, JSON or directories); - is standard input.")
   var files: [String] = []
   @Option(help: "Go on until: converged.") var until: String?
   @Option(name: .customLong("for"), help: "Go on for a span of virtual time, as 10m.")
@@ -37,6 +36,8 @@ struct RunCommand: ParsableCommand {
   @Option(help: "text or json.") var output: Output = .text
   @Option(help: "Write the trace to a file, one JSON object a line.") var trace: String?
   @Option(help: "Write what was done as a scenario that replays bit for bit.") var record: String?
+  @Flag(help: "Let an output replace any file.") var force: Bool = false
+  @OptionGroup var manifests: ManifestOptions
   @OptionGroup var cluster: ClusterOptions
 
   mutating func validate() throws {
@@ -48,34 +49,25 @@ struct RunCommand: ParsableCommand {
     if let until, until != "converged" {
       throw ValidationError("--until \(until): expected converged")
     }
-    for (name, text) in [("for", span), ("timeout", timeout)] {
-      if let text, Span(goDuration: text).map({ $0 < .zero }) ?? true {
-        throw ValidationError("--\(name) \(text): expected a duration such as 90s or 10m")
-      }
-    }
   }
 
   mutating func run() throws {
-    var scenario = InputFiles.scenario(files, options: cluster)
+    let limit: Span = timeout.map { Span.option("--timeout", $0) } ?? ScenarioStep.defaultTimeout
+    let length: Span? = span.map { Span.option("--for", $0) }
+    let input: InputFiles = InputFiles(files, cluster: cluster, options: manifests)
+    var outputs: OutputPaths = OutputPaths(force: force, inputs: input.paths)
+    let traceFile: OutputFile? = outputs.claim("--trace", trace, as: .trace)
+    let recordFile: OutputFile? = outputs.claim("--record", record, as: .recording)
+    var scenario: Scenario = input.scenario
     if until != nil {
-      let limit = timeout.flatMap(Span.init(goDuration:)) ?? ScenarioStep.defaultTimeout
       scenario.steps.append(
         ScenarioStep(.until(.converged, timeout: limit), source: "--until converged"))
     }
-    if let span = span.flatMap(Span.init(goDuration:)) {
-      scenario.steps.append(ScenarioStep(.wait(span), source: "--for"))
-    }
-    var runner = ScenarioRunner(scenario)
-    do throws(ScenarioProblem) {
-      try runner.run()
-    } catch {
-      Failure.badInput("\(error.source): \(error.message)")
-    }
-    if let trace { write(runner.world, to: trace) }
-    if let record, let problem = OutsideFiles().write(Array(runner.recordingText.utf8), to: record)
-    {
-      Failure.badInput(problem)
-    }
+    if let length { scenario.steps.append(ScenarioStep(.wait(length), source: "--for")) }
+    if let notice: String = scenario.replayNotice { Failure.warn(notice) }
+    let runner: ScenarioRunner = Self.run(scenario)
+    traceFile?.writeOrExit(traceText(runner.world))
+    recordFile?.writeOrExit(runner.recordingText)
     switch output {
     case .text: print(TextReport(runner).text, terminator: "")
     case .json: print(JSONReport(runner).text)
@@ -84,7 +76,23 @@ struct RunCommand: ParsableCommand {
     if !runner.failed.isEmpty { throw ExitCode(1) }
   }
 
-  private func write(_ world: World, to path: String) {
+  private static func run(_ scenario: Scenario) -> ScenarioRunner {
+    let progress: ProgressLine? = ProgressLine("booting the cluster")
+    var runner: ScenarioRunner = ScenarioRunner(scenario)
+    let count: Int = scenario.steps.count
+    runner.onProgress = { step, now in
+      progress?.update("step \(step) of \(count), virtual time \(Int(now.seconds))s")
+    }
+    do throws(ScenarioProblem) {
+      defer { progress?.finish() }
+      try runner.run()
+    } catch {
+      Failure.badInput("\(error.source): \(error.message)")
+    }
+    return runner
+  }
+
+  private func traceText(_ world: World) -> String {
     var text = ""
     for entry in world.trace.after(.none) {
       let action = world.action(entry)
@@ -98,10 +106,6 @@ struct RunCommand: ParsableCommand {
       line["who"] = .string(action.who)
       text += JSONValue.object(line).text() + "\n"
     }
-    do {
-      try Data(text.utf8).write(to: URL(fileURLWithPath: path))
-    } catch {
-      Failure.badInput("\(path): cannot be written: \(error.localizedDescription)")
-    }
+    return text
   }
 }

@@ -30,7 +30,7 @@ struct TextReport {
       "virtual time \(JSONReport.seconds(world.now))s, \(world.events) events, seed "
         + "\(world.spec.seed), digest \(world.digest().hexadecimal), "
         + (state.isConverged ? "converged" : "not converged"))
-    text = lines.joined(separator: "\n") + "\n"
+    text = lines.joined(separator: "\n").escapingControls + "\n"
   }
 
   /// What stands below a line with a time.
@@ -43,11 +43,12 @@ struct TextReport {
     if span >= .seconds(1) { ending.append("took \(span.brief)") }
     let end = ending.isEmpty ? "" : " (" + ending.joined(separator: ", ") + ")"
     var lines = [indent + time(act.at) + act.text + end]
-    for line in act.output.split(separator: "\n", omittingEmptySubsequences: false) {
+    for line in act.output.escapingControls.split(separator: "\n", omittingEmptySubsequences: false)
+    {
       lines.append(line.isEmpty ? "" : "\(indent)\(line)")
     }
     // The end of the last line begins no other.
-    if act.output.isEmpty || act.output.hasSuffix("\n") { lines.removeLast() }
+    if act.output.isEmpty || act.output.utf8.last == UInt8(ascii: "\n") { lines.removeLast() }
     return lines
   }
 

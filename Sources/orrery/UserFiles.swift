@@ -1,7 +1,7 @@
+import FileAccess
 import Dashboard
 import Foundation
 import Manifests
-import Session
 import TerminalCore
 import Themes
 
@@ -13,8 +13,8 @@ struct UserFiles {
   /// Reads `config.yaml` and the themes beside it. Ends the process with one line and exit code 2
   /// where something in them is wrong.
   init(configurationPath: String?) {
-    let folder = Self.folder("XDG_CONFIG_HOME", ".config")
-    let path = configurationPath ?? folder.appendingPathComponent("config.yaml").path
+    let folder: String = Paths.userFolder("XDG_CONFIG_HOME", fallback: ".config")
+    let path = configurationPath ?? Paths.join(folder, "config.yaml")
     themes = Self.themes(
       URL(fileURLWithPath: path).deletingLastPathComponent().appendingPathComponent("themes"))
     guard configurationPath != nil || FileManager.default.fileExists(atPath: path) else {
@@ -41,11 +41,12 @@ struct UserFiles {
     let files = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
     return files.filter { $0.hasSuffix(".yaml") }.sorted().map { name in
       let path = folder.appendingPathComponent(name).path
-      guard let data = FileManager.default.contents(atPath: path) else {
-        Failure.badInput("\(path): cannot be read")
+      let bytes: [UInt8]
+      do throws(FileProblem) { bytes = try InputFile.read(path) } catch {
+        Failure.badInput(error.description)
       }
       let file = ThemeFile(
-        String(decoding: data, as: UTF8.self), name: String(name.dropLast(".yaml".count)))
+        TextDecoding.text(bytes), name: String(name.dropLast(".yaml".count)))
       if let problem = file.problems.first {
         Failure.badInput("\(path):\(problem.line):1: \(problem.message)")
       }
@@ -53,24 +54,11 @@ struct UserFiles {
     }
   }
 
-  private static func folder(_ variable: String, _ fallback: String) -> URL {
-    let environment = ProcessInfo.processInfo.environment
-    let base =
-      environment[variable].flatMap { $0.hasPrefix("/") ? $0 : nil }
-      ?? (environment["HOME"] ?? "/") + "/" + fallback
-    return URL(fileURLWithPath: base).appendingPathComponent("orrery")
-  }
-
   // MARK: State
-
-  private static var state: URL { folder("XDG_STATE_HOME", ".local/state") }
 
   /// Lines typed before, the oldest first.
   static var history: [String] {
-    guard
-      let data = FileManager.default.contents(atPath: state.appendingPathComponent("history").path)
-    else { return [] }
-    return String(decoding: data, as: UTF8.self).split(separator: "\n").suffix(500).map(String.init)
+    (PrivateFolder.state.read("history") ?? "").split(separator: "\n").suffix(500).map(String.init)
   }
 
   /// Keeps them; what can't be kept is no reason to complain.
@@ -83,8 +71,6 @@ struct UserFiles {
   static func keep(clip: String) { write(clip, as: "clip") }
 
   private static func write(_ text: String, as name: String) {
-    try? FileManager.default.createDirectory(at: state, withIntermediateDirectories: true)
-    _ = OutsideFiles().write(
-      Array(text.utf8), to: state.appendingPathComponent(name).path)
+    try? PrivateFolder.state.write(text, as: name)
   }
 }

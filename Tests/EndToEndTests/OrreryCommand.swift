@@ -22,7 +22,8 @@ struct OrreryCommand {
 
   /// Runs it to its end with `input` on standard input.
   init(
-    _ arguments: [String], input: Data = Data(), environment: [String: String] = [:]
+    _ arguments: [String], input: Data = Data(), environment: [String: String] = [:],
+    after shellCommand: String? = nil
   ) throws {
     let folder = try TemporaryFolder()
     let inputFile = try folder.write("stdin", input)
@@ -31,6 +32,11 @@ struct OrreryCommand {
     let process = Process()
     process.executableURL = Self.binary
     process.arguments = arguments
+    if let shellCommand {
+      process.executableURL = URL(fileURLWithPath: "/bin/sh")
+      process.arguments =
+        ["-c", shellCommand + "; exec \"$0\" \"$@\"", Self.binary.path] + arguments
+    }
     process.environment = ProcessInfo.processInfo.environment.merging(environment) { $1 }
     // Files and not pipes: nothing has to be drained while it runs.
     process.standardInput = try FileHandle(forReadingFrom: inputFile)

@@ -99,12 +99,12 @@ extension Fault.Effect {
     let name = words.first ?? ""
     let figure = words.count > 1 ? words[1] : nil
     func span(_ text: String?, _ example: String) throws(FaultProblem) -> Span {
-      do throws(DurationProblem) { return try Span(input: text ?? "", allowsNegative: true) } catch
-      {
+      guard let span: Span = text.flatMap(Span.init(setting:)) else {
         throw FaultProblem(
-          message: error == .tooLong
-            ? "\(name): \(error.message)" : "\(name) needs a time, such as \(name) \(example)")
+          message: "\(name) needs a time, such as \(name) \(example)"
+            + (text?.first?.isLetter == false ? "; " + Span.settingLimit : ""))
       }
+      return span
     }
     func number(_ range: ClosedRange<Int>, _ example: Int) throws(FaultProblem) -> Int {
       guard let number = figure.flatMap({ Int($0) }), range.contains(number) else {

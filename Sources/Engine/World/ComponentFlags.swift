@@ -8,6 +8,8 @@ extension ClusterSpec.ComponentFlag {
     case duration
     case milliseconds
     case count
+    /// Requests per second, or in one burst.
+    case rate
     /// 0 is one: evicted at once.
     case seconds
     case truth
@@ -15,9 +17,10 @@ extension ClusterSpec.ComponentFlag {
 
     func admits(_ text: String) -> Bool {
       switch self {
-      case .duration: Span(goDuration: text).map { $0 > .zero } ?? false
+      case .duration: Span(setting: text).map { $0 > .zero } ?? false
       case .milliseconds: RaftTiming.span(text) != nil
       case .count: Int(text).map { $0 > 0 } ?? false
+      case .rate: Int(text).map((1...1_000_000).contains) ?? false
       case .seconds: Int64(text).map { $0 >= 0 } ?? false
       case .truth: text == "true" || text == "false"
       case .text: true
@@ -26,9 +29,10 @@ extension ClusterSpec.ComponentFlag {
 
     var words: String {
       switch self {
-      case .duration: "a duration such as 40s or 1m30s"
+      case .duration: "a duration such as 40s or 1m30s; " + Span.settingLimit
       case .milliseconds: "milliseconds, 1 or more"
       case .count: "a number above 0"
+      case .rate: "a number from 1 to 1000000"
       case .seconds: "whole seconds"
       case .truth: "true or false"
       case .text: "text"
@@ -41,7 +45,7 @@ extension ClusterSpec.ComponentFlag {
     ("leader-elect-retry-period", .duration),
   ]
   private static let client: [(String, Value)] = [
-    ("kube-api-qps", .count), ("kube-api-burst", .count),
+    ("kube-api-qps", .rate), ("kube-api-burst", .rate),
   ]
   /// The flags that the engine acts on, by the component's binary.
   private static let known: [(component: String, flags: [(String, Value)])] = [
@@ -84,7 +88,9 @@ extension ClusterSpec.ComponentFlag {
     if component == "kubelet" {
       var config = KubeletConfig(nodeName: "", seed: 0)
       return config.set(flag: name, to: value)
-        ? nil : "kubelet has no flag \(name) here, or it can't be \"\(value)\""
+        ? nil
+        : "kubelet has no flag \(name) here, or it can't be \"\(value)\" "
+          + "(the limits are 8760h for a duration and 1000000 for a count)"
     }
     guard let flags = Self.known.first(where: { $0.component == component })?.flags else {
       let names = Self.known.map(\.component) + ["kubelet"]

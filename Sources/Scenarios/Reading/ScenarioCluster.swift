@@ -58,6 +58,10 @@ extension ScenarioReading {
       guard
         let role = ClusterSpec.Machine.Role(rawValue: try optional(item["role"], text) ?? "worker")
       else { throw problem(item["role"] ?? item, "expected master, worker or etcd") }
+      let limit: Int = role == .worker ? 5000 : 7
+      guard machines.count(where: { $0.role == role }) < limit else {
+        throw problem(item, "expected at most \(limit) machines with role: \(role.rawValue)")
+      }
       var machine = ClusterSpec.Machine(name: name, role: role)
       if let cpu = item["cpu"] { machine.cpu = try quantity(cpu) }
       if let memory = item["memory"] { machine.memory = try quantity(memory) }

@@ -17,11 +17,38 @@ public enum ScenarioReader {
 
   /// The scenario in `bytes`; `file` is what errors call them.
   public static func read(bytes: [UInt8], file: String) throws(ManifestProblem) -> Scenario {
-    let trees = try YAMLTree.documents(bytes, file: file)
+    try read(try YAMLTree.documents(bytes, file: file), file: file)
+  }
+
+  /// The documents of a scenario file; nil if the file is not a scenario.
+  public static func documents(
+    ifScenario bytes: [UInt8], file: String
+  ) throws(ManifestProblem) -> [YAMLTree]? {
+    // This spares most manifests a second parse.
+    guard TextDecoding.text(bytes).utf8.firstRange(of: "orrery".utf8) != nil else { return nil }
+    do throws(ManifestProblem) {
+      let trees: [YAMLTree] = try YAMLTree.documents(bytes, file: file)
+      return isScenario(trees) ? trees : nil
+    } catch {
+      // A manifest may repeat a key, and a scenario may not.
+      if isScenario(try YAMLTree.documents(bytes, file: file, repeatedKeys: .lastWins)) {
+        throw error
+      }
+      return nil
+    }
+  }
+
+  /// The scenario in the documents of `file`.
+  public static func read(_ trees: [YAMLTree], file: String) throws(ManifestProblem) -> Scenario {
     guard let tree = trees.first, isScenario(trees) else {
       throw ManifestProblem(
         SourceLocation(file: file, line: 1, column: 1),
         "expected a scenario: apiVersion: orrery/v1, kind: Scenario")
+    }
+    guard trees.count == 1 else {
+      throw ManifestProblem(
+        SourceLocation(file: file, trees[1].place),
+        "expected one document in a scenario file; put objects in an apply step")
     }
     return try ScenarioReading(file: file).scenario(tree)
   }
@@ -103,10 +130,9 @@ struct ScenarioReading {
 
   func span(_ tree: YAMLTree) throws(ManifestProblem) -> Span {
     let text = try text(tree)
-    guard let span = Span(goDuration: text), span >= .zero, span <= .hours(24 * 365) else {
-      throw problem(tree, "expected a duration such as 300ms, 60s or 1h30m, not \"\(text)\"")
+    do throws(DurationProblem) { return try Span(input: text) } catch {
+      throw problem(tree, "\(error.message), not \"\(text)\"")
     }
-    return span
   }
 
   func selector(_ tree: YAMLTree) throws(ManifestProblem) -> LabelSelector {

@@ -1,3 +1,4 @@
+import FileAccess
 import Basics
 import Engine
 import KubeAPI
@@ -47,6 +48,7 @@ extension ScenarioReading {
         try tables.commands.decode(json)
       }
     }
+    step.files = FileScope(folder: Paths.folder(of: file))
     step.expectedOutput = try optional(tree["output"], text)
     step.timeout = try limit(tree, first.tree)
     if let count = tree["count"] { step.count = try integer(count, 1...1_000_000) }
@@ -175,10 +177,7 @@ extension ScenarioReading {
   private func manifests(_ tree: YAMLTree) throws(ManifestProblem) -> [ManifestDocument] {
     switch tree.json {
     case .string(let path):
-      let folder = file.split(separator: "/", omittingEmptySubsequences: false).dropLast()
-      let whole =
-        path.hasPrefix("/") || folder.isEmpty ? path : folder.joined(separator: "/") + "/" + path
-      return try ManifestReader.read(path: whole)
+      return try ManifestReader.read(path: Paths.join(Paths.folder(of: file), path))
     case .array:
       var all: [ManifestDocument] = []
       for item in tree.items { all += try manifests(item) }

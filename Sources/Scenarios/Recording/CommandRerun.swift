@@ -1,3 +1,4 @@
+import FileAccess
 import Basics
 import Engine
 import KubeAPI
@@ -20,6 +21,7 @@ struct CommandRerun: Sendable {
   /// False for a command that may need a file or an editor: only its requests hold what it read.
   static func canRun(_ command: RecordedCommand) -> Bool {
     command.words.first == "kubectl"
+      && KubectlInvocation.inputPaths(of: command.words, in: FileScope()).isEmpty
       && !command.words.contains { word in
         if word == "edit" || word.contains("-file") { return true }
         if word.hasPrefix("--") {

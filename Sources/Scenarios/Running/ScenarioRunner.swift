@@ -14,6 +14,8 @@ public struct ScenarioRunner: Sendable {
   public var inputs: [Timeline.Recorded] { log.inputs }
   private var log: InputLog = InputLog()
   private var replay: Replay?
+  /// Told the current step, counted from 1, and the virtual time.
+  public var onProgress: (@Sendable (Int, Tick) -> Void)?
   private var next = 0
   /// Outside etcd clients at work.
   private var clients: EtcdWorkload?
@@ -56,6 +58,8 @@ public struct ScenarioRunner: Sendable {
   public mutating func runNext() throws(ScenarioProblem) -> Bool {
     let step = scenario.steps[next]
     next += 1
+    onProgress?(next, world.now)
+    context.files = step.files
     if let acts: [Act] = replay?.play(step, on: &world, log: &log) {
       entries += acts.map(Entry.act)
       return true
@@ -69,7 +73,8 @@ public struct ScenarioRunner: Sendable {
         KubectlInvocation(arguments, context: context), exitCode: exitCode, step,
         words: "kubectl " + arguments.joined(separator: " "))
     case .etcdctl(let arguments, let input, let exitCode):
-      return etcdctl(EtcdctlInvocation(arguments, input: input), exitCode: exitCode, step)
+      let words: [String] = SnapshotFiles.resolve(arguments, in: step.files)
+      return etcdctl(EtcdctlInvocation(words, input: input), exitCode: exitCode, step)
     case .fail(let fault):
       for fault in step.faults(fault, in: world) { try give(.fail(fault), step) }
     case .heal(let target):
@@ -94,7 +99,12 @@ public struct ScenarioRunner: Sendable {
       clients?.advance(&world, to: deadline)
       log.append(contentsOf: clients?.log ?? InputLog())
     } else {
-      world.advance(to: deadline)
+      var reached: Tick = world.now
+      repeat {
+        reached = min(deadline, reached + .seconds(5))
+        world.advance(to: reached)
+        onProgress?(next, world.now)
+      } while reached < deadline
     }
   }
 

@@ -1,0 +1,29 @@
+import Foundation
+import Testing
+
+/// The inputs in `../shared/cases`, whose headers give the right result.
+@Suite(.serialized) struct SharedCaseTests {
+  static func files(_ folder: String) -> [String] {
+    let path = URL(fileURLWithPath: #filePath + "/../../../../shared/cases/" + folder).standardized
+      .path
+    let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+    return names.filter { $0.hasSuffix(".yaml") }.sorted().map { path + "/" + $0 }
+  }
+
+  @Test(.enabled(if: !files("basics").isEmpty), arguments: files("basics"))
+  func aBasicScenarioPasses(path: String) throws {
+    let folder = try TemporaryFolder()
+    let run = try OrreryCommand(["run", path], environment: ["TMPDIR": folder.url.path])
+    withExtendedLifetime(folder) { #expect(run.exitCode == 0, "\(run.output)\(run.errors)") }
+    #expect(!run.output.utf8.contains(0x1B))
+  }
+
+  /// The limit on CPU time, unlike a stopwatch, does not depend on the machine's load.
+  @Test(.enabled(if: !files("refused").isEmpty), arguments: files("refused"))
+  func aRefusalIsCheapAndNamesTheLimit(path: String) throws {
+    let run = try OrreryCommand(["run", path], after: "ulimit -v 4000000; ulimit -t 2")
+    #expect(run.exitCode == 2)
+    #expect(run.errorLines.count == 1)
+    #expect(run.errors.contains(" limit ") && run.errors.contains(/\d+(h| MiB| levels| values)/))
+  }
+}
