@@ -127,7 +127,7 @@ let package = Package(
       exclude: ["Proto/kv.proto", "Proto/rpc.proto"], swiftSettings: strict),
     // Layers 6 to 8: the face and the command
     .target(
-      name: "Themes", dependencies: ["TerminalCore"], path: "themes",
+      name: "Themes", dependencies: ["TerminalCore", "Manifests", yams], path: "themes",
       resources: [.embedInCode("data")], swiftSettings: strict),
     .target(
       name: "CNcurses",
