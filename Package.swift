@@ -26,21 +26,25 @@ let yams: Target.Dependency = .product(name: "Yams", package: "Yams")
 let arguments: Target.Dependency = .product(
   name: "ArgumentParser", package: "swift-argument-parser")
 
-/// The door's packages take minutes to compile: they stand behind the trait `Doors`.
-func door(_ product: String, _ package: String) -> Target.Dependency {
+/// The gateway's packages take minutes to compile, so they are behind the trait `Doors`.
+func gated(_ product: String, _ package: String) -> Target.Dependency {
   .product(name: product, package: package, condition: .when(traits: ["Doors"]))
 }
 
-let doors: [Target.Dependency] = [
-  door("GRPCCore", "grpc-swift-2"),
-  door("GRPCNIOTransportHTTP2Posix", "grpc-swift-nio-transport"),
-  door("NIOCore", "swift-nio"),
-  door("NIOPosix", "swift-nio"),
-  door("NIOHPACK", "swift-nio-http2"),
-  door("NIOHTTP2", "swift-nio-http2"),
-  door("NIOSSL", "swift-nio-ssl"),
-  door("GRPCProtobuf", "grpc-swift-protobuf"),
-  door("SwiftProtobuf", "swift-protobuf"),
+let grpcCore: Target.Dependency = gated("GRPCCore", "grpc-swift-2")
+let grpcTransport: Target.Dependency = gated(
+  "GRPCNIOTransportHTTP2Posix", "grpc-swift-nio-transport")
+let gatewayPackages: [Target.Dependency] = [
+  grpcCore, grpcTransport,
+  gated("GRPCProtobuf", "grpc-swift-protobuf"),
+  gated("SwiftProtobuf", "swift-protobuf"),
+  gated("NIOCore", "swift-nio"),
+  gated("NIOHTTP2", "swift-nio-http2"),
+]
+let testClientPackages: [Target.Dependency] = [
+  gated("NIOPosix", "swift-nio"),
+  gated("NIOHPACK", "swift-nio-http2"),
+  gated("NIOSSL", "swift-nio-ssl"),
 ]
 
 let package = Package(
@@ -123,7 +127,7 @@ let package = Package(
         "Etcdctl", "CZlib", yams,
       ]),
     .target(
-      name: "Gateway", dependencies: ["Basics", "MVCC", "Etcd", "Engine"] + doors,
+      name: "Gateway", dependencies: ["Basics", "MVCC", "Etcd", "Engine"] + gatewayPackages,
       exclude: ["Proto/kv.proto", "Proto/rpc.proto"], swiftSettings: strict),
     // Layers 6 to 8: the face and the command
     .target(
@@ -152,7 +156,7 @@ let package = Package(
         "SimulationKernel",
         "Raft", "MVCC",
         "TerminalCore", "Dashboard", "Session", "Ncurses",
-        .target(name: "Gateway", condition: .when(traits: ["Doors"])),
+        .target(name: "Gateway", condition: .when(traits: ["Doors"])), grpcCore, grpcTransport,
       ]),
     .executableTarget(
       name: "orrery",
@@ -209,8 +213,11 @@ let package = Package(
       exclude: ["Golden"]),
     tests(
       "Gateway",
-      ["Basics", "MVCC", "Etcd", "Engine", "Etcdctl", "Gateway", "TerminalCore", "Ncurses"]
-        + doors),
+      [
+        "Basics", "MVCC", "Etcd", "Engine", "Etcdctl", "Gateway", "Benchmarks", "TerminalCore",
+        "Ncurses",
+      ]
+        + gatewayPackages + testClientPackages),
     tests("EndToEnd", ["Ncurses", "TerminalCore"], exclude: ["Stories"]),
   ]
 )

@@ -21,14 +21,14 @@ package struct Benchmark: Sendable {
     + [cluster, firstFrame, frame8, frame1000, views10, viewsLate, views1000]
     + [converge100, converge1000]
     + [timelineSmall, timeline]
-    + doors
+    + gateway
   /// Run only when named.
   package static let onRequest = [converge1000Defaults, views5000]
 
   #if Doors
-    private static let doors = [etcdDoorPuts, etcdDoorPuts3]
+    private static let gateway = [etcdGatewayPuts, etcdGatewayPuts3]
   #else
-    private static let doors: [Benchmark] = []
+    private static let gateway: [Benchmark] = []
   #endif
 
   /// The wheel alone: 150,000 timers wait, each delivery arms another.

@@ -9,13 +9,13 @@ import Session
   import Ncurses
 #endif
 
-/// Where the doors for etcd's clients are opened.
+/// The flags that say where the etcd gateway listens.
 struct GatewayOptions: ParsableArguments {
   @Option(
     name: .customLong("etcd-listen"),
     help: "Where the first member listens; the others on the ports after it.")
-  var etcdListen = "127.0.0.1:2379"
-  @Option(name: .customLong("etcd-cert-file"), help: "The doors' TLS certificate (PEM).")
+  var etcdListen: String = "127.0.0.1:2379"
+  @Option(name: .customLong("etcd-cert-file"), help: "The gateway's TLS certificate (PEM).")
   var certFile: String?
   @Option(name: .customLong("etcd-key-file"), help: "Its key (PEM).") var keyFile: String?
   @Option(
@@ -24,8 +24,8 @@ struct GatewayOptions: ParsableArguments {
   var trustedCAFile: String?
 
   #if Doors
-    /// Ends the process with one line where it can't be listened there.
-    var listening: Listening {
+    /// Exits with one line if the flags are invalid.
+    var address: ListenAddress {
       for (name, file) in [
         ("etcd-cert-file", certFile), ("etcd-key-file", keyFile),
         ("etcd-trusted-ca-file", trustedCAFile),
@@ -34,48 +34,48 @@ struct GatewayOptions: ParsableArguments {
           Failure.badInput("--\(name) \(file): cannot be read")
         }
       }
-      do throws(Listening.Problem) {
-        return try Listening(
+      do throws(ListenAddress.Problem) {
+        return try ListenAddress(
           etcdListen, certFile: certFile, keyFile: keyFile, trustedCAFile: trustedCAFile)
       } catch {
         Failure.badInput("--etcd-listen \(error)")
       }
     }
 
-    /// Opens a door to each of these members; ends the process in the same way.
+    /// Opens the members' ports, or exits with one line.
     static func open(
-      _ members: [String], at listening: Listening, _ mailbox: Mailbox
-    ) -> EtcdDoors {
-      do throws(Listening.Problem) {
-        return try EtcdDoors.openWaiting(members: members, at: listening, mailbox: mailbox)
+      _ members: [String], stopped: [String] = [], at address: ListenAddress, _ mailbox: Mailbox
+    ) -> EtcdGateway {
+      let gateway: EtcdGateway = EtcdGateway(at: address, mailbox: mailbox)
+      do throws(ListenAddress.Problem) {
+        try gateway.openBlocking(members: members, stopped: stopped)
       } catch {
         Failure.badInput("--etcd-listen \(error)")
       }
+      return gateway
     }
+
+    /// Opens the gateway beside the dashboard, whose loop wakes for each request.
+    func open(for spec: ClusterSpec) -> any SessionGateway {
+      let mailbox: Mailbox = Mailbox()
+      mailbox.onPost { Terminal.wake() }
+      return EtcdDispatcher(
+        Self.open(spec.etcdMachines.map(\.name), at: address, mailbox), mailbox: mailbox)
+    }
+  #else
+    func open(for _: ClusterSpec) -> any SessionGateway { Self.notBuilt() }
   #endif
 
-  /// What a build without the doors says.
   static func notBuilt() -> Never {
     Failure.badInput(
-      "this build has no doors; build with them: swift run -c release --traits Doors orrery serve")
+      "this build has no gateway; build one with: swift run -c release --traits Doors orrery serve")
   }
 }
 
 #if Doors
-  extension EtcdDesk: SessionGateway {}
-
-  extension GatewayOptions {
-    /// Opens the doors to the members of `spec`, and has the dashboard's loop wake for what comes.
-    func open(for spec: ClusterSpec) -> any SessionGateway {
-      let members = spec.etcdMachines.map(\.name)
-      let mailbox = Mailbox()
-      _ = Self.open(members, at: listening, mailbox)
-      mailbox.onPost { Terminal.wake() }
-      return EtcdDesk(members: members, mailbox: mailbox)
+  extension EtcdDispatcher: SessionGateway {
+    public mutating func handOutMany(_ timeline: inout Engine.Timeline) -> Bool {
+      handOut(&timeline)
     }
-  }
-#else
-  extension GatewayOptions {
-    func open(for _: ClusterSpec) -> any SessionGateway { Self.notBuilt() }
   }
 #endif

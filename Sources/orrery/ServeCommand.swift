@@ -12,19 +12,19 @@ import Session
   import Synchronization
 #endif
 
-/// `orrery serve`: a world without a screen, with its doors open for real clients.
+/// `orrery serve`: a headless cluster that real clients can reach.
 struct ServeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "serve",
     abstract: "Run a cluster whose etcd members real clients can reach.",
     discussion: """
       Each member gets an address of its own, on consecutive ports; they are printed. A scenario's \
-      steps are gone through before the doors open. Built with `--traits Doors` only.
+      steps run before the ports open. Needs a build with `--traits Doors`.
       """)
 
   @Argument(help: "A scenario, or manifests (YAML or JSON) in place of the demo application.")
   var files: [String] = []
-  @OptionGroup var doors: GatewayOptions
+  @OptionGroup var options: GatewayOptions
   @OptionGroup var cluster: ClusterOptions
   @Option(help: "How fast virtual time passes: 1/1000 to 1000, or max. Default: 1.")
   var speed: String?
@@ -32,23 +32,23 @@ struct ServeCommand: ParsableCommand {
 
   #if Doors
     mutating func run() throws {
-      let listening = doors.listening
-      let pace = speed.map(Speed.option) ?? .real
-      let timeline = Timeline(world())
-      let members = timeline.world.spec.etcdMachines.map(\.name)
-      let mailbox = Mailbox()
-      let doors = GatewayOptions.open(members, at: listening, mailbox)
-      say(doors)
+      let address: ListenAddress = options.address
+      let pace: Speed = speed.map(Speed.option) ?? .real
+      let timeline: Timeline = Timeline(world())
+      let mailbox: Mailbox = Mailbox()
+      let stopped: [String] = timeline.etcdHosts.filter { !timeline.runningEtcdHosts.contains($0) }
+      let gateway: EtcdGateway = GatewayOptions.open(
+        timeline.etcdHosts, stopped: stopped, at: address, mailbox)
       let ending = Ending(mailbox)
+      printEndpoints(of: gateway)
       var loop = ServeLoop(
-        timeline, desk: EtcdDesk(members: members, mailbox: mailbox), mailbox: mailbox,
+        timeline, dispatcher: EtcdDispatcher(gateway, mailbox: mailbox), mailbox: mailbox,
         perMille: pace.perMille, isPaused: paused)
       loop.run(clock: { DispatchTime.now().uptimeNanoseconds / 1000 }) { ending.isWanted }
-      doors.close()
       ending.follow()
     }
 
-    /// The world at the moment the doors open: booted, at rest, and gone through its scenario.
+    /// The world at the moment the ports open: booted, at rest, and gone through its scenario.
     private func world() -> World {
       var scenario = Scenario(name: "serve")
       if files.isEmpty {
@@ -67,10 +67,10 @@ struct ServeCommand: ParsableCommand {
       return runner.world
     }
 
-    private func say(_ doors: EtcdDoors) {
+    private func printEndpoints(of gateway: EtcdGateway) {
       var text = ""
-      for endpoint in doors.endpoints { text += "\(endpoint.member)  \(endpoint.url)\n" }
-      let addresses = doors.endpoints.map(\.address).joined(separator: ",")
+      for endpoint in gateway.endpoints { text += "\(endpoint.member)  \(endpoint.url)\n" }
+      let addresses = gateway.endpoints.map(\.address).joined(separator: ",")
       text += "etcdctl --endpoints \(addresses) endpoint status -w table\n"
       // Written at once: whoever started this reads the addresses while it runs.
       FileHandle.standardOutput.write(Data(text.utf8))

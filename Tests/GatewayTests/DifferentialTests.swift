@@ -8,7 +8,7 @@
 
   @testable import Gateway
 
-  /// The door beside the real etcd of the system's packages: the same requests, the same answers.
+  /// The gateway beside the real etcd of the system's packages: the same requests, the same answers.
   @Suite(.serialized)
   struct DifferentialTests {
     /// A difference that comes from the version, Debian's etcd being 3.4 or 3.5 and the world's 3.6:
@@ -37,30 +37,29 @@
         })
     ]
 
-    @Test("2,100 operations and 28 watches", arguments: [1] as [UInt64])
+    @Test(
+      "2,100 operations and 28 watches", .enabled(if: RealEtcd.binary != nil, "needs etcd"),
+      arguments: [1] as [UInt64])
     func sameAnswers(seed: UInt64) async throws {
-      guard let real = try await RealEtcd() else {
-        print("skipped: no etcd here (Debian's etcd-server)")
-        return
-      }
+      let real = try #require(try await RealEtcd())
       defer { real.stop() }
       // Faster than real: what waits for a timer of the world takes no time of the test's.
-      try await DoorUnderTest.with(
+      try await GatewayUnderTest.with(
         spec: .etcdOnly(members: 1, seed: seed), perMille: 20_000
-      ) { door in try await compare(real, door, seed: seed) }
+      ) { gateway in try await compare(real, gateway, seed: seed) }
     }
 
-    private func compare(_ real: RealEtcd, _ door: DoorUnderTest, seed: UInt64) async throws {
+    private func compare(_ real: RealEtcd, _ gateway: GatewayUnderTest, seed: UInt64) async throws {
       try await real.waitUntilServing()
       var run = Run(version: real.version, source: OperationSource(seed: seed))
       // The real one resets the stream of each answered request, and the client takes 200 of these
       // for an attack: a new connection before that.
       for chunk in 0..<14 {
         run = try await WireClient.with(port: real.port) { realClient in
-          try await WireClient.with(port: door.port(0)) { doorClient in
+          try await WireClient.with(port: gateway.port(0)) { doorClient in
             var run = run
-            try await run.operations(150, real: realClient, door: doorClient)
-            if chunk % 2 == 1 { try await run.watches(4, real: realClient, door: doorClient) }
+            try await run.operations(150, real: realClient, gateway: doorClient)
+            if chunk % 2 == 1 { try await run.watches(4, real: realClient, gateway: doorClient) }
             return run
           }
         }
@@ -78,12 +77,12 @@
       var mismatches = 0
 
       mutating func operations(
-        _ number: Int, real: WireClient, door: WireClient
+        _ number: Int, real: WireClient, gateway: WireClient
       ) async throws {
         for _ in 0..<number {
           let operation = source.next()
           count += 1
-          async let ours = door.outcome(operation)
+          async let ours = gateway.outcome(operation)
           async let theirs = real.outcome(operation)
           let (found, wanted) = (try await ours, try await theirs)
           if wanted.isRefusal { refusals += 1 }
@@ -99,7 +98,7 @@
             operation \(count): \(type(of: operation.message))
             \(request)
             etcd \(version): \(wanted.text)
-            door: \(found.text)
+            gateway: \(found.text)
             """)
           // Where the stores have parted, everything after that would differ.
           mismatches += 1
@@ -117,10 +116,10 @@
       }
 
       /// Opens watches on both and compares what they are told up to the present.
-      mutating func watches(_ number: Int, real: WireClient, door: WireClient) async throws {
+      mutating func watches(_ number: Int, real: WireClient, gateway: WireClient) async throws {
         for _ in 0..<number {
           let request = source.watch()
-          async let ours = door.watch(request)
+          async let ours = gateway.watch(request)
           async let theirs = real.watch(request)
           let (found, wanted) = (try await ours, try await theirs)
           #expect(
@@ -196,7 +195,7 @@
             "etcdserverpb.Lease", "LeaseLeases", WireLeaseLeasesRequest(),
             WireLeaseLeasesResponse.self)
           answer.header = answer.header.revisionAlone
-          // By their end with the real one, by their number with the door.
+          // By their end with the real one, by their number with the gateway.
           answer.leases.sort { $0.id < $1.id }
           return Self.told(answer, answer.header)
         case .hashKV(let request):
@@ -247,7 +246,7 @@
     }
   }
 
-  /// A watch's news as text; how they were cut into answers is left out.
+  /// A watch's update as text; how they were cut into answers is left out.
   private final class Lines: Sendable {
     private let lines = Locked<[String]>([])
 

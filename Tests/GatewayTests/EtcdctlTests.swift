@@ -7,12 +7,12 @@
 
   @testable import Gateway
 
-  /// The real etcdctl of the system's packages against the doors of a world with three members.
-  @Suite(.serialized)
+  /// The real etcdctl of the system's packages against the gateway of a world with three members.
+  @Suite(.serialized, .enabled(if: Tool.find("etcdctl") != nil, "needs etcdctl"))
   struct EtcdctlTests {
     static let binary = Tool.find("etcdctl")
 
-    /// An etcdctl, pointed at some doors.
+    /// An etcdctl, pointed at some endpoints.
     struct Etcdctl {
       let binary: URL
       let endpoints: String
@@ -25,19 +25,16 @@
       }
     }
 
-    /// Runs `body` with the doors of a world of three members and an etcdctl for all of them.
-    private func withDoors(
+    /// Runs `body` with the gateway of a world of three members and an etcdctl for all of them.
+    private func withGateway(
       prepare: (inout World) throws -> Void = { _ in },
-      _ body: (DoorUnderTest, Etcdctl) async throws -> Void
+      _ body: (GatewayUnderTest, Etcdctl) async throws -> Void
     ) async throws {
-      guard let binary = Self.binary else {
-        print("skipped: no etcdctl here (Debian's etcd-client)")
-        return
-      }
-      try await DoorUnderTest.with(
+      let binary = try #require(Self.binary)
+      try await GatewayUnderTest.with(
         spec: .etcdOnly(members: 3), perMille: 10_000, prepare: prepare
-      ) { door in
-        try await body(door, Etcdctl(binary: binary, endpoints: door.addresses))
+      ) { gateway in
+        try await body(gateway, Etcdctl(binary: binary, endpoints: gateway.addresses))
       }
     }
 
@@ -52,7 +49,7 @@
 
     @Test("Keys: put, get, del, txn, compaction")
     func keys() async throws {
-      try await withDoors { _, etcdctl in
+      try await withGateway { _, etcdctl in
         expect(try await etcdctl("put", "dir/a", "1"), prints: "OK\n")
         expect(try await etcdctl("put", "dir/b", "2"), prints: "OK\n")
         expect(try await etcdctl("put", "dir/b", "3", "--prev-kv"), prints: "OK\ndir/b\n2\n")
@@ -91,9 +88,9 @@
 
     @Test("A watch is told what happens, from the past on")
     func watch() async throws {
-      try await withDoors { door, etcdctl in
+      try await withGateway { gateway, etcdctl in
         expect(try await etcdctl("put", "k", "1"), prints: "OK\n")
-        let watcher = try Watcher(etcdctl, door.endpoints[1].address, ["watch", "k", "--rev=1"])
+        let watcher = try Watcher(etcdctl, gateway.endpoints[1].address, ["watch", "k", "--rev=1"])
         defer { watcher.stop() }
         #expect(try await watcher.waits(for: "PUT\nk\n1\n"))
         expect(try await etcdctl("put", "k", "2"), prints: "OK\n")
@@ -104,7 +101,7 @@
 
     @Test("Leases: grant, timetolive, keep-alive, list, revoke")
     func leases() async throws {
-      try await withDoors { _, etcdctl in
+      try await withGateway { _, etcdctl in
         let granted = try await etcdctl("lease", "grant", "600")
         let id = String(granted.output.split(separator: " ").dropFirst().first ?? "")
         expect(granted, prints: "lease \(id) granted with TTL(600s)\n")
@@ -123,13 +120,13 @@
       }
     }
 
-    @Test("Members and their leader, by their doors' addresses")
+    @Test("Members and their leader, by their gateway' addresses")
     func members() async throws {
-      try await withDoors { door, etcdctl in
+      try await withGateway { gateway, etcdctl in
         let list = try await etcdctl("member", "list")
         let lines = list.output.split(separator: "\n")
         #expect(lines.count == 3, "\(list.errors)")
-        for endpoint in door.endpoints {
+        for endpoint in gateway.endpoints {
           #expect(
             lines.contains {
               $0.contains("started, \(endpoint.member), ") && $0.contains(endpoint.url)
@@ -180,11 +177,11 @@
 
     @Test("Upkeep: health, hashkv, alarm, defrag")
     func upkeep() async throws {
-      try await withDoors { door, etcdctl in
+      try await withGateway { gateway, etcdctl in
         expect(try await etcdctl("put", "a", "1"), prints: "OK\n")
         let health = try await etcdctl("endpoint", "health")
         #expect(health.exitCode == 0)
-        for endpoint in door.endpoints {
+        for endpoint in gateway.endpoints {
           #expect((health.output + health.errors).contains("\(endpoint.address) is healthy"))
         }
         let hashes = Set(
@@ -204,12 +201,12 @@
       let file = FileManager.default.temporaryDirectory
         .appendingPathComponent("orrery-snapshot-" + UUID().uuidString)
       defer { try? FileManager.default.removeItem(at: file) }
-      try await withDoors { door, etcdctl in
+      try await withGateway { gateway, etcdctl in
         for number in 1...3 {
           expect(try await etcdctl("put", "k\(number)", "v"), prints: "OK\n")
         }
         // One member is asked, and it may be a follower.
-        let one = Etcdctl(binary: etcdctl.binary, endpoints: door.endpoints[1].address)
+        let one = Etcdctl(binary: etcdctl.binary, endpoints: gateway.endpoints[1].address)
         let saved = try await one("snapshot", "save", file.path)
         #expect(saved.exitCode == 0, "\(saved.errors)")
         let bytes = [UInt8](try Data(contentsOf: file))
@@ -231,10 +228,10 @@
         }
         world.advance(to: world.now + .seconds(10))
       }
-      try await withDoors(prepare: cut) { door, etcdctl in
+      try await withGateway(prepare: cut) { gateway, etcdctl in
         let two = Etcdctl(
           binary: etcdctl.binary,
-          endpoints: door.endpoints[0...1].map(\.address).joined(separator: ","))
+          endpoints: gateway.endpoints[0...1].map(\.address).joined(separator: ","))
         let states = try await status(two)
         let follower = try #require(states.first { !$0.isLeader })
         let atFollower = Etcdctl(binary: etcdctl.binary, endpoints: follower.endpoint)
@@ -242,7 +239,7 @@
         expect(try await atFollower("get", "k"), prints: "k\nv\n")
 
         var alone = Etcdctl(
-          binary: etcdctl.binary, endpoints: door.endpoints[2].address,
+          binary: etcdctl.binary, endpoints: gateway.endpoints[2].address,
           flags: ["--command-timeout=2s"])
         expect(try await alone("get", "k", "--consistency=s"), prints: "")
         let read = try await alone("get", "k")
@@ -261,21 +258,21 @@
 
     @Test("A paused world answers, and stands still between the answers")
     func paused() async throws {
-      guard let binary = Self.binary else { return }
-      let door = try await DoorUnderTest(spec: .etcdOnly(members: 3))
-      let etcdctl = Etcdctl(binary: binary, endpoints: door.addresses)
+      let binary = try #require(Self.binary)
+      let gateway = try await GatewayUnderTest(spec: .etcdOnly(members: 3))
+      let etcdctl = Etcdctl(binary: binary, endpoints: gateway.addresses)
       let granted = try await etcdctl("lease", "grant", "2")
       let id = String(granted.output.split(separator: " ").dropFirst().first ?? "")
       expect(try await etcdctl("put", "k", "v", "--lease=\(id)"), prints: "OK\n")
       // Twice its life in real time.
       try await Task.sleep(for: .seconds(4))
       expect(try await etcdctl("get", "k"), prints: "k\nv\n")
-      await door.close()
+      await gateway.close()
     }
   }
 
   /// An etcdctl that goes on until it is stopped, with what it has printed so far.
-  private final class Watcher {
+  final class Watcher {
     private let process = Process()
     private let file: URL
 

@@ -4,7 +4,7 @@
   import TerminalCore
   import Testing
 
-  /// `orrery` itself as a process with its doors open, and the system's etcdctl at them.
+  /// `orrery` itself as a process with its gateway open, and the system's etcdctl as its client.
   @Suite(.serialized)
   struct ServeProcessTests {
     /// A small world, so that a debug build boots it in a second.
@@ -14,25 +14,24 @@
 
     @Test(
       "serve says where it listens, answers etcdctl, and ends on a signal",
+      .enabled(if: EtcdctlTests.binary != nil, "needs etcdctl"),
       arguments: [SIGINT, SIGTERM])
     func endsOnSignals(signal: Int32) async throws {
       let server = try Server(["serve", "--etcd-listen", "127.0.0.1:0"] + Self.world)
       defer { server.remove() }
       let addresses = try await server.addresses()
       #expect(addresses.count == 3)
-      if let etcdctl = EtcdctlTests.binary {
-        let endpoints = addresses.joined(separator: ",")
-        let put = try await ask(etcdctl, endpoints, "put", "at/the/door", "open")
-        #expect(put.output == "OK\n", "\(put.errors)")
-        // What one member took, another one tells.
-        let got = try await ask(etcdctl, addresses[2], "get", "at/the/door")
-        #expect(got.output == "at/the/door\nopen\n", "\(got.errors)")
-        let pods = try await ask(
-          etcdctl, endpoints, "get", "/registry/pods/", "--prefix", "--keys-only")
-        #expect(pods.output.contains("/registry/pods/"), "\(pods)")
-      } else {
-        print("skipped: no etcdctl here (Debian's etcd-client)")
-      }
+      let etcdctl = try #require(EtcdctlTests.binary)
+      let endpoints = addresses.joined(separator: ",")
+      let put = try await ask(etcdctl, endpoints, "put", "at/the/gateway", "open")
+      #expect(put.output == "OK\n", "\(put.errors)")
+      // What one member took, another one tells.
+      let got = try await ask(etcdctl, addresses[2], "get", "at/the/gateway")
+      #expect(got.output == "at/the/gateway\nopen\n", "\(got.errors)")
+      let pods = try await ask(
+        etcdctl, endpoints, "get", "/registry/pods/", "--prefix", "--keys-only")
+      #expect(pods.output.contains("/registry/pods/"), "\(pods)")
+
       kill(server.process.processIdentifier, signal)
       let status = try await server.exitCode()
       #expect(status == 128 + signal, "\(server.errors)")
@@ -59,12 +58,11 @@
       }
     }
 
-    @Test("The dashboard with --serve answers etcdctl, paused and running")
+    @Test(
+      "The dashboard with --serve answers etcdctl, paused and running",
+      .enabled(if: EtcdctlTests.binary != nil, "needs etcdctl"))
     func dashboard() async throws {
-      guard let etcdctl = EtcdctlTests.binary else {
-        print("skipped: no etcdctl here (Debian's etcd-client)")
-        return
-      }
+      let etcdctl = try #require(EtcdctlTests.binary)
       let port = try Tool.freePort()
       let arguments =
         ["/usr/bin/env", "TERM=xterm-256color", "LANG=C.UTF-8", "XDG_CONFIG_HOME=/nonexistent"]
@@ -217,7 +215,7 @@
   }
 
   /// Ports of loopback.
-  private enum Port {
+  enum Port {
     static func number(of address: String) -> Int {
       address.split(separator: ":").last.flatMap { Int($0) } ?? 0
     }

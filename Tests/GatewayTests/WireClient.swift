@@ -10,12 +10,14 @@
 
   @testable import Gateway
 
-  /// A client of etcd's gRPC API, the same for the real etcd and for a door: as much of gRPC as calls
-  /// need, on NIO's HTTP/2. (grpc-swift's own client brings certificates and cryptography that take
-  /// minutes to compile.)
+  /// A client of etcd's gRPC API, the same for the real etcd and for a gateway: as much of gRPC as calls
+  /// need, on NIO's HTTP/2. Unlike grpc-swift's client it never reconnects, so a test sees a
+  /// dropped connection.
   struct WireClient: Sendable {
     private typealias Payload = HTTP2Frame.FramePayload
     private let streams: NIOHTTP2Handler.AsyncStreamMultiplexer<Void>
+    let channel: any Channel
+    var headers: [(String, String)] = []
 
     /// Runs `body` with a client connected to a port of loopback.
     static func with<Result: Sendable>(
@@ -30,14 +32,19 @@
           if let context {
             try pipeline.addHandler(NIOSSLClientHandler(context: context, serverHostname: nil))
           }
-          let streams = try pipeline.configureAsyncHTTP2Pipeline(mode: .client) { stream in
+          // grpc-go does not limit the resets that it receives.
+          var configuration = NIOHTTP2Handler.Configuration()
+          configuration.stream.streamResetFrameRateLimit.maximumCount = 10_000
+          let streams = try pipeline.configureAsyncHTTP2Pipeline(
+            mode: .client, configuration: configuration
+          ) { stream in
             stream.eventLoop.makeSucceededVoidFuture()
           }
           return (channel, streams)
         }
       }
       do {
-        let result = try await body(WireClient(streams: streams))
+        let result = try await body(WireClient(streams: streams, channel: channel))
         try? await channel.close()
         return result
       } catch {
@@ -89,7 +96,7 @@
 
     /// One call on a stream of its own: sends what `requests` says, and throws what the other side
     /// ends it with, unless that is OK.
-    private func open<Request: Message, Response: Message>(
+    func open<Request: Message, Response: Message>(
       _ service: String, _ method: String,
       requests:
         @escaping @Sendable ((Request, _ isLast: Bool) async throws -> Void) async throws ->
@@ -102,10 +109,11 @@
         }
       }
       try await stream.executeThenClose { inbound, outbound in
-        let head = HPACKHeaders([
-          (":method", "POST"), (":scheme", "http"), (":path", "/\(service)/\(method)"),
-          (":authority", "127.0.0.1"), ("content-type", "application/grpc"), ("te", "trailers"),
-        ])
+        let head = HPACKHeaders(
+          [
+            (":method", "POST"), (":scheme", "http"), (":path", "/\(service)/\(method)"),
+            (":authority", "127.0.0.1"), ("content-type", "application/grpc"), ("te", "trailers"),
+          ] + headers)
         try await outbound.write(.headers(.init(headers: head)))
         try await withThrowingTaskGroup(of: Void.self) { group in
           group.addTask {

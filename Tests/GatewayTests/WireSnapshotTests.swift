@@ -7,20 +7,19 @@
 
   @testable import Gateway
 
-  /// A backup that the system's etcdctl took at a door, and what becomes of it.
+  /// A backup that the system's etcdctl took at a gateway, and what becomes of it.
   struct WireSnapshotTests {
-    @Test("A snapshot saved over the wire is restored, and the members serve its keys")
+    @Test(
+      "A snapshot saved over the wire is restored, and the members serve its keys",
+      .enabled(if: EtcdctlTests.binary != nil, "needs etcdctl"))
     func restored() async throws {
-      guard let binary = EtcdctlTests.binary else {
-        print("skipped: no etcdctl here (Debian's etcd-client)")
-        return
-      }
+      let binary = try #require(EtcdctlTests.binary)
       let file = FileManager.default.temporaryDirectory
         .appendingPathComponent("orrery-wire-" + UUID().uuidString + ".db")
       defer { try? FileManager.default.removeItem(at: file) }
 
-      try await DoorUnderTest.with(spec: .etcdOnly(members: 3), perMille: 10_000) { door in
-        let etcdctl = EtcdctlTests.Etcdctl(binary: binary, endpoints: door.endpoints[1].address)
+      try await GatewayUnderTest.with(spec: .etcdOnly(members: 3), perMille: 10_000) { gateway in
+        let etcdctl = EtcdctlTests.Etcdctl(binary: binary, endpoints: gateway.endpoints[1].address)
         for number in 1...9 {
           let put = try await etcdctl("put", "k\(number % 4)", "v\(number)")
           #expect(put.exitCode == 0, "\(put.errors)")
@@ -41,10 +40,10 @@
         }
         world.advance(to: world.now + .seconds(15))
       }
-      try await DoorUnderTest.with(
+      try await GatewayUnderTest.with(
         spec: .etcdOnly(members: 3, seed: 9), perMille: 10_000, prepare: restore
-      ) { door in
-        for endpoint in door.endpoints {
+      ) { gateway in
+        for endpoint in gateway.endpoints {
           let etcdctl = EtcdctlTests.Etcdctl(binary: binary, endpoints: endpoint.address)
           let all = try await etcdctl("get", "", "--from-key")
           #expect(all.output == "k0\nv8\nk1\nv9\nk2\nv6\n", "\(all.errors)")

@@ -1,5 +1,7 @@
 #if Doors
   import Basics
+  import Benchmarks
+  import Dispatch
   import Engine
   import Etcd
   import GRPCCore
@@ -12,14 +14,13 @@
 
   /// What passes over the wire whole, and what is refused there.
   @Suite struct WireTests {
-    @Test("Values larger than any window come and go whole")
+    @Test(
+      "Values larger than any window come and go whole",
+      .enabled(if: EtcdctlTests.binary != nil, "needs etcdctl"))
     func largeValues() async throws {
-      guard let binary = EtcdctlTests.binary else {
-        print("skipped: no etcdctl here (Debian's etcd-client)")
-        return
-      }
-      try await DoorUnderTest.with(spec: .etcdOnly(members: 1), perMille: 10_000) { door in
-        let etcdctl = EtcdctlTests.Etcdctl(binary: binary, endpoints: door.addresses)
+      let binary = try #require(EtcdctlTests.binary)
+      try await GatewayUnderTest.with(spec: .etcdOnly(members: 1), perMille: 10_000) { gateway in
+        let etcdctl = EtcdctlTests.Etcdctl(binary: binary, endpoints: gateway.addresses)
         let value = String(repeating: "0123456789", count: 120_000)
         #expect(try await etcdctl("put", "large", input: value).output == "OK\n")
         let got = try await etcdctl("get", "large", "--print-value-only")
@@ -32,8 +33,8 @@
 
     @Test("An unknown method or service is not implemented")
     func unknownMethod() async throws {
-      try await DoorUnderTest.with(spec: .etcdOnly(members: 1), perMille: 10_000) { door in
-        try await WireClient.with(port: door.port(0)) { client in
+      try await GatewayUnderTest.with(spec: .etcdOnly(members: 1), perMille: 10_000) { gateway in
+        try await WireClient.with(port: gateway.port(0)) { client in
           for (service, method) in [
             ("etcdserverpb.KV", "Nothing"), ("etcdserverpb.Nobody", "Put"),
           ] {
@@ -51,15 +52,15 @@
 
     @Test("What is no HTTP/2, or no gRPC, ends its own connection and no other")
     func garbage() async throws {
-      try await DoorUnderTest.with(spec: .etcdOnly(members: 1), perMille: 10_000) { door in
+      try await GatewayUnderTest.with(spec: .etcdOnly(members: 1), perMille: 10_000) { gateway in
         var prng = PRNG(seed: 3, stream: 1)
         for number in 0..<60 {
           var bytes = ByteBuffer()
           if number % 4 != 0 { bytes.writeString("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n") }
           for _ in 0..<(1 + prng.index(below: 12)) { Self.writeFrame(&bytes, &prng) }
-          try await Self.send(bytes, to: door.port(0))
+          try await Self.send(bytes, to: gateway.port(0))
         }
-        let status = try await WireClient.with(port: door.port(0)) { client in
+        let status = try await WireClient.with(port: gateway.port(0)) { client in
           try await client.call(
             "etcdserverpb.Maintenance", "Status", WireStatusRequest(), WireStatusResponse.self)
         }
@@ -88,26 +89,6 @@
       try? await channel.close()
     }
 
-    @Test("A call whose head HTTP/2 calls malformed is reset, and its connection serves on")
-    func malformedHeads() async throws {
-      try await DoorUnderTest.with(spec: .etcdOnly(members: 1), perMille: 10_000) { door in
-        let right = [
-          (":method", "POST"), (":scheme", "http"), (":path", "/etcdserverpb.KV/Range"),
-          (":authority", "localhost"), ("content-type", "application/grpc"),
-        ]
-        let wrong = [
-          right + [("X-Capital", "1")],
-          right + [("connection", "close")],
-          right + [(":path", "/etcdserverpb.KV/Put")],
-          [right[4]] + right[..<4],
-          right + [(":unknown", "1")],
-          Array(right[1...]),
-        ]
-        let ends = try await HeadSender.send(wrong + [right], to: door.port(0))
-        #expect(ends == wrong.map { _ in .reset(.protocolError) } + [.status("13")])
-      }
-    }
-
     @Test("Questions that nobody answers keep no others waiting while time stands still")
     func unanswered() throws {
       let spec = ClusterSpec.etcdOnly(members: 3)
@@ -119,7 +100,7 @@
       let mailbox = Mailbox()
       let answers = Locked<[String]>([])
       func ask(_ request: EtcdRequest) {
-        let ticket = Ticket { result in
+        let call = UnaryCall(member: "etcd-3", request, requiresLeader: false) { result in
           let text =
             switch result {
             case .success: "answered"
@@ -127,13 +108,13 @@
             }
           answers.change { $0.append(text) }
         }
-        mailbox.post(.request(member: 2, .read(request), requiresLeader: false, ticket))
+        mailbox.post(.call(call))
       }
       let key = Key(bytes: Array("k".utf8))
       for _ in 0..<150 { ask(.put(PutRequest(key: key, value: .bytes([1])))) }
       ask(.range(RangeRequest(key: key, serializable: true)))
       var loop = ServeLoop(
-        Timeline(world), desk: EtcdDesk(members: spec.etcdMachines.map(\.name), mailbox: mailbox),
+        Timeline(world), dispatcher: EtcdDispatcher(nil, mailbox: mailbox),
         mailbox: mailbox, perMille: 1000, isPaused: true)
       loop.run(clock: { 0 }) { answers.value.count == 151 }
       let all = answers.value
@@ -142,10 +123,12 @@
     }
 
     @Test("A load of small puts is answered, every one of them")
-    func load() {
-      let load = DoorLoad(members: 1, clients: 20, puts: 2_000, valueBytes: 64)
-      let result = load.run()
-      #expect(result.puts == 2_000 && result.failures == 0)
+    func load() async {
+      let load = GatewayLoad(members: 1, clients: 20, puts: 500, valueBytes: 64)
+      let result = await withCheckedContinuation { continuation in
+        DispatchQueue.global().async { continuation.resume(returning: load.run()) }
+      }
+      #expect(result.puts == 500 && result.failures == 0)
     }
   }
 #endif

@@ -10,7 +10,7 @@
 // For information on using the generated types, please see the documentation:
 //   https://github.com/apple/swift-protobuf/
 
-/// etcd's v3 API as its 3.6 line speaks it, in as far as the door answers it: names, numbers and
+/// etcd's v3 API as its 3.6 line speaks it, in as far as the gateway answers it: names, numbers and
 /// types are those of the wire. Of the Auth service only AuthStatus is here; everything else there
 /// is answered as unimplemented without being read.
 ///

@@ -21,8 +21,8 @@
     }
 
     private func wire(_ members: [ClusterMember]) -> [WireMember] {
-      let doors = caller.addresses.byMember
-      return members.map { WireMember($0, doors: doors) }
+      let urls: [String: String] = caller.memberURLs()
+      return members.map { WireMember($0, urls: urls) }
     }
 
     /// The headers of this service tell no revision.
@@ -45,7 +45,7 @@
       response.header = header(answer)
       // Two members never have an address in common.
       if let added = after.first(where: { $0.peerURLs == request.peerUrls }) {
-        response.member = WireMember(added, doors: [:])
+        response.member = WireMember(added, urls: [:])
       }
       response.members = wire(after)
       return response

@@ -46,6 +46,7 @@
       _ request: StreamingServerRequest<WireLeaseKeepAliveRequest>,
       _ writer: RPCWriter<WireLeaseKeepAliveResponse>
     ) async throws {
+      try await caller.checkLeader(request.metadata)
       for try await message in request.messages {
         let answer = try await caller.ask(.leaseKeepAlive(id: message.id), request.metadata)
         guard case .leaseKeepAlive(let id, let ttl) = answer.response else {

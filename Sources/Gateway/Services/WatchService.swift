@@ -1,9 +1,13 @@
 #if Doors
+  import Foundation
   import GRPCCore
   import MVCC
+  import SwiftProtobuf
 
   /// `etcdserverpb.Watch`: one stream with any number of watches on it.
   struct WatchService: RegistrableRPCService {
+    private typealias Updates = WatchStream.Updates
+
     let caller: Caller
 
     func registerMethods<Transport>(with router: inout RPCRouter<Transport>) {
@@ -13,67 +17,77 @@
     @Sendable private func watch(
       _ request: StreamingServerRequest<WireWatchRequest>, _ writer: RPCWriter<WireWatchResponse>
     ) async throws {
-      let (news, sink) = WatchSink.make()
-      let mailbox = caller.mailbox
-      let stream = mailbox.nextStream()
-      guard mailbox.post(.openStream(stream, member: caller.member, sink)) else {
-        throw EtcdError.tooManyRequests
-      }
-      defer { mailbox.post(.closeStream(stream)) }
-      let requiresLeader = request.metadata.requiresLeader
+      try await caller.checkLeader(request.metadata)
+      let mailbox: Mailbox = caller.mailbox
+      let (updates, continuation): (Updates, Updates.Continuation) = Updates.makeStream(
+        bufferingPolicy: .bufferingOldest(mailbox.watchBacklog))
+      let id: UInt64 = mailbox.nextStream()
+      let stream: WatchStream = WatchStream(
+        member: caller.member, requiresLeader: request.metadata.requiresLeader,
+        updates: continuation)
+      guard mailbox.post(.openStream(id, stream)) else { throw EtcdError.tooManyRequests }
+      defer { mailbox.post(.closeStream(id)) }
       try await withRPCCancellationHandler {
         try await withThrowingTaskGroup(of: Void.self) { group in
           group.addTask {
-            // A client that has said all it wants to say goes on listening.
+            // A client that closes its side of the stream still receives events.
             for try await message in request.messages {
-              if let order = WatchOrder(message, requiresLeader: requiresLeader) {
-                mailbox.post(.watch(stream: stream, order))
-              } else {
-                sink.refuseStart()
+              guard let command: WatchCommand = WatchCommand(message) else { continue }
+              guard mailbox.post(.watch(stream: id, command)) else {
+                throw EtcdError.tooManyRequests
               }
             }
           }
           group.addTask {
-            for await item in news { try await writer.write(WireWatchResponse(try item.get())) }
-            throw EtcdError.watchOver
+            for try await update in updates {
+              try await writer.write(contentsOf: Self.responses(for: update))
+            }
           }
-          // The reader's end is no end; the writer's is, and so is whatever breaks.
-          do {
-            while try await group.next() != nil {}
-          } catch {
-            group.cancelAll()
-            sink.continuation.finish()
-            throw error
-          }
+          while try await group.next() != nil {}
         }
       } onCancelRPC: {
-        sink.fail(.watchOver)
+        stream.fail(.callExpired)
       }
+    }
+
+    /// One response, or fragments below the message limit if the watch asked for them.
+    private static func responses(for update: WatchUpdate) throws -> [WireWatchResponse] {
+      let whole: WireWatchResponse = WireWatchResponse(update)
+      guard case .events(_, _, allowsFragments: true) = update, whole.events.count > 1 else {
+        return [whole]
+      }
+      // Upper bounds for the response's other fields, and for an event's tag and length.
+      let headerBytes: Int = 64
+      let framingBytes: Int = 6
+      var fragments: [WireWatchResponse] = []
+      var current: WireWatchResponse = whole
+      current.events = []
+      current.fragment = true
+      var size: Int = headerBytes
+      for event in whole.events {
+        let eventSize: Int = try event.serializedData().count + framingBytes
+        if !current.events.isEmpty, size + eventSize >= MessageLimit.bytes {
+          fragments.append(current)
+          current.events = []
+          size = headerBytes
+        }
+        current.events.append(event)
+        size += eventSize
+      }
+      current.fragment = false
+      return fragments + [current]
     }
   }
 
-  extension EtcdError {
-    /// What etcd ends the stream of a client with that has gone.
-    static let watchOver = EtcdError(.canceled, "etcdserver: watch canceled")
-  }
-
-  extension WatchSink {
-    /// A watch from before the beginning (server/etcdserver/api/v3rpc/watch.go).
-    func refuseStart() { _ = send(.refused(.compacted, nil)) }
-  }
-
-  extension WatchOrder {
-    /// Nil for a watch that starts at a revision below zero, which is refused; a message that asks
-    /// for nothing is taken for a question that has no answer.
-    init?(_ message: WireWatchRequest, requiresLeader: Bool) {
+  extension WatchCommand {
+    /// Nil for an empty message, which etcd ignores.
+    fileprivate init?(_ message: WireWatchRequest) {
       switch message.requestUnion {
       case .createRequest(let create):
-        guard create.startRevision >= 0 else { return nil }
-        self = .create(
-          id: create.watchID, WatchRequest(create), requiresLeader: requiresLeader)
+        self = .create(id: create.watchID, WatchRequest(create), allowsFragments: create.fragment)
       case .cancelRequest(let cancel): self = .cancel(id: cancel.watchID)
       case .progressRequest: self = .progress
-      case nil: self = .nothing
+      case nil: return nil
       }
     }
   }

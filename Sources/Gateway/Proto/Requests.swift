@@ -3,7 +3,7 @@
   import Foundation
   import MVCC
 
-  // What came over the wire, in the store's own terms. Throws what a member refuses at its door
+  // What came over the wire, in the store's own terms. Throws what a member refuses
   // before the request is looked at any further (api/v3rpc/key.go).
 
   extension Key {
@@ -14,7 +14,7 @@
   extension EtcdError {
     static let invalidSortOption = EtcdError(
       .invalidArgument, "etcdserver: invalid sort option")
-    static let notSupported = EtcdError(.unimplemented, "the door does not offer this")
+    static let notSupported = EtcdError(.unimplemented, "the gateway does not offer this")
   }
 
   extension RangeRequest {
@@ -70,7 +70,7 @@
   }
 
   extension EtcdError {
-    /// A compare by something that etcd does not know: etcd takes it for one that holds, the door
+    /// A compare by something that etcd does not know: etcd takes it for one that holds, the gateway
     /// for a mistake.
     static let invalidCompare = EtcdError(.invalidArgument, "etcdserver: invalid compare")
   }

@@ -1,9 +1,8 @@
-/// Where the doors listen and how they know their clients, as a command line says it: the part that
-/// can be checked before anything is opened.
-public struct Listening: Sendable, Equatable {
-  /// An address as a number; doors are opened on consecutive ports from `port` on.
+/// The gateway's address and TLS files, validated before any port is opened.
+public struct ListenAddress: Sendable, Equatable {
+  /// An IP address. Members listen on consecutive ports from `port` on.
   public var host: String
-  /// 0 lets the system choose, each door for itself.
+  /// 0 lets the system choose each member's port.
   public var port: Int
   /// TLS, as etcd's `--cert-file`, `--key-file` and `--trusted-ca-file`: paths of PEM files.
   public var certFile: String?
@@ -45,7 +44,7 @@ public struct Listening: Sendable, Equatable {
 
   public var isLoopback: Bool { host.hasPrefix("127.") || host == "::1" }
   public var isSecure: Bool { certFile != nil }
-  /// The scheme of the doors' URLs.
+  /// The scheme of the members' URLs.
   public var scheme: String { isSecure ? "https" : "http" }
   /// The host as a URL and a client's `--endpoints` have it.
   public var hostText: String { host.contains(":") ? "[\(host)]" : host }

@@ -5,12 +5,12 @@
 
   @testable import Gateway
 
-  struct ListeningTests {
+  struct ListenAddressTests {
     private func refusal(
       _ text: String, cert: String? = nil, key: String? = nil, ca: String? = nil
     ) -> String? {
       do {
-        _ = try Listening(text, certFile: cert, keyFile: key, trustedCAFile: ca)
+        _ = try ListenAddress(text, certFile: cert, keyFile: key, trustedCAFile: ca)
         return nil
       } catch {
         return error.description
@@ -22,8 +22,8 @@
       for text in ["127.0.0.1:2379", "localhost:2379", ":2379", "127.9.9.9:0", "[::1]:2379"] {
         #expect(refusal(text) == nil, "\(text)")
       }
-      #expect(try Listening("[::1]:2379").hostText == "[::1]")
-      #expect(try Listening(":2379").host == "127.0.0.1")
+      #expect(try ListenAddress("[::1]:2379").hostText == "[::1]")
+      #expect(try ListenAddress(":2379").host == "127.0.0.1")
     }
 
     @Test("Anything else needs TLS with client certificates")
@@ -48,14 +48,14 @@
     @Test("A port that is taken is a problem in one line")
     func taken() async throws {
       let mailbox = Mailbox()
-      let doors = try await EtcdDoors.open(
-        members: ["etcd-1"], at: Listening(port: 0), mailbox: mailbox)
-      defer { doors.close() }
+      let gateway = EtcdGateway(at: ListenAddress(port: 0), mailbox: mailbox)
+      try await gateway.open(members: ["etcd-1"])
+      defer { gateway.close() }
       let port = try #require(
-        doors.endpoints[0].address.split(separator: ":").last.flatMap { Int($0) })
+        gateway.endpoints[0].address.split(separator: ":").last.flatMap { Int($0) })
       do {
-        let second = try await EtcdDoors.open(
-          members: ["etcd-1"], at: Listening(port: port), mailbox: mailbox)
+        let second = EtcdGateway(at: ListenAddress(port: port), mailbox: mailbox)
+        try await second.open(members: ["etcd-1"])
         second.close()
         Issue.record("the same port twice")
       } catch {
@@ -64,25 +64,24 @@
       }
     }
 
-    @Test("With TLS, who has no certificate of the authority is not let in")
+    @Test(
+      "With TLS, who has no certificate of the authority is not let in",
+      .enabled(if: Tool.find("openssl") != nil, "needs openssl"))
     func mutualTLS() async throws {
-      guard let openssl = Tool.find("openssl") else {
-        print("skipped: no openssl here")
-        return
-      }
+      let openssl = try #require(Tool.find("openssl"))
       let keys = try await Keys(openssl)
       defer { keys.remove() }
-      var listening = Listening(port: 0)
+      var listening = ListenAddress(port: 0)
       listening.certFile = keys.path("server.crt")
       listening.keyFile = keys.path("server.key")
       listening.trustedCAFile = keys.path("ca.crt")
-      try await DoorUnderTest.with(
+      try await GatewayUnderTest.with(
         spec: .etcdOnly(members: 1), perMille: 10_000, at: listening
       ) { try await knock($0, keys) }
     }
 
-    private func knock(_ door: DoorUnderTest, _ keys: Keys) async throws {
-      #expect(door.endpoints[0].url.hasPrefix("https://127.0.0.1:"))
+    private func knock(_ gateway: GatewayUnderTest, _ keys: Keys) async throws {
+      #expect(gateway.endpoints[0].url.hasPrefix("https://127.0.0.1:"))
 
       var stranger = TLSConfiguration.makeClientConfiguration()
       stranger.trustRoots = .file(keys.path("ca.crt"))
@@ -94,23 +93,23 @@
       }
       known.privateKey = .privateKey(
         try NIOSSLPrivateKey(file: keys.path("client.key"), format: .pem))
-      #expect(await answers(door, known))
-      #expect(await !answers(door, stranger))
-      #expect(await !answers(door, nil))
+      #expect(await answers(gateway, known))
+      #expect(await !answers(gateway, stranger))
+      #expect(await !answers(gateway, nil))
 
       if let etcdctl = EtcdctlTests.binary {
         let put = try await Tool.run(
           etcdctl,
           [
-            "--endpoints", door.endpoints[0].url, "--cacert", keys.path("ca.crt"), "--cert",
+            "--endpoints", gateway.endpoints[0].url, "--cacert", keys.path("ca.crt"), "--cert",
             keys.path("client.crt"), "--key", keys.path("client.key"), "put", "k", "v",
           ], environment: ["ETCDCTL_API": "3"])
         #expect(put.output == "OK\n", "\(put.errors)")
       }
     }
 
-    private func answers(_ door: DoorUnderTest, _ tls: TLSConfiguration?) async -> Bool {
-      let status = try? await WireClient.with(port: door.port(0), tls: tls) { client in
+    private func answers(_ gateway: GatewayUnderTest, _ tls: TLSConfiguration?) async -> Bool {
+      let status = try? await WireClient.with(port: gateway.port(0), tls: tls) { client in
         try await client.call(
           "etcdserverpb.Maintenance", "Status", WireStatusRequest(), WireStatusResponse.self,
           timeout: .seconds(3))

@@ -110,9 +110,9 @@
   }
 
   extension WireWatchResponse {
-    init(_ news: WatchNews) {
+    init(_ update: WatchUpdate) {
       self.init()
-      switch news {
+      switch update {
       case .created(let id, let told):
         header = WireResponseHeader(told)
         watchID = id
@@ -130,7 +130,7 @@
         canceled = true
         self.compactRevision = compactRevision
         if let error, compactRevision == 0 { cancelReason = error.message }
-      case .events(let response, let told):
+      case .events(let response, let told, _):
         header = WireResponseHeader(told, revision: response.revision)
         watchID = response.watch.id
         events = response.events.map(WireEvent.init)
@@ -139,15 +139,15 @@
   }
 
   extension WireMember {
-    /// - Parameter doors: where clients from outside reach each member, by its name; a member
-    ///   without a door keeps the address it has in the world.
-    init(_ member: ClusterMember, doors: [String: String]) {
+    /// - Parameter urls: where clients from outside reach each member, by its name; a member
+    ///   without a listener keeps the address it has in the world.
+    init(_ member: ClusterMember, urls: [String: String]) {
       self.init()
       id = member.id
       name = member.name
       peerUrls = member.peerURLs
       clientUrls = member.clientURLs
-      if !member.clientURLs.isEmpty, let door = doors[member.name] { clientUrls = [door] }
+      if !member.clientURLs.isEmpty, let url = urls[member.name] { clientUrls = [url] }
       isLearner = member.isLearner
     }
   }
