@@ -14,6 +14,9 @@ package struct UserClient: Sendable {
     /// What it was to change. That somebody looked at an object is no news about the object.
     package let subject: ObjectReference?
   }
+  /// Watches that have not ended. Unlike `watches`, this does not depend on whether anybody reads
+  /// their events, which nobody does in a replay.
+  private var liveWatches: [RequestID] = []
   private var answers = LookupTable<RequestID, APIResponse>()
   private var watches = LookupTable<RequestID, WatchEvents>()
   /// From here on a request is slow: the API server logs the steps of those (`LogIfLong`).
@@ -24,6 +27,7 @@ package struct UserClient: Sendable {
     nextID += 1
     if request.verb == .watch {
       watches[id] = WatchEvents()
+      liveWatches.append(id)
       return id
     }
     open[id] = Asked(
@@ -33,7 +37,7 @@ package struct UserClient: Sendable {
   }
 
   /// Whether nobody waits for anything.
-  var isIdle: Bool { open.isEmpty && watches.isEmpty }
+  var isIdle: Bool { open.isEmpty && liveWatches.isEmpty }
 
   /// The requests that wait for their answer, in order.
   package var waiting: [(id: RequestID, asked: Asked)] {
@@ -43,7 +47,7 @@ package struct UserClient: Sendable {
   mutating func step(_ event: ClientEvent, at now: Tick, into effects: inout Effects) {
     switch event {
     case .response(let id, let response):
-      if watches.contains(id) { return end(id, response.refusal) }
+      if liveWatches.contains(id) { return end(id, response.refusal) }
       guard let asked = open.removeValue(forKey: id) else { return }
       answers[id] = response
       let latency = now - asked.at
@@ -70,7 +74,7 @@ package struct UserClient: Sendable {
       watches.modify(id) { $0.add(events) }
     case .watchClosed(let id, let status): end(id, status)
     case .disconnected(let reason):
-      for id in watches.sortedKeys { end(id, .transport(reason)) }
+      for id in liveWatches { end(id, .transport(reason)) }
       for id in open.sortedKeys {
         guard let asked = open.removeValue(forKey: id) else { continue }
         effects.note(
@@ -87,6 +91,7 @@ package struct UserClient: Sendable {
   }
 
   private mutating func end(_ id: RequestID, _ status: APIStatus?) {
+    liveWatches.removeAll { $0 == id }
     watches.modify(id) { $0.end(status) }
   }
 
