@@ -110,7 +110,7 @@ import Testing
     cluster.clockOffsets["worker-1"] = .seconds(-600)
     cluster.run(.seconds(70))
     #expect(cluster.said("marks worker-1 Ready=Unknown: no newer heartbeat for 50s, grace 50s"))
-    #expect(cluster.said("; its leases come with a renewTime 9m"))
+    #expect(cluster.said("; its Lease has a renewTime 9m"))
   }
 
   @Test func fourOfEightAreTaintedOneByOne() {

@@ -24,7 +24,7 @@ struct CauseTests {
     #expect(sandboxes.count == 12)
     for sandbox in sandboxes {
       let binding = world.trace.chain(from: sandbox.id).first {
-        $0.record.note.message.hasPrefix("bound to ")
+        if case .write(.bound, _) = $0.record.note.reason { true } else { false }
       }
       #expect(binding?.record.note.subject == sandbox.record.note.subject)
     }

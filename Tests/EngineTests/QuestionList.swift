@@ -700,8 +700,7 @@ extension ListedQuestion {
       .whyNot(.endpoints(reference("one").key))
     },
 
-    ListedQuestion("why does a controller do nothing", mark: "no kube-controller-manager is active")
-    {
+    ListedQuestion("why does a controller do nothing", mark: "the controller is not running") {
       hasRule in
       try Booted.shop().with { world in
         for host in hasRule ? ["master-1", "master-2", "master-3"] : [] {

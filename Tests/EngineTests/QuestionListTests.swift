@@ -17,7 +17,6 @@ struct QuestionListTests {
     #expect(given.reasons.contains(question.mark), "\(given.reasons)")
 
     #expect(given.opening.allSatisfy { $0.count > 1 && $0.last == "." }, "\(given.opening)")
-    print("ZZ", question.name, "|", given.opening.joined(separator: " "))
     #if PlantedBugs
       // With every rendered text replaced, the answer has the same steps and requirements.
       let reworded = Wording.$replacement.withValue(Self.scramble) {

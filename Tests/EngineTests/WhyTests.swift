@@ -152,7 +152,7 @@ struct WhyTests {
     try Self.check(answer, in: world)
     let verdict = try #require(answer.steps.first { $0.basis?.absence != nil })
     #expect(verdict.words.contains("no newer heartbeat for 50s"))
-    #expect(verdict.words.contains("its leases come with a renewTime 9m"))
+    #expect(verdict.words.contains("its Lease has a renewTime 9m"))
     let clock = try #require(world.recordedInputs.last)
     #expect(answer.roots == [clock.record])
   }
@@ -225,7 +225,7 @@ struct WhyTests {
     for component in ["etcd", "kube-scheduler", "kube-controller-manager"] {
       let answer = world.why(.leader(component))
       try Self.check(answer, in: world, "\(component) at first")
-      #expect(answer.steps.last?.who == "the machines")
+      #expect(answer.steps.last?.who == "cluster")
     }
     let old = try #require(world.leaders(of: "etcd").first)
     let scheduler = world.leaders(of: "kube-scheduler").first
@@ -423,7 +423,7 @@ struct WhyTests {
     try Self.check(answer, in: world)
     #expect(answer.question.hasSuffix("= Unknown?"))
     #expect(answer.roots == [stop], "\(answer.lines().map(\.text))")
-    let link = "the only API server that kubelet@\(hosts[0]) asks, and it asks only the etcd member"
+    let link = "the only API server that kubelet@\(hosts[0]) uses, and it uses only its local etcd"
     #expect(answer.lines().contains { $0.words.hasPrefix(link) })
   }
 
@@ -461,7 +461,7 @@ struct WhyTests {
     }
     let both = try #require(timeline.butFor(deeds.map(\.record), of: subject))
     #expect(both.verdict == .yes && both.without == "True")
-    #expect(both.text == "Yes: without the 2 of them worker-2 would be Ready")
+    #expect(both.text == "Yes: without these 2 actions worker-2 would be Ready")
   }
 
   /// Without the first of them the repair has nothing to heal and leaves no record. The others, done
@@ -503,7 +503,8 @@ struct WhyTests {
     try world.apply(.fail(Fault(link)))
     let cut = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(30))
-    let timeout = world.why(.record(try Self.newest("\(other): etcdserver: request", in: world)))
+    let timeout = world.why(
+      .record(try Self.newest("\(other) reports: etcdserver: request", in: world)))
     try Self.check(timeout, in: world)
     #expect(timeout.roots == [cut], "\(timeout.lines().map(\.text))")
 

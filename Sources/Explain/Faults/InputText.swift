@@ -17,9 +17,10 @@ extension RecordedInput {
     case .healAll: return "you healed all faults"
     case .etcdRestore: return "you restored an etcd snapshot"
     case .request(let request):
-      let object: String =
-        request.name.isEmpty ? request.kind.plural : "\(request.kind.singular) \(request.name)"
-      return "you sent a request to \(request.verb.rawValue) \(object)"
+      var name: String = request.name
+      if case .object(let body) = request.body { name = body.key.name }
+      let object: String = name.isEmpty ? request.kind.plural : "\(request.kind.singular) \(name)"
+      return "you asked to \(request.verb.rawValue) \(object)"
     default: return "you made a change (\(text(in: world)))"
     }
   }

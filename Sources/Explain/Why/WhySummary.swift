@@ -11,18 +11,25 @@ extension Inquiry {
       answer.summary = (answer.gap ?? "").asSentence
       return answer
     }
-    let fact: String = self.fact(subject) ?? "this (\(effect.words)) happened"
+    let fact: String = self.fact(subject) ?? self.fact(effect)
     let last: Explanation.Step =
       answer.steps.last(where: \.isRoot) ?? answer.steps[answer.steps.count - 1]
     guard let input: RecordedInput = last.recordedInput else {
       let origin: String =
         last.isRoot
-        ? "which goes back to the cluster's startup" : "but \(answer.gap ?? "its cause is unknown")"
-      answer.summary = "\(fact), \(origin)".asSentence
+        ? " as a result of the cluster's startup" : ", but \(answer.gap ?? "its cause is unknown")"
+      answer.summary = (fact + origin).asSentence
       if !last.isRoot { answer.advice = "Open a step to see what it was based on." }
       return answer
     }
-    answer.summary = "\(fact) because \(input.clause(in: world)) at \(input.at.clock)".asSentence
+    let clause: String = "\(input.clause(in: world)) at \(input.at.clock)"
+    answer.summary = "\(fact) because \(clause)".asSentence
+    if subject == .record(input.record) { answer.summary = clause.asSentence }
+    if !input.isFault,
+      case .requestRefused(_, _, let error)? = evidence[effect.record]?.record.note.reason
+    {
+      answer.summary = "\(fact): \(error)".asSentence
+    }
     if world.end(of: input) == nil, let remedy: String = input.remedy {
       answer.advice = "\(remedy), or rewind to before the fault."
     } else if subject == .restore {
@@ -51,6 +58,15 @@ extension Inquiry {
     case .restore:
       return "etcd rolled back \(Wording.count(world.restores.last?.losses.count ?? 0, "object"))"
     case .record, .request: return nil
+    }
+  }
+
+  private func fact(_ step: Explanation.Step) -> String {
+    switch evidence[step.record]?.record.note.reason {
+    case .requestRefused(_, let code, _)?: "the request failed with \(code)"
+    case .requestSlow(_, let latency)?: "the request took \(latency.brief)"
+    case .requestUnanswered?: "the request got no response"
+    default: "this happened"
     }
   }
 

@@ -30,9 +30,10 @@ struct RequirementChain {
 
   @discardableResult
   mutating func require(
-    _ isMet: Bool, _ fact: String, else problem: String, _ details: [String] = []
+    _ isMet: Bool, _ fact: String, else problem: String, _ details: [String] = [],
+    cause: String? = nil
   ) -> Bool {
-    if isMet { pass(fact) } else { fail(problem, details) }
+    if isMet { pass(fact) } else { fail(problem, details, cause: cause) }
     return isMet
   }
 

@@ -34,7 +34,7 @@ extension World {
         ? controllerManagerView(on: host.id) : cloudControllerManagerView(on: host.id),
       let lane = view.controllers.first(where: { $0.name == controller })
     else {
-      chain.fail("no \(role.name) is active", because: election)
+      chain.fail("the controller is not running", because: election)
       return chain.answer(election.waiter)
     }
     chain.pass("\(name(of: process.id)) holds the lease")

@@ -51,7 +51,7 @@ extension World {
     chain.require(
       leaving.isEmpty, "the node is drained",
       else: "the drain is waiting for \(Wording.count(leaving.count, "terminating pod"))",
-      leaving.prefix(4).map { "\($0.key.text): \(whatHolds($0))" })
+      leaving.prefix(4).map { "\($0.key.text): \(whatHolds($0))" }, cause: stuckCause(of: leaving))
     return chain.answer(lastWaiter(of: leaving))
   }
 }

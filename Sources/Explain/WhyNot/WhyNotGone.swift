@@ -37,10 +37,16 @@ extension World {
     whyNotGone(pod.reference).unmet?.words ?? "terminating"
   }
 
+  /// What blocks the first of these terminating pods that will not finish by itself.
+  func stuckCause(of pods: [Pod]) -> String? {
+    pods.lazy.filter { $0.metadata.deletionTimestamp != nil }.map { whyNotGone($0.reference) }.first
+    { $0.waiter?.who == nil }?.unmet?.words
+  }
+
   /// Who ends the last of these pods: whoever has no time of its own may never do it.
   func lastWaiter(of pods: [Pod]) -> WhyNot.Waiter? {
     let waiters = pods.compactMap { whyNotGone($0.reference).waiter }
-    return waiters.first { $0.earliest == nil }
+    return waiters.first { $0.who == nil } ?? waiters.first { $0.earliest == nil }
       ?? waiters.max { ($0.earliest ?? .zero) < ($1.earliest ?? .zero) }
   }
 
@@ -72,7 +78,7 @@ extension World {
   // MARK: Namespaces
 
   private func content(of namespace: String) -> [APIObject] {
-    ResourceKind.allCases.filter(\.isNamespaced).flatMap { kind in
+    kindsInUse.filter(\.isNamespaced).flatMap { kind in
       objects(kind).filter { $0.metadata.namespace == namespace }
     }
   }
@@ -91,7 +97,8 @@ extension World {
         "\($0.reference.text) has finalizer \($0.metadata.finalizers.joined(separator: ", "))"
       }
     }
-    chain.fail("the namespace still contains " + Self.counts(content), details)
+    chain.fail(
+      "the namespace still contains " + counts(content), details, cause: stuckCause(of: pods))
     if !pods.isEmpty, pods.allSatisfy({ $0.metadata.deletionTimestamp != nil }) {
       return chain.answer(lastWaiter(of: pods))
     }
@@ -102,8 +109,8 @@ extension World {
   }
 
   /// `2 pods, 1 configmap`.
-  private static func counts(_ objects: [APIObject]) -> String {
-    ResourceKind.allCases.compactMap { kind -> String? in
+  private func counts(_ objects: [APIObject]) -> String {
+    kindsInUse.compactMap { kind -> String? in
       let count = objects.count { $0.kind == kind }
       return count == 0 ? nil : "\(count) \(count == 1 ? kind.singular : kind.plural)"
     }.joined(separator: ", ")

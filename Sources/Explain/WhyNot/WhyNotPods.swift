@@ -43,7 +43,8 @@ extension World {
   private func stalled(_ pod: Pod, without missing: Process, _ chain: RequirementChain) -> WhyNot {
     var chain: RequirementChain = chain
     chain.fail(
-      "\(problem(with: missing)), so the pod cannot be started or checked", [state(of: missing)])
+      "\(problem(with: missing)), so the pod cannot be started or checked", [state(of: missing)],
+      advice: remedy(for: missing))
     guard restart(of: missing) == nil, let eviction: WhyNot.Waiter = whyNotEvicted(pod.key).waiter,
       eviction.who != nil
     else { return chain.answer(recovery(of: missing)) }
@@ -73,7 +74,7 @@ extension World {
     }
     let unready: [KubeletView.Container] = worker.containers.filter { !$0.isReady }
     let states: [String] = unready.map {
-      "the container \($0.name) is not ready: \(Self.words($0, of: pod))"
+      "container \($0.name): \(Self.words($0, of: pod))"
     }
     if worker.operation == .mounting, let error: String = worker.mountProblem {
       chain.fail(
@@ -81,7 +82,7 @@ extension World {
         advice: "Create what the volume refers to, or fix the pod's volumes")
     } else if let first: KubeletView.Container = unready.first {
       chain.fail(
-        states[0], Array(states.dropFirst()),
+        "the container \(first.name) \(Self.headline(for: first))", states,
         advice: faultImpacts(toPod: pod.key).first?.fault.remedy ?? Self.advice(for: first))
     } else if chain.require(
       pod.status.conditions.isTrue("Ready"), "the pod is running and ready",
@@ -100,6 +101,16 @@ extension World {
           name(of: kubelet.id),
           worker.operation.map { "is \($0.rawValue)" }
             ?? "waits for a probe or a container to change"))
+  }
+
+  private static func headline(for container: KubeletView.Container) -> String {
+    if container.wasKilledByLiveness { return "was killed for failing its liveness probe" }
+    switch container.state {
+    case .waiting(let reason, _): return "is waiting (\(reason))"
+    case .terminated(let end): return "exited with code \(end.exitCode) (\(end.reason))"
+    case .running: return container.probeProblem == nil ? "is not ready yet" : "is failing a probe"
+    default: return "has not been created yet"
+    }
   }
 
   /// Nil if the container only needs more time.

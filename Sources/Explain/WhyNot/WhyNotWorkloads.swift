@@ -75,7 +75,7 @@ extension World {
           + (pod.metadata.deletionTimestamp == nil
             ? ": not deleted yet"
             : ": " + whatHolds(pod))
-      })
+      }, cause: stuckCause(of: old))
     guard updated.count < wanted || !old.isEmpty else { return chain.answer(nil) }
     let leaving = old.first { $0.metadata.deletionTimestamp != nil }
     let busy = work ?? next { $0.controller == "replicaset-controller" }

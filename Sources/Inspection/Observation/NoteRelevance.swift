@@ -6,7 +6,7 @@ extension Note {
 
   /// A member without a leader asks who would vote for it: until a majority would, it does so every
   /// second or two, and nothing has changed.
-  private var isPreVote: Bool { kind == .leadership && message.contains(" asks for pre-votes ") }
+  private var isPreVote: Bool { if case .member(_, .preVote) = reason { true } else { false } }
 
   /// What is tried again and again, and said each time.
   package var isRetried: Bool { kind == .failure || isPreVote }

@@ -17,10 +17,7 @@ package struct ActionText: Sendable {
     }
     tail = ""
     let message = Self.withoutIdentities(action.note.message)
-    let names = [action.role?.name ?? "", "load balancer"]
-    let namesItself =
-      names.contains { !$0.isEmpty && message.hasPrefix($0) }
-      || message.prefix { $0 != " " }.hasSuffix("-controller")
+    let namesItself: Bool = action.note.actor != nil
     text = action.role == nil || namesItself ? message : "\(action.role?.name ?? ""): \(message)"
   }
 
@@ -57,7 +54,7 @@ package struct ActionText: Sendable {
   /// A write, without its revision: that stands beside it. Who asked for it is its author, the API
   /// server only carried it out.
   package static func deed(of note: Note) -> String? {
-    note.write.map { author($0.user) + " " + withoutIdentities($0.deed) }
+    note.writer.map { author($0) + " " + withoutIdentities(note.summary) }
   }
 
   /// Whose request a write was, where a component or a person asked for it.

@@ -5,17 +5,20 @@ import KubeAPI
 
 /// What led to a record, record by record.
 extension AppState {
-  /// The chain of causes that ends in a record, first cause first.
+  /// A whole answer about a record.
   func whyLines(from id: TraceID) -> [SheetLine] {
+    openingLines([.why(.record(id))]) + [SheetLine("Each line caused the one below it.", .dim)]
+      + causeLines(from: id)
+  }
+
+  /// The chain of causes that ends in a record, first cause first.
+  func causeLines(from id: TraceID) -> [SheetLine] {
     let world = timeline.world
     let chain = world.trace.chain(from: id).reversed().map { world.action($0) }
     guard !chain.isEmpty else {
       return [SheetLine("The trace no longer holds this record.", .dim)]
     }
-    var lines: [SheetLine] = [
-      SheetLine("First cause at the top; each line happened because of the one above it.", .dim),
-      SheetLine(""),
-    ]
+    var lines: [SheetLine] = []
     var last: Tick?
     for (depth, action) in chain.enumerated() {
       let text = ActionText(action)

@@ -33,20 +33,35 @@ extension AppState {
   }
 
   private func restartWords(_ process: Process, _ host: Host) -> String {
-    if !host.isPowered { return "with its machine: \(host.name) has no power" }
-    if host.isShuttingDown { return "not before \(host.name) is on again: it shuts down" }
-    if process.isHeldDown { return "nobody starts it until it is healed: f does that" }
+    if !host.isPowered { return "when \(host.name) is powered on" }
+    if host.isShuttingDown { return "after \(host.name) has shut down and is powered on" }
+    if process.isHeldDown { return "when you heal it: press f" }
     // Behind a long back-off many other things wait.
     let start = timeline.world.pending(limit: 5_000).first {
       $0.topic == .start && $0.process == process.id
     }
-    guard let start else { return "nobody is about to start it" }
+    guard let start else { return "no restart is scheduled" }
     let isService = process.role == .kubelet || process.role == .containerRuntime
     let who = isService ? "systemd" : "its supervisor"
     return "\(who): \(start.words), at \(start.due.clock)"
   }
 
   // MARK: Services
+
+  func unmet(_ goals: [WhyNotGoal]) -> [WhyNotGoal] {
+    goals.filter { timeline.world.whyNot($0).unmet != nil }
+  }
+
+  /// Failing requests come first, then anything that leaves the service short of endpoints.
+  func serviceGoals(of service: ObjectKey) -> [WhyNotGoal] {
+    let hasSelector: Bool =
+      timeline.world.object(.service, service)?.service?.spec.selector.isEmpty == false
+    let goals: [WhyNotGoal] =
+      [.reachable(service)] + (hasSelector ? [.endpoints(service)] : [])
+      + deadEndpointGoals(of: service)
+      + unreadyPods(of: service).prefix(1).map { WhyNotGoal.running($0) }
+    return Array(unmet(goals).prefix(1))
+  }
 
   /// Endpoints that count as ready though connections to them get no answer, one of each machine:
   /// those whose machine is off or cut off, or else those that some node has no way to.
@@ -106,23 +121,20 @@ extension AppState {
   /// What a timer or message that waits comes from.
   func originLines(of row: RowID) -> [SheetLine] {
     guard let item = (model as? NextModel)?.item(row) else {
-      return [SheetLine("It has happened by now, or was called off.", .dim)]
+      return [SheetLine("It has already happened or was canceled.", .dim)]
     }
     let lines: [SheetLine] = [
-      .heading("why is this to come: \(item.words)?"),
+      .heading("why is this scheduled: \(item.words)?"),
       SheetLine("  for \(item.owner), at \(preciseClockText(item.due))", .dim),
     ]
     let cause = WhySubject.record(item.cause)
     if item.cause != .none, !timeline.why(cause).steps.isEmpty {
       // The heading of the answer names the cause alone.
-      return lines + answerLines(.why(cause)).dropFirst().dropLast()
+      return openingLines([.why(cause)]) + lines + answerLines(.why(cause)).dropFirst().dropLast()
     }
-    return lines + [
-      SheetLine(
-        item.isRoutine
-          ? "  Nothing caused it: it comes round by itself as long as \(item.owner) runs."
-          : "  Nothing is recorded that caused it.")
-    ]
+    let summary: String =
+      item.isRoutine ? "It repeats for as long as \(item.owner) runs." : "No cause is recorded."
+    return Self.opening(summary, "No action is needed.") + lines
   }
 }
 

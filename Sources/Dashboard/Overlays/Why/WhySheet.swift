@@ -4,8 +4,8 @@ import Explain
 import Inspection
 import KubeAPI
 
-/// `w`: why it is so, in at most six lines, each to be opened; why something has not happened; and
-/// whether it would have without its cause.
+/// The sheet behind `w`: a short answer, what is blocked, the chain of causes, and a replay without
+/// the root cause.
 extension AppState {
   /// What is asked about a row, the most telling first.
   func whySubjects(of row: RowID) -> [WhySubject] {
@@ -36,7 +36,8 @@ extension AppState {
     case .namespace: return .object(.namespace, ObjectKey(name: name))
     case .owner:
       let words = name.split(separator: " ").map(String.init)
-      guard words.count == 2, let kind = ResourceKind(commandLineName: words[0].lowercased()),
+      guard words.count == 2,
+        let kind = timeline.world.registry.kind(commandLineName: words[0].lowercased()),
         let pod = observation.pods.first(where: { $0.owner == name })
       else { return nil }
       if kind == .node { return .node(words[1]) }
@@ -135,18 +136,17 @@ extension AppState {
     case .object(.deployment, let key):
       return timeline.world.whyNot(.rolledOut(key)).unmet == nil ? [] : [.rolledOut(key)]
     case .object(.service, let key):
-      guard timeline.world.whyNot(.endpoints(key)).unmet == nil else { return [.endpoints(key)] }
-      let dead = deadEndpointGoals(of: key)
-      return dead.isEmpty ? unreadyPods(of: key).prefix(1).map { .running($0) } : dead
+      return serviceGoals(of: key)
     case .object(let kind, let key) where timeline.world.object(kind, key) == nil:
       return timeline.world.restores.last?.loss(of: ObjectReference(kind, key)) == nil
         ? [] : [.restored(ObjectReference(kind, key))]
+    case .object(let kind, let key): return unmet([.reconciled(ObjectReference(kind, key))])
     default: return []
     }
   }
 
   /// The faults in force on a row.
-  private func harm(to row: RowID) -> [FaultImpact] {
+  private func activeFaults(on row: RowID) -> [FaultImpact] {
     let world = timeline.world
     switch row {
     case .node(let name), .host(let name):
@@ -159,17 +159,20 @@ extension AppState {
     }
   }
 
-  /// What was done to a row and is not healed, but for what `answer` leads to anyway.
-  private func harmLines(to row: RowID, besides answer: [SheetLine]) -> [SheetLine] {
+  /// The active faults on a row that `answer` does not already lead to.
+  private func activeFaults(on row: RowID, besides answer: [SheetLine]) -> [FaultImpact] {
     let told = answer.compactMap { line -> TraceID? in
       if case .step(_, let record)? = line.opens { record } else { nil }
     }
-    let harm = harm(to: row).filter { harm in
-      !told.contains { $0 == harm.recordedInput?.record }
+    return activeFaults(on: row).filter { fault in
+      !told.contains { $0 == fault.recordedInput?.record }
     }
-    guard !harm.isEmpty else { return [] }
-    var lines = [SheetLine.heading("what is done to \(title(of: row)) now?")]
-    for one in harm {
+  }
+
+  private func faultLines(_ faults: [FaultImpact]) -> [SheetLine] {
+    guard !faults.isEmpty else { return [] }
+    var lines: [SheetLine] = [.heading("active faults")]
+    for one in faults {
       lines.append(
         SheetLine([
           Ink("  \(padded(one.recordedInput?.at.clock ?? "", 10)) ", .dim), Ink("you: ", .changed),
@@ -185,15 +188,10 @@ extension AppState {
   /// The whole answer about a row.
   func whyAnswer(about row: RowID) -> [SheetLine] {
     if case .pending = row { return originLines(of: row) }
-    var lines: [SheetLine] = []
-    for goal in whyNotGoals(of: row) { lines += answerLines(.whyNot(goal)) }
-    for subject in whySubjects(of: row) {
-      // Of most pods on their way out there is one.
-      if case .copies = subject, timeline.why(subject).steps.isEmpty { continue }
-      lines += answerLines(.why(subject))
-    }
-    lines += restartLines(of: row)
-    lines = harmLines(to: row, besides: lines) + lines
+    let questions: [WhyQuestion] = self.questions(about: row)
+    var lines: [SheetLine] = questions.flatMap(answerLines) + restartLines(of: row)
+    let faults: [FaultImpact] = activeFaults(on: row, besides: lines)
+    lines = openingLines(questions, faults: faults) + faultLines(faults) + lines
     if lines.isEmpty, case .action(let id) = row { return whyLines(from: id) }
     if lines.last?.ink.first?.text.isEmpty ?? false { lines.removeLast() }
     return lines
@@ -241,7 +239,7 @@ extension AppState {
         SheetLine(
           [
             Ink("  Did that cause it? ", .dim),
-            Ink("\(rehearsalKey) runs it again", .hintKey),
+            Ink("\(rehearsalKey) replays without it", .hintKey),
           ], opens: .butFor(subject, root.record)))
     }
     return lines + [SheetLine("")]
@@ -249,7 +247,7 @@ extension AppState {
 
   /// A step of a chain, with what it rests on.
   mutating func openStep(_ subject: WhySubject, _ record: TraceID) {
-    // What explains a deed bears its record too, and stands before it.
+    // What explains an input bears its record too, and stands before it.
     guard let step = timeline.why(subject).steps.last(where: { $0.record == record }) else {
       return say("that step is no longer known")
     }
@@ -258,16 +256,16 @@ extension AppState {
       SheetLine("at \(step.clock)", .dim),
     ]
     if let basis = step.basis {
-      lines += [SheetLine(""), .heading("What it rests on")]
+      lines += [SheetLine(""), .heading("Based on")]
       lines += basis.lines.map { SheetLine("  " + $0) }
     }
     let also = step.also.compactMap { timeline.world.trace[$0] }.map { timeline.world.action($0) }
     if !also.isEmpty {
-      lines += [SheetLine(""), .heading("Came to it together")]
+      lines += [SheetLine(""), .heading("Contributing causes")]
       lines += also.map { Self.line(of: $0) }
     }
-    lines += [SheetLine(""), .heading("Every record on the way")]
-    lines += whyLines(from: record).dropFirst(2)
+    lines += [SheetLine(""), .heading("Full chain")]
+    lines += causeLines(from: record)
     openSheet(.why(.action(record)), "A step", lines)
   }
 
@@ -285,7 +283,7 @@ extension AppState {
     let marked = topSheet?.selected ?? 0
     guard let offer = offers.first(where: { $0 >= marked }) ?? offers.last,
       case .butFor(let subject, let record)? = lines[offer].opens
-    else { return say("w first: its answer names what was done, which can be left out") }
+    else { return say("Press w, then r to replay without the cause") }
     openButFor(subject, record)
   }
 
@@ -296,10 +294,10 @@ extension AppState {
     return (inner ?? path.split(separator: ".").last ?? "") + " "
   }
 
-  /// Runs the world again without a deed.
+  /// Runs the world again without an input.
   mutating func openButFor(_ subject: WhySubject, _ record: TraceID) {
     guard let answer = timeline.butFor(record, of: subject) else {
-      return say("what was done is no longer known")
+      return say("this answer cannot be checked by a replay")
     }
     var lines = [SheetLine(answer.text)]
     var last = answer
@@ -308,18 +306,18 @@ extension AppState {
     if answer.verdict == .no, together.count > 1,
       let set = timeline.butFor(together, of: subject)
     {
-      lines.append(SheetLine("It was not alone. All \(together.count) left out:"))
+      lines.append(SheetLine("There were other causes. With all \(together.count) left out:"))
       lines.append(SheetLine(set.text))
-      for deed in set.recordedInputs {
-        lines.append(SheetLine("  " + deed.text(in: timeline.world), .dim))
+      for input in set.recordedInputs {
+        lines.append(SheetLine("  " + input.text(in: timeline.world), .dim))
       }
       last = set
     }
-    let deed = timeline.world.recordedInput(of: record)?.text(in: timeline.world) ?? "what was done"
+    let input = timeline.world.recordedInput(of: record)?.text(in: timeline.world) ?? "your action"
     let name = Self.valueName(of: subject)
-    if let actual = last.actual { lines.append(.field("As it is", name + actual)) }
+    if let actual = last.actual { lines.append(.field("Actual", name + actual)) }
     if let without = last.without { lines.append(.field("Without", name + without, .changed)) }
-    lines.append(SheetLine("  checked at \(clockText(last.at)), by running it again", .dim))
-    openSheet(.why(.action(record)), "Did that cause it? \(deed)", lines)
+    lines.append(SheetLine("  checked at \(clockText(last.at)), by replay", .dim))
+    openSheet(.why(.action(record)), "Did that cause it? \(input)", lines)
   }
 }

@@ -12,19 +12,18 @@ enum WhyQuestion: Sendable {
 extension AppState {
   /// The first words of questions, and what they ask.
   static let whyForms: [(words: String, summary: String)] = [
-    ("pod/NAME", "why it is as it is, or not running"), ("node/NAME", "why it is ready, or not"),
-    ("etcd/HOST", "why is it up, or down?"), ("process/HOST/NAME", "the same of any process"),
-    ("running POD", "why not?"), ("evicted POD", "why not yet?"),
-    ("gone KIND/NAME", "why is it still there?"),
+    ("pod/NAME", "why is it in this state?"), ("node/NAME", "why is it Ready or NotReady?"),
+    ("service/NAME", "why do its requests fail?"), ("etcd/HOST", "why is it up or down?"),
+    ("process/HOST/NAME", "why is it up or down?"), ("running POD", "why is it not running?"),
+    ("evicted POD", "why is it not evicted yet?"), ("gone KIND/NAME", "why is it still there?"),
     ("moved POD", "why is it not moved back?"), ("copies POD", "why are there two of it?"),
-    ("rollout DEPLOYMENT", "why is it not done?"), ("endpoints SERVICE", "why has it none?"),
-    ("event KIND/NAME", "why is there no Event about it?"), ("drain NODE", "why did it stop?"),
-    ("leader COMPONENT", "why does it lead, or nobody?"), ("controller NAME", "why does it idle?"),
-    ("writes", "why are they not carried out?"), ("request", "why was it slow, or refused?"),
+    ("rollout DEPLOYMENT", "why is it not done?"), ("endpoints SERVICE", "why are there none?"),
+    ("event KIND/NAME", "why is there no Event about it?"), ("drain NODE", "why is it stuck?"),
+    ("leader COMPONENT", "why this leader, or none?"), ("controller NAME", "why is it idle?"),
+    ("writes", "why are they not committed?"), ("request", "why was it slow or refused?"),
     ("lb", "why does the load balancer skip a server?"),
-    ("ready HOST", "why is its API server not?"),
-    ("restore", "what did it leave out?"), ("revision N", "who wrote it?"),
-    ("nothing", "why does nothing happen?"),
+    ("ready HOST", "why is its API server not ready?"), ("restore", "what was lost?"),
+    ("revision N", "who wrote it?"), ("nothing", "why does nothing happen?"),
   ]
 
   /// The questions that the words after `why` ask; nil where they ask none, and a notice says so.
@@ -48,7 +47,7 @@ extension AppState {
     case ("drain", 2): return [.whyNot(.drained(rest))]
     case ("revision", 2):
       guard let revision = Int64(rest) else {
-        say("revision N, a number", .warn)
+        say("expected a revision number", .warn)
         return nil
       }
       return [.why(.revision(revision))]
@@ -64,7 +63,7 @@ extension AppState {
     case ("evicted", 2): return key(of: .pod, rest).map { [.whyNot(.evicted($0))] }
     case ("gone", 2):
       let meant =
-        Self.kind(in: rest) == nil
+        self.kind(in: rest) == nil
         ? key(of: .pod, rest).map { ObjectReference(.pod, $0) } : object(named: rest)
       return meant.map { [.whyNot(.gone($0))] }
     case ("moved", 2): return key(of: .pod, rest).map { [.whyNot(.rescheduled($0))] }
@@ -81,7 +80,7 @@ extension AppState {
       let forms = Self.whyForms.map { form in
         SheetLine([Ink("  why " + padded(form.words, 20)), Ink(form.summary, .dim)])
       }
-      openSheet(.why(.group("why")), "What can be asked", forms)
+      openSheet(.why(.group("why")), "Questions you can ask", forms)
       return nil
     }
   }
@@ -123,8 +122,12 @@ extension AppState {
     return questions(about: row)
   }
 
-  private func questions(about row: RowID) -> [WhyQuestion] {
-    whyNotGoals(of: row).map { .whyNot($0) } + whySubjects(of: row).map { .why($0) }
+  func questions(about row: RowID) -> [WhyQuestion] {
+    let subjects: [WhySubject] = whySubjects(of: row).filter { subject in
+      // Most terminating pods have no duplicate to explain.
+      if case .copies = subject { !timeline.why(subject).steps.isEmpty } else { true }
+    }
+    return whyNotGoals(of: row).map { .whyNot($0) } + subjects.map { .why($0) }
   }
 
   private func questions(about object: ObjectReference) -> [WhyQuestion] {
@@ -147,8 +150,11 @@ extension AppState {
     named text: String, mayBeGone: Bool = false
   ) -> ObjectReference? {
     let parts = text.split(separator: "/").map(String.init)
-    guard (2...3).contains(parts.count), let kind = ResourceKind(commandLineName: parts[0]) else {
-      say("\"\(text)\" is no object: node/NAME, pod/NAME, service/NAMESPACE/NAME", .warn)
+    guard (2...3).contains(parts.count),
+      let kind = timeline.world.registry.kind(commandLineName: parts[0])
+    else {
+      say(
+        "\"\(text)\" is not an object: expected node/NAME, pod/NAME, service/NAMESPACE/NAME", .warn)
       return nil
     }
     let name = parts[parts.count - 1]
@@ -162,13 +168,15 @@ extension AppState {
   }
 
   /// The kind that stands before a slash: `pod/web-1`, but not `default/web-1`.
-  private static func kind(in text: String) -> ResourceKind? {
-    text.firstIndex(of: "/").flatMap { ResourceKind(commandLineName: String(text[..<$0])) }
+  private func kind(in text: String) -> ResourceKind? {
+    text.firstIndex(of: "/").flatMap {
+      timeline.world.registry.kind(commandLineName: String(text[..<$0]))
+    }
   }
 
   /// An object where only one kind can be meant, which may be said all the same.
   private mutating func key(of kind: ResourceKind, _ text: String) -> ObjectKey? {
-    Self.kind(in: text) == kind ? object(named: text)?.key : key(of: kind, named: text)
+    self.kind(in: text) == kind ? object(named: text)?.key : key(of: kind, named: text)
   }
 
   private mutating func key(of kind: ResourceKind, named text: String) -> ObjectKey? {
@@ -189,7 +197,7 @@ extension AppState {
   mutating func askWhy(_ words: [String]) {
     guard !words.isEmpty else { return why() }
     guard let questions = whyQuestions(words) else { return }
-    var lines: [SheetLine] = []
+    var lines: [SheetLine] = openingLines(questions)
     for question in questions { lines += answerLines(question) }
     while lines.last?.ink.allSatisfy({ $0.text.isEmpty }) ?? false { lines.removeLast() }
     guard !lines.isEmpty else { return say("nothing is recorded about it") }

@@ -1,0 +1,95 @@
+import Basics
+import Engine
+import Foundation
+import Inspection
+import KubeAPI
+import Session
+import Testing
+
+@testable import Dashboard
+
+/// On the smallest terminal, a why sheet opens with the answer and what to do about it.
+@Suite struct WhyOpeningTests {
+  /// The screen as running text, without borders or line breaks.
+  private func prose(_ desk: Desk) -> String {
+    print(desk.text)
+    return desk.text.split { $0.isWhitespace || !$0.isASCII }.joined(separator: " ")
+  }
+
+  private func wait(_ seconds: Int, at desk: inout Desk) {
+    desk.command("goto \(Int(desk.microseconds / 1_000_000) + seconds)s")
+  }
+
+  @Test func aPoweredOffNodeAndItsTerminatingPod() throws {
+    var desk = Desk(width: 80, height: 24)
+    let pod = try #require(desk.state.observation.pods.first { $0.node == "worker-2" })
+    desk.press("j f w")
+    #expect(
+      prose(desk).contains("worker-2 is off, but the node stays Ready until its grace period"))
+    desk.press("esc")
+    wait(60, at: &desk)
+    desk.press("w")
+    #expect(prose(desk).contains("worker-2 is not Ready because you powered off worker-2"))
+    #expect(desk.text.contains("last heartbeat"))
+    desk.press("esc")
+    desk.command("delete pod \(pod.key.name) --wait=false")
+    desk.command("why pod/\(pod.key.name)")
+    #expect(
+      prose(desk).contains(
+        "worker-2 is off, so its kubelet cannot confirm the deletion. "
+          + "Power it on, delete the node, or force-delete the pod."))
+  }
+
+  @Test func aMissingNodeLabelIsNamed() throws {
+    var desk = Desk(width: 80, height: 24)
+    desk.command(
+      #"patch deploy web -p '{"spec":{"template":{"spec":{"nodeSelector":{"disk":"ssd"}}}}}'"#)
+    wait(3, at: &desk)
+    let pod = try #require(desk.state.observation.pods.first { $0.node.isEmpty })
+    desk.command("why pod/\(pod.key.name)")
+    #expect(
+      prose(desk).contains("The pod needs disk=ssd; no node has it. Label a node with disk=ssd"))
+    desk.press("esc")
+    desk.command("label node worker-3 disk=ssd")
+    wait(5, at: &desk)
+    desk.command("why pod/\(pod.key.name) spec.nodeName")
+    #expect(prose(desk).contains("bound pod \(pod.key.text) to worker-3"))
+  }
+
+  @Test func aServiceThatFailsAfterARestore() {
+    let path = FileManager.default.temporaryDirectory.appendingPathComponent(
+      "orrery-why-\(UUID().uuidString).db"
+    ).path
+    defer { try? FileManager.default.removeItem(atPath: path) }
+    var desk = Desk(width: 80, height: 24)
+    desk.command("etcdctl snapshot save \(path)")
+    desk.command("delete deploy web")
+    wait(10, at: &desk)
+    desk.command("etcdutl snapshot restore \(path)")
+    desk.press("y")
+    desk.settle()
+    wait(40, at: &desk)
+    desk.press("esc 7 G w")
+    #expect(
+      prose(desk).contains("All requests to web fail (no endpoint) because caches still hold"))
+  }
+
+  @Test func aWrongTargetPort() {
+    var desk = Desk(width: 80, height: 24)
+    desk.command(#"patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'"#)
+    wait(4, at: &desk)
+    desk.command("why service/web")
+    #expect(
+      prose(desk).contains("All requests to web fail (refused) because nothing is listening on"))
+  }
+
+  @Test func aDeletedNodeCountsDownToGarbageCollection() throws {
+    var desk = Desk(width: 80, height: 24)
+    let pod = try #require(desk.state.observation.pods.first { $0.node == "worker-2" })
+    desk.command("fail cloud/worker-2")
+    wait(75, at: &desk)
+    desk.command("why pod/\(pod.key.name)")
+    #expect(prose(desk).contains("the pod is waiting for garbage collection"))
+    #expect(desk.text.contains(/that is in [\d.]+s/))
+  }
+}
