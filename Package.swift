@@ -129,6 +129,13 @@ let package = Package(
     .target(
       name: "Gateway", dependencies: ["Basics", "MVCC", "Etcd", "Engine"] + gatewayPackages,
       exclude: ["Proto/kv.proto", "Proto/rpc.proto"], swiftSettings: strict),
+    .target(name: "LessonFiles", exclude: ["data"]),
+    module(
+      "Lessons",
+      [
+        "Basics", "Engine", "Etcd", "Inspection", "KubeAPI", "LessonFiles", "Manifests",
+        "Scenarios",
+      ]),
     // Layers 6 to 8: the face and the command
     .target(
       name: "Themes", dependencies: ["TerminalCore", "Manifests", yams], path: "themes",
@@ -140,19 +147,21 @@ let package = Package(
     module(
       "Session",
       [
-        "Basics", "FileAccess", "ControllerRuntime", "Engine", "Etcdctl", "Explain", "Inspection",
+        "Basics", "Lessons", "FileAccess", "ControllerRuntime", "Engine", "Etcdctl", "Explain",
+        "Inspection",
         "KubeAPI", "Kubectl", "Manifests", "Scenarios", "TerminalCore",
       ]),
     module(
       "Dashboard",
       [
-        "Basics", "FileAccess", "Engine", "Explain", "Inspection", "KubeAPI", "Manifests",
+        "Basics", "Lessons", "FileAccess", "Engine", "Explain", "Inspection", "KubeAPI",
+        "Manifests",
         "PersistentCollections", "Session", "TerminalCore", "Themes", "Widgets",
       ]),
     module(
       "Benchmarks",
       [
-        "Basics", "Scenarios", "KubeAPI", "Engine", "Inspection", "Explain", "Kubectl",
+        "Basics", "Lessons", "Scenarios", "KubeAPI", "Engine", "Inspection", "Explain", "Kubectl",
         "SimulationKernel",
         "Raft", "MVCC",
         "TerminalCore", "Dashboard", "Session", "Ncurses",
@@ -161,7 +170,8 @@ let package = Package(
     .executableTarget(
       name: "orrery",
       dependencies: [
-        "Basics", "FileAccess", "KubeAPI", "Engine", "Inspection", "Manifests", "Kubectl",
+        "Basics", "Lessons", "FileAccess", "KubeAPI", "Engine", "Inspection", "Manifests",
+        "Kubectl",
         "Scenarios",
         "TerminalCore",
         "Widgets", "Themes", "Dashboard", "Session", "Ncurses", "Benchmarks",
@@ -201,11 +211,13 @@ let package = Package(
         "MVCC", "Scenarios",
       ],
       exclude: ["Data"]),
+    tests("Lessons", ["Engine", "Lessons", "Manifests"]),
     tests("TerminalCore", ["TerminalCore", "Widgets", "Ncurses", "Themes"]),
     tests(
       "Dashboard",
       [
-        "Basics", "KubeAPI", "Kubectl", "Dashboard", "Session", "Engine", "Inspection", "Explain",
+        "Basics", "Lessons", "KubeAPI", "Kubectl", "Dashboard", "Session", "Engine", "Inspection",
+        "Explain",
         "Scenarios",
         "TerminalCore",
         "Themes",

@@ -1,0 +1,97 @@
+apiVersion: orrery/v1
+kind: Lesson
+metadata:
+  name: L03
+  title: Kill a worker
+  description: Say how long each stage of recovery from a node failure takes, and why.
+  minutes: 10
+cluster: {masters: 3, workers: 3}
+scenes:
+  - title: The first seconds
+    view: network
+    setup:
+      - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
+      - kubectl: expose deployment web --port=80
+      - until: {endpoints: web, ready: 6}
+      - wait: 2s
+    say: Six web pods run on three workers, behind one Service. worker-2 is about to lose power.
+    predict:
+      question: How many requests fail in the next 20 seconds?
+      options: [None, About a third, All of them]
+      answer: b
+    run:
+      - fail: node/worker-2
+      - track: {served: {mean: {traffic: web}}}
+      - wait: 20s
+      - {check: About a third of requests fail, that: {value: served, atLeast: 55, atMost: 78}}
+      - {check: The node still looks Ready, that: {node: worker-2, condition: Ready, status: "True"}}
+    explain: >
+      Only $(served)% succeeded. Nothing has noticed the failure, so the Service still sends
+      connections to the dead pods. Readiness probes cannot help: the kubelet that runs them is
+      dead too.
+
+  - title: The node goes NotReady
+    view: nodes
+    say: A kubelet renews its node's Lease every 10 seconds. worker-2 has stopped doing so.
+    predict:
+      question: How long after the power loss do requests stop failing?
+      options: [Just under a minute, Five minutes, Not until the node returns]
+      answer: a
+    run:
+      - {until: {node: worker-2, condition: Ready, status: Unknown}, within: 1m}
+      - let: {delay: {since: fault}}
+      - {check: NotReady follows the grace period, that: {value: delay, atLeast: 35s, atMost: 60s}}
+      - {check: Every request succeeds again, that: {traffic: web, atLeast: 100}, within: 3s}
+      - check: The node is tainted
+        that: {node: worker-2, taint: node.kubernetes.io/unreachable, effect: NoExecute}
+        within: 10s
+    explain: >
+      After $(delay), the last heartbeat was over 50 seconds old. The node lifecycle controller
+      marked the node and its pods not ready, which took the pods out of the Service. It also
+      tainted the node as unreachable.
+
+  - title: The pods are replaced
+    view: pods
+    setup:
+      - let: {ready: {readyPods: app=web}, old: {podName: app=web, node: worker-2}}
+    say: The cluster now knows that worker-2 is unreachable. $(ready) of six pods are ready.
+    predict:
+      question: What happens to the pods on worker-2?
+      options: [They move now, They move in five minutes, New pods replace them in five minutes]
+      answer: c
+    run:
+      - {until: {pods: {selector: app=web, ready: 6}}, within: 7m}
+      - let: {total: {since: fault}}
+      - {check: Eviction waits five minutes, that: {value: {since: run}, atLeast: 295s, atMost: 320s}}
+      - {check: The old pod stays Terminating, that: {pods: {name: $(old), terminating: 1}}}
+    explain: >
+      Recovery took $(total) in all. Pods tolerate the taint for 300 seconds and are then evicted.
+      Pods never move: the ReplicaSet created new ones. The old ones stay Terminating, because no
+      kubelet can confirm that they have stopped.
+
+  - title: The node returns
+    say: We power worker-2 on again and wait two minutes.
+    predict:
+      question: How many web pods run on it then?
+      options: [None, The two old ones, Two new ones]
+      answer: a
+    run:
+      - heal: node/worker-2
+      - wait: 2m
+      - {check: The node is Ready, that: {node: worker-2, condition: Ready, status: "True"}}
+      - {check: The node is empty, that: {pods: {node: worker-2, count: 0, terminating: 0}}}
+    explain: >
+      Its kubelet finished deleting the old pods. The scheduler only places new pods, so nothing
+      rebalances the ones that are running.
+
+  - title: Rebalance
+    say: Two workers carry all the load while worker-2 is idle.
+    task: Get a web pod onto worker-2, and keep six replicas. Type a colon to enter a command.
+    solution:
+      - kubectl: rollout restart deployment web
+    run:
+      - check: A web pod is ready on worker-2
+        that: {value: {readyPods: app=web, node: worker-2}, atLeast: 1}
+        within: 1m
+      - {check: Six pods are ready, that: {pods: {selector: app=web, count: 6, ready: 6}}, within: 1m}
+    explain: Deleting a pod or restarting the rollout gives the scheduler new pods to spread.

@@ -1,0 +1,76 @@
+apiVersion: orrery/v1
+kind: Lesson
+metadata:
+  name: L06
+  title: Quorum arithmetic
+  description: Work out how many failures an etcd cluster of any size survives.
+  minutes: 8
+cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 3}
+scenes:
+  - title: Three members
+    view: etcd
+    say: This is etcd by itself, with three members. Each holds a full copy of the data.
+    predict:
+      question: How many members can fail before writes stop?
+      options: [None, One, Two]
+      answer: b
+    run:
+      - fail: etcd/etcd-1
+      - wait: 6s
+      - {etcdctl: put /failed one, show: true}
+      - fail: etcd/etcd-2
+      - wait: 6s
+      - {etcdctl: put /failed two, exitCode: 1, show: true}
+      - {check: One of three is no quorum, that: {etcd: {healthy: 1, quorum: false}}}
+    explain: A write needs a quorum, which is more than half of all members, alive or not.
+
+  - title: Two members
+    cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 2}
+    say: Two members sound safer than one. We cut the link between them, and both keep running.
+    predict:
+      question: Which member accepts writes?
+      options: [Both, The leader, Neither]
+      answer: c
+    run:
+      - fail: link/etcd-1/etcd-2
+      - wait: 6s
+      - {etcdctl: put /a 1 --endpoints etcd-1, exitCode: 1}
+      - {etcdctl: put /a 1 --endpoints etcd-2, exitCode: 1}
+      - {check: The leader steps down, that: {leader: etcd, exists: false}}
+    explain: >
+      The quorum of two is two. Like a single member, this cluster survives no failure, and it has
+      more parts that can fail.
+
+  - title: Four members
+    cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 4}
+    say: Three members survive one failure. This cluster has four.
+    predict:
+      question: How many failures does it survive?
+      options: [One, Two, Three]
+      answer: a
+    run:
+      - fail: etcd/etcd-1
+      - wait: 6s
+      - etcdctl: put /failed one
+      - fail: etcd/etcd-2
+      - wait: 6s
+      - {etcdctl: put /failed two, exitCode: 1, show: true}
+      - {check: Two of four is no quorum, that: {etcd: {healthy: 2, quorum: false}}}
+    explain: >
+      The quorum of four is three. If half were enough, both halves of a split cluster could accept
+      conflicting writes.
+
+  - title: Five members
+    cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 5}
+    say: This cluster has five members.
+    task: Stop as many as you can without stopping writes. Use :fail etcd/etcd-1 and so on.
+    solution:
+      - fail: etcd/etcd-1
+      - fail: etcd/etcd-2
+    run:
+      - wait: 6s
+      - {check: Exactly a quorum is left, that: {etcd: {healthy: 3, quorum: true}}}
+      - {check: etcd has a leader, that: {leader: etcd}}
+    explain: >
+      Clusters of 1, 2, 3, 4 and 5 members survive 0, 0, 1, 1 and 2 failures. That is why etcd runs
+      with an odd number of members.

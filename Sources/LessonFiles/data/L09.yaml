@@ -1,0 +1,85 @@
+apiVersion: orrery/v1
+kind: Lesson
+metadata:
+  name: L09
+  title: Raft close-up
+  description: Explain terms, elections and commits, and say which writes survive a failure.
+  minutes: 10
+cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 5}
+scenes:
+  - title: An election
+    view: etcd
+    setup:
+      - etcdctl: put /color red
+      - let: {first: {leader: etcd}, term: {etcd: term}}
+    say: >
+      Raft divides time into terms, each with at most one leader. $(first) leads term $(term) and
+      sends a heartbeat every 100 ms. We kill it.
+    predict:
+      question: Who leads next?
+      options: [A deputy chosen in advance, The first to win three votes, The member with the lowest ID]
+      answer: b
+    run:
+      - fail: etcd/$(first)
+      - {check: Another member is elected, that: {leader: etcd, isNot: $(first)}, within: 6s}
+      - let: {delay: {since: fault}, second: {leader: etcd}}
+      - wait: 1s
+      - let: {next: {etcd: term}}
+      - {check: The term rises, that: {value: next, above: $(term)}}
+    explain: >
+      $(second) won term $(next) after $(delay). Each follower waits a random one to two seconds
+      before it asks for votes, which makes split votes rare. A member votes only for a candidate
+      whose log is as up to date as its own.
+
+  - title: The old leader returns
+    say: We start $(first) again. It was the leader when it stopped.
+    predict:
+      question: What does it do?
+      options: [It follows, It leads again, It forces an election]
+      answer: a
+    run:
+      - heal: etcd/$(first)
+      - wait: 10s
+      - {check: The leader stays, that: {leader: etcd, is: $(second)}}
+      - {check: It joins the new term, that: {value: {etcd: term, member: $(first)}, is: $(next)}}
+    explain: Every member starts as a follower. It heard from $(second), adopted term $(next) and caught up.
+
+  - title: A leader without a majority
+    setup:
+      - let: {a: {follower: 1}, b: {follower: 2}, c: {follower: 3}, d: {follower: 4}}
+    say: >
+      The key /color is red. We cut $(second) off from its followers and at once ask it to set
+      /color to blue.
+    predict:
+      question: What does it do with the write?
+      options: [Commits it, Rejects it at once, Logs it but cannot commit it]
+      answer: c
+    run:
+      - fail: link/$(second)/$(a)
+      - fail: link/$(second)/$(b)
+      - fail: link/$(second)/$(c)
+      - fail: link/$(second)/$(d)
+      - {etcdctl: put /color blue --endpoints $(second), exitCode: 1, show: true}
+      - {check: The entry is uncommitted, that: {value: {etcd: uncommitted, member: $(second)}, atLeast: 1}}
+      - {check: The majority elects a leader, that: {leader: etcd, isNot: $(second)}, within: 5s}
+      - let: {third: {leader: etcd}}
+    explain: >
+      The entry is in one log of five, and a commit needs three. $(second) has since stepped down,
+      and the others have elected $(third).
+
+  - title: The partition heals
+    say: $(second) still has blue in its log. We repair the links.
+    predict:
+      question: What is /color on $(second) afterwards?
+      options: [Blue, Red, "Both, as a conflict"]
+      answer: b
+    run:
+      - heal: all
+      - check: The uncommitted entry is gone
+        that: {value: {etcd: uncommitted, member: $(second)}, is: 0}
+        within: 30s
+      - wait: 2s
+      - {etcdctl: get /color --print-value-only --endpoints $(second), output: red, show: true}
+    explain: >
+      The new leader's log replaced the uncommitted entry. No client was told that blue had
+      succeeded. Red was committed, so it survived both elections.

@@ -1,0 +1,137 @@
+apiVersion: orrery/v1
+kind: Lesson
+metadata:
+  name: L10
+  title: Why is my pod Pending?
+  description: Read the scheduler's verdicts, and fix the common causes of a Pending pod.
+  minutes: 12
+cluster:
+  machines:
+    - {name: master-1, role: master}
+    - {name: worker-1, cpu: 4, labels: {rack: a}}
+    - {name: worker-2, cpu: 4, labels: {rack: b}}
+scenes:
+  - title: Requests, not usage
+    view: control
+    setup:
+      - kubectl: create deployment idle --image=nginx:1.27 --replicas=0
+      - kubectl: set resources deployment idle --requests=cpu=3
+      - kubectl: scale deployment idle --replicas=2
+      - until: {pods: {selector: app=idle, ready: 2}}
+    say: >
+      Both workers have 4 CPUs. Each runs a pod of the Deployment idle, which requests 3 CPUs and
+      does no work.
+    predict:
+      question: Pod big requests 2 CPUs. Where does it run?
+      options: [On either worker, Across both workers, Nowhere]
+      answer: c
+    run:
+      - apply:
+          apiVersion: v1
+          kind: Pod
+          metadata: {name: big, labels: {app: big}}
+          spec:
+            containers:
+              - {name: main, image: "nginx:1.27", resources: {requests: {cpu: 2}}}
+      - check: No node has enough CPU
+        that: {event: {reason: FailedScheduling, name: big, message: Insufficient cpu}}
+        within: 10s
+    explain: >
+      The scheduler adds up requests and ignores actual usage. Each worker has about 1 CPU
+      unrequested, and a pod must fit on one node.
+
+  - title: Make room
+    view: pods
+    say: Select a Pending pod and press w to ask why, or type :describe pod big.
+    task: Get big running with one command.
+    solution:
+      - kubectl: scale deployment idle --replicas=1
+    run:
+      - {check: Pod big is ready, that: {pods: {name: big, ready: 1}}, within: 1m}
+    explain: When a pod leaves a node, the scheduler retries the pods that were short of resources.
+
+  - title: The second pod
+    setup:
+      - apply:
+          apiVersion: v1
+          kind: Pod
+          metadata: {name: db, labels: {app: db}}
+          spec:
+            nodeSelector: {disk: ssd}
+            containers:
+              - {name: main, image: "nginx:1.27"}
+      - wait: 2s
+    say: Pod db requests no CPU at all, yet it is Pending.
+    task: Find out why, and get db running by changing a node.
+    solution:
+      - kubectl: label node worker-1 disk=ssd
+    run:
+      - {check: Pod db is ready, that: {pods: {name: db, ready: 1}}, within: 1m}
+    explain: Its nodeSelector needs the label disk=ssd. The NodeAffinity filter rejects nodes without it.
+
+  - title: The third pod
+    setup:
+      - kubectl: taint node worker-2 team=ml:NoSchedule
+      - apply:
+          apiVersion: v1
+          kind: Pod
+          metadata: {name: report, labels: {app: report}}
+          spec:
+            nodeSelector: {rack: b}
+            containers:
+              - {name: main, image: "nginx:1.27"}
+      - wait: 2s
+    say: Pod report selects rack=b, and worker-2 has that label.
+    task: Get report running on worker-2.
+    solution:
+      - kubectl: taint node worker-2 team-
+    run:
+      - {check: It is ready on worker-2, that: {pods: {name: report, node: worker-2, ready: 1}}, within: 1m}
+    explain: >
+      worker-2 had a taint that the pod did not tolerate. A node must pass every filter, so a
+      matching label is not enough.
+
+  - title: The fourth pod
+    setup:
+      - kubectl: cordon worker-1
+      - apply:
+          apiVersion: v1
+          kind: Pod
+          metadata: {name: cache, labels: {app: cache}}
+          spec:
+            nodeSelector: {rack: a}
+            containers:
+              - {name: main, image: "nginx:1.27"}
+      - wait: 2s
+    say: Pod cache belongs on worker-1, which was serviced last night.
+    task: Get cache running on worker-1.
+    solution:
+      - kubectl: uncordon worker-1
+    run:
+      - {check: It is ready on worker-1, that: {pods: {name: cache, node: worker-1, ready: 1}}, within: 1m}
+    explain: The node was still cordoned. A cordoned node keeps its pods but takes no new ones.
+
+  - title: The fifth pod
+    setup:
+      - kubectl: run web --image=ngnix:1.27
+      - wait: 15s
+    say: Pod web is in the Pending phase too, but it already has a node.
+    task: Get web running.
+    solution:
+      - kubectl: set image pod/web web=nginx:1.27
+    run:
+      - {check: Pod web is ready, that: {pods: {name: web, ready: 1}}, within: 2m}
+    explain: The image name was misspelled. Once a pod has a node, look at the kubelet's events.
+
+  - title: The sixth pod
+    setup:
+      - fail: process/master-1/kube-scheduler
+      - kubectl: run quiet --image=nginx:1.27
+      - wait: 10s
+    say: Pod quiet has no node, no constraints and no events.
+    task: Get quiet running. The map, on key 2, may help.
+    solution:
+      - heal: process/master-1/kube-scheduler
+    run:
+      - {check: Pod quiet is ready, that: {pods: {name: quiet, ready: 1}}, within: 1m}
+    explain: The scheduler was down. With no FailedScheduling event, no scheduler has tried the pod.

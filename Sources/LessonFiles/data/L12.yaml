@@ -1,0 +1,65 @@
+apiVersion: orrery/v1
+kind: Lesson
+metadata:
+  name: L12
+  title: Stacked and external etcd
+  description: Compare how the two etcd topologies respond to the same failures.
+  minutes: 8
+cluster: {masters: 3, workers: 1}
+scenes:
+  - title: Stacked, one member down
+    view: topology
+    say: In a stacked cluster, each master runs an etcd member. We stop the member on master-1.
+    predict:
+      question: How many of the three API servers stay ready?
+      options: [Three, Two, None]
+      answer: b
+    run:
+      - fail: etcd/master-1
+      - wait: 20s
+      - {check: Its API server is not ready, that: {apiserver: master-1, ready: false}}
+      - {check: The other two are ready, that: {value: {apiServers: ready}, is: 2}}
+    explain: >
+      etcd still has a quorum, but kubeadm points each API server at its local member only. The
+      load balancer now sends requests to the other two masters.
+
+  - title: Stacked, a master down too
+    say: Now master-2 loses power. Everything on master-3 keeps running.
+    predict:
+      question: How many API servers stay ready?
+      options: [Two, One, None]
+      answer: c
+    run:
+      - fail: node/master-2
+      - wait: 20s
+      - {check: etcd has no quorum, that: {etcd: {quorum: false}}}
+      - {check: No API server is ready, that: {value: {apiServers: ready}, is: 0}}
+    explain: Losing a stacked master also loses an etcd member. That was the second of three.
+
+  - title: External, one member down
+    cluster: {masters: 3, workers: 1, etcd: external}
+    say: In this cluster etcd has three hosts of its own. Again we stop one member.
+    predict:
+      question: How many of the three API servers stay ready?
+      options: [Three, Two, None]
+      answer: a
+    run:
+      - fail: etcd/etcd-1
+      - wait: 20s
+      - {check: Two members are left, that: {etcd: {healthy: 2}}}
+      - {check: All API servers are ready, that: {value: {apiServers: ready}, is: 3}}
+    explain: Each API server knows all three members and uses the ones that answer.
+
+  - title: External, how much more can fail?
+    say: One etcd member is still down.
+    task: Power off as many masters as you can while the API stays up. Use :fail node/NAME.
+    solution:
+      - fail: node/master-1
+      - fail: node/master-2
+    run:
+      - wait: 30s
+      - {check: Just enough API servers are left, that: {value: {apiServers: ready}, is: 1}}
+      - {check: A scheduler is active, that: {leader: kube-scheduler}, within: 30s}
+    explain: >
+      One master is enough, because only etcd needs a majority. The price is six hosts instead of
+      three, and two failed etcd members still stop the cluster.

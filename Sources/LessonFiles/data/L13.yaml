@@ -1,0 +1,102 @@
+apiVersion: orrery/v1
+kind: Lesson
+metadata:
+  name: L13
+  title: Rolling updates without errors
+  description: Explain why a rollout drops requests, prevent it, and recover from a bad image.
+  minutes: 10
+cluster: {masters: 1, workers: 3}
+scenes:
+  - title: A rolling update
+    view: pods
+    setup:
+      - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=4
+      - kubectl: expose deployment web --port=80
+      - until: {endpoints: web, ready: 4}
+      - wait: 2s
+    say: >
+      web has four replicas and the default strategy: maxSurge and maxUnavailable are both 25%. We
+      change its image.
+    predict:
+      question: What is the lowest number of ready pods during the update?
+      options: [None, Three, Four]
+      answer: b
+    run:
+      - track: {fewest: {min: {readyPods: app=web}}, most: {max: {pods: app=web}}}
+      - kubectl: set image deployment/web nginx=nginx:1.28
+      - wait: 30s
+      - {check: One pod is unavailable at most, that: {value: fewest, is: 3}}
+      - {check: One pod is extra at most, that: {value: most, is: 5}}
+    explain: >
+      At least $(fewest) pods were ready, and at most $(most) existed, not counting terminating
+      ones. The Deployment controller removes more old pods only as new ones become ready.
+
+  - title: The termination race
+    view: network
+    setup:
+      - {fail: link/lb-1/worker-1, delay: 1s}
+    say: >
+      On a busy cluster, endpoint changes reach some nodes late. Here worker-1 hears from the API
+      one second late. We roll out again.
+    predict:
+      question: Three pods are ready at all times. Do any requests fail?
+      options: ["Yes, some reach stopped pods", "No, traffic stops before a pod does"]
+      answer: a
+    run:
+      - track: {worst: {min: {traffic: web}}}
+      - kubectl: rollout restart deployment web
+      - wait: 40s
+      - {check: Some requests fail, that: {value: worst, below: 100}}
+    explain: >
+      At the worst moment $(worst)% succeeded. Deleting a pod starts two things at once: its kubelet
+      sends SIGTERM, and every kube-proxy removes its rule. Neither waits for the other.
+
+  - title: Wait before stopping
+    setup:
+      - kubectl: >-
+          patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx",
+          "lifecycle":{"preStop":{"sleep":{"seconds":10}}},
+          "readinessProbe":{"httpGet":{"port":80},"periodSeconds":2}}]}}}}'
+      - wait: 60s
+    say: >
+      The pods now have a readiness probe, and a preStop hook that sleeps for 10 seconds. worker-1
+      is still slow. We roll out again.
+    predict:
+      question: What happens to the errors?
+      options: [They come 10 seconds later, They last longer, They disappear]
+      answer: c
+    run:
+      - track: {worst: {min: {traffic: web}}}
+      - kubectl: rollout restart deployment web
+      - wait: 60s
+      - {check: Every request succeeds, that: {value: worst, is: 100}}
+    explain: >
+      $(worst)% succeeded throughout. The hook delays SIGTERM, so an old pod serves until every node
+      has dropped it. The probe keeps traffic away from a new pod until it answers.
+
+  - title: A bad image
+    view: pods
+    setup:
+      - heal: all
+    say: We roll out an image tag that does not exist.
+    predict:
+      question: What do we find ten minutes later?
+      options: [An outage, A stuck rollout, An automatic rollback]
+      answer: b
+    run:
+      - kubectl: set image deployment/web nginx=nginx:lattest
+      - wait: 10m30s
+      - {kubectl: rollout status deployment web, exitCode: 1, output: progress deadline, show: true}
+      - {check: Three old pods still serve, that: {endpoints: web, ready: 3}}
+    explain: >
+      No new pod became ready, so three old pods keep serving. Kubernetes reports the missed
+      deadline but never rolls back by itself.
+
+  - title: Roll back
+    say: The Deployment keeps its earlier ReplicaSets. Type :rollout history deployment web.
+    task: Get back to four ready pods.
+    solution:
+      - kubectl: rollout undo deployment web
+    run:
+      - {check: All four pods are ready, that: {pods: {selector: app=web, count: 4, ready: 4}}, within: 2m}
+    explain: A rollback is an ordinary rolling update to an earlier pod template.

@@ -1,0 +1,93 @@
+apiVersion: orrery/v1
+kind: Lesson
+metadata:
+  name: L14
+  title: Too many failures
+  description: Explain why Kubernetes evicts fewer pods when more nodes fail.
+  minutes: 10
+cluster: {masters: 3, workers: 5}
+scenes:
+  - title: Four nodes of eight
+    view: nodes
+    setup: &web
+      - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=10
+      - kubectl: expose deployment web --port=80
+      - until: {endpoints: web, ready: 10}
+      - wait: 2s
+    say: >
+      A node that stops sending heartbeats gets a NoExecute taint, and its pods are evicted five
+      minutes later. We stop the kubelets on four of the eight nodes.
+    predict:
+      question: How are the four tainted?
+      options: [All at once, One every 10 seconds, Not at all]
+      answer: b
+    run:
+      - fail: process/worker-1/kubelet
+      - fail: process/worker-2/kubelet
+      - fail: process/worker-3/kubelet
+      - fail: process/worker-4/kubelet
+      - {until: {value: {nodes: evicting}, atLeast: 1}, within: 2m}
+      - let: {first: {since: fault}}
+      - wait: 15s
+      - {check: Two are tainted after 15 seconds, that: {value: {nodes: evicting}, is: 2}}
+      - {check: All four are tainted in the end, that: {value: {nodes: evicting}, is: 4}, within: 25s}
+      - let: {last: {since: fault}}
+    explain: >
+      The first was tainted after $(first) and the last after $(last). The node lifecycle controller
+      limits itself to one node every 10 seconds.
+
+  - title: Five nodes of eight
+    cluster: new
+    setup: *web
+    say: We start again with a healthy cluster. This time five kubelets stop.
+    predict:
+      question: How many nodes have the NoExecute taint after three minutes?
+      options: [All five, Four, Two at most]
+      answer: c
+    run:
+      - fail: process/worker-1/kubelet
+      - fail: process/worker-2/kubelet
+      - fail: process/worker-3/kubelet
+      - fail: process/worker-4/kubelet
+      - fail: process/worker-5/kubelet
+      - wait: 3m
+      - let: {tainted: {nodes: evicting}}
+      - {check: Five nodes are NotReady, that: {value: {nodes: notReady}, is: 5}}
+      - {check: Tainting stops, that: {value: tainted, atMost: 2}}
+    explain: >
+      $(tainted) of five. Once 55% of a zone's nodes are unhealthy, the controller suspects a wider
+      fault that evictions would make worse. In a zone of up to 50 nodes it stops tainting.
+
+  - title: All eight nodes
+    say: Now the masters' kubelets stop too. The control plane and all web containers keep running.
+    predict:
+      question: What happens to the web pods?
+      options: [They stay but get no traffic, They stay and keep serving, They are all evicted]
+      answer: a
+    run:
+      - fail: process/master-1/kubelet
+      - fail: process/master-2/kubelet
+      - fail: process/master-3/kubelet
+      - wait: 70s
+      - {check: All nodes are NotReady, that: {value: {nodes: notReady}, is: 8}}
+      - {check: No node has the taint, that: {value: {nodes: evicting}, is: 0}}
+      - {check: No pod is evicted, that: {pods: {selector: app=web, count: 10, terminating: 0}}}
+      - {check: No endpoint is ready, that: {endpoints: web, ready: 0}}
+    explain: >
+      When every node looks dead, the controller assumes that its own view is broken and removes
+      the NoExecute taints. But the pods are still marked not ready, so the Service has nowhere to
+      send requests.
+
+  - title: Find the threshold
+    say: All eight kubelets are down. Evictions resume when fewer than 55% of the nodes are unhealthy.
+    task: Start just enough kubelets for that, with :heal process/NODE/kubelet.
+    solution:
+      - heal: process/master-1/kubelet
+      - heal: process/master-2/kubelet
+      - heal: process/master-3/kubelet
+      - heal: process/worker-1/kubelet
+    run:
+      - wait: 30s
+      - {check: Just enough nodes are Ready, that: {value: {nodes: ready}, is: 4}}
+      - {check: The others are tainted, that: {value: {nodes: evicting}, is: 4}, within: 2m}
+    explain: Four of eight is 50%, and five of eight is 62.5%. Masters count like any other node.

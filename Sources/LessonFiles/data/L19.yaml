@@ -1,0 +1,100 @@
+apiVersion: orrery/v1
+kind: Lesson
+metadata:
+  name: L19
+  title: Gray failure
+  description: Predict what a partly broken network does to etcd, and say what PreVote prevents.
+  minutes: 10
+cluster: {masters: 3, workers: 1}
+scenes:
+  - title: One broken link
+    view: etcd
+    setup: &roles
+      - let: {leader: {leader: etcd}, cut: {follower: 1}, other: {follower: 2}, term: {etcd: term}}
+    say: >
+      Networks often fail only in part. We cut the link between the etcd leader, $(leader), and
+      $(cut). Both can still reach $(other).
+    predict:
+      question: What happens to the leadership?
+      options: [Nothing, It moves once, It moves back and forth]
+      answer: a
+    run:
+      - fail: link/$(leader)/$(cut)
+      - wait: 30s
+      - {check: The leader stays, that: {leader: etcd, is: $(leader)}}
+      - {check: No election is held, that: {value: {etcd: term}, is: $(term)}}
+    explain: >
+      $(leader) still leads term $(term). $(cut) keeps asking for support, but $(other) ignores it
+      as long as it hears from a leader.
+
+  - title: Healthy, but not for everyone
+    view: topology
+    say: etcd has a leader and a quorum, and all three members are running.
+    predict:
+      question: How many of the three API servers can write?
+      options: [Three, Two, One]
+      answer: b
+    run:
+      - {etcdctl: put /a 1 --endpoints $(cut), exitCode: 1, show: true}
+      - {check: The API server beside it is not ready, that: {apiserver: $(cut), ready: false}}
+      - {check: The other two are ready, that: {value: {apiServers: ready}, is: 2}}
+    explain: >
+      The API server on $(cut) uses only its local member, which cannot reach the leader. Monitor
+      each member, not just the quorum.
+
+  - title: Work around it
+    view: etcd
+    setup:
+      - let: {id: {memberID: $(other)}}
+    say: The link cannot be repaired today. Type :etcdctl member list to see the member IDs.
+    task: Get all three API servers ready with :etcdctl move-leader.
+    solution:
+      - etcdctl: move-leader $(id)
+    run:
+      - {check: The best connected member leads, that: {leader: etcd, is: $(other)}, within: 10s}
+      - {check: All API servers are ready, that: {value: {apiServers: ready}, is: 3}, within: 1m}
+    explain: Followers only need to reach the leader, and both can reach $(other).
+
+  - title: A flapping link without PreVote
+    cluster: {masters: 0, workers: 0, etcd: external, flags: {etcd: {pre-vote: false}}}
+    setup: *roles
+    say: >
+      This etcd runs with --pre-vote=false, the default before version 3.5. Both links of $(cut), a
+      follower, keep going down and coming back.
+    predict:
+      question: The other two members are a healthy majority. Are they disturbed?
+      options: ["No", Once, Again and again]
+      answer: c
+    run:
+      - track: {leaderless: {mean: {etcd: leaderless}}}
+      - {fail: link/$(cut)/$(leader), flap: 2s/4s}
+      - {fail: link/$(cut)/$(other), flap: 2s/4s}
+      - wait: 2m
+      - let: {last: {etcd: term}}
+      - {check: The cluster is often leaderless, that: {value: leaderless, atLeast: 4}}
+    explain: >
+      There was no leader $(leaderless)% of the time, and the term rose from $(term) to $(last).
+      While it is cut off, $(cut) starts elections and raises its term. When it returns, that higher
+      term forces the leader to step down.
+
+  - title: The same link with PreVote
+    cluster: {masters: 0, workers: 0, etcd: external}
+    setup: *roles
+    say: >
+      With PreVote, a member first asks whether it could win, and only then raises its term. The
+      links of $(cut) flap as before.
+    predict:
+      question: Are the other two disturbed now?
+      options: ["No", Once, Again and again]
+      answer: a
+    run:
+      - track: {leaderless: {max: {etcd: leaderless}}}
+      - {fail: link/$(cut)/$(leader), flap: 2s/4s}
+      - {fail: link/$(cut)/$(other), flap: 2s/4s}
+      - {check: The follower is cut off, that: {etcd: {healthy: 2}}, within: 10s}
+      - wait: 2m
+      - {check: There is always a leader, that: {value: leaderless, is: 0}}
+      - {check: No election is held, that: {value: {etcd: term}, is: $(term)}}
+    explain: >
+      $(leader) led term $(term) throughout. $(cut) never won a pre-vote, so it rejoined quietly
+      each time. PreVote has been the default since etcd 3.5.

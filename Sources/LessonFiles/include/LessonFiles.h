@@ -1,0 +1,9 @@
+#ifndef ORRERY_LESSON_FILES_H
+#define ORRERY_LESSON_FILES_H
+
+/// The files in data/, as NUL-terminated UTF-8. `index` must be below the count.
+long orrery_lesson_count(void);
+const char *_Nonnull orrery_lesson_id(long index);
+const char *_Nonnull orrery_lesson_text(long index);
+
+#endif

@@ -1,0 +1,163 @@
+import Basics
+import Engine
+import KubeAPI
+import Manifests
+import Scenarios
+
+/// One learner's predictions and actions (`kind: Answers`). It holds no results: grading replays it.
+public struct AnswerSheet: Sendable {
+  /// What the learner did before running a scene. Times and event counts start at its opening.
+  final class Attempt: Sendable {
+    let actions: [(input: Input, at: Span, events: UInt64)]
+    let duration: Span
+
+    init(actions: [(input: Input, at: Span, events: UInt64)], duration: Span) {
+      self.actions = actions
+      self.duration = duration
+    }
+  }
+
+  struct Entry: Sendable {
+    var prediction: Int?
+    var attempt: Attempt?
+    var sawSolution: Bool = false
+    /// Where it was read from.
+    var location: SourceLocation?
+  }
+
+  /// How every answers file starts.
+  public static let header: String = "apiVersion: orrery/v1\nkind: Answers\n"
+  /// Bounds the time that grading takes.
+  static let longestAttempt: Span = .hours(24)
+
+  public let lessonID: String
+  public let lessonFile: String
+  public let seed: UInt64?
+  private(set) var engineRevision: Int = Recording.engineRevision
+  /// By scene index.
+  var scenes: [Int: Entry] = [:]
+
+  public init(_ lesson: Lesson) {
+    lessonID = lesson.id
+    lessonFile = lesson.file
+    seed = lesson.seed
+  }
+
+  public func rightPredictions(in lesson: Lesson) -> Int {
+    lesson.scenes.enumerated().count { index, scene in
+      scene.prediction != nil && scenes[index]?.prediction == scene.prediction?.answer
+    }
+  }
+
+  /// Keeps the first prediction, made before the answer was seen, and the latest attempt.
+  mutating func record(scene: Int, prediction: Int?, work: Timeline?, from start: World) {
+    var entry: Entry = scenes[scene] ?? Entry(prediction: prediction)
+    if let work {
+      let end: Tick = min(work.now, start.now + Self.longestAttempt)
+      // A branch with another etcd topology counts its events from elsewhere.
+      let actions: [(input: Input, at: Span, events: UInt64)] = work.inputs
+        .filter { $0.at >= start.now && $0.at <= end && $0.events <= work.world.events }
+        .map { ($0.input, $0.at - start.now, $0.events - min($0.events, start.events)) }
+      entry.attempt = Attempt(actions: actions, duration: max(end - start.now, .zero))
+    }
+    scenes[scene] = entry
+
+  }
+
+  /// Takes what is new in a later sheet of the same lesson and seed. Returns whether anything was.
+  public mutating func merge(_ later: AnswerSheet) -> Bool {
+    guard later.lessonID == lessonID, later.seed == seed else { return false }
+    var isChanged: Bool = false
+    for (index, new) in later.scenes {
+      let old: Entry? = scenes[index]
+      var entry: Entry = old ?? new
+      entry.attempt = new.attempt ?? entry.attempt
+      entry.sawSolution = entry.sawSolution || new.sawSolution
+      if entry.attempt !== old?.attempt || entry.sawSolution != old?.sawSolution {
+        isChanged = true
+      }
+      scenes[index] = entry
+    }
+    return isChanged
+  }
+
+  public var text: String {
+    var text: String = Self.header + "lesson: \(JSONValue.string(lessonID).text())\n"
+    if lessonFile != lessonID { text += "file: \(JSONValue.string(lessonFile).text())\n" }
+    if let seed { text += "seed: \(seed)\n" }
+    text += "engineRevision: \(engineRevision)\nscenes:\(scenes.isEmpty ? " []" : "")\n"
+    for (index, entry) in scenes.sorted(by: { $0.key < $1.key }) {
+      text += "- scene: \(index + 1)\n"
+      if let option: Int = entry.prediction {
+        text += "  prediction: \(Prediction.letters[option])\n"
+      }
+      if entry.sawSolution { text += "  sawSolution: true\n" }
+      guard let attempt: Attempt = entry.attempt else { continue }
+      text += "  ranAt: \(attempt.duration.microseconds)us\n"
+      if !attempt.actions.isEmpty { text += "  actions:\n" }
+      var recording: Recording = Recording(ClusterSpec())
+      for action in attempt.actions {
+        text += recording.step(action.input, at: Tick.zero + action.at, events: action.events)
+      }
+    }
+    return text
+  }
+
+  public init(bytes: [UInt8], file: String) throws(ManifestProblem) {
+    let syntax: ScenarioSyntax = ScenarioSyntax(file: file)
+    let tree: YAMLTree = try syntax.document(bytes, kind: "Answers")
+    try syntax.check(
+      tree, ["apiVersion", "kind", "lesson", "file", "seed", "engineRevision", "scenes"])
+    let lesson: YAMLTree = try syntax.required("lesson", in: tree)
+    lessonID = try syntax.text(lesson)
+    lessonFile = try syntax.text(tree["file"] ?? lesson)
+    if let field: YAMLTree = tree["seed"] { seed = try syntax.seed(field) } else { seed = nil }
+    if let field: YAMLTree = tree["engineRevision"] {
+      engineRevision = try syntax.integer(field, 0...1_000_000)
+    }
+    for item in try syntax.list(syntax.required("scenes", in: tree), of: "scenes", 0...100) {
+      try syntax.check(item, ["scene", "prediction", "sawSolution", "ranAt", "actions"])
+      let number: Int = try syntax.integer(syntax.required("scene", in: item), 1...100)
+      guard scenes[number - 1] == nil else {
+        throw syntax.problem(item, "expected each scene once")
+      }
+      var entry: Entry = Entry(location: SourceLocation(file: file, item.place))
+      if let field: YAMLTree = item["prediction"] {
+        entry.prediction = try syntax.index(field, in: Prediction.letters)
+      }
+      if let field: YAMLTree = item["sawSolution"] { entry.sawSolution = try syntax.bool(field) }
+      if item["ranAt"] != nil || item["actions"] != nil {
+        entry.attempt = try Self.attempt(item, syntax)
+      }
+      scenes[number - 1] = entry
+    }
+  }
+
+  /// Accepts recorded inputs only: a command in a learner's file could touch the teacher's files.
+  private static func attempt(
+    _ tree: YAMLTree, _ syntax: ScenarioSyntax
+  ) throws(ManifestProblem) -> Attempt {
+    let end: YAMLTree = try syntax.required("ranAt", in: tree)
+    let duration: Span = try syntax.span(end)
+    guard duration <= longestAttempt else {
+      throw syntax.problem(end, "expected at most 24h")
+    }
+    guard let list: YAMLTree = tree["actions"] else {
+      return Attempt(actions: [], duration: duration)
+    }
+    let items: [YAMLTree] = try syntax.list(list, of: "actions", 0...100_000)
+    let expectation: String = "expected a recorded action, with a time no later than ranAt"
+    // Merely parsing an apply step reads a file.
+    if let item: YAMLTree = items.first(where: { $0["apply"] != nil }) {
+      throw syntax.problem(item, expectation)
+    }
+    var actions: [(input: Input, at: Span, events: UInt64)] = []
+    for (item, step) in zip(items, try syntax.steps(items)) {
+      guard let input: Input = step.recordedInput, let at: Tick = step.at,
+        at <= Tick.zero + duration
+      else { throw syntax.problem(item, expectation) }
+      actions.append((input, at - Tick.zero, step.events ?? 0))
+    }
+    return Attempt(actions: actions, duration: duration)
+  }
+}

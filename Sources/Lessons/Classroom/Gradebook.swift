@@ -1,0 +1,121 @@
+import Basics
+import Engine
+import Manifests
+import Scenarios
+
+/// Grades the answer sheets of one lesson, and tallies their predictions.
+public struct Gradebook: Sendable {
+  public let lesson: Lesson
+  private var sheets: [AnswerSheet] = []
+  /// By seed, so that a class on one seed opens each scene once.
+  private var loaders: [UInt64?: SceneLoader] = [:]
+
+  public init(_ lesson: Lesson) { self.lesson = lesson }
+
+  /// Replays a learner's actions and returns the report.
+  public mutating func grade(_ sheet: AnswerSheet, file: String) throws(ManifestProblem) -> [String]
+  {
+    try validate(sheet, file: file)
+    var seeded: Lesson = lesson
+    seeded.seed = sheet.seed
+    var loader: SceneLoader = loaders[sheet.seed] ?? SceneLoader(seeded)
+    var lines: [String] = []
+    if sheet.engineRevision != Recording.engineRevision {
+      lines.append("  Saved with another version of Orrery: actions may replay differently.")
+    }
+    var solved: Int = 0
+    for (index, scene) in lesson.scenes.enumerated() {
+      let entry: AnswerSheet.Entry? = sheet.scenes[index]
+      var notes: [String] = []
+      if let answer: Int = scene.prediction?.answer {
+        notes.append(
+          entry?.prediction.map {
+            "predicted \(Prediction.letters[$0]) (\($0 == answer ? "right" : "wrong"))"
+          } ?? "no prediction")
+      }
+      var run: ScriptRun?
+      if let attempt: AnswerSheet.Attempt = entry?.attempt {
+        run = try Self.replay(attempt, scene: index, &loader)
+      }
+      if scene.task != nil {
+        notes.append(run.map { $0.passed ? "solved" : "not solved" } ?? "not attempted")
+        if entry?.sawSolution == true { notes.append("saw the solution") }
+        if run?.passed == true { solved += 1 }
+      }
+      lines.append(
+        "  \(index + 1). \(scene.title)\(notes.isEmpty ? "" : ": ")" + notes.joined(separator: ", ")
+      )
+      lines += (run?.verdicts ?? []).map { "     " + $0 }
+    }
+    loaders[sheet.seed] = loader
+    sheets.append(sheet)
+    let score: String = lesson.score(predictions: sheet.rightPredictions(in: lesson), tasks: solved)
+    return ["\(file): \(lesson.file). \(score)"] + lines
+  }
+
+  /// One histogram for each question; a star marks the right answer.
+  public mutating func histograms() throws(ManifestProblem) -> [String] {
+    guard let first: AnswerSheet = sheets.first else { return [] }
+    var lines: [String] = []
+    for (index, scene) in lesson.scenes.enumerated() {
+      guard let prediction: Prediction = scene.prediction,
+        let figures: Figures = try loaders[first.seed]?.open(index).state.figures
+      else { continue }
+      lines += ["", "\(lesson.id), scene \(index + 1): " + figures.fill(prediction.question)]
+      let options: [Int?] = prediction.options.indices.map { $0 } + [nil]
+      for option in options {
+        let count: Int = sheets.count { $0.scenes[index]?.prediction == option }
+        if option == nil, count == 0 { continue }
+        let length: Int = (count * 20 + sheets.count - 1) / sheets.count
+        let bar: String = String(repeating: "#", count: length)
+        let gap: String = String(repeating: " ", count: max(1, 24 - length - String(count).count))
+        let label: String = option.map { figures.fill(prediction.label($0)) } ?? "no prediction"
+        lines.append("  \(bar)\(gap)\(count) \(option == prediction.answer ? "*" : " ") \(label)")
+      }
+    }
+    return lines
+  }
+
+  private func validate(_ sheet: AnswerSheet, file: String) throws(ManifestProblem) {
+    let whole: SourceLocation = SourceLocation(file: file)
+    guard sheet.lessonID == lesson.id else {
+      throw ManifestProblem(whole, "expected answers to \(lesson.id), not to \(sheet.lessonID)")
+    }
+    for (index, entry) in sheet.scenes.sorted(by: { $0.key < $1.key }) {
+      guard index < lesson.scenes.count,
+        entry.prediction ?? -1 < lesson.scenes[index].prediction?.options.count ?? 0
+      else {
+        throw ManifestProblem(
+          entry.location ?? whole, "expected a scene and an option that \(lesson.id) has")
+      }
+    }
+  }
+
+  private static func replay(
+    _ attempt: AnswerSheet.Attempt, scene: Int, _ loader: inout SceneLoader
+  ) throws(ManifestProblem) -> ScriptRun {
+    let start: SceneLoader.Position = try loader.open(scene)
+    var timeline: Timeline = Timeline(start.world)
+    for action in attempt.actions {
+      timeline.reach(start.world.now + action.at, events: start.world.events + action.events)
+      // An action that the cluster refuses has no effect, and the checkpoints show that.
+      _ = try? timeline.apply(action.input)
+    }
+    timeline.reach(start.world.now + attempt.duration, events: 0)
+    var run: ScriptRun = loader.script(scene, from: start, on: timeline, withSolution: false)
+    run.finish(on: &timeline)
+    return run
+  }
+}
+
+extension Lesson {
+  /// `Predictions right: 3 of 4. Tasks solved: 1 of 1.`
+  public func score(predictions: Int, tasks: Int) -> String {
+    let parts: [(name: String, count: Int, total: Int)] = [
+      ("Predictions right", predictions, scenes.count { $0.prediction != nil }),
+      ("Tasks solved", tasks, scenes.count { $0.task != nil }),
+    ]
+    return parts.filter { $0.total > 0 }.map { "\($0.name): \($0.count) of \($0.total)." }
+      .joined(separator: " ")
+  }
+}

@@ -1,0 +1,42 @@
+import Engine
+import Manifests
+
+extension Lesson {
+  /// A Markdown worksheet without the answers. The lesson is played to fill in its figures.
+  public func handout() throws(ManifestProblem) -> String {
+    var loader: SceneLoader = SceneLoader(self)
+    var blocks: [String] = ["# \(id): \(title)"]
+    if !objective.isEmpty { blocks.append(objective) }
+    let command: String = "orrery lesson \(file)" + (seed.map { " --seed \($0)" } ?? "")
+    blocks.append("Start with `\(command)`. PgDn goes forward and PgUp goes back.")
+    let blank: String = String(repeating: "_", count: 50)
+    for (index, scene) in scenes.enumerated() {
+      let figures: Figures = try loader.open(index).state.figures
+      blocks.append("## \(index + 1). \(scene.title)")
+      if let cluster: ClusterSpec = scene.cluster { blocks.append(Self.describe(cluster)) }
+      blocks.append(figures.fill(scene.narration))
+      if let prediction: Prediction = scene.prediction {
+        let options: [String] = prediction.options.indices.map { "- [ ] " + prediction.label($0) }
+        blocks += [
+          "**Predict:** " + figures.fill(prediction.question),
+          figures.fill(options.joined(separator: "\n")), "What happened, and why? " + blank,
+        ]
+      }
+      if let task: String = scene.task {
+        blocks += ["**Task:** " + figures.fill(task), "What did you do? " + blank]
+      }
+    }
+    return blocks.joined(separator: "\n\n")
+  }
+
+  private static func describe(_ cluster: ClusterSpec) -> String {
+    let counts: [(count: Int, noun: String)] = [
+      (cluster.masters.count, "master"), (cluster.workers.count, "worker"),
+      (cluster.etcdMachines.count, "\(cluster.etcd.rawValue) etcd member"),
+    ]
+    let machines: [String] = counts.filter { $0.count > 0 }
+      .map { "\($0.count) \($0.noun)\($0.count == 1 ? "" : "s")" }
+    let flags: [String] = cluster.flags.map { "`\($0.component) --\($0.name)=\($0.value)`" }
+    return "*New cluster: \((machines + flags).joined(separator: ", ")).*"
+  }
+}

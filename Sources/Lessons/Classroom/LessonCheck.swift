@@ -1,0 +1,61 @@
+import Engine
+import Manifests
+
+/// A whole lesson played headless with its model solution.
+public struct LessonCheck: Sendable {
+  /// A transcript, which also serves as the teacher's answer key.
+  public private(set) var lines: [String] = []
+  public private(set) var passed: Bool = true
+  public private(set) var brokeInvariant: Bool = false
+
+  /// Throws if a scene cannot be set up, or a step names something that the cluster does not have.
+  public init(_ lesson: Lesson) throws(ManifestProblem) {
+    var loader: SceneLoader = SceneLoader(lesson)
+    var held: Int = 0
+    var isBlocked: Bool = false
+    for (index, scene) in lesson.scenes.enumerated() {
+      lines.append("\(index + 1). \(scene.title)")
+      if isBlocked, scene.cluster == nil {
+        lines.append("   skipped: it continues a scene that failed")
+        continue
+      }
+      let figures: Figures = try loader.open(index).state.figures
+      let (run, world): (ScriptRun, World) = try loader.playModel(index)
+      if run.isInvalid, let problem: ManifestProblem = run.problem { throw problem }
+      lines += Self.transcript(scene, figures, run).map { "   " + $0 }
+      if let violation: InvariantMonitor.Violation = world.monitor.violations.first {
+        lines.append("   FAIL  an invariant broke: \(violation)")
+        brokeInvariant = true
+      }
+      held += run.checkpoints.count(where: \.holds)
+      isBlocked = !run.passed
+      passed = passed && run.passed && !brokeInvariant
+    }
+    let total: Int = lesson.scenes.flatMap(\.checkpoints).count
+    lines.append("\(passed ? "PASS" : "FAIL") \(lesson.id): \(held) of \(total) checkpoints hold")
+  }
+
+  private static func transcript(_ scene: Scene, _ figures: Figures, _ run: ScriptRun) -> [String] {
+    var lines: [String] = []
+    if let task: String = scene.task { lines.append("Task: " + figures.fill(task)) }
+    for action in run.actions {
+      lines.append(action.text)
+      if action.showsOutput { lines += action.output.split(separator: "\n").map { "  " + $0 } }
+    }
+    lines += run.verdicts
+    guard run.passed else { return lines }
+    if let prediction: Prediction = scene.prediction {
+      lines.append(figures.fill("\(prediction.question) \(prediction.label(prediction.answer))"))
+    }
+    if !scene.explanation.isEmpty { lines.append(run.state.figures.fill(scene.explanation)) }
+    return lines
+  }
+}
+
+extension ScriptRun {
+  /// One line for each checkpoint, and one for a step that stopped the run.
+  var verdicts: [String] {
+    checkpoints.map { "\($0.holds ? "PASS" : "FAIL")  \($0.name) (\($0.detail))" }
+      + (problem.map { ["FAIL  \($0)"] } ?? [])
+  }
+}

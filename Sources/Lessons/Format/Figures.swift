@@ -1,0 +1,103 @@
+import Basics
+import KubeAPI
+import Manifests
+import Scenarios
+
+/// A value measured in a run.
+enum Figure: Sendable, Equatable {
+  case number(Int)
+  case bytes(Int)
+  case duration(Span)
+  case text(String)
+
+  var text: String {
+    switch self {
+    case .number(let number): String(number)
+    case .bytes(let count): "\((count + 500) / 1000) kB"
+    case .duration(let span): span.brief
+    case .text(let text): text
+    }
+  }
+
+  /// What figures of one unit are ordered by; nil for text.
+  var magnitude: Int? {
+    switch self {
+    case .number(let number), .bytes(let number): number
+    case .duration(let span): Int(span.microseconds)
+    case .text: nil
+    }
+  }
+
+  /// Another amount of the same unit.
+  func with(magnitude: Int) -> Figure {
+    switch self {
+    case .number, .text: .number(magnitude)
+    case .bytes: .bytes(magnitude)
+    case .duration: .duration(.microseconds(magnitude))
+    }
+  }
+
+  fileprivate var json: JSONValue {
+    switch self {
+    case .number(let number), .bytes(let number): .integer(Int64(number))
+    case .duration(let span): .string("\(span.microseconds)us")
+    case .text(let text): .string(text)
+    }
+  }
+}
+
+/// Named figures. Narration and steps refer to one as `$(name)`; `$$(` is a literal `$(`.
+public struct Figures: Sendable {
+  var values: [String: Figure] = [:]
+
+  /// `text` with its references filled in. A figure that is not measured yet becomes a blank.
+  public func fill(_ text: String) -> String {
+    Self.expand(text) { values[$0]?.text ?? "____" }
+  }
+
+  /// `tree` with its references filled in. A value that is just one reference keeps its type.
+  func fill(_ tree: YAMLTree, _ syntax: ScenarioSyntax) throws(ManifestProblem) -> YAMLTree {
+    var filled: YAMLTree = tree
+    // Manifests use the same syntax for environment variables.
+    for (index, field) in tree.fields.enumerated() where field.key != "apply" {
+      filled.fields[index].tree = try fill(field.tree, syntax)
+    }
+    for (index, item) in tree.items.enumerated() { filled.items[index] = try fill(item, syntax) }
+    guard case .string(let text) = tree.json else { return filled }
+    var names: [String] = []
+    filled.json = .string(
+      Self.expand(text) { name in
+        names.append(name)
+        return values[name]?.text ?? ""
+      })
+    for name in names {
+      guard let figure: Figure = values[name] else {
+        throw syntax.problem(
+          tree, "unknown figure \"\(name)\"; expected one that an earlier let or track defines")
+      }
+      if text == "$(\(name))" { filled.json = figure.json }
+    }
+    return filled
+  }
+
+  private static func expand(_ text: String, _ value: (String) -> String) -> String {
+    var result: String = ""
+    var rest: Substring = text[...]
+    while let dollar: String.Index = rest.firstIndex(of: "$") {
+      result += rest[..<dollar]
+      rest = rest[dollar...]
+      if rest.hasPrefix("$$(") {
+        result += "$("
+        rest = rest.dropFirst(3)
+      } else if rest.hasPrefix("$(") {
+        guard let end: String.Index = rest.firstIndex(of: ")") else { break }
+        result += value(String(rest[..<end].dropFirst(2)))
+        rest = rest[end...].dropFirst()
+      } else {
+        result += "$"
+        rest = rest.dropFirst()
+      }
+    }
+    return result + rest
+  }
+}

@@ -1,0 +1,74 @@
+import Basics
+import Engine
+import Manifests
+
+/// A scenario divided into scenes, with narration, predictions, tasks and checkpoints.
+public struct Lesson: Sendable {
+  public let id: String
+  public let title: String
+  /// What the learner will be able to do afterwards.
+  public let objective: String
+  /// Class time; nil if the file does not say.
+  public let minutes: Int?
+  /// The path of its file, or the ID of a built-in lesson.
+  public let file: String
+  /// Replaces the seed of every cluster in the lesson.
+  public var seed: UInt64?
+  /// Never empty, and the first scene always has a cluster.
+  public var scenes: [Scene]
+}
+
+/// One idea: what is said, what the learner predicts or does, what runs, and what it shows.
+public struct Scene: Sendable {
+  /// The dashboard's views.
+  public enum View: String, Sendable, CaseIterable {
+    case overview, topology, nodes, pods, etcd, control, network, trace, next, beliefs
+  }
+
+  public var title: String
+  public var view: View = .overview
+  /// Narrows the view, as the `/` key does.
+  public var filter: String = ""
+  /// A new cluster to boot; nil continues where the previous scene ended.
+  public var cluster: ClusterSpec?
+  /// Runs before the scene opens.
+  public var setup: [LessonStep] = []
+  public var narration: String = ""
+  public var prediction: Prediction?
+  public var task: String?
+  /// Stands in for the learner's actions.
+  public var solution: [LessonStep] = []
+  public var steps: [LessonStep] = []
+  /// Shown only if every checkpoint holds.
+  public var explanation: String = ""
+
+  /// The names of the checkpoints, in order.
+  public var checkpoints: [String] { steps.compactMap(\.checkpoint) }
+}
+
+/// A multiple-choice question that the learner answers before the scene runs.
+public struct Prediction: Sendable {
+  public static let letters: [String] = ["a", "b", "c", "d"]
+
+  public let question: String
+  public let options: [String]
+  /// An index into `options`.
+  public let answer: Int
+
+  /// `b) About a minute`
+  public func label(_ option: Int) -> String { "\(Self.letters[option])) \(options[option])" }
+}
+
+/// A step as written. It is validated when the file is read, and read again when it runs, because
+/// only then are the figures in it known.
+public struct LessonStep: Sendable {
+  let tree: YAMLTree
+
+  var verb: String { tree.fields.first?.key ?? "" }
+  public var isFault: Bool { verb == "fail" || verb == "kill" }
+
+  var checkpoint: String? {
+    guard case .string(let name)? = tree["check"]?.json else { return nil }
+    return name
+  }
+}

@@ -1,0 +1,163 @@
+import Engine
+import KubeAPI
+import Manifests
+import Scenarios
+
+/// Reads lesson files (`apiVersion: orrery/v1`, `kind: Lesson`).
+public struct LessonReader {
+  private let syntax: ScenarioSyntax
+  /// Stand-ins for the figures defined so far, so that the steps that use them can be validated.
+  private var figures: Figures = Figures()
+
+  /// The lesson in `bytes`; errors name `file`.
+  public static func read(bytes: [UInt8], file: String) throws(ManifestProblem) -> Lesson {
+    var reader: LessonReader = LessonReader(syntax: ScenarioSyntax(file: file))
+    return try reader.lesson(reader.syntax.document(bytes, kind: "Lesson"))
+  }
+
+  private init(syntax: ScenarioSyntax) { self.syntax = syntax }
+
+  private mutating func lesson(_ tree: YAMLTree) throws(ManifestProblem) -> Lesson {
+    try syntax.check(tree, ["apiVersion", "kind", "metadata", "cluster", "scenes"])
+    let metadata: YAMLTree = try syntax.required("metadata", in: tree)
+    try syntax.check(metadata, ["name", "title", "description", "minutes"])
+    let id: String = try prose(syntax.required("name", in: metadata))
+    let title: String = try prose(syntax.required("title", in: metadata))
+    let objective: String = try prose(metadata["description"])
+    var minutes: Int?
+    if let field: YAMLTree = metadata["minutes"] { minutes = try syntax.integer(field, 1...600) }
+    var cluster: ClusterSpec = ClusterSpec()
+    if let field: YAMLTree = tree["cluster"] { cluster = try syntax.cluster(field) }
+    var scenes: [Scene] = []
+    for item in try syntax.list(syntax.required("scenes", in: tree), of: "scenes", 1...100) {
+      scenes.append(try scene(item, after: scenes.last, cluster: cluster))
+    }
+    return Lesson(
+      id: id, title: title, objective: objective, minutes: minutes, file: syntax.file,
+      scenes: scenes)
+  }
+
+  private mutating func scene(
+    _ tree: YAMLTree, after previous: Scene?, cluster: ClusterSpec
+  ) throws(ManifestProblem) -> Scene {
+    try syntax.check(
+      tree,
+      [
+        "title", "view", "filter", "cluster", "setup", "say", "predict", "task", "solution", "run",
+        "explain",
+      ])
+    var scene: Scene = Scene(title: try syntax.text(syntax.required("title", in: tree)))
+    scene.view = previous?.view ?? .overview
+    if let view: YAMLTree = tree["view"] { scene.view = try syntax.choice(view) }
+    if previous == nil { scene.cluster = cluster }
+    if let own: YAMLTree = tree["cluster"] {
+      scene.cluster = own.json == .string("new") ? cluster : try syntax.cluster(own)
+      figures = Figures()
+    }
+    scene.setup = try steps(tree["setup"])
+    scene.filter = try prose(tree["filter"])
+    scene.narration = try prose(syntax.required("say", in: tree))
+    if let field: YAMLTree = tree["predict"] { scene.prediction = try prediction(field) }
+    if tree["task"] != nil || tree["solution"] != nil {
+      scene.task = try prose(syntax.required("task", in: tree))
+      // What the solution measures is not there when a learner solves the task.
+      let shared: Figures = figures
+      scene.solution = try steps(syntax.required("solution", in: tree))
+      figures = shared
+    }
+    scene.steps = try steps(tree["run"])
+    scene.explanation = try prose(tree["explain"])
+    if let stray: LessonStep = (scene.setup + scene.solution).first(where: { $0.verb == "check" }) {
+      throw syntax.problem(stray.tree, "expected until or expect; a check belongs under run")
+    }
+    if let claim: YAMLTree = tree["task"] ?? tree["predict"], scene.checkpoints.isEmpty {
+      throw syntax.problem(claim, "expected a check under run that verifies this")
+    }
+    return scene
+  }
+
+  private func prediction(_ tree: YAMLTree) throws(ManifestProblem) -> Prediction {
+    try syntax.check(tree, ["question", "options", "answer"])
+    var options: [String] = []
+    let list: YAMLTree = try syntax.required("options", in: tree)
+    for item in try syntax.list(list, of: "options", 2...Prediction.letters.count) {
+      options.append(try prose(item))
+    }
+    return Prediction(
+      question: try prose(syntax.required("question", in: tree)), options: options,
+      answer: try syntax.index(
+        syntax.required("answer", in: tree), in: Array(Prediction.letters.prefix(options.count))))
+  }
+
+  private mutating func steps(_ tree: YAMLTree?) throws(ManifestProblem) -> [LessonStep] {
+    guard let tree else { return [] }
+    let steps: [LessonStep] = try syntax.list(tree, of: "steps", 0...1000).map(LessonStep.init)
+    for step in steps {
+      switch try Instruction(step, figures, syntax) {
+      case .measure(let measures):
+        for (name, measure) in measures { figures.values[name] = measure.standIn }
+      case .track(let trackers):
+        for tracker in trackers { figures.values[tracker.name] = tracker.measure.standIn }
+      case .act, .wait, .require: break
+      }
+    }
+    return steps
+  }
+
+  /// Text for the learner, as one paragraph.
+  private func prose(_ tree: YAMLTree?) throws(ManifestProblem) -> String {
+    guard let tree else { return "" }
+    if case .bool = tree.json {
+      throw syntax.problem(tree, "expected text; put quotes around yes, no, true and false")
+    }
+    _ = try figures.fill(tree, syntax)
+    return try syntax.text(tree).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+}
+
+extension ScenarioSyntax {
+  /// The single document of a file of this kind.
+  func document(_ bytes: [UInt8], kind: String) throws(ManifestProblem) -> YAMLTree {
+    let trees: [YAMLTree] = try YAMLTree.documents(bytes, file: file)
+    guard let tree: YAMLTree = trees.first, tree["apiVersion"]?.json == .string("orrery/v1") else {
+      throw ManifestProblem(
+        SourceLocation(file: file, line: 1, column: 1),
+        "expected apiVersion: orrery/v1, kind: \(kind)")
+    }
+    guard tree["kind"]?.json == .string(kind) else {
+      throw problem(tree["kind"] ?? tree, "expected kind: \(kind)")
+    }
+    guard trees.count == 1 else { throw problem(trees[1], "expected one document in the file") }
+    return tree
+  }
+
+  func required(_ key: String, in tree: YAMLTree) throws(ManifestProblem) -> YAMLTree {
+    guard let value: YAMLTree = tree[key] else {
+      throw problem(tree, "expected a field \"\(key)\"")
+    }
+    return value
+  }
+
+  func list(
+    _ tree: YAMLTree, of noun: String, _ count: ClosedRange<Int>
+  ) throws(ManifestProblem) -> [YAMLTree] {
+    guard case .array = tree.json, count.contains(tree.items.count) else {
+      throw problem(tree, "expected a list of \(count.lowerBound) to \(count.upperBound) \(noun)")
+    }
+    return tree.items
+  }
+
+  func index(_ tree: YAMLTree, in words: [String]) throws(ManifestProblem) -> Int {
+    guard case .string(let word) = tree.json, let index: Int = words.firstIndex(of: word) else {
+      throw problem(tree, "expected one of \(words.joined(separator: ", "))")
+    }
+    return index
+  }
+
+  func choice<Choice: CaseIterable & RawRepresentable<String>>(
+    _ tree: YAMLTree
+  ) throws(ManifestProblem) -> Choice {
+    let all: [Choice] = Array(Choice.allCases)
+    return all[try index(tree, in: all.map(\.rawValue))]
+  }
+}

@@ -1,0 +1,152 @@
+import Basics
+import Engine
+import Etcd
+import Inspection
+import KubeAPI
+import Manifests
+import Scenarios
+
+/// Reads one figure off the cluster, as in `{leader: etcd}` or `{readyPods: app=web}`.
+struct Measure: Sendable {
+  /// A figure of the right unit, for validating a file without running it.
+  let standIn: Figure
+  let read: @Sendable (World, ScriptState) -> Figure
+}
+
+extension Measure {
+  private enum Kind: String, CaseIterable {
+    case since, leader, follower, memberID, etcd, nodes, apiServers
+    case pods, readyPods, restarts, podName, nodeOf, containers, traffic
+  }
+  private enum Origin: String, CaseIterable { case run, fault }
+  private enum NodeState: String, CaseIterable { case ready, notReady, evicting }
+  private enum EtcdFigure: String, CaseIterable {
+    case revision, term, voters, alarms, size, sizeInUse, uncommitted, leaderless
+  }
+
+  private static let elected: [String] = [
+    "etcd", "kube-scheduler", "kube-controller-manager", "cloud-controller-manager",
+  ]
+
+  init(_ tree: YAMLTree, _ syntax: ScenarioSyntax) throws(ManifestProblem) {
+    guard let first: YAMLTree.Field = tree.fields.first, let kind: Kind = Kind(rawValue: first.key)
+    else {
+      let kinds: String = Kind.allCases.map(\.rawValue).joined(separator: ", ")
+      throw syntax.problem(tree, "expected a measure such as {leader: etcd}: one of \(kinds)")
+    }
+    let value: YAMLTree = first.tree
+    var known: [String] = [first.key]
+    func option(_ key: String) throws(ManifestProblem) -> String? {
+      known.append(key)
+      guard let field: YAMLTree = tree[key] else { return nil }
+      return try syntax.text(field)
+    }
+    switch kind {
+    case .since:
+      let origin: Origin = try syntax.choice(value)
+      self = Measure(standIn: .duration(.seconds(1))) { world, state in
+        .duration(world.now - (origin == .run ? state.startedAt : state.lastFaultAt))
+      }
+    case .leader:
+      let component: String = Self.elected[try syntax.index(value, in: Self.elected)]
+      self = .name { $0.leaders(of: component).first }
+    case .follower:
+      let number: Int = try syntax.integer(value, 1...6)
+      self = .name { world in
+        world.runningEtcdHosts.filter { !world.etcdLeads($0) }.dropFirst(number - 1).first
+      }
+    case .memberID:
+      let host: String = try syntax.text(value)
+      self = .name { world in
+        Self.member(nil, world)?.members.first { $0.name == host }.map { String($0.id, radix: 16) }
+      }
+    case .etcd: self = .etcd(try syntax.choice(value), member: try option("member"))
+    case .nodes: self = .nodes(try syntax.choice(value))
+    case .apiServers:
+      _ = try syntax.index(value, in: ["ready"])
+      self = .count { world in
+        world.masterHosts.count { world.isAPIServerReady(on: world.hosts[$0].name) }
+      }
+    case .containers:
+      _ = try syntax.index(value, in: ["phantom"])
+      self = .count { $0.phantoms.count }
+    case .traffic:
+      let service: ObjectKey = ObjectKey(
+        namespace: try option("namespace") ?? "default", name: try syntax.text(value))
+      self = .count { $0.traffic(to: [service], requests: 100).first?.succeeded ?? 0 }
+    case .pods, .readyPods, .restarts, .podName, .nodeOf:
+      self = .pods(
+        kind, try syntax.selector(value), namespace: try option("namespace") ?? "default",
+        node: try option("node"))
+    }
+    try syntax.check(tree, known)
+  }
+
+  private static func count(_ read: @escaping @Sendable (World) -> Int) -> Measure {
+    Measure(standIn: .number(1)) { world, _ in .number(read(world)) }
+  }
+
+  private static func name(_ read: @escaping @Sendable (World) -> String?) -> Measure {
+    Measure(standIn: .text("name")) { world, _ in .text(read(world) ?? "none") }
+  }
+
+  private static func pods(
+    _ kind: Kind, _ selector: LabelSelector, namespace: String, node: String?
+  ) -> Measure {
+    @Sendable func chosen(_ world: World) -> [Pod] {
+      world.objects(.pod).compactMap(\.pod).filter { pod in
+        pod.metadata.namespace == namespace && pod.metadata.deletionTimestamp == nil
+          && selector.matches(pod.metadata.labels) && (node == nil || pod.spec.nodeName == node)
+      }
+    }
+    switch kind {
+    case .readyPods: return count { chosen($0).count { $0.status.conditions.isTrue("Ready") } }
+    case .restarts:
+      return count {
+        chosen($0).flatMap(\.status.containerStatuses).reduce(0) { $0 + Int($1.restartCount) }
+      }
+    case .podName: return name { chosen($0).first?.metadata.name }
+    case .nodeOf: return name { chosen($0).map(\.spec.nodeName).first { !$0.isEmpty } }
+    default: return count { chosen($0).count }
+    }
+  }
+
+  private static func nodes(_ state: NodeState) -> Measure {
+    count { world in
+      world.objects(.node).compactMap(\.node).count { node in
+        switch state {
+        case .ready: node.status.conditions.isTrue("Ready")
+        case .notReady: !node.status.conditions.isTrue("Ready")
+        case .evicting: node.spec.taints.contains { $0.effect == "NoExecute" }
+        }
+      }
+    }
+  }
+
+  private static func etcd(_ figure: EtcdFigure, member host: String?) -> Measure {
+    let unit: Figure = figure == .size || figure == .sizeInUse ? .bytes(1) : .number(1)
+    return Measure(standIn: unit) { world, _ in
+      guard let view: EtcdView = member(host, world) else {
+        return unit.with(magnitude: figure == .leaderless ? 100 : 0)
+      }
+      let magnitude: Int =
+        switch figure {
+        case .revision: Int(view.revision)
+        case .term: Int(view.term)
+        case .voters: view.members.count { !$0.isLearner }
+        case .alarms: view.alarms.count
+        case .size: view.dbSize
+        case .sizeInUse: view.dbSizeInUse
+        case .uncommitted: Int(view.lastIndex) - Int(view.committed)
+        case .leaderless: world.leaders(of: "etcd").isEmpty ? 100 : 0
+        }
+      return unit.with(magnitude: magnitude)
+    }
+  }
+
+  /// The running member on `host`, or without a host the one that has applied the most.
+  private static func member(_ host: String?, _ world: World) -> EtcdView? {
+    world.etcdMemberNames.indices.compactMap { world.etcdView(at: $0) }
+      .filter { host == nil || $0.name == host }.max { $0.applied < $1.applied }
+  }
+}

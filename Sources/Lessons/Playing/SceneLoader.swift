@@ -1,0 +1,73 @@
+import Engine
+import Manifests
+import Scenarios
+
+/// Opens the scenes of a lesson. A scene always opens in the state that the model solution leads
+/// to, whatever the learner did before.
+public struct SceneLoader: Sendable {
+  /// The cluster and the script's state at the start or the end of a scene.
+  public struct Position: Sendable {
+    public let world: World
+    public let state: ScriptState
+  }
+
+  public let lesson: Lesson
+  private var starts: [Int: Position] = [:]
+  private var ends: [Int: Position] = [:]
+
+  public init(_ lesson: Lesson) { self.lesson = lesson }
+
+  /// Plays as much of the earlier scenes as this one builds on. Throws if a setup step fails.
+  public mutating func open(_ index: Int) throws(ManifestProblem) -> Position {
+    if let known: Position = starts[index] { return known }
+    let scene: Scene = lesson.scenes[index]
+    let base: Position
+    if var cluster: ClusterSpec = scene.cluster {
+      cluster.seed = lesson.seed ?? cluster.seed
+      let world: World = ScenarioRunner(Scenario(name: lesson.id, cluster: cluster)).world
+      base = Position(world: world, state: ScriptState())
+    } else if let known: Position = ends[index - 1] {
+      base = known
+    } else {
+      let previous: (run: ScriptRun, world: World) = try playModel(index - 1)
+      if let problem: ManifestProblem = previous.run.problem { throw problem }
+      base = Position(world: previous.world, state: previous.run.state)
+    }
+    var timeline: Timeline = Timeline(base.world)
+    var setup: ScriptRun = ScriptRun(
+      scene.setup, file: lesson.file, state: base.state, at: timeline.now)
+    setup.finish(on: &timeline)
+    if let problem: ManifestProblem = setup.problem { throw problem }
+    let start: Position = Position(world: timeline.world, state: setup.state)
+    starts[index] = start
+    return start
+  }
+
+  /// The steps of a scene that opened at `start`, ready to run on `timeline`.
+  public func script(
+    _ index: Int, from start: Position, on timeline: Timeline, withSolution: Bool
+  ) -> ScriptRun {
+    let scene: Scene = lesson.scenes[index]
+    return ScriptRun(
+      solution: withSolution ? scene.solution : [], scene.steps, file: lesson.file,
+      state: start.state,
+      at: timeline.now)
+  }
+
+  /// Plays a scene with its model solution.
+  public mutating func playModel(
+    _ index: Int
+  ) throws(ManifestProblem) -> (run: ScriptRun, world: World) {
+    let start: Position = try open(index)
+    var timeline: Timeline = Timeline(start.world)
+    var run: ScriptRun = script(index, from: start, on: timeline, withSolution: true)
+    run.finish(on: &timeline)
+    keepModel(run, world: timeline.world, of: index)
+    return (run, timeline.world)
+  }
+
+  /// Keeps the end of an undisturbed run, so that the next scene need not play it again.
+  public mutating func keepModel(_ run: ScriptRun, world: World, of index: Int) {
+    if run.problem == nil { ends[index] = Position(world: world, state: run.state) }
+  }
+}

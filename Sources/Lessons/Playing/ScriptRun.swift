@@ -1,0 +1,193 @@
+import Basics
+import Engine
+import KubeAPI
+import Manifests
+import Scenarios
+
+/// What a lesson carries from step to step, besides the cluster.
+public struct ScriptState: Sendable {
+  public internal(set) var figures: Figures = Figures()
+  public internal(set) var startedAt: Tick = .zero
+  var lastFaultAt: Tick = .zero
+  var snapshots: SnapshotStore = SnapshotStore()
+}
+
+/// Runs lesson steps on a timeline, a little at a time, so that a screen can be drawn in between.
+public struct ScriptRun: Sendable {
+  /// A command or fault that the script carried out.
+  public struct Action: Sendable {
+    public let text: String
+    public let output: String
+    /// The step has `show: true`.
+    public let showsOutput: Bool
+    let step: Int
+  }
+
+  public struct Checkpoint: Sendable {
+    public let name: String
+    public internal(set) var holds: Bool = false
+    /// What was found; if it does not hold, also what was expected.
+    public internal(set) var detail: String = "not reached"
+  }
+
+  public private(set) var state: ScriptState
+  public private(set) var actions: [Action] = []
+  public private(set) var checkpoints: [Checkpoint]
+  /// Why the script stopped early.
+  public private(set) var problem: ManifestProblem?
+  /// The step that stopped it names something that the cluster does not have.
+  public private(set) var isInvalid: Bool = false
+
+  private let syntax: ScenarioSyntax
+  private var steps: ArraySlice<LessonStep>
+  private var current: (instruction: Instruction, since: Tick)?
+  private var trackers: [Tracker] = []
+  private var checked: Int = 0
+  private let solutionLength: Int
+
+  init(
+    solution: [LessonStep] = [], _ steps: [LessonStep], file: String, state: ScriptState,
+    at now: Tick
+  ) {
+    self.steps = (solution + steps)[...]
+    solutionLength = solution.count
+    self.state = state
+    self.state.startedAt = now
+    syntax = ScenarioSyntax(file: file)
+    checkpoints = steps.compactMap(\.checkpoint).map { Checkpoint(name: state.figures.fill($0)) }
+  }
+
+  public var solutionActions: [Action] { actions.filter { $0.step < solutionLength } }
+  public var isFinished: Bool { steps.isEmpty || problem != nil }
+  public var passed: Bool { problem == nil && checkpoints.allSatisfy(\.holds) }
+
+  public mutating func finish(on timeline: inout Timeline) {
+    while !isFinished { step(on: &timeline) }
+  }
+
+  /// Carries out one action, or waits for at most a virtual second.
+  public mutating func step(on timeline: inout Timeline) {
+    guard !isFinished, let step: LessonStep = steps.first else { return }
+    do {
+      let (instruction, since): (Instruction, Tick) =
+        try current ?? (Instruction(step, state.figures, syntax), timeline.now)
+      current = (instruction, since)
+      if step.isFault { state.lastFaultAt = timeline.now }
+      if try perform(instruction, since: since, &timeline) {
+        current = nil
+        steps.removeFirst()
+      }
+    } catch {
+      isInvalid = true
+      stop(
+        (error as? ScenarioProblem)?.message ?? (error as? ManifestProblem)?.message ?? "\(error)")
+    }
+  }
+
+  private mutating func stop(_ message: String) {
+    problem = steps.first.map { syntax.problem($0.tree, message) }
+  }
+
+  /// Returns whether the instruction is complete.
+  private mutating func perform(
+    _ instruction: Instruction, since: Tick, _ timeline: inout Timeline
+  ) throws -> Bool {
+    switch instruction {
+    case .act(let step, let showsOutput): try act(step, showsOutput: showsOutput, &timeline)
+    case .wait(let span):
+      wait(since: since, limit: span, &timeline)
+      return timeline.now >= since + span
+    case .measure(let measures):
+      for (name, measure) in measures {
+        let figure: Figure = measure.read(timeline.world, state)
+        state.figures.values[name] = figure
+      }
+    case .track(let added):
+      trackers += added
+      sample(timeline.world)
+    case .require(let condition, let limit, let checkpoint):
+      let finding: Finding = condition.evaluate(timeline.world, state)
+      if !finding.holds, timeline.now < since + limit {
+        wait(since: since, limit: limit, &timeline)
+        return false
+      }
+      let detail: String =
+        finding.holds ? finding.found : "expected \(condition.text), found \(finding.found)"
+      if let checkpoint {
+        checkpoints[checked] = Checkpoint(
+          name: state.figures.fill(checkpoint), holds: finding.holds, detail: detail)
+        checked += 1
+      } else if !finding.holds {
+        stop(detail)
+      }
+    }
+    return true
+  }
+
+  /// Polls less often as a wait grows, except for trackers, which need evenly spaced samples.
+  private mutating func wait(since: Tick, limit: Span, _ timeline: inout Timeline) {
+    let interval: Span =
+      trackers.isEmpty
+      ? min(max((timeline.now - since) / 20, .milliseconds(10)), .seconds(1)) : .milliseconds(100)
+    timeline.advance(to: max(timeline.now, min(since + limit, timeline.now + interval)))
+    sample(timeline.world)
+  }
+
+  private mutating func sample(_ world: World) {
+    for index in trackers.indices { trackers[index].sample(world, into: &state) }
+  }
+
+  private mutating func act(
+    _ step: ScenarioStep, showsOutput: Bool, _ timeline: inout Timeline
+  ) throws {
+    var entries: [ScenarioRunner.Entry] = []
+    var folder: String?
+    if case .etcdctl(let words, let input, let exitCode) = step.action {
+      try state.snapshots.redirect(words) { words, prefix in
+        var redirected: ScenarioStep = step
+        redirected.action = .etcdctl(words, input: input, exitCode: exitCode)
+        folder = prefix
+        entries = try timeline.run([redirected])
+      }
+    } else {
+      entries = try timeline.run([step])
+    }
+    func shown(_ text: String) -> String { folder.map { text.replacing($0, with: "") } ?? text }
+    for entry in entries {
+      switch entry {
+      case .act(let act):
+        let text: String = (act.exitCode == nil ? "" : "$ ") + shown(act.text)
+        actions.append(
+          Action(
+            text: text, output: shown(act.output), showsOutput: showsOutput, step: steps.startIndex)
+        )
+      case .outcome(let outcome):
+        guard !outcome.holds else { continue }
+        let found: String = outcome.found.split(separator: "\n").joined(separator: " ")
+        stop(shown("expected that \(outcome.text), found: \(found)"))
+      }
+    }
+  }
+}
+
+extension Timeline {
+  /// Runs scenario steps on a copy of the world, then gives this timeline the same inputs at the
+  /// same moments, so that they can be rewound like any others.
+  mutating func run(_ steps: [ScenarioStep]) throws -> [ScenarioRunner.Entry] {
+    var runner: ScenarioRunner = ScenarioRunner(
+      Scenario(name: "", cluster: world.spec, steps: steps), world: world)
+    while !runner.isFinished, try runner.runNext() {}
+    for given in runner.inputs {
+      reach(given.at, events: given.events)
+      // The runner has already reported any input that the world refuses.
+      _ = try? apply(given.input)
+    }
+    reach(runner.world.now, events: runner.world.events)
+    return runner.entries
+  }
+
+  mutating func reach(_ tick: Tick, events: UInt64) {
+    while world.events < events, step(through: tick) {}
+    if now < tick { advance(to: tick) }
+  }
+}

@@ -1,0 +1,39 @@
+import Engine
+import Manifests
+import Scenarios
+
+/// Samples a measure while a scene waits, and keeps its minimum, maximum or mean.
+struct Tracker: Sendable {
+  private enum Statistic: String { case min, max, mean }
+
+  let name: String
+  let measure: Measure
+  private let statistic: Statistic
+  private var accumulated: Int128 = 0
+  private var samples: Int128 = 0
+
+  /// Reads `worst: {min: {traffic: web}}`.
+  init(_ field: YAMLTree.Field, _ syntax: ScenarioSyntax) throws(ManifestProblem) {
+    guard field.tree.fields.count == 1, let inner: YAMLTree.Field = field.tree.fields.first,
+      let statistic: Statistic = Statistic(rawValue: inner.key)
+    else { throw syntax.problem(field.tree, "expected min, max or mean of a measure") }
+    name = field.key
+    self.statistic = statistic
+    measure = try Measure(inner.tree, syntax)
+    guard measure.standIn.magnitude != nil else {
+      throw syntax.problem(inner.tree, "expected a measure that gives a number")
+    }
+  }
+
+  mutating func sample(_ world: World, into state: inout ScriptState) {
+    let value: Int128 = Int128(measure.read(world, state).magnitude ?? 0)
+    samples += 1
+    switch statistic {
+    case .min: accumulated = samples == 1 ? value : min(accumulated, value)
+    case .max: accumulated = samples == 1 ? value : max(accumulated, value)
+    case .mean: accumulated += value
+    }
+    let result: Int128 = statistic == .mean ? (accumulated + samples / 2) / samples : accumulated
+    state.figures.values[name] = measure.standIn.with(magnitude: Int(result))
+  }
+}

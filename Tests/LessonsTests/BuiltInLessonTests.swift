@@ -1,0 +1,51 @@
+import Foundation
+import Lessons
+import Testing
+
+/// Debug builds are too slow for more than one seed, unless `ORRERY_ALL_LESSON_TESTS` is set.
+private var isThorough: Bool {
+  #if DEBUG
+    ProcessInfo.processInfo.environment["ORRERY_ALL_LESSON_TESTS"] != nil
+  #else
+    true
+  #endif
+}
+
+@Suite struct BuiltInLessonTests {
+  @Test func everyFileIsEmbeddedUnderItsOwnName() throws {
+    let folder = URL(fileURLWithPath: #filePath)
+      .appendingPathComponent("../../../Sources/LessonFiles/data").standardized.path
+    let files = try FileManager.default.contentsOfDirectory(atPath: folder)
+    #expect(files.sorted() == LessonLibrary.ids.map { $0 + ".yaml" }.sorted())
+    for id in LessonLibrary.ids { #expect(try LessonLibrary.load(id.uppercased()).id == id) }
+  }
+
+  @Test(arguments: LessonLibrary.ids, isThorough ? [1, 2, 3, 4, 5] : [UInt64(1)])
+  func passesWithItsModelSolution(id: String, seed: UInt64) throws {
+    var lesson = try LessonLibrary.load(id)
+    lesson.seed = seed
+    let check = try LessonCheck(lesson)
+    #expect(check.passed, "\(check.lines.filter { $0.contains("FAIL") })")
+  }
+
+  @Test(arguments: isThorough ? LessonLibrary.ids : ["L06", "L15"])
+  func failsWithoutItsFaults(id: String) throws {
+    var lesson = try LessonLibrary.load(id)
+    for index in lesson.scenes.indices {
+      lesson.scenes[index].setup.removeAll(where: \.isFault)
+      lesson.scenes[index].steps.removeAll(where: \.isFault)
+    }
+    #expect(try !LessonCheck(lesson).passed)
+  }
+
+  @Test(arguments: isThorough ? LessonLibrary.ids : ["L06", "L15"])
+  func eachTaskFailsWithoutItsSolution(id: String) throws {
+    let lesson = try LessonLibrary.load(id)
+    for index in lesson.scenes.indices where lesson.scenes[index].task != nil {
+      var unsolved = lesson
+      unsolved.scenes[index].solution = []
+      var loader = SceneLoader(unsolved)
+      #expect(try !loader.playModel(index).run.passed, "scene \(index + 1)")
+    }
+  }
+}
