@@ -64,6 +64,7 @@ public struct ClusterSession: Sendable {
   package internal(set) var command: CommandRun?
   /// A watch that continues behind the foreground command.
   package internal(set) var stream: CommandRun?
+  var commandCount: Int = 0
   var kubectlContext: KubectlContext = KubectlContext()
   private var events: [SessionEvent] = []
 
@@ -113,5 +114,5 @@ public struct ClusterSession: Sendable {
 
   mutating func sayBooting() { say(Self.bootingNotice) }
 
-  package static let bootingNotice: String = "booting: wait until the cluster stands"
+  package static let bootingNotice: String = "the cluster is still booting"
 }

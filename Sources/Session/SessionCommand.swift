@@ -36,6 +36,8 @@ package enum SessionCommand: Sendable {
   // kubectl and etcdctl
   case run(String)
   case restore(String, notice: String)
+  /// Stops the foreground command, or else the background watch, and keeps its output.
+  case interrupt
   case closeCommand
   case closeStream
   case finishEdit(String, file: String)
@@ -73,8 +75,9 @@ extension ClusterSession {
     case .doScenarioStep: doStep()
     case .run(let line): start(line)
     case .restore(let line, let notice):
-      start(EtcdctlInvocation(line: line))
+      start(line, isConfirmed: true)
       say(notice, .changed)
+    case .interrupt: interrupt()
     case .closeCommand: dropCommand()
     case .closeStream: dropStream()
     case .finishEdit(let text, let file): takeEdited(text, in: file)

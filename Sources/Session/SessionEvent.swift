@@ -21,6 +21,7 @@ package enum SessionEvent: Sendable {
   /// An input or a jump changed the world.
   case worldChanged
   case commandStarted
+  case commandRefused(line: String, reason: String)
   /// The foreground command finished or returned from the editor.
   case commandUpdated
   /// The foreground watch became the background `stream`.

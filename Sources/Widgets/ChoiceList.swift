@@ -62,5 +62,8 @@ public struct ChoiceList: Sendable {
     let inner = Popup("", width: 0, height: 0)
       .renderFrame(into: &buffer, area: area, theme: theme)
     render(into: &buffer, in: inner, theme: theme)
+    let offset: Int = cursor.fitted(count: choices.count, visible: inner.height).offset
+    ScrollBar(offset: offset, visible: inner.height, total: choices.count).render(
+      into: &buffer, in: inner.cut(right: 1).right, theme: theme)
   }
 }

@@ -21,8 +21,8 @@ public struct TextInput: Hashable, Sendable {
   public private(set) var history: [String]
   private var historyIndex: Int?
   private var draft: [Character] = []
-  private static let historyLimit = 500
-  private static let lengthLimit = 4096
+  public static let historyLimit: Int = 500
+  public static let lengthLimit: Int = 4096
 
   public init(_ text: String = "", history: [String] = []) {
     self.history = history.suffix(Self.historyLimit)
@@ -31,6 +31,8 @@ public struct TextInput: Hashable, Sendable {
 
   public var text: String { String(characters) }
   public var isEmpty: Bool { characters.isEmpty }
+  /// Whether Up has recalled an earlier line.
+  public var isBrowsingHistory: Bool { historyIndex != nil }
   /// The text before the cursor: what completion looks at.
   public var head: String { String(characters[..<cursor]) }
 

@@ -15,8 +15,8 @@ import Testing
     #expect(AppState.what(began: desk.state.timeline.branch) == "worker-5 is drained")
 
     desk.press("B down enter")
-    #expect(desk.text.contains("parted at 0:00:59.0, compared at 0:12:00.0"))
-    #expect(desk.text.contains("What differs, since when: branch 1 | main"))
+    #expect(desk.text.contains("branched at 0:00:59.0, compared at 0:12:00.0"))
+    #expect(desk.text.contains("Differences, with first time seen: branch 1 | main"))
     let lines = desk.lines
     let pods = try #require(lines.firstIndex { $0.contains("  Pods ") })
     #expect(lines[pods + 1].contains("not there | worker-5 Terminating"))
@@ -31,7 +31,7 @@ import Testing
     desk.command("goto 50s")
     desk.press("B down enter")
     #expect(desk.text.contains("they part at 0:00:59.0, compared at 0:00:50.0"))
-    #expect(desk.text.contains("nothing: they are still one"))
+    #expect(desk.text.contains("none: the branches have not diverged yet"))
   }
 
   @Test("a future that has just begun is compared where the other one has come to")
@@ -44,7 +44,7 @@ import Testing
     #expect(here < 120_000_000)
     desk.press("B down enter")
     desk.settle()
-    #expect(desk.text.contains("parted at 0:00:59.0, compared at 0:08:00.0"), "\(desk.text)")
+    #expect(desk.text.contains("branched at 0:00:59.0, compared at 0:08:00.0"), "\(desk.text)")
     #expect(desk.text.contains("branch 1 has come to 0:0"))
     let pods = try #require(desk.lines.first { $0.contains("pods ready") })
     #expect(pods.contains("8 of 8"), "the drained pods run elsewhere: \(pods)")

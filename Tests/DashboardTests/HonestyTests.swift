@@ -52,17 +52,17 @@ import Testing
       desk.text.contains(
         "Try: etcd is full; :etcdctl compaction REV, then defrag, then alarm disarm"))
     desk.press("A")
-    #expect(desk.text.contains("no fault is in force; etcd has its alarm NOSPACE"))
+    #expect(desk.text.contains("no active faults; etcd has its alarm NOSPACE"))
   }
 
-  @Test("a member that ends by itself is broken, though no fault is in force")
+  @Test("a member that ends by itself is broken, though no active faults")
   func exits() {
     var desk = Desk(width: 160, height: 40)
     desk.command("fail disk/master-1 lost")
     #expect(desk.state.observation.faults.isEmpty)
     #expect(desk.text.contains("no faults, 1 down"), "\(desk.text)")
     desk.press("H")
-    #expect(desk.text.contains("no fault is in force; etcd on master-1 exits with code 1"))
+    #expect(desk.text.contains("no active faults; etcd on master-1 exits with code 1"))
     desk.press("A")
     #expect(desk.text.contains("etcd on master-1 exits with code 1"))
     desk.press("enter")
@@ -130,9 +130,9 @@ import Testing
     for _ in 0..<5_000 where desk.state.isBooting || desk.state.isRunning { desk.frame() }
     // Time stands at the moment of the check, which fails.
     #expect(desk.state.timeline.now > start && !desk.state.isRunning)
-    #expect(desk.text.contains("the check fails: "))
+    #expect(desk.text.contains("check failed: "))
     desk.press("esc x")
-    #expect(desk.text.contains("the scenario is over: all of its 3 steps are done"))
+    #expect(desk.text.contains("scenario complete: all 3 steps are done"))
   }
 
   @Test("no digit is cut off a time")

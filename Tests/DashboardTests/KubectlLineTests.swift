@@ -26,42 +26,29 @@ struct KubectlLineTests {
     let printed = desk.state.command?.text.split(separator: "\n") ?? []
     let event = printed.first { $0.contains("Failed to pull image") } ?? ""
     #expect(event.count > 150)
-    for word in event.split(separator: " ") { #expect(desk.text.contains(word), "\(desk.text)") }
-    #expect(!desk.text.contains("sideways"))
-    let before = desk.text
-    desk.press("l")
-    #expect(desk.text == before, "nothing is out of sight to the right")
+    #expect(desk.text.contains("sideways"))
+    var seen = desk.text
+    for _ in 0..<20 {
+      desk.press("l")
+      seen += desk.text
+    }
+    for word in event.split(separator: " ") { #expect(seen.contains(word)) }
   }
 
-  @Test func aTableGoesOnUnderItsLastColumn() {
-    func wrapped(_ columns: Int, _ lines: [String]) -> [String] {
-      var printed = PrintedLines(columns: columns)
-      return lines.flatMap { printed.wrap($0) }
-    }
+  @Test func tablesStayWholeAndDescriptionsWrap() {
+    var printed = PrintedLines(columns: 44)
+    let event = "2s    Failed to pull image: not found, and that for good"
     let frame = "+-----------------------------------------------+"
-    let wide = wrapped(
-      44,
-      [
-        "AGE   MESSAGE", "2s    Pulled", "2s    Failed to pull image: not found, and that for good",
-        frame, "Label:   one two three four five six seven eight",
-      ])
+    #expect(printed.wrap(event) == [event])
+    #expect(printed.wrap(frame) == [frame])
     #expect(
-      wide == [
-        "AGE   MESSAGE", "2s    Pulled", "2s    Failed to pull image: not found, and",
-        "      that for good", frame, "Label:   one two three four five six seven",
-        "         eight",
+      printed.wrap("Label:   one two three four five six seven eight") == [
+        "Label:   one two three four five six seven", "         eight",
       ])
-    // Too narrow for a column of its own: over the whole width.
-    let narrow = wrapped(
-      40,
-      [
-        "NAME            MESSAGE", "web             it is not found anywhere",
-        "web             it is not found anywhere else",
-      ])
+    _ = printed.wrap("  ---   -------")
     #expect(
-      narrow == [
-        "NAME            MESSAGE", "web             it is not found anywhere", "web             ",
-        "    it is not found anywhere else",
+      printed.wrap("  " + event) == [
+        "  2s    Failed to pull image: not found, and", "        that for good",
       ])
   }
 
@@ -69,13 +56,13 @@ struct KubectlLineTests {
     var desk = Desk(width: 120, height: 40)
     let name = desk.state.names(of: .deployment).first ?? "none"
     desk.command("get deployment \(name) -w")
-    #expect(desk.text.contains("streaming until Esc"))
+    #expect(desk.text.contains("watching; Ctrl-C stops, Esc closes"))
     #expect(!desk.state.isBusy, "nobody waits for its end")
     desk.command("scale deployment \(name) --replicas=1")
     #expect(desk.text.contains("\(name) scaled"))
     desk.press("esc space")
     desk.watch(seconds: 5)
-    #expect(desk.text.contains("streaming until Esc") && desk.text.contains("1/1"))
+    #expect(desk.text.contains("watching; Ctrl-C stops, Esc closes") && desk.text.contains("1/1"))
     desk.press("esc")
     #expect(!desk.text.contains("streaming"))
   }
@@ -83,17 +70,17 @@ struct KubectlLineTests {
   @Test func theNewestOfAWatchIsInSight() {
     var desk = Desk(width: 80, height: 18)
     desk.command("get events -w")
-    #expect(desk.text.contains("streaming until Esc"), "the last line")
+    #expect(desk.text.contains("watching; Ctrl-C stops, Esc closes"), "the last line")
     desk.press("k k")
-    #expect(!desk.text.contains("streaming until Esc"))
+    #expect(!desk.text.contains("watching; Ctrl-C stops, Esc closes"))
     desk.frame()
-    #expect(!desk.text.contains("streaming until Esc"), "one looks at an older line")
+    #expect(!desk.text.contains("watching; Ctrl-C stops, Esc closes"), "one looks at an older line")
     desk.press("end")
-    #expect(desk.text.contains("streaming until Esc"))
+    #expect(desk.text.contains("watching; Ctrl-C stops, Esc closes"))
     desk.command("delete pods --all -n default")
     desk.press("esc space")
     desk.watch(seconds: 3)
-    #expect(desk.text.contains("streaming until Esc"))
+    #expect(desk.text.contains("watching; Ctrl-C stops, Esc closes"))
   }
 
   @Test func aRolloutIsWaitedForWhileTheClockStands() {

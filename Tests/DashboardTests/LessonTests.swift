@@ -90,7 +90,7 @@ import Testing
     let now = desk.microseconds
     desk.press("N N n N")
     desk.settle()
-    #expect(desk.text.contains("nothing of interest in the next 11m"), "\(desk.text)")
+    #expect(desk.text.contains("no changes in the next 11m"), "\(desk.text)")
     #expect(desk.microseconds == now && !desk.state.timeline.isInPast)
     desk.press("j f")
     #expect(desk.state.observation.faults.count == 1)
@@ -211,7 +211,7 @@ import Testing
     desk.press("a space")
     for _ in 0..<3000 where desk.state.isRunning { desk.frame() }
     #expect(!desk.state.isRunning && desk.microseconds == now, "\(desk.text)")
-    #expect(desk.text.contains("do something, or a for normal time"), "\(desk.text)")
+    #expect(desk.text.contains("make a change, or press a for normal speed"), "\(desk.text)")
   }
 
   @Test("slow motion tells what a command does while it does it, also where time stands")
@@ -238,7 +238,7 @@ import Testing
     }
     var desk = Desk(width: 120, height: 40)
     desk.press("B")
-    #expect(desk.text.contains("Futures") && !desk.text.contains("Tab edit"))
+    #expect(desk.text.contains("Branches") && !desk.text.contains("Tab edit"))
     desk.press("esc F")
     #expect(desk.text.contains("Tab edit"))
     desk.press("esc :")
@@ -246,7 +246,7 @@ import Testing
     desk.press("tab")
     #expect(desk.state.prompt?.text == "apply -f \(folder.path)/shop.yaml ")
     desk.press("tab")
-    #expect(desk.text.contains("Tab has nothing to add here"))
+    #expect(desk.text.contains("no completions"))
   }
 
   @Test("a cold start is no alarm, and the strip calls red what is red")

@@ -211,7 +211,7 @@ import Testing
     inject(&most, "worker-1")
     pass(&most, seconds: 80)
     #expect(
-      most.state.suggestion == "why are the pods of worker-1 not evicted? w on one of them (4)")
+      most.state.suggestion == "why are the pods of worker-1 not evicted? Press w on one (4)")
     let pods = most.state.observation.pods.pods(on: "worker-1")
     let answer = try most.state.timeline.world.whyNot(.evicted(#require(pods.first).key))
     let details = answer.unmet?.details.joined(separator: "; ") ?? ""
@@ -372,7 +372,7 @@ import Testing
   func watching() {
     var desk = Desk(width: 120, height: 40)
     desk.command("etcdctl watch foo")
-    #expect(desk.text.contains("streaming until Esc"))
+    #expect(desk.text.contains("watching; Ctrl-C stops, Esc closes"))
     desk.command("etcdctl put foo bar")
     #expect(desk.text.contains("OK"))
     desk.press("esc")
@@ -381,7 +381,7 @@ import Testing
     #expect(desk.state.overlays.isEmpty && desk.state.stream == nil)
   }
 
-  @Test("Esc shows all rows again")
+  @Test("Esc shows filter cleared")
   func filters() {
     var desk = Desk(width: 120, height: 40)
     desk.press("4 /")
@@ -472,7 +472,7 @@ import Testing
     desk.press(":")
     desk.type("fail link/master-1/worker-1 oneway")
     desk.press("enter")
-    #expect(desk.text.contains("In full") && desk.text.contains("unsynced"))
+    #expect(desk.text.contains("Message") && desk.text.contains("unsynced"))
     desk.press("2")
     #expect(desk.state.overlays.isEmpty && desk.state.screen == .topology)
   }

@@ -15,6 +15,8 @@ import Testing
     let left = Span.milliseconds(try #require(Int(shown.1)))
     var world = desk.state.timeline.world
     let start = world.now
+    // A linearizable read may send heartbeats of its own before that.
+    world.advance(to: start + left - .milliseconds(5))
     while !world.messagesInFlight().contains(where: { $0.words.contains("MsgHeartbeat") }) {
       let goesOn = world.step(through: start + .seconds(1))
       try #require(goesOn)

@@ -300,7 +300,7 @@ import Testing
     desk.type("etcdctl watch /registry/leases/ --prefix")
     desk.press("enter")
     desk.settle()
-    #expect(desk.text.contains("streaming until Esc"))
+    #expect(desk.text.contains("watching; Ctrl-C stops, Esc closes"))
     #expect(!desk.state.isBusy)
     desk.press("space")
     desk.watch(seconds: 3)

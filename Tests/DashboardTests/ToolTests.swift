@@ -135,7 +135,7 @@ import Themes
         // What is over at once is not listed, and there is nothing to heal.
         guard case .fault(let fault) = item.act, !fault.isMomentary else { continue }
         var desk = Desk()
-        desk.loop.state.give(.fail(fault), said: "")
+        desk.loop.state.run([.apply(.fail(fault), notice: "")])
         #expect(desk.state.observation.faults.count == 1, "\(fault.text)")
         #expect(desk.state.brokenItems().count == 3)
         desk.press("H")

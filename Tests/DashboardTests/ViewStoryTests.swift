@@ -223,7 +223,7 @@ import Testing
     #expect(desk.text.contains("endpoints, current"))
     desk.press("1 j f 7")
     for _ in 0..<5 {
-      desk.loop.edit { $0.timeline.advance(to: $0.timeline.now + .seconds(1)) }
+      desk.loop.pass(.seconds(1))
       desk.press(".")
     }
     #expect(desk.text.contains("timed out"))

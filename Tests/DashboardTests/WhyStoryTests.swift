@@ -69,10 +69,10 @@ import Testing
       for object in [Namespace(name: "backend").boxed, settings.boxed] {
         var create = APIRequest(.create, object.kind, namespace: object.key.namespace)
         create.body = .object(object)
-        state.give(.request(create), said: "")
+        state.run([.apply(.request(create), notice: "")])
         state.timeline.advance(to: state.timeline.now + .seconds(2))
       }
-      state.give(.request(APIRequest(.delete, .namespace, name: "backend")), said: "")
+      state.run([.apply(.request(APIRequest(.delete, .namespace, name: "backend")), notice: "")])
       state.timeline.advance(to: state.timeline.now + .seconds(30))
       state.refresh()
     }
@@ -108,7 +108,9 @@ import Testing
 
     // An API server is stopped: it is skipped, and w on the balancer asks why.
     desk.loop.edit { state in
-      state.give(.fail(Fault(.process(host: "master-1", name: "kube-apiserver"))), said: "")
+      state.run([
+        .apply(.fail(Fault(.process(host: "master-1", name: "kube-apiserver"))), notice: "")
+      ])
       state.timeline.advance(to: state.timeline.now + .seconds(12))
       state.refresh()
     }
@@ -127,7 +129,7 @@ import Testing
   func unreadyServer() {
     var desk = Desk(width: 120, height: 40)
     desk.loop.edit { state in
-      state.give(.fail(Fault(.process(host: "master-2", name: "etcd"))), said: "")
+      state.run([.apply(.fail(Fault(.process(host: "master-2", name: "etcd"))), notice: "")])
       state.timeline.advance(to: state.timeline.now + .seconds(5))
       state.refresh()
     }
@@ -146,7 +148,7 @@ import Testing
     var desk = Desk(width: 120, height: 40)
     let pod = try #require(desk.state.observation.pods.first { !$0.node.isEmpty })
     desk.loop.edit { state in
-      state.give(.fail(Fault(.host(pod.node))), said: "")
+      state.run([.apply(.fail(Fault(.host(pod.node))), notice: "")])
       state.timeline.advance(to: state.timeline.now + .seconds(20))
       state.refresh()
     }
@@ -160,7 +162,7 @@ import Testing
     var desk = Desk(width: 120, height: 40)
     desk.loop.edit { state in
       for host in ["master-1", "master-2"] {
-        state.give(.fail(Fault(.host(host))), said: "")
+        state.run([.apply(.fail(Fault(.host(host))), notice: "")])
         state.timeline.advance(to: state.timeline.now + .seconds(5))
       }
       state.refresh()
@@ -228,8 +230,8 @@ import Testing
   func both() throws {
     var desk = Desk(width: 120, height: 40)
     desk.loop.edit { state in
-      state.give(.fail(Fault(.host("worker-2"), .cut)), said: "")
-      state.give(.fail(Fault(.process(host: "worker-2", name: "kubelet"))), said: "")
+      state.run([.apply(.fail(Fault(.host("worker-2"), .cut)), notice: "")])
+      state.run([.apply(.fail(Fault(.process(host: "worker-2", name: "kubelet"))), notice: "")])
       state.timeline.advance(to: state.timeline.now + .seconds(70))
       state.refresh()
     }
@@ -272,7 +274,7 @@ import Testing
     var create = APIRequest(.create, .pod, namespace: "default")
     create.body = .object(pod.boxed)
     desk.loop.edit { state in
-      state.give(.request(create), said: "")
+      state.run([.apply(.request(create), notice: "")])
       state.timeline.advance(to: state.timeline.now + .seconds(5))
       state.refresh()
     }

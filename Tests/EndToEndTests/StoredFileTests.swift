@@ -64,7 +64,7 @@ struct StoredFileTests {
       session.wait { _ in
         (try? String(contentsOfFile: picture, encoding: .utf8))?.contains("48;2;16;32;48") ?? false
       })
-    for (key, title) in [("\u{10}", "What do you want to do?"), ("\u{1B}OQ", "What happens to")] {
+    for (key, title) in [("\u{10}", "What do you want to do?"), ("\u{1B}OQ", "Faults for")] {
       session.type(key)
       #expect(session.wait { $0.text.contains(title) }, "\(session.text)")
       session.type("\u{1B}")

@@ -49,6 +49,13 @@ public struct AppState: Sendable {
   var isPromptSelected = false
   /// What the path on the command line may become, where a file is wanted.
   var fileChoices: [String] = []
+  /// The completions that Tab and the arrow keys are stepping through.
+  var completionCycle: CompletionCycle?
+  /// Pasted commands that wait for Enter.
+  var pastedLines: [String] = []
+  /// Submitted commands that wait for the one before.
+  var queuedLines: [String] = []
+  var commandLog: CommandLog = CommandLog()
   /// What counts as which key.
   var keys = KeyTable()
   /// What the program is to do outside, in order.
@@ -124,6 +131,6 @@ public struct AppState: Sendable {
     guard let notice, notice.role == .error || notice.role == .warn, screenSize.width > 2,
       TextWidth.of(notice.text) > screenSize.width - 2
     else { return }
-    openSheet(.message, "In full", [SheetLine(notice.text, notice.role)])
+    openSheet(.message, "Message", [SheetLine(notice.text, notice.role)])
   }
 }

@@ -78,6 +78,8 @@ private struct ConfigurationReading {
   ) throws(ManifestProblem) {
     let tree = option.tree
     switch option.key {
+    case "apiVersion":
+      guard try text(tree) == "orrery/v1" else { throw problem(tree.place, "expected orrery/v1") }
     case "theme": result.theme = try theme(tree)
     case "color":
       guard let depth = Configuration.depth(try text(tree)) else {

@@ -103,7 +103,7 @@ public struct DashboardLoop {
   public mutating func frame(
     keys: [Key], width: Int, height: Int, clock: () -> UInt64
   ) -> MainScreen.Frame {
-    for key in keys { state.handle(key) }
+    _ = handle(keys)
     let start = clock()
     state.advance(now: start) { clock() < start + Self.worldBudget }
     return draw(width: width, height: height)
@@ -178,15 +178,15 @@ public struct DashboardLoop {
     var next = terminal.nextEvent(timeoutMilliseconds: milliseconds)
     while let key = next {
       keys.append(key)
-      next = keys.count < 256 ? terminal.nextEvent(timeoutMilliseconds: 0) : nil
+      next = keys.count < 4096 ? terminal.nextEvent(timeoutMilliseconds: 0) : nil
     }
     return keys
   }
 
   /// Does what the keys say; false where one of them ends the program.
   private mutating func handle(_ keys: [Key]) -> Bool {
-    for key in keys {
-      state.handle(key)
+    for index in keys.indices {
+      state.handle(state.isPastedLineBreak(keys[index...]) ? Key.paste("\n") : keys[index])
       if state.effects.contains(.quit) { return false }
     }
     return true

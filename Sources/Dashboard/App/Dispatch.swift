@@ -19,6 +19,7 @@ extension AppState {
   /// Lets virtual time catch up with `now`, in real microseconds, while `hasTime` allows.
   public mutating func advance(now: UInt64, hasTime: () -> Bool) {
     realNow = max(now, 1)
+    if hasLineReady { handle(Intent.submit(queuedLines.removeFirst())) }
     if let notice, isBusy, now > notice.since + 10_000_000 { self.notice = nil }
     session.watchedServices =
       (model as? NetworkStatus)?.services.prefix(NetworkStatus.trafficLimit).map(\.key) ?? []
@@ -47,7 +48,13 @@ extension AppState {
       refresh()
       updateSheets(isForced: true)
     case .commandStarted: openCommandOutput()
-    case .commandUpdated: updateSheets(isForced: true)
+    case .commandUpdated:
+      updateSheets(isForced: true)
+      expandLongOutput()
+    case .commandRefused(let line, let reason):
+      commandLog.begin(line, output: [SheetLine(reason, .error)])
+      updateSheets(isForced: true)
+      if topSheet?.content != .log { receive(.refused(reason)) }
     case .movedToBackground: moveOutputToBackground()
     case .needsConfirmation(let question): overlays.append(.question(question))
     case .compared(let comparison, let moment, let catchUp):

@@ -34,7 +34,7 @@ extension AppState {
   mutating func export(_ path: String) {
     guard !path.isEmpty else { return say("export FILE: .txt, .ansi or .svg", .warn) }
     guard let format = ExportFormat(path: path) else {
-      return say("export FILE: its name ends in .txt, .ansi or .svg", .warn)
+      return say("export FILE: the name must end in .txt, .ansi or .svg", .warn)
     }
     effects.append(.export(path: path, format))
   }
@@ -65,7 +65,7 @@ extension AppState {
 
   mutating func toggleBig() {
     isBig.toggle()
-    say(isBig ? "big mode: Z leaves it" : "big mode is off")
+    say(isBig ? "big mode is on; press Z to turn it off" : "big mode is off")
   }
 
   /// What the caller has to do outside; asked for once, it is forgotten here.

@@ -40,12 +40,13 @@ extension AppState {
     guard !isBooting else { return sayBooting() }
     guard let target = failTarget else {
       if case .pod? = faultSubject {
-        return say("a pod fails in many ways: F has crash, out of memory, bad image, delete", .warn)
+        return say(
+          "press F to choose a pod fault: crash, out of memory, bad image or delete", .warn)
       }
       if topSheet == nil, selectedRow == nil, !filter.isEmpty {
         return say("nothing is selected: Esc clears the filter", .warn)
       }
-      return say("f works on nodes, etcd members and processes; F has harm for pods, too", .warn)
+      return say("f works on nodes, etcd members and processes; press F for pod faults", .warn)
     }
     if isBroken(target) { return send(.heal(target)) }
     injectOrConfirm(Fault(target))
@@ -76,9 +77,9 @@ extension AppState {
   /// What is wrong without a fault in force can't be healed: an alarm of etcd's goes only by etcd's
   /// own ways, and a process that can't run ends again and again.
   var nothingBroken: String {
-    let wrong = (alarmText.map { ["etcd has its \($0)"] } ?? []) + exits.map { $0.words }
+    let wrong = (alarmText.map { ["etcd raised \($0)"] } ?? []) + exits.map { $0.words }
     return wrong.isEmpty
-      ? "nothing is broken" : "no fault is in force; " + wrong.joined(separator: "; ")
+      ? "nothing is broken" : "no active faults; " + wrong.joined(separator: "; ")
   }
 
   mutating func healAll() {

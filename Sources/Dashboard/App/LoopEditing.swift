@@ -35,11 +35,11 @@ extension AppState {
     guard !isBooting else { return sayBooting() }
     var about = selectedRow
     if let sheet = topSheet {
-      guard case .details(let row) = sheet.content else { return say("Esc first, then e") }
+      guard case .details(let row) = sheet.content else { return say("press Esc first, then e") }
       about = row
     }
     guard let object = reference(of: about) else {
-      return say("e edits objects of the API: a node, a pod, a service")
+      return say("select an API object to edit, such as a node, pod or Service")
     }
     let place = object.key.namespace.isEmpty ? "" : " -n \(object.key.namespace)"
     send(.run("kubectl edit \(object.kind.singular) \(object.key.name)\(place)"))

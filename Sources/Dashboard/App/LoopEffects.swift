@@ -47,13 +47,13 @@ extension DashboardLoop {
       cast = nil
       noteWhatIsWritten()
       return state.report(
-        old.map { "the cast is in \($0)" } ?? "no cast is made", isProblem: old == nil)
+        old.map { "the cast is in \($0)" } ?? "no cast is running", isProblem: old == nil)
     }
     cast = SessionCast(
       path: path, width: size.width, height: size.height, depth: depth, now: now)
     noteWhatIsWritten()
     state.report(
-      cast == nil ? OutsideFiles.problem(path) : "casting to \(path): `:cast off` ends it",
+      cast == nil ? OutsideFiles.problem(path) : "casting to \(path): `:cast off` stops it",
       isProblem: cast == nil)
   }
 
@@ -63,13 +63,13 @@ extension DashboardLoop {
       let problem = finishRecording()
       return state.report(
         problem ?? old.map { "the recording is in \($0): `orrery run` replays it" }
-          ?? "nothing is recorded", isProblem: problem != nil || old == nil)
+          ?? "no recording is running", isProblem: problem != nil || old == nil)
     }
     recorder = SessionRecorder(path: path, state.timeline)
     noteWhatIsWritten()
     let problem = recorder == nil ? OutsideFiles.problem(path) : recorder?.update(state.timeline)
     state.report(
-      problem ?? "recording to \(path): `:record off` ends it", isProblem: problem != nil)
+      problem ?? "recording to \(path): `:record off` stops it", isProblem: problem != nil)
   }
 
   /// Ends the recording with what the world is now.
@@ -86,7 +86,7 @@ extension DashboardLoop {
     noteFiles?(
       paths.isEmpty
         ? "nothing was recorded (`--record FILE` does)"
-        : "what was done until then is in \(paths.joined(separator: " and "))")
+        : "your session so far is saved in \(paths.joined(separator: " and "))")
   }
 
   /// Writes down what was done since the last turn.

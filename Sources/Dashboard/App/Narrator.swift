@@ -15,6 +15,8 @@ public struct Narrator: Sendable {
   /// Lines that were typed and not begun: each waits for the cluster to stand, and for the one before
   /// to be through: for its answer, or for the moment it goes to.
   private var lines: [String] = []
+  /// The start of a line that ended in a backslash.
+  private var continued: String = ""
   private var isQuit = false
 
   public init(_ options: AppState.Options) {
@@ -63,7 +65,9 @@ public struct Narrator: Sendable {
 
   /// A line that was typed.
   public mutating func submit(_ line: String) {
-    if line.contains(where: { !$0.isWhitespace }) { lines.append(line) }
+    let whole: String = continued + line
+    continued = whole.hasSuffix("\\") ? String(whole.dropLast()) : ""
+    if continued.isEmpty, !whole.allSatisfy(\.isWhitespace) { lines.append(whole) }
   }
 
   private mutating func beginLines() {
@@ -81,6 +85,11 @@ public struct Narrator: Sendable {
       state.overlays = []
     }
     state.handle(Intent.submit(line))
+    if state.screen == .resources {
+      // There is no screen for a live list, so print it once.
+      state.show(.overview)
+      state.run([.run(state.views.resources.command)])
+    }
     tellOpened()
     // Nobody sees the line at the bottom that says so.
     guard let new = state.notice, new != notice, new.role == .info else { return }
@@ -158,7 +167,7 @@ public struct Narrator: Sendable {
       case .sheet(let sheet): sentences += sheet.narrated
       case .menu(let menu): sentences += menu.narrated
       case .question(let question):
-        say("\(question.title): \(question.text) The line y does it, any other leaves it.")
+        say("\(question.title): \(question.text) Type y to confirm, or anything else to cancel.")
       }
     }
     state.overlays.removeAll { if case .question = $0 { false } else { true } }
@@ -177,10 +186,7 @@ public struct Narrator: Sendable {
 extension Sheet {
   /// Its lines without what needs a key, under its title where it begins with none.
   fileprivate var narrated: [String] {
-    if content == .help {
-      return ["What can be typed, beside the lines of kubectl and etcdctl:"]
-        + CommandWord.all.map { "  " + padded($0.name, 10) + $0.summary }
-    }
+    if content == .help { return ["Plain mode has no keys. Type help to list the commands."] }
     let told = lines.filter { if case .butFor? = $0.opens { false } else { true } }
     let texts = told.map { $0.ink.map(\.text).joined() }.filter { !$0.isEmpty }
     return (told.first?.ink.first?.role == .title ? [] : [title]) + texts.map { "  " + $0 }

@@ -52,6 +52,7 @@ extension AppState {
       if key == .ctrl("z") { effects.append(.suspend) } else { apply(.typed(key)) }
       return
     }
+    if key == .ctrl("c"), interrupt() { return }
     if context == .menu {
       switch key {
       case .ctrl("z"): effects.append(.suspend)
@@ -77,13 +78,13 @@ extension AppState {
   /// What to press instead of a key that means nothing here.
   private mutating func refuse(_ key: Key) {
     if case .mouse = key { return }
-    if context == .question { say("y does it, Esc leaves it", .warn) }
+    if context == .question { say("Press y to confirm or Esc to cancel", .warn) }
     if context == .popup, let meant = keys.intent(key, in: .main) {
       let title = keys.entries.first { $0.intent == meant }?.title
-      say("Esc first\(title.map { ", then: \($0)" } ?? "")", .warn)
+      say("press Esc first\(title.map { ", then: \($0)" } ?? "")", .warn)
     }
     if context == .main, keys.intent(key, in: .popup) == .runWithout {
-      say("w first: its answer names what was done, which can be left out", .warn)
+      say("Press w, then r to replay without the cause", .warn)
     }
   }
 
@@ -106,14 +107,15 @@ extension AppState {
     case .forward: send(.forward(.seconds(10)))
     case .focus(let pane): focus = pane
     case .view(let screen): show(screen)
-    case .sort: say("nothing to sort here: 4 opens the pods")
-    case .columns: say("columns can be chosen among the pods (4)")
-    case .reverseSort: say("the pods (4) can be sorted")
-    case .arrange: if overlays.isEmpty { say("nothing to arrange here") } else { markRevision() }
+    case .sort: say("sorting is available in the Pods view (4)")
+    case .columns: say("columns can be changed in the Pods view (4)")
+    case .reverseSort: say("sorting is available in the Pods view (4)")
+    case .arrange:
+      if overlays.isEmpty { say("this view has only one layout") } else { markRevision() }
     case .fold: break
     case .changeBefore: send(.previousChange(entersSetup: insists))
     case .changeAfter: send(.nextChange)
-    case .message: say("messages are on view 9: there d delivers, b holds, D loses one")
+    case .message: say("select a message in view 9, then d delivers, b holds and D drops it")
     case .focusNext: moveFocus(1)
     case .focusPrevious: moveFocus(-1)
     case .move(let direction): move(direction)
@@ -127,6 +129,7 @@ extension AppState {
     case .runWithout: runWithout()
     case .doStep: send(.doScenarioStep)
     case .help: toggleHelp()
+    case .commandLog: toggleCommandLog()
     case .prompt: ask(.command)
     case .faultMenu: openFaultMenu()
     case .broken: open(.broken)

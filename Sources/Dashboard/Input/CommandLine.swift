@@ -16,6 +16,8 @@ extension AppState {
   /// Opens the line at the bottom.
   mutating func ask(_ kind: PromptKind, text: String = "") {
     promptKind = kind
+    pastedLines = []
+    completionCycle = nil
     prompt = TextInput(text, history: kind == .command ? history : [])
     isPromptSelected = kind != .command && !text.isEmpty
     readFileChoices()
@@ -28,21 +30,19 @@ extension AppState {
       isPromptSelected = false
       if Self.replacesSelection(key) { input.set("") }
     }
-    if key == .tab {
-      if promptKind == .command { complete(&input) }
+    if promptKind == .command, editCommand(key, &input) {
       prompt = input
       return readFileChoices()
     }
     if key == .backspace, input.isEmpty {
-      prompt = nil
+      prompt = pastedLines.popLast().map { TextInput($0, history: history) }
       return
     }
     switch input.handle(key) {
     case .submitted(let line):
       prompt = nil
       if promptKind == .command {
-        history = input.history
-        apply(.submit(line))
+        submitWithPastedLines(line)
       } else {
         narrow(to: line)
       }
@@ -53,6 +53,28 @@ extension AppState {
       prompt = input
       if promptKind == .command { readFileChoices() } else { narrow(to: input.text) }
     }
+  }
+
+  /// Handles the keys that only the command line has. Returns false for the others.
+  private mutating func editCommand(_ key: Key, _ input: inout TextInput) -> Bool {
+    let cycle: CompletionCycle? = completionCycle.take()
+    switch key {
+    case .tab where cycle == nil: complete(&input)
+    case .tab,
+      .down where cycle != nil || !input.isBrowsingHistory:
+      stepCompletion(cycle, by: 1, &input)
+    case .backTab,
+      .up where cycle != nil:
+      stepCompletion(cycle, by: -1, &input)
+    case .paste(let text)
+    where text.contains(where: \.isNewline)
+      || text.count + input.characters.count > TextInput.lengthLimit:
+      paste(text, into: &input)
+    case .enter where input.characters.reversed().prefix(while: { $0 == "\\" }).count % 2 == 1:
+      input.set(String(input.characters.dropLast()))
+    default: return false
+    }
+    return true
   }
 
   /// Whether a key takes the place of a selected text; others go on with it.
@@ -71,16 +93,16 @@ extension AppState {
 
   mutating func askFilter() {
     if let sheet = topSheet {
-      guard sheet.content == .help else { return say("/ narrows lists and the help") }
+      guard sheet.content == .help else { return say("/ filters lists and the key help") }
       return ask(.helpFilter, text: helpFilter)
     }
     ask(.filter, text: filter)
   }
 
   mutating func submit(_ line: String) {
-    let words = ShellWords.split(line)
+    let words: [String] = Array(ShellWords.split(line).drop { $0 == "$" })
     guard !words.isEmpty else { return }
-    if submitOwn(words) { openLongNotice() } else { send(.run(line)) }
+    if submitOwn(words) || openResourceList(words) { openLongNotice() } else { send(.run(line)) }
   }
 
 }

@@ -18,25 +18,28 @@ struct CommandWord: Sendable {
   }
 
   static let all = [
-    CommandWord("fail", "does harm: fail node/worker-2 cut"),
-    CommandWord("heal", "undoes it: heal node/worker-2, or all"),
-    CommandWord("kill", "kills a process once: kill process/master-1/etcd"),
-    CommandWord("why", "why? why node/worker-2, why drain worker-2, why lb", needsMore: false),
-    CommandWord("faults", "what is broken", needsMore: false),
-    CommandWord("goto", "goes to a moment: goto 1m30s, goto 0:01:30"),
-    CommandWord("speed", "how fast time passes: speed 10"),
-    CommandWord("theme", "colours: theme nord"),
-    CommandWord("big", "big mode, for projectors", needsMore: false),
-    CommandWord("export", "this screen as text, ANSI or SVG: export screen.svg"),
-    CommandWord("record", "what you do, as a scenario: record mine.yaml, record off"),
-    CommandWord("cast", "the session, as an asciicast: cast session.cast, cast off"),
-    CommandWord("filter", "narrows the list: filter web"),
-    CommandWord("mark", "a bookmark here: mark before the crash"),
-    CommandWord("branch", "names this future: branch drained"),
-    CommandWord("branches", "all futures", needsMore: false),
-    CommandWord("topology", "the same with etcd elsewhere, beside this: topology external"),
-    CommandWord("help", "all keys", needsMore: false),
-    CommandWord("quit", "ends", needsMore: false),
+    CommandWord("fail", "inject a fault: fail node/worker-2 cut"),
+    CommandWord("heal", "remove a fault: heal node/worker-2, or all"),
+    CommandWord("kill", "kill a process once: kill process/master-1/etcd"),
+    CommandWord(
+      "why", "explain a state: why node/worker-2, why drain worker-2, why lb", needsMore: false),
+    CommandWord("faults", "list the active faults", needsMore: false),
+    CommandWord("goto", "jump to a time: goto 1m30s, goto 0:01:30"),
+    CommandWord("speed", "set the clock speed: speed 10"),
+    CommandWord("theme", "change the colours: theme nord"),
+    CommandWord("big", "toggle big mode, for projectors", needsMore: false),
+    CommandWord("export", "save the screen as text, ANSI or SVG: export screen.svg"),
+    CommandWord("record", "record a scenario: record mine.yaml, record off"),
+    CommandWord("cast", "record an asciicast: cast session.cast, cast off"),
+    CommandWord("filter", "filter the list: filter web"),
+    CommandWord("mark", "add a bookmark: mark before the crash"),
+    CommandWord("branch", "rename this branch: branch drained"),
+    CommandWord("branches", "switch or compare branches", needsMore: false),
+    CommandWord("topology", "replay on another etcd topology: topology external"),
+    CommandWord("log", "show the command log", needsMore: false),
+    CommandWord("keys", "list the keys", needsMore: false),
+    CommandWord("help", "list the commands", needsMore: false),
+    CommandWord("quit", "exit Orrery", needsMore: false),
   ]
 
   static let names = all.map(\.name) + ["q"]
@@ -48,7 +51,9 @@ extension AppState {
     let rest = Array(words.dropFirst())
     switch words.first {
     case "q", "quit", "q!": effects.append(.quit)
-    case "help": apply(.help)
+    case "help" where rest.isEmpty: openCommandHelp()
+    case "keys", "help": apply(.help)
+    case "log": toggleCommandLog()
     case "fail": fail(rest)
     case "heal": heal(rest)
     case "kill": kill(rest)
@@ -65,7 +70,8 @@ extension AppState {
     case "big": toggleBig()
     case "filter": filter = rest.joined(separator: " ")
     case "goto": goTo(rest.first ?? "")
-    case "export": export(rest.first ?? "")
+    case "export" where !rest.contains(where: { $0.first?.isUppercase == true && $0.contains("=") }):
+      export(rest.first ?? "")
     case "record": record(rest.first ?? "")
     case "cast": cast(rest.first ?? "")
     case "branch":
@@ -95,7 +101,7 @@ extension AppState {
   private mutating func heal(_ words: [String]) {
     guard let word = words.first, word != "all" else { return healAll() }
     guard let target = Fault.Target(word) else {
-      return say("\"\(word)\" is no target; \(Fault.Target.forms)", .error)
+      return say("\"\(word)\" is not a target; \(Fault.Target.forms)", .error)
     }
     send(.heal(target))
   }

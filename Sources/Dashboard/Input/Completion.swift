@@ -7,6 +7,7 @@ extension AppState {
   /// What the word before the cursor could become, and the word.
   func completions(_ input: TextInput) -> (word: String, choices: [String]) {
     guard promptKind == .command else { return ("", []) }
+    if let cycle: CompletionCycle = completionCycle { return (cycle.current, cycle.choices) }
     let (words, word) = Self.words(before: input)
     return (word, candidates(after: words).filter { $0.hasPrefix(word) && $0 != word })
   }
@@ -39,8 +40,11 @@ extension AppState {
 
   private func candidates(after words: [String]) -> [String] {
     guard let verb = words.first else {
-      return (CommandVocabulary.kubectlVerbs + CommandVocabulary.etcdPrograms + CommandWord.names)
-        .sorted()
+      let commands: [String] =
+        CommandWord.all.map(\.name) + CommandVocabulary.etcdPrograms
+        + CommandVocabulary.kubectlVerbs
+      return commands
+        + timeline.world.registry.kinds.map(\.plural).filter { !commands.contains($0) }
     }
     if Self.wantsFile(words) { return fileChoices }
     if CommandVocabulary.etcdPrograms.contains(verb) {
@@ -74,11 +78,13 @@ extension AppState {
     case ("apply", 1), ("diff", 1), ("replace", 1): return ["-f"]
     case ("get", 1), ("describe", 1), ("delete", 1), ("edit", 1), ("label", 1), ("annotate", 1),
       ("patch", 1):
-      return ResourceKind.allCases.map { verb == "get" ? $0.plural : $0.singular }
+      return timeline.world.registry.kinds.map { verb == "get" ? $0.plural : $0.singular }
     case ("get", 2), ("describe", 2), ("delete", 2), ("edit", 2), ("scale", 2), ("label", 2),
       ("annotate", 2),
       ("patch", 2), ("expose", 2):
-      return ResourceKind(commandLineName: words[1]).map { names(of: $0, in: usual) } ?? []
+      return timeline.world.registry.kind(commandLineName: words[1]).map {
+        names(of: $0, in: usual)
+      } ?? []
     case ("scale", _): return ["--replicas"]
     default: return []
     }
@@ -100,7 +106,7 @@ extension AppState {
 
   mutating func complete(_ input: inout TextInput) {
     let (word, choices) = completions(input)
-    guard let first = choices.first else { return say("Tab has nothing to add here") }
+    guard let first = choices.first else { return say("no completions") }
     if choices.count == 1 {
       // Into a folder one goes on.
       input.replace(last: word.count, with: first + (first.hasSuffix("/") ? "" : " "))
@@ -109,6 +115,24 @@ extension AppState {
     let common = choices.dropFirst().reduce(first) { a, b in
       String(zip(a, b).prefix { $0 == $1 }.map(\.0))
     }
-    input.replace(last: word.count, with: common.count > word.count ? common : first)
+    guard common.count > word.count else { return stepCompletion(nil, by: 1, &input) }
+    input.replace(last: word.count, with: common)
   }
+
+  /// Puts the next or the previous completion on the line.
+  mutating func stepCompletion(_ cycle: CompletionCycle?, by step: Int, _ input: inout TextInput) {
+    let (word, choices): (String, [String]) =
+      cycle.map { ($0.current, $0.choices) } ?? completions(input)
+    guard !choices.isEmpty else { return }
+    let index: Int = ((cycle?.index ?? (step > 0 ? -1 : 0)) + step + choices.count) % choices.count
+    input.replace(last: word.count, with: choices[index])
+    completionCycle = CompletionCycle(choices: choices, index: index)
+  }
+}
+
+struct CompletionCycle: Sendable {
+  let choices: [String]
+  let index: Int
+
+  var current: String { choices[index] }
 }

@@ -55,7 +55,7 @@ public enum Intent: Sendable, Hashable {
   /// What is selected, in the person's editor.
   case edit
   case help
-  case prompt
+  case prompt, commandLog
   case nextTheme
   case confirm
   case suspend, quit

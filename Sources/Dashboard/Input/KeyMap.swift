@@ -53,29 +53,30 @@ enum KeyMap {
       Entry(
         "next-reconcile", "Next reconcile", time, [.char("R")], [.main, .popup], .nextReconcile),
       Entry(
-        "next-write", "Next write that is no heartbeat", time, [.char("n")], [.main, .popup],
+        "next-write", "Next non-heartbeat write", time, [.char("n")], [.main, .popup],
         .nextWrite),
       Entry(
-        "next-moment", "Next moment", time, [.char("N")], [.main, .popup], priority: 9, .nextMoment),
+        "next-moment", "Run to next change", time, [.char("N")], [.main, .popup], priority: 9,
+        .nextMoment),
       Entry(
         "faster", "Faster", time, [.char("+"), .char("=")], [.main, .popup], priority: 5, .faster),
       Entry("slower", "Slower", time, [.char("-")], [.main, .popup], priority: 3, .slower),
       Entry("rewind", "Back 10 s", time, [.char("<"), .char(",")], [.main], .rewind),
-      Entry("forward", "On 10 s", time, [.char(">")], [.main], .forward),
-      Entry("change-before", "Change before", time, [.char("[")], [.main], .changeBefore),
-      Entry("change-after", "Change after", time, [.char("]")], [.main], .changeAfter),
+      Entry("forward", "Forward 10 s", time, [.char(">")], [.main], .forward),
+      Entry("change-before", "Previous change", time, [.char("[")], [.main], .changeBefore),
+      Entry("change-after", "Next recorded change", time, [.char("]")], [.main], .changeAfter),
 
       Entry(
         "fail", "Fail or heal", cluster, [.char("f")], [.main, .popup], priority: 9, .failOrHeal),
       Entry("heal-all", "Heal everything", cluster, [.char("H")], [.main], priority: 5, .healAll),
       Entry("why", "Why?", cluster, [.char("w")], [.main, .popup], priority: 8, .why),
       Entry(
-        "without", "Run it again without the cause", cluster, [.char("r")], [.popup], .runWithout),
+        "without", "Replay without the cause", cluster, [.char("r")], [.popup], .runWithout),
       Entry("open", "Details", cluster, [.enter], [.main, .popup], priority: 7, .open),
       Entry(
-        "do-step", "Do the step", cluster, [.char("x")], [.main, .popup], priority: 9, .doStep),
+        "do-step", "Run the step", cluster, [.char("x")], [.main, .popup], priority: 9, .doStep),
       Entry("edit", "Edit as YAML", cluster, [.char("e")], [.main, .popup], .edit),
-      Entry("prompt", "kubectl", cluster, [.char(":")], [.main, .popup], priority: 7, .prompt),
+      Entry("prompt", "Command", cluster, [.char(":")], [.main, .popup], priority: 7, .prompt),
 
       Entry("up", "Up", view, [.up, .char("k")], [.main, .popup], .move(.up)),
       Entry("down", "Down", view, [.down, .char("j")], [.main, .popup], .move(.down)),
@@ -87,11 +88,12 @@ enum KeyMap {
       Entry(
         "sort", "Sort by the next column", view, [.char("s")], [.main], priority: 4, .sort),
       Entry("columns", "Columns", view, [.char("c")], [.main], priority: 3, .columns),
-      Entry("reverse", "Sort the other way", view, [.char("S")], [.main], .reverseSort),
-      Entry("arrange", "Arrange", view, [.char("v")], [.main, .popup], priority: 6, .arrange),
+      Entry("reverse", "Reverse the sort", view, [.char("S")], [.main], .reverseSort),
+      Entry(
+        "arrange", "Change the layout", view, [.char("v")], [.main, .popup], priority: 6, .arrange),
       Entry("deliver", "Deliver the message", cluster, [.char("d")], [.main], .message(.deliver)),
-      Entry("hold", "Hold the message back", cluster, [.char("b")], [.main], .message(.hold)),
-      Entry("drop", "Lose the message", cluster, [.char("D")], [.main], .message(.drop)),
+      Entry("hold", "Hold the message", cluster, [.char("b")], [.main], .message(.hold)),
+      Entry("drop", "Drop the message", cluster, [.char("D")], [.main], .message(.drop)),
       Entry("fold", "Fold", view, [.char("o")], [.main], priority: 4, .fold),
       Entry("zoom", "Zoom the pane", view, [.char("z")], [.main], priority: 2, .zoom),
       Entry(
@@ -109,7 +111,7 @@ enum KeyMap {
         screen.key.unicodeScalars.map { Key.char($0) }, [.main], .view(screen))
     }
     + [
-      Entry("yes", "Yes, do it", program, [.char("y")], [.question], priority: 9, .confirm),
+      Entry("yes", "Confirm", program, [.char("y")], [.question], priority: 9, .confirm),
       Entry("back", "Back", program, [.escape], [.main, .popup, .question], .back),
       Entry(
         "help", "Help", program, [.char("?"), .function(1)], [.main, .popup], priority: 9, .help),

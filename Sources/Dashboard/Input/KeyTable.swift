@@ -5,17 +5,23 @@ import Widgets
 public struct KeyTable: Sendable {
   private(set) var entries = KeyMap.entries
 
+  /// Other names for actions in `config.yaml`.
+  private static let aliases: [String: String] = [
+    "previous-change": "change-before", "next-change": "change-after", "faults": "broken",
+    "confirm": "yes",
+  ]
+
   public init() {}
 
   /// Gives an action other keys. Whatever had them loses them where both would count; nil where it
   /// went well, else what is wrong.
   mutating func bind(_ id: String, to keys: [Key]) -> String? {
-    guard let index = entries.firstIndex(where: { $0.id == id }) else {
+    guard let index = entries.firstIndex(where: { $0.id == Self.aliases[id, default: id] }) else {
       let known = entries.map(\.id).sorted().joined(separator: ", ")
       return "there is no action \"\(id)\"; there are \(known)"
     }
     for key in keys where key == .ctrl("c") || key == .escape || key == .ctrl("z") {
-      return "\(key.name ?? "that key") can't be given away: it always leads out"
+      return "\(key.name ?? "that key") is reserved and cannot be rebound"
     }
     entries[index].keys = keys
     for other in entries.indices where other != index {
@@ -53,12 +59,12 @@ public struct KeyTable: Sendable {
     let here = shown.filter { $0.contexts.contains(context) }.map(binding)
     let elsewhere = context == .main ? [] : shown.filter { !$0.contexts.contains(context) }
     let signs = [
-      (glyphs.ok, "as it should be"), (glyphs.warn, "worth a look"), (glyphs.error, "down"),
-      (glyphs.pending, "on its way"), (glyphs.terminating, "terminating"),
-      (glyphs.leader, "leads"), (glyphs.follower, "follows"), (glyphs.candidate, "campaigns"),
+      (glyphs.ok, "healthy"), (glyphs.warn, "warning"), (glyphs.error, "down"),
+      (glyphs.pending, "pending"), (glyphs.terminating, "terminating"),
+      (glyphs.leader, "leader"), (glyphs.follower, "follower"), (glyphs.candidate, "candidate"),
     ]
     let explained = signs.map { sign, title in
-      KeyBinding("sign-" + title, title, group: "Signs", keys: [], sign: sign)
+      KeyBinding("sign-" + title, title, group: "Symbols", keys: [], sign: sign)
     }
     return here + elsewhere.map(binding) + explained + TraceLegend.bindings(glyphs)
   }

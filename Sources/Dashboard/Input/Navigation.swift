@@ -31,8 +31,8 @@ extension AppState {
       if !sheet.moveSelection(down: down) {
         sheet.scroll(to: clampedOffset(geometry.sheetOffset + (down ? 1 : -1)))
       }
-    case .left: sheet.column = max(min(sheet.column, geometry.sheetHidden) - 8, 0)
-    case .right: sheet.column = min(sheet.column + 8, geometry.sheetHidden)
+    case .left: sheet.column = max(min(sheet.column, geometry.sheetHidden) - 16, 0)
+    case .right: sheet.column = min(sheet.column + 16, geometry.sheetHidden)
     }
     return sheet
   }

@@ -15,7 +15,12 @@ package struct CommandRun: Sendable {
 
   private var program: Program
   private let recorded: RecordedCommand
-  package let line: String
+  /// The arguments, filters and redirection.
+  package private(set) var line: String
+  /// Counts the session's commands.
+  package internal(set) var number: Int = 0
+  private var pipeline: OutputPipeline?
+  private var isInterrupted: Bool = false
   package let startedAt: Tick
   /// When the last answer came, or it began: `rollout status` asks again and again.
   package private(set) var heardAt: Tick
@@ -60,7 +65,8 @@ package struct CommandRun: Sendable {
   }
 
   package var exitCode: Int32? {
-    switch program {
+    if isInterrupted { return 130 }
+    return switch program {
     case .kubectl(let invocation): invocation.exitCode
     case .etcd(let invocation): invocation.exitCode
     }
@@ -80,7 +86,8 @@ package struct CommandRun: Sendable {
 
   /// What was printed, in the order in which a terminal shows it.
   package var pieces: [(text: String, isError: Bool)] {
-    switch program {
+    if let pipeline { return [(pipeline.shown, false), (errorOutput + pipeline.problem, true)] }
+    return switch program {
     case .kubectl(let invocation): invocation.pieces.map { ($0.text, $0.isError) }
     case .etcd(let invocation): [(invocation.output, false), (invocation.errorOutput, true)]
     }
@@ -90,7 +97,8 @@ package struct CommandRun: Sendable {
 
   /// It shows what happens until it is closed: nobody waits for its end.
   package var isEndless: Bool {
-    switch program {
+    if isInterrupted { return false }
+    return switch program {
     case .kubectl(let invocation): invocation.isFollowing
     case .etcd(let invocation): invocation.isEndless
     }
@@ -142,6 +150,12 @@ package struct CommandRun: Sendable {
 
   /// It is closed before its end.
   package mutating func interrupt(_ timeline: inout Timeline) {
+    guard !isInterrupted else { return }
+    if !isFinished {
+      isInterrupted = true
+      ending = "interrupted"
+      feedPipeline()
+    }
     guard case .etcd(var invocation) = program else { return }
     invocation.interrupt(&timeline)
     program = .etcd(invocation)
@@ -149,6 +163,8 @@ package struct CommandRun: Sendable {
 
   /// Sends and hears what there is now.
   package mutating func pump(_ timeline: inout Timeline) {
+    guard !isInterrupted else { return }
+    defer { feedPipeline() }
     timeline.command = recorded
     defer { timeline.command = nil }
     switch program {
@@ -209,4 +225,28 @@ package struct CommandRun: Sendable {
 
   /// Everything printed so far.
   package var text: String { pieces.map(\.text).joined() }
+
+  package var title: String { name + " " + line }
+  package var isRedirected: Bool { pipeline?.isRedirected ?? false }
+
+  /// Whether it succeeded and printed only a line for each object that it changed.
+  package var printsProgress: Bool {
+    guard case .kubectl(let invocation) = program, exitCode == 0 || isInterrupted else {
+      return false
+    }
+    return ["apply", "delete", "drain"].contains(invocation.arguments.first)
+      && !invocation.arguments.contains { word in
+        ["-o", "--output", "-v", "--v="].contains { word.hasPrefix($0) }
+      }
+  }
+
+  mutating func pipe(into pipeline: OutputPipeline?, shownAs suffix: String) {
+    self.pipeline = pipeline
+    line += suffix
+  }
+
+  private mutating func feedPipeline() {
+    let (printed, code): (String, Int32?) = (output, exitCode)
+    pipeline?.update(printed, exitCode: code)
+  }
 }

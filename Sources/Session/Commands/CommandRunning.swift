@@ -5,18 +5,41 @@ import Kubectl
 
 /// Starts and stops kubectl and etcdctl commands.
 extension ClusterSession {
-  mutating func start(_ line: String) {
+  mutating func start(_ line: String, isConfirmed: Bool = false) {
     guard !isBooting else { return sayBooting() }
-    let words = ShellWords.split(line)
-    if let program = words.first, EtcdctlInvocation.programs.contains(program) {
-      let invocation = EtcdctlInvocation(line: line)
-      guard let question = question(before: invocation, line) else { return start(invocation) }
-      return emit(.needsConfirmation(question))
+    do throws(ShellProblem) {
+      let shell: ShellCommand = try ShellCommand(line)
+      guard let program: String = shell.words.first else { return }
+      let pipeline: OutputPipeline? = try OutputPipeline(shell)
+      var run: CommandRun
+      if EtcdctlInvocation.programs.contains(program) {
+        let invocation: EtcdctlInvocation = EtcdctlInvocation(shell.words)
+        if !isConfirmed, let question: Question = question(before: invocation, line) {
+          return emit(.needsConfirmation(question))
+        }
+        run = CommandRun(
+          invocation, line: shell.words.dropFirst().joined(separator: " "), at: timeline.now)
+      } else {
+        let invocation: KubectlInvocation = KubectlInvocation(
+          shell.words, isInteractive: true, context: kubectlContext)
+        kubectlContext = invocation.context
+        run = CommandRun(
+          invocation, line: invocation.arguments.joined(separator: " "), at: timeline.now)
+      }
+      run.pipe(into: pipeline, shownAs: shell.suffix)
+      launch(run)
+    } catch {
+      emit(.commandRefused(line: line, reason: error.message))
     }
-    let isNamed = words.first.map(KubectlInvocation.names.contains) ?? false
-    let invocation = KubectlInvocation(line: line, isInteractive: true, context: kubectlContext)
-    kubectlContext = invocation.context
-    start(invocation, words: (isNamed ? Array(words.dropFirst()) : words).joined(separator: " "))
+  }
+
+  mutating func interrupt() {
+    if command?.isFinished == false {
+      command?.interrupt(&timeline)
+    } else {
+      stream?.interrupt(&timeline)
+    }
+    emit(.commandUpdated)
   }
 
   /// Starts a command; its answer goes into a sheet as it comes.
@@ -51,12 +74,14 @@ extension ClusterSession {
   private mutating func launch(_ started: CommandRun) {
     if started.isEndless { dropCommand() } else { keepStream() }
     dropCommand()
-    var run = started
+    var run: CommandRun = started
+    commandCount += 1
+    run.number = commandCount
     if timeline.isInPast, run.isReading {
       // A look into the past is no other branch: it is asked of a copy, which is thrown away.
       var aside = timeline
       run.answer(&aside)
-      say("asked of the past as it was: nothing has changed by it")
+      say("read from the past; no branch was started")
     } else {
       run.pump(&timeline)
     }
@@ -83,7 +108,7 @@ extension ClusterSession {
     let hosts = plan.hosts.joined(separator: ", ")
     let cost =
       plan.revision > 0 && lost > 0
-      ? "what \(counted(lost, "revision")) wrote since the snapshot is lost"
+      ? "this discards \(counted(lost, "revision")) written since the snapshot"
       : "nothing was written since the snapshot"
     let isOne = plan.hosts.count == 1
     let stop =

@@ -106,7 +106,7 @@ extension ClusterSession {
     repeat {
       guard let run = command, run.isAwaited else { return }
       guard timeline.now < run.heardAt + CommandRun.patience else {
-        say("no answer within \(CommandRun.patience.humanDuration) of virtual time", .error)
+        say("no response within \(CommandRun.patience.humanDuration) of virtual time", .error)
         dropCommand()
         return
       }
@@ -135,7 +135,7 @@ extension ClusterSession {
     emit(.commandUpdated)
     let waited = timeline.now - run.startedAt
     guard waited >= .seconds(1) else { return }
-    say("the answer took \(waited.humanDuration): the clock went on by as much, and stands again")
+    say("clock advanced \(waited.humanDuration); paused")
   }
 
   /// Advances the timeline alone, for benchmarks.

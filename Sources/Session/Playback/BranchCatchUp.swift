@@ -59,7 +59,7 @@ extension ClusterSession {
     }
     let catchUp = BranchCatchUp(timeline, comparing: a, b, runningOn: shorter, to: moment)
     startSeek(.comparison(catchUp))
-    say("\(shorter.name) is run on to \(clockText(catchUp.moment)), to be compared there")
+    say("advancing \(shorter.name) to \(clockText(catchUp.moment)) for the comparison")
   }
 
   /// Goes on with the branch that is run on for a comparison.

@@ -10,7 +10,7 @@ extension ClusterSession {
       try timeline.apply(input)
       emit(.worldChanged)
       let branch = timeline.branch
-      say(branch.id == before ? said : "\(said): another future, \(branch.name) (B)", .changed)
+      say(branch.id == before ? said : "\(said); started \(branch.name) (B)", .changed)
     } catch {
       emit(.refused(error.message))
     }
@@ -19,14 +19,16 @@ extension ClusterSession {
   mutating func switchBranch(_ id: BranchID) {
     let moment = destination
     leaveMoment()
-    guard timeline.switch(to: id, at: moment) else { return say("that future is forgotten", .warn) }
+    guard timeline.switch(to: id, at: moment) else {
+      return say("that branch no longer exists", .warn)
+    }
     emit(.worldChanged)
     say("\(timeline.branch.name) at \(clockText(timeline.now))", .changed)
   }
 
   mutating func renameBranch(_ name: String) {
     timeline.rename(timeline.branchID, to: name)
-    say("this future is called \(name)")
+    say("branch renamed to \(name)")
   }
 
   /// The same scenario with etcd in the other place, as a branch beside this one.
@@ -38,15 +40,15 @@ extension ClusterSession {
     if putOff(.changeTopology(name)) { return }
     let misses = timeline.inputs.count { Self.namesAPod($0.input) }
     guard let begun = timeline.begin(on: topology) else {
-      return say("etcd is \(name) here already", .warn)
+      return say("etcd is already \(name)", .warn)
     }
     leaveMoment()
     seek = .time(begun.catchesUp)
     emit(.worldChanged)
     let missed =
       misses == 0
-      ? "" : "; evictions (\(misses)) go by name and may miss"
-    say("the same with etcd \(name)\(missed); B compares", .changed)
+      ? "" : "; \(counted(misses, "pod name")) may not match"
+    say("replaying with \(name) etcd\(missed); B compares", .changed)
   }
 
   /// Whether an input is about a pod by its name, as an eviction is: a name that a controller drew.

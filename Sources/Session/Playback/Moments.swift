@@ -53,7 +53,7 @@ package struct Moments: Sendable {
         old.taints.filter { !taints.contains($0) }, taints.filter { !old.taints.contains($0) }
       )
       if !new.isEmpty { changes.append("tainted " + new.joined(separator: ", ")) }
-      if !gone.isEmpty { changes.append("rid of taint " + gone.joined(separator: ", ")) }
+      if !gone.isEmpty { changes.append("taint removed: " + gone.joined(separator: ", ")) }
       return changes.joined(separator: ", ")
     }
   }
@@ -104,8 +104,8 @@ package struct Moments: Sendable {
       }
       var changes: [String] = []
       if old.status != status { changes.append("\(old.status) -> \(status)") }
-      if old.node != node, !node.isEmpty { changes.append("goes to \(node)") }
-      if old.isReady != isReady { changes.append(isReady ? "is ready" : "is not ready any more") }
+      if old.node != node, !node.isEmpty { changes.append("is bound to \(node)") }
+      if old.isReady != isReady { changes.append(isReady ? "is ready" : "is no longer ready") }
       return name + " " + changes.joined(separator: ", ")
     }
   }
@@ -124,9 +124,9 @@ package struct Moments: Sendable {
 
     func text(_ key: ObjectKey) -> String {
       switch self {
-      case .underWay: "deployment \(key.shown) rolls out"
+      case .underWay: "deployment \(key.shown) is rolling out"
       case .complete: "deployment \(key.shown) is rolled out"
-      case .late: "deployment \(key.shown) makes no progress (ProgressDeadlineExceeded)"
+      case .late: "deployment \(key.shown) has stalled (ProgressDeadlineExceeded)"
       }
     }
   }
@@ -173,14 +173,14 @@ package struct Moments: Sendable {
   func changes(since old: Moments) -> [Change] {
     var found: [Change] = []
     if hasQuorum != old.hasQuorum {
-      let gain = old.isWritten ? "etcd has its quorum again" : "etcd has a quorum"
-      found.append(Change(hasQuorum ? gain : "etcd has lost its quorum"))
+      let gain = old.isWritten ? "etcd regained quorum" : "etcd has a quorum"
+      found.append(Change(hasQuorum ? gain : "etcd lost quorum"))
     }
     addLeaders(since: old, to: &found)
     if servers.ready != old.servers.ready {
       found.append(
         Change(
-          "\(servers.ready) of \(servers.all) API servers are ready, \(old.servers.ready) before"))
+          "\(servers.ready) of \(servers.all) API servers are ready (was \(old.servers.ready))"))
     }
     for name in nodes.keys.sorted() where old.nodes[name] != nodes[name] {
       guard let node = nodes[name] else { continue }
@@ -200,10 +200,10 @@ package struct Moments: Sendable {
 
   private func addLeaders(since old: Moments, to found: inout [Change]) {
     for name in leaders.keys.sorted() where old.leaders[name] != leaders[name] {
-      found.append(Change("\(leaders[name] ?? "-") leads as \(name)"))
+      found.append(Change("\(leaders[name] ?? "-") is \(name) leader"))
     }
     for name in old.leaders.keys.sorted() where leaders[name] == nil {
-      found.append(Change("nobody leads as \(name)"))
+      found.append(Change("\(name) has no leader"))
     }
   }
 
@@ -226,8 +226,8 @@ package struct Moments: Sendable {
       guard let now = services[key], now != old.services[key, default: 0] else { continue }
       found.append(
         Change(
-          "service \(key.shown) has \(counted(now, "ready endpoint")), "
-            + "\(old.services[key, default: 0]) before"))
+          "service \(key.shown) has \(counted(now, "ready endpoint")) "
+            + "(was \(old.services[key, default: 0]))"))
     }
   }
 

@@ -5,7 +5,7 @@ extension ClusterSession {
   mutating func toggleRun() {
     if isBooting {
       startsPaused.toggle()
-      return say(startsPaused ? "it will stand still once it is up" : "it will run once it is up")
+      return say(startsPaused ? "will pause after booting" : "will run after booting")
     }
     guard seek == nil else { return pause() }
     isRunning.toggle()
@@ -34,13 +34,13 @@ extension ClusterSession {
   mutating func setSpeed(_ new: Speed) {
     speed = new
     meter.restart()
-    say("speed \(new.text)" + (isRunning ? "" : ", once it runs: space"))
+    say("speed \(new.text)" + (isRunning ? "" : "; press space to run"))
   }
 
   mutating func rewind(_ span: TimeSpan) {
     guard !isBooting else { return }
     pause()
-    if timeline.now == timeline.start { return say("this is the beginning") }
+    if timeline.now == timeline.start { return say("already at the start") }
     goBack(to: timeline.now - span)
   }
 }

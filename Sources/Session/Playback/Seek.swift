@@ -92,7 +92,7 @@ extension ClusterSession {
   mutating func putOff(_ request: SessionCommand) -> Bool {
     guard case .time(let tick, _)? = seek else { return false }
     seek = .time(tick, then: request)
-    say("on to \(clockText(tick)) first")
+    say("advancing to \(clockText(tick)) first")
     return true
   }
 
@@ -125,7 +125,7 @@ extension ClusterSession {
     repeat {
       for _ in 0..<256 {
         guard let records = nextRecords(&search) else {
-          return giveUp(search, "no write but heartbeats")
+          return giveUp(search, "only heartbeat writes")
         }
         let write = records.first {
           $0.record.note.kind == .write && !$0.record.note.isRoutine
@@ -146,7 +146,7 @@ extension ClusterSession {
     repeat {
       for _ in 0..<256 {
         guard let records = nextRecords(&search) else {
-          return giveUp(search, "nothing of interest")
+          return giveUp(search, "no changes")
         }
         // Hardly anything but a record that is no heartbeat makes a moment: looking costs a walk over
         // all.
@@ -211,17 +211,17 @@ extension ClusterSession {
 
   /// A search that finds nothing leaves time where it was: what lies there may still be looked at.
   mutating func giveUp(
-    _ search: Search, _ what: String, advice: String = "time is back where it was"
+    _ search: Search, _ what: String, advice: String = "the clock has not moved"
   ) {
     seek = nil
     guard timeline.now >= search.since + Search.horizon else {
-      return say("nothing will happen any more", .warn)
+      return say("no events are pending", .warn)
     }
     let span = Search.horizon.humanDuration
     if search.undo(&self) {
       say("\(what) in the next \(span): \(advice)")
     } else {
-      say("\(what) in \(span): [ goes back to the last change")
+      say("\(what) in \(span); press [ to rewind to the last change")
     }
   }
 }

@@ -115,7 +115,7 @@ extension ClusterSession {
       return say("speed \(speed.text)")
     }
     slowMotion = SlowMotion(timeline.world)
-    say("waits are skipped, moments are slow: a ends it")
+    say("skipping waits and slowing down for changes; press a to stop")
   }
 
   mutating func runWithSlowMotion(_ elapsed: UInt64, _ hasTime: () -> Bool) {
@@ -199,7 +199,7 @@ extension ClusterSession {
   private mutating func endInVain(_ search: Search, _ motion: inout SlowMotion) {
     pause()
     giveUp(
-      search, "nothing happens by itself", advice: "do something, or a for normal time")
+      search, "nothing happens", advice: "make a change, or press a for normal speed")
     motion = SlowMotion(timeline.world)
   }
 }

@@ -62,7 +62,7 @@ extension ClusterSession {
       switch reconcile.request {
       case .api(let verb, let kind, let part)?:
         "\(verb.rawValue) \(kind.singular)" + (part.map { "/" + $0.rawValue } ?? "")
-      case .cloud?: "ask the cloud"
+      case .cloud?: "call the cloud API"
       case nil: "nothing to write"
       }
     return "\(reconcile.controller): \(outcome), for \(reconcile.key.text)\(more)"

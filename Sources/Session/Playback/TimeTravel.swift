@@ -29,8 +29,8 @@ extension ClusterSession {
   mutating func sayBack() {
     let future =
       isInSetup
-      ? "a future from here lacks the rest of the set-up"
-      : "what you do here starts another future"
+      ? "a branch from here skips the rest of the setup"
+      : "any change here starts a new branch"
     say("back at \(clockText(timeline.now)); \(future)")
   }
 
@@ -46,7 +46,7 @@ extension ClusterSession {
     bookmarks.removeAll { $0.at == timeline.now && $0.branch == branch }
     bookmarks.append(Bookmark(at: timeline.now, name: text, branch: branch))
     bookmarks.sort { ($0.at, $0.branch) < ($1.at, $1.branch) }
-    say("\(text) at \(clockText(timeline.now)): ' lists the marks")
+    say("\(text) at \(clockText(timeline.now)); press ' to list bookmarks")
   }
 
   /// Those of the branch that is shown, and of the past it shares with others.
@@ -85,17 +85,18 @@ extension ClusterSession {
     let found = track.turn(from: timeline.now, isForward: isForward)
     if isForward, timeline.isInPast, found.map({ $0 > timeline.end }) ?? true {
       jump(to: timeline.end)
-      return say("on to the end of what has happened here")
+      return say("advancing to the end of this branch")
     }
     if !isForward, !insists, !isInSetup, let opened = openedAt,
       found.map({ $0 < opened }) ?? true
     {
       if timeline.now > opened { jump(to: opened) }
       emit(.reachedSetup)
-      return say("before this is the set-up: a future from there lacks part of it; [ enters it")
+      return say("the setup ends here; press [ again to rewind into it")
     }
     guard let found else {
-      return say(isForward ? "no later change is known: N looks for one" : "nothing changed before")
+      return say(
+        isForward ? "no later change; press N to run to the next one" : "no earlier change")
     }
     jump(to: isForward ? found : found - .microseconds(1))
   }

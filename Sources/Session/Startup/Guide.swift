@@ -36,17 +36,17 @@ package struct Guide: Sendable {
   private static func words(_ action: ScenarioStep.Action) -> String {
     switch action {
     case .apply(let manifests):
-      "apply \(manifests.map { $0.object.reference.text }.joined(separator: ", ")): x does it"
-    case .etcdctl(let words, _, _): ":\(words.joined(separator: " ")): x does it"
-    case .kubectl(let words, _): ":\(words.joined(separator: " ")): x does it"
-    case .fail(let fault): "\(fault.text): x does it"
-    case .heal(let target): "heal \(target.text): x does it"
-    case .healAll: "heal everything: x does it"
-    case .kill(let host, let process): "kill \(process) on \(host): x does it"
-    case .request(let request): "\(request.verb.rawValue) \(request.path): x does it"
-    case .input: "a message is meddled with: x does it"
+      "apply \(manifests.map { $0.object.reference.text }.joined(separator: ", ")) (press x)"
+    case .etcdctl(let words, _, _): ":\(words.joined(separator: " ")) (press x)"
+    case .kubectl(let words, _): ":\(words.joined(separator: " ")) (press x)"
+    case .fail(let fault): "\(fault.text) (press x)"
+    case .heal(let target): "heal \(target.text) (press x)"
+    case .healAll: "heal everything (press x)"
+    case .kill(let host, let process): "kill \(process) on \(host) (press x)"
+    case .request(let request): "\(request.verb.rawValue) \(request.path) (press x)"
+    case .input: "apply a recorded input (press x)"
     case .reach: "let time pass"
-    case .etcdClients: "etcd's clients, whom `orrery run` alone has: x passes over them"
+    case .etcdClients: "etcd clients need `orrery run` (press x to skip)"
     case .wait(let span): "let \(span.humanDuration) pass"
     case .until(let predicate, _): "let time pass until \(predicate.text)"
     case .expect(let predicate, _): "check: \(predicate.text)"
@@ -94,8 +94,8 @@ extension ClusterSession {
   mutating func doStep() {
     guard !isBooting, let step = guide?.current else {
       return say(
-        guide.map { "the scenario is over: all of its \($0.steps.count) steps are done" }
-          ?? "no scenario is under way")
+        guide.map { "scenario complete: all \($0.steps.count) steps are done" }
+          ?? "no scenario is running")
     }
     switch step.action {
     case .apply(let manifests): start(.apply(manifests), words: "apply -f \(step.source)")
@@ -110,12 +110,12 @@ extension ClusterSession {
     case .kill(let host, let process): perform(.kill(process, on: host))
     case .request(let request): give(.request(request), said: "\(request.verb.rawValue) is sent")
     case .input(let input): give(input, said: "done")
-    case .etcdClients: say("passed over: `orrery run` has etcd's clients, the dashboard has not")
+    case .etcdClients: say("skipped: etcd clients need `orrery run`")
     case .expect(let predicate, _):
       // A check is of this moment: what does not hold now is not waited for.
       let found = predicate.evaluate(timeline.world)
       if !found.holds {
-        emit(.refused("the check fails: \(predicate.text): \(found.found)"))
+        emit(.refused("check failed: \(predicate.text): \(found.found)"))
       }
     case .wait, .until, .reach:
       guard isRunning else { return toggleRun() }

@@ -1,7 +1,7 @@
 # Everything broken is in one list; one is healed, then all.
 see PAUSE
 press j f k f A
-see What is broken
+see Active faults
 see worker-2 loses power
 see Heal everything | 2 faults
 press H

@@ -11,4 +11,4 @@ press ctrl-p
 see What do you want to do?
 press esc
 press j X
-see What happens to worker-2?
+see Faults for worker-2

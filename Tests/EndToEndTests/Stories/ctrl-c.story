@@ -1,6 +1,6 @@
 # Ctrl-C is a key: it quits from anywhere, well.
 see PAUSE
 press F
-see What happens to
+see Faults for
 press ctrl-c
 ends 0

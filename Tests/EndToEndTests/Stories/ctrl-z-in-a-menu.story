@@ -2,14 +2,14 @@
 shell true
 see PAUSE
 press F
-see What happens to
+see Faults for
 press ctrl-z
 see Stopped
 restored
 type fg
 press enter
 gone Stopped
-see What happens to
+see Faults for
 press esc :
 type get po
 press ctrl-z

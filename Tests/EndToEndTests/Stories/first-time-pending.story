@@ -21,6 +21,6 @@ type drain worker-1
 press enter
 see node/worker-1 drained
 press esc B
-see Compare with what is shown
+see Compare with the current branch
 press end up enter
 see What differs

@@ -27,7 +27,7 @@ see node/worker-2 drained
 press esc
 see Try: B: this future beside the one before
 press B
-see Compare with what is shown
+see Compare with the current branch
 press end up enter
 see What differs
 see pods Pending

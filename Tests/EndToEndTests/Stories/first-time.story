@@ -33,7 +33,7 @@ type goto 8m
 press enter
 see 0:08:00.0
 press B
-see Compare with what is shown
+see Compare with the current branch
 see drained and lost
 press end up enter
 see drained and lost

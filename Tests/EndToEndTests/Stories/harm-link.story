@@ -9,7 +9,7 @@ see the link worker-2 - master-1
 press d
 see link master-1 - worker-2: 200ms more each way
 press A
-see What is broken
+see Active faults
 see 200ms more each way
 press down enter
 see no faults

@@ -2,4 +2,4 @@
 size 120 40
 see PAUSE | no faults
 press 4 F r
-see has no readiness probe that could fail
+see has no readiness probe

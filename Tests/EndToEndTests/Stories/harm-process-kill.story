@@ -4,6 +4,6 @@ see PAUSE
 press j F
 see kubelet | running
 press 2
-see What happens to kubelet on worker-2?
+see Faults for kubelet on worker-2
 press x
 see kubelet on worker-2 is killed

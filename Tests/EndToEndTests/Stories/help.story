@@ -5,7 +5,7 @@ see A simulated Kubernetes cluster
 see Run or pause
 press /
 type harm
-see Harm menu
+see Fault menu
 gone Bookmarks
 press enter ?
 gone What this is

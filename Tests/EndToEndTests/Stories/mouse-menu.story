@@ -2,6 +2,6 @@
 size 120 40
 see PAUSE
 mouse right 5 5
-see What happens to
+see Faults for
 mouse press 0 39
-gone What happens to
+gone Faults for

@@ -5,16 +5,16 @@ press j f
 see 1 fault
 press B
 see There is one future
-see With etcd external
+see With external etcd
 press enter
 see etcd external
 press 5
 see etcd-1
 press B
-see Futures
+see Branches
 see etcd external (here)
 see With etcd stacked
 press down
 press enter
-see parted at 0:00:00
+see branched at 0:00:00
 see faults | 1 | 1

@@ -8,7 +8,7 @@ see PAST
 press j f
 see branch 1
 press B
-see Futures
+see Branches
 see main | worker-2 loses power
 press down up enter
 see main

@@ -11,14 +11,14 @@ extension AppState {
   func title(of row: RowID) -> String {
     switch row {
     case .node(let name): name
-    case .pod(let uid): observation.pods[uid]?.key.text ?? "a pod that is gone"
+    case .pod(let uid): observation.pods[uid]?.key.text ?? "deleted pod"
     case .member(let name): "etcd on \(name)"
     case .control(let role, let host): "\(role.name) on \(host)"
     case .action(let id):
       timeline.world.trace[id].map { $0.record.note.message }
-        ?? "what is no longer known"
+        ?? "expired record"
     case .group(let name), .host(let name), .key(let name): name
-    case .pending: (model as? NextModel)?.item(row)?.words ?? "what was to come"
+    case .pending: (model as? NextModel)?.item(row)?.words ?? "past event"
     case .object(let kind, let key): "\(kind.singular) \(key.text)"
     case .controller(_, let name): name
     }
@@ -125,7 +125,7 @@ extension AppState {
       if process.restarts > 0 {
         ink.append(Ink("  " + counted(process.restarts, "restart"), .dim))
       }
-      if process.isHeldDown { ink.append(Ink("  held down by you", .warn)) }
+      if process.isHeldDown { ink.append(Ink("  stopped by you", .warn)) }
       return SheetLine(ink, target: target)
     }
     return [SheetLine(""), heading] + table
@@ -214,7 +214,7 @@ extension AppState {
   /// What a process said last.
   private func recordLines(of role: Process.Role, on host: String) -> [SheetLine] {
     let who = "\(role.name)@\(host)"
-    return newestRecords("Its newest records", 12) { $0.who == who }
+    return newestRecords("Recent activity", 12) { $0.who == who }
   }
 
   /// The newest records that are meant, under a heading; nothing where there is none.

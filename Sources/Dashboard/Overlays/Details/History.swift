@@ -23,7 +23,7 @@ extension AppState {
     var lines: [SheetLine] = []
     var current = timeline.world.object(reference.kind, reference.key)
     while let owner = current?.metadata.controller, let object = current, lines.count < 8 {
-      let kind = ResourceKind(apiVersion: owner.apiVersion, kind: owner.kind)
+      let kind = timeline.world.registry.kind(apiVersion: owner.apiVersion, kind: owner.kind)
       let key = ObjectKey(
         namespace: kind?.isNamespaced ?? true ? object.metadata.namespace : "", name: owner.name)
       let found = kind.flatMap { timeline.world.object($0, key) }
@@ -49,7 +49,7 @@ extension AppState {
       .heading(
         diffBase == nil
           ? "History (Enter: what changed; v: compare from here)"
-          : "History (Enter: what changed since the marked one; v: take the mark away)"),
+          : "History (Enter: what changed since the marked one; v: clear the mark)"),
     ]
     for (index, revision) in all.enumerated().reversed().prefix(40) {
       let before = index > 0 ? all[index - 1].revision : 0

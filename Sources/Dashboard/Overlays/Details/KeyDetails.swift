@@ -10,7 +10,9 @@ extension AppState {
     let parts = id.split(separator: "@", maxSplits: 1)
     let path = String(parts.first ?? "")
     let revision = parts.count > 1 ? Int64(parts[1]) : nil
-    guard let store = timeline.world.store else { return [SheetLine("no member runs", .error)] }
+    guard let store = timeline.world.store else {
+      return [SheetLine("no etcd member is running", .error)]
+    }
     let found = store.entry(named: path, at: revision)
     guard let kv = found, !kv.isTombstone else {
       return [

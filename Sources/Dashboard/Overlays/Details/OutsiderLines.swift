@@ -40,17 +40,17 @@ extension AppState {
     let up = balancer.backends.count { $0.isUp }
     var lines = machineLines(host)
     lines += [
-      .field("Forwards", "\(host.ip):6443 to the API servers, one connection after the other"),
+      .field("Forwards", "\(host.ip):6443 to the API servers, round robin"),
       .field(
         "Checks",
         "each backend every \(LoadBalancer.interval.brief): "
-          + "\(LoadBalancer.fall) failed in a row take it out, \(LoadBalancer.rise) passed bring it "
+          + "\(LoadBalancer.fall) failures in a row remove it, \(LoadBalancer.rise) successes add it "
           + "back"),
-      .field("In turn", "\(up) of \(balancer.backends.count)", up == 0 ? .error : .text),
+      .field("In rotation", "\(up) of \(balancer.backends.count)", up == 0 ? .error : .text),
       SheetLine(""), .heading("Backends (Enter opens one, w asks why one is skipped)"),
     ]
     for backend in balancer.backends { lines.append(backendLine(backend)) }
-    lines += newestRecords("What it did last", 8) { $0.note.message.hasPrefix("load balancer:") }
+    lines += newestRecords("Recent activity", 8) { $0.note.message.hasPrefix("load balancer:") }
     return lines + processSection(on: host.id)
   }
 
@@ -156,15 +156,15 @@ extension AppState {
       let controller = view.controllers.first(where: { $0.name == name })
     else {
       return [
-        SheetLine("No \(role.name) leads: nobody runs this controller.", .error),
+        SheetLine("No \(role.name) is the leader, so this controller is not running.", .error),
         SheetLine("w asks why.", .dim),
       ]
     }
     var lines = fields(of: controller, in: role, on: leader)
     lines += controller.next.map(Self.nextLine)
-    lines += [SheetLine(""), .heading("The caches of its manager: revision, objects")]
+    lines += [SheetLine(""), .heading("Informer caches: revision, objects")]
     lines += view.caches.map(Self.cacheLine)
-    lines += newestRecords("Its newest records (w asks why it idles)", 12) {
+    lines += newestRecords("Recent activity (w explains why it is idle)", 12) {
       $0.note.message.hasPrefix(name)
     }
     return lines
@@ -185,15 +185,15 @@ extension AppState {
         "Queue",
         busy == 0
           ? "empty: "
-            + (unfinished.first.map { "it waits; " + $0 }
-              ?? "what it looks after is as it should be")
-          : "\(controller.queued) in line, \(controller.inWork) in work, "
-            + "\(controller.delayed) waiting for their time"),
+            + (unfinished.first.map { "waiting; " + $0 }
+              ?? "nothing to reconcile")
+          : "\(controller.queued) queued, \(controller.inWork) active, "
+            + "\(controller.delayed) delayed"),
       .field(
-        "Held back",
+        "Throttled",
         controller.heldBack == 0 ? "nothing" : "\(controller.heldBack) by its rate limit",
         controller.heldBack == 0 ? .text : .warn),
-      .field("Looks", "\(controller.reconciles) since it started"),
+      .field("Reconciles", "\(controller.reconciles) since it started"),
       .field(
         "Last decision",
         controller.lastDecision.isEmpty

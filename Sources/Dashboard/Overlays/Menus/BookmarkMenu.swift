@@ -6,7 +6,7 @@ extension AppState {
     let names = timeline.branches
     return bookmarks.map { mark in
       let isHere = here.contains(mark)
-      let branch = names.first { $0.id == mark.branch }?.name ?? "a future that is forgotten"
+      let branch = names.first { $0.id == mark.branch }?.name ?? "a deleted branch"
       let place = isHere ? (mark.at == timeline.now ? ", here" : "") : ", in \(branch)"
       return MenuItem(
         nil, mark.name, clockText(mark.at) + place,

@@ -9,13 +9,13 @@ extension AppState {
     let branches = timeline.branches
     guard branches.count > 1 else {
       return [
-        .heading("There is one future: go back (<), do something else, and there are two"),
+        .heading("To start a branch, rewind (<) and make a change"),
         otherTopology,
       ]
     }
-    var items = [MenuItem.heading("Go to (Enter)")]
+    var items = [MenuItem.heading("Switch to")]
     for branch in branches {
-      let began = branch.parent == nil ? "the first" : "since \(clockText(branch.forkedAt))"
+      let began = branch.parent == nil ? "from the start" : "since \(clockText(branch.forkedAt))"
       let what = Self.what(began: branch)
       let mark = branch.isCurrent ? " (here)" : ""
       items.append(
@@ -24,21 +24,21 @@ extension AppState {
           "\(began), to \(clockText(branch.end))" + (what.map { ": " + $0 } ?? ""),
           branch.isCurrent ? nil : .intent(.switchBranch(branch.id))))
     }
-    items.append(.heading("Compare with what is shown"))
+    items.append(.heading("Compare with the current branch"))
     let here = timeline.branch
     for branch in branches where branch.id != here.id {
       items.append(
         MenuItem(
-          nil, "\(here.name) and \(branch.name)", "what differs, and since when",
+          nil, "\(here.name) and \(branch.name)", "show the differences",
           .intent(.compareBranches(here.id, branch.id))))
     }
-    return items + [.heading("Begin another"), otherTopology]
+    return items + [.heading("New branch"), otherTopology]
   }
 
   private var otherTopology: MenuItem {
     let other = timeline.world.spec.etcd == .stacked ? "external" : "stacked"
     return MenuItem(
-      nil, "With etcd \(other)", "the same deeds at the same moments",
+      nil, "With \(other) etcd", "replay your actions",
       .intent(.submit("topology \(other)")))
   }
 

@@ -19,13 +19,13 @@ extension AppState {
     let forecast: QuorumForecast = observation.quorumForecast(for: fault, in: timeline.world)
     let end =
       fault.effect == .lost
-      ? "another is back or etcd is restored from a snapshot: an empty disk brings none back"
+      ? "another is back or etcd is restored from a snapshot (a member with an empty disk cannot rejoin)"
       : "one is back"
     return Question(
       title: "Quorum will be lost",
       text: "\(fault.text): \(forecast.healthy) of \(observation.voters) etcd members left, "
         + "\(observation.quorum) needed. Nothing can be written until \(end); "
-        + "running pods go on.", command: injection(of: fault))
+        + "existing pods keep running.", command: injection(of: fault))
   }
 
   /// What a fault takes away, in one line; empty where that is nothing countable.
@@ -60,7 +60,7 @@ extension AppState {
     if case .disk(let name) = fault.target,
       observation.members.contains(where: { $0.name == name && $0.role == .leader })
     {
-      parts.append("it leads etcd")
+      parts.append("it is the etcd leader")
     }
     return parts.joined(separator: "; ")
   }

@@ -63,7 +63,7 @@ extension AppState {
 
   /// A fault as a line: what is healed where it is there already.
   private func item(
-    _ key: Unicode.Scalar, _ title: String, _ fault: Fault, heal: String = "Undo it"
+    _ key: Unicode.Scalar, _ title: String, _ fault: Fault, heal: String = "Undo"
   ) -> MenuItem {
     let isThere = observation.faults.contains {
       $0.target == fault.target && $0.effect.words.first == fault.effect.words.first
@@ -93,7 +93,7 @@ extension AppState {
           "o", "Power on (start)", .input(.heal(.host(name)), said: "\(name) is powered on")))
     }
     items += [
-      .heading("Network"), item("c", "Cut off from everybody", Fault(.host(name), .cut)),
+      .heading("Network"), item("c", "Isolate from the network", Fault(.host(name), .cut)),
       MenuItem("l", "A link to another machine", "cut, delay, loss, flap", .menu(.linkTo(name))),
     ]
     items += diskItems(name)
@@ -113,13 +113,13 @@ extension AppState {
 
   private func diskItems(_ name: String) -> [MenuItem] {
     guard observation.members.contains(where: { $0.name == name }) else { return [] }
-    var items = [MenuItem.heading("Disk of etcd")]
+    var items = [MenuItem.heading("etcd disk")]
     let keys: [String: (Unicode.Scalar, String)] = [
       "slow": ("d", "Slow: fsync takes 500 ms more"), "full": ("f", "Full: no write succeeds"),
-      "unsynced": ("u", "Unsynced writes lost: etcd crashes and misses its last ones"),
-      "corrupt-log": ("b", "Rotten log: etcd refuses it at its next start"),
-      "corrupt-value": ("v", "Rotten value: only a comparison of hashes finds it"),
-      "lost": ("e", "Lost: an empty disk in its place"),
+      "unsynced": ("u", "Lose unsynced writes: etcd crashes before fsync"),
+      "corrupt-log": ("b", "Corrupt log: etcd fails at its next start"),
+      "corrupt-value": ("v", "Corrupt value: only a hash check detects it"),
+      "lost": ("e", "Lost: replaced by an empty disk"),
     ]
     for effect in Fault.Target.disk(name).effects {
       let word = effect.words.first ?? ""
@@ -142,19 +142,19 @@ extension AppState {
     let isCordoned = observation.nodes.named(name)?.isCordoned ?? false
     let pods = observation.pods.states(on: name).count { !$0.isTerminating }
     return [
-      .heading("As kubectl would"),
+      .heading("kubectl"),
       MenuItem(
         "D", "Drain", "evicts \(counted(pods, "pod"))",
         .kubectl("drain \(name) --ignore-daemonsets --delete-emptydir-data")),
       isCordoned
-        ? MenuItem("C", "Uncordon", "pods may come again", .kubectl("uncordon \(name)"))
+        ? MenuItem("C", "Uncordon", "allows new pods", .kubectl("uncordon \(name)"))
         : MenuItem("C", "Cordon", "no new pods", .kubectl("cordon \(name)")),
       MenuItem(
-        "T", "Taint", "NoExecute: pods without a toleration go",
+        "T", "Taint", "NoExecute: evicts pods without a toleration",
         .kubectl("taint nodes \(name) experiment=yes:NoExecute")),
       .heading("Cloud and zone"), item("X", "Terminate the instance", Fault(.cloud(name))),
       item("Z", "Zone \(host.zone): power off", Fault(.zone(host.zone))),
-      item("Y", "Zone \(host.zone): cut from the others", Fault(.zone(host.zone), .cut)),
+      item("Y", "Zone \(host.zone): isolate", Fault(.zone(host.zone), .cut)),
     ]
   }
 
@@ -171,24 +171,24 @@ extension AppState {
       items.append(
         MenuItem("s", "Start", .input(.heal(target), said: "\(name) on \(host) is started")))
       if process.state == .starting {
-        items.append(item("h", "Stop (hold it down)", Fault(target, .stop)))
+        items.append(item("h", "Stop (no restart)", Fault(target, .stop)))
       }
     case .paused:
       items.append(
-        MenuItem("p", "Continue (SIGCONT)", .input(.heal(target), said: "\(name) goes on")))
+        MenuItem("p", "Continue (SIGCONT)", .input(.heal(target), said: "\(name) is resumed")))
     case .running:
       items += [
         MenuItem(
-          "x", "Kill (crash)", "its supervisor starts it again",
+          "x", "Kill (crash)", "restarts automatically",
           .input(.kill(host: host, process: name), said: "\(name) on \(host) is killed")),
-        item("h", "Stop at once", Fault(target, .stop)),
+        item("h", "Stop immediately", Fault(target, .stop)),
         item("g", "Stop gracefully", Fault(target, .terminate)),
         item("p", "Pause (SIGSTOP)", Fault(target, .pause)),
       ]
     }
     if name == Process.Role.apiServer.name {
       items.append(
-        item("v", "Overload: 500 ms a request", Fault(target, .overload(.milliseconds(500)))))
+        item("v", "Overload: 500 ms per request", Fault(target, .overload(.milliseconds(500)))))
     }
     if name == Process.Role.etcd.name {
       items += diskItems(host)
@@ -199,7 +199,7 @@ extension AppState {
       }
     }
     items += [
-      .heading("Its machine"), MenuItem("m", host, .menu(.faults(.host(host)))),
+      .heading("Machine"), MenuItem("m", host, .menu(.faults(.host(host)))),
     ]
     return items
   }
@@ -232,9 +232,9 @@ extension AppState {
     var items = pod.spec.containers.flatMap { containerItems($0, of: pod, seen.key) }
     if pod.spec.containers.count > 1 { items = Self.lettered(items) }
     items += [
-      .heading("As kubectl would"),
+      .heading("kubectl"),
       MenuItem("D", "Delete", "", .kubectl("delete pod \(pod.metadata.name)" + namespaceFlag(pod))),
-      .heading("Its node"),
+      .heading("Node"),
     ]
     if seen.node.isEmpty {
       items.append(MenuItem("n", "none yet", warning: "it is not bound to a node", nil))
@@ -262,8 +262,8 @@ extension AppState {
       if probe == nil {
         items.append(
           MenuItem(
-            letter, "Failing \(name) probe", "it has none",
-            warning: "\(container.name) has no \(name) probe that could fail", nil))
+            letter, "Failing \(name) probe", "not configured",
+            warning: "\(container.name) has no \(name) probe", nil))
       } else {
         items.append(item(letter, "Failing \(name) probe", Fault(target, effect)))
       }

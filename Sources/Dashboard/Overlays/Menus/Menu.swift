@@ -136,21 +136,16 @@ struct MenuItem: Sendable {
     }
   }
 
-  /// How well it answers a search, the lower the better; nil where a word is not in it.
+  /// How well it matches a search; lower is better. Nil unless each search word starts one of its
+  /// words. An item that changes the cluster matches by title only, and ranks after harmless ones.
   func rank(_ words: [String]) -> Int? {
     guard act != nil else { return nil }
-    let name = title.lowercased()
-    let all = name + " " + detail.lowercased()
-    var total = 0
-    for word in words {
-      if name.hasPrefix(word) {
-        continue
-      } else if name.contains(" " + word) {
+    var total: Int = changesCluster ? 2 : 0
+    for word in words where !title.lowercased().hasPrefix(word) {
+      if Self.hasWord(title, startingWith: word) {
         total += 1
-      } else if all.contains(word) {
-        total += 2
-      } else if Self.holds(name, lettersOf: word) {
-        total += 5
+      } else if !changesCluster, Self.hasWord(detail, startingWith: word) {
+        total += 4
       } else {
         return nil
       }
@@ -158,12 +153,18 @@ struct MenuItem: Sendable {
     return total
   }
 
-  /// The letters of `word` in their order, whatever is between them.
-  private static func holds(_ text: String, lettersOf word: String) -> Bool {
-    var rest = word[...]
-    for character in text where character == rest.first { rest.removeFirst() }
-    return rest.isEmpty
+  private var changesCluster: Bool {
+    switch act {
+    case .fault, .input, .kubectl: true
+    default: false
+    }
   }
+
+  private static func hasWord(_ text: String, startingWith prefix: String) -> Bool {
+    let lower: String = text.lowercased()
+    return lower.ranges(of: prefix).contains { lower[..<$0.lowerBound].last?.isLetter != true }
+  }
+
 }
 
 extension AppState {
@@ -174,8 +175,8 @@ extension AppState {
     guard menu.items.contains(where: { $0.act != nil }) else {
       switch topic {
       case .broken: return say(nothingBroken)
-      case .marks: return say("no bookmarks yet: m makes one")
-      default: return say("nothing can be done to that", .warn)
+      case .marks: return say("no bookmarks yet; press m to add one")
+      default: return say("no actions are available for this item", .warn)
       }
     }
     if topic == .themes {
@@ -188,13 +189,13 @@ extension AppState {
   private func makeMenu(_ topic: Menu.Topic) -> Menu {
     switch topic {
     case .faults(let subject):
-      Menu(topic, title: "What happens to \(subject.title(self))?", items: faultItems(subject))
+      Menu(topic, title: "Faults for \(subject.title(self))", items: faultItems(subject))
     case .linkTo(let host):
       Menu(topic, title: "The link from \(host) to", items: linkItems(from: host), isSearched: true)
     case .palette:
       Menu(topic, title: "What do you want to do?", items: paletteItems(), isSearched: true)
-    case .broken: Menu(topic, title: "What is broken", items: brokenItems())
-    case .branches: Menu(topic, title: "Futures", items: branchItems())
+    case .broken: Menu(topic, title: "Active faults", items: brokenItems())
+    case .branches: Menu(topic, title: "Branches", items: branchItems())
     case .marks: Menu(topic, title: "Bookmarks", items: bookmarkItems())
     case .themes:
       Menu(
@@ -279,7 +280,7 @@ extension AppState {
 
   /// Puts what the marked line would do on the command line.
   private mutating func editChoice(_ menu: Menu) {
-    guard let line = menu.current?.line else { return say("Enter chooses it") }
+    guard let line = menu.current?.line else { return say("press Enter to select it") }
     closeMenus()
     ask(.command, text: line)
   }
@@ -293,15 +294,15 @@ extension AppState {
     let meant = menu.shown.filter { $0.key == letter }
     if let item = meant.first(where: { $0.act != nil }) { return choose(item, in: menu) }
     guard let item = meant.first else {
-      return say("a letter of the list, Enter for the marked line, Esc to leave", .warn)
+      return say("press a listed key, Enter to select or Esc to cancel", .warn)
     }
-    say(item.warning.isEmpty ? "\(item.title): not now" : item.warning, .warn)
+    say(item.warning.isEmpty ? "\(item.title) is not available now" : item.warning, .warn)
   }
 
   private mutating func choose(_ item: MenuItem?, in menu: Menu) {
     guard let item else { return }
     guard let act = item.act else {
-      return say(item.warning.isEmpty ? "that can't be done now" : item.warning, .warn)
+      return say(item.warning.isEmpty ? "not available now" : item.warning, .warn)
     }
     if case .menu(let topic) = act { return open(topic) }
     closeMenus()

@@ -18,11 +18,11 @@ struct MenuView {
     let width = min(wanted, area.width - (area.width > 66 ? 4 : 0))
     let rows = menu.search == nil ? menu.items.count : min(max(menu.items.count, 4), 14)
     let height = min(rows + 2 + extra, area.height)
-    var footer = [Span("Enter", theme[.hintKey]), Span(" do it  ", theme[.dim])]
+    var footer = [Span("Enter", theme[.hintKey]), Span(" Select  ", theme[.dim])]
     if menu.current?.line != nil {
-      footer += [Span("Tab", theme[.hintKey]), Span(" edit  ", theme[.dim])]
+      footer += [Span("Tab", theme[.hintKey]), Span(" Edit  ", theme[.dim])]
     }
-    footer += [Span("Esc", theme[.hintKey]), Span(" leave", theme[.dim])]
+    footer += [Span("Esc", theme[.hintKey]), Span(" Cancel", theme[.dim])]
     let frameArea = area.centered(width: width, height: height)
     frame.geometry.menuFrame = frameArea
     var inner = Popup(menu.title, width: width, height: height, footer: footer)
@@ -47,7 +47,7 @@ struct MenuView {
     frame.geometry.menu = list
     frame.geometry.menuOffset = cursor.offset
     if menu.shown.isEmpty {
-      frame.buffer.line("nothing of that name", in: list.inset(horizontal: 2), style: theme[.dim])
+      frame.buffer.line("No matches", in: list.inset(horizontal: 2), style: theme[.dim])
     }
     for row in 0..<min(list.height, max(menu.shown.count - cursor.offset, 0)) {
       let index = cursor.offset + row

@@ -37,8 +37,31 @@ extension AppState {
     items += CommandVocabulary.kubectlVerbs.map {
       MenuItem(nil, "kubectl \($0)", "on the command line", .prompt($0 + " "))
     }
+    items += etcdItems
+    items += timeline.world.registry.kinds.filter {
+      !CommandVocabulary.kubectlVerbs.contains($0.plural)
+    }.map {
+      MenuItem(nil, "List \($0.plural)", "live list", .intent(.submit($0.plural)))
+    }
     items += themeNames.map { MenuItem(nil, "Theme: \($0)", "", .theme($0)) }
     return items
+  }
+
+  /// etcd's maintenance tasks. They go on the command line, to be read and edited before they run.
+  private var etcdItems: [MenuItem] {
+    let tasks: [(title: String, line: String)] = [
+      ("Save a snapshot (backup)", "etcdctl snapshot save backup.db"),
+      (
+        "Restore from a snapshot",
+        "etcdutl snapshot restore backup.db --bump-revision 1000000000 --mark-compacted"
+      ),
+      ("Compact the history (compaction)", "etcdctl compaction \(observation.revision)"),
+      ("Defragment the database", "etcdctl defrag --cluster"),
+      ("Show the members", "etcdctl member list -w table"),
+      ("Show endpoint status", "etcdctl endpoint status --cluster -w table"),
+      ("Disarm alarms", "etcdctl alarm disarm"),
+    ]
+    return tasks.map { MenuItem(nil, $0.title, "etcd", .prompt($0.line)) }
   }
 
   /// What can be done to something, each by its whole name.
@@ -64,7 +87,7 @@ extension AppState {
   func brokenItems() -> [MenuItem] {
     let exits = self.exits.map { MenuItem(nil, $0.words, .kubectl("why \($0.target.text)")) }
     return healableItems()
-      + (exits.isEmpty ? [] : [MenuItem.heading("Ended by itself: Enter asks why")] + exits)
+      + (exits.isEmpty ? [] : [MenuItem.heading("Exited (Enter explains why)")] + exits)
   }
 
   private func healableItems() -> [MenuItem] {

@@ -6,7 +6,12 @@ extension AppState {
   mutating func openCommandOutput() {
     guard let run: CommandRun = command else { return }
     if topSheet?.content == .command { overlays.removeLast() }
-    openSheet(.command, run.name + " " + run.line, lines(of: run))
+    let isInLog: Bool = topSheet?.content == .log
+    let isDocked: Bool = run.isRedirected || !(run.isReading || run.isEndless)
+    commandLog.begin(run.title, running: run.number, isDocked: isDocked && !isInLog)
+    if !isDocked, !isInLog { openSheet(.command, run.title, lines(of: run)) }
+    updateSheets(isForced: true)
+    expandLongOutput()
   }
 
   /// Keeps a watch's sheet open behind the next command.
@@ -24,8 +29,8 @@ extension AppState {
   /// Whether a popup shows what is printed until it is closed.
   func isStreaming(_ sheet: Sheet) -> Bool {
     switch sheet.content {
-    case .stream: true
-    case .command: command?.isEndless ?? false
+    case .stream, .log: true
+    case .command: command.map { $0.isEndless || $0.ending != nil } ?? false
     default: false
     }
   }
@@ -56,7 +61,7 @@ extension AppState {
       // kubectl itself falls silent.
       lines.append(SheetLine(ending, .dim))
     } else if command.isEndless {
-      lines.append(SheetLine("streaming until Esc", .dim))
+      lines.append(SheetLine("watching; Ctrl-C stops, Esc closes", .dim))
     } else if command.draft != nil {
       lines.append(SheetLine("in your editor", .dim))
     } else if !command.isFinished {

@@ -24,13 +24,13 @@ struct ComparisonLines {
   ///   - catchUp: the future that was run on for this.
   func lines(shown: Tick, after catchUp: BranchCatchUp? = nil) -> [SheetLine] {
     let isOne = found.at < found.forkedAt
-    var when = "\(isOne ? "they part" : "parted") at \(clockText(found.forkedAt))"
+    var when = "\(isOne ? "branches" : "branched") at \(clockText(found.forkedAt))"
     when += ", compared at \(clockText(found.at))"
-    if found.at < shown { when += ", as far as both have come" }
+    if found.at < shown { when += ", where the shorter branch ends" }
     var head = [SheetLine(when, .dim)]
     if let catchUp {
-      let end = "\(catchUp.name) has come to \(clockText(catchUp.from))"
-      head.append(SheetLine(end + ": from there on, as it goes if nothing more is done", .dim))
+      let end = "\(catchUp.name) ends at \(clockText(catchUp.from))"
+      head.append(SheetLine(end + "; simulated from there with no further actions", .dim))
     }
     return head + [SheetLine("")] + figures + [SheetLine("")] + differences
   }
@@ -38,26 +38,50 @@ struct ComparisonLines {
   // MARK: Figures
 
   private var figures: [SheetLine] {
-    let width = max(names.first.count, names.second.count, 10) + 2
+    let width = max(names.first.count, names.second.count, 22) + 2
     func row(_ label: String, _ value: (Observation) -> String) -> SheetLine {
       let (x, y) = (value(seen.first), value(seen.second))
       let role: Role = x == y ? .text : .changed
       return SheetLine([
-        Ink("  " + padded(label, 14), .dim), Ink(padded(x, width), role), Ink(y, role),
+        Ink("  " + padded(label, 20), .dim), Ink(padded(x, width), role), Ink(y, role),
       ])
     }
     return [
       SheetLine([
-        Ink("  " + padded("", 14)), Ink(padded(names.first, width), .title),
+        Ink("  " + padded("", 20)), Ink(padded(names.first, width), .title),
         Ink(names.second, .title),
       ]),
-      row("nodes Ready") { "\($0.nodes.readyCount) of \($0.nodes.count)" },
-      row("pods ready") { "\($0.pods.readyCount) of \($0.pods.count)" },
+      row("etcd quorum") {
+        "\($0.hasQuorum ? "yes" : "LOST"), \($0.healthyMembers) of \($0.voters) healthy"
+      },
+      row("API", Self.availability),
+      row("etcd leader") { seen in
+        seen.members.first { seen.hasQuorum && $0.state == .running && $0.role == .leader }?.name
+          ?? "none"
+      },
+      row("controller manager") { Self.leader(.controllerManager, in: $0) },
+      row("scheduler") { Self.leader(.scheduler, in: $0) },
+      row("nodes Ready") { "\($0.nodes.readyCount) of \($0.nodes.count)\(Self.staleness($0))" },
+      row("pods ready") { "\($0.pods.readyCount) of \($0.pods.count)\(Self.staleness($0))" },
       row("pods Pending") { "\($0.pods.count { $0.phase == "Pending" })" },
       row("faults") { "\($0.faults.count)" },
       row("revision") { "\($0.revision)" },
     ]
   }
+
+  private static func availability(_ seen: Observation) -> String {
+    let servers: [Observation.ControlProcess] = seen.control.filter { $0.role == .apiServer }
+    let ready: Int = servers.count { $0.isReady }
+    return "\(ready > 0 && seen.hasQuorum ? "up" : "DOWN"), \(ready) of \(servers.count) ready"
+  }
+
+  private static func leader(_ role: Process.Role, in seen: Observation) -> String {
+    seen.control.first { $0.role == role && $0.state == .running && $0.isLeader }.map {
+      "leader " + $0.host
+    } ?? "no leader"
+  }
+
+  private static func staleness(_ seen: Observation) -> String { seen.hasQuorum ? "" : " (frozen)" }
 
   // MARK: Differences
 
@@ -67,13 +91,16 @@ struct ComparisonLines {
   private var differences: [SheetLine] {
     guard !found.differences.isEmpty else {
       return [
-        .heading("What differs"),
-        SheetLine(found.at <= found.forkedAt ? "  nothing: they are still one" : "  nothing", .dim),
+        .heading("Differences"),
+        SheetLine(
+          found.at <= found.forkedAt ? "  none: the branches have not diverged yet" : "  none", .dim
+        ),
       ]
     }
     var lines: [SheetLine] = [
       SheetLine([
-        Ink("What differs, since when: ", .title), Ink(names.first, .title), Ink(" | ", .dim),
+        Ink("Differences, with first time seen: ", .title), Ink(names.first, .title),
+        Ink(" | ", .dim),
         Ink(names.second, .title),
       ])
     ]
@@ -82,6 +109,10 @@ struct ComparisonLines {
       let all = found.differences.filter { Part($0) == part }
       guard !all.isEmpty, left > 0 else { continue }
       lines.append(SheetLine(" " + part.rawValue, .dim))
+      if part == .pods, found.worlds.first.spec.etcd != found.worlds.second.spec.etcd {
+        lines.append(SheetLine("  not listed: each cluster names and places its own pods", .dim))
+        continue
+      }
       for difference in all.prefix(left) { lines += self.lines(of: difference) }
       left -= min(left, all.count)
     }
@@ -94,7 +125,7 @@ struct ComparisonLines {
     case pods = "Pods"
     case nodes = "Nodes"
     case others = "Other objects"
-    case minor = "What follows from that"
+    case minor = "Side effects"
 
     init(_ difference: BranchComparison.Difference) {
       switch difference.object.kind {
@@ -155,19 +186,19 @@ struct ComparisonLines {
     _ object: ObjectReference, in seen: Observation, _ world: World
   ) -> String {
     switch object.kind {
-    case .pod: return seen.pods[object.key].map(Self.words) ?? "not there"
+    case .pod: return seen.pods[object.key].map(Self.words) ?? "absent"
     case .node:
-      guard let node = seen.nodes.named(object.key.name) else { return "not there" }
+      guard let node = seen.nodes.named(object.key.name) else { return "absent" }
       return node.status + (node.isPowered ? "" : ", no power")
     default:
-      guard let box = world.object(object.kind, object.key) else { return "not there" }
+      guard let box = world.object(object.kind, object.key) else { return "absent" }
       switch box.body {
       case .deployment(let x): return "\(x.status.readyReplicas) of \(x.spec.replicas ?? 1) ready"
       case .replicaSet(let x): return "\(x.status.readyReplicas) of \(x.spec.replicas ?? 1) ready"
       case .endpointSlice(let x):
         let ready = x.endpoints.count { $0.ready ?? true }
         return "\(ready) of \(x.endpoints.count) ready"
-      default: return "there"
+      default: return "present"
       }
     }
   }

@@ -41,12 +41,12 @@ extension AppState {
     }
     guard let selected = about else { return say("nothing is selected") }
     guard let row = subject(of: selected) else {
-      return say("\(title(of: selected)): w on one of its pods asks why")
+      return say("\(title(of: selected)): select one of its pods and press w")
     }
     var lines = whyAnswer(about: row)
     if lines.isEmpty {
       guard let id = snapshot.newestRecord(about: row, in: timeline.world) else {
-        return say("nothing was written or decided about \(title(of: row)) lately")
+        return say("no recent writes or decisions about \(title(of: row))")
       }
       lines = whyLines(from: id)
     }
@@ -59,24 +59,33 @@ extension AppState {
     } else {
       helpContext = context
       helpFilter = ""
-      openSheet(.help, "What this is, and its keys", [])
+      openSheet(.help, "Help: keys", [])
     }
   }
 
   /// Leaves what is on top: a popup, the zoom, a search, a filter.
   mutating func back() {
+    if context == .question || topSheet?.content == .log { queuedLines = [] }
     if !overlays.isEmpty {
       if case .sheet(let sheet) = overlays.removeLast() {
         if sheet.content == .command { send(.closeCommand) }
         if sheet.content == .stream { send(.closeStream) }
+        if sheet.content == .log, overlays.isEmpty, !commandLog.isVisible {
+          send(.closeCommand)
+          send(.closeStream)
+        }
       }
+    } else if commandLog.isVisible {
+      commandLog.isVisible = false
+      send(.closeCommand)
+      send(.closeStream)
     } else if isZoomed {
       isZoomed = false
     } else if seek != nil {
       send(.pause)
     } else if !filter.isEmpty {
       narrow(to: "")
-      say("all rows again")
+      say("filter cleared")
     } else {
       notice = nil
     }
@@ -87,6 +96,7 @@ extension AppState {
     updateMenus()
     guard isForced || !isRunning || realNow >= lastSheetUpdate + 250_000 else { return }
     lastSheetUpdate = realNow
+    updateCommandLog()
     for index in overlays.indices {
       guard case .sheet(var sheet) = overlays[index] else { continue }
       if isStreaming(sheet), sheet.offset >= geometry.sheetLines - geometry.sheetRows {
@@ -104,7 +114,8 @@ extension AppState {
         sheet.update(lines(of: stream))
       case .diff(let reference, let from, let to):
         sheet.update(diffLines(reference, from: from, to: to))
-      case .help, .why, .comparison, .message: continue
+      case .log: sheet.update(commandLog.lines)
+      case .help, .commands, .why, .comparison, .message: continue
       }
       overlays[index] = .sheet(sheet)
     }

@@ -1,7 +1,7 @@
 import TerminalCore
 
-/// Breaks what a command prints where it is wider than the popup, as a terminal does; but what goes
-/// on stands under the last column, if there is room, and the messages of Events are read there.
+/// Wraps command output that is wider than its sheet. Tables stay whole and scroll sideways; the
+/// values and event messages of `kubectl describe` continue under their column.
 struct PrintedLines {
   /// A last column that is narrower goes on over the whole width instead.
   static let leastRoom = 30
@@ -20,6 +20,7 @@ struct PrintedLines {
       return [text]
     }
     let cells = Self.cells(of: text)
+    if isTableRow(text, cells) { return [text] }
     let start = cells.first ?? 0
     let (cut, isLast) = place(text, cells)
     let at =
@@ -34,6 +35,12 @@ struct PrintedLines {
     let indent = String(repeating: " ", count: min(start + 4, columns / 2))
     let rest = Self.broken(tail, columns: columns - indent.count).map { indent + $0 }
     return cut > start ? [String(head)] + rest : rest
+  }
+
+  /// A row may have no heading above it, as after `| grep`. The tables of `describe` are indented.
+  private func isTableRow(_ text: String, _ cells: [Int]) -> Bool {
+    guard cells.count > 1, cells[0] == 0 else { return false }
+    return text.utf8.prefix(cells[1]).last { $0 != Self.space } != Self.colon
   }
 
   /// Where a line is cut, and whether only its last cell lies behind that: in a row before the first

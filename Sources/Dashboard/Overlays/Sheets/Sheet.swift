@@ -61,6 +61,9 @@ struct Sheet: Sendable {
     case diff(ObjectReference, from: Int64, to: Int64)
     /// Two futures side by side.
     case comparison
+    case log
+    /// The list of commands.
+    case commands
   }
 
   var content: Content
@@ -74,6 +77,9 @@ struct Sheet: Sendable {
   private(set) var followsSelection = false
   /// The selected one of the lines that have a target.
   var selected: Int?
+
+  /// Whether it shows what commands print.
+  var isOutput: Bool { content == .command || content == .stream || content == .log }
 
   var selectedTarget: Fault.Target? {
     selected.flatMap { lines.indices.contains($0) ? lines[$0].target : nil }

@@ -11,7 +11,7 @@ struct SheetView {
     let lines = wrapped(columns: width - 4, theme)
     let needed = sheet.content == .help ? area.height : lines.count + 2
     let height = min(max(needed, 5), area.height - (area.height > 30 ? 4 : 0))
-    let hidden = isPrinted ? max((lines.map(\.width).max() ?? 0) - (width - 4), 0) : 0
+    let hidden = sheet.isOutput ? max((lines.map(\.width).max() ?? 0) - (width - 4), 0) : 0
     let footer = footerSpans(theme, isTooWide: hidden > 0)
     let inner = Popup(sheet.title, width: width, height: height, footer: footer)
       .render(into: &frame.buffer, in: area, theme: theme).inset(horizontal: 1)
@@ -70,12 +70,12 @@ struct SheetView {
   }
 
   private static let about = [
-    "A simulated Kubernetes cluster in virtual time: nothing outside is touched.",
-    "Time stops, skips and goes back; what you do in the past is another future.",
-    "The mouse selects, opens with a second click, harms with the right button.",
+    "A simulated Kubernetes cluster in virtual time. Type :help for commands.",
+    "You can pause, skip and rewind time. A change in the past starts a branch.",
+    "Click to select, click again to open, and right-click for faults.",
   ]
   private static let strip =
-    "The strip at the bottom is the past: its bars count writes, a click goes there."
+    "The timeline at the bottom shows writes over time. Click it to jump there."
 
   private struct Wrapped {
     let source: Int
@@ -83,15 +83,12 @@ struct SheetView {
     var width: Int { spans.width }
   }
 
-  /// It shows what a command prints, whose tables are wrapped by their columns.
-  private var isPrinted: Bool { sheet.content == .command || sheet.content == .stream }
-
   private func wrapped(columns: Int, _ theme: Theme) -> [Wrapped] {
     var printed = PrintedLines(columns: columns)
     var wrapped: [Wrapped] = []
     for (index, line) in sheet.lines.enumerated() {
       // What is printed has one ink a line; refusals among it are sentences.
-      if isPrinted, let ink = line.ink.first, ink.role != .error {
+      if sheet.isOutput, let ink = line.ink.first, ink.role != .error {
         for piece in printed.wrap(ink.text) {
           wrapped.append(Wrapped(source: index, spans: [Span(piece, theme[ink.role])]))
         }
@@ -118,11 +115,11 @@ struct SheetView {
   }
 
   private func footerSpans(_ theme: Theme, isTooWide: Bool) -> [Span] {
-    [Span("Esc", theme[.hintKey]), Span(" back  ", theme[.dim])]
-      + (isTooWide ? [Span("h l", theme[.hintKey]), Span(" sideways", theme[.dim])] : [])
+    [Span("Esc", theme[.hintKey]), Span(" Close  ", theme[.dim])]
+      + (isTooWide ? [Span("h l", theme[.hintKey]), Span(" Scroll sideways", theme[.dim])] : [])
       + (sheet.selectedTarget == nil
-        ? [] : [Span("f", theme[.hintKey]), Span(" stop or start  ", theme[.dim])])
+        ? [] : [Span("f", theme[.hintKey]), Span(" Stop or start  ", theme[.dim])])
       + (sheet.selectedLink == nil
-        ? [] : [Span("Enter", theme[.hintKey]), Span(" opens the line", theme[.dim])])
+        ? [] : [Span("Enter", theme[.hintKey]), Span(" Open", theme[.dim])])
   }
 }

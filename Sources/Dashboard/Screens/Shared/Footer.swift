@@ -10,10 +10,15 @@ struct Footer {
   let state: AppState
 
   /// Two for every small step on a narrow screen, a short one too: panes don't jump with each key.
-  func messageRows(width: Int) -> Int { state.notice?.isSmallStep == true && width < 140 ? 2 : 1 }
+  func messageRows(width: Int) -> Int {
+    CommandLogView(state: state).height + (state.notice?.isSmallStep == true && width < 140 ? 2 : 1)
+  }
 
   func render(into frame: inout MainScreen.Frame, layout: ScreenLayout, theme: Theme) {
-    let message = layout.message.inset(horizontal: 1)
+    let log: CommandLogView = CommandLogView(state: state)
+    let (dock, below): (Rect, Rect) = layout.message.cut(top: log.height)
+    log.render(into: &frame.buffer, in: dock, theme: theme)
+    let message: Rect = below.inset(horizontal: 1)
     if let notice = state.notice {
       for (row, line) in Self.lines(of: notice.text, in: message).enumerated() {
         frame.buffer.line(
@@ -49,34 +54,12 @@ struct Footer {
   /// What this is, for who sees it for the first time, as far as there is room.
   private static func greeting(columns: Int) -> String {
     let forms = [
-      "This is a simulated Kubernetes cluster in virtual time; ? tells more. ",
+      "This is a simulated Kubernetes cluster in virtual time; ? opens help. ",
       "A simulated cluster in virtual time. ", "A simulated cluster. ",
     ]
     return forms.first { $0.count <= columns } ?? ""
   }
 
-  /// The command line over the hints, with proposals above it.
-  func renderPrompt(into frame: inout MainScreen.Frame, layout: ScreenLayout, theme: Theme) {
-    guard let input = state.prompt else { return }
-    frame.buffer.fill(layout.hints, theme.base)
-    let (word, choices) = state.completions(input)
-    let ghost = choices.first.map { String($0.dropFirst(word.count)) } ?? ""
-    let shown = input.cursor == input.characters.count && !word.isEmpty ? ghost : ""
-    frame.cursor = input.render(
-      into: &frame.buffer, in: layout.hints, theme: theme, prompt: state.promptKind.sign,
-      ghost: shown)
-    if state.isPromptSelected {
-      let text = layout.hints.cut(left: TextWidth.of(state.promptKind.sign)).rest
-      frame.buffer.restyle(
-        text.cut(left: TextWidth.of(input.text)).left, theme[.selection])
-    }
-    guard choices.count > 1 || (word.isEmpty && !choices.isEmpty) else { return }
-    let list = ChoiceList(choices.prefix(60).map { ChoiceList.Choice($0) })
-    let column = TextWidth.of(input.head) - TextWidth.of(word)
-    list.renderAbove(
-      row: layout.hints.y, x: column, rows: 8, into: &frame.buffer, in: frame.buffer.bounds,
-      theme: theme)
-  }
 }
 
 extension AppState {
@@ -103,7 +86,7 @@ extension AppState {
       case "broken" where observation.faults.isEmpty && exits.isEmpty: continue
       case "branches" where !hasBranches: continue
       case "fault-menu" where faultSubject == nil: continue
-      case "fault-menu" where isNarrow: title = "Harm"
+      case "fault-menu" where isNarrow: title = "Faults"
       case "do-step" where guide?.current == nil: continue
       case "open" where context == .main && selectedRow == nil: continue
       case "why" where context == .main && selectedRow == nil: continue
@@ -119,7 +102,7 @@ extension AppState {
         guard let message = selectedMessage, isSlow || message.kind == .held else { continue }
         priority = 6
       case "back":
-        guard context != .main || isZoomed else { continue }
+        guard context != .main || screen == .resources || isZoomed else { continue }
         priority = 9
       case "help" where context == .popup: priority = 2
       case "why" where context == .popup && !isInDetails: continue
@@ -148,14 +131,14 @@ extension AppState {
     if isBooting || setup != nil { return nil }
     if let step = guide?.text { return step }
     if !observation.hasQuorum {
-      return "nothing can be written; f on a stopped master or member brings it back"
+      return "writes are blocked; press f on a stopped master or member to start it"
     }
     if let alarm = observation.alarms.first {
       return alarm.kind == .noSpace
         ? "etcd is full; :etcdctl compaction REV, then defrag, then alarm disarm"
         : "a member's data differs (alarm CORRUPT): replace it, then :etcdctl alarm disarm"
     }
-    if let name = unseenDeployment { return "N: what becomes of deployment \(name)?" }
+    if let name = unseenDeployment { return "press N to follow deployment \(name)" }
     if let stuck = stuckPod { return stuck }
     if let dark = observation.nodes.firstDark { return suggestion(dark) }
     if let service = deadService {
@@ -164,13 +147,13 @@ extension AppState {
     }
     if !observation.faults.isEmpty { return "H heals everything; w asks why something happened" }
     if timeline.isInPast, let lost = lostLater {
-      return "before \(lost) is lost: :drain \(lost), and another future begins"
+      return ":drain \(lost) before it fails, to start a new branch"
     }
     if hasBranches, timeline.branch.parent != nil {
-      return "B: this future beside the one before, what differs and since when"
+      return "press B to compare this branch with the original"
     }
     if screen == .etcd, let leader = observation.members.first(where: { $0.role == .leader }) {
-      return "select \(leader.name) and press f: who leads after it, and when?"
+      return "select \(leader.name) and press f: which member takes over, and when?"
     }
     guard let worker = observation.nodes.last(where: { $0.isWorker && $0.pods > 0 }) else {
       return "select a node\(nodesPlace) and press f: who notices, and when?"
@@ -258,13 +241,16 @@ extension AppState {
       }
       if due == nil, isHeldBack {
         let place = screen == .pods ? "" : " (\(Screen.pods.key))"
-        return "why are the pods of \(dark.name) not evicted? w on one of them\(place)"
+        return "why are the pods of \(dark.name) not evicted? Press w on one\(place)"
       }
-      let fate = due.map { "have \(NextScreen.countdown($0 - world.now)) left" } ?? "go later"
+      let fate =
+        due.map { "have \(NextScreen.countdown($0 - world.now)) left" } ?? "are evicted later"
       return "w on \(dark.name)\(nodesPlace) asks why; its pods \(fate): N or + to see"
     }
-    guard dark.isWorker else { return "f on \(dark.name)\(nodesPlace) brings it back" }
-    return "[ goes back to before it: drain \(dark.name) there; f on it brings it back"
+    guard dark.isWorker else {
+      return "select \(dark.name)\(nodesPlace) and press f to power it on"
+    }
+    return "Press f to power \(dark.name) on, or [ to rewind"
   }
 
   /// The worker that loses its power later on, in the future that was left: what runs on it can be

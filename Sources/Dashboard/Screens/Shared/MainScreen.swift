@@ -78,8 +78,8 @@ public enum MainScreen {
     }
     frame.buffer.spans(
       [
-        Span("y", theme[.hintKey]), Span(" do it   "), Span("Esc", theme[.hintKey]),
-        Span(" leave it"),
+        Span("y", theme[.hintKey]), Span(" Confirm   "), Span("Esc", theme[.hintKey]),
+        Span(" Cancel"),
       ],
       in: inner, row: inner.height - 1, base: theme[.text])
   }

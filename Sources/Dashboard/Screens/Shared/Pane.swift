@@ -7,7 +7,7 @@ import KubeAPI
 /// them in full, and lists of their own.
 public enum Pane: Int, Sendable, Hashable, CaseIterable {
   case nodes, pods, etcd, control, actions
-  case map, keys, controllers, queue, verdicts, services, proxies, trace, next, beliefs
+  case map, keys, controllers, queue, verdicts, services, proxies, trace, next, beliefs, resources
 
   /// The view that shows it in full.
   var home: Screen {
@@ -21,13 +21,14 @@ public enum Pane: Int, Sendable, Hashable, CaseIterable {
     case .services, .proxies: .network
     case .next: .next
     case .beliefs: .beliefs
+    case .resources: .resources
     }
   }
 
   /// Whether `/` narrows its rows.
   var canBeNarrowed: Bool {
     switch self {
-    case .nodes, .pods, .keys, .services, .trace, .next: true
+    case .nodes, .pods, .keys, .services, .trace, .next, .resources: true
     case .etcd, .control, .actions, .map, .controllers, .queue, .verdicts, .proxies, .beliefs:
       false
     }
@@ -50,6 +51,7 @@ public enum Pane: Int, Sendable, Hashable, CaseIterable {
     case .trace: "Trace"
     case .next: "Next"
     case .beliefs: "Beliefs"
+    case .resources: "Resources"
     }
   }
 }

@@ -1,9 +1,16 @@
+import Engine
 import Inspection
 import TerminalCore
 
 /// The ten views, in the order of their keys: `1` to `9`, then `0`.
 public enum Screen: Int, Sendable, Hashable, CaseIterable {
   case overview, topology, nodes, pods, etcd, control, network, trace, next, beliefs
+  /// A live list of one kind. It opens from the command line and has no tab.
+  case resources
+
+  public static let allCases: [Screen] = [
+    .overview, .topology, .nodes, .pods, .etcd, .control, .network, .trace, .next, .beliefs,
+  ]
 
   /// `1` … `9`, `0`.
   var key: String { String((rawValue + 1) % 10) }
@@ -23,6 +30,7 @@ public enum Screen: Int, Sendable, Hashable, CaseIterable {
     case .trace: "Trace"
     case .next: "Next"
     case .beliefs: "Beliefs"
+    case .resources: "Resources"
     }
   }
 
@@ -49,6 +57,7 @@ public enum Screen: Int, Sendable, Hashable, CaseIterable {
     case .trace: [.trace]
     case .next: [.next]
     case .beliefs: [.beliefs]
+    case .resources: [.resources]
     }
   }
 }

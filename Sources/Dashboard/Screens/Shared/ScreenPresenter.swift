@@ -30,6 +30,7 @@ extension Screen {
     case .trace: TracePresenter()
     case .next: NextPresenter()
     case .beliefs: BeliefsPresenter()
+    case .resources: ResourcesPresenter()
     }
   }
 }

@@ -16,6 +16,7 @@ struct ViewState: Sendable {
   var trace: TraceSettings = TraceSettings()
   var next: NextSettings = NextSettings()
   var beliefs: BeliefsSettings = BeliefsSettings()
+  var resources: ResourceSettings = ResourceSettings()
 }
 
 extension AppState {

@@ -1,0 +1,62 @@
+import Session
+import TerminalCore
+import Widgets
+
+/// Several commands pasted at once. Nothing runs before Enter; then they run one after another.
+extension AppState {
+  mutating func paste(_ text: String, into input: inout TextInput) {
+    let script: ShellScript = ShellScript(
+      input.head + text + String(input.characters[input.cursor...]))
+    guard !script.hasHereDocument else {
+      return say("here-documents are not supported: save the text and use -f FILE", .error)
+    }
+    pastedLines += script.lines
+    // The input line would cut or flatten it.
+    let fits: Bool = script.rest.count <= TextInput.lengthLimit && !script.rest.contains("\n")
+    if !fits { pastedLines.append(script.rest) }
+    input.set(fits ? script.rest : "")
+  }
+
+  /// Runs the pasted lines, then the line that was being edited.
+  mutating func submitWithPastedLines(_ last: String) {
+    let lines: [String] = pastedLines + (last.allSatisfy(\.isWhitespace) ? [] : [last])
+    pastedLines = []
+    for line in lines where line != history.last && !line.contains("\n") { history.append(line) }
+    history = history.suffix(TextInput.historyLimit)
+    guard lines.count > 1 || !queuedLines.isEmpty else { return submit(lines.first ?? "") }
+    queuedLines += lines
+    if topSheet?.content != .log { toggleCommandLog() }
+  }
+
+  /// Whether the previous line has finished, so that the next one can start.
+  var hasLineReady: Bool {
+    !queuedLines.isEmpty && !isBooting && seek == nil && context != .question
+      && command.map { $0.isFinished || $0.isEndless } ?? true
+  }
+
+  /// Ctrl-C. Returns false if there is no command to interrupt.
+  mutating func interrupt() -> Bool {
+    let hadLines: Bool = !queuedLines.isEmpty
+    queuedLines = []
+    if command?.isFinished == false || stream?.isFinished == false {
+      send(.interrupt)
+    } else if topSheet?.isOutput == true {
+      // One Ctrl-C too many must not cost the session.
+      back()
+    } else {
+      return hadLines
+    }
+    return true
+  }
+
+  /// Without bracketed paste, a line break arrives as Enter and the next line as hotkeys. This is
+  /// true if `keys`, which came in one burst, start with such a line break.
+  func isPastedLineBreak(_ keys: ArraySlice<Key>) -> Bool {
+    guard prompt != nil, promptKind == .command, keys.first == .enter else { return false }
+    let next: ArraySlice<Key> = keys.drop { $0 == .enter }
+    return ["kubectl ", "etcdctl ", "etcdutl ", "sudo ", "$ ", "# ", "ETCDCTL_"].contains {
+      (start: String) in
+      next.starts(with: start.unicodeScalars.map { Key.char($0) })
+    }
+  }
+}

@@ -1,0 +1,44 @@
+import TerminalCore
+
+/// Draws the end of the command log above the footer.
+struct CommandLogView {
+  let state: AppState
+
+  /// Rows it needs, with its title.
+  var height: Int { rows.isEmpty ? 0 : rows.count + 1 }
+
+  private var rowLimit: Int { state.screenSize.height < 34 ? 3 : 6 }
+
+  private var rows: [Ink] {
+    guard state.commandLog.isVisible, state.topSheet?.content != .log else { return [] }
+    let lines: [SheetLine] = state.commandLog.entries.filter(\.isDocked).suffix(rowLimit).flatMap(
+      \.lines)
+    return wrapped(lines.suffix(rowLimit)).suffix(rowLimit)
+  }
+
+  func fits(_ lines: [SheetLine]) -> Bool { wrapped(lines.prefix(rowLimit + 1)).count <= rowLimit }
+
+  private func wrapped(_ lines: ArraySlice<SheetLine>) -> [Ink] {
+    var printed: PrintedLines = PrintedLines(
+      columns: max(state.screenSize.width, ScreenLayout.minimum.width) - 2)
+    return lines.flatMap(\.ink).flatMap { ink in printed.wrap(ink.text).map { Ink($0, ink.role) } }
+  }
+
+  func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) {
+    guard !rect.isEmpty else { return }
+    let key: String =
+      state.keys.entries.first { $0.intent == .commandLog }?.keys.first?.label(theme.glyphs)
+      ?? ":log"
+    let hints: [Span] = [
+      Span(key, theme[.hintKey]), Span(" Show all  "), Span("Esc", theme[.hintKey]), Span(" Close"),
+    ]
+    let inner: Rect = PaneFrame(
+      title: "Command log", key: "", isFocused: false, style: .rules, subtitle: hints
+    )
+    .render(into: &buffer, in: rect, theme: theme).inset(horizontal: 1)
+    for (row, ink) in rows.enumerated() {
+      buffer.line(
+        ink.text, in: inner, row: row, style: theme[ink.role], ellipsis: theme.glyphs.ellipsis)
+    }
+  }
+}

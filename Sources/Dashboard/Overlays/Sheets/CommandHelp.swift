@@ -1,0 +1,29 @@
+import Session
+
+extension AppState {
+  /// `:help`.
+  mutating func openCommandHelp() {
+    func line(_ name: String, _ summary: String) -> SheetLine {
+      SheetLine([Ink("  " + padded(name + " ", 10), .hintKey), Ink(summary)])
+    }
+    var lines: [SheetLine] = [
+      .heading("Cluster commands"),
+      line("kubectl", "get pods, scale, drain and more; kubectl help lists them"),
+      line("etcdctl", "also etcdutl and etcd; etcdctl help lists them"),
+      line("KIND", "open a live list: deploy, svc, leases -A"),
+      line("| and >", "filter or save output: get pods | grep web > pods.txt"),
+      .heading("Simulator commands"),
+    ]
+    lines += CommandWord.all.map { line($0.name, $0.summary) }
+    openSheet(.commands, "Commands", lines)
+  }
+}
+
+extension CommandWord {
+  /// Describes a completion of the line's first word.
+  static func summary(of word: String) -> String {
+    if let own: CommandWord = all.first(where: { $0.name == word }) { return own.summary }
+    if CommandVocabulary.kubectlVerbs.contains(word) { return "kubectl " + word }
+    return CommandVocabulary.etcdPrograms.contains(word) ? "etcd command" : "live list"
+  }
+}

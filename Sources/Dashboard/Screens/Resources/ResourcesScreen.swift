@@ -1,0 +1,53 @@
+import Basics
+import Inspection
+import KubeAPI
+import TerminalCore
+import Widgets
+
+/// A live list with the columns of `kubectl get`.
+struct ResourcesScreen {
+  let list: ResourceList
+  let settings: ResourceSettings
+
+  func render(_ canvas: inout Canvas, in rect: Rect) {
+    var subtitle: [Span] = [canvas.span(counted(list.objects.count, "object"), .dim)]
+    if !canvas.state.observation.hasQuorum {
+      subtitle.insert(canvas.span("frozen: no quorum  ", .error), at: 0)
+    }
+    // Only the rows that can be in sight are printed.
+    let cursor: Int = canvas.state.cursor(.resources).index
+    let window: Range<Int> = (cursor - rect.height..<cursor + rect.height + 1).clamped(
+      to: list.objects.indices)
+    let cells: [[String]] = cells(
+      of: Array(list.objects[window]), now: canvas.state.timeline.world.wallClock)
+    var columns: [Column] = []
+    var room: Int = rect.width - 5
+    for (index, title) in cells[0].enumerated() {
+      let width: Int = cells.map { TextWidth.of($0[index]) }.max() ?? 0
+      if room >= min(width, 12) { columns.append(Column(title, width: min(width + 1, room))) }
+      room -= width + 2
+    }
+    if room < -2 || settings.skippedColumns > 0 {
+      subtitle.insert(canvas.span("h l Scroll  ", .hintKey), at: 0)
+    }
+    let inner: Rect = canvas.framed(.resources, in: rect, title: settings.title, subtitle: subtitle)
+    let placeholder: String =
+      canvas.state.filter.isEmpty
+      ? "No \(settings.title)" : "No \(settings.kind.plural) match \"\(canvas.state.filter)\""
+    canvas.table(.resources, columns, in: inner, placeholder: placeholder) { row, column in
+      .text(window.contains(row) ? cells[row - window.lowerBound + 1][column] : "")
+    }
+  }
+
+  /// The heading row, then one row for each object. The first column does not scroll.
+  private func cells(of objects: [APIObject], now: Timestamp) -> [[String]] {
+    let table: ResourceTable = ResourceTable(
+      settings.kind, objects, isWide: settings.isWide, now: now)
+    let rows: [[String]] = ([table.headings] + table.rows).map {
+      Array($0.prefix(1) + $0.dropFirst(1 + settings.skippedColumns))
+    }
+    let namespaces: [String] = ["NAMESPACE"] + objects.map(\.key.namespace)
+    let showsNamespace: Bool = settings.kind.isNamespaced && settings.showsAllNamespaces
+    return zip(namespaces, rows).map { namespace, row in (showsNamespace ? [namespace] : []) + row }
+  }
+}

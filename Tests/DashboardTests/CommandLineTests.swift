@@ -1,0 +1,158 @@
+import Engine
+import Foundation
+import KubeAPI
+import TerminalCore
+import Testing
+
+@testable import Dashboard
+@testable import Session
+
+extension Desk {
+  fileprivate var deployments: [String] {
+    state.timeline.world.objects(.deployment).map(\.key.name)
+  }
+
+  fileprivate mutating func paste(_ text: String) { frame(keys: [.char(":"), .paste(text)]) }
+
+  /// Pastes, presses Enter, and returns what the last command printed.
+  @discardableResult
+  mutating func enter(_ text: String) -> String {
+    frame(keys: [.char(":"), .paste(text), .enter])
+    settle()
+    return state.command?.text ?? ""
+  }
+}
+
+struct CommandLineTests {
+  @Test func theReducerLeavesTheWorldAlone() {
+    var state = Desk().state
+    let (now, inputs) = (state.timeline.now, state.timeline.inputs.count)
+    let commands = state.reduce(.char("f")) + state.reduce(.char("."))
+    #expect(state.timeline.now == now && state.timeline.inputs.count == inputs)
+    state.run(commands)
+    #expect(state.timeline.now > now && state.observation.faults.count == 1)
+  }
+
+  @Test(arguments: ["\n", "\r", "\r\n", " # it's cache next\n\n"])
+  func pastedLinesAreSeparateCommands(_ separator: String) {
+    var desk = Desk()
+    desk.paste("kubectl delete deploy web\(separator)kubectl get deploy cache")
+    #expect(desk.text.contains("Enter runs 2 commands") && desk.deployments == ["cache", "web"])
+    desk.press("enter")
+    desk.settle()
+    #expect(desk.deployments == ["cache"] && desk.state.commandHistory.count == 2)
+    #expect(desk.text.contains("\"web\" deleted") && desk.text.contains("UP-TO-DATE"))
+  }
+
+  @Test func anUnbracketedPasteIsNotReadAsHotkeys() {
+    var desk = Desk()
+    let text = ":kubectl delete deploy web\nkubectl get deploy cache\n"
+    desk.frame(keys: text.unicodeScalars.map { $0 == "\n" ? .enter : .char($0) })
+    desk.settle()
+    #expect(desk.deployments == ["cache"] && desk.text.contains("UP-TO-DATE"))
+  }
+
+  @Test func cancellingDropsTheRemainingLines() {
+    var desk = Desk()
+    desk.paste("delete deploy web\n")
+    desk.press("esc")
+    desk.enter("fail node/master-1\nfail node/master-2\nfail node/worker-1\n")
+    #expect(desk.text.contains("Quorum will be lost"))
+    desk.press("esc")
+    desk.settle()
+    #expect(desk.deployments.count == 2 && desk.state.observation.faults.count == 1)
+  }
+
+  @Test(arguments: [
+    "$ etcdctl put a b", "sudo ETCDCTL_API=3 etcdctl \\\n  put a \\ \r\n  b\n",
+    "export ETCDCTL_API=3\nsudo -E etcdctl put a b # note",
+  ])
+  func runbookLinesWork(_ text: String) {
+    var desk = Desk()
+    #expect(desk.enter(text) == "OK\n")
+    desk.enter("etcdctl get \\")
+    desk.frame(keys: [.char("a"), .enter])
+    desk.settle()
+    #expect(desk.state.command?.text == "a\nb\n")
+  }
+
+  @Test(arguments: [
+    "etcdctl del / ; z", "delete deploy web && get deploy cache", "delete deploy web 2>&1",
+    "delete deploy web | xargs", "delete deploy 'web", "delete deploy web | grep -E '('",
+    "delete deploy web >", "delete deploy $(web)",
+  ])
+  func otherShellSyntaxRunsNothing(_ line: String) {
+    var desk = Desk()
+    let inputs = desk.state.timeline.inputs.count
+    desk.enter(line)
+    #expect(desk.state.notice?.role == .error && desk.state.timeline.inputs.count == inputs)
+  }
+
+  @Test func aHereDocumentIsRefusedWhole() {
+    var desk = Desk()
+    desk.paste("cat <<EOF\ndelete deploy web\nEOF\n")
+    #expect(desk.state.pastedLines.isEmpty && desk.text.contains("here-documents"))
+  }
+
+  @Test(arguments: ["get pods -w", "etcdctl watch a"])
+  func controlCStopsOnlyTheCommand(_ line: String) {
+    var desk = Desk()
+    desk.enter(line)
+    desk.press("ctrl-c")
+    #expect(desk.text.contains("interrupted") && desk.state.command?.exitCode == 130)
+    desk.press("ctrl-c")
+    #expect(desk.state.overlays.isEmpty && desk.state.effects.isEmpty)
+    desk.press("ctrl-c")
+    #expect(desk.state.effects == [.quit])
+  }
+
+  @Test(arguments: [
+    ("grep -ic MASTER", "3\n"), ("grep -v worker | tail -1", "node/master-3\n"),
+    ("grep 'r-4\\|r-5'|wc -l", "2\n"), ("grep 'r-4|r-5'", ""), ("grep -w work", ""),
+    ("grep -nE -A1 'r-(4|9)$'", "7:node/worker-4\n8-node/worker-5\n"),
+    ("sort | head -n 1", "node/master-1\n"),
+  ])
+  func outputIsFiltered(_ filter: String, _ expected: String) {
+    var desk = Desk()
+    #expect(desk.enter("get nodes -o name | " + filter) == expected)
+    #expect(desk.state.command?.exitCode == 0)
+  }
+
+  @Test func aSecretCanBeDecoded() {
+    var desk = Desk()
+    desk.enter("create secret generic s --from-literal=k=hello")
+    #expect(desk.enter("get secret s -o jsonpath='{.data.k}' | base64 -d") == "hello")
+  }
+
+  @Test func aRedirectionKeepsAnExistingFile() throws {
+    let path = NSTemporaryDirectory() + "/" + UUID().uuidString
+    defer { try? FileManager.default.removeItem(atPath: path) }
+    var desk = Desk()
+    desk.enter("get deploy -o name | grep web > \(path)")
+    desk.enter("delete deploy web > \(path)")
+    #expect(desk.state.notice?.text.hasSuffix("use >| to replace it") == true)
+    #expect(desk.deployments.count == 2)
+    desk.enter("get deploy absent >| \(path)")
+    #expect(try String(contentsOfFile: path, encoding: .utf8) == "deployment.apps/web\n")
+    desk.enter("get deploy cache -o name >| \(path)")
+    #expect(try String(contentsOfFile: path, encoding: .utf8) == "deployment.apps/cache\n")
+  }
+
+  @Test(arguments: ["add node", "snapshot", "restore", "compact", "log", "etcd", "write"])
+  func aHarmlessSearchSelectsNoFault(_ search: String) {
+    var desk = Desk()
+    desk.frame(keys: [.char("g"), .ctrl("k"), .paste(search), .enter])
+    #expect(
+      desk.state.timeline.inputs.allSatisfy { if case .fail = $0.input { false } else { true } })
+  }
+
+  @Test func tabAndDownReachEveryCommand() throws {
+    var desk = Desk()
+    desk.press(":")
+    let all = desk.state.completions(try #require(desk.state.prompt)).choices
+    desk.frame(keys: all.indices.map { $0 % 2 == 0 ? .tab : .down })
+    #expect(desk.state.prompt?.text == all.last && desk.text.contains("live list"))
+    desk.press("down down up")
+    #expect(desk.state.prompt?.text == all.first)
+  }
+}
