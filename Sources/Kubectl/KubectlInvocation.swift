@@ -53,6 +53,8 @@ public struct KubectlInvocation: Sendable {
   /// The number under which its owner has sent that watch.
   public var watchNumber: UInt64?
   private var nextToken = 0
+  /// Each warning is printed once.
+  private var warned: LookupSet<String> = LookupSet()
   private var hasBegun = false
   private var hasFailed = false
   /// What went wrong with single objects, told in the end.
@@ -148,7 +150,9 @@ public struct KubectlInvocation: Sendable {
     if turn == token { turn = nil }
     var response = response
     if case .warned(let warnings, let answer) = response {
-      for warning in warnings { take(Piece(text: "Warning: \(warning)\n", isError: true)) }
+      for warning in warnings where warned.insert(warning) {
+        take(Piece(text: "Warning: \(warning)\n", isError: true))
+      }
       response = answer
     }
     advance(.answer(request, response.asClientReports(request.request), now))

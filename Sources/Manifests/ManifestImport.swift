@@ -111,6 +111,6 @@ extension ManifestDocument {
   fileprivate func replacingFields(_ fields: JSONObject) throws(ManifestProblem) -> Self {
     var changed: YAMLTree = tree
     changed.json = .object(fields)
-    return try ManifestReader.objects(in: changed, file: location.file)[0]
+    return try ManifestReader.document(changed, location.file, as: object.kind)
   }
 }

@@ -4,16 +4,27 @@ import KubeAPI
 extension ManifestReader {
   /// The objects in a file, or in the manifests of a folder; `-` is standard input.
   public static func read(
-    path: String, isRecursive: Bool = false
+    path: String, isRecursive: Bool = false, registry: ResourceRegistry = ResourceRegistry()
   ) throws(ManifestProblem) -> [ManifestDocument] {
     try Kustomization.check(path: path)
-    guard isFolder(path) else { return try read(bytes: try bytes(path: path), file: path) }
+    guard isFolder(path) else {
+      return try read(bytes: try bytes(path: path), file: path, registry: registry)
+    }
     let files: [String] = paths(path, isRecursive: isRecursive)
     for file in files { try Kustomization.check(path: file) }
+    var found: [(tree: YAMLTree, file: String)] = []
+    for file in files { found += try trees(try bytes(path: file), file: file).map { ($0, file) } }
     var documents: [ManifestDocument] = []
-    for file in files {
-      let found: [YAMLTree] = try trees(try bytes(path: file), file: file)
-      for tree in found { documents += try objects(in: tree, file: file) }
+    var registry: ResourceRegistry = registry
+    // Definitions come first, whichever file their objects are in.
+    for isDefinition in [true, false] {
+      for (tree, file) in found
+      where (tree.json.string("kind") == ResourceKind.customResourceDefinition.kind) == isDefinition
+      {
+        let read: [ManifestDocument] = try objects(in: tree, file: file, registry: registry)
+        registry.register(read)
+        documents += read
+      }
     }
     guard !documents.isEmpty else {
       let isDeeper: Bool = paths(path, isRecursive: true).count > files.count

@@ -38,11 +38,13 @@ public enum ManifestReader {
 
   /// The objects in `bytes`; `file` is what errors call them.
   public static func read(
-    bytes: [UInt8], file: String
+    bytes: [UInt8], file: String, registry: ResourceRegistry = ResourceRegistry()
   ) throws(ManifestProblem) -> [ManifestDocument] {
     var documents: [ManifestDocument] = []
+    var registry: ResourceRegistry = registry
     try read(bytes, file) { (tree) throws(ManifestProblem) in
-      documents.append(try document(tree, file))
+      documents.append(try document(tree, file, registry))
+      registry.register(documents.suffix(1))
     }
     return documents
   }
@@ -50,7 +52,7 @@ public enum ManifestReader {
   /// The objects of a document as they were written, for who has the server judge them, and beside
   /// them what names no kind that is known.
   public static func written(
-    in tree: YAMLTree, file: String
+    in tree: YAMLTree, file: String, registry: ResourceRegistry = ResourceRegistry()
   ) -> (objects: [WrittenObject], unknown: [ManifestProblem]) {
     var written: [WrittenObject] = []
     var unknown: [ManifestProblem] = []
@@ -58,10 +60,12 @@ public enum ManifestReader {
       try objects(tree, file) { tree in
         let version = tree.json["apiVersion"]?.stringValue ?? ""
         let name = tree.json["kind"]?.stringValue ?? ""
-        if let kind = ResourceKind(apiVersion: version, kind: name) {
+        if let kind = registry.kind(apiVersion: version, kind: name) {
           return written.append(WrittenObject(kind: kind, json: tree.json, file: file))
         }
-        do throws(ManifestProblem) { _ = try document(tree, file) } catch { unknown.append(error) }
+        do throws(ManifestProblem) { _ = try document(tree, file, registry) } catch {
+          unknown.append(error)
+        }
       }
     } catch {
       unknown.append(error)
@@ -104,11 +108,13 @@ public enum ManifestReader {
 
   /// The object, or with `kind: List` the objects, of one document of `file`.
   public static func objects(
-    in tree: YAMLTree, file: String
+    in tree: YAMLTree, file: String, registry: ResourceRegistry = ResourceRegistry()
   ) throws(ManifestProblem) -> [ManifestDocument] {
     var documents: [ManifestDocument] = []
+    var registry: ResourceRegistry = registry
     try objects(tree, file) { (tree) throws(ManifestProblem) in
-      documents.append(try document(tree, file))
+      documents.append(try document(tree, file, registry))
+      registry.register(documents.suffix(1))
     }
     return documents
   }
@@ -146,12 +152,22 @@ public enum ManifestReader {
   }
 
   private static func document(
-    _ tree: YAMLTree, _ file: String
+    _ tree: YAMLTree, _ file: String, _ registry: ResourceRegistry
   ) throws(ManifestProblem) -> ManifestDocument {
+    try document(
+      tree, file,
+      as: registry.kind(apiVersion: tree.json.string("apiVersion"), kind: tree.json.string("kind")))
+  }
+
+  static func document(_ tree: YAMLTree, _ file: String, as kind: ResourceKind?)
+    throws(ManifestProblem) -> ManifestDocument
+  {
     try InputLimits.checkReplicas(tree, file: file)
     let location = SourceLocation(file: file, tree.place)
     let object: APIObject
-    do { object = try APIObject(json: tree.json) } catch { throw problem(error, tree, file) }
+    do { object = try APIObject(json: tree.json, as: kind) } catch {
+      throw problem(error, tree, file)
+    }
     return ManifestDocument(object: object, location: location, json: tree.json, tree: tree)
   }
 
@@ -188,5 +204,12 @@ public enum ManifestReader {
       return ManifestProblem(location, "Object '\(missing)' is missing", decoding: problem)
     }
     return ManifestProblem(location, problem.reason, decoding: problem)
+  }
+}
+
+extension ResourceRegistry {
+  /// Adds the CustomResourceDefinitions among `documents`, so that later documents can use them.
+  public mutating func register(_ documents: some Sequence<ManifestDocument>) {
+    for document in documents { register(document.object) }
   }
 }

@@ -38,9 +38,12 @@ struct InputFiles {
     paths = arguments
     do throws(ManifestProblem) {
       var files: [[ManifestDocument]] = arguments.isEmpty ? [fallback] : []
+      var registry: ResourceRegistry = ResourceRegistry()
       for path in arguments {
-        switch try Self.read(path, isAlone: arguments.count == 1, options) {
-        case .manifests(let documents): files.append(documents)
+        switch try Self.read(path, isAlone: arguments.count == 1, options, registry) {
+        case .manifests(let documents):
+          files.append(documents)
+          registry.register(documents)
         case .scenario(let trees):
           let uses: [FileUse] = FileUse.all(in: trees[0], file: path)
           Console.disclose(uses, asksFirst: asksFirst)
@@ -69,7 +72,7 @@ struct InputFiles {
   }
 
   private static func read(
-    _ path: String, isAlone: Bool, _ options: ManifestOptions?
+    _ path: String, isAlone: Bool, _ options: ManifestOptions?, _ registry: ResourceRegistry
   ) throws(ManifestProblem) -> Contents {
     let location: SourceLocation = SourceLocation(file: path)
     guard !path.hasPrefix("http://"), !path.hasPrefix("https://") else {
@@ -77,12 +80,13 @@ struct InputFiles {
     }
     guard isAlone, !ManifestReader.isFolder(path) else {
       return .manifests(
-        try ManifestReader.read(path: path, isRecursive: options?.recursive == true))
+        try ManifestReader.read(
+          path: path, isRecursive: options?.recursive == true, registry: registry))
     }
     try Kustomization.check(path: path)
     let bytes: [UInt8] = try ManifestReader.bytes(path: path)
     guard let trees: [YAMLTree] = try ScenarioReader.documents(ifScenario: bytes, file: path) else {
-      return .manifests(try ManifestReader.read(bytes: bytes, file: path))
+      return .manifests(try ManifestReader.read(bytes: bytes, file: path, registry: registry))
     }
     guard options?.namespace == nil else {
       throw ManifestProblem(location, "-n is for manifests; a scenario names its own namespaces")

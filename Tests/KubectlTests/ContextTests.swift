@@ -13,7 +13,7 @@ struct ContextTests {
     func run(_ line: String) -> String {
       var invocation = KubectlInvocation(line: line, context: set.context)
       shell.world.run(&invocation, for: .seconds(60))
-      #expect(invocation.context == set.context)
+      #expect(invocation.context.namespace == set.context.namespace)
       return invocation.transcript
     }
     #expect(run("create cm a") == "configmap/a created\n")
@@ -29,7 +29,7 @@ struct ContextTests {
         """)
     #expect(
       KubectlInvocation(line: "config set-context --current --namespace=", context: set.context)
-        .context == KubectlContext())
+        .context.namespace.isEmpty)
   }
 
   @Test func theFileLooksLikeOne() throws {
@@ -109,13 +109,6 @@ struct ContextTests {
     ),
     ("get events --for pod/a", "unknown flag: --for\nSee 'kubectl get --help' for usage."),
     ("get pods -x", "unknown shorthand flag: 'x' in -x\nSee 'kubectl get --help' for usage."),
-    (
-      "get ep",
-      """
-      resource type "ep" is not supported in this simulation; `kubectl get endpointslices` shows \
-      the same addresses
-      """
-    ),
   ]
 
   @Test(arguments: refused)

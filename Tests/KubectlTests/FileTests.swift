@@ -12,7 +12,7 @@ struct FileTests {
     metadata: {name: first}
     ---
     apiVersion: apps/v1
-    kind: StatefulSet
+    kind: Database
     metadata: {name: db}
     spec: {serviceName: db}
     ---
@@ -20,10 +20,6 @@ struct FileTests {
     kind: ConfigMap
     metadata: {name: second}
     """
-
-  private static let modelled =
-    "It models: Namespace, Node, Pod, Service, EndpointSlice, ConfigMap, Secret, ServiceAccount, "
-    + "Event, Lease, Deployment, ReplicaSet\n"
 
   @Test(arguments: ["apply", "create"])
   func aKindThatIsNotModelledKeepsNobodyBack(_ verb: String) throws {
@@ -35,9 +31,9 @@ struct FileTests {
     #expect(
       error == """
         error: resource mapping not found for name: "db" namespace: "" from "\(file.path)": no \
-        matches for kind "StatefulSet" in version "apps/v1"
+        matches for kind "Database" in version "apps/v1"
         ensure CRDs are installed first
-        Orrery does not model that kind. \(Self.modelled)
+
         """)
     #expect(shell.world.object(.configMap, ObjectKey(namespace: "default", name: "second")) != nil)
   }
@@ -190,17 +186,17 @@ struct FileTests {
     var shell = try Shell.withWeb()
     let file = try TemporaryFile(
       "two.yaml",
-      "{apiVersion: batch/v1, kind: Job, metadata: {name: a}}\n---\n"
-        + "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: b, namespace: x}}\n")
+      "{apiVersion: batch/v1, kind: Task, metadata: {name: a}}\n---\n"
+        + "{apiVersion: apps/v1, kind: Agent, metadata: {name: b, namespace: x}}\n")
     #expect(
       shell.refusal("apply -f \(file.path)") == """
         resource mapping not found for name: "a" namespace: "" from "\(file.path)": no matches \
-        for kind "Job" in version "batch/v1"
+        for kind "Task" in version "batch/v1"
         ensure CRDs are installed first
         resource mapping not found for name: "b" namespace: "x" from "\(file.path)": no matches \
-        for kind "DaemonSet" in version "apps/v1"
+        for kind "Agent" in version "apps/v1"
         ensure CRDs are installed first
-        Orrery does not model those kinds. \(Self.modelled)
+
         """)
   }
 

@@ -82,12 +82,12 @@ struct RefusalTests {
     ),
     ("frobnicate", "error: unknown command \"frobnicate\" for \"kubectl\"\n"),
     (
-      "get pods,StatefulSets.apps",
-      "error: resource type \"StatefulSets.apps\" is not supported in this simulation\n"
+      "get pods,ComponentStatuses",
+      "error: resource type \"ComponentStatuses\" is not supported in this simulation\n"
     ),
     (
-      "describe jobs.v1.batch/one",
-      "error: resource type \"jobs.v1.batch\" is not supported in this simulation\n"
+      "describe bindings.v1/one",
+      "error: resource type \"bindings.v1\" is not supported in this simulation\n"
     ),
     ("get jobs.apps", "error: the server doesn't have a resource type \"jobs\"\n"),
     ("get things", "error: the server doesn't have a resource type \"things\"\n"),

@@ -30,7 +30,8 @@ struct Shell {
   mutating func run(
     _ line: String, for span: Span = .minutes(20)
   ) -> (out: String, error: String, code: Int32?) {
-    var invocation = KubectlInvocation(line: line)
+    var invocation = KubectlInvocation(
+      line: line, context: KubectlContext().discovering(world.registry))
     world.run(&invocation, for: span)
     return (invocation.output, invocation.errorOutput, invocation.exitCode)
   }

@@ -138,12 +138,14 @@ struct WaitTests {
       shell.ok("version")
         == "Client Version: v1.36.2\nKustomize Version: v5.8.1\nServer Version: v1.36.2\n")
     #expect(
-      shell.ok("api-versions") == "apps/v1\ncoordination.k8s.io/v1\ndiscovery.k8s.io/v1\nv1\n")
+      shell.ok("api-versions").contains("\napps/v1\nautoscaling/v2\nbatch/v1\n"))
     let resources = shell.ok("api-resources").split(separator: "\n").map(String.init)
-    #expect(resources.count == ResourceKind.allCases.count + 1)
+    #expect(resources.count == ResourceRegistry().kinds.count + 1)
     #expect(
       resources.contains { $0.split(separator: " ") == ["pods", "po", "v1", "true", "Pod"] })
-    #expect(shell.ok("api-resources --namespaced=false -o name") == "namespaces\nnodes\n")
+    #expect(
+      shell.ok("api-resources --namespaced=false --api-group= -o name")
+        == "namespaces\nnodes\npersistentvolumes\n")
     #expect(
       shell.ok("cluster-info").hasPrefix(
         "Kubernetes control plane is running at https://10.0.0.10:6443\n\nTo further debug"))

@@ -8,9 +8,18 @@ struct PriorityAdmission: PodAdmissionPlugin {
 
   func admit(pod: inout Pod, _ call: Call, _ server: APIServer) -> Outcome? {
     let name: String = pod.spec.priorityClassName
-    guard let value: Int32 = name.isEmpty ? 0 : Self.systemClasses[name] else {
-      return .refuse(
-        .forbidden(.pod, call.nameInAdmission, "no PriorityClass with name \(name) was found"))
+    var value: Int32 = Self.systemClasses[name] ?? 0
+    var policy: String?
+    if !name.isEmpty, Self.systemClasses[name] == nil {
+      switch server.dependency(.priorityClass, ObjectKey(name: name), call) {
+      case .unknown: return .lookUp(.priorityClass, ObjectKey(name: name))
+      case .absent:
+        return .refuse(
+          .forbidden(.pod, call.nameInAdmission, "no PriorityClass with name \(name) was found"))
+      case .found(let object):
+        value = Int32(json: object.unstructured?.fields["value"] ?? .null)
+        policy = object.unstructured?.fields["preemptionPolicy"]?.stringValue
+      }
     }
     if let given: Int32 = pod.spec.priority, given != value {
       return .refuse(
@@ -20,7 +29,9 @@ struct PriorityAdmission: PodAdmissionPlugin {
             + "priority admission controller computed \(value) from the given PriorityClass name"))
     }
     pod.spec.priority = value
-    if pod.spec.preemptionPolicy == nil { pod.spec.preemptionPolicy = "PreemptLowerPriority" }
+    if pod.spec.preemptionPolicy == nil {
+      pod.spec.preemptionPolicy = policy ?? "PreemptLowerPriority"
+    }
     return nil
   }
 }

@@ -186,7 +186,7 @@ extension APIServer {
     }
     if scaled.body == current.body { return .unchanged(current) }
     let object: APIObject = scaled.withMetadata { $0.generation += 1 }
-    if object.kind.isCustom, let status: APIStatus = updateFailure(object, current) {
+    if let status: APIStatus = updateFailure(object, current) {
       return .refuse(status)
     }
     return .propose(

@@ -27,6 +27,15 @@ public struct ResourceKind: Sendable, Hashable, Comparable {
   @inlinable public static var replicaSet: ResourceKind { ResourceKind(.builtIn(11)) }
   @inlinable public static var customResourceDefinition: ResourceKind { ResourceKind(.builtIn(12)) }
   @inlinable public static var ipAddress: ResourceKind { ResourceKind(.builtIn(13)) }
+  public static let priorityClass: ResourceKind = named("priorityclasses")
+  public static let runtimeClass: ResourceKind = named("runtimeclasses")
+
+  private static func named(_ plural: String) -> ResourceKind {
+    guard let kind: ResourceKind = ResourceKind(commandLineName: plural) else {
+      preconditionFailure("no \(plural) in resources.json")
+    }
+    return kind
+  }
 
   /// The kinds that components use in every cluster. Others cost nothing until they have objects.
   public static let essential: [ResourceKind] = ResourceRegistry.builtInKinds.filter(\.isEssential)

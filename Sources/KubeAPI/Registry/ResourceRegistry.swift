@@ -12,8 +12,9 @@ public struct ResourceRegistry: Sendable {
     for definition in definitions { register(definition) }
   }
 
-  /// Adds or replaces the resource of a CustomResourceDefinition.
+  /// Adds or replaces the resource of a CustomResourceDefinition. Other objects are ignored.
   public mutating func register(_ definition: APIObject) {
+    guard definition.kind == .customResourceDefinition else { return }
     unregister(definition.key.name)
     guard let resource: CustomResource = CustomResource(definition) else { return }
     let next: Int? = customResources.firstIndex { $0.name > resource.name }

@@ -30,7 +30,7 @@ struct StoredStrategy: UnstructuredStrategy {
     }
     fields.visit(entry.string("podTemplate")) { path, value in
       guard let template: PodTemplateSpec = value.map(PodTemplateSpec.init(json:)) else { return }
-      validator.podSpec(path + ".spec", template.spec)
+      validator.podTemplate(path, template, of: object)
       // That has checked the template's enumerations too.
       value = nil
     }
@@ -38,12 +38,44 @@ struct StoredStrategy: UnstructuredStrategy {
   }
 
   func warnings(_ object: APIObject, old: APIObject?) -> [String] {
-    guard old == nil, object.kind.traits.contains(.storedOnly) else { return [] }
-    return ["\(object.kind.plural) are stored, but nothing acts on them in this simulation"]
+    guard old == nil else { return [] }
+    let entry: JSONValue = object.kind.definition.entry
+    guard object.kind.traits.contains(.storedOnly) else {
+      return entry.strings("ignored").filter { object.unstructured?.fields[path: $0] != nil }
+        .map { "\($0) is stored, but has no effect in this simulation" }
+    }
+    let note: String = entry["note"]?.stringValue.map { "; " + $0 } ?? ""
+    return ["\(object.kind.plural) are stored, but nothing acts on them in this simulation" + note]
   }
 }
 
 extension Validator {
+  fileprivate mutating func podTemplate(
+    _ path: Path, _ template: PodTemplateSpec, of owner: Unstructured
+  ) {
+    var spec: PodSpec = template.spec
+    // Containers may mount a StatefulSet's claims as if they were volumes.
+    for claim in owner.fields["spec"]?.items("volumeClaimTemplates") ?? [] {
+      var volume: Volume = Volume()
+      volume.name = claim["metadata"]?.string("name") ?? ""
+      volume.carried["persistentVolumeClaim"] = .object(
+        JSONObject([("claimName", .string(volume.name))]))
+      spec.volumes = spec.volumes.filter { $0.name != volume.name } + [volume]
+    }
+    if let selector: JSONValue = owner.fields[path: "spec.selector"],
+      !LabelSelector(json: selector).matches(template.metadata.labels)
+    {
+      invalid(
+        path + ".metadata.labels", template.metadata.labels.json,
+        "`selector` does not match template `labels`")
+    }
+    podSpec(path + ".spec", spec)
+    let policies: [String] = owner.kind.definition.entry.strings("restartPolicies")
+    if !policies.isEmpty, !policies.contains(spec.restartPolicy) {
+      notSupported(path + ".spec.restartPolicy", spec.restartPolicy.json, policies)
+    }
+  }
+
   fileprivate mutating func enumerations(_ path: Path, _ value: JSONValue, _ outline: FieldOutline)
   {
     switch value {

@@ -17,8 +17,20 @@ extension Validator {
     }
   }
 
+  /// The most pods that Kubernetes supports in one cluster.
+  private static let maximumReplicas: Int32 = 150_000
+
+  private mutating func replicas(_ count: Int32) {
+    nonNegative("spec.replicas", Int64(count))
+    if count > Self.maximumReplicas {
+      invalid(
+        "spec.replicas", count.json,
+        "must be at most \(Self.maximumReplicas), the limit of this simulation")
+    }
+  }
+
   private mutating func deploymentSpec(_ spec: DeploymentSpec) {
-    nonNegative("spec.replicas", Int64(spec.replicas ?? 1))
+    replicas(spec.replicas ?? 1)
     workloadSelector(spec.selector, spec.template)
     strategy(spec)
     nonNegative("spec.minReadySeconds", Int64(spec.minReadySeconds))
@@ -49,7 +61,7 @@ extension Validator {
   }
 
   private mutating func replicaSetSpec(_ spec: ReplicaSetSpec) {
-    nonNegative("spec.replicas", Int64(spec.replicas ?? 1))
+    replicas(spec.replicas ?? 1)
     nonNegative("spec.minReadySeconds", Int64(spec.minReadySeconds))
     workloadSelector(spec.selector, spec.template)
   }

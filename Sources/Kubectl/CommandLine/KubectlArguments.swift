@@ -138,18 +138,22 @@ struct KubectlArguments {
   mutating func drop(_ flag: String) { flags.removeAll { $0.name == flag } }
 
   /// `pods`, `pods,services`, `all`, each kind once.
-  static func kinds(_ word: String) throws(KubectlProblem) -> [ResourceKind] {
+  func kinds(_ word: String) throws(KubectlProblem) -> [ResourceKind] {
     var kinds: [ResourceKind] = []
     for part in word.split(separator: ",", omittingEmptySubsequences: false) {
-      let meant = try part == "all" ? ResourceKind.allCases.filter(\.isInAll) : [kind(String(part))]
+      let category: [ResourceKind] = context.registry.kinds.filter {
+        $0.definition.categories.contains(String(part))
+      }
+      .sorted { ($0.group, $0.plural) < ($1.group, $1.plural) }
+      let meant: [ResourceKind] = try category.isEmpty ? [kind(String(part))] : category
       for kind in meant where !kinds.contains(kind) { kinds.append(kind) }
     }
     return kinds
   }
 
   /// `pods`, `deploy.apps`.
-  private static func kind(_ word: String) throws(KubectlProblem) -> ResourceKind {
-    if let kind = ResourceKind(commandLineName: word) { return kind }
+  private func kind(_ word: String) throws(KubectlProblem) -> ResourceKind {
+    if let kind = context.registry.kind(commandLineName: word) { return kind }
     throw KubectlProblem(
       message: Unsimulated.refusal(ofResource: word)
         // Without its group.
@@ -176,7 +180,7 @@ struct KubectlArguments {
       throw KubectlProblem(
         message: "error: at least one resource must be specified to use a selector")
     }
-    let found = try Self.targets(words)
+    let found = try resources(words)
     guard !found.named.isEmpty else { return found }
     if selects {
       throw KubectlProblem(
@@ -192,7 +196,7 @@ struct KubectlArguments {
   }
 
   /// The objects that words name: `pod web-1 web-2`, `pod/web-1 svc/web`; no names mean all.
-  static func targets(
+  func resources(
     _ words: [String]
   ) throws(KubectlProblem) -> (kinds: [ResourceKind], named: [(ResourceKind, String)]) {
     guard let first = words.first else { throw .missingResource }
@@ -222,7 +226,7 @@ struct KubectlArguments {
   }
 
   /// `pod/web-1`.
-  private static func object(_ word: String) throws(KubectlProblem) -> (ResourceKind, String) {
+  private func object(_ word: String) throws(KubectlProblem) -> (ResourceKind, String) {
     let parts = word.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
     guard parts.count == 2 else {
       throw KubectlProblem(

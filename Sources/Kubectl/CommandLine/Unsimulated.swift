@@ -60,101 +60,21 @@ enum Unsimulated {
       + "what there is"
   }
 
-  /// Plural, singular and short names, each with its group.
-  private static let resources: [(group: String, names: [String])] = [
-    (
-      "",
-      [
-        "bindings", "binding", "componentstatuses", "componentstatus", "cs", "endpoints", "ep",
-        "limitranges", "limitrange", "limits", "persistentvolumeclaims", "persistentvolumeclaim",
-        "pvc", "persistentvolumes", "persistentvolume", "pv", "podtemplates", "podtemplate",
-        "replicationcontrollers", "replicationcontroller", "rc", "resourcequotas", "resourcequota",
-        "quota",
-      ]
-    ),
-    (
-      "admissionregistration.k8s.io",
-      [
-        "mutatingwebhookconfigurations", "mutatingwebhookconfiguration",
-        "validatingwebhookconfigurations", "validatingwebhookconfiguration",
-        "mutatingadmissionpolicies", "mutatingadmissionpolicy",
-        "mutatingadmissionpolicybindings", "mutatingadmissionpolicybinding",
-        "validatingadmissionpolicies", "validatingadmissionpolicy",
-        "validatingadmissionpolicybindings", "validatingadmissionpolicybinding",
-      ]
-    ),
-    (
-      "apiextensions.k8s.io",
-      ["customresourcedefinitions", "customresourcedefinition", "crd", "crds"]
-    ),
-    ("apiregistration.k8s.io", ["apiservices", "apiservice"]),
-    (
-      "apps",
-      [
-        "controllerrevisions", "controllerrevision", "daemonsets", "daemonset", "ds",
-        "statefulsets", "statefulset", "sts",
-      ]
-    ),
-    ("autoscaling", ["horizontalpodautoscalers", "horizontalpodautoscaler", "hpa"]),
-    ("batch", ["cronjobs", "cronjob", "cj", "jobs", "job"]),
-    ("certificates.k8s.io", ["certificatesigningrequests", "certificatesigningrequest", "csr"]),
-    (
-      "flowcontrol.apiserver.k8s.io",
-      [
-        "flowschemas", "flowschema", "prioritylevelconfigurations", "prioritylevelconfiguration",
-      ]
-    ),
-    (
-      "networking.k8s.io",
-      [
-        "ingressclasses", "ingressclass", "ingresses", "ingress", "ing", "ipaddresses",
-        "ipaddress", "ip", "networkpolicies", "networkpolicy", "netpol", "servicecidrs",
-        "servicecidr",
-      ]
-    ),
-    ("node.k8s.io", ["runtimeclasses", "runtimeclass"]),
-    ("policy", ["poddisruptionbudgets", "poddisruptionbudget", "pdb"]),
-    (
-      "rbac.authorization.k8s.io",
-      [
-        "clusterrolebindings", "clusterrolebinding", "clusterroles", "clusterrole",
-        "rolebindings", "rolebinding", "roles", "role",
-      ]
-    ),
-    (
-      "resource.k8s.io",
-      [
-        "deviceclasses", "deviceclass", "resourceclaims", "resourceclaim",
-        "resourceclaimtemplates", "resourceclaimtemplate", "resourceslices", "resourceslice",
-      ]
-    ),
-    ("scheduling.k8s.io", ["priorityclasses", "priorityclass", "pc"]),
-    (
-      "storage.k8s.io",
-      [
-        "csidrivers", "csidriver", "csinodes", "csinode", "csistoragecapacities",
-        "csistoragecapacity", "storageclasses", "storageclass", "sc", "volumeattachments",
-        "volumeattachment", "volumeattributesclasses", "volumeattributesclass", "vac",
-      ]
-    ),
+  /// The resources of the real API that are computed rather than stored.
+  private static let resources: [String] = [
+    "bindings", "binding", "componentstatuses", "componentstatus", "cs",
+    "localsubjectaccessreviews",
+    "selfsubjectaccessreviews", "selfsubjectreviews", "selfsubjectrulesreviews",
+    "subjectaccessreviews", "tokenreviews",
   ]
 
   /// The refusal of a resource of the real API; nil where it has none of that name either.
   static func refusal(ofResource name: String) -> String? {
-    guard isResource(name) else { return nil }
-    let refusal = "error: resource type \"\(name)\" is not supported in this simulation"
-    guard ["endpoints", "ep"].contains(name.lowercased()) else { return refusal }
-    return refusal + "; `kubectl get endpointslices` shows the same addresses"
+    isResource(name) ? "error: resource type \"\(name)\" is not supported in this simulation" : nil
   }
 
   /// Whether the real API has a resource of this name, any case, with or without its group.
   static func isResource(_ name: String) -> Bool {
-    let parts = name.lowercased().split(
-      separator: ".", maxSplits: 1, omittingEmptySubsequences: false
-    ).map(String.init)
-    return resources.contains { entry in
-      entry.names.contains(parts[0])
-        && (parts.count == 1 || parts[1] == entry.group || parts[1].hasSuffix("." + entry.group))
-    }
+    resources.contains(name.prefix { $0 != "." }.lowercased())
   }
 }

@@ -30,7 +30,7 @@ struct AuthVerb: KubectlVerb {
     isQuiet = arguments.isSet("quiet")
     let name = type.prefix { $0 != "/" }
     guard !name.isEmpty, name != "*" else { return }
-    if let kind = ResourceKind(commandLineName: String(name)) {
+    if let kind = arguments.context.registry.kind(commandLineName: String(name)) {
       if !kind.isNamespaced, !arguments.isSet("all-namespaces") {
         warnings.append("resource '\(kind.plural)' is not namespace scoped")
       }

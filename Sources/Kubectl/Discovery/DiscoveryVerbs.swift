@@ -60,7 +60,9 @@ struct DiscoveryVerb: KubectlVerb {
         "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.")
     case .resources: printResources(&io)
     case .versions:
-      for version in Set(ResourceKind.allCases.map(\.apiVersion)).sorted() { io.print(version) }
+      for version in Set(arguments.context.registry.versions.map(\.apiVersion)).sorted() {
+        io.print(version)
+      }
     // What a cluster without metrics-server says.
     case .top: io.fail("error: Metrics API not available")
     }
@@ -73,7 +75,9 @@ struct DiscoveryVerb: KubectlVerb {
   }
 
   private func printResources(_ io: inout KubectlIO) {
-    var kinds = ResourceKind.allCases.sorted { ($0.group, $0.plural) < ($1.group, $1.plural) }
+    var kinds = arguments.context.registry.kinds.sorted {
+      ($0.group, $0.plural) < ($1.group, $1.plural)
+    }
     if let group = arguments["api-group"] { kinds.removeAll { $0.group != group } }
     if let isNamespaced = arguments["namespaced"] {
       kinds.removeAll { $0.isNamespaced != (isNamespaced != "false") }
@@ -93,7 +97,9 @@ struct DiscoveryVerb: KubectlVerb {
         kind.plural, kind.shortNames.joined(separator: ","), kind.apiVersion,
         String(kind.isNamespaced), kind.kind,
       ]
-      if isWide { row += [Self.verbs(of: kind), kind.isInAll ? "all" : ""] }
+      if isWide {
+        row += [Self.verbs(of: kind), kind.definition.categories.joined(separator: ",")]
+      }
       rows.append(row)
     }
     io.write(TabText.table(rows))

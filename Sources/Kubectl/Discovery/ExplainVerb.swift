@@ -22,7 +22,7 @@ struct ExplainVerb: KubectlVerb {
     }
     isRecursive = arguments.isSet("recursive")
     let path = word.split(separator: ".").map(String.init)
-    let kind = try KubectlArguments.kinds(path.first ?? word)[0]
+    let kind = try arguments.kinds(path.first ?? word)[0]
     self.kind = kind
     // `deployments.apps.spec` names the group, too.
     let isWithGroup = !kind.group.isEmpty && word.hasPrefix(kind.groupResource)

@@ -33,7 +33,7 @@ struct SetEnvVerb: ContainerVerb {
     namespace = arguments.namespace
     prefix = arguments["prefix"] ?? ""
     keys = arguments.all("keys").flatMap { $0.split(separator: ",").map(String.init) }
-    source = try Self.source(arguments.nonEmpty("from"))
+    source = try Self.source(arguments.nonEmpty("from"), arguments)
     guard keys.isEmpty || source != nil else {
       throw KubectlProblem(
         message: "error: when specifying --keys, a configmap or secret must be provided with "
@@ -48,10 +48,10 @@ struct SetEnvVerb: ContainerVerb {
   }
 
   private static func source(
-    _ text: String?
+    _ text: String?, _ arguments: KubectlArguments
   ) throws(KubectlProblem) -> (kind: ResourceKind, name: String)? {
     guard let text else { return nil }
-    guard let (kind, name) = try KubectlArguments.targets([text]).named.first,
+    guard let (kind, name) = try arguments.resources([text]).named.first,
       kind == .configMap || kind == .secret
     else { throw KubectlProblem(message: "error: unsupported resource specified in --from") }
     return (kind: kind, name: name)

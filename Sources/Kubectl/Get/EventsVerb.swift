@@ -45,7 +45,7 @@ struct EventsVerb: KubectlVerb {
       throw KubectlProblem(
         message: "error: arguments in resource/name form may not have more than one slash")
     }
-    target = (try KubectlArguments.kinds(parts[0])[0], parts[1])
+    target = (try arguments.kinds(parts[0])[0], parts[1])
   }
 
   mutating func begin(_ io: inout KubectlIO) {

@@ -38,7 +38,7 @@ struct Cordoning {
     var targets: [(ResourceKind, String)] = []
     for word in arguments.words {
       // `node/worker-1` is a node too.
-      targets += try KubectlArguments.targets(word.contains("/") ? [word] : ["node", word]).named
+      targets += try arguments.resources(word.contains("/") ? [word] : ["node", word]).named
     }
     self.targets = targets
     self.isCordon = isCordon

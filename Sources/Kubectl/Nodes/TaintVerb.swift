@@ -24,7 +24,7 @@ struct TaintVerb: KubectlVerb {
     do throws(KubectlProblem) { changes = try TaintChanges(specs) } catch {
       throw .usage("taint", error.message)
     }
-    guard try KubectlArguments.kinds(type.lowercased()) == [.node] else {
+    guard try arguments.kinds(type.lowercased()) == [.node] else {
       throw KubectlProblem(
         message: "error: invalid resource type \(type.lowercased()), only node types are supported")
     }

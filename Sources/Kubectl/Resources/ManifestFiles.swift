@@ -32,7 +32,9 @@ struct ManifestFiles {
             + "[.json .yaml .yml]")
       }
       for path in paths {
-        try read(path, isValidated: isStrict && Self.makers.contains(arguments.command))
+        try read(
+          path, arguments.context.registry,
+          isValidated: isStrict && Self.makers.contains(arguments.command))
       }
     }
     // What a server-side apply has too much is refused all the same.
@@ -75,11 +77,14 @@ struct ManifestFiles {
     }
   }
 
-  private mutating func read(_ path: String, isValidated: Bool) throws(KubectlProblem) {
+  private mutating func read(_ path: String, _ registry: ResourceRegistry, isValidated: Bool)
+    throws(KubectlProblem)
+  {
     do throws(ManifestProblem) {
       try Kustomization.check(path: path)
       let bytes = try ManifestReader.bytes(path: path)
-      let stream = ManifestStream(bytes, of: path, isValidated: isValidated, &problems)
+      let stream = ManifestStream(
+        bytes, of: path, isValidated: isValidated, registry: registry, &problems)
       objects += stream.objects
     } catch {
       // What is not there keeps everybody back.
@@ -111,7 +116,7 @@ extension WrittenObject {
 
   /// Leaves out what the API does not know, as the server does where it is not to be strict.
   fileprivate mutating func dropUnknownFields() {
-    do throws(DecodingProblem) { _ = try APIObject(json: json) } catch {
+    do throws(DecodingProblem) { _ = try APIObject(json: json, as: kind) } catch {
       guard error.kind == .strict else { return }
       for detail in error.details { json = json.removing(detail.path.elements[...]) }
     }
@@ -160,34 +165,27 @@ extension JSONValue {
 /// What went wrong with some objects of files while the others were dealt with.
 struct FileProblems {
   private var failures: [KubectlIO.Failure] = []
-  private var unknownKinds = 0
   /// Kinds that are modelled and were asked for in another version, or in other letters.
   private var misnamed: [ResourceKind] = []
 
   mutating func add(_ failure: KubectlIO.Failure) { failures.append(failure) }
 
-  mutating func add(_ problem: ManifestProblem) {
+  mutating func add(_ problem: ManifestProblem, _ registry: ResourceRegistry) {
     failures.append(.words(problem.kubectlWords))
     guard problem.kind == .unknownKind else { return }
     let name = problem.objectKind.lowercased()
-    if let meant = ResourceKind.allCases.first(where: { $0.kind.lowercased() == name }) {
+    if let meant = registry.kinds.first(where: { $0.kind.lowercased() == name }) {
       if !misnamed.contains(meant) { misnamed.append(meant) }
-    } else {
-      unknownKinds += 1
     }
   }
 
   var isEmpty: Bool { failures.isEmpty }
 
-  /// kubectl's errors, and of kinds that the server does not have one line of our own.
+  /// kubectl's errors, and the served version of each kind that was asked for in another.
   func say(_ io: inout KubectlIO) {
     io.failAll(failures)
     for kind in misnamed {
       io.fail(atEnd: .remark("\(kind.kind) is in apiVersion \(kind.apiVersion)"))
     }
-    guard unknownKinds > 0 else { return }
-    let modelled = ResourceKind.allCases.map(\.kind).joined(separator: ", ")
-    let those = unknownKinds == 1 ? "that kind" : "those kinds"
-    io.fail(atEnd: .remark("Orrery does not model \(those). It models: \(modelled)"))
   }
 }

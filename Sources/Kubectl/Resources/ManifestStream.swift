@@ -7,12 +7,15 @@ struct ManifestStream {
   private let file: String
   /// Whether each document has to say what it is; who only deletes does not ask.
   private let isValidated: Bool
+  private let registry: ResourceRegistry
   private(set) var objects: [WrittenObject] = []
 
   init(
-    _ bytes: [UInt8], of file: String, isValidated: Bool, _ problems: inout FileProblems
+    _ bytes: [UInt8], of file: String, isValidated: Bool, registry: ResourceRegistry,
+    _ problems: inout FileProblems
   ) {
     self.file = file
+    self.registry = registry
     self.isValidated = isValidated
     read(Array(TextDecoding.text(bytes).utf8), &problems)
   }
@@ -47,7 +50,7 @@ struct ManifestStream {
             + "these errors, turn validation off with --validate=false"))
       return false
     }
-    let written = ManifestReader.written(in: tree, file: file)
+    let written = ManifestReader.written(in: tree, file: file, registry: registry)
     for object in written.objects {
       if let mistake = APIObject.metadataMistake(in: object.json) {
         problems.add(.words("unable to decode \"\(file)\": \(mistake)"))
@@ -55,7 +58,7 @@ struct ManifestStream {
         objects.append(object)
       }
     }
-    for problem in written.unknown { problems.add(problem) }
+    for problem in written.unknown { problems.add(problem, registry) }
     return true
   }
 

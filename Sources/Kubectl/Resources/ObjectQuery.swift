@@ -124,6 +124,10 @@ struct ObjectQuery {
     io.warn(
       isInNamespace && !isEverywhere
         ? "No resources found in \(namespace) namespace." : "No resources found")
+    if kinds.map(\.groupResource) == ["endpoints"] {
+      io.warn(
+        "(no controller writes Endpoints here; `kubectl get endpointslices` shows the addresses)")
+    }
     if kinds == [.pod], namespace == "kube-system", !isEverywhere {
       // Where most clusters have them, and whoever knows that would take this for a broken cluster.
       io.warn("(the control plane runs as processes of its hosts here, not as pods)")

@@ -129,7 +129,7 @@ extension ScenarioReading {
 
   private func kind(_ tree: YAMLTree) throws(ManifestProblem) -> ResourceKind {
     let name = try text(tree)
-    guard let kind = ResourceKind(commandLineName: name) else {
+    guard let kind = tables.registry.kind(commandLineName: name) else {
       throw problem(tree, "unknown kind \"\(name)\"")
     }
     return kind

@@ -175,15 +175,16 @@ extension ScenarioReading {
 
   /// A path beside this file, an object, or a list of objects.
   private func manifests(_ tree: YAMLTree) throws(ManifestProblem) -> [ManifestDocument] {
+    var documents: [ManifestDocument] = []
     switch tree.json {
     case .string(let path):
-      return try ManifestReader.read(path: Paths.join(Paths.folder(of: file), path))
-    case .array:
-      var all: [ManifestDocument] = []
-      for item in tree.items { all += try manifests(item) }
-      return all
-    default: return try ManifestReader.objects(in: tree, file: file)
+      documents = try ManifestReader.read(
+        path: Paths.join(Paths.folder(of: file), path), registry: tables.registry)
+    case .array: for item in tree.items { documents += try manifests(item) }
+    default: documents = try ManifestReader.objects(in: tree, file: file, registry: tables.registry)
     }
+    tables.registry.register(documents)
+    return documents
   }
 
   private func target(_ tree: YAMLTree) throws(ManifestProblem) -> Fault.Target {

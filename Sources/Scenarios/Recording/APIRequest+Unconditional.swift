@@ -12,7 +12,8 @@ extension APIRequest {
     case .patch(let patch)?:
       request.body = .patch(Patch(patch.format, Self.withoutIdentity(patch.document)))
     case .object(let object)? where verb == .update:
-      request.body = .object((try? APIObject(json: Self.withoutIdentity(object.json()))) ?? object)
+      request.body = .object(
+        (try? APIObject(json: Self.withoutIdentity(object.json()), as: object.kind)) ?? object)
     default: break
     }
     return request

@@ -31,15 +31,16 @@ struct CommandRerun: Sendable {
       }
   }
 
-  init(_ command: RecordedCommand, source: String, at now: Tick, recordedEnd: Tick) {
+  init(_ command: RecordedCommand, source: String, in world: World, recordedEnd: Tick) {
     self.command = command
     self.source = source
     self.recordedEnd = recordedEnd
-    startedAt = now
+    startedAt = world.now
     let setContext: KubectlInvocation = KubectlInvocation([
       "config", "set-context", "--current", "--namespace=" + command.namespace,
     ])
-    invocation = KubectlInvocation(command.words, context: setContext.context)
+    invocation = KubectlInvocation(
+      command.words, context: setContext.context.discovering(world.registry))
   }
 
   var nextWake: Tick { delayed.reduce(recordedEnd + Self.grace) { min($0, $1.at) } }

@@ -37,6 +37,7 @@ struct CommandTable: Sendable {
 /// What the steps read so far have defined, for later steps to refer to.
 final class RecordingTables {
   var commands: CommandTable = CommandTable()
+  var registry: ResourceRegistry = ResourceRegistry()
   var snapshots: SnapshotTable = SnapshotTable()
 }
 

@@ -66,7 +66,7 @@ struct Replay: Sendable {
       let isFirst: Bool = started.insert(ObjectIdentifier(command)).inserted
       if let end: Tick = rerunEnds[ObjectIdentifier(command)] {
         if isFirst {
-          reruns.append(CommandRerun(command, source: step.source, at: world.now, recordedEnd: end))
+          reruns.append(CommandRerun(command, source: step.source, in: world, recordedEnd: end))
           poll(&world, &log)
         }
         return acts

@@ -12,6 +12,10 @@ enum RequestCoding {
     }
     put("group", request.kind.group)
     put("version", request.kind.version)
+    if request.kind.isCustom {
+      put("customKind", request.kind.kind)
+      put("scope", request.kind.isNamespaced ? "Namespaced" : "Cluster")
+    }
     if request.dialsAnew { fields["dialsAnew"] = .bool(true) }
     put("namespace", request.namespace)
     put("name", request.name)
@@ -90,7 +94,7 @@ enum RequestCoding {
     guard let verb = json["verb"]?.stringValue.flatMap(APIRequest.Verb.init(rawValue:)) else {
       throw Problem(message: "a request needs a verb")
     }
-    guard let kind = json["kind"]?.stringValue.flatMap(ResourceKind.init(commandLineName:)) else {
+    guard let kind = kind(json) else {
       throw Problem(message: "a request needs a kind")
     }
     func text(_ key: String) -> String { json[key]?.stringValue ?? "" }
@@ -104,14 +108,25 @@ enum RequestCoding {
     request.dialsAnew = json["dialsAnew"]?.boolValue ?? false
     request.user = text("user")
     request.bearerToken = text("bearerToken")
-    request.body = try body(json)
+    request.body = try body(json, kind)
     if let options = json["options"] { request.options = try self.options(options) }
     return request
   }
 
-  private static func body(_ json: JSONValue) throws(Problem) -> APIRequest.Body? {
+  private static func kind(_ json: JSONValue) -> ResourceKind? {
+    guard let name: String = json["customKind"]?.stringValue else {
+      return ResourceKind(commandLineName: json.string("kind"))
+    }
+    return ResourceKind(
+      custom: name, apiVersion: json.string("group") + "/" + json.string("version"),
+      plural: json.string("kind"), isNamespaced: json.string("scope") == "Namespaced")
+  }
+
+  private static func body(_ json: JSONValue, _ kind: ResourceKind) throws(Problem) -> APIRequest
+    .Body?
+  {
     if let object = json["object"] {
-      do throws(DecodingProblem) { return .object(try APIObject(json: object)) } catch {
+      do throws(DecodingProblem) { return .object(try APIObject(json: object, as: kind)) } catch {
         throw Problem(message: "its object can't be read: \(error.message)")
       }
     }

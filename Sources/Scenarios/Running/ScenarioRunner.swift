@@ -70,7 +70,8 @@ public struct ScenarioRunner: Sendable {
       return kubectl(.apply(manifests, context: context), exitCode: 0, step, words: "apply")
     case .kubectl(let arguments, let exitCode):
       return kubectl(
-        KubectlInvocation(arguments, context: context), exitCode: exitCode, step,
+        KubectlInvocation(arguments, context: context.discovering(world.registry)),
+        exitCode: exitCode, step,
         words: "kubectl " + arguments.joined(separator: " "))
     case .etcdctl(let arguments, let input, let exitCode):
       let words: [String] = SnapshotFiles.resolve(arguments, in: step.files)

@@ -21,7 +21,8 @@ extension ClusterSession {
           invocation, line: shell.words.dropFirst().joined(separator: " "), at: timeline.now)
       } else {
         let invocation: KubectlInvocation = KubectlInvocation(
-          shell.words, isInteractive: true, context: kubectlContext)
+          shell.words, isInteractive: true,
+          context: kubectlContext.discovering(timeline.world.registry))
         kubectlContext = invocation.context
         run = CommandRun(
           invocation, line: invocation.arguments.joined(separator: " "), at: timeline.now)
