@@ -40,7 +40,11 @@ extension AppState {
       say(text, .error)
       openLongNotice()
     case .stepped: notice?.isSmallStep = true
-    case .foundRecord: cursors[Pane.actions.rawValue].id = nil
+    case .foundRecord:
+      refresh()
+      snapshot.listNewestWrite()
+      cursors[Pane.actions.rawValue].id = nil
+      settleCursors()
     case .arrived: notice = nil
     case .opened: startFresh()
     case .reachedSetup: wasToldOfSetup = true

@@ -77,6 +77,7 @@ extension AppState {
   /// What is wrong without a fault in force can't be healed: an alarm of etcd's goes only by etcd's
   /// own ways, and a process that can't run ends again and again.
   var nothingBroken: String {
+    if let advice: String = staleCacheAdvice { return advice }
     let wrong = (alarmText.map { ["etcd raised \($0)"] } ?? []) + exits.map { $0.words }
     return wrong.isEmpty
       ? "nothing is broken" : "no active faults; " + wrong.joined(separator: "; ")

@@ -18,6 +18,8 @@ public struct Narrator: Sendable {
   /// The start of a line that ended in a backslash.
   private var continued: String = ""
   private var isQuit = false
+  /// The state of the whole cluster, as last announced.
+  private var condition: String?
 
   public init(_ options: AppState.Options) {
     state = AppState(options)
@@ -114,7 +116,7 @@ public struct Narrator: Sendable {
     let world = state.timeline.world
     if world.trace.total < seen.rawValue {
       seen = TraceID(world.trace.total)
-      say("Time is back at \(clockText(state.timeline.now)).")
+      say("Rewound to \(clockText(state.timeline.now)).")
     }
     for entry in world.trace.after(seen) where !entry.record.note.isRoutine {
       tell(world.action(entry))
@@ -122,10 +124,24 @@ public struct Narrator: Sendable {
     seen = TraceID(world.trace.total)
     if let last, state.timeline.now > last.action.at + .seconds(1) { flush() }
     answer()
+    announceCondition()
     if let new = state.notice, new != notice {
       notice = new
       if new.role == .error || new.role == .warn { say(Self.sentence(new.text)) }
     }
+  }
+
+  /// Says what the header shows, whenever the cluster converges, freezes or has stale caches.
+  private mutating func announceCondition() {
+    let health: ClusterHealth = state.snapshot.health
+    let current: String =
+      health.frozenBy.map { "The cluster is frozen: \($0)." }
+      ?? state.staleCacheAdvice.map { "The command \($0.dropFirst())." }
+      ?? (health.isConverged ? "The cluster has converged." : "")
+    defer { condition = current }
+    guard condition != nil, current != condition, !current.isEmpty else { return }
+    flush()
+    say(current)
   }
 
   /// What is said again and again, or of every machine, is said once, with how often.

@@ -17,7 +17,7 @@ extension AppState {
     case .pods: return observation.pods.count
     case .etcd: return observation.members.count
     case .control: return Self.controlRoles.count
-    case .actions: return snapshot.actions.count
+    case .actions: return snapshot.decisions.count
     default: return 0
     }
   }
@@ -32,7 +32,7 @@ extension AppState {
     case .control:
       guard let host = selectedMaster else { return nil }
       return .control(Self.controlRoles[index], host: host)
-    case .actions: return .action(snapshot.actions[index].id)
+    case .actions: return .action(snapshot.decisions[index].id)
     default: return nil
     }
   }
@@ -50,7 +50,7 @@ extension AppState {
     case .pod(let uid): return observation.pods.index(of: uid)
     case .member(let name): return observation.members.firstIndex { $0.name == name }
     case .control(let role, _): return Self.controlRoles.firstIndex(of: role)
-    case .action(let id): return snapshot.actions.firstIndex { $0.id == id }
+    case .action(let id): return snapshot.decisions.firstIndex { $0.id == id }
     case .group, .key, .object, .controller, .host, .pending: return nil
     }
   }

@@ -8,7 +8,10 @@ struct Snapshot: Sendable {
   private(set) var observation: Observation
   /// The records worth reading, oldest first.
   private(set) var actions: [ActionRow] = []
-  /// Records that were left out: heartbeats, leases, events.
+  /// Those of them that the overview lists.
+  private(set) var decisions: [ActionRow] = []
+  private(set) var health: ClusterHealth = ClusterHealth()
+  /// How many records the overview leaves out: status writes, heartbeats and the like.
   private(set) var folded = 0
   /// The names of the masters, in order.
   private(set) var masters: [String]
@@ -26,6 +29,7 @@ struct Snapshot: Sendable {
     observation = world.observe()
     masters = Self.masters(of: world)
     readActions(world)
+    health.update(world, observation)
   }
 
   /// Whether the world has moved on since.
@@ -44,12 +48,15 @@ struct Snapshot: Sendable {
       observation = world.observe()
       events.forget()
       actions = []
+      decisions = []
+      health = ClusterHealth()
       folded = 0
       lastTrace = .none
     } else {
       world.update(&observation)
     }
     readActions(world)
+    health.update(world, observation)
   }
 
   private static func masters(of world: World) -> [String] {
@@ -63,21 +70,28 @@ struct Snapshot: Sendable {
     turns = []
     for entry in world.trace.after(lastTrace) {
       if entry.record.note.isTurn { turns.append(entry.at) }
-      if entry.record.note.isRoutine {
-        folded += 1
-      } else {
-        add(world.action(entry))
-      }
+      let isListed: Bool = entry.record.note.isListedAsAction && !entry.record.note.isRoutine
+      if !isListed { folded += 1 }
+      if entry.record.note.isRoutine { continue }
+      let row: ActionRow = ActionRow(world.action(entry))
+      Self.add(row, to: &actions)
+      if isListed { Self.add(row, to: &decisions) }
     }
     lastTrace = TraceID(world.trace.total)
-    if actions.count > Self.actionLimit * 2 {
-      actions.removeFirst(actions.count - Self.actionLimit)
-    }
   }
 
-  /// What every node does at the same moment, as kube-proxy, takes one row.
-  private mutating func add(_ action: Observation.Action) {
-    let row = ActionRow(action)
+  /// Lists the newest write, which the user has just searched for, even if it would be folded.
+  mutating func listNewestWrite() {
+    guard let row: ActionRow = actions.last(where: { $0.action.note.kind == .write }),
+      row.id > decisions.last?.id ?? .none
+    else { return }
+    decisions.append(row)
+    folded -= 1
+  }
+
+  /// Records that say the same, such as every node's kube-proxy sync, share one row.
+  private static func add(_ row: ActionRow, to actions: inout [ActionRow]) {
+    if actions.count > actionLimit * 2 { actions.removeFirst(actions.count - actionLimit) }
     for index in actions.indices.suffix(4).reversed() where actions[index].absorbs(row) {
       actions[index].more += 1
       return
@@ -95,7 +109,7 @@ struct Snapshot: Sendable {
       case .node(let name):
         guard !note.isRoutine else { return false }
         return note.subject == ObjectReference(.node, ObjectKey(name: name))
-          || (note.kind == .input && note.message.hasPrefix("node/\(name) "))
+          || note.faultTarget == "node/\(name)"
       case .pod(let uid):
         guard let pod = observation.pods[uid] else { return false }
         return !note.isRoutine && note.subject == ObjectReference(.pod, pod.key)
@@ -113,9 +127,7 @@ struct Snapshot: Sendable {
 
   /// Whether a person did something to this process.
   private func isInput(_ note: Note, _ role: Process.Role, _ host: String) -> Bool {
-    note.kind == .input
-      && (note.message.hasPrefix("\(role.name) on \(host) ")
-        || note.message.hasPrefix("process/\(host)/\(role.name) "))
+    note.faultTarget == "process/\(host)/\(role.name)"
   }
 
   private func isRecord(
@@ -138,13 +150,11 @@ struct ActionRow: Sendable {
 
   init(_ action: Observation.Action) {
     self.action = action
-    let message = action.note.message
-    let own = "\(action.role?.name ?? "") on \(action.host ?? "") "
-    if action.role == .kubeProxy, message.hasPrefix(own) {
-      common = String(message.utf8.dropFirst(own.utf8.count)) ?? ""
+    if case .process = action.note.reason, action.role == .kubeProxy {
+      common = action.note.summary
     } else if action.note.isRetried {
       // Only figures differ.
-      common = "\(action.who) \(message.filter { !$0.isNumber })"
+      common = "\(action.who) \(action.note.message.filter { !$0.isNumber })"
     } else {
       common = ""
     }

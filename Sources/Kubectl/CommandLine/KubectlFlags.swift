@@ -205,9 +205,9 @@ struct KubectlFlags {
       "field-manager filename kustomize output recursive"
     ),
     (
-      "run", "command dry-run env expose image labels output port restart",
+      "run", "command dry-run env expose image labels output override-type overrides port restart",
       "annotations attach cascade detach-keys field-manager force grace-period "
-        + "image-pull-policy leave-stdin-open override-type overrides pod-running-timeout "
+        + "image-pull-policy leave-stdin-open pod-running-timeout "
         + "privileged quiet record rm save-config stdin timeout tty wait"
     ),
     (

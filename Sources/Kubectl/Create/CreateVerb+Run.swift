@@ -57,6 +57,7 @@ extension CreateVerb {
     pod.spec.containers = [container]
     pod.spec.restartPolicy = policy
     pod.spec.carried["dnsPolicy"] = .string("ClusterFirst")
+    pod = try overridden(pod, arguments)
     guard arguments.isSet("expose") else {
       return try CreateVerb(pod.boxed, arguments, as: "kubectl-run")
     }
@@ -65,6 +66,28 @@ extension CreateVerb {
     }
     return try CreateVerb(
       pod.boxed, before: service(of: pod, at: port, arguments).boxed, arguments)
+  }
+
+  /// Applies `--overrides`, which is a merge patch unless `--override-type` says otherwise.
+  private static func overridden(_ pod: Pod, _ arguments: KubectlArguments) throws(KubectlProblem)
+    -> Pod
+  {
+    guard let text: String = arguments.nonEmpty("overrides") else { return pod }
+    let type: String = arguments.nonEmpty("override-type") ?? "merge"
+    let formats: [String: Patch.Format] = [
+      "merge": .merge, "json": .json, "strategic": .strategicMerge,
+    ]
+    guard let format: Patch.Format = formats[type] else {
+      throw KubectlProblem(message: "error: invalid override type: \(type)")
+    }
+    let document: JSONValue
+    do throws(JSONSyntaxError) { document = try JSONParser.parse(text) } catch {
+      throw KubectlProblem(message: "error: --overrides: expected JSON: \(error.message)")
+    }
+    do throws(APIStatus) { return try pod.boxed.applying(Patch(format, document)).pod ?? pod } catch
+    {
+      throw KubectlProblem(message: "error: --overrides: \(error.message)")
+    }
   }
 
   /// The service that `run --expose` makes: labelled only where the pod's labels were said.

@@ -26,6 +26,7 @@ package struct Moments: Sendable {
   private var leaders: [String: String]
   private var processes: [ProcessID: (name: String, isUp: Bool)]
   private var faults: Set<Fault.Target>
+  let milestones: StartupMilestones?
   private let hasQuorum: Bool
   /// Something was written already, so that there was a quorum once.
   private let isWritten: Bool
@@ -46,7 +47,9 @@ package struct Moments: Sendable {
 
     /// What has changed, in few words: there is one line for it.
     func change(since old: NodeState?) -> String {
-      guard let old else { return status }
+      guard let old else { return status == "-" ? "added" : status }
+      if old.status == "-" { return "registered" }
+      if status == "-" { return "deleted" }
       var changes: [String] = []
       if old.status != status { changes.append("\(old.status) -> \(status)") }
       let (gone, new) = (
@@ -153,8 +156,11 @@ package struct Moments: Sendable {
       let name = "\(process.role.name) on \(process.host)"
       processes[process.process] = (name, process.state == .running)
     }
-    for lease in observation.leases { leaders[lease.lease] = lease.holderHost }
+    for lease in observation.leases where !lease.holder.isEmpty {
+      leaders[lease.lease] = lease.holderHost
+    }
     faults = Set(observation.faults.map(\.target))
+    milestones = StartupMilestones(observation)
     hasQuorum = observation.hasQuorum
     isWritten = observation.revision > 1
     let servers = observation.control.filter { $0.role == .apiServer }

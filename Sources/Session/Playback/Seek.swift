@@ -21,6 +21,8 @@ package struct Search: Sendable {
   let since: Tick
   /// The newest record that was looked at.
   var seen: TraceID
+  /// It began during a cold start.
+  let isColdStart: Bool
   private let start: Start
   /// When it last looked at what changes without a record.
   private var lookedAt: Tick
@@ -48,6 +50,7 @@ package struct Search: Sendable {
     since = state.timeline.now
     seen = TraceID(state.timeline.world.trace.total)
     start = Start(state)
+    isColdStart = state.setup != nil
     lookedAt = since
   }
 
@@ -148,12 +151,23 @@ extension ClusterSession {
         guard let records = nextRecords(&search) else {
           return giveUp(search, "no changes")
         }
+        if search.isColdStart, setup == nil, !records.isEmpty,
+          timeline.world.convergence().isConverged
+        {
+          return end(search, with: "the cluster has converged")
+        }
         // Hardly anything but a record that is no heartbeat makes a moment: looking costs a walk over
         // all.
         let isTold = records.contains { !$0.record.note.isRoutine }
         let isUntold = search.isDue(timeline.now) && !baseline.hasAsManyServers(as: timeline.world)
         guard isTold || isUntold else { continue }
-        let changes = Moments(timeline.world).changes(since: baseline)
+        let current: Moments = Moments(timeline.world)
+        let changes: [Moments.Change] =
+          if search.isColdStart, let old = baseline.milestones, let new = current.milestones {
+            new.reached(since: old).map { Moments.Change($0) }
+          } else {
+            current.changes(since: baseline)
+          }
         if let first = changes.first {
           return end(search, with: words(first, more: changes.count - 1))
         }

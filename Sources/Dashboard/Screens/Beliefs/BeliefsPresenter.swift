@@ -21,7 +21,7 @@ struct BeliefsPresenter: ScreenPresenter {
   }
 
   func hint(for intent: Intent, _ state: AppState) -> String? {
-    intent == .arrange ? "Another kind" : nil
+    intent == .arrange ? "Next kind" : nil
   }
 
   func render(_ canvas: inout Canvas, layout: ScreenLayout) {
@@ -61,7 +61,7 @@ extension AppState {
       let kind = kinds[(at + offset) % kinds.count]
       guard let first = timeline.world.objects(kind).first else { continue }
       views.beliefs.subject = ObjectReference(kind, first.key)
-      return say("\(kind.plural): h and l go to another one")
+      return say("\(kind.plural): press h or l for the previous or next one")
     }
   }
 }

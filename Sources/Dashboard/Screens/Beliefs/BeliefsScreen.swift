@@ -13,7 +13,8 @@ struct BeliefsScreen {
   func render(_ canvas: inout Canvas, in rect: Rect) {
     guard let subject = model.subject, let beliefs = model.beliefs else {
       let inner = canvas.framed(.beliefs, in: rect)
-      return canvas.line(" select a node, a pod or another object first, then 0", .dim, in: inner)
+      return canvas.line(
+        " select a node, a pod or another object first, then press 0", .dim, in: inner)
     }
     let differing = beliefs.differing.count
     let inner = canvas.framed(
@@ -47,14 +48,14 @@ struct BeliefsScreen {
     let columns = [
       Column(" ", width: 1, priority: 10),
       Column("WHO", width: 24, weight: 1, priority: 9),
-      Column("BY", width: 8, priority: 4),
-      Column("TAKES IT FOR", width: 21, weight: 4, priority: 8),
+      Column("SOURCE", width: 8, priority: 4),
+      Column("SEES", width: 21, weight: 4, priority: 8),
       Column("REVISION", width: 8, alignment: .right, priority: 7),
-      Column("SEEN TO", width: 7, alignment: .right, priority: 3),
-      Column("HEARD", width: 6, alignment: .right, priority: 5),
+      Column("SYNCED", width: 7, alignment: .right, priority: 3),
+      Column("IDLE", width: 6, alignment: .right, priority: 5),
       Column("DIFFERS", width: 9, alignment: .right, priority: 6),
     ]
-    canvas.table(.beliefs, columns, in: rect, placeholder: "nobody watches it") {
+    canvas.table(.beliefs, columns, in: rect, placeholder: "no component watches it") {
       [rows = beliefs.rows] row, column in
       let belief = rows[row]
       switch column {
@@ -66,7 +67,7 @@ struct BeliefsScreen {
       case 2: return .text(Self.word(belief.holder), theme[.dim])
       case 3:
         return .text(
-          belief.object == nil ? "knows no such object" : belief.value,
+          belief.object == nil ? "not found" : belief.value,
           theme[belief.isCurrent ? .text : .warn])
       case 4:
         return .text(
@@ -86,7 +87,7 @@ struct BeliefsScreen {
     case .etcd: "store"
     case .watchCache: "cache"
     case .informer: "informer"
-    case .own: "itself"
+    case .own: "local"
     case .rules: "rules"
     }
   }
@@ -97,13 +98,16 @@ struct BeliefsScreen {
     canvas.frame.buffer.rule(rule, canvas.glyphs.box.horizontal, style: canvas.theme[.barTrack])
     guard let belief = model.belief(canvas.state.selectedRow(in: .beliefs)) else { return }
     guard !belief.differences.isEmpty else {
-      return canvas.line(" \(belief.who) takes it for what it is", .dim, in: rest)
+      guard belief.isCurrent else {
+        return canvas.line(" \(belief.who) has a different revision", .warn, in: rest)
+      }
+      return canvas.line(" \(belief.who) is up to date", .dim, in: rest)
     }
     canvas.lines(
       belief.differences.map { change in
         SheetLine([
-          Ink(" \(change.path): ", .dim), Ink(change.old ?? "nothing", .text),
-          Ink(" in etcd, but ", .dim), Ink(change.new ?? "nothing", .warn),
+          Ink(" \(change.path): ", .dim), Ink(change.old ?? "unset", .text),
+          Ink(" in etcd, but ", .dim), Ink(change.new ?? "unset", .warn),
         ])
       }, in: rest, wraps: false)
   }

@@ -49,23 +49,23 @@ struct ControlScreen {
       .controllers, in: rect,
       subtitle: [
         leaders.isEmpty
-          ? canvas.span("nobody leads", .error) : canvas.span(words, .dim)
+          ? canvas.span("no leader", .error) : canvas.span(words, .dim)
       ])
     let theme = canvas.theme
     let now = canvas.state.timeline.now
     let columns = [
       Column("CONTROLLER", width: 18, weight: 1, priority: 9),
       Column("QUEUE", width: 5, alignment: .right, priority: 8),
-      Column("WORK", width: 4, alignment: .right, priority: 5),
-      Column("LATER", width: 5, alignment: .right, priority: 6),
-      Column("RUNS", width: 5, alignment: .right, priority: 4),
+      Column("ACTIVE", width: 6, alignment: .right, priority: 5),
+      Column("DELAYED", width: 7, alignment: .right, priority: 6),
+      Column("RUNS", width: 5, alignment: .right, priority: 2),
       Column("AGO", width: 5, alignment: .right, priority: 7),
-      Column("LAST DECISION", width: 24, weight: 4, priority: 8),
-      Column("NEXT IN LINE", width: 20, weight: 2, priority: 1),
+      Column("LAST DECISION", width: inner.width < 100 ? 28 : 56, weight: 4, priority: 8),
+      Column("NEXT IN QUEUE", width: 20, weight: 2, priority: 1),
     ]
     canvas.table(
       .controllers, columns, in: inner,
-      placeholder: leaders.isEmpty ? "no controller manager leads" : ""
+      placeholder: leaders.isEmpty ? "no controller manager is leader" : ""
     ) { [rows = model.rows] row, column in
       Self.cell(rows[row].controller, column, now, theme)
     }
@@ -96,7 +96,7 @@ struct ControlScreen {
     default:
       let next = controller.next.prefix(3).map(\.key.name).joined(separator: ", ")
       return .text(
-        controller.heldBack > 0 ? "\(controller.heldBack) held back by the rate limit" : next,
+        controller.heldBack > 0 ? "\(controller.heldBack) rate-limited" : next,
         theme[controller.heldBack > 0 ? .warn : .dim])
     }
   }
@@ -105,11 +105,10 @@ struct ControlScreen {
   private static func lastDecision(
     of controller: ControlPlaneStatus.ManagerView.Controller, _ theme: Theme
   ) -> TableCell {
-    if !controller.isStarted { return .text("waits for its caches", theme[.pending]) }
+    if !controller.isStarted { return .text("waiting for caches to sync", theme[.pending]) }
     let said = controller.lastDecision
     if said.isEmpty { return .text("nothing yet", theme[.dim]) }
-    let name = controller.name + " "
-    return .text(said.hasPrefix(name) ? String(said.dropFirst(name.count)) : said, theme[.text])
+    return .text(ActionsPane.shortened(said), theme[.text])
   }
 
   // MARK: Caches
@@ -163,11 +162,11 @@ struct ControlScreen {
   private func renderQueue(_ canvas: inout Canvas, in rect: Rect) {
     guard let scheduler = model.scheduler else {
       let inner = canvas.framed(.queue, in: rect)
-      return canvas.line(" no scheduler runs", .error, in: inner)
+      return canvas.line(" no scheduler is running", .error, in: inner)
     }
     let stuck = scheduler.unschedulableCount
     let inner = canvas.framed(
-      .queue, in: rect, title: rect.width < 60 ? "Queue" : nil,
+      .queue, in: rect, title: "Scheduler queue",
       subtitle: [
         canvas.span(
           "\(scheduler.activeCount) active ", scheduler.activeCount > 0 ? .changed : .dim),
@@ -182,13 +181,13 @@ struct ControlScreen {
       Column("POD", width: 14, weight: 2, priority: 9, cutsMiddle: true),
       Column("QUEUE", width: isWide ? 13 : 7, priority: 8),
       Column("TRIES", width: 5, alignment: .right, priority: 5),
-      Column("WAITS", width: 5, alignment: .right, priority: 6),
-      Column("UNTIL", width: 6, alignment: .right, priority: 4),
-      Column("REFUSED BY", width: 12, weight: 1, priority: 7),
+      Column("AGE", width: 5, alignment: .right, priority: 6),
+      Column("RETRY", width: 6, alignment: .right, priority: 4),
+      Column("REJECTED BY", width: 12, weight: 1, priority: 7),
     ]
     let idle =
       scheduler.isLeader
-      ? "no pod waits; \(scheduler.boundCount) bound so far" : "no scheduler leads"
+      ? "empty; \(scheduler.boundCount) bound so far" : "no scheduler is leader"
     canvas.table(.queue, columns, in: inner, placeholder: idle) {
       [queue = model.queue] row, column in
       Self.cell(queue[row], column, now, theme, isWide: isWide)
@@ -220,29 +219,43 @@ struct ControlScreen {
     let decision = model.scheduler?.lastDecision
     var words = "no cycle yet"
     if let decision {
-      let outcome = decision.node.map { "on \($0)" } ?? "on no node"
+      let outcome = decision.node.map { "on \($0)" } ?? "fits no node"
       words = "\(decision.pod.name) \(outcome)"
     }
     let inner = canvas.framed(
-      .verdicts, in: rect, title: rect.width < 60 ? "Last cycle" : nil,
+      .verdicts, in: rect, title: rect.width < 60 ? "Scheduler result" : "Scheduler: last cycle",
       subtitle: [
         canvas.span(
-          TextWidth.truncated(
-            words, columns: max(rect.width - 20, 8), ellipsis: canvas.glyphs.ellipsis), .dim)
+          TextWidth.truncatedMiddle(
+            words,
+            columns: max(
+              rect.width - (rect.width < 60 ? 22 : 31) - (canvas.style == .boxes ? 4 : 0), 8),
+            ellipsis: canvas.glyphs.ellipsis), .dim)
       ])
     let theme = canvas.theme
     // A column for each plugin that scored, where there is room; else all in one.
     let plugins = model.verdicts.first { !$0.scores.isEmpty }?.scores.map(\.plugin) ?? []
-    let isRoomy = inner.width >= 36 + plugins.count * 6
+    let isRoomy = inner.width >= plugins.reduce(36) { $0 + Self.short($1).count + 1 }
     var columns = [
       Column("NODE", width: 10, weight: 1, priority: 9),
-      Column("TOTAL", width: 5, alignment: .right, priority: 8),
+      Column("SCORE", width: 5, alignment: .right, priority: 8),
     ]
     if isRoomy {
-      columns += plugins.map { Column(Self.short($0), width: 5, alignment: .right, priority: 5) }
+      columns += plugins.map {
+        Column(Self.short($0), width: Self.short($0).count, alignment: .right, priority: 5)
+      }
     }
-    columns.append(Column(isRoomy ? "REFUSED" : "WHY", width: 14, weight: 3, priority: 7))
-    canvas.table(.verdicts, columns, in: inner) { [verdicts = model.verdicts] row, column in
+    columns.append(Column(isRoomy ? "REJECTED" : "WHY", width: 14, weight: 3, priority: 7))
+    let world: World = canvas.state.timeline.world
+    let selector: StringMap =
+      decision.flatMap { world.object(.pod, $0.pod)?.pod?.spec.nodeSelector } ?? StringMap()
+    let isUnmatched: Bool =
+      !selector.isEmpty && decision?.node == nil
+      && !world.objects(.node).contains { selector.isSubset(of: $0.metadata.labels) }
+    let wanted: String = selector.entries.map { $0.key + "=" + $0.value }.joined(separator: ",")
+    if isUnmatched { canvas.line(" needs \(wanted); no node has it", .warn, in: inner) }
+    canvas.table(.verdicts, columns, in: inner.cut(top: isUnmatched ? 1 : 0).rest) {
+      [verdicts = model.verdicts] row, column in
       let verdict = verdicts[row]
       let isTaken = verdict.name == decision?.node
       switch column {
@@ -255,7 +268,14 @@ struct ControlScreen {
       case 1:
         return .text(
           verdict.isFeasible ? "\(verdict.total)" : "-", theme[isTaken ? .ok : .text])
-      case columns.count - 1: return Self.reason(of: verdict, theme, isRoomy: isRoomy)
+      case columns.count - 1:
+        if verdict.plugin?.name == "NodeAffinity",
+          let node: APIObject = world.object(.node, ObjectKey(name: verdict.name)),
+          !selector.isSubset(of: node.metadata.labels)
+        {
+          return .text("lacks " + wanted, theme[.warn])
+        }
+        return Self.reason(of: verdict, theme, isRoomy: isRoomy)
       default:
         let score = verdict.scores.first { $0.plugin == plugins[column - 2] }
         return .text(score.map { "\($0.weighted)" } ?? "", theme[.dim])
@@ -267,12 +287,13 @@ struct ControlScreen {
   private static func reason(
     of verdict: ControlPlaneStatus.Verdict, _ theme: Theme, isRoomy: Bool
   ) -> TableCell {
-    if !verdict.isEvaluated { return .text("not looked at", theme[.dim]) }
+    if !verdict.isEvaluated { return .text("not evaluated", theme[.dim]) }
     guard verdict.isFeasible else {
-      let reasons = verdict.reasons.joined(separator: ", ")
+      let reasons = verdict.reasons.joined(separator: ", ").replacing("node(s) had ", with: "")
+        .replacing("node(s) ", with: "")
       let plugin = verdict.plugin?.name ?? ""
       return .text(
-        reasons.isEmpty ? plugin : isRoomy ? "\(plugin): \(reasons)" : reasons, theme[.warn])
+        reasons.isEmpty ? plugin : isRoomy ? "\(reasons) (\(plugin))" : reasons, theme[.warn])
     }
     if isRoomy { return .text("") }
     let scores = verdict.scores.filter { $0.weighted > 0 }
@@ -284,12 +305,12 @@ struct ControlScreen {
   static func short(_ plugin: ControlPlaneStatus.SchedulerPlugin) -> String {
     switch plugin.name {
     case "NodeResourcesFit": "Fit"
-    case "NodeResourcesBalancedAllocation": "Bal"
+    case "NodeResourcesBalancedAllocation": "Balance"
     case "ImageLocality": "Image"
     case "TaintToleration": "Taint"
-    case "NodeAffinity": "NAff"
-    case "InterPodAffinity": "PAff"
-    case "PodTopologySpread": "Sprd"
+    case "NodeAffinity": "NodeAff"
+    case "InterPodAffinity": "PodAff"
+    case "PodTopologySpread": "Spread"
     default: String(plugin.name.prefix(5))
     }
   }

@@ -20,7 +20,7 @@ struct NextPresenter: ScreenPresenter {
     case .fold:
       state.views.next.showsRoutine.toggle()
       state.say(
-        state.views.next.showsRoutine ? "heartbeats are shown" : "heartbeats are folded away")
+        state.views.next.showsRoutine ? "heartbeats are shown" : "heartbeats are hidden")
     default: return false
     }
     state.readModel()
@@ -29,7 +29,7 @@ struct NextPresenter: ScreenPresenter {
 
   func hint(for intent: Intent, _ state: AppState) -> String? {
     guard intent == .fold else { return nil }
-    return state.views.next.showsRoutine ? "Fold heartbeats" : "All heartbeats"
+    return state.views.next.showsRoutine ? "Hide heartbeats" : "Show heartbeats"
   }
 
   func render(_ canvas: inout Canvas, layout: ScreenLayout) {
@@ -41,19 +41,21 @@ struct NextPresenter: ScreenPresenter {
 extension AppState {
   fileprivate mutating func doMessage(_ action: Intent.MessageAction) {
     guard let item: PendingItem = selectedMessage, let id = item.id else {
-      return say("only a message can be delivered, held or lost", .warn)
+      return say("only a message can be delivered, held or dropped", .warn)
     }
     switch action {
     case .deliver: give(.deliver(id), said: "delivered: \(item.words)")
     case .hold: give(.hold(id), said: "held back: \(item.words)")
-    case .drop: give(.drop(id), said: "lost: \(item.words)")
+    case .drop: give(.drop(id), said: "dropped: \(item.words)")
     }
   }
 
   /// Lets time pass until the selected item happens.
   fileprivate mutating func goToNext() {
     guard let model = model as? NextModel, let item = model.item(selectedRow) else { return }
-    guard item.kind != .held else { return say("it is held back: d delivers it", .warn) }
+    guard item.kind != .held else {
+      return say("this message is held; press d to deliver it", .warn)
+    }
     send(.jump(max(item.due, timeline.now)))
     say("\(item.words), in \(NextScreen.countdown(item.due - timeline.now))")
   }

@@ -12,7 +12,7 @@ struct NextScreen {
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let held = model.items.count { $0.kind == .held }
-    var subtitle = [canvas.span("\(model.total) timers and messages wait", .dim)]
+    var subtitle = [canvas.span("\(model.total) timers and messages pending", .dim)]
     if held > 0 { subtitle.insert(canvas.span("\(held) held back  ", .warn), at: 0) }
     let inner = canvas.framed(.next, in: rect, title: "What comes next", subtitle: subtitle)
     let (body, last) = inner.cut(bottom: inner.height >= 26 ? 6 : 3)
@@ -30,11 +30,11 @@ struct NextScreen {
       Column("KIND", width: 10, priority: 6),
       Column("WHAT", width: 36, weight: 4, priority: 10),
       Column("WHO", width: 18, priority: 8),
-      Column("ABOUT", width: 18, weight: 2, priority: 2, cutsMiddle: true),
+      Column("OBJECT", width: 18, weight: 2, priority: 2, cutsMiddle: true),
       Column("TOPIC", width: 10, priority: 1),
-      Column("ALIKE", width: 5, alignment: .right, priority: 4),
+      Column("COUNT", width: 5, alignment: .right, priority: 4),
     ]
-    canvas.table(.next, columns, in: rect, placeholder: "nothing waits") {
+    canvas.table(.next, columns, in: rect, placeholder: "nothing is pending") {
       [items = model.items] row, column in
       let item = items[row]
       let left = item.due - now
@@ -111,7 +111,7 @@ struct NextScreen {
       about += ", about \(subject.kind.singular) \(subject.key.text)"
     }
     if item.count > 1 {
-      about += "; the first of \(item.count)\(item.isCountPartial ? " or more" : "") alike"
+      about += "; the first of \(item.count)\(item.isCountPartial ? " or more" : "") like it"
     }
     lines.append(SheetLine(about, .dim))
     if let cause = world.trace[item.cause] {

@@ -9,7 +9,7 @@ struct NodesPresenter: ScreenPresenter {
     switch intent {
     case .arrange:
       state.views.nodes = state.views.nodes == .table ? .zones : .table
-      state.say(state.views.nodes == .table ? "a row each" : "by zone")
+      state.say(state.views.nodes == .table ? "nodes as a table" : "nodes by zone")
     default: return false
     }
     state.readModel()

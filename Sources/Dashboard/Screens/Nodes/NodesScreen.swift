@@ -27,34 +27,38 @@ struct NodesScreen {
     }
     var subtitle = "\(list.readyCount) of \(list.order.count) Ready"
     if list.order.count < list.nodes.count { subtitle += ", of \(list.nodes.count) nodes" }
-    let inner = canvas.framed(.nodes, in: rest, subtitle: [Span(subtitle)])
+    let inner = canvas.framed(.nodes, in: rest, subtitle: canvas.subtitle(counts: subtitle))
     if state.views.nodes == .zones {
       ZoneMap(list: list).render(&canvas, in: inner)
     } else {
       let theme = canvas.theme
-      canvas.table(.nodes, columns(inner.width), in: inner, placeholder: "no such node") {
+      canvas.table(
+        .nodes, columns(inner.width, state), in: inner,
+        placeholder: "No nodes match \"\(state.filter)\""
+      ) {
         cell($0, $1, state, theme)
       }
     }
   }
 
-  private func columns(_ width: Int) -> [Column] {
-    let bar = width >= 130 ? 12 : 6
-    let (status, pods) = (list.widest.status, list.widest.pods)
-    // The mark, NAME, HEARD, CPU, MEMORY, what is asked of both, PODS and the gaps need 50.
-    let room = max(width - 51 - min(pods, 8), 12)
+  private func columns(_ width: Int, _ state: AppState) -> [Column] {
+    let bar: Int = width >= 130 ? 12 : 9
+    let sample: ArraySlice<Observation.Node> = list.nodes.prefix(100)
+    let name: Int = sample.map(\.name.count).max() ?? 0
+    let labels: Int = sample.map { Self.labels(of: $0, state).custom.count }.max() ?? 0
     return [
       Column(" ", width: 1, priority: 12),
-      Column("NAME", width: 9, weight: 2, priority: 11),
-      Column("STATUS", width: min(max(status, 12), room), weight: 1, priority: 10),
-      Column("HEARD", width: 5, alignment: .right, priority: 7),
-      Column("CPU", width: bar, weight: 1, priority: 6),
-      Column("ASKED", width: 5, alignment: .right, priority: 8),
-      Column("MEMORY", width: bar, weight: 1, priority: 5),
-      Column("ASKED", width: 5, alignment: .right, priority: 8),
+      Column("NAME", width: min(max(name, 8), 30), priority: 11),
+      Column("STATUS", width: max(list.widest.status, 6), priority: 10),
+      Column("HEARTBEAT", width: 9, alignment: .right, priority: 7),
+      Column("CPU", width: 4, alignment: .right, priority: 8),
+      Column("REQUESTED", width: bar, priority: 6),
+      Column("MEM", width: 4, alignment: .right, priority: 8),
+      Column("REQUESTED", width: bar, priority: 5),
       Column("PODS", width: 4, alignment: .right, priority: 9),
-      Column(" ", width: min(max(pods, 1), 8), weight: 4, priority: 4),
-      Column("TAINTS", width: min(max(list.widest.taints, 6), 26), weight: 1, priority: 3),
+      Column(" ", width: min(max(list.widest.pods, 1), 8), weight: 4, priority: 3),
+      Column("TAINTS", width: min(max(list.widest.taints, 6), 26), weight: 1, priority: 4),
+      Column("LABELS", width: min(max(labels, 6), 24), weight: 1, priority: labels > 0 ? 7 : 0),
       Column("ZONE", width: 6, priority: 2),
       Column("AGE", width: 5, alignment: .right, priority: 1),
     ]
@@ -79,16 +83,31 @@ struct NodesScreen {
     case 3:
       guard let age = node.heartbeatAge else { return .text("-", theme[.dim]) }
       return .text(age.humanDuration, theme[NodesPane.heartbeatRole(age)])
-    case 4: return bar(node.cpuRequested, node.cpuAllocatable)
-    case 5: return share(node.cpuRequested, node.cpuAllocatable)
-    case 6: return bar(node.memoryRequested, node.memoryAllocatable)
-    case 7: return share(node.memoryRequested, node.memoryAllocatable)
+    case 4: return share(node.cpuRequested, node.cpuAllocatable)
+    case 5: return bar(node.cpuRequested, node.cpuAllocatable)
+    case 6: return share(node.memoryRequested, node.memoryAllocatable)
+    case 7: return bar(node.memoryRequested, node.memoryAllocatable)
     case 8: return .text("\(node.pods)")
     case 9: return .spans(podCells(of: node.name, state.observation, theme))
     case 10: return .text(node.shownTaints, theme[.warn])
-    case 11: return .text(node.zone, theme[.dim])
+    case 11: return .text(Self.labels(of: node, state).custom)
+    case 12: return .text(node.zone, theme[.dim])
     default: return .text(node.age?.humanDuration ?? "-", theme[.dim])
     }
+  }
+
+  /// A node's labels as `key=value` lists: those that people added, and those Kubernetes set.
+  private static func labels(of node: Observation.Node, _ state: AppState) -> (
+    custom: String, builtIn: String
+  ) {
+    let object: APIObject? = state.timeline.world.object(.node, ObjectKey(name: node.name))
+    var (custom, builtIn): ([String], [String]) = ([], [])
+    for label in object?.metadata.labels.entries ?? [] {
+      let isBuiltIn: Bool = label.key.prefix { $0 != "/" }.hasSuffix("kubernetes.io")
+      let text: String = label.key + "=" + label.value
+      if isBuiltIn { builtIn.append(text) } else { custom.append(text) }
+    }
+    return (custom.joined(separator: ","), builtIn.joined(separator: ","))
   }
 
   /// A sign for each pod on the node; the table cuts what does not fit.
@@ -115,6 +134,10 @@ struct NodesScreen {
     let wide = inner.width >= 100
     let parts = wide ? inner.cut(left: inner.width * 62 / 100) : inner.cut(left: inner.width)
     var lines = conditionLines(object, canvas.state.timeline.world.wallClock)
+    let labels: (custom: String, builtIn: String) = Self.labels(of: node, canvas.state)
+    let separator: String = labels.custom.isEmpty ? "" : ","
+    lines.append(
+      SheetLine([Ink(" labels ", .dim), Ink(labels.custom), Ink(separator + labels.builtIn, .dim)]))
     if !wide { lines = resourceLines(node, isShort: inner.height < 10) + lines }
     canvas.lines(lines, in: parts.left, wraps: false)
     if wide { canvas.lines(resourceLines(node, isShort: false), in: parts.rest, wraps: false) }
@@ -125,7 +148,7 @@ struct NodesScreen {
 
   private func podLines(on name: String, _ observation: Observation) -> [SheetLine] {
     let pods = observation.pods.pods(on: name, limit: 60)
-    guard !pods.isEmpty else { return [SheetLine(" no pods on it", .dim)] }
+    guard !pods.isEmpty else { return [SheetLine(" no pods", .dim)] }
     func widest(_ text: (Observation.Pod) -> String) -> Int {
       (pods.map { text($0).count }.max() ?? 0) + 2
     }
@@ -141,10 +164,11 @@ struct NodesScreen {
 
   /// Conditions with how long they have been so, and when the kubelet said so last.
   private func conditionLines(_ node: Node?, _ wall: Timestamp) -> [SheetLine] {
-    guard let node else { return [SheetLine("The API has no such node yet.", .dim)] }
+    guard let node else { return [SheetLine(" This node is not registered.", .dim)] }
     return node.status.conditions.map { condition in
       let since = condition.lastTransitionTime.map { "for " + (wall - $0).humanDuration } ?? ""
-      let heard = condition.lastHeartbeatTime.map { ", heard " + (wall - $0).humanDuration } ?? ""
+      let heard =
+        condition.lastHeartbeatTime.map { ", updated \((wall - $0).humanDuration) ago" } ?? ""
       return SheetLine([
         Ink(" " + padded(condition.type, 19), .dim),
         Ink(padded(condition.status, 8), condition.nodeRole),
@@ -165,15 +189,15 @@ struct NodesScreen {
       node.isPowered
       ? Ink(
         faults.isEmpty ? "on" : faults.joined(separator: "; "), faults.isEmpty ? .ok : .warn)
-      : Ink("no power", .error)
+      : Ink("off", .error)
     if isShort {
       // The list has what is asked for too: a fault needs the room.
-      let asked = faults.isEmpty ? [Ink(" asked ", .dim), Ink("\(cpu), \(memory)  ")] : []
+      let asked = faults.isEmpty ? [Ink(" requested ", .dim), Ink("\(cpu), \(memory)  ")] : []
       return [
         SheetLine(
           asked + [
             Ink(" taints ", .dim), Ink(taints, node.taints.isEmpty ? .dim : .warn),
-            Ink("   machine ", .dim), machine,
+            Ink("  machine ", .dim), machine,
           ])
       ]
     }

@@ -87,7 +87,7 @@ struct ZoneMap {
       spans.append(
         canvas.span("  \(disruption.state)", disruption.state == "Normal" ? .dim : .error))
       if disruption.waiting > 0 {
-        spans.append(canvas.span(", \(disruption.waiting) wait for their taint", .warn))
+        spans.append(canvas.span(", \(disruption.waiting) waiting to be tainted", .warn))
       }
     }
     let cpu = zone.cpuAllocatable > 0 ? zone.cpuRequested * 100 / zone.cpuAllocatable : 0

@@ -1,34 +1,106 @@
 import Engine
 import Inspection
+import KubeAPI
 import TerminalCore
 import Widgets
 
-/// What was decided, written and noticed, newest at the bottom.
+/// Decisions, newest last: which controller, desired against current state, and what it did.
 struct ActionsPane {
-  let actions: [ActionRow]
-  let folded: Int
+  let decisions: [ActionRow]
+  let width: Int
 
-  var subtitle: [Span] { [Span("\(folded) heartbeats, leases and events folded away")] }
+  /// Below this width, a decision is one sentence instead of four columns.
+  var hasColumns: Bool { width >= 116 }
+  private var hasDetail: Bool { width >= 160 }
 
-  static func columns(width: Int) -> [Column] {
-    [
-      Column("TIME", width: 11, alignment: .right, priority: 8),
-      Column("WHERE", width: 9, priority: 3),
-      Column("WHAT HAPPENED", width: width < 78 ? 30 : 64, weight: 1, priority: 9),
-      Column("REVISION", width: 10, alignment: .right, priority: 1),
+  private var leadingColumns: [Column] {
+    let clock: Int = decisions.last.map { self.time($0).count } ?? 7
+    let time: Column = Column("TIME", width: clock, alignment: .right)
+    guard hasColumns else { return [time] }
+    return [
+      time, Column("CONTROLLER", width: hasDetail ? 28 : 17), Column("DESIRED", width: 20),
+      Column("CURRENT", width: 13),
     ]
   }
 
-  func cell(_ row: Int, _ column: Int, _ theme: Theme) -> TableCell {
-    let action = actions[row].action
-    switch column {
-    case 0: return .text(preciseClockText(action.at), theme[.dim])
-    case 1: return .text(ActionText.place(of: action), theme[.dim])
-    case 2:
-      let more = actions[row].more
-      let text = ActionText(action).text
-      return .text(more == 0 ? text : "\(text) (and \(more) more)", theme[action.note.role])
-    default: return .text(ActionText(action).tail, theme[.dim])
+  var columns: [Column] { leadingColumns + [Column("ACTION", width: 20, weight: 1)] }
+
+  func cell(_ index: Int, _ column: Int, _ theme: Theme) -> TableCell {
+    let row: ActionRow = decisions[index]
+    let note: Note = row.action.note
+    if column == 0 { return .text(time(row), theme[.dim]) }
+    if hasColumns, column < 4 {
+      if column == 1 { return .text(Self.actor(row.action), theme[.accent2]) }
+      return .text((column == 2 ? note.comparison?.desired : note.comparison?.current) ?? "")
+    }
+    let actor: String = hasColumns ? "" : Self.actor(row.action) + ": "
+    let repeats: String = row.more == 0 ? "" : " (and \(row.more) more)"
+    // The cursor and the scroll bar take a column each.
+    let room: Int = leadingColumns.reduce(width - 2) { $0 - $1.width - 1 } - actor.count
+    let text: String =
+      Self.fitted(Self.summary(row.action), columns: room - repeats.count) + repeats
+    return .spans([
+      Span(actor, theme[.accent2]),
+      Span(
+        TextWidth.truncated(text, columns: room, ellipsis: theme.glyphs.ellipsis),
+        theme[note.kind == .write ? .changed : note.role]),
+    ])
+  }
+
+  private func time(_ row: ActionRow) -> String {
+    hasDetail ? preciseClockText(row.action.at) : clockText(row.action.at)
+  }
+
+  private static func actor(_ action: Observation.Action) -> String {
+    if let name: String = action.note.controller { return name.replacing("-controller", with: "") }
+    switch ActionText.author(of: action.note) ?? action.role {
+    case nil, .user?: return "you"
+    case .containerRuntime?: return Process.Role.kubelet.name
+    case let role?: return role.shortName
+    }
+  }
+
+  private static func summary(_ action: Observation.Action) -> String {
+    let note: Note = action.note
+    let host: String = ActionText.place(of: action)
+    switch note.reason {
+    case .member(let host, _) where action.role != nil: return "\(host) \(note.summary)"
+    case .process(_, let host, _) where action.role != nil: return "\(host) \(note.summary)"
+    case .member, .process: return note.message
+    case .leaderElected: return "\(host) became leader"
+    case .leadershipLost(_, let error): return "\(host) stops: \(error)"
+    case .leaseReleased: return "\(host) released the lease"
+    case .unschedulable(let message):
+      return "no node for pod \(note.subject?.key.name ?? ""): \(message)"
+    default: return shortened(note.summary)
+    }
+  }
+
+  /// Without the default namespace and the prefix of built-in taints.
+  static func shortened(_ text: String) -> String {
+    text.replacing(" default/", with: " ").replacing(" node.kubernetes.io/", with: " ")
+  }
+
+  /// Drops whole trailing clauses, if that makes the text fit.
+  static func fitted(_ text: String, columns: Int) -> String {
+    var rest: Substring = text[...]
+    while rest.count > columns {
+      guard let end: String.Index = rest.ranges(of: ", ").last?.lowerBound else { return text }
+      rest = rest[..<end]
+    }
+    return String(rest)
+  }
+}
+
+extension Note {
+  /// Whether the overview lists it. A component's writes only carry out its decisions.
+  var isListedAsAction: Bool {
+    switch reason {
+    case .write: ActionText.author(of: self) == .user
+    case .process(_, _, .syncedRules), .addressAssigned, .containerStarted, .podTerminated,
+      .leaderObserved, .requestSent:
+      false
+    default: true
     }
   }
 }

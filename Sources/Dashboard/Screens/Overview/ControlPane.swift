@@ -46,7 +46,7 @@ struct ControlPane {
         }
         return .text("\(ready) of \(masters.count) up", theme[ready == 0 ? .error : .dim])
       }
-      guard let lease, !lease.holder.isEmpty else { return .text("nobody", theme[.error]) }
+      guard let lease, !lease.holder.isEmpty else { return .text("none", theme[.error]) }
       let isAlive = state.observation.control.contains {
         $0.role == role && $0.host == lease.holderHost && $0.isLeader
       }

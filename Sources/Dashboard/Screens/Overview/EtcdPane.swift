@@ -50,7 +50,7 @@ struct EtcdPane {
   /// Whom a member takes for its leader.
   static func followed(by member: Observation.Member) -> (name: String, role: Role) {
     guard member.state == .running, member.role != .leader else { return ("-", .dim) }
-    return member.leader.isEmpty ? ("nobody", .error) : (member.leader, .dim)
+    return member.leader.isEmpty ? ("none", .error) : (member.leader, .dim)
   }
 
   static func word(_ member: Observation.Member) -> String {
@@ -58,7 +58,7 @@ struct EtcdPane {
     case .leader: "leader"
     case .follower: member.leader.isEmpty ? "no leader" : "follower"
     case .candidate: "candidate"
-    case .preCandidate: "pre-cand."
+    case .preCandidate: "pre-vote"
     }
   }
 

@@ -7,21 +7,26 @@ import Widgets
 /// Machines: whether they have power, and what the API believes of them.
 struct NodesPane {
   let nodes: [Observation.Node]
+  /// Nothing can be written, so a status may be out of date.
+  let isFrozen: Bool
 
-  var subtitle: [Span] { [Span("\(nodes.readyCount) of \(nodes.count) Ready")] }
+  var counts: String { "\(nodes.readyCount) of \(nodes.count) Ready" }
 
   /// `Ready,SchedulingDisabled` is seen in full where that takes nothing of every node away.
   func columns(width: Int) -> [Column] {
     let widest = max(nodes.widestStatus, 8)
-    // The mark, NAME, POWER, PODS and HEARD need 23 and the gaps between the six 5.
+    // The mark, NAME, POWER, PODS and LEASE need 23 and the gaps between the six 5.
     let room = max(width - 28, 8)
+    let name: Int = min(max(nodes.prefix(100).map(\.name.count).max() ?? 0, 8), width / 2)
+    // A node's heartbeat is the renewal of its Lease.
+    let heartbeat: String = width >= 25 + name + widest ? "HEARTBEAT" : "LEASE"
     return [
       Column(" ", width: 1, priority: 10),
-      Column("NAME", width: 8, weight: 2, priority: 9),
+      Column("NAME", width: name, weight: 2, priority: 9),
       Column("STATUS", width: min(widest, 24, room), weight: 2, priority: 8),
       Column("POWER", width: 5, priority: 7),
       Column("PODS", width: 4, alignment: .right, priority: 6),
-      Column("HEARD", width: 5, alignment: .right, priority: 5),
+      Column(heartbeat, width: heartbeat.count, alignment: .right, priority: 5),
       Column("READY", width: 7, priority: 3),
       Column("CPU", width: 7, alignment: .right, priority: 2),
       Column("MEMORY", width: 12, alignment: .right, priority: 1),
@@ -37,10 +42,11 @@ struct NodesPane {
       let (glyph, role) = Self.mark(node, theme.glyphs)
       return .text(glyph, theme[role])
     case 1: return .text(node.name)
-    case 2: return .text(node.status, theme[Self.statusRole(node)])
+    case 2 where isFrozen && !node.isPowered: return .text(node.status + "?", theme[.warn])
+    case 2: return .text(node.status, theme[isFrozen ? .dim : Self.statusRole(node)])
     case 3:
       if !node.isPowered { return .text("OFF", theme[.error]) }
-      return node.faults.isEmpty ? .text("on", theme[.dim]) : .text("fault", theme[.warn])
+      return .text("on", theme[.dim])
     case 4: return .text(String(node.pods))
     case 5:
       guard let age = node.heartbeatAge else { return .text("-", theme[.dim]) }
@@ -62,7 +68,8 @@ struct NodesPane {
   }
 
   static func statusRole(_ node: Observation.Node) -> Role {
-    node.ready == "True" ? (node.status == "Ready" ? .ok : .warn) : .error
+    if node.isJoining { return .pending }
+    return node.ready == "True" ? (node.status == "Ready" && node.isPowered ? .ok : .warn) : .error
   }
 
   /// The sign and the colour of a node's `health`.
@@ -72,11 +79,17 @@ struct NodesPane {
 }
 
 extension Observation.Node {
+  /// Not registered yet, or newly registered and not Ready yet.
+  var isJoining: Bool {
+    isPowered
+      && (ready.isEmpty || ready == "False" && faults.isEmpty && age ?? .zero < .seconds(30))
+  }
+
   /// The worst of what is so and what the API says. Inlined, or each of thousands of rows is copied
   /// to be asked.
   @inline(__always) var health: Role {
     if !isPowered { return .error }
-    if ready != "True" { return ready.isEmpty ? .pending : .error }
+    if ready != "True" { return isJoining ? .pending : .error }
     let isLate = (heartbeatAge ?? .zero) > .seconds(15)
     return status != "Ready" || !faults.isEmpty || isLate ? .warn : .ok
   }

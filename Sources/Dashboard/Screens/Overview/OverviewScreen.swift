@@ -40,15 +40,16 @@ struct OverviewScreen {
 
   private func renderNodes(_ canvas: inout Canvas, _ rect: Rect) {
     let theme = canvas.theme
-    let view = NodesPane(nodes: canvas.state.observation.nodes)
-    let inner = canvas.framed(.nodes, in: rect, subtitle: view.subtitle)
+    let view = NodesPane(
+      nodes: canvas.state.observation.nodes, isFrozen: canvas.state.snapshot.health.frozenBy != nil)
+    let inner = canvas.framed(.nodes, in: rect, subtitle: canvas.subtitle(counts: view.counts))
     canvas.table(.nodes, view.columns(width: inner.width), in: inner) { view.cell($0, $1, theme) }
   }
 
   private func renderPods(_ canvas: inout Canvas, _ rect: Rect) {
     let theme = canvas.theme
     let view = PodsPane(pods: canvas.state.observation.pods)
-    let inner = canvas.framed(.pods, in: rect, subtitle: view.subtitle)
+    let inner = canvas.framed(.pods, in: rect, subtitle: canvas.subtitle(counts: view.counts))
     canvas.table(.pods, view.columns(width: inner.width), in: inner, placeholder: "no pods") {
       view.cell($0, $1, theme)
     }
@@ -87,19 +88,23 @@ struct OverviewScreen {
 
   private func renderActions(_ canvas: inout Canvas, _ rect: Rect) {
     let (snapshot, theme) = (canvas.state.snapshot, canvas.theme)
-    let view = ActionsPane(actions: snapshot.actions, folded: snapshot.folded)
-    guard canvas.style == .rules else {
-      let inner = canvas.framed(.actions, in: rect, subtitle: view.subtitle)
-      canvas.table(.actions, ActionsPane.columns(width: inner.width), in: inner) {
+    let view: ActionsPane = ActionsPane(
+      decisions: snapshot.decisions, width: canvas.style == .boxes ? rect.width - 2 : rect.width)
+    let subtitle: [Span] = [
+      Span("\(snapshot.folded) writes and heartbeats folded; see [\(Screen.trace.key)]")
+    ]
+    guard canvas.style == .rules, !view.hasColumns else {
+      let inner = canvas.framed(.actions, in: rect, subtitle: subtitle)
+      canvas.table(.actions, view.columns, in: inner) {
         view.cell($0, $1, theme)
       }
       return
     }
     // Its columns need no titles: the rule is drawn over them.
-    canvas.table(.actions, ActionsPane.columns(width: rect.width), in: rect) {
+    canvas.table(.actions, view.columns, in: rect) {
       view.cell($0, $1, theme)
     }
     canvas.frame.buffer.fill(rect.cut(top: 1).top, theme.base)
-    _ = canvas.framed(.actions, in: rect, subtitle: view.subtitle)
+    _ = canvas.framed(.actions, in: rect, subtitle: subtitle)
   }
 }

@@ -7,9 +7,7 @@ import Widgets
 struct PodsPane {
   let pods: PodTable
 
-  var subtitle: [Span] {
-    pods.isEmpty ? [] : [Span("\(pods.readyCount) of \(pods.count) ready")]
-  }
+  var counts: String { pods.isEmpty ? "" : "\(pods.readyCount) of \(pods.count) ready" }
 
   /// What `columns` lays out.
   private static let shown: [PodColumn] = [
@@ -23,13 +21,16 @@ struct PodsPane {
     let longest = pods.tally.entries.map(\.status.count).max() ?? 0
     // The mark, NAME, the gaps and a scroll bar need 18.
     let room = max(width - 18 - pods.nodeWidth, 9)
-    let status = min(max(longest, width < 100 ? 9 : 17), room)
+    let status = min(max(longest, width < 100 ? 7 : 17), room)
+    // Names are cut only once every optional column is gone.
+    let longestName: Int = pods.prefix(100).map(\.key.name.count).max() ?? 0
+    let name: Int = max(min(longestName, width - 6 - status - pods.nodeWidth), 12)
     return [
       Column(" ", width: 1, priority: 10),
-      Column("NAME", width: 12, weight: 4, priority: 9, cutsMiddle: true),
-      Column("STATUS", width: status, weight: 1, priority: 8),
+      Column("NAME", width: name, weight: 4, priority: 9, cutsMiddle: true),
+      Column("STATUS", width: status, priority: 8),
       Column("READY", width: 5, priority: 4),
-      Column("NODE", width: pods.nodeWidth, weight: 1, priority: 7),
+      Column("NODE", width: pods.nodeWidth, priority: 7),
       Column("RESTARTS", width: 8, alignment: .right, priority: 3),
       Column("AGE", width: 5, alignment: .right, priority: 5),
       Column("IP", width: 13, priority: 2),

@@ -21,9 +21,19 @@ struct Canvas: ~Copyable {
     frame.geometry.panes[pane] = rect
     let narrowed = state.filter.isEmpty || !pane.canBeNarrowed ? "" : " /\(state.filter)"
     return PaneFrame(
-      title: (title ?? pane.title) + narrowed, key: state.screen == .overview ? pane.home.key : "",
+      title: (title ?? pane.title) + narrowed,
+      key: state.screen == .overview && pane != .actions ? "[\(pane.home.key)]" : "",
       isFocused: isFocused(pane), style: style, subtitle: subtitle
     ).render(into: &frame.buffer, in: rect, theme: theme)
+  }
+
+  /// The subtitle of a table of API objects: `counts`, or why the table cannot be trusted.
+  func subtitle(counts: String) -> [Span] {
+    if let reason: String = state.snapshot.health.frozenBy {
+      return [span("frozen: " + reason, .error)]
+    }
+    return state.snapshot.health.staleCaches.isEmpty
+      ? [Span(counts)] : [span("stale caches", .warn)]
   }
 
   /// A frame around something that takes no focus.

@@ -138,6 +138,7 @@ extension AppState {
         ? "etcd is full; :etcdctl compaction REV, then defrag, then alarm disarm"
         : "a member's data differs (alarm CORRUPT): replace it, then :etcdctl alarm disarm"
     }
+    if let advice: String = staleCacheAdvice { return advice }
     if let name = unseenDeployment { return "press N to follow deployment \(name)" }
     if let stuck = stuckPod { return stuck }
     if let dark = observation.nodes.firstDark { return suggestion(dark) }

@@ -9,7 +9,31 @@ struct Header {
   let state: AppState
 
   func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) {
-    StatusLine(left: left(theme), right: right(theme)).render(into: &buffer, in: rect, theme: theme)
+    let (left, right): ([StatusLine.Segment], [StatusLine.Segment]) = (left(theme), right(theme))
+    // The revision and the seed give way to it.
+    let used: Int = (left + right).filter { $0.priority > 3 }.reduce(2) { $0 + $1.spans.width + 2 }
+    StatusLine(left: left + convergence(columns: rect.width - used, theme), right: right)
+      .render(into: &buffer, in: rect, theme: theme)
+  }
+
+  /// Whether the cluster has converged and, as far as it fits, what is outstanding.
+  private func convergence(columns: Int, _ theme: Theme) -> [StatusLine.Segment] {
+    guard !state.isBooting else { return [] }
+    let health: ClusterHealth = state.snapshot.health
+    let items: [String] = health.outstanding
+    var forms: [String] = [health.isConverged ? "converged" : "settling"]
+    if let first: String = items.first {
+      forms = (1...min(items.count, 3)).reversed().map { count in
+        let more: String = count < items.count ? " +\(items.count - count)" : ""
+        return "not converged: " + items.prefix(count).joined(separator: ", ") + more
+      }
+      forms += ["not converged: " + first, first, "not converged"]
+      // A lost quorum has its own segment.
+      if !state.observation.hasQuorum { forms = ["not converged"] }
+    }
+    guard let text: String = forms.first(where: { TextWidth.of($0) <= columns }) else { return [] }
+    let role: Role = health.isConverged ? .ok : items.isEmpty ? .pending : .warn
+    return [StatusLine.Segment([Span(text, theme[role])], priority: 6)]
   }
 
   private func left(_ theme: Theme) -> [StatusLine.Segment] {
@@ -62,12 +86,13 @@ struct Header {
     if let broken = observation.violations.first {
       segments.append(
         StatusLine.Segment(
-          [Span("BROKEN RULE: \(broken.rule): \(broken.evidence)", theme[.error])], priority: 6))
+          [Span("INVARIANT VIOLATED: \(broken.rule): \(broken.evidence)", theme[.error])],
+          priority: 6))
     }
     if !observation.hasQuorum, !state.isBooting {
       let quorum =
         state.observation.isEtcdStarting
-        ? Span("\(theme.glyphs.pending) etcd starts, no quorum yet", theme[.pending])
+        ? Span("\(theme.glyphs.pending) etcd starting, no quorum yet", theme[.pending])
         : Span("\(theme.glyphs.error) NO ETCD QUORUM", theme[.error])
       segments.append(StatusLine.Segment([quorum], priority: 8))
     }

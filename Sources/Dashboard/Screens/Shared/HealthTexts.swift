@@ -50,7 +50,7 @@ extension AppState {
     if observation.isEtcdStarting { return .pending }
     if observation.spareMembers < 0 || !observation.alarms.isEmpty { return .error }
     let isWhole = observation.healthyMembers == observation.voters
-    return observation.spareMembers == 0 && !isWhole ? .warn : .dim
+    return observation.spareMembers == 0 && !isWhole ? .warn : .text
   }
 
   /// The quorum line, shorter where there is little room.

@@ -35,7 +35,8 @@ public enum MainScreen {
     }
     let layout = ScreenLayout(
       width: width, height: height, focus: state.focus, isZoomed: state.isZoomed,
-      nodes: state.observation.nodes.count, members: state.observation.members.count,
+      rows: max(state.observation.nodes.count, state.observation.pods.count),
+      members: state.observation.members.count,
       messageRows: Footer(state: state).messageRows(width: width))
     var canvas = Canvas(state: state, frame: frame, theme: theme, style: layout.style)
     frame.buffer = CellBuffer(width: 0, height: 0)

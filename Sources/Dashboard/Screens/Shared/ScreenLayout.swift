@@ -21,9 +21,9 @@ struct ScreenLayout: Sendable, Hashable {
   static let minimum = (width: 60, height: 16)
 
   /// - Parameters:
-  ///   - nodes: rows the nodes need; members: rows etcd needs.
+  ///   - rows: the length of the node list or the pod list, whichever is longer.
   init(
-    width: Int, height: Int, focus: Pane, isZoomed: Bool, nodes: Int, members: Int,
+    width: Int, height: Int, focus: Pane, isZoomed: Bool, rows: Int, members: Int,
     messageRows: Int = 1
   ) {
     let screen = Rect(x: 0, y: 0, width: width, height: height)
@@ -44,10 +44,8 @@ struct ScreenLayout: Sendable, Hashable {
       panes[focus] = main
     } else if width < 76 || height < 22 {
       tabbed(main, focus)
-    } else if isRoomy {
-      boxes(main, nodes: nodes, members: members)
     } else {
-      rules(main, nodes: nodes, members: members)
+      grid(main, rows: min(rows, Self.listLimit(height: height)), members: members)
     }
   }
 
@@ -61,41 +59,28 @@ struct ScreenLayout: Sendable, Hashable {
     if focus != .actions { panes[.actions] = parts.bottom }
   }
 
-  /// Two columns under rules instead of frames: nothing is spent on borders.
-  private mutating func rules(_ main: Rect, nodes: Int, members: Int) {
-    let middle = max(min(members, 5) + 2, 6)
-    let rest = main.height - middle
-    let top = min(max(min(nodes + 2, rest - 4), rest * 11 / 20), rest - 4)
-    let (upper, below) = main.cut(top: top)
-    let (between, lower) = below.cut(top: middle)
+  /// The most nodes or pods listed. It depends on the height alone, so that the frames and the
+  /// timeline of a larger terminal never cost a row.
+  private static func listLimit(height: Int) -> Int {
+    height < 34 ? 8 + (height - 24) / 4 : 10 + (height - 34) * 2 / 3
+  }
+
+  /// Nodes beside pods, etcd beside the control plane, and every spare row for the actions.
+  private mutating func grid(_ main: Rect, rows: Int, members: Int) {
+    let frame: Int = style == .boxes ? 3 : 2
+    // In a box, the quorum has a row of its own.
+    let middle: Int = max(style == .boxes ? min(members, 7) + 1 : min(members, 5), 4) + frame
+    let top: Int = max(min(max(rows, 4) + frame, main.height - middle - 4), 0)
+    let (upper, below): (Rect, Rect) = main.cut(top: top)
+    let (between, lower): (Rect, Rect) = below.cut(top: middle)
     split(upper, .nodes, .pods)
     split(between, .etcd, .control)
     panes[.actions] = lower
   }
 
   private mutating func split(_ rect: Rect, _ left: Pane, _ right: Pane) {
-    let width = min(max(rect.width * 48 / 100, 38), 96)
-    let parts = rect.cut(left: width)
-    panes[left] = parts.left.cut(right: 1).rest
+    let parts: (left: Rect, rest: Rect) = rect.cut(left: min(max(rect.width * 45 / 100, 38), 90))
+    panes[left] = style == .boxes ? parts.left : parts.left.cut(right: 1).rest
     panes[right] = parts.rest
-  }
-
-  /// The cluster at the left, its pods at the right, what happens below in at least five lines: at
-  /// 40 rows that leaves room for all nodes of the cluster one begins with.
-  private mutating func boxes(_ main: Rect, nodes: Int, members: Int) {
-    let etcd = min(members, 7) + 4
-    let control = 7
-    let wanted = nodes + 3 + etcd + control
-    let room = main.height - 8
-    let top = min(max(wanted, main.height * 11 / 20), room)
-    let (upper, lower) = main.cut(top: top)
-    panes[.actions] = lower
-    let width = main.width >= 160 ? 84 : max(main.width * 48 / 100, 52)
-    let (left, right) = upper.cut(left: width)
-    panes[.pods] = right
-    let rows = left.rows([.min(6), .fixed(etcd), .fixed(control)])
-    panes[.nodes] = rows[0]
-    panes[.etcd] = rows[1]
-    panes[.control] = rows[2]
   }
 }

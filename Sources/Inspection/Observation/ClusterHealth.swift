@@ -1,0 +1,77 @@
+import Basics
+import Engine
+import KubeAPI
+
+/// Whether the cluster has converged, what is outstanding, and whether its objects can be trusted.
+package struct ClusterHealth: Sendable {
+  /// What keeps the cluster from its desired state, most important first, in a few words each.
+  package private(set) var outstanding: [String] = []
+  /// Why nothing can be written, so that objects show their last known state.
+  package private(set) var frozenBy: String?
+  /// Components whose caches disagree with etcd after a restore.
+  package private(set) var staleCaches: [Process.Role] = []
+  package private(set) var isConverged: Bool = false
+
+  /// The results of the two expensive checks are kept until their inputs change.
+  private var workloads: (writtenAt: Tick, faults: [Fault], outstanding: [String])?
+  private var cachesCheckedAt: UInt64?
+
+  package init() {}
+
+  /// Reads a later state of the same branch.
+  package mutating func update(_ world: World, _ observation: Observation) {
+    let hasServer: Bool = observation.control.contains { $0.role == .apiServer && $0.isReady }
+    let outage: String? = !observation.hasQuorum ? "no quorum" : hasServer ? nil : "no API server"
+    // Before the first node registers there is no state to be frozen.
+    frozenBy = observation.nodes.contains { $0.age != nil } ? outage : nil
+    if cachesCheckedAt != world.trace.total {
+      cachesCheckedAt = world.trace.total
+      staleCaches = world.staleCaches()
+    }
+    if workloads?.writtenAt != world.lastWorkAt || workloads?.faults != observation.faults {
+      workloads = (world.lastWorkAt, observation.faults, Self.objects(world, observation))
+    }
+    outstanding = outage.map { [$0] } ?? Self.leaders(observation) + (workloads?.outstanding ?? [])
+    if outage == nil, !staleCaches.isEmpty { outstanding.insert("stale caches", at: 0) }
+    isConverged = outstanding.isEmpty && world.now - world.lastWorkAt >= Convergence.quietSpan
+  }
+
+  private static func leaders(_ observation: Observation) -> [String] {
+    let roles: [(Process.Role, String)] = [
+      (.controllerManager, "controller"), (.scheduler, "scheduler"),
+    ]
+    return roles.compactMap { role, name in
+      observation.control.contains { $0.role == role && $0.isLeader } ? nil : "no \(name) leader"
+    }
+  }
+
+  private static func objects(_ world: World, _ observation: Observation) -> [String] {
+    var found: [String] = []
+    func addNodes(_ state: String, where matches: (Observation.Node) -> Bool) {
+      let nodes: [Observation.Node] = observation.nodes.filter(matches)
+      guard let first: Observation.Node = nodes.first else { return }
+      found.append("\(nodes.count == 1 ? first.name : "\(nodes.count) nodes") \(state)")
+    }
+    addNodes("off but Ready") { !$0.isPowered && $0.ready == "True" }
+    addNodes("not registered") { $0.isPowered && $0.age == nil }
+    addNodes("NotReady") { $0.isPowered && $0.age != nil && $0.ready != "True" }
+    for deployment in world.objects(.deployment).compactMap(\.deployment) {
+      let name: String = deployment.metadata.name
+      let desired: Int32 = deployment.spec.replicas ?? 1
+      if deployment.status.availableReplicas != desired {
+        found.append("\(name) \(deployment.status.availableReplicas)/\(desired) available")
+      } else if deployment.status.updatedReplicas != desired
+        || deployment.status.observedGeneration < deployment.metadata.generation
+      {
+        found.append("\(name) rolling out")
+      }
+    }
+    for entry in observation.pods.tally.byStatus {
+      switch PodHealth(status: entry.status, isReady: entry.state.isReady) {
+      case .starting, .failing: found.append("\(counted(entry.count, "pod")) \(entry.status)")
+      default: break
+      }
+    }
+    return found.isEmpty ? world.convergence().missing : found
+  }
+}
