@@ -1,124 +1,81 @@
 import TerminalCore
 
-/// Something in a theme file that could not be used; the rest of the file still counts.
+/// Something in a theme file that could not be used. Unless it is a syntax error, the rest of the
+/// file still counts.
 public struct ThemeProblem: Error, Hashable, Sendable, CustomStringConvertible {
   /// From 1.
   public var line: Int
+  public var column: Int
   public var message: String
   public var description: String { "line \(line): \(message)" }
 }
 
-/// Reads a theme file: `name`, `appearance`, and the sections `palette`, `roles` and `glyphs`,
-/// each as indented lines or as one map in braces.
+/// Reads a theme file: `name`, `appearance`, and the sections `palette`, `roles` and `glyphs`.
 public struct ThemeFile {
   /// The theme, with whatever could be read.
   public private(set) var theme: ThemeDefinition
   /// What could not, in the order of the file.
   public private(set) var problems: [ThemeProblem] = []
   private var palette: [String: Color] = [:]
-  private var line = 0
+  private var position: (line: Int, column: Int) = (1, 1)
 
   /// Reads `text`; `name` is the theme's name when the file gives none.
   public init(_ text: String, name: String) {
+    self.init(yaml: text, name: name)
+    guard !problems.isEmpty, let yaml: String = ThemeMigration.yaml(from: text) else { return }
+    let migrated: ThemeFile = ThemeFile(yaml: yaml, name: name)
+    if migrated.problems.isEmpty { self = migrated }
+  }
+
+  private init(yaml: String, name: String) {
     theme = ThemeDefinition(name: name)
-    let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-    let entries = collect(lines)
-    // The palette first: roles may stand before it in the file.
-    for entry in entries where entry.section == "palette" { define(entry) }
-    for entry in entries where entry.section != "palette" { apply(entry) }
-    problems.sort { $0.line < $1.line }
-  }
-
-  /// A `key: value` of the file, with the section it stands in.
-  private struct Entry {
-    var line: Int
-    var section: String
-    var key: String
-    var value: ThemeValue
-  }
-
-  private static let sections = ["palette", "roles", "glyphs"]
-
-  private mutating func collect(_ lines: [Substring]) -> [Entry] {
-    var entries: [Entry] = []
-    var section = ""
-    for (number, text) in lines.enumerated() {
-      line = number + 1
-      let trimmed = text.drop { $0 == " " || $0 == "\t" }
-      if trimmed.isEmpty || trimmed.first == "#" || trimmed == "---" { continue }
-      guard let colon = trimmed.firstIndex(of: ":") else {
-        report("expected \"key: value\"")
-        continue
-      }
-      let key = String(trimmed[..<colon])
-      let rest = trimmed[trimmed.index(after: colon)...]
-      let indented = trimmed.startIndex != text.startIndex
-      let bare = rest.allSatisfy { $0 == " " }
-      if !indented { section = "" }
-      if !indented && Self.sections.contains(key) {
-        if bare {
-          section = key
-        } else {
-          entries += flow(rest, section: key)
-        }
-        continue
-      }
-      if indented && section.isEmpty {
-        report("\"\(key)\" is indented but stands in no section")
-        continue
-      }
-      if let value = read(rest) {
-        entries.append(Entry(line: line, section: section, key: key, value: value))
-      }
-    }
-    return entries
-  }
-
-  private mutating func flow(_ text: Substring, section: String) -> [Entry] {
-    guard let value = read(text) else { return [] }
-    guard case .map(let map) = value else {
-      report("\"\(section)\" needs indented lines or a map in braces")
-      return []
-    }
-    return map.map { Entry(line: line, section: section, key: $0.key, value: $0.value) }
-  }
-
-  private mutating func read(_ text: Substring) -> ThemeValue? {
     do {
-      return try ThemeValueReader.read(text)
+      let entries: [ThemeEntry] = try ThemeEntry.read(yaml)
+      // The palette first: roles may stand before it in the file.
+      for entry in entries where entry.key == "palette" { apply(entry) }
+      for entry in entries where entry.key != "palette" { apply(entry) }
+      problems.sort { $0.line < $1.line }
     } catch {
-      report(error.message)
-      return nil
+      problems = [error]
     }
   }
 
   private mutating func report(_ message: String) {
-    problems.append(ThemeProblem(line: line, message: message))
+    problems.append(ThemeProblem(line: position.line, column: position.column, message: message))
   }
 
-  private mutating func define(_ entry: Entry) {
-    line = entry.line
+  private mutating func apply(_ section: ThemeEntry) {
+    position = (section.line, section.column)
+    guard ["palette", "roles", "glyphs"].contains(section.key) else { return setting(section) }
+    if case .missing = section.value { return }
+    guard case .map(let entries) = section.value else {
+      return report("\"\(section.key)\" needs a map")
+    }
+    for entry in entries {
+      position = (entry.line, entry.column)
+      switch section.key {
+      case "palette": define(entry)
+      case "glyphs": glyph(entry)
+      case _ where entry.key == "heat": ramp(entry.value)
+      default: role(entry)
+      }
+    }
+  }
+
+  private mutating func define(_ entry: ThemeEntry) {
     guard case .scalar(let text) = entry.value, let color = Color(hex: text) else {
-      return report("palette \"\(entry.key)\" needs a colour \"#rrggbb\"")
+      return report("palette \"\(entry.key)\" needs a colour in quotes: \"#rrggbb\"")
     }
     palette[entry.key] = color
   }
 
-  private mutating func apply(_ entry: Entry) {
-    line = entry.line
-    switch entry.section {
-    case "roles" where entry.key == "heat": ramp(entry.value)
-    case "roles": role(entry)
-    case "glyphs": glyph(entry)
-    default: setting(entry)
-    }
-  }
-
-  private mutating func setting(_ entry: Entry) {
+  private mutating func setting(_ entry: ThemeEntry) {
     guard case .scalar(let text) = entry.value else {
       return report("\"\(entry.key)\" needs a word")
     }
     switch entry.key {
+    case "apiVersion":
+      if text != "orrery/v1" { report("apiVersion is orrery/v1, not \"\(text)\"") }
     case "name": theme.name = text
     case "appearance":
       guard let appearance = ThemeDefinition.Appearance(rawValue: text) else {
@@ -129,7 +86,7 @@ public struct ThemeFile {
     }
   }
 
-  private mutating func role(_ entry: Entry) {
+  private mutating func role(_ entry: ThemeEntry) {
     guard let role = Role(name: entry.key) else {
       return report("unknown role \"\(entry.key)\"")
     }
@@ -145,6 +102,8 @@ public struct ThemeFile {
       }
     case .map(let parts):
       for part in parts { fill(&definition, part, isGround: role == .bg) }
+    case .missing:
+      return report("a value is missing (a colour needs quotes: \"#rrggbb\")")
     case .list:
       return report("role \"\(entry.key)\" needs a colour or a map, not a list")
     }
@@ -152,6 +111,7 @@ public struct ThemeFile {
   }
 
   private mutating func fill(_ role: inout RoleDefinition, _ part: ThemeEntry, isGround: Bool) {
+    position = (part.line, part.column)
     guard case .scalar(let text) = part.value else {
       return report("\"\(part.key)\" needs a word")
     }
@@ -216,7 +176,7 @@ public struct ThemeFile {
     return nil
   }
 
-  private mutating func glyph(_ entry: Entry) {
+  private mutating func glyph(_ entry: ThemeEntry) {
     guard case .scalar(let text) = entry.value else {
       return report("glyph \"\(entry.key)\" needs a text")
     }

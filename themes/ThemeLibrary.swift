@@ -41,5 +41,5 @@ public enum ThemeLibrary {
   }
 
   /// The theme used where nobody chose one.
-  public static var standard: ThemeDefinition { theme(named: "dark") ?? .terminalColors }
+  public static let standard: ThemeDefinition = theme(named: "dark") ?? .terminalColors
 }

@@ -1,124 +1,73 @@
-/// A value of a theme file: the part of YAML that themes need, on one line.
-enum ThemeValue: Equatable {
+import Manifests
+import Yams
+
+/// A YAML value in a theme file. Scalars stay text, so the key `on` is not a Boolean.
+enum ThemeValue {
   case scalar(String)
   case list([ThemeValue])
   case map([ThemeEntry])
+  /// Nothing follows the key. An unquoted `#rrggbb` reads so, because it is a comment.
+  case missing
+
+  init(_ node: Node) {
+    switch node {
+    case .scalar(let scalar):
+      self = scalar.style == .plain && scalar.string.isEmpty ? .missing : .scalar(scalar.string)
+    case .sequence(let items): self = .list(items.map(ThemeValue.init))
+    case .mapping(let fields):
+      self = .map(
+        fields.map { key, value in
+          ThemeEntry(
+            line: key.mark?.line ?? 1, column: key.mark?.column ?? 1,
+            key: key.scalar?.string ?? "", value: ThemeValue(value))
+        })
+    case .alias: self = .missing
+    }
+  }
 }
 
-/// A key and its value in braces.
-struct ThemeEntry: Equatable {
-  var key: String
-  var value: ThemeValue
-}
+/// A key, where it is written, and its value.
+struct ThemeEntry {
+  let line: Int
+  let column: Int
+  let key: String
+  let value: ThemeValue
 
-/// Why a value could not be read.
-struct ThemeSyntaxError: Error {
-  var message: String
-}
-
-/// Reads `word`, `"text"`, `[a, b]` and `{k: v, …}`; the rest of the line may be a comment.
-struct ThemeValueReader {
-  private let text: [Character]
-  private var at = 0
-
-  init(_ text: Substring) { self.text = Array(text) }
-
-  /// Reads the one value that the line holds.
-  static func read(_ text: Substring) throws(ThemeSyntaxError) -> ThemeValue {
-    var reader = ThemeValueReader(text)
-    let value = try reader.value(depth: 0)
-    reader.skipSpace()
-    guard reader.at == reader.text.count || reader.atComment else {
-      throw ThemeSyntaxError(
-        message: "unexpected \"\(String(reader.text[reader.at...]))\" behind the value")
-    }
-    return value
-  }
-
-  private var atComment: Bool {
-    at < text.count && text[at] == "#" && (at == 0 || text[at - 1] == " ")
-  }
-
-  private mutating func skipSpace() {
-    while at < text.count, text[at] == " " || text[at] == "\t" { at += 1 }
-  }
-
-  private mutating func value(depth: Int) throws(ThemeSyntaxError) -> ThemeValue {
-    skipSpace()
-    guard at < text.count, !atComment else {
-      throw ThemeSyntaxError(
-        message: "a value is missing (a colour needs quotes: \"#rrggbb\")")
-    }
-    guard depth < 4 else { throw ThemeSyntaxError(message: "brackets nest too deep") }
-    switch text[at] {
-    case "\"", "'": return .scalar(try quoted())
-    case "[": return .list(try list(depth: depth))
-    case "{": return .map(try map(depth: depth))
-    default: return .scalar(word(inBrackets: depth > 0))
-    }
-  }
-
-  private mutating func quoted() throws(ThemeSyntaxError) -> String {
-    let quote = text[at]
-    at += 1
-    var result = ""
-    while at < text.count, text[at] != quote {
-      result.append(text[at])
-      at += 1
-    }
-    guard at < text.count else { throw ThemeSyntaxError(message: "a quote is not closed") }
-    at += 1
-    return result
-  }
-
-  private mutating func word(inBrackets: Bool) -> String {
-    var result = ""
-    while at < text.count, !atComment {
-      if inBrackets, ",]}:".contains(text[at]) { break }
-      result.append(text[at])
-      at += 1
-    }
-    while result.last == " " || result.last == "\t" || result.last == "\r" { result.removeLast() }
-    return result
-  }
-
-  private mutating func list(depth: Int) throws(ThemeSyntaxError) -> [ThemeValue] {
-    at += 1
-    var values: [ThemeValue] = []
-    while true {
-      skipSpace()
-      if take("]") { return values }
-      values.append(try value(depth: depth + 1))
-      skipSpace()
-      if !take(",") {
-        guard take("]") else { throw ThemeSyntaxError(message: "a list needs \",\" or \"]\"") }
-        return values
-      }
-    }
-  }
-
-  private mutating func map(depth: Int) throws(ThemeSyntaxError) -> [ThemeEntry] {
-    at += 1
+  /// The top-level entries of all documents in `text`.
+  static func read(_ text: String) throws(ThemeProblem) -> [ThemeEntry] {
     var entries: [ThemeEntry] = []
-    while true {
-      skipSpace()
-      if take("}") { return entries }
-      let key = word(inBrackets: true)
-      guard !key.isEmpty, take(":") else {
-        throw ThemeSyntaxError(message: "a map in braces needs \"key: value\"")
+    for node in try documents(in: text) {
+      switch ThemeValue(node) {
+      case .map(let fields): entries += fields
+      case .missing: break
+      case .scalar, .list: throw problem("expected \"key: value\"", at: node.mark)
       }
-      entries.append(ThemeEntry(key: key, value: try value(depth: depth + 1)))
-      skipSpace()
-      if !take(",") {
-        guard take("}") else { throw ThemeSyntaxError(message: "a map needs \",\" or \"}\"") }
-        return entries
-      }
+    }
+    return entries
+  }
+
+  private static func documents(in text: String) throws(ThemeProblem) -> [Node] {
+    do {
+      // This applies the limits on depth and aliases, and locates syntax errors.
+      _ = try YAMLTree.documents(text, file: "")
+    } catch {
+      throw ThemeProblem(
+        line: max(1, error.location.line), column: max(1, error.location.column),
+        message: error.message)
+    }
+    do {
+      // Yams keeps a pointer into the text, so it must be too long to be stored inline.
+      let padded: String = text + String(repeating: "\n", count: 16)
+      let parser: Parser = try Parser(yaml: padded, resolver: .basic, encoding: .utf8)
+      var nodes: [Node] = []
+      while let node: Node = try parser.nextRoot() { nodes.append(node) }
+      return nodes
+    } catch {
+      throw problem("expected YAML", at: nil)
     }
   }
 
-  private mutating func take(_ character: Character) -> Bool {
-    guard at < text.count, text[at] == character else { return false }
-    at += 1
-    return true
+  private static func problem(_ message: String, at mark: Mark?) -> ThemeProblem {
+    ThemeProblem(line: mark?.line ?? 1, column: mark?.column ?? 1, message: message)
   }
 }

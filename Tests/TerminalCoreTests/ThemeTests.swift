@@ -133,19 +133,18 @@ struct ThemeTests {
         ok: { rgb: red, ansi: rouge }
         nonsense: red
         warn: #ffff00
-        error: { rgb: blue
+        error: [blue]
         title: { rgb: red, weight: bold }
         header: { style: "bold loud" }
         info: "#00ffff"
-          stray words
       glyphs: { set: emoji, ok: "漢", warn: "!" }
       """, name: "file")
     let expected = [
       (3, "unknown key \"apperance\""), (4, "appearance is dark"), (6, "palette \"blue\""),
       (9, "bad ANSI colour \"rouge\""), (10, "unknown role \"nonsense\""),
-      (11, "a colour needs quotes"), (12, "a map needs"), (13, "unknown key \"weight\""),
-      (14, "bad attributes"), (16, "expected \"key: value\""), (17, "the glyph set is"),
-      (17, "unknown glyph \"ok\""),
+      (11, "a colour needs quotes"), (12, "not a list"), (13, "unknown key \"weight\""),
+      (14, "bad attributes"), (16, "the glyph set is"),
+      (16, "unknown glyph \"ok\""),
     ]
     #expect(file.problems.map(\.line) == expected.map(\.0))
     for (problem, text) in zip(file.problems, expected.map(\.1)) {
@@ -156,6 +155,44 @@ struct ThemeTests {
     #expect(file.theme.roles[.title]?.foreground == .rgb(0xFF0000))
     #expect(file.theme.roles[.info]?.foreground == .rgb(0x00FFFF))
     #expect(file.theme.glyphs.map(\.name) == ["warn"])
+  }
+
+  @Test func anyYAMLStyleIsRead() {
+    let file = ThemeFile(
+      """
+      apiVersion: orrery/v1
+      roles:  # block style, with an alias
+        ok: &green
+          rgb: "#00ff00"
+          on: "#000001"
+        info: *green
+      """, name: "file")
+    #expect(file.problems == [])
+    #expect(file.theme.roles[.info]?.foreground == .rgb(0x00FF00))
+    #expect(file.theme.roles[.info]?.background == .rgb(1))
+  }
+
+  @Test func aSyntaxErrorHasItsLineAndColumn() {
+    let file = ThemeFile("name: x\nroles:\n  ok: { rgb: red ]\n", name: "file")
+    #expect(file.problems.map { [$0.line, $0.column] } == [[3, 18]])
+  }
+
+  @Test func whatTheFirstReleaseReadStillOpens() {
+    let file = ThemeFile(
+      """
+      name:it's mine  # no space
+      roles:
+      \tok: "#ff0000"
+         ok: {rgb:"#00ff00",style:bold italic}
+      glyphs:
+        ok: *
+        warn: "\\"
+      """, name: "file")
+    #expect(file.problems == [])
+    #expect(file.theme.name == "it's mine")
+    #expect(file.theme.roles[.ok]?.foreground == .rgb(0x00FF00))
+    #expect(file.theme.roles[.ok]?.attributes == [.bold, .italic])
+    #expect(file.theme.glyphs.map(\.text) == ["*", "\\"])
   }
 
   @Test func anyTextIsReadWithoutATrap() {
