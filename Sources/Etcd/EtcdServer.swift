@@ -220,7 +220,9 @@ struct EtcdServer: Sendable {
 
     var answers: [WatchResponse] = []
     hub.resync(state.store, now: now, into: &answers)
-    if config.plantedBug == .watchGap { answers = answers.map(\.withoutLast) }
+    #if PlantedBugs
+      if config.plantedBug == .watchGap { answers = answers.map(\.withoutLast) }
+    #endif
     if ticks % 10 == 0 { hub.progress(state.store, now: now, into: &answers) }
     tell(answers, &effects)
   }

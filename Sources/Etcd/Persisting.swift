@@ -74,7 +74,9 @@ extension EtcdServer {
       if let state = message.hardState { hard = state }
     }
     if var hard {
-      if config.plantedBug == .votesNotWritten { hard.vote = Message.nobody }
+      #if PlantedBugs
+        if config.plantedBug == .votesNotWritten { hard.vote = Message.nobody }
+      #endif
       // After a snapshot in full, as what was written before it goes.
       records.end(with: hard, before: snapshotInWrite == nil ? writtenHardState : nil)
       writtenHardState = hard

@@ -8,4 +8,13 @@ public enum RaftBug: Sendable, Hashable, CaseIterable {
   case grantsEveryPreVote
   /// A leader answers reads without asking whether it still leads.
   case readsWithoutQuorum
+
+  /// Whether this build has the bugs' code: debug builds do, and those with the `PlantedBugs` trait.
+  public static var isCompiled: Bool {
+    #if PlantedBugs
+      true
+    #else
+      false
+    #endif
+  }
 }

@@ -23,9 +23,12 @@ extension RaftNode {
   }
 
   private mutating func startRead(_ request: Message) {
+    #if PlantedBugs
+      if config.plantedBug == .readsWithoutQuorum {
+        return answerRead(request, index: log.committed)
+      }
+    #endif
     switch readOnly.option {
-    case .safe where config.plantedBug == .readsWithoutQuorum:
-      answerRead(request, index: log.committed)
     case .safe:
       readOnly.add(request, commit: log.committed)
       readOnly.receiveAck(from: id, readOnly.heartbeatContext)

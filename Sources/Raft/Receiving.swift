@@ -51,7 +51,11 @@ extension RaftNode {
   }
 
   private func ignoresObjections(_ request: Message) -> Bool {
-    config.plantedBug == .grantsEveryPreVote && request.type == .preVote
+    #if PlantedBugs
+      config.plantedBug == .grantsEveryPreVote && request.type == .preVote
+    #else
+      false
+    #endif
   }
 
   /// Whether word from a leader is younger than an election timeout.

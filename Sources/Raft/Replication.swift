@@ -65,9 +65,11 @@ extension RaftNode {
   /// Commits what a majority has, if its last entry is of this term (Raft thesis §3.6.2).
   mutating func maybeCommit() -> Bool {
     let index = tracker.committed
-    if config.plantedBug == .commitsOlderTerms, let older = log.term(at: index) {
-      return log.maybeCommit(EntryID(term: older, index: index))
-    }
+    #if PlantedBugs
+      if config.plantedBug == .commitsOlderTerms, let older = log.term(at: index) {
+        return log.maybeCommit(EntryID(term: older, index: index))
+      }
+    #endif
     return log.maybeCommit(EntryID(term: term, index: index))
   }
 }

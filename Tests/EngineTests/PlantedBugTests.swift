@@ -5,6 +5,7 @@ import Testing
 
 /// Every rule of the invariant monitor catches a bug of its kind, planted on purpose, within a few
 /// seeds; and without a bug the same runs break nothing.
+@Suite(.enabled(if: PlantedBug.isCompiled))
 struct PlantedBugTests {
   /// A bug, what brings it out, and the rule it breaks.
   struct Case: Sendable, CustomTestStringConvertible {

@@ -153,7 +153,8 @@ struct PartialConnectivityTests {
 
   /// Within 200 seeds a member that returns deposes a leader whom the others hear, where pre-votes
   /// are granted to anybody; where they are not, it never does.
-  @Test func `A pre-vote granted to anybody is found`() throws {
+  @Test(.enabled(if: RaftBug.isCompiled))
+  func `A pre-vote granted to anybody is found`() throws {
     func disturbances(_ seed: UInt64, _ bug: RaftBug?) throws -> Int {
       var run = try PartialConnectivity(
         .returning, checkQuorum: true, preVote: true, seed: seed, bug: bug)

@@ -46,7 +46,8 @@ struct RandomClusterTests {
   }
 
   /// That the same seeds are clean without it is the first test's.
-  @Test(arguments: PlantedBug.allCases) func `A planted bug is noticed`(bug: PlantedBug) throws {
+  @Test(.enabled(if: RaftBug.isCompiled), arguments: PlantedBug.allCases)
+  func `A planted bug is noticed`(bug: PlantedBug) throws {
     var others: [String] = []
     for seed in Self.seeds.prefix(200) {
       var cluster = try RandomCluster(seed: seed, plant: bug)

@@ -52,7 +52,8 @@ struct EtcdFuzzTests {
     Planted(bug: .etcd(.watchGap), check: EtcdWorkload.Check.watches.rawValue),
   ]
 
-  @Test(arguments: planted) func `A planted bug is found`(_ planted: Planted) {
+  @Test(.enabled(if: PlantedBug.isCompiled), arguments: planted)
+  func `A planted bug is found`(_ planted: Planted) {
     for seed in 1...200 as ClosedRange<UInt64> {
       let result = EtcdFuzzer(seed: seed, bug: planted.bug).run()
       guard result.findings.contains(planted.check) else { continue }

@@ -31,6 +31,9 @@ public enum PlantedBug: Sendable, Equatable {
   /// The engine traps at the first request to etcd from this tick on: to show what a bug of the
   /// program's own leaves behind.
   case trap(at: Tick)
+
+  /// Whether this build can plant bugs.
+  public static var isCompiled: Bool { RaftBug.isCompiled }
 }
 
 /// A planted bug at work.
@@ -41,98 +44,110 @@ struct Sabotage: Sendable {
   var batches = 0
 }
 
-extension World {
-  /// Plants a bug; it stays for as long as the world does. For tests of the monitor.
-  public mutating func plant(_ bug: PlantedBug) {
-    var sabotage = Sabotage(bug: bug)
-    switch bug {
-    case .storeGoesBack(let member): sabotage.remembered = etcd.members[member]
-    case .writePastAPIServer: forgeWrite()
-    default: break
+#if PlantedBugs
+  extension World {
+    /// Plants a bug; it stays for as long as the world does. For tests of the monitor.
+    public mutating func plant(_ bug: PlantedBug) {
+      var sabotage = Sabotage(bug: bug)
+      switch bug {
+      case .storeGoesBack(let member): sabotage.remembered = etcd.members[member]
+      case .writePastAPIServer: forgeWrite()
+      default: break
+      }
+      self.sabotage = sabotage
     }
-    self.sabotage = sabotage
-  }
 
-  private mutating func forgeWrite() {
-    guard let scheduler = processIDs(.scheduler).first else { return }
-    var map = ConfigMap()
-    map.metadata.name = "forged"
-    map.metadata.namespace = "default"
-    let put = PutRequest(
-      key: Key(ResourceKind.configMap.registryPrefix + "default/forged"),
-      value: .boxed(map.boxed))
-    let life = processes[scheduler].incarnation
-    send(
-      .etcd(from: scheduler, life, 1, .put(put)), to: processes.etcd[0],
-      after: loopback(on: processes[scheduler].host),
-      cause: .none)
-  }
-
-  /// What a peer's message becomes on its way.
-  func sabotaged(_ message: PeerMessage) -> PeerMessage {
-    guard case .refusedVotesCount? = sabotage?.bug, case .raft(var inner) = message.content,
-      inner.type == .voteResp, inner.reject
-    else { return message }
-    inner.reject = false
-    return PeerMessage(from: message.from, .raft(inner))
-  }
-
-  mutating func sabotageDisk(_ index: Int) {
-    guard case .diskForgets(let records)? = sabotage?.bug else { return }
-    etcd.disks[index].loseTail(records)
-  }
-
-  mutating func sabotageMember(_ index: Int) {
-    guard case .storeGoesBack(index)? = sabotage?.bug, let old = sabotage?.remembered,
-      etcd.members[index].revision > old.revision + 3
-    else { return }
-    etcd.members[index].takeStore(of: old)
-  }
-
-  /// What a batch of watch events becomes as its API server sends it.
-  mutating func sabotaged(_ events: [WatchEvent]) -> [WatchEvent] {
-    guard let bug = sabotage?.bug, bug == .watchEventDropped || bug == .watchEventRepeated,
-      let first = events.firstIndex(where: { $0.kind != .bookmark })
-    else { return events }
-    sabotage?.batches += 1
-    guard let batches = sabotage?.batches, batches % 10 == 0 else { return events }
-    var events = events
-    if bug == .watchEventDropped {
-      events.remove(at: first)
-    } else {
-      events.insert(events[first], at: first)
+    private mutating func forgeWrite() {
+      guard let scheduler = processIDs(.scheduler).first else { return }
+      var map = ConfigMap()
+      map.metadata.name = "forged"
+      map.metadata.namespace = "default"
+      let put = PutRequest(
+        key: Key(ResourceKind.configMap.registryPrefix + "default/forged"),
+        value: .boxed(map.boxed))
+      let life = processes[scheduler].incarnation
+      send(
+        .etcd(from: scheduler, life, 1, .put(put)), to: processes.etcd[0],
+        after: loopback(on: processes[scheduler].host),
+        cause: .none)
     }
-    return events
-  }
 
-  /// What an API server's request to etcd becomes on its way.
-  func sabotaged(_ request: EtcdRequest) -> EtcdRequest {
-    if case .trap(let tick)? = sabotage?.bug {
-      precondition(now < tick, "a planted trap at \(now)")
+    /// What a peer's message becomes on its way.
+    func sabotaged(_ message: PeerMessage) -> PeerMessage {
+      guard case .refusedVotesCount? = sabotage?.bug, case .raft(var inner) = message.content,
+        inner.type == .voteResp, inner.reject
+      else { return message }
+      inner.reject = false
+      return PeerMessage(from: message.from, .raft(inner))
     }
-    guard case .boundPodMoves(let node)? = sabotage?.bug, case .txn(var txn) = request else {
+
+    mutating func sabotageDisk(_ index: Int) {
+      guard case .diskForgets(let records)? = sabotage?.bug else { return }
+      etcd.disks[index].loseTail(records)
+    }
+
+    mutating func sabotageMember(_ index: Int) {
+      guard case .storeGoesBack(index)? = sabotage?.bug, let old = sabotage?.remembered,
+        etcd.members[index].revision > old.revision + 3
+      else { return }
+      etcd.members[index].takeStore(of: old)
+    }
+
+    /// What a batch of watch events becomes as its API server sends it.
+    mutating func sabotaged(_ events: [WatchEvent]) -> [WatchEvent] {
+      guard let bug = sabotage?.bug, bug == .watchEventDropped || bug == .watchEventRepeated,
+        let first = events.firstIndex(where: { $0.kind != .bookmark })
+      else { return events }
+      sabotage?.batches += 1
+      guard let batches = sabotage?.batches, batches % 10 == 0 else { return events }
+      var events = events
+      if bug == .watchEventDropped {
+        events.remove(at: first)
+      } else {
+        events.insert(events[first], at: first)
+      }
+      return events
+    }
+
+    /// What an API server's request to etcd becomes on its way.
+    func sabotaged(_ request: EtcdRequest) -> EtcdRequest {
+      if case .trap(let tick)? = sabotage?.bug {
+        precondition(now < tick, "a planted trap at \(now)")
+      }
+      guard case .boundPodMoves(let node)? = sabotage?.bug, case .txn(var txn) = request else {
+        return request
+      }
+      for index in txn.success.indices {
+        guard case .put(var put) = txn.success[index],
+          var pod = StoredObject.object(in: put.value)?.pod, !pod.spec.nodeName.isEmpty,
+          let old = store?.get(put.key).flatMap({ StoredObject.object(in: $0.value) })?.pod,
+          !old.spec.nodeName.isEmpty
+        else { continue }
+        pod.spec.nodeName = node
+        put.value = .boxed(pod.boxed)
+        txn.success[index] = .put(put)
+      }
+      return .txn(txn)
+    }
+
+    /// What a client's request becomes on its way.
+    func sabotaged(_ request: APIRequest) -> APIRequest {
+      guard case .everyBindingTo(let node)? = sabotage?.bug,
+        case .binding(_, let uid)? = request.body
+      else { return request }
+      var request = request
+      request.body = .binding(node: node, uid: uid)
       return request
     }
-    for index in txn.success.indices {
-      guard case .put(var put) = txn.success[index],
-        var pod = StoredObject.object(in: put.value)?.pod, !pod.spec.nodeName.isEmpty,
-        let old = store?.get(put.key).flatMap({ StoredObject.object(in: $0.value) })?.pod,
-        !old.spec.nodeName.isEmpty
-      else { continue }
-      pod.spec.nodeName = node
-      put.value = .boxed(pod.boxed)
-      txn.success[index] = .put(put)
+  }
+#else
+  // The product has none of the bugs' code: its hooks change nothing.
+  extension World {
+    public mutating func plant(_ bug: PlantedBug) {
+      preconditionFailure("planting \(bug) needs a debug build or the PlantedBugs trait")
     }
-    return .txn(txn)
+    func sabotaged<Value>(_ value: Value) -> Value { value }
+    func sabotageDisk(_ index: Int) {}
+    func sabotageMember(_ index: Int) {}
   }
-
-  /// What a client's request becomes on its way.
-  func sabotaged(_ request: APIRequest) -> APIRequest {
-    guard case .everyBindingTo(let node)? = sabotage?.bug,
-      case .binding(_, let uid)? = request.body
-    else { return request }
-    var request = request
-    request.body = .binding(node: node, uid: uid)
-    return request
-  }
-}
+#endif
