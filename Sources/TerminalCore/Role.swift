@@ -36,7 +36,7 @@ public enum Role: UInt8, CaseIterable, Sendable {
     case .warn, .error: .text
     case .leader, .graph, .bar: .ok
     case .candidate, .pending, .changed, .mark: .warn
-    case .terminating: .dim
+    case .terminating: .warn
     case .accent2: .ok
     case .accent3: .warn
     case .accent4: .leader

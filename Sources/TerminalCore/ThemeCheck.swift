@@ -8,7 +8,7 @@ public enum ThemeCheck {
   }
 
   /// Roles that may be faint: what is inactive, or said elsewhere too.
-  static let faint: Set<Role> = [.dim, .ghost, .terminating, .tab]
+  static let faint: Set<Role> = [.dim, .ghost, .tab]
 
   /// Everything found, in the order of the roles.
   public static func findings(_ definition: ThemeDefinition) -> [Finding] {

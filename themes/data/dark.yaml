@@ -43,7 +43,7 @@ roles:
   leader: { rgb: yellow, ansi: bright-yellow, style: bold }
   follower: { rgb: teal, ansi: cyan }
   candidate: { rgb: peach, ansi: bright-magenta }
-  terminating: { rgb: overlay, ansi: bright-black }
+  terminating: { rgb: peach, ansi: magenta }
   pending: { rgb: yellow, ansi: yellow }
   changed: { rgb: mauve, ansi: bright-magenta, mono: bold }
   accent1: { rgb: blue, ansi: bright-blue }

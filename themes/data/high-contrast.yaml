@@ -19,7 +19,7 @@ roles:
   error: { rgb: coral, ansi: bright-red, style: bold }
   info: { rgb: sky, ansi: bright-cyan }
   leader: { rgb: amber, ansi: bright-yellow, style: bold }
-  terminating: { rgb: grey, ansi: white }
+  terminating: { rgb: yellow, ansi: bright-yellow }
   accent1: { rgb: sky, ansi: bright-cyan }
   accent2: { rgb: violet, ansi: bright-magenta }
   accent3: { rgb: lime, ansi: bright-green }

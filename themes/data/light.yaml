@@ -42,7 +42,7 @@ roles:
   leader: { rgb: mauve, ansi: magenta, style: bold }
   follower: { rgb: teal, ansi: cyan }
   candidate: { rgb: peach, ansi: magenta }
-  terminating: { rgb: overlay, ansi: bright-black }
+  terminating: { rgb: peach, ansi: magenta }
   pending: { rgb: yellow, ansi: magenta }
   changed: { rgb: mauve, ansi: magenta, mono: bold }
   accent1: { rgb: blue, ansi: blue }

@@ -17,7 +17,7 @@ roles:
   error: { rgb: default, style: "bold reverse", mono: "bold reverse" }
   info: { rgb: default, mono: "" }
   leader: { rgb: default, style: bold, mono: bold }
-  terminating: { rgb: default, style: dim, mono: dim }
+  terminating: { rgb: default, style: bold, mono: bold }
   changed: { rgb: default, style: italic, mono: bold }
   tab-active: { rgb: default, style: "bold reverse", mono: "bold reverse" }
   heat: { ramp: [default, default, default, default], steps: 4, ansi: [default, default, default, default] }

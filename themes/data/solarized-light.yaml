@@ -40,7 +40,7 @@ roles:
   leader: { rgb: yellow, ansi: magenta, style: bold }
   follower: { rgb: cyan, ansi: cyan }
   candidate: { rgb: orange, ansi: magenta }
-  terminating: { rgb: dim, ansi: bright-black }
+  terminating: { rgb: orange, ansi: magenta }
   pending: { rgb: yellow, ansi: magenta }
   changed: { rgb: purple, ansi: magenta, mono: bold }
   accent1: { rgb: blue, ansi: blue }

@@ -18,7 +18,7 @@ roles:
   info: blue
   leader: { rgb: magenta, ansi: magenta, style: bold }
   follower: cyan
-  terminating: bright-black
+  terminating: magenta
   accent1: blue
   accent2: magenta
   accent3: cyan
