@@ -95,7 +95,8 @@ struct DashboardCommand: ParsableCommand {
   /// For developers, to see what a bug leaves behind: `ORRERY_TRAP_AT=7m` makes the engine trap at
   /// that virtual time.
   private static var trap: PlantedBug? {
-    guard let text = ProcessInfo.processInfo.environment["ORRERY_TRAP_AT"],
+    guard PlantedBug.isCompiled,
+      let text = ProcessInfo.processInfo.environment["ORRERY_TRAP_AT"],
       let span = Basics.Span(goDuration: text)
     else { return nil }
     return .trap(at: Tick.zero + span)

@@ -48,7 +48,7 @@ struct UserFiles {
       let file = ThemeFile(
         TextDecoding.text(bytes), name: String(name.dropLast(".yaml".count)))
       if let problem = file.problems.first {
-        Failure.badInput("\(path):\(problem.line):1: \(problem.message)")
+        Failure.badInput("\(path):\(problem.line):\(problem.column): \(problem.message)")
       }
       return file.theme
     }

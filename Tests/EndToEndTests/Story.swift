@@ -56,6 +56,9 @@ struct Story: Sendable, CustomTestStringConvertible {
     let wanted = ProcessInfo.processInfo.environment["STORY"] ?? ""
     return names.filter { $0.hasSuffix(".story") && $0.hasPrefix(wanted) }.sorted()
       .map { Story(file: $0) }
+      #if !PlantedBugs
+        .filter { $0.environment["ORRERY_TRAP_AT"] == nil }
+      #endif
   }
 
   init(file: String) {
