@@ -12,7 +12,7 @@ struct EtcdLogs {
     let world = canvas.state.timeline.world
     let views = model.members.indices.map { world.etcdView(at: $0) }
     guard let last = views.compactMap({ $0?.lastIndex }).max() else {
-      return canvas.line(" no member runs", .error, in: rect)
+      return canvas.line(" No member is running", .error, in: rect)
     }
     let commit = views.compactMap { $0?.committed }.max() ?? 0
     let wide = model.members.map(\.count).max() ?? 8

@@ -21,13 +21,13 @@ struct EtcdMembers {
       case .term: "term"
       case .committed: "committed"
       case .follows: "follows"
-      case .progress: "tracked"
+      case .progress: "progress"
       case .timer: "timer"
       case .heartbeat: "heartbeat"
-      case .arriving: "arriving"
-      case .vote: "vote"
+      case .arriving: "incoming"
+      case .vote: "voted for"
       case .applied: "applied"
-      case .data: "data"
+      case .data: "DB size"
       }
     }
   }
@@ -103,7 +103,7 @@ struct EtcdMembers {
       let vote = world.etcdMemberName(view.vote)
       let isOwn = view.vote == view.id
       canvas.line(
-        vote.isEmpty ? "nobody yet" : isOwn ? "itself" : "for \(vote)", .dim, in: rect)
+        vote.isEmpty ? "nobody yet" : isOwn ? "itself" : vote, .dim, in: rect)
     case .committed:
       let behind = view.lastIndex > view.committed ? " of \(view.lastIndex)" : ""
       canvas.line(
@@ -132,20 +132,20 @@ struct EtcdMembers {
     _ view: EtcdContents.MemberView, _ leader: EtcdContents.MemberView?, _ canvas: inout Canvas,
     _ rect: Rect
   ) {
-    guard let leader else { return canvas.line("by no leader", .error, in: rect) }
+    guard let leader else { return canvas.line("no leader", .error, in: rect) }
     if leader.id == view.id { return canvas.line("-", .dim, in: rect) }
     guard let follower = leader.followers.first(where: { $0.id == view.id }) else {
       return canvas.line("not a member", .warn, in: rect)
     }
     let (word, role): (String, Role) =
       switch follower.state {
-      case .probe: ("probe", .warn)
-      case .replicate: ("replicate", .ok)
+      case .probe: ("probing", .warn)
+      case .replicate: ("replicated", .ok)
       case .snapshot: ("snapshot", .pending)
       }
     let lag = leader.lastIndex - min(follower.match, leader.lastIndex)
     let silence = follower.isRecentlyActive ? 0 : 7
-    var text = " has \(follower.match)"
+    var text = " \(follower.state == .replicate ? "to" : "at") \(follower.match)"
     if word.count + silence + text.count > rect.width { text = " \(follower.match)" }
     if follower.next != follower.match + 1 || lag > 0 {
       let long = text + " next \(follower.next)"
@@ -154,8 +154,8 @@ struct EtcdMembers {
     }
     canvas.line(
       [
-        canvas.span(word, role), canvas.span(follower.isRecentlyActive ? "" : " silent", .error),
-        canvas.span(text),
+        canvas.span(word, role), canvas.span(text),
+        canvas.span(follower.isRecentlyActive ? "" : " silent", .error),
       ], in: rect)
   }
 
@@ -189,7 +189,7 @@ struct EtcdMembers {
     let state = canvas.state
     let interval = RaftTiming(state.timeline.world.spec).heartbeat
     guard state.isSlow, let due = state.timeline.world.nextRaftTick(of: member.process) else {
-      return canvas.line("each \(interval.brief)", .dim, in: rect)
+      return canvas.line("every \(interval.brief)", .dim, in: rect)
     }
     let left = due - state.timeline.now
     let (bar, rest) = rect.cut(left: min(max(rect.width - 13, 3), 12))

@@ -44,13 +44,13 @@ struct NetworkScreen {
     let (traffic, now) = (canvas.state.track.traffic, canvas.state.timeline.now)
     let inner = canvas.framed(
       "Requests to \(service.key.name)", in: rect,
-      subtitle: [canvas.span("\(TrafficHistory.requests) a second", .dim)])
-    let (labels, graphs) = inner.cut(left: 10)
+      subtitle: [canvas.span("\(TrafficHistory.requests) per second", .dim)])
+    let (labels, graphs) = inner.cut(left: 11)
     let (curves, axis) = graphs.cut(bottom: 1)
     let (answered, failed) = curves.cut(top: (curves.height * 2 + 1) / 3)
     let theme = canvas.theme
     for (label, values, role, place) in [
-      ("answered", traffic.series(of: service.key, upTo: now, \.succeeded), Role.ok, answered),
+      ("succeeded", traffic.series(of: service.key, upTo: now, \.succeeded), Role.ok, answered),
       ("failed", traffic.series(of: service.key, upTo: now, \.failed), Role.error, failed),
     ] {
       canvas.frame.buffer.text(label, x: labels.x + 1, y: place.y, style: theme[role], clip: labels)
@@ -67,7 +67,7 @@ struct NetworkScreen {
   private func renderServices(_ canvas: inout Canvas, in rect: Rect) {
     let inner = canvas.framed(
       .services, in: rect,
-      subtitle: [canvas.span("\(TrafficHistory.requests) requests a second to each", .dim)])
+      subtitle: [canvas.span("\(TrafficHistory.requests) test requests per second each", .dim)])
     let theme = canvas.theme
     let (traffic, now) = (canvas.state.track.traffic, canvas.state.timeline.now)
     func widest(_ text: (NetworkStatus.Service) -> String) -> Int {
@@ -82,7 +82,7 @@ struct NetworkScreen {
       Column("OK", width: 4, alignment: .right, priority: 8),
       Column("SUCCESS", width: 14, weight: 2, priority: 7),
       Column("ERRORS", width: 10, weight: 1, priority: 5),
-      Column("WHY", width: 11, priority: 6),
+      Column("CAUSE", width: 11, priority: 6),
     ]
     canvas.table(.services, columns, in: inner, placeholder: "no services") {
       [services = model.services] row, column in
@@ -120,17 +120,18 @@ struct NetworkScreen {
     let service = model.service(canvas.state.selectedRow(in: .services))
     let inner = canvas.framed(
       .proxies, in: rect,
-      subtitle: service.map { [canvas.span("rules for \($0.key.name) against etcd's", .dim)] } ?? []
+      subtitle: service.map { [canvas.span("rules for \($0.key.name), compared with etcd", .dim)] }
+        ?? []
     )
     let columns = [
       Column(" ", width: 1, priority: 10),
       Column("NODE", width: 10, weight: 1, priority: 9),
       Column("SYNCED", width: 7, alignment: .right, priority: 8),
-      Column("WAITING", width: 7, alignment: .right, priority: 3),
+      Column("PENDING", width: 7, alignment: .right, priority: 3),
       Column("SERVICES", width: 8, alignment: .right, priority: 2),
       Column("ENDPOINTS", width: 9, alignment: .right, priority: 4),
       Column(
-        service.map { "FOR \($0.key.name.uppercased())" } ?? "RULES", width: 20, weight: 2,
+        service.map { "RULES FOR \($0.key.name.uppercased())" } ?? "RULES", width: 24, weight: 2,
         priority: 7),
     ]
     // Cells of a row come one after the other: its proxy is looked at once.
@@ -173,7 +174,7 @@ struct NetworkScreen {
     let ours = service.slices.map { $0.resourceVersion }.sorted()
     let reached = service.reached(by: rules)
     let count = counted(reached, "endpoint")
-    if theirs == ours { return .text("\(count), current", theme[.ok]) }
+    if theirs == ours { return .text("\(count), up to date", theme[.ok]) }
     return .text("\(count), stale: etcd has \(service.ready)", theme[.warn])
   }
 

@@ -5,7 +5,14 @@ import TerminalCore
 
 /// A message between two processes on its way, as a map draws it.
 struct Flight {
-  enum Kind: Sendable { case raft, etcd, api, watch, cri, cloud, probe }
+  enum Kind: String, Sendable, CaseIterable {
+    case raft = "Raft"
+    case api = "API"
+    case watch, etcd
+    case cri = "CRI"
+    case cloud = "cloud provider"
+    case probe = "health check"
+  }
 
   let kind: Kind
   let from: ProcessID
@@ -52,9 +59,9 @@ extension Flight.Kind {
 
   var role: Role {
     switch self {
-    case .raft: .accent1
+    case .raft: .accent4
     case .etcd: .accent4
-    case .api: .accent2
+    case .api: .accent1
     case .watch: .accent3
     case .cri: .accent5
     case .cloud: .accent6
@@ -62,17 +69,9 @@ extension Flight.Kind {
     }
   }
 
-  /// A shape for each kind, for eyes and terminals without colours.
-  func glyph(_ glyphs: Glyphs) -> String {
-    let isAscii = glyphs.alphabet == .ascii
-    return switch self {
-    case .raft: isAscii ? "r" : "●"
-    case .etcd: isAscii ? "e" : "◉"
-    case .api: isAscii ? "a" : "◆"
-    case .watch: isAscii ? "w" : "▲"
-    case .cri: isAscii ? "c" : "■"
-    case .cloud: isAscii ? "p" : "○"
-    case .probe: isAscii ? "." : "·"
-    }
+  /// A letter, so that a message cannot be mistaken for a status sign.
+  func badge(_ theme: Theme) -> Span {
+    Span(
+      self == .cloud ? "P" : rawValue.prefix(1).uppercased(), theme[role].adding([.bold, .reverse]))
   }
 }

@@ -1,194 +1,224 @@
-import Basics
 import Engine
-import KubeAPI
+import Inspection
 import TerminalCore
 import Widgets
 
-/// The map's lines, machines and processes.
+/// The map's machines and processes.
 extension TopologyMap {
-  func render(_ canvas: inout Canvas) {
-    let flights = Flight.all(in: state.timeline.world, limit: 400)
-    drawLines(&canvas)
-    for box in model.etcd + model.masters + model.middle { draw(box, flights, &canvas) }
-    if cells.isEmpty {
-      for box in model.workers { draw(box, flights, &canvas) }
-    } else {
-      drawCells(&canvas)
+  /// What is wrong with a machine, if anything.
+  private func problem(of box: TopologyModel.Box) -> String? {
+    if !state.timeline.world.hosts[box.host].isPowered { return "OFF" }
+    if state.timeline.world.network.isIsolated(box.host) { return "cut off" }
+    guard let node = state.observation.nodes.named(box.name), !node.ready.isEmpty else {
+      return nil
     }
-    for flight in flights { draw(flight, &canvas) }
-    drawFaults(&canvas)
+    return node.ready == "True" ? nil : "NotReady"
   }
 
-  var raftBoxes: [TopologyModel.Box] { model.etcd.isEmpty ? model.masters : model.etcd }
-  func center(_ rect: Rect) -> Int { rect.x + rect.width / 2 }
+  func drawFrame(of box: TopologyModel.Box, _ canvas: inout Canvas) {
+    guard let rect: Rect = layout.machines[box.host], rect.height > 1 else { return }
+    let isSelected: Bool = state.selectedRow(in: .map) == box.id
+    let role: Role = problem(of: box) != nil ? .error : isSelected ? .borderFocused : .border
+    canvas.frame.buffer.box(rect, lines: canvas.glyphs.box, style: canvas.theme[role])
+  }
 
-  /// The line of etcd, the line of the API, and the line of the nodes.
-  private func drawLines(_ canvas: inout Canvas) {
-    var strokes = StrokeGrid(area)
-    add(&strokes, row: raftRow, taps: raftBoxes.compactMap { places[$0.host] })
-    if let balancer = model.middle.first(where: { $0.role == .loadBalancer }),
-      let rect = places[balancer.host]
+  /// Draws a selectable label and returns the cells that it took.
+  @discardableResult
+  private mutating func label(_ id: RowID, _ spans: [Span], in rect: Rect, _ canvas: inout Canvas)
+    -> Rect
+  {
+    let isSelected: Bool = state.selectedRow(in: .map) == id
+    var spans: [Span] =
+      [canvas.span(isSelected ? canvas.glyphs.selected : " ")] + spans + [Span(" ")]
+    if isSelected {
+      let (theme, isActive): (Theme, Bool) = (canvas.theme, canvas.isFocused(.map))
+      spans = spans.map { Span($0.text, theme.selected($0.style, active: isActive)) }
+    }
+    var place: Rect = rect.row(0).cut(left: spans.width).left
+    if !isSelected,
+      layout.machines.values.contains(where: {
+        $0.height > 1 && $0.x == place.x && $0.contains(Point(x: place.x, y: place.y))
+      })
     {
-      add(&strokes, row: apiRow, taps: model.masters.compactMap { places[$0.host] } + [rect])
-      let workers = cells.isEmpty ? model.workers.compactMap { places[$0.host] } : []
-      let first = workers.map(\.y).min()
-      let nodes = workers.filter { $0.y == first }
-      add(&strokes, row: nodeRow, taps: (nodes.isEmpty ? [cells] : nodes) + [rect])
-      for box in model.middle where box.host != balancer.host {
-        guard let other = places[box.host] else { continue }
-        let (left, right) = other.x < rect.x ? (other, rect) : (rect, other)
-        strokes.add(
-          (left.right..<max(right.x, left.right)).map { Point(x: $0, y: left.y + 1) },
-          role: .border, upright: false)
-      }
+      spans.removeFirst()
+      place = place.cut(left: 1).rest
     }
-    strokes.render(into: &canvas.frame.buffer, theme: canvas.theme)
+    canvas.frame.buffer.spans(spans, in: place, base: canvas.theme[.text])
+    labels.append(place)
+    if let index: Int = model.index(of: id, in: .map) {
+      canvas.frame.geometry.spots.append(ScreenGeometry.Spot(pane: .map, index: index, rect: place))
+    }
+    return place
   }
 
-  /// A line across, and a piece from it to each box.
-  private func add(_ strokes: inout StrokeGrid, row: Int, taps: [Rect]) {
-    let columns = taps.filter { !$0.isEmpty }.map(center)
-    guard let first = columns.min(), let last = columns.max() else { return }
-    strokes.add((first...last).map { Point(x: $0, y: row) }, role: .border, upright: false)
-    for rect in taps where !rect.isEmpty {
-      let x = center(rect)
-      // Into the frame, which is drawn over it: so the line joins.
-      let ys = rect.y > row ? Array(row...rect.y) : Array((rect.bottom - 1...row).reversed())
-      strokes.add(ys.map { Point(x: x, y: $0) }, role: .border, upright: true)
+  mutating func drawContents(of box: TopologyModel.Box, _ canvas: inout Canvas) {
+    guard let rect: Rect = layout.machines[box.host] else { return }
+    let problem: String? = problem(of: box)
+    let name: Span = canvas.span(box.name, problem == nil ? .title : .error)
+    guard rect.height > 1 else {
+      let used: Rect = label(box.id, [name], in: rect, &canvas)
+      for entry in box.processes { draw(entry, in: rect.cut(left: used.width - 1).rest, &canvas) }
+      return
     }
+    label(box.id, [name], in: rect.inset(horizontal: 1), &canvas)
+    for entry in box.processes {
+      if let place: Rect = layout.processes[entry.process] { draw(entry, in: place, &canvas) }
+    }
+    let edge: Rect = rect.row(rect.height - 1).inset(horizontal: 1)
+    var footer: [Span] = problem.map { [canvas.span(" " + $0, .error)] } ?? []
+    let room: Int = (box.role == .master ? edge.width / 2 - 1 : edge.width) - footer.width - 1
+    footer += pods(on: box.name, columns: room, isStale: problem != nil, canvas)
+    guard !footer.isEmpty else { return }
+    canvas.frame.buffer.spans(footer + [Span(" ")], in: edge.cut(right: footer.width + 1).right)
   }
 
-  /// A machine with its processes, a line each.
-  private func draw(
-    _ box: TopologyModel.Box, _ flights: [Flight], _ canvas: inout Canvas
-  ) {
-    guard let rect = places[box.host], rect.height > 0 else { return }
-    let world = state.timeline.world
-    let host = world.hosts[box.host]
-    let isSelected = state.selectedRow(in: .map) == box.id
-    let isIsolated = world.network.isIsolated(box.host)
-    // Where there are no colours, the border alone tells little.
-    let mark = isSelected ? canvas.glyphs.selected : ""
-    let panel = Panel(
-      mark + (box.role == .laptop ? "you" : box.name),
-      subtitle: host.isPowered
-        ? (isIsolated ? [canvas.span("cut off", .error)] : []) : [canvas.span("OFF", .error)],
-      focused: isSelected && canvas.isFocused(.map))
-    let inner = panel.render(into: &canvas.frame.buffer, in: rect, theme: canvas.theme)
-    if !host.isPowered || isIsolated {
-      canvas.frame.buffer.restyle(
-        Rect(x: rect.x, y: rect.y, width: 1, height: rect.height), canvas.theme[.error])
+  /// The pods bound to a node. Those of a lost node are only counted: their status is out of date.
+  private func pods(on node: String, columns: Int, isStale: Bool, _ canvas: borrowing Canvas)
+    -> [Span]
+  {
+    let count: Int = state.observation.pods.count(on: node)
+    guard count > 0 else { return [] }
+    guard !isStale, count + 6 <= columns else {
+      let text: String = " " + counted(count, "pod")
+      return text.count <= columns ? [canvas.span(text, .dim)] : []
     }
-    spot(box.id, rect.cut(top: 1).top, &canvas)
-    if box.processes.isEmpty { return drawPlain(box, &canvas, inner) }
-    for (row, entry) in box.processes.enumerated() where row < inner.height {
-      let line = inner.row(row)
-      draw(entry, flights, &canvas, line)
-      spot(entry.id, line, &canvas)
+    var spans: [Span] = [canvas.span(" pods ", .dim)]
+    for pod in state.observation.pods.states(on: node, limit: count) {
+      spans.append(canvas.span(PodsPane.glyph(pod.role, canvas.glyphs), pod.role))
     }
-    if box.role == .worker, inner.height > box.processes.count {
-      drawPods(of: box.name, &canvas, inner.row(box.processes.count))
-    }
+    return spans
   }
 
-  private func spot(_ id: RowID, _ rect: Rect, _ canvas: inout Canvas) {
-    guard let index = model.index(of: id, in: .map) else { return }
-    canvas.frame.geometry.spots.insert(
-      ScreenGeometry.Spot(pane: .map, index: index, rect: rect), at: 0)
-  }
-
-  /// Machines without processes of the cluster's own.
-  private func drawPlain(_ box: TopologyModel.Box, _ canvas: inout Canvas, _ inner: Rect) {
-    let world = state.timeline.world
-    switch box.role {
-    case .loadBalancer:
-      let up = world.loadBalancer.backends.count { $0.isUp }
-      let all = world.loadBalancer.backends.count
-      canvas.line(
-        " \(up) of \(all) API servers up", up == all ? .ok : up > 0 ? .warn : .error, in: inner)
-    case .laptop: canvas.line(" kubectl", .dim, in: inner)
-    case .cloud: canvas.line(" instances, routes", .dim, in: inner)
-    default: break
+  /// Why a running process cannot do its work.
+  private func problem(of process: Process) -> String? {
+    let observation: Observation = state.observation
+    if let member = observation.members.first(where: { $0.process == process.id }) {
+      if !observation.hasQuorum { return "no quorum" }
+      return member.leader.isEmpty ? "no leader" : nil
     }
+    return observation.control.contains { $0.process == process.id && !$0.isReady }
+      ? "not ready" : nil
   }
 
-  private func draw(
-    _ entry: TopologyModel.Entry, _ flights: [Flight], _ canvas: inout Canvas, _ rect: Rect
-  ) {
-    let world = state.timeline.world
-    let process = world.processes[entry.process]
-    let glyphs = canvas.glyphs
-    let leads = process.isRunning && world.believesToLead(process)
-    let isUnready = state.observation.control.contains { $0.process == process.id && !$0.isReady }
+  private mutating func draw(_ entry: TopologyModel.Entry, in rect: Rect, _ canvas: inout Canvas) {
+    let process: Process = state.timeline.world.processes[entry.process]
+    let problem: String? = process.isRunning ? problem(of: process) : nil
+    let glyphs: Glyphs = canvas.glyphs
     let (glyph, role): (String, Role) =
       switch process.state {
-      case .running where leads: (glyphs.leader, .leader)
-      case .running where isUnready: (glyphs.warn, .warn)
+      case .running where problem != nil: (glyphs.warn, .warn)
+      case .running where state.timeline.world.believesToLead(process): (glyphs.leader, .leader)
       case .running: (glyphs.ok, .ok)
       case .starting: (glyphs.pending, .pending)
       case .paused: (glyphs.paused, .warn)
       case .stopped: (glyphs.error, .error)
       }
-    let isSelected = state.selectedRow(in: .map) == entry.id
-    var base = canvas.theme[.text]
-    if isSelected {
-      base = canvas.theme.selected(base, active: canvas.isFocused(.map))
-      canvas.frame.buffer.fill(rect, base)
-    }
-    let name = rect.width >= entry.role.name.count + 3 ? entry.role.name : entry.role.shortName
-    let mark = isSelected ? glyphs.selected : " "
-    canvas.frame.buffer.spans(
+    let isTight: Bool =
+      entry.role.runsOnEveryNode && rect.width == entry.role.label(columns: 7).count + 2
+    // The line to etcd needs the end of the API server's row.
+    let room: Int = rect.width - (isTight ? 2 : 3) - (entry.role == .apiServer ? 2 : 0)
+    var name: String = entry.role.label(columns: room)
+    if let problem, name.count + problem.count + 4 <= room { name += " " + problem }
+    let used: Rect = label(
+      entry.id,
       [
-        canvas.span("\(mark)\(glyph) ", role),
-        Span(name, canvas.theme[process.isRunning ? .text : .dim]),
+        canvas.span(isTight ? glyph : glyph + " ", role),
+        canvas.span(name, role == .ok ? .text : role),
       ],
-      in: rect, base: base)
-    // What it gets from processes of the same machine moves within the box.
-    let own = flights.first {
-      $0.to == entry.process && world.processes[$0.from].host == process.host
-    }
-    if let own, rect.width > name.count + 5 {
-      canvas.frame.buffer.text(
-        own.kind.glyph(glyphs), x: rect.right - 2, y: rect.y, style: canvas.theme[own.kind.role],
-        clip: rect)
+      in: rect, &canvas)
+    if name.count < room {
+      labelEnds[entry.process] = Point(x: min(used.right, rect.right - 1), y: rect.y)
     }
   }
 
-  private func drawPods(of name: String, _ canvas: inout Canvas, _ rect: Rect) {
-    let count = state.observation.pods.count(on: name)
-    var room = max(rect.width - 2, 0)
-    let rest = count > room ? " of \(count)" : ""
-    room -= rest.count
-    var spans = [Span(" ")]
-    for pod in state.observation.pods.states(on: name, limit: max(room, 0)) {
-      spans.append(canvas.span(PodsPane.glyph(pod.role, canvas.glyphs), pod.role))
-    }
-    spans.append(canvas.span(rest, .dim))
-    canvas.line(spans, in: rect)
-  }
-
-  /// Workers as cells, where there are too many for boxes.
-  private func drawCells(_ canvas: inout Canvas) {
-    let theme = canvas.theme
-    let nodes = state.observation.nodes
-    let workers = nodes.indices.filter { nodes[$0].isWorker }
-    let ready = workers.count { nodes[$0].ready == "True" }
-    let inner = Panel(
-      "\(workers.count) workers",
-      subtitle: [canvas.span("\(ready) Ready", ready == workers.count ? .ok : .warn)]
-    ).render(into: &canvas.frame.buffer, in: cells, theme: theme)
-    var selected: Int?
-    if case .node(let name)? = state.selectedRow(in: .map) {
-      selected = nodes.place(of: name).flatMap { workers.firstIndex(of: $0) }
-    }
-    HeatMap(count: workers.count, selected: selected)
-      .render(into: &canvas.frame.buffer, in: inner, theme: theme) { index in
-        // Not taken out: thousands would be copied.
-        let at = workers[index]
-        let role = nodes[at].health
-        return role == .ok
-          ? .heat(Int(nodes[at].cpuRequested), of: Int(max(nodes[at].cpuAllocatable, 1)))
-          : .role(role)
+  /// kubectl, the load balancer or the cloud.
+  mutating func drawOutsider(_ box: TopologyModel.Box, _ canvas: inout Canvas) {
+    guard let rect: Rect = layout.machines[box.host] else { return }
+    let status: Ink = status(of: box, isShort: rect.width < 28)
+    let titleRole: Role = status.role == .error ? .error : .title
+    guard rect.height > 1 else {
+      var spans: [Span] = [canvas.span(box.role == .laptop ? "kubectl" : box.name, titleRole)]
+      if box.role == .loadBalancer {
+        spans = [Span("[")] + spans + [canvas.span(" " + status.text, status.role), Span("]")]
       }
+      label(box.id, spans, in: rect.centered(width: spans.width + 2, height: 1), &canvas)
+      return
+    }
+    canvas.frame.buffer.fill(rect, canvas.theme.base)
+    labels.append(rect)
+    drawFrame(of: box, &canvas)
+    let title: String =
+      box.role == .laptop ? "you" : box.role == .cloud ? box.name : "load balancer \(box.name)"
+    label(box.id, [canvas.span(title, titleRole)], in: rect.inset(horizontal: 1), &canvas)
+    canvas.line(status.text, status.role, in: rect.inset(horizontal: 2, vertical: 1))
+  }
+
+  private func status(of box: TopologyModel.Box, isShort: Bool) -> Ink {
+    let world: World = state.timeline.world
+    if let problem: String = problem(of: box) { return Ink(problem, .error) }
+    switch box.role {
+    case .loadBalancer:
+      if let process: Process = world.process(.loadBalancer, on: box.host), !process.isRunning {
+        return Ink(process.state.word, .error)
+      }
+      let (ready, all): (Int, Int) = state.observation.apiServerCounts
+      return Ink(
+        isShort ? "\(ready)/\(all) ready" : "\(ready) of \(all) API servers ready",
+        ready == all ? .ok : ready > 0 ? .warn : .error)
+    case .cloud: return world.cloud.outage == nil ? Ink("provider API") : Ink("outage", .error)
+    default: return Ink("kubectl")
+    }
+  }
+
+  // MARK: Many workers
+
+  /// All workers in one box, by name or as cells, with the selected one's processes below.
+  mutating func drawWorkerSummary(_ canvas: inout Canvas) {
+    let nodes: [Observation.Node] = state.observation.nodes
+    let workers: [Int] = nodes.indices.filter { nodes[$0].isWorker }
+    let ready: Int = workers.count { nodes[$0].ready == "True" }
+    let inner: Rect = Panel(
+      counted(workers.count, "worker"),
+      subtitle: [canvas.span("\(ready) Ready", ready == workers.count ? .ok : .warn)]
+    ).render(into: &canvas.frame.buffer, in: layout.summary, theme: canvas.theme)
+    let selected: TopologyModel.Box? = state.selectedRow(in: .map).flatMap(model.box)
+    let perRow: Int = inner.width / model.labelWidth
+    if model.workers.count <= min(perRow * inner.height, TopologyModel.workerLimit) {
+      for (index, box) in model.workers.enumerated() {
+        let sign: Span =
+          problem(of: box) == nil
+          ? canvas.span(canvas.glyphs.ok, .ok) : canvas.span(canvas.glyphs.error, .error)
+        let place: Rect = inner.row(index / perRow).cut(left: index % perRow * model.labelWidth)
+          .rest
+        label(box.id, [sign, canvas.span(" " + box.name)], in: place, &canvas)
+      }
+    } else {
+      let cell: Int? = workers.firstIndex { nodes[$0].host == selected?.host }
+      HeatMap(count: workers.count, selected: cell)
+        .render(into: &canvas.frame.buffer, in: inner, theme: canvas.theme) { index in
+          let at: Int = workers[index]
+          let role: Role = nodes[at].health
+          return role == .ok
+            ? .heat(Int(nodes[at].cpuRequested), of: Int(max(nodes[at].cpuAllocatable, 1)))
+            : .role(role)
+        }
+    }
+    guard let shown = selected?.role == .worker ? selected : model.workers.first else { return }
+    var rest: Rect = layout.summary.cut(bottom: 1).bottom.inset(horizontal: 1)
+    rest =
+      rest.cut(
+        left: label(shown.id, [canvas.span(shown.name + ":", .title)], in: rest, &canvas).width
+      ).rest
+    for entry in shown.processes {
+      draw(entry, in: rest, &canvas)
+      rest = rest.cut(left: entry.role.name.count + 4).rest
+    }
+  }
+}
+
+extension Observation {
+  var apiServerCounts: (ready: Int, all: Int) {
+    let servers: [ControlProcess] = control.filter { $0.role == .apiServer }
+    return (servers.count { $0.isReady }, servers.count)
   }
 }

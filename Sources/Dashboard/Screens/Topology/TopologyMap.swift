@@ -1,130 +1,133 @@
-import Basics
 import Engine
-import KubeAPI
+import Inspection
 import TerminalCore
 import Widgets
 
-/// Places the boxes, draws them and the lines, and puts the messages on their way.
+/// Draws the map in layers: frames, lines, labels, and then messages and link faults.
 struct TopologyMap {
-  let model: TopologyModel
+  let layout: TopologyLayout
   let state: AppState
-  let area: Rect
-  /// Where each machine is drawn, by its number.
-  var places: [Int: Rect] = [:]
-  /// Workers that are cells of one box.
-  var cells = Rect.zero
-  var raftRow = 0
-  var apiRow = 0
-  var nodeRow = 0
-  /// The area is as high as the map needs, and not all of it will be in sight.
-  var isTall = false
+  /// The cells that hold text, which messages and fault marks must not cover.
+  var labels: [Rect] = []
+  /// The cell after each process's name.
+  var labelEnds: [ProcessID: Point] = [:]
 
-  init(model: TopologyModel, state: AppState, area: Rect) {
-    self.model = model
-    self.state = state
-    self.area = area
+  var model: TopologyModel { layout.model }
+  private var wires: TopologyWires { TopologyWires(layout: layout) }
+  private var members: [TopologyModel.Box] { model.etcd.isEmpty ? model.masters : model.etcd }
+  private var boxes: [TopologyModel.Box] {
+    model.etcd + model.masters + (layout.summary.isEmpty ? model.workers : [])
   }
 
-  mutating func place() {
-    let masterHeight = Self.masterHeight(model)
-    let fixed = Self.rowsAboveWorkers(model)
-    // Room that is left makes the lines between the tiers longer.
-    let workers = model.workers.count <= TopologyModel.workerLimit ? 6 : 4
-    let slack = isTall ? 0 : min(max((area.height - fixed - workers) / 4, 0), 2)
-    var y = area.y
-    raftRow = y
-    y += 1 + min(slack, 1)
-    if !model.etcd.isEmpty {
-      let tops = Self.row(model.etcd.count, in: area, y: y, height: 3, widest: 30)
-      for (box, rect) in zip(model.etcd, tops) { places[box.host] = rect }
-      y += 3
+  mutating func render(_ canvas: inout Canvas) {
+    for box in boxes { drawFrame(of: box, &canvas) }
+    if !layout.summary.isEmpty { drawWorkerSummary(&canvas) }
+    drawCloudLine(&canvas)
+    drawAPILines(&canvas)
+    drawRaftLine(&canvas)
+    for box in boxes { drawContents(of: box, &canvas) }
+    for box in model.middle { drawOutsider(box, &canvas) }
+    for flight in Flight.all(in: state.timeline.world, limit: 400) { draw(flight, &canvas) }
+    drawLinkFaults(&canvas)
+  }
+
+  // MARK: Lines
+
+  private func drawAPILines(_ canvas: inout Canvas) {
+    var strokes: StrokeGrid = StrokeGrid(layout.area)
+    let frames: [Rect] = (Array(layout.machines.values) + [layout.summary]).filter { $0.height > 1 }
+    let edges: Set<Int> = Set(frames.flatMap { [$0.y, $0.bottom - 1] })
+    func add(_ path: [Point], _ role: Role) {
+      strokes.add(path, role: role, upright: false)
+      // A line joins the frame that it meets.
+      for point in path
+      where edges.contains(point.y) && frames.contains(where: { $0.contains(point) }) {
+        strokes.add([point], role: role, upright: false)
+      }
     }
-    for (box, rect) in zip(
-      model.masters,
-      Self.row(model.masters.count, in: area, y: y, height: masterHeight, widest: 40))
-    {
-      places[box.host] = rect
+    for box in boxes + model.middle + model.workers.prefix(1) {
+      add(wires.toBalancer(from: box), Flight.Kind.api.role)
     }
-    y += masterHeight + slack
-    apiRow = y
-    y += 1 + slack
-    let middle = Self.row(3, in: area, y: y, height: 3, widest: 34)
-    for (box, rect) in zip(model.middle, middle) { places[box.host] = rect }
-    y += 3 + slack
-    nodeRow = y
-    y += 1 + slack
-    placeWorkers(Rect(x: area.x, y: y, width: area.width, height: area.bottom - y))
-  }
-
-  private static func masterHeight(_ model: TopologyModel) -> Int {
-    (model.masters.map(\.processes.count).max() ?? 5) + 2
-  }
-
-  /// What the map takes without its workers where nothing is spread.
-  static func rowsAboveWorkers(_ model: TopologyModel) -> Int {
-    let external = model.etcd.isEmpty ? 0 : 3
-    return 1 + external + masterHeight(model) + 1 + 3 + 1
-  }
-
-  /// What it takes to show every row of every box.
-  var wholeHeight: Int {
-    let isMany = model.workers.count > TopologyModel.workerLimit
-    let workers =
-      isMany ? model.workers.count / max(area.width, 1) + 4 : workerGrid(area.width).rows * 6
-    return Self.rowsAboveWorkers(model) + workers
-  }
-
-  /// Whether the boxes beside the selected row show all their rows, that one among them.
-  var showsSelection: Bool {
-    guard let tier = state.selectedRow(in: .map).flatMap({ model.tier(of: $0) }) else {
-      return true
+    for master in model.masters {
+      for path in wires.toLocalServer(on: master) { add(path, Flight.Kind.api.role) }
+      for member in model.etcd.isEmpty ? [master] : model.etcd {
+        add(wires.toEtcd(from: master, to: member), Flight.Kind.etcd.role)
+      }
     }
-    return tier.allSatisfy { box in
-      // Without a place of its own it is a cell of many, if they have any room.
-      guard let rect = places[box.host] else { return box.processes.isEmpty && cells.height > 2 }
-      return rect.height >= box.processes.count + 2
+    strokes.render(into: &canvas.frame.buffer, theme: canvas.theme)
+  }
+
+  /// A double line between the members. It leaves out the cells of the API servers' lines.
+  private func drawRaftLine(_ canvas: inout Canvas) {
+    guard let first = members.first, let last = members.last else { return }
+    let isAscii: Bool = canvas.glyphs.alphabet == .ascii
+    let taken: [Point] = zip(model.masters, members).flatMap { wires.toEtcd(from: $0, to: $1) }
+    let style: Style = canvas.theme[Flight.Kind.raft.role]
+    for point in wires.raft(from: first, to: last) where !taken.contains(point) {
+      canvas.frame.buffer.put(isAscii ? "=" : "═", x: point.x, y: point.y, style: style)
     }
   }
 
-  /// `count` boxes of the same width, spread over the area.
-  private static func row(
-    _ count: Int, in area: Rect, y: Int, height: Int, widest: Int
-  ) -> [Rect] {
-    guard count > 0 else { return [] }
-    let slot = area.width / count
-    let width = max(min(slot - 2, widest), 4)
-    return (0..<count).map { index in
-      Rect(
-        x: area.x + index * slot + (slot - width) / 2, y: y, width: width,
-        height: min(height, max(area.bottom - y, 0)))
+  private func drawCloudLine(_ canvas: inout Canvas) {
+    let path: [Point] = model.masters.first.map(wires.toCloud) ?? []
+    let isAscii: Bool = canvas.glyphs.alphabet == .ascii
+    for point in path {
+      let glyph: Unicode.Scalar =
+        switch (point.y == path.first?.y, point.x == path.last?.x) {
+        case (true, true): isAscii ? "." : "╮"
+        case (true, false): isAscii ? "." : "╌"
+        case (false, _): isAscii ? ":" : "╎"
+        }
+      canvas.frame.buffer.put(
+        glyph, x: point.x, y: point.y, style: canvas.theme[Flight.Kind.cloud.role])
     }
   }
 
-  private mutating func placeWorkers(_ rect: Rect) {
-    guard rect.height > 0, !model.workers.isEmpty else { return }
-    guard model.workers.count <= TopologyModel.workerLimit else {
-      cells = rect
-      return
+  // MARK: Messages and faults
+
+  private func visible(_ path: [Point]) -> [Point] {
+    path.filter { point in !labels.contains { $0.contains(point) } }
+  }
+
+  private func draw(_ flight: Flight, _ canvas: inout Canvas) {
+    let processes: ProcessTable = state.timeline.world.processes
+    guard let from = model.box(on: processes[flight.from].host),
+      let to = model.box(on: processes[flight.to].host)
+    else { return }
+    var point: Point? = labelEnds[flight.to]
+    if from.host != to.host {
+      let path: [Point] = wires.route(from: from, to: to, isRaft: flight.kind == .raft)
+      let passed: Int = min(flight.progress, 1000) * max(path.count - 1, 0) / 1000
+      let isFree: (Point) -> Bool = { point in !labels.contains { $0.contains(point) } }
+      point = path[passed...].first(where: isFree) ?? path.last(where: isFree)
     }
-    let (width, perRow, rows) = workerGrid(rect.width)
-    let height = min(6, rect.height / max(rows, 1))
-    guard height >= 3 else {
-      cells = rect
-      return
+    if let point { mark(point, flight.kind.badge(canvas.theme), &canvas) }
+  }
+
+  private func drawLinkFaults(_ canvas: inout Canvas) {
+    let world: World = state.timeline.world
+    let cross: Span = canvas.span(canvas.glyphs.cross, .error)
+    for (a, b, fault) in world.network.faultyDirections {
+      guard let from = model.box(on: min(a, b)), let to = model.box(on: max(a, b)) else { continue }
+      let isRaft: Bool = members.count { $0.host == a || $0.host == b } == 2
+      let path: [Point] = visible(wires.route(from: from, to: to, isRaft: isRaft))
+      guard !path.isEmpty else { continue }
+      let sign: Span = fault.isCut ? cross : canvas.span(fault.lossPercent > 0 ? "%" : "~", .warn)
+      mark(path[path.count / 2], sign, &canvas)
     }
-    let slot = rect.width / perRow
-    for (index, box) in model.workers.enumerated() {
-      places[box.host] = Rect(
-        x: rect.x + index % perRow * slot + max((slot - width) / 2, 0),
-        y: rect.y + index / perRow * height, width: min(width, slot - (slot > width ? 0 : 1)),
-        height: height)
+    for box in boxes where world.network.isIsolated(box.host) || !world.hosts[box.host].isPowered {
+      guard let rect: Rect = layout.machines[box.host] else { continue }
+      let paths: [[Point]] =
+        [wires.toBalancer(from: box)]
+        + members.filter { $0.host != box.host }.map { wires.raft(from: box, to: $0) }
+      for path in paths {
+        if let edge: Point = visible(path).last(where: rect.contains) { mark(edge, cross, &canvas) }
+      }
     }
   }
 
-  /// How wide a worker's box is, how many stand side by side, and in how many rows.
-  private func workerGrid(_ room: Int) -> (width: Int, perRow: Int, rows: Int) {
-    let width = max(min((model.workers.map(\.name.count).max() ?? 8) + 8, 26), 16)
-    let perRow = max(min(room / width, model.workers.count), 1)
-    return (width, perRow, (model.workers.count + perRow - 1) / perRow)
+  private func mark(_ point: Point, _ span: Span, _ canvas: inout Canvas) {
+    canvas.frame.buffer.text(
+      span.text, x: point.x, y: point.y, style: span.style, clip: layout.area)
   }
 }

@@ -27,6 +27,9 @@ struct TopologyModel: ViewModel {
   private(set) var workers: [Box] = []
   /// People, load balancer, cloud.
   private(set) var middle: [Box] = []
+  /// Columns for the longest worker name with its status sign.
+  private(set) var labelWidth: Int = 0
+  private var boxes: [Int: Box] = [:]
   private var rows: [RowID] = []
   private var places: [RowID: Int] = [:]
 
@@ -48,10 +51,13 @@ struct TopologyModel: ViewModel {
     for host in hosts {
       let isNode = host.role == .master || host.role == .worker
       let shown = host.role == .worker && many ? [] : host.processes
+      let entries: [Entry] = shown.compactMap { Self.entry(world.processes[$0], host) }
       let box = Box(
         name: host.name, host: host.id, role: host.role,
         id: isNode ? .node(host.name) : .host(host.name),
-        processes: shown.compactMap { Self.entry(world.processes[$0], host) })
+        processes: entries.filter { !$0.role.runsOnEveryNode }
+          + entries.filter(\.role.runsOnEveryNode))
+      boxes[host.id] = box
       switch host.role {
       case .master: masters.append(box)
       case .etcd: etcd.append(box)
@@ -59,6 +65,7 @@ struct TopologyModel: ViewModel {
       case .loadBalancer, .laptop, .cloud: middle.append(box)
       }
     }
+    labelWidth = (workers.map(\.name.count).max() ?? 0) + 3
     middle.sort { Self.place($0.role) < Self.place($1.role) }
     for box in etcd + masters + middle + workers {
       rows.append(box.id)
@@ -79,13 +86,6 @@ struct TopologyModel: ViewModel {
     case .loadBalancer, .cloud, .user: return nil
     default: id = .control(process.role, host: host.name)
     }
-    // On masters only the control plane is drawn: the node's own processes are as on any other.
-    if host.role == .master {
-      switch process.role {
-      case .kubelet, .kubeProxy, .containerRuntime: return nil
-      default: break
-      }
-    }
     return Entry(process: process.id, role: process.role, id: id)
   }
 
@@ -102,14 +102,11 @@ struct TopologyModel: ViewModel {
   /// The rows of each tier of the map, from the top: for moving to the box beside.
   private var tiers: [[Box]] { [etcd, masters, middle, workers].filter { !$0.isEmpty } }
 
-  /// The boxes beside that of a row, with it.
-  func tier(of id: RowID) -> [Box]? {
-    tiers.first { tier in tier.contains { $0.holds(id) } }
-  }
+  func box(on host: Int) -> Box? { boxes[host] }
 
   /// The box that a row is in.
   func box(of id: RowID) -> Box? {
-    tier(of: id)?.first { $0.holds(id) }
+    tiers.joined().first { $0.holds(id) }
   }
 
   /// The row beside: the same line of the next box of the tier; nil at the edge.

@@ -1,46 +1,53 @@
-import Basics
 import Engine
-import KubeAPI
+import Inspection
 import TerminalCore
 import Widgets
 
-/// The cluster as a map: machines and processes, and the messages between them in flight.
-///
-/// etcd's traffic runs on a line above its members, API traffic between the masters and the load
-/// balancer, and from there to everybody else.
+/// The cluster as an architecture diagram, with the messages in flight.
 struct TopologyScreen {
   let model: TopologyModel
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    let inner = canvas.framed(.map, in: rect, subtitle: legend(canvas, rect))
+    canvas.frame.geometry.panes[.map] = rect
+    // The smallest diagram needs all twelve rows.
+    let inner: Rect =
+      rect.height <= 12 ? rect : canvas.framed(.map, in: rect, subtitle: legend(canvas, rect))
     guard !inner.isEmpty else { return }
-    var map = TopologyMap(model: model, state: canvas.state, area: inner)
-    map.place()
-    guard map.showsSelection else {
-      return renderPart(&canvas, in: inner, height: max(map.wholeHeight, inner.height))
+    let layout: TopologyLayout = TopologyLayout.fitting(model, in: inner)
+    guard layout.bottom <= inner.bottom else {
+      return renderScrolled(&canvas, in: inner, height: layout.bottom - inner.y)
     }
+    var map: TopologyMap = TopologyMap(layout: layout, state: canvas.state)
     map.render(&canvas)
+    renderDescription(&canvas, in: inner.cut(top: layout.bottom - inner.y + 1).rest)
   }
 
-  /// Draws the whole map beside the screen, and shows the part with the selected row: what keys act
-  /// on is in sight.
-  private func renderPart(_ canvas: inout Canvas, in rect: Rect, height: Int) {
-    let frame = MainScreen.Frame(
+  /// Uses spare rows to say what the selected component does.
+  private func renderDescription(_ canvas: inout Canvas, in rect: Rect) {
+    guard let row: RowID = canvas.state.selectedRow(in: .map),
+      let text: String = canvas.state.purpose(of: row)
+    else { return }
+    let area: Rect = rect.centered(width: min(rect.width - 2, 116), height: rect.height)
+    guard TextWidth.wrapped(text, columns: area.width - 1).count <= rect.height else { return }
+    canvas.lines([SheetLine(text)], in: area)
+  }
+
+  /// Draws the whole map off screen and shows the part that holds the selection.
+  private func renderScrolled(_ canvas: inout Canvas, in rect: Rect, height: Int) {
+    let frame: MainScreen.Frame = MainScreen.Frame(
       buffer: CellBuffer(width: rect.width, height: height, style: canvas.theme.base))
-    var whole = Canvas(state: canvas.state, frame: frame, theme: canvas.theme, style: canvas.style)
-    var map = TopologyMap(
-      model: model, state: canvas.state,
-      area: Rect(x: 0, y: 0, width: rect.width, height: height))
-    map.isTall = true
-    map.place()
+    var whole: Canvas = Canvas(
+      state: canvas.state, frame: frame, theme: canvas.theme, style: canvas.style)
+    var map: TopologyMap = TopologyMap(
+      layout: TopologyLayout(model, in: frame.buffer.bounds, .tightest), state: canvas.state)
     map.render(&whole)
-    let box = canvas.state.selectedRow(in: .map).flatMap { model.box(of: $0) }
-    let bottom = (box.flatMap { map.places[$0.host] } ?? map.cells).bottom
-    let hidden = min(max(bottom - rect.height, 0), height - rect.height)
+    let index: Int = canvas.state.cursor(.map).index
+    let bottom: Int = whole.frame.geometry.spots.last { $0.index == index }?.rect.bottom ?? 0
+    let hidden: Int = min(max(bottom - rect.height, 0), height - rect.height)
     canvas.frame.buffer.copy(
       rows: hidden..<hidden + rect.height, of: whole.frame.buffer, x: rect.x, y: rect.y)
     for spot in whole.frame.geometry.spots {
-      let place = Rect(
+      let place: Rect = Rect(
         x: rect.x + spot.rect.x, y: rect.y + spot.rect.y - hidden, width: spot.rect.width,
         height: spot.rect.height
       ).intersection(rect)
@@ -50,34 +57,33 @@ struct TopologyScreen {
     }
   }
 
-  /// What is wrong with links, and what the colours of the dots mean where that leaves room.
+  /// Link faults, the status signs and the message letters, as far as they fit.
   private func legend(_ canvas: borrowing Canvas, _ rect: Rect) -> [Span] {
-    var spans: [Span] = []
-    let rows = rect.height - (canvas.style == .boxes ? 2 : 1)
-    let tier = canvas.state.selectedRow(in: .map).flatMap { model.tier(of: $0) }
-    if !model.workers.isEmpty, rows <= TopologyMap.rowsAboveWorkers(model),
-      tier?.first?.role != .worker
-    {
-      spans.append(canvas.span("\(model.workers.count) workers below  ", .info))
-      // What does not fit as a whole is left out.
-      if rect.width < 72 { return spans }
-    }
-    let links = canvas.state.observation.faults.filter { fault in
+    var items: [[Span]] = []
+    let links: [Fault] = canvas.state.observation.faults.filter { fault in
       if case .link = fault.target { true } else { false }
     }
-    if let first = links.first {
-      let more = links.count > 1 ? " and \(links.count - 1) more" : ""
-      spans.append(canvas.span(first.text + more + "  ", .error))
-      if rect.width < 110 { return spans }
+    if let first: Fault = links.first {
+      let more: String = links.count > 1 ? " and \(links.count - 1) more" : ""
+      items.append([canvas.span(first.text + more, .error)])
     }
-    for (kind, word) in [
-      (Flight.Kind.raft, "Raft"), (.api, "API"), (.watch, "watch"), (.cri, "CRI"),
-    ] {
-      spans += [
-        canvas.span(kind.glyph(canvas.glyphs), kind.role), canvas.span(" \(word)  ", .dim),
-      ]
+    let glyphs: Glyphs = canvas.glyphs
+    let signs: [(String, Role, String)] = [
+      (glyphs.ok, .ok, "up"), (glyphs.leader, .leader, "leader"), (glyphs.warn, .warn, "not ready"),
+      (glyphs.error, .error, "down"),
+    ]
+    for (sign, role, word) in signs {
+      items.append([canvas.span(sign, role), canvas.span(" " + word, .dim)])
     }
-    spans.append(canvas.span("\(canvas.glyphs.leader) leads", .leader))
+    for kind in Flight.Kind.allCases {
+      items.append([kind.badge(canvas.theme), canvas.span(" " + kind.rawValue, .dim)])
+    }
+    var spans: [Span] = items.removeFirst()
+    let room: Int = rect.width - (canvas.style == .boxes ? 17 : 14)
+    for item in items {
+      guard spans.width + item.width + 2 <= room else { break }
+      spans += [Span("  ")] + item
+    }
     return spans
   }
 }

@@ -44,13 +44,14 @@ enum TraceLegend {
     let lanes = TraceLane.roles.map { role in
       let lane = TraceLane(role: role, host: "").label
       return KeyBinding(
-        "lane-" + lane, role?.name ?? "people outside", group: "Lanes of the trace", keys: [],
+        "lane-" + lane, role?.name ?? "you: kubectl, etcdctl and faults", group: "Trace lanes",
+        keys: [],
         sign: lane)
     }
     let shapes = kinds.map { kind, word in
       KeyBinding(
-        "record-" + word, kind == .write ? "write, in etc: committed" : word,
-        group: "Shapes in the trace", keys: [], sign: glyph(kind, glyphs))
+        "record-" + word, kind == .write ? "write: request, then commit" : word,
+        group: "Trace symbols", keys: [], sign: glyph(kind, glyphs))
     }
     return lanes + shapes
   }

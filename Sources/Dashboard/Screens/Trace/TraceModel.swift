@@ -16,10 +16,11 @@ enum TraceScope: Sendable, Hashable {
 
 /// A column of the space-time diagram.
 struct TraceLane: Sendable, Hashable {
-  /// The lanes in their order: people outside, then who does what they ask for.
+  /// The lanes in their order: the clients, the API server, and etcd behind it, so that no
+  /// client's arrow passes through etcd.
   static let roles: [Process.Role?] = [
-    nil, .etcd, .apiServer, .controllerManager, .scheduler, .cloudControllerManager, .kubelet,
-    .containerRuntime, .kubeProxy,
+    .containerRuntime, .kubelet, .kubeProxy, .cloudControllerManager, .scheduler,
+    .controllerManager, nil, .apiServer, .etcd,
   ]
 
   let role: Process.Role?

@@ -17,7 +17,7 @@ struct TraceScreen {
       case .component(let role): "Trace of \(role.name)"
       case .object(let object): "Trace of \(object.kind.singular) \(object.key.text)"
       case .causes(let id): "Causes and effects of record \(id.rawValue)"
-      case .events: "Events of the API"
+      case .events: "Events"
       }
     let inner = canvas.framed(
       .trace, in: rect, title: title,
@@ -41,86 +41,10 @@ struct TraceScreen {
 
   // MARK: Lanes
 
-  private struct Lanes {
-    var lanes: [TraceLane] = []
-    var width = 3
-
-    init(_ state: AppState, _ columns: Int) {
-      let masters = state.masters
-      let members = state.timeline.world.etcdMemberNames
-      // The runtime has a lane of its own only where there is room.
-      let roles = TraceLane.roles.filter { columns >= 100 || $0 != .containerRuntime }
-      let apart = members.count + masters.count + roles.count - 2
-      let isApart = columns >= 70 + apart * 4
-      for role in roles {
-        let hosts = role == .etcd ? members : role == .apiServer ? masters : []
-        if isApart, !hosts.isEmpty {
-          lanes += hosts.map { TraceLane(role: role, host: $0) }
-        } else {
-          lanes.append(TraceLane(role: role, host: ""))
-        }
-      }
-      width = columns >= 44 + lanes.count * 4 ? 4 : 3
-    }
-
-    var columns: Int { lanes.count * width }
-
-    /// The lane that the arrow to a record comes from; nil where nothing is known before it.
-    func origin(of entry: Trace.Entry, _ world: World) -> Int? {
-      if let author = ActionText.author(of: entry.record.note) {
-        let lane = author == .user ? 0 : lanes.firstIndex { $0.role == author }
-        if let lane { return lane }
-      }
-      guard let cause = world.trace[entry.cause]?.record else { return nil }
-      // Whatever it goes back to, a container runtime is spoken to by its kubelet alone.
-      if let speaker = cause.process, isRuntime(entry.record.process, world),
-        !isRuntime(speaker, world)
-      {
-        return lanes.firstIndex { $0.role == .kubelet }
-      }
-      return index(of: cause.process, world)
-    }
-
-    private func isRuntime(_ process: ProcessID?, _ world: World) -> Bool {
-      process.map { world.processes[$0].role == .containerRuntime } ?? false
-    }
-
-    /// Where a write of an API server is committed: a stacked one asks the member beside it, and of
-    /// the others it is not known which.
-    func stores(of process: ProcessID?, _ world: World) -> [Int] {
-      let members = lanes.indices.filter { lanes[$0].role == .etcd }
-      let host = process.map { world.hosts[world.processes[$0].host].name }
-      let own = members.filter { lanes[$0].host == host }
-      return own.isEmpty ? members : own
-    }
-
-    func index(of process: ProcessID?, _ world: World) -> Int {
-      guard let process else { return 0 }
-      let role = world.processes[process].role
-      let host = world.hosts[world.processes[process].host].name
-      let own = lanes.firstIndex { $0.role == role && ($0.host.isEmpty || $0.host == host) }
-      return own ?? lanes.firstIndex { $0.role == .kubelet } ?? 0
-    }
-
-    /// A record's words without who did it, where a lane says so; of a kubelet its machine stays.
-    func withoutAuthor(_ text: String, _ action: Observation.Action) -> String {
-      let authors = [ActionText.author(of: action.note), action.role].compactMap { $0 }
-      for author in authors where lanes.contains(where: { $0.role == author }) {
-        for joint in [" on ", ": ", " "] where text.hasPrefix(author.name + joint) {
-          return String(text.dropFirst(author.name.count + joint.count))
-        }
-      }
-      return text
-    }
-
-    /// The middle of a lane.
-    func x(_ lane: Int) -> Int { lane * width + width / 2 }
-  }
-
   private func renderLanes(_ canvas: inout Canvas, in rect: Rect) {
     let state = canvas.state
     let world = state.timeline.world
-    let lanes = Lanes(state, rect.width)
+    let lanes = TraceLanes(state, rect.width)
     let (head, rest) = rect.cut(top: 1)
     let isNarrow = rect.width < 100
     // Where rows are cut, the selected one is shown in full below.
@@ -147,7 +71,7 @@ struct TraceScreen {
     canvas.frame.geometry.tables[.trace] = geometry
     canvas.frame.geometry.rows[.trace] = body.height
     guard !model.ids.isEmpty else {
-      return canvas.line("   nothing to show", .dim, in: body)
+      return canvas.line("   No records match", .dim, in: body)
     }
     let selected = model.ids[min(max(fitted.selected, 0), model.ids.count - 1)]
     let chain = Set(world.trace.chain(from: selected).map(\.id))
@@ -175,7 +99,7 @@ struct TraceScreen {
   }
 
   private func render(
-    _ entry: Trace.Entry, _ lanes: Lanes, _ canvas: inout Canvas, _ rect: Rect, clock: Int,
+    _ entry: Trace.Entry, _ lanes: TraceLanes, _ canvas: inout Canvas, _ rect: Rect, clock: Int,
     left: Int, textX: Int, isSelected: Bool, isInChain: Bool, _ world: World
   ) {
     let theme = canvas.theme
@@ -215,7 +139,7 @@ struct TraceScreen {
   }
 
   private func drawLanes(
-    _ entry: Trace.Entry, _ lanes: Lanes, _ canvas: inout Canvas, _ rect: Rect, _ left: Int,
+    _ entry: Trace.Entry, _ lanes: TraceLanes, _ canvas: inout Canvas, _ rect: Rect, _ left: Int,
     isInChain: Bool, _ world: World, _ drawn: (Style) -> Style
   ) {
     let theme = canvas.theme
@@ -225,27 +149,23 @@ struct TraceScreen {
       canvas.frame.buffer.put(
         line, x: left + lanes.x(lane), y: rect.y, style: drawn(theme[.barTrack]))
     }
-    let own = lanes.index(of: entry.record.process, world)
-    let arrow = theme[isInChain ? .changed : .info]
-    if let other = lanes.origin(of: entry, world) {
-      if other != own {
-        let (low, high) = (min(own, other), max(own, other))
-        for x in lanes.x(low)...lanes.x(high) {
-          canvas.frame.buffer.put(isAscii ? "-" : "─", x: left + x, y: rect.y, style: drawn(arrow))
-        }
-        canvas.frame.buffer.put(
-          isAscii ? "+" : other < own ? "├" : "┤", x: left + lanes.x(other), y: rect.y,
-          style: drawn(arrow))
-        let head: Unicode.Scalar = other < own ? (isAscii ? ">" : "▶") : (isAscii ? "<" : "◀")
-        canvas.frame.buffer.put(
-          head, x: left + lanes.x(own) + (other < own ? -1 : 1), y: rect.y, style: drawn(arrow))
-      }
+    let own: Int = lanes.lane(of: entry, world)
+    let style: Style = drawn(theme[isInChain ? .changed : .info])
+    func arrow(from: Int, to: Int) {
+      guard from != to else { return }
+      let shaft: String = String(
+        repeating: isAscii ? "-" : "─", count: abs(to - from) * lanes.width - 2)
+      let text: String =
+        from < to
+        ? (isAscii ? "+\(shaft)>" : "├\(shaft)▶") : (isAscii ? "<\(shaft)+" : "◀\(shaft)┤")
+      canvas.frame.buffer.text(
+        text, x: left + min(lanes.x(from), lanes.x(to) + 1), y: rect.y, style: style, clip: rect)
     }
-    if entry.record.note.kind == .write {
-      for lane in lanes.stores(of: entry.record.process, world) {
-        canvas.frame.buffer.text(
-          theme.glyphs.bullet, x: left + lanes.x(lane), y: rect.y, style: drawn(arrow), clip: rect)
-      }
+    if let origin: Int = lanes.origin(of: entry, world) { arrow(from: origin, to: own) }
+    if entry.record.note.kind == .write, let store: Int = lanes.store(of: entry, world) {
+      arrow(from: own, to: store)
+      canvas.frame.buffer.text(
+        theme.glyphs.bullet, x: left + lanes.x(store), y: rect.y, style: style, clip: rect)
     }
     canvas.frame.buffer.text(
       TraceLegend.glyph(entry.record.note.kind, theme.glyphs), x: left + lanes.x(own), y: rect.y,

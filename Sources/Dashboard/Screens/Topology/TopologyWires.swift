@@ -1,0 +1,112 @@
+import Engine
+import TerminalCore
+
+/// The lines of the map, as the cells they pass through. Messages travel along the same cells.
+struct TopologyWires {
+  let layout: TopologyLayout
+
+  private var model: TopologyModel { layout.model }
+
+  private func machine(_ role: Host.Role) -> Rect? {
+    model.middle.first { $0.role == role }.flatMap { layout.machines[$0.host] }
+  }
+
+  /// Where a process's status sign stands.
+  private func port(_ role: Process.Role, of box: TopologyModel.Box) -> Point? {
+    box.processes.first { $0.role == role }.flatMap { layout.processes[$0.process] }
+      .map { Point(x: $0.x + 1, y: $0.y) }
+  }
+
+  /// From a machine to the load balancer. On a master it starts at the API server.
+  func toBalancer(from box: TopologyModel.Box) -> [Point] {
+    guard let hub: Point = machine(.loadBalancer)?.middle else { return [] }
+    let rect: Rect = layout.machines[box.host] ?? layout.summary
+    switch box.role {
+    case .master:
+      let end: [Point] = [Point(x: hub.x, y: layout.apiRow), hub]
+      guard !layout.packsMasters, let server: Point = port(.apiServer, of: box) else {
+        return Self.path([Point(x: rect.middle.x, y: rect.bottom - 1)] + end)
+      }
+      return Self.path([server, Point(x: rect.x + 1, y: server.y)] + end)
+    case .worker:
+      let x: Int = min(max(rect.middle.x, rect.x + model.labelWidth), rect.right - 2)
+      let isFirstRow: Bool = rect.y - 1 == layout.nodeRow
+      let trunk: [Point] = isFirstRow ? [] : [Point(x: layout.area.right - 1, y: rect.y - 1)]
+      return Self.path(
+        [Point(x: x, y: rect.y)] + trunk + [Point(x: hub.x, y: layout.nodeRow), hub])
+    case .laptop: return Self.path([rect.middle, hub])
+    case .loadBalancer, .etcd, .cloud: return []
+    }
+  }
+
+  /// From each client on a master to the API server beside it.
+  func toLocalServer(on box: TopologyModel.Box) -> [[Point]] {
+    guard let server: Point = port(.apiServer, of: box) else { return [] }
+    let clients: [Process.Role] =
+      [.controllerManager, .scheduler, .cloudControllerManager]
+      + (layout.packsMasters ? [] : [.kubelet])
+    return clients.compactMap { port($0, of: box) }.map { client in
+      Self.path([client, Point(x: client.x - 2, y: client.y), server])
+    }
+  }
+
+  /// From a master's API server to an etcd member.
+  func toEtcd(from master: TopologyModel.Box, to member: TopologyModel.Box) -> [Point] {
+    guard let server: Point = port(.apiServer, of: master),
+      let etcd: Point = port(.etcd, of: member),
+      let rect: Rect = layout.machines[master.host], let other: Rect = layout.machines[member.host]
+    else { return [] }
+    let corner: Point = Point(x: rect.right - (rect.width > 22 ? 3 : 2), y: server.y)
+    if master.host == member.host { return Self.path([server, corner, etcd]) }
+    let x: Int = other.x + 4
+    return Self.path([
+      server, corner, Point(x: x, y: layout.storageRow), Point(x: x, y: other.bottom - 1),
+    ])
+  }
+
+  func raft(from: TopologyModel.Box, to: TopologyModel.Box) -> [Point] {
+    guard let start: Point = port(.etcd, of: from), let end: Point = port(.etcd, of: to) else {
+      return []
+    }
+    return Self.path([start, end])
+  }
+
+  /// From a master's cloud controller manager to the cloud.
+  func toCloud(from master: TopologyModel.Box) -> [Point] {
+    guard let start: Point = port(.cloudControllerManager, of: master),
+      let cloud: Rect = machine(.cloud)
+    else { return [] }
+    let edge: Int = model.masters.last.flatMap { layout.machines[$0.host] }?.right ?? 0
+    let x: Int = max(edge, cloud.right - 3)
+    return Self.path([start, Point(x: x, y: start.y), Point(x: x, y: cloud.y - 1)])
+  }
+
+  /// The cells between two machines.
+  func route(from: TopologyModel.Box, to: TopologyModel.Box, isRaft: Bool) -> [Point] {
+    if isRaft { return raft(from: from, to: to) }
+    switch (from.role, to.role) {
+    case (_, .cloud): return toCloud(from: from)
+    case (.cloud, _): return toCloud(from: to).reversed()
+    case (_, .etcd): return toEtcd(from: from, to: to)
+    case (.etcd, _): return toEtcd(from: to, to: from).reversed()
+    default: return toBalancer(from: from) + toBalancer(from: to).reversed()
+    }
+  }
+
+  /// Every cell from corner to corner, moving vertically first.
+  private static func path(_ corners: [Point]) -> [Point] {
+    var cells: [Point] = Array(corners.prefix(1))
+    for corner in corners {
+      while let last: Point = cells.last, last != corner {
+        let dy: Int = (corner.y - last.y).signum()
+        cells.append(
+          Point(x: last.x + (dy == 0 ? (corner.x - last.x).signum() : 0), y: last.y + dy))
+      }
+    }
+    return cells
+  }
+}
+
+extension Rect {
+  fileprivate var middle: Point { Point(x: x + width / 2, y: y + height / 2) }
+}
