@@ -88,6 +88,8 @@ public struct APIServer: Sendable {
   var compactor = Compactor()
   var masterLease = MasterLease()
   var tokens = TokenCache()
+  /// Set only in a copy of the world that replays one request.
+  package internal(set) var audit: RequestAudit?
 
   /// What other servers were told of last, lent for the length of a step; see `exchange`.
   var recent = RecentObjects()

@@ -11,6 +11,11 @@ extension EtcdMember {
 
     public var index: UInt64 { entry.index }
     public var term: UInt64 { entry.term }
+    /// The client operation that the entry holds, until it is applied.
+    public var operation: InternalRequest.Operation? {
+      guard case .boxed(let content) = entry.data else { return nil }
+      return (content as? InternalRequest)?.operation
+    }
     /// `put /registry/leases/…`, `txn put …`, `compact 1200`, `(empty)`.
     public var text: String { EtcdMember.text(of: entry) }
   }

@@ -41,13 +41,19 @@ extension APIServer {
   ]
 
   /// Runs the plugins until one stops the request. Nil if all admit the object.
-  func admit(_ object: inout APIObject, _ operation: AdmissionReview.Operation, _ call: Call)
+  mutating func admit(
+    _ object: inout APIObject, _ operation: AdmissionReview.Operation, _ call: Call
+  )
     -> Outcome?
   {
     let kind: ResourceKind = object.kind
     var review: AdmissionReview = AdmissionReview(object: object)
+    let isAudited: Bool = isAudited(call)
+    if isAudited { audit?.admissions = [] }
     for plugin in Self.admissionPlugins where plugin.handles(operation, kind) {
-      if let outcome: Outcome = plugin.admit(&review, call, self) { return outcome }
+      let outcome: Outcome? = plugin.admit(&review, call, self)
+      if isAudited { audit?.add(plugin, object, review.pod?.boxed ?? review.object, outcome) }
+      if let outcome { return outcome }
     }
     object = review.pod?.boxed ?? review.object
     return nil

@@ -45,7 +45,8 @@ package struct EtcdContents: Sendable {
     compactRevision = max(store.compactRevision, 0)
     keyCount = store.keyCount
     switch arrangement {
-    case .tree: addDirectory("", depth: 0, store, open, filter.lowercased())
+    case .tree where filter.isEmpty: addDirectory("", depth: 0, store, open)
+    case .tree: addMatches(store, RowFilter(filter))
     case .newest: addNewest(store, RowFilter(filter))
     }
   }
@@ -53,17 +54,18 @@ package struct EtcdContents: Sendable {
   /// The keys under a prefix, those deeper down counted: goes from key to key and skips what a
   /// closed directory holds.
   private mutating func addDirectory(
-    _ prefix: String, depth: Int, _ store: Store, _ open: Set<String>, _ filter: String
+    _ prefix: String, depth: Int, _ store: Store, _ open: Set<String>
   ) {
-    let end = prefix.isEmpty ? Key.fromKey : Key(prefix).prefixEnd
+    let end: Key? = prefix.isEmpty ? nil : Key(prefix).prefixEnd
     var cursor = prefix.isEmpty ? Key(bytes: [0]) : Key(prefix)
     for _ in 0..<Self.directoryLimit {
-      let request = RangeRequest(key: cursor, rangeEnd: end, limit: 1, serializable: true)
-      guard let kv = try? store.range(request).kvs.first else { return }
+      guard let kv: KeyValue = store.newestRevisions(from: cursor, to: end, limit: 1).first else {
+        return
+      }
       let rest = kv.key.text.dropFirst(prefix.count)
       // A slash in front is part of the first name.
       guard let slash = rest.dropFirst().firstIndex(of: "/") else {
-        add(kv, name: String(rest), depth: depth, filter)
+        add(kv, name: String(rest), depth: depth)
         cursor = kv.key.successor
         continue
       }
@@ -75,17 +77,25 @@ package struct EtcdContents: Sendable {
         KeyRow(
           id: directory, name: String(rest[...slash]), depth: depth,
           count: (try? store.range(count))?.count ?? 0, isOpen: isOpen))
-      if isOpen { addDirectory(directory, depth: depth + 1, store, open, filter) }
+      if isOpen { addDirectory(directory, depth: depth + 1, store, open) }
       cursor = Key(directory).prefixEnd
     }
   }
 
-  private mutating func add(_ kv: KeyValue, name: String, depth: Int, _ filter: String) {
-    guard filter.isEmpty || kv.key.text.lowercased().contains(filter) else { return }
+  /// The matching keys by their full names, whichever directories are open.
+  private mutating func addMatches(_ store: Store, _ filter: RowFilter) {
+    let matches: [KeyValue] = store.newestRevisions(
+      from: Key(bytes: [0]), to: nil, limit: Self.directoryLimit
+    ) { filter.admits($0.text) }
+    for kv in matches { add(kv, name: kv.key.text, depth: 0) }
+  }
+
+  private mutating func add(_ kv: KeyValue, name: String, depth: Int) {
     keys.append(
       KeyRow(
         id: kv.key.text, name: name, depth: depth, createRevision: kv.createRevision,
-        modRevision: kv.modRevision, version: kv.version, size: kv.storedSize, lease: kv.lease))
+        modRevision: kv.modRevision, version: kv.version, size: kv.storedSize, lease: kv.lease,
+        isDelete: kv.isTombstone))
   }
 
   /// The history from its end, down to the compaction.
@@ -102,13 +112,5 @@ package struct EtcdContents: Sendable {
           createRevision: kv.createRevision, modRevision: kv.modRevision, version: kv.version,
           size: kv.storedSize, lease: kv.lease, isDelete: kv.isTombstone))
     }
-  }
-
-}
-
-extension Store {
-  /// A key's value at a revision, or its latest value.
-  package func entry(named path: String, at revision: Int64?) -> KeyValue? {
-    revision.map { get(Key(path), at: $0) } ?? get(Key(path))
   }
 }

@@ -1,36 +1,61 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
 import TerminalCore
 
-/// What Enter shows of a key of etcd's.
 extension AppState {
-  func keyLines(_ id: String) -> [SheetLine] {
-    // A row of the newest writes names the revision too.
-    let parts = id.split(separator: "@", maxSplits: 1)
-    let path = String(parts.first ?? "")
-    let revision = parts.count > 1 ? Int64(parts[1]) : nil
-    guard let store = timeline.world.store else {
-      return [SheetLine("no etcd member is running", .error)]
+  func history(ofKey row: String) -> KeyHistory? {
+    timeline.world.store.map { KeyHistory(row: row, in: $0) }
+  }
+
+  /// The details of an etcd key: its revisions, and the value of the selected one.
+  func keyLines(_ row: String) -> [SheetLine] {
+    guard let history: KeyHistory = history(ofKey: row) else {
+      return [SheetLine("No member is running.", .error)]
     }
-    let found = store.entry(named: path, at: revision)
-    guard let kv = found, !kv.isTombstone else {
-      return [
-        SheetLine(
-          revision.map { "Deleted at revision \($0), or compacted since." } ?? "No such key.", .dim)
-      ]
-    }
+    let revisions: [SheetLine] = [.heading("Revisions, newest first")] + history.lines(limit: 50)
+    guard let kv = history.selected, !kv.isTombstone else { return revisions }
     let fields: [SheetLine] = [
       .field("Created", "at revision \(kv.createRevision)"),
       .field("Written", "at revision \(kv.modRevision)"),
-      .field("Version", "\(kv.version): writes since it was created"),
-      .field(
-        "Lease", kv.lease == 0 ? "none" : String(UInt64(bitPattern: kv.lease), radix: 16)),
-      .field("Size", "\(kv.storedSize) bytes with its key"),
+      .field("Version", "\(kv.version) (writes since it was created)"),
+      .field("Lease", kv.lease == 0 ? "none" : String(UInt64(bitPattern: kv.lease), radix: 16)),
+      .field("Size", "\(kv.storedSize) bytes, including the key"),
+      SheetLine(""),
     ]
-    let object = World.object(storedAs: kv.value, revision: kv.modRevision)
-    let text =
-      object?.json().yaml ?? String(decoding: kv.value.encoded().prefix(4000), as: UTF8.self)
-    return fields + [SheetLine(""), .heading("Value")] + SheetLine.block(text)
+    let text: String =
+      World.object(storedAs: kv.value, revision: kv.modRevision)?.json().yaml
+      ?? String(decoding: kv.value.encoded().prefix(4000), as: UTF8.self)
+    return fields + revisions + [SheetLine(""), .heading("Value")] + SheetLine.block(text)
+  }
+}
+
+extension KeyHistory {
+  /// At most `limit` lines: the newest revisions, with the compaction line in its place among them.
+  func lines(limit: Int) -> [SheetLine] {
+    let shown: Int = revisions.count < limit ? revisions.count : max(limit - 2, 0)
+    let digits: Int = "\(revisions.first?.modRevision ?? 0)".count
+    var lines: [SheetLine] = (0..<shown).map { index in
+      let isTombstone: Bool = revisions[index].isTombstone
+      return SheetLine([
+        Ink("  rev " + padded("\(revisions[index].modRevision)", digits + 2), .title),
+        Ink(
+          padded(isTombstone ? "tombstone" : "version \(revisions[index].version) ", 12),
+          isTombstone ? .error : .ok),
+        Ink(summary(at: index)),
+      ])
+    }
+    if shown < revisions.count {
+      lines.append(SheetLine("  and " + counted(revisions.count - shown, "older revision"), .dim))
+    }
+    let line: SheetLine =
+      compactRevision > 0
+      ? SheetLine(
+        "  ---- compacted at revision \(compactRevision): older versions are gone ----", .warn)
+      : SheetLine("  ---- not compacted yet: every revision is kept ----", .dim)
+    lines.insert(
+      line, at: revisions[..<shown].firstIndex { $0.modRevision <= compactRevision } ?? lines.count)
+    return lines
   }
 }

@@ -20,6 +20,9 @@ struct EtcdPresenter: ScreenPresenter {
       state.focus = .keys
       state.cursors[Pane.keys.rawValue] = PaneCursor()
       state.say(wasTree ? "newest writes first" : "keys as a tree")
+    case .filter:
+      state.focus = .keys
+      return false
     case .fold, .open:
       guard case .key(let key)? = state.selectedRow, key.hasSuffix("/") else { return false }
       state.views.etcd.openDirectories.formSymmetricDifference([key])

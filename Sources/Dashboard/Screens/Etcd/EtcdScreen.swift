@@ -12,7 +12,7 @@ struct EtcdScreen {
     let state = canvas.state
     if state.isZoomed {
       if state.focus == .keys {
-        renderKeys(&canvas, in: rect)
+        renderKeysAndRevisions(&canvas, in: rect)
       } else {
         renderMembers(&canvas, in: rect)
       }
@@ -28,14 +28,21 @@ struct EtcdScreen {
       renderLogs(&canvas, in: lower)
       let (figures, keys) = parts.rest.cut(top: min(9, rect.height / 3))
       renderFigures(&canvas, in: figures)
-      renderKeys(&canvas, in: keys)
+      renderKeysAndRevisions(&canvas, in: keys)
+    } else if state.focus == .keys || !state.filter.isEmpty {
+      let (members, below): (Rect, Rect) = rect.cut(top: rect.height >= 16 ? 2 + boxes : 0)
+      if !members.isEmpty { renderMembers(&canvas, in: members) }
+      renderRevisionBar(&canvas, in: below)
+      renderKeysAndRevisions(&canvas, in: below.cut(top: 1).rest)
     } else {
       let rows = rect.height < 30 ? EtcdMembers.fewestRows : EtcdMembers.rows
-      let (upper, below) = rect.cut(top: min(rows + boxes, rect.height * 6 / 10))
+      let (upper, below) = rect.cut(top: min(rows + boxes, rect.height - 4))
       renderMembers(&canvas, in: upper)
-      let (logs, keys) = below.cut(top: max(below.height * 45 / 100, 4))
+      let (logs, keys) = below.cut(
+        top: below.height < 8 ? max(below.height - 1, 4) : max(below.height * 45 / 100, 4))
       renderLogs(&canvas, in: logs)
-      renderKeys(&canvas, in: keys)
+      renderRevisionBar(&canvas, in: keys)
+      if keys.height > 1 { renderKeys(&canvas, in: keys.cut(top: 1).rest) }
     }
   }
 
@@ -51,7 +58,7 @@ struct EtcdScreen {
 
   private func renderLogs(_ canvas: inout Canvas, in rect: Rect) {
     let inner = canvas.framed(
-      "Logs", in: rect,
+      "Raft log", in: rect,
       subtitle: [
         canvas.span(canvas.glyphs.arrow, .ok), canvas.span(" committed up to here", .dim),
       ])
@@ -63,7 +70,7 @@ struct EtcdScreen {
     let inner = canvas.framed("Store", in: rect).inset(horizontal: 1)
     let world = canvas.state.timeline.world
     guard let view = newestView(world) else {
-      return canvas.line("no member runs", .error, in: inner)
+      return canvas.line("No member is running", .error, in: inner)
     }
     canvas.line(Self.revisions(of: view, canvas, width: inner.width), in: inner)
     let quota = Int(world.etcdConfig(at: 0)?.quotaBackendBytes ?? 1)
@@ -74,7 +81,7 @@ struct EtcdScreen {
         canvas.span("watches ", .dim), canvas.span("\(view.watchCount)"),
         canvas.span(
           view.unsyncedWatchCount > 0 ? ", \(view.unsyncedWatchCount) behind" : "", .warn),
-        canvas.span("   waiting proposals ", .dim), canvas.span("\(view.pendingProposals)"),
+        canvas.span("   pending proposals ", .dim), canvas.span("\(view.pendingProposals)"),
         canvas.span(", reads ", .dim), canvas.span("\(view.pendingReads)"),
       ], in: inner, row: 3)
     var rest = inner.cut(top: 4).rest
@@ -114,7 +121,7 @@ struct EtcdScreen {
     guard !rect.isEmpty else { return }
     let leases = canvas.state.timeline.world.etcdLeases(limit: rect.height - 1)
     canvas.line(
-      counted(count, "lease") + (leases.isEmpty ? "" : ", the next to run out:"), .dim, in: rect)
+      counted(count, "lease") + (leases.isEmpty ? "" : ", next to expire:"), .dim, in: rect)
     for (number, lease) in leases.enumerated() {
       let left = lease.remaining.map { $0.humanDuration } ?? "?"
       canvas.line(
@@ -132,7 +139,7 @@ struct EtcdScreen {
 
   // MARK: Keys
 
-  private func renderKeys(_ canvas: inout Canvas, in rect: Rect) {
+  func renderKeys(_ canvas: inout Canvas, in rect: Rect) {
     let isTree = model.arrangement == .tree
     var subtitle = "\(model.keyCount) keys, revision \(model.revision)"
     if model.compactRevision > 0 { subtitle += ", compacted up to \(model.compactRevision)" }
@@ -150,7 +157,9 @@ struct EtcdScreen {
       Column("BYTES", width: 6, alignment: .right, priority: 3),
     ]
     canvas.table(
-      .keys, columns, in: inner, placeholder: "no keys",
+      .keys, columns, in: inner,
+      placeholder: canvas.state.filter.isEmpty
+        ? "No keys" : "No keys match \"\(canvas.state.filter)\"",
       rowStyle: { [keys = model.keys] row in
         // What the compaction has left of the past: only this newest revision.
         keys[row].modRevision <= compacted && keys[row].count == nil ? theme[.dim] : .plain
@@ -164,7 +173,7 @@ struct EtcdScreen {
         switch column {
         case 1: return .text("\(key.createRevision)", theme[.dim])
         case 2: return .text("\(key.modRevision)", theme[key.isDelete ? .terminating : .text])
-        case 3: return .text(key.isDelete ? "gone" : "\(key.version)", theme[.dim])
+        case 3: return .text(key.isDelete ? "deleted" : "\(key.version)", theme[.dim])
         default: return .text("\(key.size)", theme[.dim])
         }
       })
@@ -179,7 +188,12 @@ struct EtcdScreen {
       ]
     }
     let indent = String(repeating: "  ", count: key.depth)
-    guard key.count != nil else { return [Span(indent + "  " + key.name)] }
+    guard key.count != nil else {
+      return [
+        Span(indent + (key.isDelete ? theme.glyphs.cross : " ") + " ", theme[.error]),
+        Span(key.name),
+      ]
+    }
     return [
       Span(indent),
       Span(

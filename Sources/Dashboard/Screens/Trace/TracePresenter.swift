@@ -1,13 +1,29 @@
+import Basics
 import Engine
 
 struct TraceSettings: Sendable {
   var scope: TraceScope = .all
   /// Include heartbeats, leases and events.
   var showsRoutine: Bool = false
+  /// The request that is being stepped through instead.
+  var request: TraceID?
 }
 
 struct TracePresenter: ScreenPresenter {
+  func willOpen(_ state: inout AppState) { closeRequest(&state) }
+
+  private func closeRequest(_ state: inout AppState) {
+    guard let record: TraceID = state.views.trace.request.take() else { return }
+    state.cursors[Pane.trace.rawValue] = PaneCursor(id: .action(record))
+  }
+
   func read(_ state: inout AppState) -> any ViewModel {
+    if let record: TraceID = state.views.trace.request,
+      let model = RequestModel(of: record, in: state.timeline, after: state.model as? RequestModel)
+    {
+      return model
+    }
+    closeRequest(&state)
     let settings: TraceSettings = state.views.trace
     var model: TraceModel = TraceModel(
       settings.scope, showsRoutine: settings.showsRoutine, filter: state.filter)
@@ -22,29 +38,53 @@ struct TracePresenter: ScreenPresenter {
   }
 
   func handle(_ intent: Intent, _ state: inout AppState) -> Bool {
+    if state.model is RequestModel { return handleStep(intent, &state) }
     switch intent {
+    case .open:
+      guard let record: TraceID = state.selectedRequest else { return false }
+      state.showRequest(record)
+      return true
     case .arrange:
       state.views.trace.scope = state.nextScope
       state.cursors[Pane.trace.rawValue] = PaneCursor()
     case .fold:
       state.views.trace.showsRoutine.toggle()
       state.say(
-        state.views.trace.showsRoutine ? "heartbeats are shown" : "heartbeats are folded away")
+        state.views.trace.showsRoutine ? "heartbeats are shown" : "heartbeats are hidden")
     default: return false
     }
     state.readModel()
     return true
   }
 
+  private func handleStep(_ intent: Intent, _ state: inout AppState) -> Bool {
+    switch intent {
+    case .open, .move(.left), .move(.right):
+      state.select(.trace, index: state.cursor(.trace).index + (intent.horizontalStep ?? 1))
+      return true
+    case .back, .view(.trace), .why, .filter:
+      closeRequest(&state)
+      state.readModel()
+      return intent == .back
+    default: return false
+    }
+  }
+
   func hint(for intent: Intent, _ state: AppState) -> String? {
     switch intent {
-    case .arrange: "Narrow"
-    case .fold: state.views.trace.showsRoutine ? "Fold heartbeats" : "All heartbeats"
+    case .open where state.model is RequestModel: "Next step"
+    case _ where state.model is RequestModel: nil
+    case .open where state.selectedRequest != nil: "Step through"
+    case .arrange: "Scope"
+    case .fold: state.views.trace.showsRoutine ? "Hide heartbeats" : "Show heartbeats"
     default: nil
     }
   }
 
   func render(_ canvas: inout Canvas, layout: ScreenLayout) {
+    if let request = canvas.state.model as? RequestModel {
+      return RequestScreen(model: request).render(&canvas, in: layout.main)
+    }
     guard let model = canvas.state.model as? TraceModel else { return }
     TraceScreen(model: model).render(&canvas, in: layout.main)
   }
