@@ -54,8 +54,9 @@ package struct RequestSteps: Sendable {
     while let first = watchers.first {
       let role: Process.Role = first.process.role
       let count: Int = Set(watchers.filter { $0.process.role == role }.map(\.process.id)).count
+      let last: Span = watchers.last { $0.process.role == role }?.at ?? first.at
       watchers.removeAll { $0.process.role == role }
-      place = (first.at, count == 1 ? host(first.process.id) : "\(count) hosts")
+      place = (last, count == 1 ? host(first.process.id) : "\(count) hosts")
       let kind: String = "\(first.event.kind)".uppercased()
       add(
         .watchers, "\(role.name) receives \(kind)",
@@ -81,8 +82,8 @@ package struct RequestSteps: Sendable {
     switch event {
     case .sent:
       add(
-        .kubectl, "sends \(method) \(request.path)",
-        "kubectl sends \(method) \(request.path) to the load balancer in front of the API servers.")
+        .kubectl, "sends \(method) \(path)",
+        "kubectl sends \(method) \(path) to the load balancer in front of the API servers.")
     case .received(let user?):
       add(
         .authentication, "the user is \(user)",
@@ -137,6 +138,13 @@ package struct RequestSteps: Sendable {
         status.message, fails: true)
     case .accepted, .watched: break
     }
+  }
+
+  /// A new object is posted to its collection.
+  private var path: String {
+    var target: APIRequest = request
+    if request.verb == .create, request.subresource == nil { target.name = "" }
+    return target.path
   }
 
   private var method: String {

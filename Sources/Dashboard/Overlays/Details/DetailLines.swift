@@ -25,6 +25,10 @@ extension AppState {
   }
 
   func detailLines(of row: RowID) -> [SheetLine] {
+    (purpose(of: row).map { [SheetLine($0), SheetLine("")] } ?? []) + stateLines(of: row)
+  }
+
+  private func stateLines(of row: RowID) -> [SheetLine] {
     switch row {
     case .node(let name): nodeLines(name)
     case .pod(let uid):

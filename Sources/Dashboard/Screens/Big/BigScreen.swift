@@ -23,13 +23,13 @@ enum BigScreen {
     var frame: MainScreen.Frame = body
     frame.buffer = CellBuffer(width: width, height: height, style: theme.base)
     frame.cursor = body.cursor.map { Point(x: $0.x, y: $0.y + top) }
-    let (dim, border): (Color, Color) = (theme[.dim].foreground, theme[.border].foreground)
+    let faint: [Color] = [Role.dim, .border, .tab].map { theme[$0].foreground }
     let text: Color = theme[.text].over(theme.base).foreground
     for y in 0..<body.buffer.height {
       for (x, var cell) in body.buffer.row(y).enumerated() where cell.width > 0 {
         cell.attributes.remove(.dim)
         cell.attributes.insert(.bold)
-        if cell.foreground == dim || cell.foreground == border { cell.foreground = text }
+        if faint.contains(cell.foreground) { cell.foreground = text }
         frame.buffer.set(cell, x: x, y: y + top)
       }
     }

@@ -166,6 +166,9 @@ struct EtcdScreen {
       },
       cell: { [keys = model.keys] row, column in
         let key = keys[row]
+        if column == 0, isTree, key.count == nil, !key.isDelete {
+          return .text(String(repeating: "  ", count: key.depth + 1) + key.name)
+        }
         if column == 0 { return .spans(Self.name(key, isTree, theme)) }
         if let count = key.count {
           return column == 2 ? .text(counted(count, "key"), theme[.dim]) : .text("")

@@ -19,7 +19,9 @@ extension TopologyMap {
     guard let rect: Rect = layout.machines[box.host], rect.height > 1 else { return }
     let isSelected: Bool = state.selectedRow(in: .map) == box.id
     let role: Role = problem(of: box) != nil ? .error : isSelected ? .borderFocused : .border
-    canvas.frame.buffer.box(rect, lines: canvas.glyphs.box, style: canvas.theme[role])
+    // Only the colour: some themes underline errors.
+    canvas.frame.buffer.box(
+      rect, lines: canvas.glyphs.box, style: Style(foreground: canvas.theme[role].foreground))
   }
 
   /// Draws a selectable label and returns the cells that it took.
@@ -35,6 +37,7 @@ extension TopologyMap {
       spans = spans.map { Span($0.text, theme.selected($0.style, active: isActive)) }
     }
     var place: Rect = rect.row(0).cut(left: spans.width).left
+    // A label that starts on a frame leaves the frame whole.
     if !isSelected,
       layout.machines.values.contains(where: {
         $0.height > 1 && $0.x == place.x && $0.contains(Point(x: place.x, y: place.y))

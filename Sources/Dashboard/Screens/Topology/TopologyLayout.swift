@@ -33,6 +33,7 @@ struct TopologyLayout {
       Density(etcdRows: 2, middleRows: 3, packsMasters: true),
       Density(etcdRows: 1, middleRows: 3, packsMasters: true, workers: .packed),
       Density(etcdRows: 1, middleRows: 1, packsMasters: true, workers: .packed),
+      Density(etcdRows: 1, middleRows: 1, packsMasters: true),
       Density(etcdRows: 4, middleRows: 5, workers: .summary),
       Density(etcdRows: 2, middleRows: 3, workers: .summary),
       Density(etcdRows: 1, middleRows: 3, packsMasters: true, workers: .summary),
@@ -63,7 +64,8 @@ struct TopologyLayout {
     let isMany: Bool = model.workers.count > TopologyModel.workerLimit
     for density in Density.all where !isMany || density.workers == .summary {
       let layout: TopologyLayout = TopologyLayout(model, in: area, density)
-      if layout.bottom <= area.bottom { return layout }
+      // Spare rows go to the description of the selection first.
+      if layout.bottom + (density.gap > 0 ? 3 : 0) <= area.bottom { return layout }
     }
     return TopologyLayout(model, in: area, .tightest)
   }
@@ -160,9 +162,9 @@ struct TopologyLayout {
     guard count > 0 else { return }
     if density.workers == .summary {
       let perRow: Int =
-        count > TopologyModel.workerLimit ? area.width / 3 : (area.width - 2) / model.labelWidth
+        count > TopologyModel.workerLimit ? area.width / 3 : (area.width - 3) / model.labelWidth
       let height: Int = max(min((count - 1) / max(perRow, 1) + 3, area.bottom - bottom), 3)
-      summary = Rect(x: area.x, y: bottom, width: area.width, height: height)
+      summary = Rect(x: area.x, y: bottom, width: area.width - 1, height: height)
       bottom += height
       return
     }

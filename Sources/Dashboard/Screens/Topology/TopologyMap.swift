@@ -57,14 +57,20 @@ struct TopologyMap {
     strokes.render(into: &canvas.frame.buffer, theme: canvas.theme)
   }
 
-  /// A double line between the members. It leaves out the cells of the API servers' lines.
+  /// A double line between the members.
   private func drawRaftLine(_ canvas: inout Canvas) {
     guard let first = members.first, let last = members.last else { return }
     let isAscii: Bool = canvas.glyphs.alphabet == .ascii
-    let taken: [Point] = zip(model.masters, members).flatMap { wires.toEtcd(from: $0, to: $1) }
+    // Where an API server's line comes up from below.
+    let joints: [Point] =
+      layout.density.etcdRows > 1 && !model.etcd.isEmpty
+      ? [] : model.masters.compactMap(wires.etcdCorner)
     let style: Style = canvas.theme[Flight.Kind.raft.role]
-    for point in wires.raft(from: first, to: last) where !taken.contains(point) {
-      canvas.frame.buffer.put(isAscii ? "=" : "═", x: point.x, y: point.y, style: style)
+    for point in wires.raft(from: first, to: last) {
+      let isJoint: Bool = joints.contains { $0.x == point.x }
+      canvas.frame.buffer.put(
+        isJoint ? (isAscii ? "+" : "╤") : (isAscii ? "=" : "═"), x: point.x, y: point.y,
+        style: style)
     }
   }
 

@@ -50,13 +50,20 @@ struct TopologyWires {
     }
   }
 
+  /// Where an API server's line turns up toward etcd.
+  func etcdCorner(on master: TopologyModel.Box) -> Point? {
+    guard let server: Point = port(.apiServer, of: master),
+      let rect: Rect = layout.machines[master.host]
+    else { return nil }
+    return Point(x: rect.right - (rect.width > 22 ? 3 : 2), y: server.y)
+  }
+
   /// From a master's API server to an etcd member.
   func toEtcd(from master: TopologyModel.Box, to member: TopologyModel.Box) -> [Point] {
     guard let server: Point = port(.apiServer, of: master),
       let etcd: Point = port(.etcd, of: member),
-      let rect: Rect = layout.machines[master.host], let other: Rect = layout.machines[member.host]
+      let corner: Point = etcdCorner(on: master), let other: Rect = layout.machines[member.host]
     else { return [] }
-    let corner: Point = Point(x: rect.right - (rect.width > 22 ? 3 : 2), y: server.y)
     if master.host == member.host { return Self.path([server, corner, etcd]) }
     let x: Int = other.x + 4
     return Self.path([

@@ -50,6 +50,7 @@ extension AppState {
       return say("That request was sent before this timeline began", .warn)
     }
     while !overlays.isEmpty { back() }
+    views.filters[.trace] = nil
     show(.trace)
     views.trace.request = record
     model = request

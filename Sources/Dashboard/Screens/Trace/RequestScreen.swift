@@ -42,8 +42,10 @@ struct RequestScreen {
       let reached: RequestSteps.Step? = model.steps[...index].last { $0.stage == stage }
       let style: Style = canvas.theme[reached.map { $0.isFailure ? .error : .ok } ?? .dim]
       let isCurrent: Bool = stage == (current == .response ? .kubectl : current)
-      spans.append(
-        canvas.span(spans.isEmpty || columns < 80 ? " " : " \(canvas.glyphs.arrow) ", .dim))
+      if !spans.isEmpty || columns > 80 {
+        spans.append(
+          canvas.span(spans.isEmpty || columns < 80 ? " " : " \(canvas.glyphs.arrow) ", .dim))
+      }
       spans.append(
         Span(short[stage] ?? stage.rawValue, isCurrent ? style.adding([.bold, .reverse]) : style))
     }
