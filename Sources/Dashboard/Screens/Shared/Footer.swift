@@ -90,7 +90,11 @@ extension AppState {
       case "do-step" where guide?.current == nil: continue
       case "open" where context == .main && selectedRow == nil: continue
       case "why" where context == .main && selectedRow == nil: continue
-      case "open" where focus == .actions || focus == .trace: continue
+      case "open" where focus == .actions || focus == .trace:
+        guard context == .main, let label: String = screen.presenter.hint(for: .open, self) else {
+          continue
+        }
+        (title, priority) = (label, 9)
       case "open" where screen == .next: title = "Go there"
       case "open" where context == .popup: continue
       case "arrange", "fold", "sort", "columns":
