@@ -80,6 +80,19 @@ public struct RestoredCluster: Sendable {
     self.state = state
   }
 
+  /// What `--force-new-cluster` leaves: the member's data and ID, and every other member removed.
+  public init(forcing member: ClusterMember, from old: AppliedState, clusterID: UInt64) {
+    var voter: ClusterMember = member
+    voter.isLearner = false
+    var state: AppliedState = old
+    state.removed = (old.removed + old.members.map(\.id)).filter { $0 != member.id }
+    state.members = [voter]
+    state.confState = ConfState(voters: [member.id])
+    members = [voter]
+    self.clusterID = clusterID
+    self.state = state
+  }
+
   /// The write-ahead log of one of its members.
   public func records(for id: UInt64) -> [WALRecord] {
     [
@@ -89,7 +102,7 @@ public struct RestoredCluster: Sendable {
           index: state.index, term: state.term, confState: state.confState,
           data: .boxed(StateBox(state))),
         installed: true),
-      .hardState(HardState(term: 1, vote: 0, commit: state.index)),
+      .hardState(HardState(term: state.term, vote: 0, commit: state.index)),
     ]
   }
 }

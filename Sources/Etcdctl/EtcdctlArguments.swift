@@ -17,13 +17,16 @@ struct EtcdctlArguments: Sendable {
     "dial-timeout", "keepalive-time", "keepalive-timeout", "cacert", "cert", "key", "user",
     "password", "events", "for", "bump-revision", "name", "initial-cluster",
     "initial-cluster-token", "initial-advertise-peer-urls", "data-dir", "wal-dir",
-    "initial-cluster-state",
+    "initial-cluster-state", "listen-client-urls", "listen-peer-urls", "listen-metrics-urls",
+    "advertise-client-urls", "cert-file", "key-file", "trusted-ca-file", "peer-cert-file",
+    "peer-key-file", "peer-trusted-ca-file",
   ]
   private static let switches: [String] = [
     "prefix", "from-key", "keys-only", "count-only", "print-value-only", "prev-kv", "cluster",
     "hex", "ignore-value", "ignore-lease", "range", "progress-notify", "physical", "learner",
     "keys", "once", "mark-compacted", "skip-hash-check", "interactive", "debug",
-    "insecure-transport", "insecure-skip-tls-verify", "help",
+    "insecure-transport", "insecure-skip-tls-verify", "help", "force-new-cluster",
+    "client-cert-auth", "peer-client-cert-auth",
   ]
   private static let short: [Character: String] = [
     "w": "write-out", "i": "interactive", "h": "help",

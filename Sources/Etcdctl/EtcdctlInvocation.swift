@@ -23,7 +23,7 @@ public protocol EtcdDoor {
 
 extension World: EtcdDoor {
   public func machine(at address: String) -> (name: String, ip: String)? {
-    hosts.first { $0.name == address || $0.ip == address }.map { ($0.name, $0.ip) }
+    (host(named: address) ?? hosts.first { $0.ip == address }).map { ($0.name, $0.ip) }
   }
 }
 
@@ -40,6 +40,7 @@ private struct DryDoor: EtcdDoor {
   let etcdHosts: [String]
   let runningEtcdHosts: [String]
   let etcdInitialCluster: [(name: String, peerURLs: [String])]
+  private let machines: [(name: String, ip: String)]
   private(set) var restored: [String] = []
 
   init(_ door: some EtcdDoor) {
@@ -47,9 +48,12 @@ private struct DryDoor: EtcdDoor {
     etcdHosts = door.etcdHosts
     runningEtcdHosts = door.runningEtcdHosts
     etcdInitialCluster = door.etcdInitialCluster
+    machines = door.etcdHosts.compactMap(door.machine)
   }
 
-  func machine(at address: String) -> (name: String, ip: String)? { nil }
+  func machine(at address: String) -> (name: String, ip: String)? {
+    machines.first { $0.name == address || $0.ip == address }
+  }
   func etcdHeader(_ client: UInt64) -> EtcdHeader? { nil }
   mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64? {
     if case .etcdRestore(let restore) = input { restored.append(restore.host) }
@@ -195,12 +199,14 @@ public struct EtcdctlInvocation: Sendable {
     guard var verb, let flags, !isFinished else { return }
     var io = EtcdctlIO(
       now: door.now, arguments: flags, members: door.etcdHosts, running: door.runningEtcdHosts,
-      initialCluster: door.etcdInitialCluster, printer: printer)
+      initialCluster: door.etcdInitialCluster,
+      addresses: door.etcdHosts.map { door.machine(at: $0)?.ip }, printer: printer)
     io.isStreaming = isStreaming
     io.wakeAt = wakeAt
     var problem: EtcdctlProblem?
     do throws(EtcdctlProblem) { try body(&verb, &io) } catch { problem = error }
     self.verb = verb
+    let earlierOutput: String? = io.inputs.isEmpty ? nil : output
     output += io.output
     errorOutput += io.errorOutput
     isStreaming = io.isStreaming
@@ -208,6 +214,8 @@ public struct EtcdctlInvocation: Sendable {
     if let problem { return fail(problem) }
     for input in io.inputs {
       do throws(FaultProblem) { try door.apply(input) } catch {
+        // The verb has already announced success.
+        output = earlierOutput ?? output
         return fail(EtcdctlProblem(error.message, code: 1))
       }
     }
@@ -239,7 +247,9 @@ public struct EtcdctlInvocation: Sendable {
         flights[i].number = number ?? 0
       } catch {
         let flight = flights.remove(at: i)
-        let words = Self.words(ofDialing: host, door.machine(at: host)?.ip)
+        let port: String? = flags?.endpoints?.map(EtcdURL.init).first { $0.host == host }?.port
+        let words: String = Self.words(
+          ofDialing: host, door.machine(at: host)?.ip, port: port ?? "2379")
         step(&door) { (verb, io) throws(EtcdctlProblem) in
           try verb.receive(.failure(words), flight.call, &io)
         }
@@ -249,14 +259,14 @@ public struct EtcdctlInvocation: Sendable {
     return hasMoved
   }
 
-  /// Why nobody answers at a host without a member. An address is never looked up: this machine has
-  /// no etcd, and from elsewhere nothing comes back.
-  private static func words(ofDialing host: String, _ ip: String?) -> String {
+  /// Why nobody answers at a host without a member. An address is never looked up: a known host
+  /// refuses, and from elsewhere nothing comes back.
+  private static func words(ofDialing host: String, _ ip: String?, port: String) -> String {
     let address = ip ?? (host == "localhost" ? "127.0.0.1" : host)
     let isAddress = address.hasPrefix("[") || address.allSatisfy { $0.isNumber || $0 == "." }
     guard isAddress else { return "dial tcp: lookup \(host): no such host" }
     let isHere = ip != nil || address.hasPrefix("127.") || address == "[::1]"
-    return "dial tcp \(address):2379: \(isHere ? "connect: connection refused" : "i/o timeout")"
+    return "dial tcp \(address):\(port): \(isHere ? "connect: connection refused" : "i/o timeout")"
   }
 
   /// Its turn's host, or the next that takes connections: clientv3 dials all and uses those it got

@@ -54,6 +54,8 @@ struct EtcdctlIO {
   /// Those whose process runs, in order.
   let running: [String]
   let initialCluster: [(name: String, peerURLs: [String])]
+  /// The IP addresses of `members`.
+  let addresses: [String?]
   let printer: EtcdctlPrinter
 
   var output = ""
@@ -92,16 +94,21 @@ struct EtcdctlIO {
     guard let given = arguments.endpoints else {
       return members.map { ("https://\($0):2379", $0) }
     }
-    return given.map { ($0, Self.host(of: $0)) }
+    return given.map { endpoint in
+      let host: String = Self.host(of: endpoint)
+      let isClientPort: Bool = EtcdURL(endpoint).port ?? "2379" == "2379"
+      return (endpoint, isClientPort ? member(at: endpoint) ?? host : host)
+    }
+  }
+
+  /// The member that a URL names by host name or address. Runbooks are typed on a member's host, so
+  /// loopback is the first running member.
+  func member(at text: String) -> String? {
+    let url: EtcdURL = EtcdURL(text)
+    if url.isLoopback { return running.first ?? members.first }
+    return zip(members, addresses).first { $0 == url.host || $1 == url.host }?.0
   }
 
   /// `https://master-1:2379`, `master-1:2379` and `master-1` are one host.
-  static func host(of endpoint: String) -> String {
-    var text = Substring(endpoint)
-    for scheme in ["https://", "http://"] where text.hasPrefix(scheme) {
-      text = text.dropFirst(scheme.count)
-    }
-    if let colon = text.lastIndex(of: ":") { text = text[..<colon] }
-    return String(text)
-  }
+  static func host(of endpoint: String) -> String { EtcdURL(endpoint).host }
 }

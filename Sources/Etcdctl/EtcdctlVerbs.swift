@@ -56,6 +56,13 @@ enum EtcdctlVerbs {
       ? program == "etcdutl" ? ["status", "restore"] : ["save"]
       : subcommands.first { program == "etcdctl" && $0.command == command }?.names
     guard let names else { return "" }
+    if program == "etcdctl", command == "snapshot", let word: String = flags.words.first,
+      ["restore", "status"].contains(word)
+    {
+      throw EtcdctlProblem(
+        "unknown command \"\(word)\" for \"etcdctl snapshot\"; etcd 3.6 moved it to etcdutl:\n"
+          + "  etcdutl snapshot \(flags.words.joined(separator: " "))", code: 1)
+    }
     return try take(&flags, names, program + " " + command)
   }
 
@@ -133,7 +140,7 @@ extension EtcdctlInvocation {
       return words.last == "--name"
         ? hosts
         : words.last == "--initial-cluster-state"
-          ? ["existing"] : ["--name", "--initial-cluster-state"]
+          ? ["existing"] : ["--name", "--initial-cluster-state", "--force-new-cluster"]
     }
     guard let command = bare.first else {
       return EtcdctlVerbs.commands.first { $0.program == program }?.names ?? []

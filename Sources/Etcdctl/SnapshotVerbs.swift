@@ -130,7 +130,15 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
       throw EtcdctlProblem("--mark-compacted required if --revision-bump > 0")
     }
     let bytes = try SnapshotFiles.bytes(of: arguments.words[0])
-    let cluster = try Self.cluster(arguments, io)
+    let given: [(name: String, peerURLs: [String])] = try Self.cluster(arguments, io)
+    // Runbooks choose names such as `m1`; the peer URL then says which host is meant.
+    func hostName(of name: String) -> String {
+      guard !io.members.contains(name) else { return name }
+      return given.first { $0.name == name }?.peerURLs.compactMap(io.member).first ?? name
+    }
+    let cluster: [(name: String, peerURLs: [String])] = given.map {
+      (hostName(of: $0.name), $0.peerURLs)
+    }
     let token = arguments["initial-cluster-token"] ?? "etcd-cluster"
     // Refused before anything is touched.
     do throws(BackendFile.Problem) {
@@ -140,7 +148,7 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
     } catch {
       throw EtcdctlProblem(error.description, code: 1)
     }
-    let hosts = arguments["name"].map { [$0] } ?? cluster.map(\.name)
+    let hosts = arguments["name"].map { [hostName(of: $0)] } ?? cluster.map(\.name)
     for host in hosts {
       if let url = arguments["initial-advertise-peer-urls"],
         let own = cluster.first(where: { $0.name == host }),
@@ -180,22 +188,5 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
       }
     }
     return cluster
-  }
-}
-
-/// `etcd --name HOST --initial-cluster-state existing`: the etcd of a host is started with an empty
-/// data directory, to join a cluster that has added it.
-struct EtcdStartVerb: EtcdctlVerb {
-  mutating func begin(_ io: inout EtcdctlIO) throws(EtcdctlProblem) {
-    guard let name = io.arguments["name"] else {
-      throw EtcdctlProblem("etcd needs --name HOST and --initial-cluster-state existing", code: 1)
-    }
-    guard io.arguments["initial-cluster-state"] == "existing" else {
-      throw EtcdctlProblem("expected --initial-cluster-state existing", code: 1)
-    }
-    io.inputs.append(.etcdJoin(host: name))
-    io.print(
-      "etcd on \(name) starts with an empty data directory and --initial-cluster-state existing")
-    io.end()
   }
 }

@@ -80,12 +80,12 @@ struct KeyVerbTests {
     ("etcdctl lease keep-alive --once 99", "Error: etcdserver: requested lease not found", 2),
     ("etcdctl get a --endpoints nowhere", "Error: dial tcp: lookup nowhere: no such host", 1),
     (
-      "etcdctl get a --endpoints https://127.0.0.1:2379",
-      "Error: dial tcp 127.0.0.1:2379: connect: connection refused", 1
+      "etcdctl get a --endpoints https://127.0.0.1:4001",
+      "Error: dial tcp 127.0.0.1:4001: connect: connection refused", 1
     ),
     (
-      "etcdctl get a --endpoints localhost:2379",
-      "Error: dial tcp 127.0.0.1:2379: connect: connection refused", 1
+      "etcdctl get a --endpoints localhost:4001",
+      "Error: dial tcp 127.0.0.1:4001: connect: connection refused", 1
     ),
     ("etcdctl get a --endpoints 8.8.8.8", "Error: dial tcp 8.8.8.8:2379: i/o timeout", 1),
     ("etcdutl snapshot status /no/file", "Error: stat /no/file: no such file or directory", 1),

@@ -64,6 +64,15 @@
       }
     }
 
+    @Test func aMasterThatJoinsGetsAPort() async throws {
+      try await GatewayUnderTest.with(spec: ClusterSpec(masters: 1, workers: 0), perMille: 20_000) {
+        gateway in
+        gateway.apply(.addMachine(ClusterSpec.Machine(name: "", role: .master)))
+        try #require(try await eventually { gateway.endpoints.count == 2 && gateway.port(1) != 0 })
+        #expect(gateway.endpoints[1].member == "master-2" && Port.isOpen(gateway.port(1)))
+      }
+    }
+
     private func powerOff(_ hosts: [String]) -> (inout World) throws -> Void {
       { world in
         for host in hosts { try world.apply(.fail(Fault(.host(host)))) }

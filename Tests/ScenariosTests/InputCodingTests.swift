@@ -46,6 +46,8 @@ struct InputCodingTests {
       case let json as JSONValue: return json.text()
       case let kind as ResourceKind: return kind.apiVersion + "/" + kind.plural
       case let selector as LabelSelector: return selector.text
+      case let quantity as Quantity: return quantity.text
+      case let taint as Taint: return "\(taint)"
       case let uid as UID: return uid.text
       case let key as Key: return "\(key.bytes)"
       default: break
@@ -70,6 +72,17 @@ struct InputCodingTests {
   private static let awkward =
     "a \"b\" \\ \n\t\u{0}\u{1B}\u{7F}\u{85} \u{2028} \u{FEFF}\u{FFFF} é😀 #: *x"
 
+  private static var machine: ClusterSpec.Machine {
+    var machine = ClusterSpec.Machine(name: "a", role: .master)
+    (machine.cpu, machine.memory, machine.pods, machine.zone) = (
+      Quantity("2"), Quantity("1Gi"), 9, "z"
+    )
+    machine.labels["a"] = "b"
+    machine.labels["c"] = "d"
+    machine.taints = [Taint(key: "k", value: "v", effect: "NoSchedule")]
+    return machine
+  }
+
   private static func inputs() throws -> [Input] {
     let targets: [Fault.Target] = [
       .host("a"), .process(host: "a", name: "kube-apiserver"), .disk("a"), .clock("a"), .cloud("a"),
@@ -80,7 +93,8 @@ struct InputCodingTests {
     var inputs: [Input] = [
       .healAll, .kill(host: "a", process: "etcd"), .etcdOpen(member: "a"), .etcdClose(client: 2),
       .deliver(message), .hold(message), .drop(DeliveryID(due: .zero, order: 0, process: 0)),
-      .etcdJoin(host: "a"),
+      .etcdJoin(host: "a"), .etcdForceNewCluster(host: "a"), .removeMachine(name: "a"),
+      .addMachine(ClusterSpec.Machine(name: "", role: .worker)), .addMachine(machine),
       .etcdRestore(EtcdRestore(host: "a", cluster: [], snapshot: [1, 2, 3])),
       .etcdRestore(
         EtcdRestore(

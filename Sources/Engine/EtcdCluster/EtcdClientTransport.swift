@@ -149,7 +149,8 @@ extension World {
     let index = processes[member].index
     let header = etcd.members.withUnsafeBufferPointer { members in
       EtcdHeader(
-        clusterID: members[index].config.clusterID, memberID: members[index].id,
+        clusterID: etcd.reportedID(of: members[index].config.clusterID),
+        memberID: members[index].id,
         revision: members[index].revision, raftTerm: members[index].term)
     }
     let transit = network.transit(from: host, to: processes[processes.user].host, at: now)

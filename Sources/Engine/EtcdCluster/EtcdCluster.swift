@@ -12,6 +12,8 @@ package struct EtcdCluster: Sendable {
   var launches: [EtcdLaunch] = []
   /// The current cluster. A restore creates a new one.
   package var clusterID: UInt64 = 0
+  /// For each cluster made by `--force-new-cluster`, the ID that it inherited.
+  var forcedFrom: LookupTable<UInt64, UInt64> = LookupTable()
   /// How many times a restore has replaced the store.
   package var restoreCount: Int = 0
   /// The hosts that have received the latest restore.

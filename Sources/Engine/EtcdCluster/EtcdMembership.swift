@@ -111,7 +111,7 @@ extension World {
     }
   }
 
-  private func etcdIndex(on name: String) throws(FaultProblem) -> Int {
+  func etcdIndex(on name: String) throws(FaultProblem) -> Int {
     guard let host = host(named: name), let process = process(.etcd, on: host.id) else {
       throw FaultProblem(
         message: "no etcd member on \"\(name)\"; there are \(etcdHosts.joined(separator: ", "))")
@@ -147,10 +147,12 @@ extension World {
           + "configuration \"\(restore.cluster.map { "\($0.name)=\($0.peerURLs.joined(separator: ","))" }.joined(separator: ","))\""
       )
     }
-    guard own.peerURLs.contains(url) else {
+    // A member without peers may advertise any address, as etcdutl's default of localhost does.
+    let machine: Host = hosts[processes[process].host]
+    guard restored.members.count == 1 || own.peerURLs.contains(where: machine.hasPeerURL) else {
       throw FaultProblem(
         message: "--initial-cluster has \(restore.host)=\(own.peerURLs.joined(separator: ",")) but "
-          + "missing from --initial-advertise-peer-urls=\(url)")
+          + "its peers reach it at \(url) or \(EtcdLaunch.peerURL(machine.ip))")
     }
     let note = Note(
       .input, nil,
@@ -184,7 +186,7 @@ extension World {
   }
 
   /// What came after the snapshot is no revision of the new cluster; the numbers are given anew.
-  private mutating func forgetCauses(after restored: RestoredCluster) {
+  mutating func forgetCauses(after restored: RestoredCluster) {
     let newest = restored.state.store.revisions.map(\.modRevision).max() ?? 0
     revisionCauses.forget(after: newest)
     forerunners = []
@@ -237,7 +239,7 @@ extension World {
     processes[process].isHeldDown = wasHeldDown
   }
 
-  private mutating func startAfterMaintenance(_ process: ProcessID, cause: TraceID) {
+  mutating func startAfterMaintenance(_ process: ProcessID, cause: TraceID) {
     processes[process].backoff = .zero
     guard !processes[process].isHeldDown else { return }
     setState(of: process, to: .starting)
@@ -254,14 +256,13 @@ extension World {
   mutating func prepareLaunch(_ index: Int) -> String? {
     guard etcd.disks[index].durable.isEmpty else { return nil }
     let host = processes[processes.etcd[index]].host
-    let url = EtcdLaunch.peerURL(hosts[host].name)
     let peers = etcd.members.indices.compactMap { other -> AppliedState? in
       let process = processes[processes.etcd[other]]
       guard other != index, process.isRunning, isOpen(host, process.host) else { return nil }
       return etcd.members[other].state
     }
     let known = peers.max { $0.index < $1.index }
-    let own = known?.members.first { $0.peerURLs.contains(url) }
+    let own = known?.members.first { $0.peerURLs.contains(where: hosts[host].hasPeerURL) }
     guard etcd.launches[index].joinsExisting else {
       // Founders are many at once, and none of them has said its name yet.
       guard let own, own.id == etcd.launches[index].memberID, !own.clientURLs.isEmpty,
@@ -291,9 +292,10 @@ extension World {
     guard let state = etcd.members[from].state,
       let url = state.member(id)?.peerURLs.first,
       let other = etcd.launches.indices.first(where: {
-        EtcdLaunch.peerURL(hosts[processes[processes.etcd[$0]].host].name) == url
+        hosts[processes[processes.etcd[$0]].host].hasPeerURL(url)
       }),
       processes[processes.etcd[other]].isRunning,
+      !rejectFormerMember(from, at: other, cause: cause),
       etcd.strangers.insert(from * etcd.members.count + other)
     else { return }
     let name = hosts[processes[processes.etcd[from]].host].name

@@ -50,7 +50,8 @@ extension World {
     if let refusal = prepareLaunch(index) {
       return exit(id, code: 1, reason: refusal, cause: cause)
     }
-    etcd.members[index] = makeEtcdMember(index, incarnation: processes[id].incarnation)
+    etcd.members[index] = makeEtcdMember(
+      index, host: processes[id].host, incarnation: processes[id].incarnation)
     let log = etcd.disks[index].durable
     let contents = DiskContents(
       records: Array(log), firstRecord: log.startIndex,

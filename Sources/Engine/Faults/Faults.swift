@@ -22,6 +22,9 @@ extension World {
     case .drop(let id): try drop(id)
     case .etcdRestore(let restore): try restoreEtcd(restore)
     case .etcdJoin(let host): try joinEtcd(host)
+    case .etcdForceNewCluster(let host): try forceNewEtcdCluster(on: host)
+    case .addMachine(let machine): try addMachine(machine)
+    case .removeMachine(let name): try removeMachine(name)
     }
     return nil
   }
@@ -57,7 +60,7 @@ extension World {
 
   func hostID(_ name: String) throws(FaultProblem) -> HostID {
     if let host = host(named: name) { return host.id }
-    let known = hosts.filter { $0.role != .cloud && $0.role != .laptop }.map(\.name)
+    let known = hosts.filter(\.isInCluster).map(\.name)
     throw FaultProblem(
       message: "no host \"\(name)\"; there are \(known.prefix(12).joined(separator: ", "))")
   }

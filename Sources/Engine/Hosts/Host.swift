@@ -16,18 +16,23 @@ public struct Host: Sendable {
   public let id: HostID
   public let name: String
   public let role: Role
-  public let zone: String
+  public internal(set) var zone: String
   public let ip: String
   public internal(set) var isPowered = false
   /// It was asked to shut down: what ends is not started again.
   public internal(set) var isShuttingDown = false
   public internal(set) var clock = HostClock()
+  /// It has left the cluster for good: it has no processes, and its name is free again.
+  public internal(set) var isRemoved: Bool = false
   /// In boot order.
   public internal(set) var processes: [ProcessID] = []
   /// How often it was powered on: each time its kernel boots.
   public internal(set) var boots: UInt64 = 0
   /// When the power came or went last.
   public internal(set) var poweredAt = Tick.zero
+
+  /// Whether it is a node, an etcd host or the load balancer.
+  public var isInCluster: Bool { role != .cloud && role != .laptop && !isRemoved }
 
   init(id: HostID, name: String, role: Role, zone: String, ip: String) {
     self.id = id

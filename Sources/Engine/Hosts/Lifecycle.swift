@@ -10,7 +10,7 @@ extension World {
   }
 
   mutating func powerOn(_ host: HostID, cause: TraceID) {
-    guard !hosts[host].isPowered else { return }
+    guard !hosts[host].isPowered, !hosts[host].isRemoved else { return }
     hosts[host].isPowered = true
     hosts[host].boots += 1
     hosts[host].poweredAt = now
@@ -145,7 +145,7 @@ extension World {
     case .etcd: startEtcd(id, cause: cause)
     case .apiServer:
       etcd.isSilent[process.index] = false
-      apiServers[process.index] = makeAPIServer(process.index, host: host, incarnation: life)
+      apiServers[process.index] = makeAPIServer(host: host, incarnation: life)
       stepAPIServer(id, .started, cause: cause)
     case .scheduler:
       schedulers[process.index] = makeScheduler(host: host, process: id, incarnation: life)
@@ -178,7 +178,8 @@ extension World {
   /// The kernel's own deliveries.
   mutating func perform(_ control: Control, on id: ProcessID, cause: TraceID) {
     switch control {
-    case .start: start(id, cause: cause)
+    case .start: if !postponeStart(of: id, cause: cause) { start(id, cause: cause) }
+    case .kubeadm(let host): stepKubeadm(on: HostID(host), cause: cause)
     case .dialFailed:
       processes[id].isDialing = false
       let reason = api.dialFailures.removeValue(forKey: id) ?? "connection refused"
@@ -250,7 +251,9 @@ extension World {
     guard case .message(let message) = payload,
       case .healthProbe(let index, let isReady) = message.content
     else { return }
-    guard loadBalancer.checked(index, isReady: isReady, at: now) else { return }
+    guard index < loadBalancer.backends.count,
+      loadBalancer.checked(index, isReady: isReady, at: now)
+    else { return }
     let backend = loadBalancer.backends[index]
     let server = processes[backend.server]
     let name = hosts[server.host].name

@@ -38,7 +38,7 @@ public struct Process: Sendable {
   public let role: Role
   public let host: HostID
   /// Which of its role it is: the index into the world's table of such components.
-  public let index: Int
+  public var index: Int
   public internal(set) var state = State.stopped
   /// Counts lives: what was meant for an earlier one is not delivered.
   public internal(set) var incarnation: UInt32 = 0

@@ -39,7 +39,7 @@ extension ProcessTable: RandomAccessCollection {
 /// The current run of a process. A restart begins a new incarnation.
 package struct Incarnation: Sendable {
   package var number: UInt32
-  package let index: Int32
+  package var index: Int32
   package let role: Process.Role
   package var isRunning: Bool = false
 }

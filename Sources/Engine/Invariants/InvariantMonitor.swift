@@ -108,6 +108,24 @@ public struct InvariantMonitor: Sendable {
     votes = Array(repeating: (0, 0), count: members)
   }
 
+  mutating func addMember() {
+    checkedCommit.append(0)
+    revisions.append(0)
+    incarnations.append(0)
+    votes.append((0, 0))
+  }
+
+  /// The members after it move up by one.
+  mutating func removeMember(_ member: Int) {
+    checkedCommit.remove(at: member)
+    revisions.remove(at: member)
+    incarnations.remove(at: member)
+    votes.remove(at: member)
+    for (term, leader) in leaders where leader >= member {
+      leaders[term] = leader == member ? -1 : leader - 1
+    }
+  }
+
   /// A snapshot was restored: another cluster begins, and with it another history. What the rules
   /// knew of the old one is void; that nodes are charged with pods is read off the store anew.
   mutating func restored(_ store: Store, index: UInt64, at now: Tick) {

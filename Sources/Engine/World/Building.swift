@@ -51,7 +51,7 @@ extension World {
   }
 
   /// `10.<block>.x.y` counted from 1 up.
-  private static func address(_ block: Int, _ number: Int) -> String {
+  static func address(_ block: Int, _ number: Int) -> String {
     "10.\(block).\(number / 250).\(number % 250 + 1)"
   }
 
@@ -67,13 +67,13 @@ extension World {
       instanceType: type)
   }
 
-  private mutating func addHost(_ name: String, _ role: Host.Role, zone: String, ip: String) {
+  mutating func addHost(_ name: String, _ role: Host.Role, zone: String, ip: String) {
     hostNumbers[name] = hosts.count
     hosts.append(Host(id: hosts.count, name: name, role: role, zone: zone, ip: ip))
     heartbeats.addHost()
   }
 
-  private mutating func addProcesses(of host: HostID) {
+  mutating func addProcesses(of host: HostID) {
     func roles(_ role: Host.Role) -> [Process.Role] {
       switch role {
       case .master:
@@ -100,11 +100,11 @@ extension World {
   {
     switch role {
     case .etcd:
-      etcd.members.append(makeEtcdMember(etcd.members.count, incarnation: 0))
+      etcd.members.append(makeEtcdMember(etcd.members.count, host: host, incarnation: 0))
       etcd.disks.append(Disk())
       return etcd.members.count - 1
     case .apiServer:
-      apiServers.append(makeAPIServer(apiServers.count, host: host, incarnation: 0))
+      apiServers.append(makeAPIServer(host: host, incarnation: 0))
       return apiServers.count - 1
     case .scheduler:
       schedulers.append(makeScheduler(host: host, process: process, incarnation: 0))

@@ -22,6 +22,7 @@ extension World {
       if missing.count < 20 { missing.append(text()) }
     }
 
+    for change in unfinishedMachineChanges { miss(change) }
     let machines = hosts.filter { ($0.role == .master || $0.role == .worker) && $0.isPowered }
     var nodes = LookupTable<String, Node>()
     for node in objects(.node).compactMap(\.node) { nodes[node.metadata.name] = node }
@@ -60,6 +61,7 @@ extension World {
         miss("replicaset \(set.key.text) has \(set.status.readyReplicas) of \(wanted) ready")
       }
     }
+    let removed: [String] = hosts.filter(\.isRemoved).map(\.name)
     for pod in objects(.pod).compactMap(\.pod) {
       switch pod.status.phase {
       case "Succeeded", "Failed": break
@@ -67,8 +69,10 @@ extension World {
         // A pod on a machine that is off stays Terminating until that returns.
         let isStranded =
           pod.metadata.deletionTimestamp != nil
-          && hosts.contains { $0.name == pod.spec.nodeName && !$0.isPowered }
-        if !isStranded, !pod.status.conditions.isTrue("Ready") {
+          && host(named: pod.spec.nodeName)?.isPowered == false
+        if removed.contains(pod.spec.nodeName), host(named: pod.spec.nodeName) == nil {
+          miss("pod \(pod.key.text) is on the removed node \(pod.spec.nodeName)")
+        } else if !isStranded, !pod.status.conditions.isTrue("Ready") {
           miss("pod \(pod.key.text) is \(PodSummary(pod).status)")
         }
       }

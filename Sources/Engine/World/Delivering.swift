@@ -387,7 +387,7 @@ extension Control {
   /// Controls that concern a machine or a connection, whatever life its process is in.
   package var outlivesProcess: Bool {
     switch self {
-    case .connectionSilent, .powerOn, .shutdownOver, .flap: true
+    case .connectionSilent, .powerOn, .shutdownOver, .flap, .kubeadm: true
     case .start, .dialFailed, .healthCheck: false
     }
   }

@@ -50,6 +50,8 @@ package enum Control: Sendable {
   case shutdownOver(Int32)
   case flap(UInt32)
   case healthCheck
+  /// The next step of a join or a removal of this host.
+  case kubeadm(Int32)
 }
 
 /// The place of something in the queue of all that will happen. It stays the same until then.

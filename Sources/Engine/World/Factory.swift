@@ -17,9 +17,9 @@ extension World {
     return prng.next()
   }
 
-  func makeEtcdMember(_ index: Int, incarnation: UInt32) -> EtcdMember {
+  func makeEtcdMember(_ index: Int, host: HostID, incarnation: UInt32) -> EtcdMember {
     let launch = etcd.launches[index]
-    let name = spec.etcdMachines[index].name
+    let name = hosts[host].name
     var config = EtcdConfig(
       id: launch.memberID, name: name, clusterID: launch.clusterID,
       initialCluster: launch.initialCluster,
@@ -50,7 +50,9 @@ extension World {
     return EtcdMember(config: config)
   }
 
-  func makeAPIServer(_ index: Int, host: HostID, incarnation: UInt32) -> APIServer {
+  func makeAPIServer(host: HostID, incarnation: UInt32) -> APIServer {
+    // Removed masters count too: two servers with one seed would issue the same UIDs.
+    let index: Int = processes.count { $0.role == .apiServer && $0.host < host }
     var configuration = APIServer.Configuration(name: hosts[host].name, address: hosts[host].ip)
     configuration.serviceAccountKey = spec.seed
     if let span = spec.duration("kube-apiserver", "event-ttl") { configuration.eventTTL = span }
@@ -141,7 +143,7 @@ extension World {
       nodeName: hosts[host].name, seed: seed(process, incarnation))
     config.nodeIP = hosts[host].ip
     config.isCloudProviderExternal = true
-    let machine = spec.machines.first { $0.name == hosts[host].name }
+    let machine = machineChanges.added[host] ?? spec.machines.first { $0.name == hosts[host].name }
     if let cpu = machine?.cpu { config.capacity["cpu"] = cpu }
     if let memory = machine?.memory { config.capacity["memory"] = memory }
     if let pods = machine?.pods { config.maxPods = Int64(pods) }

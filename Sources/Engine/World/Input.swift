@@ -32,6 +32,12 @@ public enum Input: Sendable {
   /// The etcd of a host is started anew with an empty data directory and
   /// `--initial-cluster-state existing`: it joins a cluster that has added it.
   case etcdJoin(host: String)
+  /// The etcd of a host restarts with its data as the only member: `--force-new-cluster`.
+  case etcdForceNewCluster(host: String)
+  /// A new worker or master joins. An empty name or zone is chosen by `World.withDefaults`.
+  indirect case addMachine(ClusterSpec.Machine)
+  /// A worker or master leaves the cluster for good.
+  case removeMachine(name: String)
 }
 
 extension Input {

@@ -96,7 +96,8 @@ private struct Counterparts {
     case .etcdOpen(let host): .etcdOpen(member: member(host))
     case .etcdJoin(let host): .etcdJoin(host: member(host))
     case .etcdRestore(let restore): .etcdRestore(counterpart(of: restore))
-    case .request, .healAll, .etcdRequest, .etcdClose: input
+    case .etcdForceNewCluster(let host): .etcdForceNewCluster(host: member(host))
+    case .request, .healAll, .etcdRequest, .etcdClose, .addMachine, .removeMachine: input
     case .deliver, .hold, .drop: nil
     }
   }

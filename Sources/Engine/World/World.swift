@@ -16,6 +16,7 @@ import SimulationKernel
 /// Its future is a function of its specification, its seed and the inputs it is given
 /// (`apply(_:)`); `advance(to:)` lets it happen.
 public struct World: Sendable {
+  /// The cluster at power-on. `hosts` has the machines added and removed since.
   public let spec: ClusterSpec
   /// The present.
   public internal(set) var now = Tick.zero
@@ -40,6 +41,7 @@ public struct World: Sendable {
   package var wheel = TimingWheel<Delivery>()
   package var etcd: EtcdCluster = EtcdCluster()
   package var api: APIConnections = APIConnections()
+  package var machineChanges: MachineChanges = MachineChanges()
   package var faultState: FaultState = FaultState()
   package var heartbeats: Heartbeats = Heartbeats()
   /// What each restore left out, in order; of the members restored together the first tells.

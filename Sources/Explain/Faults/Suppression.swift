@@ -16,7 +16,7 @@ extension World {
     // A kubelet hears its container runtime through a socket.
     if process.role == .containerRuntime { return direct.filter { !$0.isBetweenMachines } }
     if !direct.isEmpty { return direct }
-    let between = processes.filter {
+    let between = installedProcesses.filter {
       $0.role == .apiServer || $0.role == .etcd || $0.role == .loadBalancer
     }
     let found = inForce.filter { recorded in between.contains { strikes(recorded, $0) } }
@@ -146,7 +146,7 @@ extension World {
   /// The processes whose silence an absence is about: the one it names, or every one of the role.
   func expected(from name: String, by waiting: ProcessID?) -> [Process] {
     if let one = process(named: name) { return [one] }
-    let all = processes.filter { $0.role.name == name }
+    let all = installedProcesses.filter { $0.role.name == name }
     if name == "kube-apiserver", let waiting {
       let own = all.filter { $0.host == processes[waiting].host }
       if !own.isEmpty { return own }

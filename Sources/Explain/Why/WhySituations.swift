@@ -83,7 +83,9 @@ extension Inquiry {
     if !kubelet.isRunning {
       return "its containers may still be running: kubelet@\(host.name) is down"
     }
-    let server = world.processes.first { $0.role == .apiServer && world.isOpen($0.host, host.id) }
+    let server = world.installedProcesses.first {
+      $0.role == .apiServer && world.isOpen($0.host, host.id)
+    }
     if server == nil || !world.isOpen(host.id, 0) {
       return "its containers are still running: kubelet@\(host.name) has not seen the deletion"
     }

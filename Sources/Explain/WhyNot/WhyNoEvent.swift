@@ -87,7 +87,7 @@ extension World {
   /// Who writes Events about an object of this kind.
   private func reporters(of object: ObjectReference) -> [Process] {
     func leader(_ role: Process.Role) -> Process? {
-      let candidates = processes.filter { $0.role == role }
+      let candidates = installedProcesses.filter { $0.role == role }
       return candidates.first { $0.isRunning && believesToLead($0) } ?? candidates.first
     }
     func kubelet(_ node: String) -> Process? {

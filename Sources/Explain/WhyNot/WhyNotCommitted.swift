@@ -115,7 +115,7 @@ extension World {
 
   func whyNoLeader(_ component: String) -> WhyNot {
     var chain: RequirementChain = RequirementChain("why does \(component) have no leader?")
-    let candidates: [Process] = processes.filter { $0.role.name == component }
+    let candidates: [Process] = installedProcesses.filter { $0.role.name == component }
     let running: [Process] = candidates.filter(\.isRunning)
     guard
       chain.require(

@@ -84,7 +84,7 @@ extension World {
     let question =
       "why is kubectl: \(asked.words) not answered, after \((now - asked.at).brief)?"
     var chain = RequirementChain(question)
-    let between = processes.filter { $0.role == .apiServer || $0.role == .loadBalancer }
+    let between = installedProcesses.filter { $0.role == .apiServer || $0.role == .loadBalancer }
     let way = processes[processes.user].connection
     guard way != 0, let connection = api.connections[Int(way)] else {
       chain.fail(

@@ -61,7 +61,7 @@ extension World {
     _ service: ObjectKey, _ address: String, _ chain: RequirementChain
   ) -> WhyNot {
     var chain = chain
-    let stale: [Process] = processes.filter { process in
+    let stale: [Process] = installedProcesses.filter { process in
       process.role == .kubeProxy
         && proxies[process.index].rules.services[service]?.slices.contains { slice in
           slice.endpointSlice?.endpoints.contains {

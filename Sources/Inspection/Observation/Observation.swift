@@ -119,6 +119,7 @@ public struct Observation: Sendable {
   private(set) var load: Load
   /// Snapshots restored so far: a look from before one is no beginning for one after it.
   let etcdRestores: Int
+  let machinesVersion: UInt64
   /// Members that run and reach their leader, or one another where there is none.
   public let healthyMembers: Int
   /// Members that vote, whether they run or not.
@@ -164,7 +165,7 @@ extension World {
     for pod in pods { load.take(pod, sign: 1) }
     var objects = LookupTable<String, Node>()
     for object in self.objects(.node) { objects[object.metadata.name] = object.node }
-    let nodes = hosts.filter { $0.role == .master || $0.role == .worker }
+    let nodes = hosts.filter { ($0.role == .master || $0.role == .worker) && !$0.isRemoved }
       .map { observe($0, objects[$0.name], load[$0.name]) }
     return observation(pods: PodTable(pods, wall: wall), nodes: nodes, load: load)
   }
@@ -176,7 +177,8 @@ extension World {
       now: now, seed: spec.seed, events: events, revision: store?.revision ?? 0, nodes: nodes,
       pods: pods, members: etcd.members.indices.map(observeMember), control: observeControl(),
       leases: observeLeases(wallClock), faults: activeFaults, violations: monitor.violations,
-      load: load, etcdRestores: etcd.restoreCount, healthyMembers: healthyMembers(),
+      load: load, etcdRestores: etcd.restoreCount, machinesVersion: machineChanges.version,
+      healthyMembers: healthyMembers(),
       voters: etcdVoters, alarms: newestEtcdState?.alarms ?? [])
   }
 

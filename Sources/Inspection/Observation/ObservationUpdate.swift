@@ -12,6 +12,7 @@ extension World {
   ///   another past gives wrong answers. What can't be brought up to date is read from the start.
   public func update(_ old: inout Observation) {
     guard let store, old.seed == spec.seed, old.etcdRestores == etcd.restoreCount, old.now <= now,
+      old.machinesVersion == machineChanges.version,
       let changed = Self.changes(in: store, after: old.revision)
     else {
       old = observe()

@@ -228,6 +228,8 @@ extension World {
         )
       case .flap:
         return make(.timer, .connection, "a flapping link changes its state")
+      case .kubeadm(let host):
+        return make(.timer, .poll, "kubeadm takes its next step for \(hosts[HostID(host)].name)")
       case .healthCheck:
         return make(.timer, .poll, "load balancer checks its backends", isRoutine: true)
       }

@@ -7,6 +7,7 @@ extension Note {
     case recovered(snapshot: UInt64, commit: UInt64, lastIndex: UInt64, term: UInt64)
     case restored(revision: Int64)
     case joining
+    case forcedNewCluster(revision: Int64)
     case ignoredByPeer(String, error: String)
     case snapshotSaved(index: UInt64)
     case snapshotSent(index: UInt64, peer: String)

@@ -9,6 +9,8 @@ extension Note {
     indirect case member(String, MemberEvent)
     indirect case process(String, host: String, ProcessEvent)
     indirect case poweredOn(host: String)
+    indirect case machineAdded(host: String, isMaster: Bool)
+    indirect case machineRemoved(host: String)
     indirect case compactionRequested(revision: Int64)
     indirect case backendUp(host: String)
     indirect case backendDown(host: String, failedChecks: Int)

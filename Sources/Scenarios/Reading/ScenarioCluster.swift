@@ -49,7 +49,7 @@ extension ScenarioReading {
   ) throws(ManifestProblem) -> [ClusterSpec.Machine] {
     var machines: [ClusterSpec.Machine] = []
     for item in tree.items {
-      try check(item, ["name", "role", "cpu", "memory", "pods", "zone", "labels", "taints"])
+      try check(item, Self.machineFields)
       guard let nameTree = item["name"] else { throw problem(item, "a machine needs a name") }
       let name = try text(nameTree)
       if machines.contains(where: { $0.name == name }) {
@@ -62,16 +62,7 @@ extension ScenarioReading {
       guard machines.count(where: { $0.role == role }) < limit else {
         throw problem(item, "expected at most \(limit) machines with role: \(role.rawValue)")
       }
-      var machine = ClusterSpec.Machine(name: name, role: role)
-      if let cpu = item["cpu"] { machine.cpu = try quantity(cpu) }
-      if let memory = item["memory"] { machine.memory = try quantity(memory) }
-      if let pods = item["pods"] { machine.pods = try integer(pods, 1...100_000) }
-      machine.zone = try optional(item["zone"], text) ?? "zone-1"
-      for field in item["labels"]?.fields ?? [] {
-        machine.labels[field.key] = try text(field.tree)
-      }
-      for taint in item["taints"]?.items ?? [] { machine.taints.append(try self.taint(taint)) }
-      machines.append(machine)
+      machines.append(try machine(item, name: name, role: role, defaultZone: "zone-1"))
     }
     guard machines.contains(where: { $0.role == .master }) else {
       throw problem(tree, "expected at least one machine with role: master")
@@ -80,6 +71,40 @@ extension ScenarioReading {
       throw problem(tree, "external etcd needs machines with role: etcd")
     }
     return machines
+  }
+
+  /// `addNode:` takes a role, or a machine whose name and zone may be left out.
+  func addedMachine(_ tree: YAMLTree) throws(ManifestProblem) -> ClusterSpec.Machine {
+    var roleTree: YAMLTree? = tree
+    if case .object = tree.json {
+      try check(tree, Self.machineFields)
+      roleTree = tree["role"]
+    }
+    guard
+      let role: ClusterSpec.Machine.Role = .init(
+        rawValue: try optional(roleTree, text) ?? "worker"), role != .etcd
+    else { throw problem(roleTree ?? tree, "expected worker or master") }
+    return try machine(
+      tree, name: try optional(tree["name"], text) ?? "", role: role, defaultZone: "")
+  }
+
+  private static let machineFields: [String] = [
+    "name", "role", "cpu", "memory", "pods", "zone", "labels", "taints",
+  ]
+
+  private func machine(
+    _ item: YAMLTree, name: String, role: ClusterSpec.Machine.Role, defaultZone: String
+  ) throws(ManifestProblem) -> ClusterSpec.Machine {
+    var machine: ClusterSpec.Machine = ClusterSpec.Machine(name: name, role: role)
+    if let cpu = item["cpu"] { machine.cpu = try quantity(cpu) }
+    if let memory = item["memory"] { machine.memory = try quantity(memory) }
+    if let pods = item["pods"] { machine.pods = try integer(pods, 1...100_000) }
+    machine.zone = try optional(item["zone"], text) ?? defaultZone
+    for field in item["labels"]?.fields ?? [] {
+      machine.labels[field.key] = try text(field.tree)
+    }
+    for taint in item["taints"]?.items ?? [] { machine.taints.append(try self.taint(taint)) }
+    return machine
   }
 
   private func quantity(_ tree: YAMLTree) throws(ManifestProblem) -> Quantity {

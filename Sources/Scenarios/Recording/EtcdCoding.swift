@@ -17,6 +17,7 @@ enum EtcdCoding {
     case .etcdClose(let client): .array([.string("close"), number(client)])
     case .etcdRequest(let client, let request):
       .array([.string("request"), number(client), encode(request)])
+    case .etcdForceNewCluster(let host): .array([.string("force-new-cluster"), .string(host)])
     case .etcdJoin(let host): .array([.string("join"), .string(host)])
     case .etcdRestore(let restore):
       .array([
@@ -37,6 +38,7 @@ enum EtcdCoding {
     switch word {
     case "open": return .etcdOpen(member: try text(parts, 1))
     case "close": return .etcdClose(client: try identity(parts, 1))
+    case "force-new-cluster": return .etcdForceNewCluster(host: try text(parts, 1))
     case "join": return .etcdJoin(host: try text(parts, 1))
     case "request":
       return .etcdRequest(

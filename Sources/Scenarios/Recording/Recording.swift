@@ -126,7 +126,9 @@ public struct Recording: Sendable {
     case .deliver(let id): "message: [deliver, \(Self.place(id))]"
     case .hold(let id): "message: [hold, \(Self.place(id))]"
     case .drop(let id): "message: [drop, \(Self.place(id))]"
-    case .etcdOpen, .etcdRequest, .etcdClose, .etcdRestore, .etcdJoin:
+    case .addMachine(let machine): "addNode: \(Self.yaml(Self.machine(machine)))"
+    case .removeMachine(let name): "removeNode: \(Self.quoted(name))"
+    case .etcdOpen, .etcdRequest, .etcdClose, .etcdRestore, .etcdJoin, .etcdForceNewCluster:
       "client: \(Self.yaml(EtcdCoding.encode(input, snapshots: &snapshots) ?? .null))"
     }
   }

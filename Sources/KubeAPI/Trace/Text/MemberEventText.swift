@@ -7,6 +7,8 @@ extension Note.MemberEvent {
     case .recovered(let snapshot, let commit, let lastIndex, let term):
       "started with snapshot \(snapshot), commit \(commit), log up to \(lastIndex), term \(term)"
     case .restored(let revision): "is restored from a snapshot of revision \(revision)"
+    case .forcedNewCluster(let revision):
+      "is restarted with --force-new-cluster at revision \(revision)"
     case .joining: "is started with an empty data directory and --initial-cluster-state existing"
     case .ignoredByPeer(let peer, let error):
       "reports: request sent was ignored by remote peer \(peer) due to \(error)"

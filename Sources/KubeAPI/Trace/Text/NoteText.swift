@@ -49,6 +49,9 @@ extension Note {
     case .controller(_, let action): action.text(about: subject)
     case .member(_, let event): event.text
     case .process(_, _, let event): event.text
+    case .machineAdded(let host, let isMaster):
+      "\(host) is added with kubeadm join\(isMaster ? " --control-plane" : "")"
+    case .machineRemoved(let host): "\(host) is removed with kubeadm reset"
     case .poweredOn(let host): "\(host) is powered on"
     case .compactionRequested(let revision): "compacts etcd to revision \(revision)"
     case .backendUp(let host): "kube-apiserver on \(host) is up"

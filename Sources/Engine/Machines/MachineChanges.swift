@@ -1,0 +1,48 @@
+import Basics
+import ControllerRuntime
+import KubeAPI
+import SimulationKernel
+
+/// The machines added and removed since power-on. `World.spec` stays as it was at the start.
+package struct MachineChanges: Sendable {
+  /// What kubeadm still has to do for a host.
+  package enum Phase: Sendable, Equatable {
+    case addingLearner
+    case promotingLearner
+    case removingMember
+    /// With the request under way.
+    case deletingNode(RequestID?)
+  }
+
+  var added: LookupTable<HostID, ClusterSpec.Machine> = LookupTable()
+  package var phases: LookupTable<HostID, Phase> = LookupTable()
+  /// Differs between worlds whose machines differ: a key for what is cached about them.
+  package private(set) var version: UInt64 = 0
+
+  mutating func noteChange(of host: Host) {
+    for byte in "\(host.name) \(host.ip) \(host.zone);".utf8 {
+      version = version &* 1_099_511_628_211 &+ UInt64(byte)
+    }
+  }
+}
+
+extension World {
+  /// The joins and removals that have not finished.
+  var unfinishedMachineChanges: [String] {
+    machineChanges.phases.sortedKeys.compactMap { host in
+      let name: String = hosts[host].name
+      switch machineChanges.phases[host] {
+      case .addingLearner, .promotingLearner:
+        return hosts[host].isPowered ? "\(name) has not joined etcd" : nil
+      case .removingMember: return "\(name) has not left etcd"
+      case .deletingNode: return "node \(name) has not been deleted"
+      case nil: return nil
+      }
+    }
+  }
+
+  /// All processes except those of removed machines.
+  package var installedProcesses: [Process] {
+    processes.filter { !hosts[$0.host].isRemoved }
+  }
+}
