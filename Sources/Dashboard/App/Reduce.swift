@@ -133,6 +133,7 @@ extension AppState {
     case .prompt: ask(.command)
     case .faultMenu: openFaultMenu()
     case .broken: open(.broken)
+    case .nodeMenu: open(.nodes)
     case .palette: open(.palette)
     case .themes: open(.themes)
     case .big: toggleBig()

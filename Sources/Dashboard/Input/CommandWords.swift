@@ -24,6 +24,8 @@ struct CommandWord: Sendable {
     CommandWord(
       "why", "explain a state: why node/worker-2, why drain worker-2, why lb", needsMore: false),
     CommandWord("faults", "list the active faults", needsMore: false),
+    CommandWord("node", "add or remove a node: node add master, node remove worker-2"),
+    CommandWord("kubeadm", "add a node: kubeadm join --control-plane"),
     CommandWord("goto", "jump to a time: goto 1m30s, goto 0:01:30"),
     CommandWord("speed", "set the clock speed: speed 10"),
     CommandWord("theme", "change the colours: theme nord"),
@@ -79,7 +81,7 @@ extension AppState {
     case "branches": open(.branches)
     case "topology": send(.changeTopology(rest.first ?? ""))
     case "mark": send(.mark(rest.joined(separator: " ")))
-    default: return false
+    default: return submitNodeCommand(words)
     }
     return true
   }
@@ -139,6 +141,7 @@ extension AppState {
   /// Words that can follow what stands on the line.
   func ownCandidates(after words: [String]) -> [String]? {
     switch (words[0], words.count) {
+    case ("node", _), ("kubeadm", _): return nodeCandidates(after: words)
     case ("theme", 1): return themeNames
     case ("speed", 1): return ["1", "10", "100", "1/10", "1/100", "max"]
     case ("fail", 1): return targets
@@ -168,7 +171,7 @@ extension AppState {
 
   /// Everything that can be failed, by name; of a big cluster the first machines.
   private var targets: [String] {
-    let hosts = timeline.world.hosts.filter { $0.role != .cloud && $0.role != .laptop }.prefix(60)
+    let hosts = timeline.world.hosts.filter { $0.isInCluster }.prefix(60)
     var all = hosts.map { "node/" + $0.name }
     for host in hosts {
       for id in host.processes {

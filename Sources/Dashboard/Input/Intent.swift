@@ -37,7 +37,7 @@ public enum Intent: Sendable, Hashable {
   /// What is asked about, without the deed that led to it.
   case runWithout
   /// What can be done to the selection; what is broken.
-  case faultMenu, broken
+  case faultMenu, broken, nodeMenu
   /// Everything by name.
   case palette
   case themes, big

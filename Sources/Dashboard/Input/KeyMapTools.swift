@@ -12,6 +12,7 @@ extension KeyMap {
     Entry(
       "slow-motion", "Skip waits, slow for changes", time, [.char("a")], [.main, .popup],
       priority: 9, .slowMotion),
+    Entry("node-menu", "Add or remove a node", cluster, [.char("J")], [.main], .nodeMenu),
     Entry("mark", "Bookmark this moment", time, [.char("m")], [.main], .mark),
     Entry("marks", "Bookmarks", time, [.char("'")], [.main], .marks),
     Entry(

@@ -207,7 +207,7 @@ extension AppState {
   // MARK: Links
 
   func linkItems(from host: String) -> [MenuItem] {
-    timeline.world.hosts.filter { $0.name != host && $0.role != .cloud && $0.role != .laptop }
+    timeline.world.hosts.filter { $0.name != host && $0.isInCluster }
       .map { MenuItem(nil, $0.name, $0.ip, .menu(.faults(.link(host, $0.name)))) }
   }
 

@@ -16,6 +16,7 @@ struct Menu: Sendable {
     case themes
     case marks
     case branches
+    case nodes
   }
 
   let topic: Topic
@@ -196,6 +197,7 @@ extension AppState {
       Menu(topic, title: "What do you want to do?", items: paletteItems(), isSearched: true)
     case .broken: Menu(topic, title: "Active faults", items: brokenItems())
     case .branches: Menu(topic, title: "Branches", items: branchItems())
+    case .nodes: Menu(topic, title: "Add or remove a node", items: nodeItems())
     case .marks: Menu(topic, title: "Bookmarks", items: bookmarkItems())
     case .themes:
       Menu(

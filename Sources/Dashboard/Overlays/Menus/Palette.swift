@@ -37,6 +37,7 @@ extension AppState {
     items += CommandVocabulary.kubectlVerbs.map {
       MenuItem(nil, "kubectl \($0)", "on the command line", .prompt($0 + " "))
     }
+    items += nodeItems().map { MenuItem(nil, $0.title, $0.detail, $0.act) }
     items += etcdItems
     items += timeline.world.registry.kinds.filter {
       !CommandVocabulary.kubectlVerbs.contains($0.plural)
