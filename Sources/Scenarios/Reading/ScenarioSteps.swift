@@ -13,6 +13,7 @@ extension ScenarioReading {
     /// Steps of recordings.
     case reach, fault, request, message, client
     case etcdClients, etcdctl, etcdutl, etcd
+    case addNode, removeNode
 
     static var names: String { allCases.map(\.rawValue).joined(separator: ", ") }
 
@@ -27,7 +28,7 @@ extension ScenarioReading {
       case .reach: ["digest"]
       case .etcdClients: ["seed"]
       case .heal, .kill, .fault, .request, .client: ["command"]
-      case .apply, .wait, .message: []
+      case .apply, .wait, .message, .addNode, .removeNode: []
       }
     }
   }
@@ -89,6 +90,8 @@ extension ScenarioReading {
         throw problem(value, "expected process/HOST/NAME")
       }
       return .kill(host: host, process: name)
+    case .addNode: return .input(.addMachine(try addedMachine(value)))
+    case .removeNode: return .input(.removeMachine(name: try text(value)))
     case .wait: return .wait(try span(value))
     case .until:
       let timeout = try limit(step, value) ?? ScenarioStep.defaultTimeout

@@ -146,6 +146,9 @@ struct Replay: Sendable {
     case .hold: "hold a message"
     case .drop: "drop a message"
     case .etcdRestore(let restore): "restore etcd on \(restore.host)"
+    case .addMachine(let machine): "add a \(machine.role.rawValue)"
+    case .removeMachine(let name): "remove \(name)"
+    case .etcdForceNewCluster(let host): "force a new etcd cluster on \(host)"
     case .etcdJoin(let host): "join \(host) to the etcd cluster"
     default: "a call to etcd"
     }
