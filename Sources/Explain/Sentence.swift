@@ -1,7 +1,8 @@
 extension String {
   /// Clauses often begin with a name such as `etcd` or `worker-2`, which must keep its case.
   private static let ordinaryOpenings: [Substring] = [
-    "a", "all", "an", "every", "it", "its", "no", "none", "nothing", "only", "the", "there", "this",
+    "a", "all", "an", "every", "it", "its", "no", "none", "nothing", "only", "some", "the", "there",
+    "this",
     "you",
   ]
 

@@ -24,7 +24,7 @@ import Testing
     for (name, row) in rows {
       let answer = why(row, desk)
       #expect(answer.contains("why is \(name)@worker-2 up?"))
-      #expect(!answer.contains("lead?"), "none of them is elected")
+      #expect(!answer.contains("leader?"), "none of them is elected")
     }
     let kubelet = RowID.control(.kubelet, host: "worker-2")
     desk.loop.edit { $0.give(.kill(host: "worker-2", process: "kubelet"), said: "") }
@@ -35,7 +35,7 @@ import Testing
     desk.loop.edit {
       $0.give(.fail(Fault(.process(host: "worker-2", name: "kubelet"))), said: "")
     }
-    #expect(why(kubelet, desk).contains("nobody starts it until it is healed"))
+    #expect(why(kubelet, desk).contains("when you heal it"))
   }
 
   @Test("w on what is to come tells what it comes from, in its own words")
@@ -46,7 +46,7 @@ import Testing
       let words = (desk.state.model as? NextModel)?.item(desk.state.selectedRow)?.words ?? "?"
       #expect(why(desk.state.selectedRow ?? .pending(""), desk).contains(words))
       desk.press("w")
-      #expect(desk.text.contains("why is this to come: "))
+      #expect(desk.text.contains("why is this scheduled: "))
       desk.press("esc j")
     }
   }

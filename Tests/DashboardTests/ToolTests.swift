@@ -251,7 +251,7 @@ import Themes
     _ = answer("fail node/worker-2")
     let why = answer("why node/worker-2")
     #expect(why.contains("why does node worker-2 still count as ready?"))
-    #expect(why.contains("status.conditions[Ready].status = True?"))
+    #expect(why.contains(" is Ready as a result of"))
     #expect(!why.contains("Enter"))
     let faults = answer("faults")
     #expect(faults.contains("worker-2 loses power (heal node/worker-2)"))

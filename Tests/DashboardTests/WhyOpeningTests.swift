@@ -12,8 +12,7 @@ import Testing
 @Suite struct WhyOpeningTests {
   /// The screen as running text, without borders or line breaks.
   private func prose(_ desk: Desk) -> String {
-    print(desk.text)
-    return desk.text.split { $0.isWhitespace || !$0.isASCII }.joined(separator: " ")
+    desk.text.split { $0.isWhitespace || !$0.isASCII }.joined(separator: " ")
   }
 
   private func wait(_ seconds: Int, at desk: inout Desk) {
@@ -29,7 +28,8 @@ import Testing
     desk.press("esc")
     wait(60, at: &desk)
     desk.press("w")
-    #expect(prose(desk).contains("worker-2 is not Ready because you powered off worker-2"))
+    #expect(
+      prose(desk).contains("worker-2 is not Ready (Unknown) because you powered off worker-2"))
     #expect(desk.text.contains("last heartbeat"))
     desk.press("esc")
     desk.command("delete pod \(pod.key.name) --wait=false")
@@ -52,7 +52,9 @@ import Testing
     desk.press("esc")
     desk.command("label node worker-3 disk=ssd")
     wait(5, at: &desk)
-    desk.command("why pod/\(pod.key.name) spec.nodeName")
+    desk.press("8 /")
+    desk.type("bound \(pod.key.name)")
+    desk.press("enter G w")
     #expect(prose(desk).contains("bound pod \(pod.key.text) to worker-3"))
   }
 

@@ -16,7 +16,7 @@ import Testing
     let text = desk.state.whyAnswer(about: .member(leader))
       .map { $0.ink.map(\.text).joined() }.joined(separator: "\n")
     #expect(text.contains("FAULT the disk of \(leader): fsync takes 500ms more"))
-    #expect(text.contains("it leads: each of etcd's writes waits for its disk, 500ms or more"))
+    #expect(text.contains("so every etcd write waits for its disk, 500ms or more"))
     #expect(text.contains("why is etcd@\(leader) up?"))
     desk.command("heal disk/\(leader)")
     let healed = desk.state.whyAnswer(about: .member(leader))
@@ -27,21 +27,21 @@ import Testing
   func words() {
     var desk = Desk(width: 120, height: 40)
     for (line, question) in [
-      ("nothing", "why does nothing happen?"), ("writes", "why are writes not carried out?"),
-      ("request", "every request has had its answer"),
+      ("nothing", "why does nothing happen?"), ("writes", "why are writes not committed?"),
+      ("request", "every request has been answered"),
       ("lb", "why does the load balancer send to kube-apiserver on master-1?"),
       ("etcd/master-1", "why is etcd@master-1 up?"),
       ("process/worker-1/kubelet", "why is kubelet@worker-1 up?"),
-      ("leader etcd", "why does this etcd lead?"),
+      ("leader etcd", "why is this etcd the leader?"),
       ("drain worker-2", "why is node worker-2 not drained?"),
       ("rollout web", "why is the rollout of deployment default/web not done?"),
-      ("endpoints web", "why has service default/web no endpoint?"),
+      ("endpoints web", "The service has 6 ready endpoints."),
       ("controller deployment-controller", "why does deployment-controller do nothing?"),
-      ("restore", "nobody has restored a snapshot"),
+      ("restore", "No snapshot has been restored."),
       ("event node/worker-2", "why is there no Event about node/worker-2?"),
-      ("deploy/web", "why is deployment/default/web"), ("tuesday", "What can be asked"),
-      ("node/worker-2 spec.podCIDR", "spec.podCIDR = 10.244."),
-      ("node/worker-2", "status.conditions[Ready].status = True?"),
+      ("deploy/web", "why is deployment/default/web"), ("tuesday", "Questions you can ask"),
+      ("node/worker-2 spec.podCIDR", "spec.podCIDR of worker-2 is set to 10.244."),
+      ("node/worker-2", "why is worker-2 Ready?"),
       ("gone ns/backend", "why is namespace backend not gone?"),
       ("rollout deployment/web", "why is the rollout of deployment default/web not done?"),
     ] {
@@ -78,9 +78,9 @@ import Testing
     }
     for line in ["why ns/backend", "why gone ns/backend"] {
       desk.command(line)
-      #expect(desk.text.contains("not yet: nothing is left in it: 1 configmap"), "\(line)")
+      #expect(desk.text.contains("The namespace still contains 1 configmap"), "\(line)")
       #expect(desk.text.contains("configmap/backend/settings has finalizer example.com/hold"))
-      #expect(desk.text.contains("until whoever set finalizer example.com/hold takes it off"))
+      #expect(desk.text.contains("Remove finalizer example.com/hold"))
       desk.press("esc")
     }
   }
@@ -122,7 +122,7 @@ import Testing
     #expect(why.contains("Did that cause it?"))
     #expect(
       text(desk.state.whyAnswer(about: .control(.apiServer, host: "master-1"))).contains(
-        "not yet: kube-apiserver accepts connections there"))
+        "kube-apiserver on master-1 is stopped, so its health checks fail."))
   }
 
   @Test("an API server without its etcd is marked on the map, and w names the member")
@@ -137,7 +137,7 @@ import Testing
     #expect(desk.text.contains("▲ kube-apiserver"), "\(desk.text)")
     let why = text(desk.state.whyAnswer(about: .control(.apiServer, host: "master-2")))
     #expect(why.contains("why is kube-apiserver on master-2 not ready?"))
-    #expect(why.contains("not yet: etcd@master-2, the only member it asks, runs and is reached"))
+    #expect(why.contains("The API server cannot reach etcd@master-2, the only member it uses."))
     #expect(why.contains("FAULT etcd on master-2 is stopped"))
     let other = text(desk.state.whyAnswer(about: .control(.apiServer, host: "master-1")))
     #expect(!other.contains("not ready?"))
@@ -169,12 +169,12 @@ import Testing
     }
     let why = text(desk.state.whyAnswer(about: .node("master-2")))
     #expect(why.contains("why does node master-2 still count as ready?"), "\(why)")
-    #expect(why.contains("not yet: somebody can write that it is not ready"))
-    let blamed = why.split(separator: "\n").first { $0.contains("held up by: ") } ?? ""
+    #expect(why.contains("The node's status cannot be updated because etcd has no quorum"))
+    let blamed = why.split(separator: "\n").first { $0.contains("cause: ") } ?? ""
     #expect(blamed.hasSuffix("FAULT master-2 loses power"), "\(why)")
     // One that is well has nothing to be marked for.
     let other = text(desk.state.whyAnswer(about: .node("worker-1")))
-    #expect(other.contains("why are writes not carried out?"), "\(other)")
+    #expect(other.contains("why are writes not committed?"), "\(other)")
     #expect(!other.contains("still count as ready?"))
   }
 
@@ -184,7 +184,7 @@ import Testing
     desk.press("4 v g")
     #expect(desk.state.selectedRow == .group("worker-1"))
     desk.press("w")
-    #expect(desk.text.contains("why node/worker-1 status.conditions[Ready].status = True?"))
+    #expect(desk.text.contains("why is worker-1 Ready?"))
     desk.press("esc")
     let titles = desk.state.hints(.unicode).map(\.title)
     #expect(titles.contains("Why?"))
@@ -237,8 +237,8 @@ import Testing
     }
     desk.press("j w r")
     #expect(desk.text.contains("No: without the cut it would be the same"))
-    #expect(desk.text.contains("All 2 left out:"))
-    #expect(desk.text.contains("Yes: without the 2 of them worker-2 would be Ready"))
+    #expect(desk.text.contains("With all 2 left out:"))
+    #expect(desk.text.contains("Yes: without these 2 actions worker-2 would be Ready"))
     // The figures below are those of the last answer.
     let without = desk.lines.first { $0.contains("Without  ") } ?? ""
     #expect(without.contains("True"), "\(desk.text)")
@@ -253,13 +253,13 @@ import Testing
       state.refresh()
     }
     desk.press("w")
-    #expect(desk.text.contains("r runs it again"))
+    #expect(desk.text.contains("r replays without it"))
     desk.press(keys)
     #expect(desk.text.contains("Did that cause it? FAULT worker-2 loses power"), "\(desk.text)")
     #expect(desk.text.contains("Yes: without the power loss worker-2 would be Ready"))
     // What is on top now offers nothing of the kind.
     desk.press("r")
-    #expect(desk.text.contains("w first: "))
+    #expect(desk.text.contains("Press w, then r to replay without the cause"))
   }
 
   @Test("of a pod that has no node yet only what keeps it is told")
@@ -280,7 +280,7 @@ import Testing
     }
     let found = try #require(desk.state.observation.pods[pod.key])
     let answer = text(desk.state.whyAnswer(about: .pod(found.uid)))
-    #expect(answer.contains("not yet: some node passes every filter: 0 of "), "\(answer)")
-    #expect(!answer.contains("= none?"), "\(answer)")
+    #expect(answer.contains("The pod needs disk=ssd; no node has it."), "\(answer)")
+    #expect(!answer.contains("not set?"), "\(answer)")
   }
 }

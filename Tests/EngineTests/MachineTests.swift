@@ -45,7 +45,7 @@ import Testing
     let node = ObjectReference(.node, Self.worker)
     let answer = world.why(.field(node, "status.conditions[Ready].status"))
     try WhyTests.check(answer, in: world)
-    #expect(answer.question.hasSuffix("= False?"))
+    #expect(answer.question.hasSuffix("not Ready?"))
     #expect(answer.roots == [stop], "\(answer.lines().map(\.text))")
     #expect(answer.steps.contains { $0.basis?.absence?.from == "containerd@worker-1" })
   }

@@ -92,7 +92,7 @@ struct WhyTests {
     let world = try Self.killed(after: .seconds(70))
     let answer = world.why(.field(Self.node("worker-2"), "status.conditions[Ready].status"))
     try Self.check(answer, in: world)
-    #expect(answer.question.hasSuffix("= Unknown?"))
+    #expect(answer.question.hasSuffix("(Unknown)?"))
     let lines = answer.lines()
     #expect(lines.last?.words == "FAULT worker-2 loses power")
     #expect(lines.last?.edge == .suppress)
@@ -125,7 +125,7 @@ struct WhyTests {
     let ready = WhySubject.field(Self.node("worker-2"), "status.conditions[Ready].status")
     let answer = world.why(ready)
     try Self.check(answer, in: world)
-    #expect(answer.question.hasSuffix("= False?"))
+    #expect(answer.question.hasSuffix("not Ready?"))
     #expect(answer.roots == [loss], "\(answer.lines().map(\.text))")
 
     // So does its return, once it is repaired.
@@ -134,7 +134,7 @@ struct WhyTests {
     world.advance(to: world.now + .seconds(20))
     let back = world.why(ready)
     try Self.check(back, in: world)
-    #expect(back.question.hasSuffix("= True?"))
+    #expect(back.summary.contains(" is Ready "))
     #expect(back.roots == [repair], "\(back.lines().map(\.text))")
   }
 
@@ -189,7 +189,7 @@ struct WhyTests {
     let path = "endpoints[\(pod.status.podIP)].conditions.ready"
     let endpoint = world.why(.field(slice.reference, path))
     try Self.check(endpoint, in: world)
-    #expect(endpoint.question.contains("= false?"))
+    #expect(endpoint.question.contains("set to false?"))
     #expect(endpoint.lines().map(\.who).contains { $0.hasPrefix("endpointslice-controller@") })
     #expect(endpoint.lines().last?.words == "FAULT worker-2 loses power")
     let ready = world.why(.field(pod.reference, "status.conditions[Ready].status"))
@@ -367,7 +367,7 @@ struct WhyTests {
     world.advance(to: world.now + .seconds(70))
     let answer = world.why(.field(Self.node("worker-2"), "status.conditions[Ready].status"))
     try Self.check(answer, in: world)
-    #expect(answer.question.hasSuffix("= True?"))
+    #expect(answer.summary.contains(" is Ready "))
     #expect(!answer.steps.contains { $0.basis?.absence != nil })
     #expect(answer.steps.last?.recordedInput == nil, "nobody did anything: the node started")
   }
@@ -387,7 +387,7 @@ struct WhyTests {
     let pod = ObjectReference(.pod, ObjectKey(namespace: "default", name: "flaky"))
     let answer = world.why(.field(pod, "status.containerStatuses[app].restartCount"))
     try Self.check(answer, in: world)
-    #expect(!answer.question.hasSuffix("= 0?"))
+    #expect(!answer.question.hasSuffix("set to 0?"))
     #expect(answer.steps.contains { $0.words.contains("exited with code 3") })
     #expect(answer.steps.last?.who == "you")
   }
@@ -421,7 +421,7 @@ struct WhyTests {
     world.advance(to: world.now + .seconds(60))
     let answer = world.why(.field(Self.node(hosts[0]), "status.conditions[Ready].status"))
     try Self.check(answer, in: world)
-    #expect(answer.question.hasSuffix("= Unknown?"))
+    #expect(answer.question.hasSuffix("(Unknown)?"))
     #expect(answer.roots == [stop], "\(answer.lines().map(\.text))")
     let link = "the only API server that kubelet@\(hosts[0]) uses, and it uses only its local etcd"
     #expect(answer.lines().contains { $0.words.hasPrefix(link) })
@@ -436,7 +436,7 @@ struct WhyTests {
     world.advance(to: world.now + .seconds(20))
     let answer = world.why(.field(pod.reference, "status.conditions[Ready].status"))
     try Self.check(answer, in: world)
-    #expect(answer.question.hasSuffix("= True?"))
+    #expect(answer.summary.contains(" is Ready "))
     let lines = answer.lines().map(\.words)
     let start = try #require(lines.firstIndex { $0.hasSuffix(" started") }, "\(lines)")
     let end = try #require(lines.firstIndex { $0.contains("exited with code 1") }, "\(lines)")
@@ -591,7 +591,7 @@ struct WhyTests {
     timeline.advance(to: timeline.now + .minutes(16))
     #expect(timeline.world.trace[asked] == nil, "long gone from the trace")
     let answer = timeline.why(.field(Self.node("worker-1"), "metadata.labels.a"))
-    #expect(answer.question.hasSuffix("= b?"))
+    #expect(answer.question.hasSuffix("set to b?"))
     #expect(answer.roots == [asked])
     #expect(timeline.world.why(.field(Self.node("worker-1"), "metadata.labels.a")).roots != [asked])
   }

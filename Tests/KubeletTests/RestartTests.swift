@@ -183,7 +183,7 @@ import Testing
     lab.restartKubelet()
     lab.run(.seconds(5))
     #expect(lab.runtime.snapshot.containers.isEmpty)
-    #expect(lab.notes.contains("pod default/web is not in the API any more: kill it"))
+    #expect(lab.notes.contains("kills pod default/web: it no longer exists in the API"))
   }
 
   @Test func nothingIsKilledDuringAnOutageOfTheAPI() throws {

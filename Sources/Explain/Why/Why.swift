@@ -32,9 +32,8 @@ struct Inquiry {
   func chain(for subject: WhySubject) -> Explanation {
     switch subject {
     case .field(let object, let path):
-      let value =
-        world.object(object.kind, object.key).flatMap { FieldDiff.value(at: path, of: $0) }
-      let question = "why \(object.text) \(path) = \(value ?? "none")?"
+      let (name, state): (String, String) = self.state(of: object, at: path)
+      let question: String = "why is \(name) \(state)?"
       return explain(evidence.lastWriter(object, path), question)
     case .object(let object):
       return explain(evidence.lastWriter(object, nil), "why is \(object.text) in this state?")

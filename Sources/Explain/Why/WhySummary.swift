@@ -43,7 +43,9 @@ extension Inquiry {
   /// The state that was asked about, as a clause; nil where only the record describes it.
   private func fact(_ subject: WhySubject) -> String? {
     switch subject {
-    case .field(let object, let path): return fact(object, path)
+    case .field(let object, let path):
+      let (name, state): (String, String) = self.state(of: object, at: path)
+      return "\(name) is \(state)"
     case .object(let object):
       let exists: Bool = world.object(object.kind, object.key) != nil
       return
@@ -70,16 +72,19 @@ extension Inquiry {
     }
   }
 
-  private func fact(_ object: ObjectReference, _ path: String) -> String {
+  /// A field's value as the two sides of "is": `worker-2`, `not Ready`.
+  func state(of object: ObjectReference, at path: String) -> (String, String) {
     let name: String = object.key.name
     guard let current: APIObject = world.object(object.kind, object.key) else {
-      return "the \(object.kind.singular) \(name) was deleted"
+      return ("the \(object.kind.singular) \(name)", "gone")
     }
     switch (path, FieldDiff.value(at: path, of: current)) {
     case ("status.conditions[Ready].status", let value?):
-      return "\(name) is \(value == "True" ? "Ready" : "not Ready")"
-    case ("metadata.deletionTimestamp", _?): return "\(name) is Terminating"
-    case (_, let value): return "\(path) of \(name) is \(value ?? "not set")"
+      return (
+        name, value == "True" ? "Ready" : value == "False" ? "not Ready" : "not Ready (\(value))"
+      )
+    case ("metadata.deletionTimestamp", _?): return (name, "Terminating")
+    case (_, let value): return ("\(path) of \(name)", value.map { "set to " + $0 } ?? "not set")
     }
   }
 }

@@ -18,7 +18,7 @@ extension World {
       chain.pass("no requests to the service are failing")
       return chain.answer(nil)
     }
-    let share: String = sample.succeeded == 0 ? "all" : "a share of the"
+    let share: String = sample.succeeded == 0 ? "all" : "some"
     let problem: String = "\(share) requests to \(key.name) fail (\(failure.words))"
     let slices: [EndpointSlice] = objects(.endpointSlice).compactMap(\.endpointSlice).filter {
       $0.metadata.namespace == key.namespace
@@ -36,14 +36,14 @@ extension World {
       return chain.answer(
         WhyNot.Waiter(
           nil,
-          "Restart the control plane, the kubelets and kube-proxy so that they list everything again"
+          "Restart the control plane, the kubelets and kube-proxy (:restart all)"
         ))
     }
     if let (retry, error) = failedReconcile(of: service.reference) {
       chain.fail(
         problem, cause: error,
         advice: wasRolledBack
-          ? "Restart \(retry.owner), which still remembers its writes from before the etcd restore"
+          ? "Restart \(retry.owner) to clear its state from before the restore (:restart control-plane)"
           : nil)
       return chain.answer(WhyNot.Waiter(retry))
     }

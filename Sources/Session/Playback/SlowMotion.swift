@@ -105,7 +105,7 @@ extension Note {
   }
 
   /// An API server has etcd forget old revisions, every five minutes.
-  private var isCompaction: Bool { message.hasPrefix("compacts etcd to revision ") }
+  private var isCompaction: Bool { if case .compactionRequested = reason { true } else { false } }
 }
 
 extension ClusterSession {

@@ -55,7 +55,7 @@ extension ClusterSession {
     let more = reconcile.keys > 1 ? " (and \(reconcile.keys - 1) more)" : ""
     if let told = records.first {
       let message = told.record.note.message
-      let head = message.hasPrefix(reconcile.controller) ? "" : reconcile.controller + ": "
+      let head = told.record.note.controller != nil ? "" : reconcile.controller + ": "
       return head + message + more
     }
     let outcome =

@@ -50,7 +50,7 @@ extension AppState {
       SheetLine(""), .heading("Backends (Enter opens one, w asks why one is skipped)"),
     ]
     for backend in balancer.backends { lines.append(backendLine(backend)) }
-    lines += newestRecords("Recent activity", 8) { $0.note.message.hasPrefix("load balancer:") }
+    lines += newestRecords("Recent activity", 8) { $0.note.backend != nil }
     return lines + processSection(on: host.id)
   }
 
@@ -165,7 +165,7 @@ extension AppState {
     lines += [SheetLine(""), .heading("Informer caches: revision, objects")]
     lines += view.caches.map(Self.cacheLine)
     lines += newestRecords("Recent activity (w explains why it is idle)", 12) {
-      $0.note.message.hasPrefix(name)
+      $0.note.controller == name
     }
     return lines
   }
