@@ -56,10 +56,10 @@ public enum ManifestImport {
         return false
       }
       return references.contains { reference in
-        // No operator runs here, so only built-in owners create anything.
+        // Other kinds are only stored: no controller would create their objects.
         reference["controller"] == .bool(true)
           && owners.contains(reference["uid"]?.stringValue ?? "")
-          && ["v1", "apps/v1", "batch/v1"].contains(reference["apiVersion"]?.stringValue ?? "")
+          && ["Deployment", "ReplicaSet", "Service"].contains(reference["kind"]?.stringValue ?? "")
       }
     }
   }

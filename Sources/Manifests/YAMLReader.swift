@@ -223,9 +223,19 @@ struct YAMLReader {
       message += " \(context.text)"
       if context.mark.line < place.line { message += " that began in line \(context.mark.line)" }
     }
+    if let hint: String = Self.hint(lines.prefix(place.line).suffix(2)) { message += "; " + hint }
     var found = problem(place, message)
     found.yamlWords = yamlWords(text, mark, isScanners: isScanners)
     return found
+  }
+
+  /// The likely cause of a syntax error in pasted text, which is often invisible in an editor.
+  private static func hint(_ lines: ArraySlice<Substring>) -> String? {
+    let start: Substring = lines.last?.drop { $0 == " " } ?? ""
+    if start.hasPrefix("\t") { return "indent with spaces, not tabs" }
+    if start.hasPrefix("```") { return "remove the Markdown code fence" }
+    return lines.contains { $0.unicodeScalars.contains("\u{A0}") }
+      ? "replace the non-breaking space (U+00A0) on or above this line" : nil
   }
 
   /// As `yaml.parser.fail` of go-yaml says it: with the line counted from 0, unless it was the

@@ -145,7 +145,7 @@ import Testing
     #expect(run.output.contains("service/web created") && !run.output.contains("pod/web"))
   }
 
-  @Test func hugeTimesInObjectsDoNotTrap() throws {
+  @Test func hugeNumbersInObjectsDoNotTrap() throws {
     let steps = """
       - apply:
           apiVersion: v1
@@ -159,6 +159,10 @@ import Testing
       - kubectl: taint node worker-1 a=b:NoExecute
       - until: {pods: {name: a, ready: 1}}
       - kubectl: delete pod a --wait=false
+      - kubectl: create deploy c --image=nginx --replicas=2
+      - kubectl: >-
+          patch deploy c -p 'spec: {strategy: {rollingUpdate: {maxSurge: 9223372036854775807%}}}'
+      - kubectl: rollout restart deploy c
       - wait: 5s
       - {kubectl: get pod a, output: Terminating}
       - {kubectl: create deploy b --image=nginx --replicas=150001, exitCode: 1, output: "150000"}

@@ -76,7 +76,7 @@ struct SnapshotTests {
     try FileManager.default.createDirectory(
       atPath: folder.path + "/taken/inside", withIntermediateDirectories: true)
     #expect(
-      shell.run("etcdctl snapshot save \(folder.path)/taken").text.contains("could not rename"))
+      shell.run("etcdctl snapshot save \(folder.path)/taken").text.contains("is a directory"))
     #expect(folder.files == ["taken"])
     #expect(
       shell.run("etcdctl snapshot save \(folder.path)/x --endpoints master-1,master-2").text

@@ -60,6 +60,11 @@ struct InputFormTests {
     #expect(refusal("v: " + text).hasPrefix("f:1:4: " + message))
   }
 
+  @Test(arguments: [("```yaml\na: 1", "code fence"), ("a:\u{A0}1\nb: 2", "non-breaking space")])
+  func aPastingMistakeIsNamed(text: String, cause: String) {
+    #expect(refusal(text).contains(cause))
+  }
+
   @Test func aScenarioStepKeepsItsOwnKeysFirst() throws {
     let tree = try YAMLTree.documents("{a: 1, <<: {a: 2, c: 2, b: 2}, b: 3}", file: "f")[0]
     #expect(tree.json.text() == #"{"a":1,"b":3,"c":2}"#)

@@ -175,7 +175,7 @@ import Testing
     ),
     (
       "apiVersion: v1\nkind: Pod\nmetadata:\n\tname: a\n",
-      "f.yaml:4:1: yaml: found character that cannot start any token while scanning for the next token"
+      "f.yaml:4:1: yaml: found character that cannot start any token while scanning for the next token; indent with spaces, not tabs"
     ),
     (
       "apiVersion: v1\nkind: Pod: x\n",

@@ -13,7 +13,9 @@ extension Deployment {
     let total = Int(wanted)
     let surge = (spec.maxSurge ?? percent).scaled(of: total, roundUp: true) ?? 0
     let unavailable = (spec.maxUnavailable ?? percent).scaled(of: total, roundUp: false) ?? 0
-    return (Int32(surge), surge == 0 && unavailable == 0 ? 1 : Int32(unavailable))
+    // Far above the replica limit, and low enough that sums of pods cannot overflow.
+    let mostSurge: Int = 1 << 24
+    return (Int32(min(surge, mostSurge)), surge == 0 && unavailable == 0 ? 1 : Int32(unavailable))
   }
 
   var maxSurge: Int32 { isRollingUpdate ? fenceposts.surge : 0 }

@@ -63,7 +63,8 @@ public enum IntOrString: Sendable, Hashable {
     case .integer(let n): return Int(n)
     case .string(let text):
       guard text.hasSuffix("%"), let percent = Int(text.dropLast()) else { return nil }
-      return roundUp ? (percent * total + 99) / 100 : percent * total / 100
+      let hundredths: Int = Int(Int32(clamping: percent)) * total
+      return (roundUp ? hundredths + 99 : hundredths) / 100
     }
   }
 }
