@@ -115,7 +115,7 @@ let package = Package(
       ]),
     // Layer 5: what people bring to a world
     module("Manifests", ["Basics", "FileAccess", "KubeAPI", yams]),
-    module("Kubectl", ["Basics", "FileAccess", "KubeAPI", "KubeRegistry", "Engine", "Manifests"]),
+    module("Kubectl", ["Basics", "FileAccess", "KubeAPI", "KubeRegistry", "Manifests"]),
     module("Etcdctl", ["Basics", "FileAccess", "KubeAPI", "MVCC", "Etcd", "Engine"]),
     .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
     module(
@@ -216,7 +216,8 @@ let package = Package(
     tests(
       "Dashboard",
       [
-        "Basics", "Lessons", "KubeAPI", "Kubectl", "Dashboard", "Session", "Engine", "Inspection",
+        "Basics", "FileAccess", "Lessons", "KubeAPI", "Kubectl", "Dashboard", "Session", "Engine",
+        "Inspection",
         "Explain",
         "Scenarios",
         "TerminalCore",

@@ -130,7 +130,7 @@ public struct Timeline: Sendable {
   public mutating func takeAnswer(_ id: UInt64) -> APIResponse? { world.takeAnswer(id) }
 
   /// Takes what a watch brought since the last time; nil once its end was told.
-  public mutating func takeNews(_ id: UInt64) -> WatchNews? { world.takeNews(id) }
+  public mutating func takeNews(_ id: UInt64) -> WatchEvents? { world.takeNews(id) }
 
   /// Takes what came for a client outside the cluster.
   public mutating func takeEtcdEvents(_ client: UInt64) -> [EtcdClientEvent] {

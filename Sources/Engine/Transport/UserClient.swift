@@ -108,8 +108,6 @@ package struct UserClient: Sendable {
   func hasAnswer(_ id: RequestID) -> Bool { answers.contains(id) }
 }
 
-public typealias WatchNews = WatchEvents
-
 extension Span {
   /// In seconds to the millisecond: `3.214s`.
   fileprivate var secondsText: String {
