@@ -39,7 +39,10 @@ extension APIServer {
   }
 
   /// The cached object, as this server would answer a read with resource version 0.
-  public func cached(_ kind: ResourceKind, _ key: ObjectKey) -> APIObject? { cache(kind).get(key) }
+  public func cached(_ kind: ResourceKind, _ key: ObjectKey) -> APIObject? {
+    let index: Int = slots[kind]
+    return index >= 0 ? caches[index].get(key) : nil
+  }
 }
 
 /// A request that a server works on.

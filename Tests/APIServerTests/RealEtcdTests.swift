@@ -126,7 +126,7 @@ private struct RealEtcd {
     world.run(.seconds(15))
     let open = world.server.view.etcdRequestsOpen
     // A watch a kind, but for events, which nobody watches.
-    #expect(open == ResourceKind.allCases.count - 1)
+    #expect(open == ResourceKind.essential.count - 1)
     let slice = world.server.cached(
       .endpointSlice, ObjectKey(namespace: "default", name: "kubernetes"))
     #expect(slice?.endpointSlice?.endpoints.map(\.addresses) == [["10.0.0.1"]])

@@ -179,7 +179,7 @@ import Testing
     #expect(seconds >= 8 && seconds <= 25)
     // The replica set tried to replace both, once: it still expects what it was refused.
     #expect(cluster.api.counts["create pods"] == created + 2)
-    for kind in ResourceKind.allCases where kind.isNamespaced {
+    for kind in ResourceKind.essential where kind.isNamespaced {
       #expect(!cluster.api.list(kind).contains { $0.metadata.namespace == "shop" })
     }
   }

@@ -7,7 +7,7 @@ import Testing
 /// Random documents that the schema allows: they round-trip, and whatever is broken in them is
 /// refused.
 @Suite struct RandomObjectTests {
-  @Test(arguments: ResourceKind.allCases) func roundTrips(kind: ResourceKind) throws {
+  @Test(arguments: ResourceKind.essential) func roundTrips(kind: ResourceKind) throws {
     var random = PRNG(seed: 11, stream: kind.seed)
     for _ in 0..<40 {
       let document = SchemaSampler.document(kind, &random)
@@ -29,7 +29,8 @@ import Testing
     }
   }
 
-  @Test(arguments: ResourceKind.allCases) func anUnknownFieldAnywhereIsRefused(kind: ResourceKind) {
+  @Test(arguments: ResourceKind.essential) func anUnknownFieldAnywhereIsRefused(kind: ResourceKind)
+  {
     var random = PRNG(seed: 12, stream: kind.seed)
     for _ in 0..<20 {
       var document = SchemaSampler.document(kind, &random)

@@ -196,7 +196,7 @@ import Testing
   }
 
   @Test func everyKindIsThere() {
-    #expect(Self.documents.map(\.0).sorted() == ResourceKind.allCases.map(\.kind).sorted())
+    #expect(Self.documents.map(\.0).sorted() == ResourceKind.essential.map(\.kind).sorted())
   }
 
   @Test func aDigestSeesEveryField() throws {

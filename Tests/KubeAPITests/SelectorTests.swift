@@ -78,7 +78,7 @@ import Testing
   }
 
   @Test func everySelectableFieldHasAValue() throws {
-    for kind in ResourceKind.allCases {
+    for kind in ResourceKind.essential {
       let text = #"{"apiVersion":"\#(kind.apiVersion)","kind":"\#(kind.kind)"}"#
       let object = try APIObject(json: try JSONParser.parse(text))
       for field in kind.selectableFields {

@@ -62,6 +62,25 @@ struct CustomResourceTests {
     #expect(try create(objects[1]) == 404)
   }
 
+  @Test func defaultsThatMultiplyAreRefused() throws {
+    var schema = "{type: string, default: \(String(repeating: "x", count: 50_000))}"
+    for _ in 0..<8 {
+      schema =
+        "{type: array, default: [{}, {}, {}, {}, {}, {}], items: {type: object, properties: {a: \(schema)}}}"
+    }
+    let definition = Self.definition.replacing("{type: number, default: 1.5}", with: schema)
+    let runner = try ReplayTests.play(
+      """
+      apiVersion: orrery/v1
+      kind: Scenario
+      cluster: {masters: 1, workers: 0, seed: 1}
+      timeline:
+      - apply: [\(definition), \(Self.widget)]
+      """)
+    #expect(runner.failed.count == 1)
+    #expect(runner.world.registry.customKinds.map { runner.world.objects($0).count } == [0])
+  }
+
   @Test func anObjectWithoutItsDefinitionIsBadInput() {
     let problem = #expect(throws: ManifestProblem.self) {
       try ManifestReader.read(text: "---\n" + Self.widget, file: "a.yaml")

@@ -16,7 +16,7 @@ extension APIServer {
       calls.modify(id) { $0.isCurrentFresh = true }
     } else if request.subresource == .token {
       // The account is looked up like any other object that a request depends on.
-    } else if let cached = cache(request.kind).get(request.key) {
+    } else if let cached = self.cached(request.kind, request.key) {
       calls.modify(id) { $0.current = cached }
     } else {
       readCurrent(id, into: &effects)
@@ -95,7 +95,10 @@ extension APIServer {
   /// Sends the transaction.
   mutating func commit(_ id: UInt64, into effects: inout Effects) {
     guard let call = calls[id], let proposal = call.proposal else { return }
-    let key = cache(call.request.kind).storageKey(proposal.object.key)
+    let slot: Int = slots[call.request.kind]
+    let name: ObjectKey = proposal.object.key
+    let key: Key =
+      slot >= 0 ? caches[slot].storageKey(name) : StorageKey.object(call.request.kind, name)
     var txn = TxnRequest(
       compare: [Compare(key: key, .equal, .mod(proposal.expected))],
       failure: [.range(RangeRequest(key: key))])
@@ -242,7 +245,7 @@ extension APIServer {
   }
 
   func dependency(_ kind: ResourceKind, _ key: ObjectKey, _ call: Call) -> Dependency {
-    if let cached = cache(kind).get(key) { return .found(cached) }
+    if let cached = self.cached(kind, key) { return .found(cached) }
     let reference = ObjectReference(kind, key)
     guard let answer = call.lookedUp.first(where: { $0.0 == reference }) else { return .unknown }
     return answer.1.map { .found($0) } ?? .absent

@@ -87,7 +87,7 @@ package struct ControlPlaneStatus: Sendable {
     servers = hosts.map(\.name)
     let newest = Self.newestRevisions(world)
     let informers = managers.filter(\.view.isLeader).flatMap(\.view.caches)
-    caches = ResourceKind.allCases.map { kind in
+    caches = ResourceKind.essential.map { kind in
       let each = views.map { $0?.caches.first { $0.kind == kind } }
       return Cache(
         kind: kind,
@@ -105,12 +105,12 @@ package struct ControlPlaneStatus: Sendable {
   private static func newestRevisions(_ world: World) -> [ResourceKind: Int64] {
     guard let history = world.store?.history else { return [:] }
     // Nearly all that is written is leases: they are asked for first.
-    let kinds = [.lease] + ResourceKind.allCases.filter { $0 != .lease }
+    let kinds = [.lease] + ResourceKind.essential.filter { $0 != .lease }
     let prefixes = kinds.map { (kind: $0, key: Key($0.registryPrefix)) }
     var found: [ResourceKind: Int64] = [:]
     var index = history.endIndex
     let stop = max(history.startIndex, index - 1000)
-    while index > stop, found.count < ResourceKind.allCases.count {
+    while index > stop, found.count < ResourceKind.essential.count {
       index -= 1
       let kv = history[index].kv
       for (kind, prefix) in prefixes where kv.key.hasPrefix(prefix) {

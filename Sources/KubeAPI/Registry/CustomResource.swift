@@ -95,7 +95,7 @@ extension APIObject {
     var kind: ResourceKind? = ResourceKind(
       apiVersion: json.string("apiVersion"), kind: json.string("kind"))
     if kind == nil, (4...5).contains(parts.count), parts[1].contains("."),
-      ResourceRegistry().reference(storedAs: key) == nil
+      !ResourceDefinition.builtIn.contains(where: { key.hasPrefix($0.storagePrefix) })
     {
       kind = ResourceKind(
         custom: json.string("kind"), apiVersion: json.string("apiVersion"),

@@ -39,7 +39,6 @@ public struct ResourceKind: Sendable, Hashable, Comparable {
 
   /// The kinds that components use in every cluster. Others cost nothing until they have objects.
   public static let essential: [ResourceKind] = ResourceRegistry.builtInKinds.filter(\.isEssential)
-  public static var allCases: [ResourceKind] { essential }
 
   @inlinable public var isEssential: Bool { self <= .replicaSet }
 

@@ -44,7 +44,8 @@ extension AppState {
     case .action(let id): return timeline.world.trace[id]?.record.note.subject
     case .pending: return (model as? NextModel)?.item(row)?.subject
     // `/registry/pods/default/web-1@812` is a revision of it.
-    case .key(let key): return World.reference(storedAs: String(key.prefix { $0 != "@" }))
+    case .key(let key):
+      return timeline.world.registry.reference(storedAs: String(key.prefix { $0 != "@" }))
     case .member, .control, .group, .controller, .host, nil: return nil
     }
   }
