@@ -20,7 +20,7 @@ package struct Benchmark: Sendable {
     [kernel] + raftFamily + mvccFamily + [etcdElection]
     + [cluster, firstFrame, frame8, frame1000, views10, viewsLate, views1000]
     + [converge100, converge1000]
-    + [timelineSmall, timeline]
+    + [timelineSmall, timeline, sceneOpening]
     + gateway
   /// Run only when named.
   package static let onRequest = [converge1000Defaults, views5000]

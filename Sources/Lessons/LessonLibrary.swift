@@ -1,5 +1,6 @@
 import LessonFiles
 import Manifests
+import Scenarios
 
 /// The lessons that are embedded in the binary.
 public enum LessonLibrary {
@@ -26,7 +27,13 @@ public enum LessonLibrary {
   }
 
   /// A built-in lesson, or else the lesson in the file at that path.
-  public static func load(_ name: String) throws(ManifestProblem) -> Lesson {
-    try LessonReader.read(bytes: source(name), file: id(matching: name) ?? name)
+  public static func load(_ name: String, disclose: (([FileUse]) -> Void)? = nil)
+    throws(ManifestProblem) -> Lesson
+  {
+    guard let id: String = id(matching: name) else {
+      return try LessonReader.read(bytes: source(name), file: name, disclose: disclose)
+    }
+    // Built-in lessons use only the snapshots that they keep in memory.
+    return try LessonReader.read(bytes: source(id), file: id) { _ in }
   }
 }

@@ -48,6 +48,9 @@ public struct ClusterSession: Sendable {
   package internal(set) var openedAt: Tick?
   var startsPaused: Bool
   package internal(set) var guide: Guide?
+  var lessonPlayback: LessonPlayback?
+  /// The timeline starts at a scene, without the inputs since power-on.
+  package internal(set) var isLessonCluster: Bool = false
   /// Outside clients may have seen the present, so a search must not be undone.
   var hasGateway: Bool = false
 

@@ -32,6 +32,7 @@ package enum SessionCommand: Sendable {
   // The cluster
   case apply(Input, notice: String)
   case doScenarioStep
+  case lesson(LessonAction)
 
   // kubectl and etcdctl
   case run(String)
@@ -70,6 +71,9 @@ extension ClusterSession {
     case .switchBranch(let branch): switchBranch(branch)
     case .renameBranch(let name): renameBranch(name)
     case .compareBranches(let first, let second): compareBranches(first, second)
+    case .lesson(let action): perform(lesson: action)
+    case .changeTopology where isLessonCluster:
+      say("The topology of a lesson's cluster is fixed", .warn)
     case .changeTopology(let name): changeTopology(name)
     case .apply(let input, let notice): give(input, said: notice)
     case .doScenarioStep: doStep()

@@ -20,6 +20,9 @@ package enum SessionEvent: Sendable {
   case reachedSetup
   /// An input or a jump changed the world.
   case worldChanged
+  /// A lesson opened a scene, or ended.
+  case timelineReplaced
+  case sceneFinished
   case commandStarted
   case commandRefused(line: String, reason: String)
   /// The foreground command finished or returned from the editor.

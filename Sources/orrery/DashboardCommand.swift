@@ -5,6 +5,7 @@ import Dashboard
 import Dispatch
 import Engine
 import Foundation
+import Lessons
 import Ncurses
 import Scenarios
 import Session
@@ -49,7 +50,9 @@ struct DashboardCommand: ParsableCommand {
   @Flag(help: "Serve etcd's gRPC API, as `orrery serve` does.") var serve = false
   @OptionGroup var gateway: GatewayOptions
 
-  mutating func run() throws {
+  func run() { run(lesson: nil, answers: nil) }
+
+  func run(lesson: LessonPlayer?, answers: AnswersFile?) {
     // Everything is checked before the terminal is touched.
     let user = UserFiles(configurationPath: config)
     if plain, cast != nil { Failure.badInput("--cast records the screen, and --plain has none") }
@@ -76,14 +79,17 @@ struct DashboardCommand: ParsableCommand {
       Failure.badInput("\(error); `orrery run` and --plain need none")
     }
     defer { terminal.close() }
+    var state: AppState = AppState(options)
+    if let lesson { state.play(lesson) }
     var loop = DashboardLoop(
-      AppState(options), depth: terminal.depth, isAscii: terminal.ascii, themes: user.themes)
+      state, depth: terminal.depth, isAscii: terminal.ascii, themes: user.themes)
     loop.frameTime = 1_000_000 / UInt64(fps(user))
     loop.keepClip = { UserFiles.keep(clip: $0) }
     loop.noteFiles = { Terminal.noteForCrash($0) }
     if let record { loop.record(to: record) }
     if let cast { loop.cast(to: cast) }
     loop.visitor = visitor
+    loop.answers = answers
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
     let problem = loop.finish()
     UserFiles.keep(history: loop.state.commandHistory)

@@ -16,7 +16,7 @@ struct Orrery: ParsableCommand {
     version: "orrery 0.2.0 (engine revision \(Recording.engineRevision))",
     subcommands: [
       DashboardCommand.self, RunCommand.self, ServeCommand.self, FuzzCommand.self,
-      BenchCommand.self,
+      BenchCommand.self, LessonsCommand.self, LessonCommand.self, GradeCommand.self,
     ],
     defaultSubcommand: DashboardCommand.self)
 

@@ -67,6 +67,7 @@ public struct AppState: Sendable {
   var helpFilter = ""
   var history: [String] = []
   var notice: Notice?
+  var narration: NarrationState = NarrationState()
   public internal(set) var themeName: String
   let themeNames: [String]
   /// Where things were drawn last; for pages and clicks.

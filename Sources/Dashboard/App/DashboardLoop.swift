@@ -29,6 +29,7 @@ public struct DashboardLoop {
   let files = OutsideFiles()
   var recorder: SessionRecorder?
   var cast: SessionCast?
+  public var answers: AnswersFile?
   /// Told which files hold what is done, for the case that a bug ends the program.
   public var noteFiles: (@Sendable (String) -> Void)? {
     didSet { noteWhatIsWritten() }
@@ -95,7 +96,7 @@ public struct DashboardLoop {
   public mutating func cast(to path: String) { state.cast(path) }
 
   /// Ends what is being written.
-  public mutating func finish() -> String? { finishRecording() }
+  public mutating func finish() -> String? { finishRecording() ?? answers?.update(nil) }
 
   /// One turn: takes the keys, lets the world move on, and gives the picture.
   ///

@@ -46,6 +46,8 @@ extension AppState {
       cursors[Pane.actions.rawValue].id = nil
       settleCursors()
     case .arrived: notice = nil
+    case .timelineReplaced: adoptTimeline()
+    case .sceneFinished: showSceneResult()
     case .opened: startFresh()
     case .reachedSetup: wasToldOfSetup = true
     case .worldChanged:

@@ -74,7 +74,7 @@ extension DashboardLoop {
 
   /// Ends the recording with what the world is now.
   mutating func finishRecording() -> String? {
-    let problem = recorder?.finish(state.timeline)
+    let problem = recorder?.finish(state.session.recordedTimeline)
     recorder = nil
     noteWhatIsWritten()
     return problem
@@ -94,7 +94,8 @@ extension DashboardLoop {
   /// - Returns: whether something went wrong, which has to be seen.
   @discardableResult
   mutating func keepUp(_ buffer: CellBuffer?, now: UInt64) -> Bool {
-    var problem = recorder?.update(state.timeline)
+    var problem = recorder?.update(state.session.recordedTimeline)
+    if let other: String = answers?.update(state.lesson?.answers) { problem = other }
     if let buffer, let other = cast?.add(buffer, now: now) { problem = other }
     if let problem { state.report(problem, isProblem: true) }
     return problem != nil

@@ -16,7 +16,7 @@ extension AppState {
 
   /// Updates the view for a key and returns what the session has to do. Never changes the world.
   mutating func reduce(_ key: Key) -> [SessionCommand] {
-    take(key)
+    take(belowBanner(key))
     return takeCommands()
   }
 
@@ -62,6 +62,7 @@ extension AppState {
       return settleCursors()
     }
     if case .paste = key { return }
+    if takeLessonKey(key) { return }
     guard let intent = keys.intent(key, in: context) else { return refuse(key) }
     apply(intent)
   }
@@ -134,6 +135,7 @@ extension AppState {
     case .faultMenu: openFaultMenu()
     case .broken: open(.broken)
     case .nodeMenu: open(.nodes)
+    case .lesson(let argument): lessonCommand(argument)
     case .palette: open(.palette)
     case .themes: open(.themes)
     case .big: toggleBig()

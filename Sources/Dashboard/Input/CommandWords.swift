@@ -40,6 +40,8 @@ struct CommandWord: Sendable {
     CommandWord("topology", "replay on another etcd topology: topology external"),
     CommandWord("log", "show the command log", needsMore: false),
     CommandWord("keys", "list the keys", needsMore: false),
+    CommandWord("request", "step through the last kubectl write", needsMore: false),
+    CommandWord("lesson", "play a lesson: lesson tour, lesson off", needsMore: false),
     CommandWord("help", "list the commands", needsMore: false),
     CommandWord("quit", "exit Orrery", needsMore: false),
   ]
@@ -74,6 +76,10 @@ extension AppState {
     case "goto": goTo(rest.first ?? "")
     case "export" where !rest.contains(where: { $0.first?.isUppercase == true && $0.contains("=") }):
       export(rest.first ?? "")
+    case "request": showLastRequest()
+    case "lesson", "lessons": lessonCommand(rest.joined(separator: " "))
+    case "record" where session.isLessonCluster && rest != ["off"]:
+      say("A lesson cannot be recorded; use --answers or :cast", .warn)
     case "record": record(rest.first ?? "")
     case "cast": cast(rest.first ?? "")
     case "branch":

@@ -40,6 +40,8 @@ public enum Intent: Sendable, Hashable {
   case faultMenu, broken, nodeMenu
   /// Everything by name.
   case palette
+  /// The argument of `:lesson`; empty opens the menu.
+  case lesson(String)
   case themes, big
   case filter
   /// A bookmark here; the list of them; one of them.

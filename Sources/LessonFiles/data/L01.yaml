@@ -8,7 +8,7 @@ metadata:
 cluster: {masters: 3, workers: 3}
 scenes:
   - title: What kubectl does
-    view: trace
+    view: request
     say: We create a Deployment with three replicas, and stop the clock when kubectl returns.
     predict:
       question: kubectl prints "created". What exists at that moment?
@@ -24,6 +24,7 @@ scenes:
       Other components watch the API and do the rest.
 
   - title: Controllers create the pods
+    view: trace
     say: The Deployment controller watches Deployments, so it hears about the new one.
     predict:
       question: What does it create?
@@ -40,7 +41,8 @@ scenes:
       $(delay). The two never call each other. Each watches the API and writes to it.
 
   - title: Scheduler, then kubelet
-    say: A new pod is only a record. It still needs a node, and then a container on that node.
+    view: pods
+    say: A pod starts as a record. The scheduler gives it a node, and that node runs its container.
     predict:
       question: Which takes longer?
       options: [Choosing the nodes, Starting the containers]
@@ -53,7 +55,7 @@ scenes:
       - {check: Scheduling takes milliseconds, that: {value: bound, below: 500ms}}
       - {check: Starting takes seconds, that: {value: ready, above: 1s}}
     explain: >
-      The scheduler bound the pods within $(bound). Each kubelet saw its pod, had the runtime set
+      The scheduler needed only milliseconds. Each kubelet saw its pod, had the runtime set
       up a sandbox, pull the image and start the container, and reported back. That took $(ready).
 
   - title: Make it reachable

@@ -46,7 +46,7 @@ scenes:
         that: {node: worker-2, taint: node.kubernetes.io/unreachable, effect: NoExecute}
         within: 10s
     explain: >
-      After $(delay), the last heartbeat was over 50 seconds old. The node lifecycle controller
+      It took $(delay). Fifty seconds after the last heartbeat, the node lifecycle controller
       marked the node and its pods not ready, which took the pods out of the Service. It also
       tainted the node as unreachable.
 

@@ -55,7 +55,7 @@ scenes:
       - {check: Five nodes are NotReady, that: {value: {nodes: notReady}, is: 5}}
       - {check: Tainting stops, that: {value: tainted, atMost: 2}}
     explain: >
-      $(tainted) of five. Once 55% of a zone's nodes are unhealthy, the controller suspects a wider
+      $(tainted) of 5. Once 55% of a zone's nodes are unhealthy, the controller suspects a wider
       fault that evictions would make worse. In a zone of up to 50 nodes it stops tainting.
 
   - title: All eight nodes

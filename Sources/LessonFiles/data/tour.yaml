@@ -50,7 +50,7 @@ scenes:
       pod was ready after $(delay), with the same name and address.
 
   - title: The API server validates
-    view: trace
+    view: request
     say: >
       Every request goes to an API server, whether it comes from you or from a component. Accepted
       objects are stored in etcd, the cluster's database.
@@ -145,10 +145,10 @@ scenes:
       - {until: {node: worker-2, condition: Ready, status: Unknown}, within: 2m}
       - let: {delay: {since: fault}}
       - {check: NotReady follows the grace period, that: {value: delay, atLeast: 35s, atMost: 60s}}
-      - wait: 3s
+      - wait: 500ms
     explain: >
-      It took $(delay). A dead node cannot report that it died, so the controller waits until it
-      has seen no heartbeat for 50 seconds.
+      It took $(delay). A dead node cannot report that it died, so the controller waits 50
+      seconds from the last heartbeat, which came up to 10 seconds before the failure.
 
   - title: The controller manager keeps the pod count
     view: pods

@@ -23,6 +23,8 @@ public struct Scene: Sendable {
   /// The dashboard's views.
   public enum View: String, Sendable, CaseIterable {
     case overview, topology, nodes, pods, etcd, control, network, trace, next, beliefs
+    /// The trace, and after the run the steps of its last kubectl write.
+    case request
   }
 
   public var title: String

@@ -10,9 +10,24 @@ public struct LessonReader {
   private var figures: Figures = Figures()
 
   /// The lesson in `bytes`; errors name `file`.
-  public static func read(bytes: [UInt8], file: String) throws(ManifestProblem) -> Lesson {
+  ///
+  /// - Parameter disclose: hears which files the steps use, before any is opened. Without it, files
+  ///   outside the lesson's folder and the working directory are refused.
+  public static func read(bytes: [UInt8], file: String, disclose: (([FileUse]) -> Void)? = nil)
+    throws(ManifestProblem) -> Lesson
+  {
     var reader: LessonReader = LessonReader(syntax: ScenarioSyntax(file: file))
-    return try reader.lesson(reader.syntax.document(bytes, kind: "Lesson"))
+    let tree: YAMLTree = try reader.syntax.document(bytes, kind: "Lesson")
+    let uses: [FileUse] = FileUse.all(in: tree, file: file)
+    if let disclose {
+      disclose(uses)
+    } else if let use: FileUse = uses.first(where: \.isOutside) {
+      throw ManifestProblem(
+        SourceLocation(file: use.source),
+        "uses \(use.path), outside its folder; name the lesson on Orrery's command line to allow that"
+      )
+    }
+    return try reader.lesson(tree)
   }
 
   private init(syntax: ScenarioSyntax) { self.syntax = syntax }

@@ -18,6 +18,8 @@ extension ClusterSession {
       boot(hasTime)
     } else if seek != nil {
       continueSeek(hasTime)
+    } else if isRunning, isPlayingScene {
+      playScene(elapsed, hasTime)
     } else if isRunning {
       run(elapsed, hasTime)
       meter.add(real: elapsed, virtual: UInt64(max((timeline.now - before).microseconds, 0)))

@@ -16,6 +16,7 @@ struct Menu: Sendable {
     case themes
     case marks
     case branches
+    case lessons
     case nodes
   }
 
@@ -198,6 +199,7 @@ extension AppState {
     case .broken: Menu(topic, title: "Active faults", items: brokenItems())
     case .branches: Menu(topic, title: "Branches", items: branchItems())
     case .nodes: Menu(topic, title: "Add or remove a node", items: nodeItems())
+    case .lessons: Menu(topic, title: "Lessons", items: lessonItems(), isSearched: true)
     case .marks: Menu(topic, title: "Bookmarks", items: bookmarkItems())
     case .themes:
       Menu(

@@ -47,7 +47,9 @@ struct Footer {
     if let setup = state.setup, !setup.isFast {
       return [Span(setup.progress(state.observation), theme[.dim])]
     }
-    guard state.overlays.isEmpty, let text = state.suggestion else { return [] }
+    guard state.overlays.isEmpty, state.lesson == nil, let text = state.suggestion else {
+      return []
+    }
     return [Span("Try: ", theme[.hintKey]), Span(text, theme[.text])]
   }
 
@@ -77,10 +79,12 @@ extension AppState {
       case "fail":
         guard let target = failTarget else { continue }
         title = failTitle(target)
+      case "lessons" where isNew: priority = 9
       case "next-moment" where isNarrow: title = "Next"
       case "next-event" where context == .main && (screen == .topology || screen == .next):
         (title, priority) = ("Next event", screen == .next ? 7 : 6)
       case "next-reconcile" where context == .main && screen == .control: priority = 7
+      case "slow-motion" where lesson != nil || (isNew && isNarrow): continue
       case "slow-motion": title = slowMotion == nil ? "Skip waits" : "No skips"
       case "heal-all" where observation.faults.isEmpty: continue
       case "broken" where observation.faults.isEmpty && exits.isEmpty: continue

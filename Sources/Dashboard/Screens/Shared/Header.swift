@@ -53,7 +53,9 @@ struct Header {
       StatusLine.Segment([Span(clock, theme[.title])], priority: 8),
     ]
     if !state.isBooting {
-      var speed = [Span(state.slowMotion?.label ?? state.speed.text)]
+      var speed = [
+        Span(state.session.isPlayingScene ? "auto" : state.slowMotion?.label ?? state.speed.text)
+      ]
       if state.isRunning, state.slowMotion == nil,
         let reached = state.meter.shortfall(of: state.speed)
       {

@@ -20,6 +20,9 @@ public enum MainScreen {
     _ state: AppState, width: Int, height: Int, theme: Theme,
     reusing spare: consuming CellBuffer? = nil
   ) -> Frame {
+    if let banner: LessonBanner = LessonBanner(state, width: width, height: height) {
+      return banner.render(width: width, height: height, theme: theme)
+    }
     if state.isBig, BigScreen.fits(width: width, height: height) {
       return BigScreen.render(state, width: width, height: height, theme: theme)
     }

@@ -1,0 +1,120 @@
+import Engine
+import Inspection
+import Lessons
+import Session
+import TerminalCore
+
+/// How the narration is shown.
+struct NarrationState: Sendable {
+  var isHidden: Bool = false
+  /// Of text that is longer than the banner.
+  var page: Int = 0
+}
+
+extension AppState {
+  public var lesson: LessonPlayer? { session.lesson }
+
+  public mutating func play(_ player: LessonPlayer) { updateSession { $0.play(player) } }
+
+  private var banner: LessonBanner? {
+    LessonBanner(self, width: screenSize.width, height: screenSize.height)
+  }
+
+  /// A mouse event in the coordinates of the dashboard below the banner.
+  func belowBanner(_ key: Key) -> Key {
+    guard case .mouse(var mouse) = key, let banner else { return key }
+    mouse.position = Point(x: mouse.position.x, y: mouse.position.y - banner.rows)
+    return .mouse(mouse)
+  }
+
+  /// Returns false for a key that the lesson leaves to the dashboard.
+  mutating func takeLessonKey(_ key: Key) -> Bool {
+    guard let lesson, context != .question else { return false }
+    switch key {
+    case .pageDown where narration.isHidden, .ctrl("t"): narration.isHidden.toggle()
+    case .pageDown where narration.page + 1 < banner?.pages.count ?? 0: narration.page += 1
+    case .pageDown:
+      narration.page = 0
+      overlays = []
+      send(.closeCommand)
+      send(.closeStream)
+      send(.lesson(.forward))
+    case .pageUp where narration.page > 0: narration.page -= 1
+    case .pageUp: send(.lesson(.back))
+    case .ctrl("r"): send(.lesson(.reset))
+    case .character(let letter, []) where lesson.phase == .intro && !narration.isHidden:
+      guard let prediction: Prediction = lesson.scene.prediction,
+        let option: Int = Prediction.letters.firstIndex(of: String(letter))
+      else { return false }
+      if option < prediction.options.count { send(.lesson(.choose(option))) }
+    default: return false
+    }
+    return true
+  }
+
+  /// `:lesson`, `:lesson ID|FILE`, `:lesson NUMBER` for a scene, and `:lesson off`.
+  mutating func lessonCommand(_ argument: String) {
+    if argument.isEmpty { return open(.lessons) }
+    if argument == "off" { return send(.lesson(.leave)) }
+    if lesson != nil, let number: Int = Int(argument), number > 0 {
+      return send(.lesson(.openScene(number - 1)))
+    }
+    send(.lesson(.start(argument)))
+  }
+
+  func lessonItems() -> [MenuItem] {
+    func item(_ title: String, _ detail: String, _ argument: String) -> MenuItem {
+      MenuItem(nil, title, detail, .intent(.lesson(argument)))
+    }
+    let library: [MenuItem] = Self.builtInLessons.map {
+      item("\($0.id) \($0.title)", $0.minutes.map { "\($0) min" } ?? "", $0.id)
+    }
+    guard let lesson else { return library }
+    let scenes: [MenuItem] = lesson.lesson.scenes.enumerated().map {
+      item("\($0 + 1). \($1.title)", "", String($0 + 1))
+    }
+    let leave: [MenuItem] = [item("Leave the lesson", "", "off")]
+    return leave + (lesson.phase == .summary ? library : scenes + library)
+  }
+
+  private static let builtInLessons: [Lesson] = LessonLibrary.ids.compactMap {
+    try? LessonLibrary.load($0)
+  }
+
+  mutating func showSceneResult() {
+    if lesson?.scene.view == .request, screen == .trace { showLastRequest() }
+  }
+
+  /// Forgets all that was read from the previous timeline, and opens the scene's view.
+  mutating func adoptTimeline() {
+    snapshot = Snapshot(timeline.world)
+    model = PlainModel()
+    views = ViewState()
+    cursors = cursors.map { _ in PaneCursor() }
+    (overlays, diffBase, isZoomed, isNew) = ([], nil, false, false)
+    narration = NarrationState()
+    commandLog = CommandLog()
+    queuedLines = []
+    screen = lesson.map { Screen($0.scene.view) } ?? .overview
+    focus = screen.panes[0]
+    filter = lesson.map { $0.start.state.figures.fill($0.scene.filter) } ?? ""
+    refresh()
+  }
+}
+
+extension Screen {
+  fileprivate init(_ view: Scene.View) {
+    switch view {
+    case .overview: self = .overview
+    case .topology: self = .topology
+    case .nodes: self = .nodes
+    case .pods: self = .pods
+    case .etcd: self = .etcd
+    case .control: self = .control
+    case .network: self = .network
+    case .trace, .request: self = .trace
+    case .next: self = .next
+    case .beliefs: self = .beliefs
+    }
+  }
+}

@@ -1,0 +1,99 @@
+import ArgumentParser
+import Basics
+import Lessons
+import Manifests
+import Session
+
+/// `orrery lessons`
+struct LessonsCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "lessons", abstract: "List the built-in lessons.")
+
+  func run() throws {
+    for id in LessonLibrary.ids {
+      let lesson: Lesson = try LessonLibrary.load(id)
+      let gap: String = String(repeating: " ", count: max(1, 6 - id.count))
+      print(id + gap + lesson.title + (lesson.minutes.map { " (\($0) min)" } ?? ""))
+    }
+  }
+}
+
+/// `orrery lesson ID|FILE`
+struct LessonCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "lesson", abstract: "Play a lesson, check it, or print its handout.",
+    discussion: """
+      PgDn goes forward, PgUp goes back, a to d choose a prediction, and Ctrl-R resets the scene.
+
+      Exit code of --check: 0 if every checkpoint holds, 1 if one fails, 2 on bad input, 3 if an \
+      invariant breaks.
+      """)
+
+  @Argument(help: "An ID from `orrery lessons`, or a lesson file.") var lesson: String
+  @Flag(help: "Play the model solution without a screen.") var check: Bool = false
+  @Flag(help: "Print a worksheet in Markdown.") var handout: Bool = false
+  @Flag(help: "Print the lesson's YAML, as a start for your own.") var source: Bool = false
+  @Option(help: "The random seed. Default: the lesson's own.") var seed: UInt64?
+  @Option(help: "The scene to start at. Default: 1.") var scene: Int?
+  @Option(help: ArgumentHelp("Save predictions and actions for `orrery grade`.", valueName: "file"))
+  var answers: String?
+  @Flag(help: "Use the layout for projectors.") var big: Bool = false
+  @Flag(help: "Draw with ASCII characters only.") var ascii: Bool = false
+  @Option(help: "The color theme.") var theme: String?
+  @Option(help: "The color depth: 24bit, 256, 16, 8 or none.") var color: String?
+  @Option(help: "The most frames per second, 1 to 60. Default: 30.") var fps: Int?
+  @Option(help: "Write the session as an asciicast.") var cast: String?
+  @Option(help: "The configuration file.") var config: String?
+  /// Accepted as the dashboard accepts it; a scene always opens paused.
+  @Flag(help: .hidden) var paused: Bool = false
+
+  func validate() throws {
+    let modes: Int = [check, handout, source].count { $0 }
+    guard modes <= 1 else { throw ValidationError("choose one of --check, --handout and --source") }
+    guard modes == 0 || (answers == nil && scene == nil && cast == nil) else {
+      throw ValidationError("--answers, --scene and --cast apply only to a lesson played on screen")
+    }
+  }
+
+  func run() throws {
+    do {
+      if source {
+        let text: String = String(decoding: try LessonLibrary.source(lesson), as: UTF8.self)
+        return print(text.escapingControls, terminator: "")
+      }
+      var loaded: Lesson = try LessonLibrary.load(lesson) {
+        Console.disclose($0, asksFirst: !check && !handout)
+      }
+      loaded.seed = seed
+      if handout { return print(try loaded.handout().escapingControls) }
+      guard check else { return try play(loaded) }
+      let result: LessonCheck = try LessonCheck(loaded)
+      for line in result.lines { print(line.escapingControls) }
+      if !result.passed { throw ExitCode(result.brokeInvariant ? 3 : 1) }
+    } catch let problem as ManifestProblem {
+      Failure.badInput(problem.description)
+    }
+  }
+
+  private func play(_ lesson: Lesson) throws {
+    let first: Int = scene ?? 1
+    guard (1...lesson.scenes.count).contains(first) else {
+      Failure.badInput("--scene \(first): expected a number from 1 to \(lesson.scenes.count)")
+    }
+    let file: AnswersFile?
+    do { file = try answers.map { try AnswersFile($0, for: lesson) } } catch {
+      Failure.badInput("\(error)")
+    }
+    Console.attachKeyboard()
+    var dashboard: DashboardCommand = try DashboardCommand.parse([])
+    dashboard.big = big
+    dashboard.ascii = ascii
+    dashboard.theme = theme
+    dashboard.color = color
+    dashboard.fps = fps
+    dashboard.cast = cast
+    dashboard.config = config
+    try dashboard.run(
+      lesson: LessonPlayer(lesson, scene: first - 1, answers: file?.sheet), answers: file)
+  }
+}

@@ -1,0 +1,101 @@
+import Engine
+import Lessons
+import TerminalCore
+import Testing
+
+@testable import Dashboard
+
+extension Desk {
+  fileprivate init(lesson: String, scene: Int = 0, size: (Int, Int) = (80, 24), isBig: Bool = false)
+    throws
+  {
+    var options = Desk.options
+    options.isBig = isBig
+    self.init(cold: options)
+    (width, height) = size
+    let player = try LessonPlayer(LessonLibrary.load(lesson), scene: scene)
+    loop.edit { $0.play(player) }
+    reading = 0
+    frame()
+  }
+
+  fileprivate mutating func runScene() {
+    press("page-down")
+    if state.lesson?.phase == .running { press("page-down") }
+  }
+
+  /// Whether all of a text is on the screen, however it is wrapped.
+  fileprivate func showsWhole(_ sentence: String) -> Bool {
+    text.filter { !$0.isWhitespace }.contains(sentence.filter { !$0.isWhitespace })
+  }
+}
+
+@Suite struct LessonPlayerTests {
+  #if DEBUG
+    static let lessons = ["L06"]
+  #else
+    static let lessons = LessonLibrary.ids
+  #endif
+
+  @Test(arguments: lessons, [false, true])
+  func everySceneFitsOnOnePage(id: String, isBig: Bool) throws {
+    var desk = try Desk(lesson: id, size: isBig ? (120, 40) : (80, 24), isBig: isBig)
+    for scene in try LessonLibrary.load(id).scenes {
+      let figures = try #require(desk.state.lesson).start.state.figures
+      let texts = [scene.narration, scene.task, scene.prediction?.question].compactMap { $0 }
+      for text in texts + (scene.prediction?.options ?? []) {
+        try #require(desk.showsWhole(figures.fill(text)), "\(desk.text)")
+      }
+      if let prediction = scene.prediction { desk.press(prediction.answer == 0 ? "b" : "a") }
+      desk.runScene()
+      let run = try #require(desk.state.lesson?.run)
+      try #require(desk.showsWhole(run.state.figures.fill(scene.explanation)), "\(desk.text)")
+      #expect(desk.text.contains("You chose") == (scene.prediction != nil))
+      desk.press("page-down")
+    }
+    #expect(desk.text.contains("End of the lesson. Predictions right: 0 of"))
+  }
+
+  @Test func aSceneCanBeBrokenAndReset() throws {
+    var desk = try Desk(lesson: "L06")
+    let start = desk.state.timeline.world.digest()
+    desk.type(":fail etcd/etcd-3")
+    desk.press("enter")
+    desk.runScene()
+    #expect(desk.text.contains("did not go as scripted") && !desk.text.contains("Answer:"))
+    desk.press("ctrl-r b")
+    #expect(desk.state.timeline.world.digest() == start)
+    desk.runScene()
+    #expect(desk.text.contains("Answer: b) One   You were right."))
+    desk.press("page-down page-up")
+    #expect(desk.lines[0].contains("1/4"))
+  }
+
+  @Test func longTextIsPagedOnASmallScreen() throws {
+    var desk = try Desk(lesson: "L06", size: (60, 21))
+    #expect(desk.text.contains("PgDn More") && !desk.text.contains("a) None"))
+    desk.press("page-down")
+    #expect(desk.text.contains("a) None") && desk.state.lesson?.phase == .intro)
+  }
+
+  @Test func everyViewOpensOnEtcdAlone() throws {
+    var desk = try Desk(lesson: "L06")
+    for key in "1234567890" {
+      desk.press("\(key) j enter esc w esc F esc tab l")
+      #expect(desk.state.screen.key == String(key))
+    }
+  }
+
+  @Test func leavingALessonReturnsToTheEarlierCluster() {
+    var desk = Desk()
+    #expect(desk.text.contains("P Lessons"))
+    desk.press("f")
+    let before = desk.state.timeline.world.digest()
+    desk.press("P")
+    desk.type("L06")
+    desk.press("enter")
+    #expect(desk.lines[0].contains("Three members"))
+    desk.press("P enter")
+    #expect(desk.state.lesson == nil && desk.state.timeline.world.digest() == before)
+  }
+}
