@@ -29,13 +29,18 @@ private var isThorough: Bool {
   }
 
   @Test(arguments: isThorough ? LessonLibrary.ids : ["L06", "L15"])
-  func failsWithoutItsFaults(id: String) throws {
-    var lesson = try LessonLibrary.load(id)
-    for index in lesson.scenes.indices {
+  func failsWithoutTheFaultsOfAnyOneScene(id: String) throws {
+    let whole = try LessonLibrary.load(id)
+    let faulty = whole.scenes.indices.filter {
+      (whole.scenes[$0].setup + whole.scenes[$0].steps).contains(where: \.isFault)
+    }
+    #expect(!faulty.isEmpty)
+    for index in faulty {
+      var lesson = whole
       lesson.scenes[index].setup.removeAll(where: \.isFault)
       lesson.scenes[index].steps.removeAll(where: \.isFault)
+      #expect(try !LessonCheck(lesson).passed, "scene \(index + 1)")
     }
-    #expect(try !LessonCheck(lesson).passed)
   }
 
   @Test(arguments: isThorough ? LessonLibrary.ids : ["L06", "L15"])

@@ -131,6 +131,7 @@ scenes:
     say: Pod quiet has no node, no constraints and no events.
     task: Get quiet running. The map, on key 2, may help.
     solution:
+      - expect: {pods: {name: quiet, phase: Pending}}
       - heal: process/master-1/kube-scheduler
     run:
       - {check: Pod quiet is ready, that: {pods: {name: quiet, ready: 1}}, within: 1m}

@@ -26,6 +26,7 @@ scenes:
       options: ["Yes, as before", "No, quorum is lost"]
       answer: b
     run:
+      - expect: {etcd: {healthy: 2}}
       - etcdctl: member add etcd-4 --peer-urls=https://ectd-4:2380
       - wait: 5s
       - {etcdctl: put /color blue, exitCode: 1, show: true}

@@ -60,6 +60,7 @@ scenes:
     say: The Service public has type LoadBalancer, but :get services shows its address as pending.
     task: Find the cause and get it an address. The map, on key 2, may help.
     solution:
+      - expect: {field: {kind: service, name: public, path: status.loadBalancer.ingress, exists: false}}
       - heal: process/master-1/cloud-controller-manager
     run:
       - check: The Service has an external address

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import KubeAPI
 import Manifests
 
 /// A scenario divided into scenes, with narration, predictions, tasks and checkpoints.
@@ -67,7 +68,12 @@ public struct LessonStep: Sendable {
   let tree: YAMLTree
 
   var verb: String { tree.fields.first?.key ?? "" }
-  public var isFault: Bool { verb == "fail" || verb == "kill" }
+
+  /// A restore counts as a fault, because it takes data away from a running cluster.
+  public var isFault: Bool {
+    verb == "fail" || verb == "kill"
+      || tree["etcdutl"]?.json.stringValue?.hasPrefix("snapshot restore") == true
+  }
 
   var checkpoint: String? {
     guard case .string(let name)? = tree["check"]?.json else { return nil }
