@@ -35,6 +35,7 @@ struct OverviewTests {
     desk.press("N")
     desk.settle()
     #expect(desk.text.contains(/marks worker-2 Ready=Unknown: no heartbeat for \d+s/))
+    #expect(!desk.lines[0].contains("off but Ready"))
     expectGolden(desk.text, "overview-node-lost-80x24")
   }
 

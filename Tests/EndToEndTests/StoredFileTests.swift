@@ -54,6 +54,7 @@ struct StoredFileTests {
 
   @Test func configurationAndTheme() throws {
     var story = Story(file: "opens.story")
+    story.width = 160
     story.arguments = ["--masters", "1", "--workers", "1", "--config", stored + "/config.yaml"]
     let session = try #require(try StorySession(story))
     #expect(

@@ -13,7 +13,7 @@ package struct ClusterHealth: Sendable {
   package private(set) var isConverged: Bool = false
 
   /// The results of the two expensive checks are kept until their inputs change.
-  private var workloads: (writtenAt: Tick, faults: [Fault], outstanding: [String])?
+  private var workloads: (version: [Int], faults: [Fault], outstanding: [String])?
   private var cachesCheckedAt: UInt64?
 
   package init() {}
@@ -28,8 +28,16 @@ package struct ClusterHealth: Sendable {
       cachesCheckedAt = world.trace.total
       staleCaches = world.staleCaches()
     }
-    if workloads?.writtenAt != world.lastWorkAt || workloads?.faults != observation.faults {
-      workloads = (world.lastWorkAt, observation.faults, Self.objects(world, observation))
+    // Heartbeats raise a large cluster's revision in every frame, so that goes by its last other
+    // write, which is noted a moment after etcd applies it.
+    let isLarge: Bool = observation.pods.count + observation.nodes.count > 600
+    let version: [Int] = [
+      isLarge ? Int(world.lastWorkAt.microseconds) : Int(observation.revision),
+      observation.nodes.count, observation.nodes.readyCount, observation.pods.readyCount,
+      observation.nodes.count { $0.isPowered },
+    ]
+    if workloads?.version != version || workloads?.faults != observation.faults {
+      workloads = (version, observation.faults, Self.objects(world, observation))
     }
     outstanding = outage.map { [$0] } ?? Self.leaders(observation) + (workloads?.outstanding ?? [])
     if outage == nil, !staleCaches.isEmpty { outstanding.insert("stale caches", at: 0) }

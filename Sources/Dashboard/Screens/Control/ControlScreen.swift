@@ -54,7 +54,7 @@ struct ControlScreen {
     let theme = canvas.theme
     let now = canvas.state.timeline.now
     let columns = [
-      Column("CONTROLLER", width: 18, weight: 1, priority: 9),
+      Column("CONTROLLER", width: inner.width < 90 ? 18 : 26, weight: 1, priority: 9),
       Column("QUEUE", width: 5, alignment: .right, priority: 8),
       Column("ACTIVE", width: 6, alignment: .right, priority: 5),
       Column("DELAYED", width: 7, alignment: .right, priority: 6),
@@ -63,8 +63,16 @@ struct ControlScreen {
       Column("LAST DECISION", width: inner.width < 100 ? 28 : 56, weight: 4, priority: 8),
       Column("NEXT IN QUEUE", width: 20, weight: 2, priority: 1),
     ]
+    // A narrow table cuts decisions short, so the selected one is repeated in full.
+    let (body, last): (Rect, Rect) = inner.cut(
+      bottom: inner.width < 100 && inner.height > 6 ? 1 : 0)
+    let selected: Int = canvas.state.cursor(.controllers).index
+    if !last.isEmpty, model.rows.indices.contains(selected) {
+      canvas.line(
+        " " + ActionsPane.shortened(model.rows[selected].controller.lastDecision), .info, in: last)
+    }
     canvas.table(
-      .controllers, columns, in: inner,
+      .controllers, columns, in: body,
       placeholder: leaders.isEmpty ? "no controller manager is leader" : ""
     ) { [rows = model.rows] row, column in
       Self.cell(rows[row].controller, column, now, theme)

@@ -129,7 +129,10 @@ struct NodesScreen {
       return
     }
     let inner = canvas.framed(
-      name, in: rect, subtitle: [canvas.span("\(node.roles), \(node.ip), \(node.zone)", .dim)])
+      name, in: rect,
+      subtitle: [
+        canvas.span("\(node.isWorker ? "worker" : node.roles), \(node.ip), \(node.zone)", .dim)
+      ])
     let object = canvas.state.timeline.world.object(.node, ObjectKey(name: name))?.node
     let wide = inner.width >= 100
     let parts = wide ? inner.cut(left: inner.width * 62 / 100) : inner.cut(left: inner.width)
