@@ -120,7 +120,7 @@
       }
     }
 
-    @Test("Members and their leader, by their gateway' addresses")
+    @Test("Members and their leader, by the gateway's addresses")
     func members() async throws {
       try await withGateway { gateway, etcdctl in
         let list = try await etcdctl("member", "list")

@@ -108,7 +108,7 @@
       process.standardInput = try FileHandle(forReadingFrom: stdin)
       process.standardOutput = try FileHandle(forWritingTo: stdout)
       process.standardError = try FileHandle(forWritingTo: stderr)
-      // Nothing here may hold a thread of the pool that the gateway' tasks run on.
+      // Nothing here may hold a thread of the pool that the gateway's tasks run on.
       let (ended, continuation) = AsyncStream<Never>.makeStream()
       process.terminationHandler = { _ in continuation.finish() }
       try process.run()

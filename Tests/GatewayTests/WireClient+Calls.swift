@@ -56,7 +56,10 @@
 
   /// Whether the condition comes true within a minute.
   func eventually(_ condition: () -> Bool) async throws -> Bool {
-    for _ in 0..<3_000 where !condition() { try await Task.sleep(for: .milliseconds(20)) }
+    for _ in 0..<3_000 {
+      if condition() { return true }
+      try await Task.sleep(for: .milliseconds(20))
+    }
     return condition()
   }
 #endif

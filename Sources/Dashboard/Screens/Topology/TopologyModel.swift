@@ -37,16 +37,20 @@ struct TopologyModel: ViewModel {
   static let workerLimit = 60
 
   private let spec: ClusterSpec
+  private let machinesVersion: UInt64
 
-  /// Machines and processes are as the cluster was specified: they come and go only with it.
+  /// The last model is reused until a machine is added or removed.
   static func of(_ world: World, after last: TopologyModel?) -> TopologyModel {
-    if let last, last.spec == world.spec { return last }
+    if let last, last.spec == world.spec, last.machinesVersion == world.machineChanges.version {
+      return last
+    }
     return TopologyModel(world)
   }
 
   init(_ world: World) {
     spec = world.spec
-    let hosts = world.hosts
+    machinesVersion = world.machineChanges.version
+    let hosts: [Host] = world.hosts.filter { !$0.isRemoved }
     let many = hosts.count { $0.role == .worker } > Self.workerLimit
     for host in hosts {
       let isNode = host.role == .master || host.role == .worker
