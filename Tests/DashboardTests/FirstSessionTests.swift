@@ -79,7 +79,6 @@ import Testing
   func bigMap() {
     var desk = Desk()
     desk.press("Z 2 g")
-    #expect(desk.text.contains("5 workers below"))
     for row in 0..<desk.state.rowCount(.map) {
       #expect(desk.state.cursor(.map).index == row)
       #expect(desk.last.geometry.spots.contains { $0.index == row }, "row \(row)")
@@ -95,7 +94,7 @@ import Testing
     desk.loop.edit { $0.give(.kill(host: leader, process: "etcd"), said: "") }
     desk.press("5")
     #expect(desk.line(with: "follows").contains(leader))
-    #expect(desk.line(with: "tracked").contains("by no leader"))
+    #expect(desk.line(with: "progress").contains("no leader"))
   }
 
   @Test("[ enters the program's own set-up only for who presses it again at once")

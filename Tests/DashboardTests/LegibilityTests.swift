@@ -23,16 +23,18 @@ import Testing
   func commit() {
     var desk = Desk()
     desk.press("8")
-    let writes = desk.lines.filter { $0.contains("│  worker-") }
-    #expect(!writes.isEmpty && writes.allSatisfy { $0.contains("│   •   •◀──") }, "\(desk.text)")
+    let writes = desk.lines.filter {
+      $0.contains("updated status of pod") && $0.contains("  worker-")
+    }
+    #expect(!writes.isEmpty && writes.allSatisfy { $0.contains("──▶•──▶•") }, "\(desk.text)")
   }
 
   @Test("a narrow trace leaves out whom the lanes name, and shows the selected record in full")
   func narrowTrace() throws {
     var desk = Desk()
     desk.press("8")
-    #expect(desk.text.contains("│  updated status of "), "\(desk.text)")
-    #expect(!desk.text.contains("│  kube-controller-manager updated"))
+    #expect(desk.text.contains("•  updated status of "), "\(desk.text)")
+    #expect(!desk.text.contains("•  kube-controller-manager updated"))
     guard case .action(let id)? = desk.state.selectedRow else {
       Issue.record("no record is selected")
       return
@@ -70,7 +72,7 @@ import Testing
     desk.loop.edit { $0.filter = "sandbox" }
     desk.frame()
     let rows = desk.lines.filter { $0.contains("containerd: sandbox of pod") }
-    #expect(rows.count == 8 && rows.allSatisfy { $0.contains("├──▶●") }, "\(desk.text)")
+    #expect(rows.count == 8 && rows.allSatisfy { $0.contains("●◀──┤") }, "\(desk.text)")
   }
 
   @Test("the overview has room for every node, and says where a thing was done")

@@ -48,6 +48,8 @@ import Testing
     desk.press("2")
     #expect(desk.text.contains("0 of 3 API servers ready"))
     #expect(desk.text.contains("▲ etcd no quorum") && !desk.text.contains("● etcd"))
+    desk.press("7")
+    #expect(desk.line(with: "Services").contains("frozen: no quorum"))
     desk.press("Z")
     #expect(
       desk.lines[1].contains("nodes 8/8 frozen") && desk.lines[1].contains("etcd 1/3 no quorum"))

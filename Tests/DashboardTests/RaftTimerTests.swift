@@ -23,7 +23,7 @@ import Testing
     }
     #expect((left...left + .milliseconds(1)).contains(world.now - start))
     desk.press("space")
-    #expect(desk.line(with: "heartbeat").contains("each 100ms"))
+    #expect(desk.line(with: "heartbeat").contains("every 100ms"))
   }
 
   @Test("timers and reasons follow etcd's flags")

@@ -1,5 +1,5 @@
 # Big mode from the start, in ASCII.
 run --paused --masters 1 --workers 2 --big --ascii
-see ###
+see nodes 3/3
 press Z
-gone ###
+gone nodes 3/3

@@ -1,7 +1,6 @@
-# Big mode shows the clock in large figures.
+# Big mode shows a status board.
 see PAUSE
 press Z
-see ███
 see nodes 3/3
 press Z
-gone ███
+gone nodes 3/3

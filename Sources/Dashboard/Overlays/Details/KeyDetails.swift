@@ -32,7 +32,7 @@ extension AppState {
 }
 
 extension KeyHistory {
-  /// At most `limit` lines: the newest revisions, with the compaction line in its place among them.
+  /// At most `limit` lines: the newest revisions, and then the compaction line.
   func lines(limit: Int) -> [SheetLine] {
     let shown: Int = revisions.count < limit ? revisions.count : max(limit - 2, 0)
     let digits: Int = "\(revisions.first?.modRevision ?? 0)".count
@@ -54,8 +54,6 @@ extension KeyHistory {
       ? SheetLine(
         "  ---- compacted at revision \(compactRevision): older versions are gone ----", .warn)
       : SheetLine("  ---- not compacted yet: every revision is kept ----", .dim)
-    lines.insert(
-      line, at: revisions[..<shown].firstIndex { $0.modRevision <= compactRevision } ?? lines.count)
-    return lines
+    return lines + [line]
   }
 }

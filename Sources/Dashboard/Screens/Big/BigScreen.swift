@@ -38,7 +38,8 @@ enum BigScreen {
       board = frame.buffer.bounds.row(tab.y)
       frame.geometry.screens = [:]
     }
-    StatusBoard(observation: state.observation).render(into: &frame.buffer, in: board, theme: theme)
+    StatusBoard(observation: state.observation, isFrozen: state.snapshot.health.frozenBy != nil)
+      .render(into: &frame.buffer, in: board, theme: theme)
     return frame
   }
 }

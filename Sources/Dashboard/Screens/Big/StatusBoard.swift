@@ -4,6 +4,8 @@ import TerminalCore
 /// The cluster's health in four figures that can be read from the back of a room.
 struct StatusBoard {
   let observation: Observation
+  /// No status can be written, so the counts of nodes and pods are out of date.
+  let isFrozen: Bool
 
   static let rows: Int = 3
 
@@ -20,8 +22,7 @@ struct StatusBoard {
 
   private var tiles: [Tile] {
     let servers: (ready: Int, all: Int) = observation.apiServerCounts
-    // Without quorum no status can be written, so the counts of nodes and pods are out of date.
-    let isFrozen: Bool = !observation.hasQuorum && !observation.isEtcdStarting
+    let hasLostQuorum: Bool = !observation.hasQuorum && !observation.isEtcdStarting
     let (status, alert): (String, Role?) = isFrozen ? ("frozen", .warn) : ("ready", nil)
     return [
       Tile(
@@ -32,8 +33,9 @@ struct StatusBoard {
         all: observation.pods.count, alert: alert),
       Tile(name: "API", status: "ready", good: servers.ready, all: servers.all),
       Tile(
-        name: "etcd", status: isFrozen ? "no quorum" : "healthy", good: observation.healthyMembers,
-        all: observation.voters, alert: isFrozen ? .error : nil),
+        name: "etcd", status: hasLostQuorum ? "no quorum" : "healthy",
+        good: observation.healthyMembers,
+        all: observation.voters, alert: hasLostQuorum ? .error : nil),
     ]
   }
 

@@ -174,7 +174,7 @@ struct EtcdScreen {
           return column == 2 ? .text(counted(count, "key"), theme[.dim]) : .text("")
         }
         switch column {
-        case 1: return .text("\(key.createRevision)", theme[.dim])
+        case 1: return .text(key.isDelete ? "-" : "\(key.createRevision)", theme[.dim])
         case 2: return .text("\(key.modRevision)", theme[key.isDelete ? .terminating : .text])
         case 3: return .text(key.isDelete ? "deleted" : "\(key.version)", theme[.dim])
         default: return .text("\(key.size)", theme[.dim])

@@ -67,7 +67,7 @@ struct NetworkScreen {
   private func renderServices(_ canvas: inout Canvas, in rect: Rect) {
     let inner = canvas.framed(
       .services, in: rect,
-      subtitle: [canvas.span("\(TrafficHistory.requests) test requests per second each", .dim)])
+      subtitle: canvas.subtitle(counts: "\(TrafficHistory.requests) test requests per second each"))
     let theme = canvas.theme
     let (traffic, now) = (canvas.state.track.traffic, canvas.state.timeline.now)
     func widest(_ text: (NetworkStatus.Service) -> String) -> Int {

@@ -182,7 +182,9 @@ extension TopologyMap {
     let ready: Int = workers.count { nodes[$0].ready == "True" }
     let inner: Rect = Panel(
       counted(workers.count, "worker"),
-      subtitle: [canvas.span("\(ready) Ready", ready == workers.count ? .ok : .warn)]
+      subtitle: state.snapshot.health.frozenBy != nil
+        ? [canvas.span("frozen", .error)]
+        : [canvas.span("\(ready) Ready", ready == workers.count ? .ok : .warn)]
     ).render(into: &canvas.frame.buffer, in: layout.summary, theme: canvas.theme)
     let selected: TopologyModel.Box? = state.selectedRow(in: .map).flatMap(model.box)
     let perRow: Int = inner.width / model.labelWidth
