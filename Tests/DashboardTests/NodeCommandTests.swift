@@ -33,6 +33,9 @@ struct NodeCommandTests {
 
   @Test func everyViewSurvivesAChangeOfMastersAndItsRewind() {
     var desk = Desk(width: 200, height: 60)
+    let start = desk.microseconds
+    desk.press(".")
+    desk.settle()
     func visitViews() {
       for key in "2345678901" { desk.press("\(key) G tab G enter esc w esc") }
     }
@@ -47,7 +50,7 @@ struct NodeCommandTests {
     }
     #expect(desk.state.observation.members.map(\.name) == ["master-2", "master-3", "master-4"])
     visitViews()
-    desk.press("< < < <")
+    desk.command("goto \(start)us")
     desk.settle()
     visitViews()
     #expect(desk.state.observation.members.first?.name == "master-1")

@@ -75,6 +75,18 @@ struct RunbookTests {
     #expect(shell.world.monitor.violations.isEmpty)
   }
 
+  @Test func theOldMajorityMayStillWriteAfterAMemberIsForced() throws {
+    var shell = try Shell.three()
+    try shell.world.apply(.fail(Fault(.host("master-1"), .cut)))
+    shell.ok("etcd --name master-1 --force-new-cluster")
+    shell.wait(.seconds(5))
+    shell.ok("etcdctl put lost 1 --endpoints master-2")
+    try shell.world.apply(.healAll)
+    shell.wait(.seconds(10))
+    #expect(shell.ok("etcdctl get lost --endpoints master-1").isEmpty)
+    #expect(shell.world.monitor.violations.isEmpty)
+  }
+
   @Test func aMemberWithoutDataCannotBeForced() throws {
     var shell = try Shell.three()
     try shell.world.apply(.fail(Fault(.disk("master-1"), .lost)))

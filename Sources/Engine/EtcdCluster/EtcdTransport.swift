@@ -122,7 +122,9 @@ extension World {
     swap(&list, &memberEffects)
     if sabotage != nil { sabotageMember(index) }
     // What members of a cluster that was left behind do is no concern of the rules.
-    guard etcd.launches[index].clusterID == etcd.clusterID else { return }
+    guard etcd.launches[index].clusterID == etcd.clusterID else {
+      return monitor.observeReplaced(revision: etcd.members[index].revision)
+    }
     // The figures first, and in place: a copy of a member is a hundred retains.
     let (commit, revision) = etcd.members.withUnsafeBufferPointer {
       ($0[index].committedIndex, $0[index].revision)

@@ -108,6 +108,9 @@ public struct InvariantMonitor: Sendable {
     votes = Array(repeating: (0, 0), count: members)
   }
 
+  /// A member of a replaced cluster is at this revision. It may still acknowledge writes.
+  mutating func observeReplaced(revision: Int64) { reused = max(reused, revision) }
+
   mutating func addMember() {
     checkedCommit.append(0)
     revisions.append(0)
@@ -268,7 +271,7 @@ public struct InvariantMonitor: Sendable {
   /// A write was acknowledged to an API server.
   mutating func acknowledge(revision: Int64, at now: Tick) {
     count(.acknowledgedWritesSurvive)
-    if revision > appliedRevision {
+    if revision > max(appliedRevision, reused) {
       breach(
         .acknowledgedWritesSurvive, at: now,
         "revision \(revision) was acknowledged and no member has applied it")

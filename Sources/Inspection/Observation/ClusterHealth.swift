@@ -34,7 +34,7 @@ package struct ClusterHealth: Sendable {
     let version: [Int] = [
       isLarge ? Int(world.lastWorkAt.microseconds) : Int(observation.revision),
       observation.nodes.count, observation.nodes.readyCount, observation.pods.readyCount,
-      observation.nodes.count { $0.isPowered },
+      observation.nodes.count { $0.isPowered }, world.machineChanges.phases.sortedKeys.count,
     ]
     if workloads?.version != version || workloads?.faults != observation.faults {
       workloads = (version, observation.faults, Self.objects(world, observation))

@@ -17,6 +17,5 @@ see master-2 | Ready
 type :node remove worker-3
 press enter
 see worker-3 is leaving
-type :record off
-press enter
+press q
 replays nodes.yaml
