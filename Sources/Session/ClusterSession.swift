@@ -18,6 +18,8 @@ public struct ClusterSession: Sendable {
     public var world: World?
     /// What is applied once the cluster is up.
     public var manifests: [ManifestDocument] = []
+    /// The namespace of commands that name none; empty for `default`.
+    public var namespace: String = ""
     public var speed = Speed.real
     public var isPaused = false
     /// Opens at power-on instead of on a cluster at rest.
@@ -76,6 +78,8 @@ public struct ClusterSession: Sendable {
     if let bug = options.plantedBug { world.plant(bug) }
     if options.world == nil { world.powerOn() }
     timeline = Timeline(world)
+    kubectlContext = KubectlContext(namespace: options.namespace)
+    if let step: ScenarioStep = options.steps.first { kubectlContext.files = step.files }
     speed = options.speed
     startsPaused = options.isPaused
     guide = options.steps.isEmpty ? nil : Guide(steps: options.steps)

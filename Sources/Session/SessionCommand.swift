@@ -86,7 +86,7 @@ extension ClusterSession {
     case .closeStream: dropStream()
     case .finishEdit(let text, let file): takeEdited(text, in: file)
     case .cancelEdit(let problem): dropDraft(problem)
-    case .listFiles(let prefix): emit(.listedFiles(OutsideFiles.manifests(beginning: prefix)))
+    case .listFiles(let prefix): emit(.listedFiles(PathCompletion.manifests(beginning: prefix)))
     }
   }
 }

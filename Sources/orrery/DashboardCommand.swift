@@ -86,8 +86,9 @@ struct DashboardCommand: ParsableCommand {
     loop.frameTime = 1_000_000 / UInt64(fps(user))
     loop.keepClip = { UserFiles.keep(clip: $0) }
     loop.noteFiles = { Terminal.noteForCrash($0) }
-    if let record { loop.record(to: record) }
-    if let cast { loop.cast(to: cast) }
+    loop.inputPaths = input.paths
+    if let record { loop.record(to: record, force: force) }
+    if let cast { loop.cast(to: cast, force: force) }
     loop.visitor = visitor
     loop.answers = answers
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
@@ -143,6 +144,7 @@ struct DashboardCommand: ParsableCommand {
     options.keys = user.configuration.keys
     options.history = UserFiles.history
     options.plantedBug = Self.trap
+    options.session.namespace = manifests.namespace ?? ""
     options.session.take(scenario)
     return options
   }

@@ -139,7 +139,7 @@ struct Monkey {
     switch effect {
     case .copy, .quit, .suspend: return true
     case .record where keepsRecording: return false
-    case .export(let to, _), .cast(let to), .record(let to): path = to
+    case .export(let to, _, _), .cast(let to, _), .record(let to, _): path = to
     }
     files += path.isEmpty ? 0 : 1
     return path.isEmpty || path.hasPrefix(folder.path)

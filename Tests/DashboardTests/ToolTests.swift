@@ -1,3 +1,4 @@
+import FileAccess
 import Engine
 import Foundation
 import Manifests
@@ -84,23 +85,11 @@ import Themes
     }
   }
 
-  @Test("a full disk is said once, costs nothing that is there, and is caught up with")
-  func fullDisk() throws {
-    let files = OutsideFiles()
-    let problem = try #require(files.write(Array("x".utf8), to: "/dev/full"))
-    #expect(problem.contains("No space left on device"))
-    let growing = try #require(GrowingFile(path: "/dev/full"))
-    #expect(growing.append(Array("one".utf8))?.contains("No space left") == true)
-    #expect(growing.append(Array("two".utf8)) == nil, "it is said once")
-    #expect(growing.isBehind)
-    let folder = try Self.folder()
-    defer { try? FileManager.default.removeItem(at: folder) }
-    let path = folder.appendingPathComponent("a.txt").path
-    #expect(files.write(Array("first".utf8), to: path) == nil)
-    #expect(files.write(Array("second".utf8), to: folder.path + "/none/a.txt") != nil)
-    #expect(try String(contentsOfFile: path, encoding: .utf8) == "first")
-    let names = try FileManager.default.contentsOfDirectory(atPath: folder.path)
-    #expect(names == ["a.txt"], "nothing is left lying about")
+  @Test func aFullDiskIsReportedOnce() throws {
+    let timeline = Timeline(World(ClusterSpec(masters: 1, workers: 0)))
+    var recorder = SessionRecorder(try OutputFile("/dev/full", as: .recording).open(), timeline)
+    #expect(recorder.update(timeline)?.contains("No space left") == true)
+    #expect(recorder.update(timeline) == nil)
   }
 
   @Test("every action is in the palette, found by parts of its name")

@@ -26,7 +26,8 @@ public struct DashboardLoop {
   private let isAscii: Bool
   /// The user's own themes, which come before those of the same name.
   private let themes: [ThemeDefinition]
-  let files = OutsideFiles()
+  /// The files that the session was opened with, which no output may replace.
+  public var inputPaths: [String] = []
   var recorder: SessionRecorder?
   var cast: SessionCast?
   public var answers: AnswersFile?
@@ -36,8 +37,8 @@ public struct DashboardLoop {
   }
   /// Keeps what was copied where the terminal may not.
   public var keepClip: (@Sendable (String) -> Void)?
-  /// Where the text is that the person has edited last, until the command is done with it.
-  var draftPath: String?
+  /// What the user saved in the editor, until the command is done with it.
+  var editedText: String?
   private var lastDraw: UInt64 = 0
   /// The last picture, to draw the next one over. Memory that is given back goes to the growing
   /// world, and fresh pages for each picture took as long as drawing it.
@@ -90,10 +91,14 @@ public struct DashboardLoop {
   }
 
   /// Writes what is done to the cluster into a scenario file from now on.
-  public mutating func record(to path: String) { startRecording(path) }
+  public mutating func record(to path: String, force: Bool = false) {
+    startRecording(path, force: force)
+  }
 
   /// Writes the session as an asciicast from the next picture on.
-  public mutating func cast(to path: String) { state.cast(path) }
+  public mutating func cast(to path: String, force: Bool = false) {
+    state.effects.append(.cast(path: path, force: force))
+  }
 
   /// Ends what is being written.
   public mutating func finish() -> String? { finishRecording() ?? answers?.update(nil) }

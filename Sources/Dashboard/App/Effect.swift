@@ -1,3 +1,4 @@
+import FileAccess
 import Engine
 import Inspection
 import TerminalCore
@@ -8,16 +9,25 @@ public enum Effect: Sendable, Hashable {
   /// To the clipboard.
   case copy(String)
   /// The screen as it is, into a file.
-  case export(path: String, ExportFormat)
+  case export(path: String, ExportFormat, force: Bool)
   /// The session as an asciicast from now on; an empty path ends it.
-  case cast(path: String)
+  case cast(path: String, force: Bool)
   /// What is done to the cluster, as a scenario file; an empty path ends it.
-  case record(path: String)
+  case record(path: String, force: Bool)
 }
 
 /// What a picture is written as.
 public enum ExportFormat: String, Sendable, Hashable, CaseIterable {
   case text, ansi, svg
+
+  /// A text screenshot is recognised by the mode and clock that begin its status line.
+  var outputType: OutputType {
+    guard self != .svg else { return .svg }
+    return OutputType("an Orrery screenshot") { head in
+      head.prefix(2000).prefix { $0 != "\n" }.replacing(/\e\[[0-9;]*m/, with: "")
+        .contains(/^ \S{1,2} [A-Z]+ +\d+:\d\d:\d\d\.\d/)
+    }
+  }
 
   /// By the end of a file's name.
   init?(path: String) {
@@ -31,22 +41,29 @@ public enum ExportFormat: String, Sendable, Hashable, CaseIterable {
 }
 
 extension AppState {
-  mutating func export(_ path: String) {
+  private static func outputPath(in words: [String]) -> String {
+    Paths.expanded(words.first { $0 != "--force" } ?? "")
+  }
+
+  mutating func export(_ words: [String]) {
+    let path: String = Self.outputPath(in: words)
     guard !path.isEmpty else { return say("export FILE: .txt, .ansi or .svg", .warn) }
     guard let format = ExportFormat(path: path) else {
       return say("export FILE: the name must end in .txt, .ansi or .svg", .warn)
     }
-    effects.append(.export(path: path, format))
+    effects.append(.export(path: path, format, force: words.contains("--force")))
   }
 
-  mutating func record(_ path: String) {
+  mutating func record(_ words: [String]) {
+    let path: String = Self.outputPath(in: words)
     guard !path.isEmpty else { return say("record FILE.yaml, or record off", .warn) }
-    effects.append(.record(path: path == "off" ? "" : path))
+    effects.append(.record(path: path == "off" ? "" : path, force: words.contains("--force")))
   }
 
-  mutating func cast(_ path: String) {
+  mutating func cast(_ words: [String]) {
+    let path: String = Self.outputPath(in: words)
     guard !path.isEmpty else { return say("cast FILE.cast, or cast off", .warn) }
-    effects.append(.cast(path: path == "off" ? "" : path))
+    effects.append(.cast(path: path == "off" ? "" : path, force: words.contains("--force")))
   }
 
   /// `y`: the name of what is selected, or the text of the popup.

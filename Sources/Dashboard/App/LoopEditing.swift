@@ -1,30 +1,23 @@
+import FileAccess
 import Session
 
 /// Texts that commands want edited: `kubectl edit`.
 extension DashboardLoop {
   /// Gives a text to the person's editor, and what became of it to the command.
   mutating func edit(_ text: String, on terminal: some DashboardTerminal) {
-    let editor = OutsideFiles.editor
-    guard let path = files.draft(text) else {
-      return state.run([.cancelEdit(problem: "the file to be edited can't be made")])
-    }
-    let code = terminal.run(editor.launching(path))
-    guard code == 0, let edited = files.text(path) else {
-      files.remove(path)
-      let problem =
-        code == nil ? "unable to launch the editor" : "there was a problem with the editor"
-      return state.run([.cancelEdit(problem: "\(problem) \"\(editor.name)\"")])
-    }
-    if let old = draftPath { files.remove(old) }
-    draftPath = path
-    state.run([.finishEdit(edited, file: path)])
+    let result: SessionCommand = ExternalEditor().edit(text) { terminal.run($0) }
+    if case .finishEdit(let edited, _) = result { editedText = edited }
+    state.run([result])
   }
 
-  /// Forgets the file once its command has made use of it; one that could not, has said where it is.
+  /// Once the command has ended, saves the edited text if it was not applied.
   mutating func settleDraft() {
-    guard let path = draftPath, state.command?.isFinished ?? true else { return }
-    if state.command?.exitCode == 0 { files.remove(path) }
-    draftPath = nil
+    guard let text: String = editedText, state.command?.isFinished ?? true else { return }
+    editedText = nil
+    guard state.command?.exitCode != 0 else { return }
+    do throws(FileProblem) { try ExternalEditor.keep(rejected: text) } catch {
+      state.report("the edit was not saved: " + error.reasonFirst, isProblem: true)
+    }
   }
 }
 

@@ -1,3 +1,4 @@
+import FileAccess
 import Session
 import TerminalCore
 
@@ -14,15 +15,16 @@ extension DashboardLoop {
       case .copy(let text):
         terminal.copy(text)
         keepClip?(text)
-      case .export(let path, let format): export(path, format, size: terminal.size)
-      case .cast(let path): startCast(path, size: terminal.size, now)
-      case .record(let path): startRecording(path)
+      case .export(let path, let format, let force):
+        export(path, format, force: force, size: terminal.size)
+      case .cast(let path, let force): startCast(path, force: force, size: terminal.size, now)
+      case .record(let path, let force): startRecording(path, force: force)
       }
     }
   }
 
   private mutating func export(
-    _ path: String, _ format: ExportFormat, size: (width: Int, height: Int)
+    _ path: String, _ format: ExportFormat, force: Bool, size: (width: Int, height: Int)
   ) {
     // The line that asked for it is no part of the picture.
     let buffer = draw(width: size.width, height: size.height).buffer
@@ -35,12 +37,31 @@ extension DashboardLoop {
         foreground: theme.base.foreground.rgbValue ?? 0xD0D0D0,
         background: theme.base.background.rgbValue ?? 0x101010)
     }
-    let problem = files.write(Array(text.utf8), to: path)
-    state.report(problem ?? "written: \(path)", isProblem: problem != nil)
+    do throws(FileProblem) {
+      try OutputFile(path, as: format.outputType, force: force, inputs: inputPaths).write(text)
+      state.report("written: \(path)", isProblem: false)
+    } catch {
+      report(error)
+    }
+  }
+
+  /// Opens an output for appending, or reports why it cannot be opened.
+  private mutating func open(_ path: String, as type: OutputType, force: Bool) -> AppendingFile? {
+    do throws(FileProblem) {
+      return try OutputFile(path, as: type, force: force, inputs: inputPaths).open()
+    } catch {
+      report(error)
+      return nil
+    }
+  }
+
+  private mutating func report(_ problem: FileProblem) {
+    let outcome: String = problem.kind == .occupied ? "needs --force" : "not written"
+    state.report("\(outcome): \(problem.reasonFirst)", isProblem: true)
   }
 
   private mutating func startCast(
-    _ path: String, size: (width: Int, height: Int), _ now: UInt64
+    _ path: String, force: Bool, size: (width: Int, height: Int), _ now: UInt64
   ) {
     guard !path.isEmpty else {
       let old = cast?.path
@@ -49,15 +70,15 @@ extension DashboardLoop {
       return state.report(
         old.map { "the cast is in \($0)" } ?? "no cast is running", isProblem: old == nil)
     }
-    cast = SessionCast(
-      path: path, width: size.width, height: size.height, depth: depth, now: now)
+    guard let file: AppendingFile = open(path, as: .cast, force: force) else { return }
+    cast = SessionCast(file, width: size.width, height: size.height, depth: depth, now: now)
     noteWhatIsWritten()
     state.report(
-      cast == nil ? OutsideFiles.problem(path) : "casting to \(path): `:cast off` stops it",
-      isProblem: cast == nil)
+      "casting to \(path): `:cast off` stops it",
+      isProblem: false)
   }
 
-  mutating func startRecording(_ path: String) {
+  mutating func startRecording(_ path: String, force: Bool) {
     guard !path.isEmpty else {
       let old = recorder?.path
       let problem = finishRecording()
@@ -65,9 +86,10 @@ extension DashboardLoop {
         problem ?? old.map { "the recording is in \($0): `orrery run` replays it" }
           ?? "no recording is running", isProblem: problem != nil || old == nil)
     }
-    recorder = SessionRecorder(path: path, state.timeline)
+    guard let file: AppendingFile = open(path, as: .recording, force: force) else { return }
+    recorder = SessionRecorder(file, state.timeline)
     noteWhatIsWritten()
-    let problem = recorder == nil ? OutsideFiles.problem(path) : recorder?.update(state.timeline)
+    let problem = recorder?.update(state.timeline)
     state.report(
       problem ?? "recording to \(path): `:record off` stops it", isProblem: problem != nil)
   }
@@ -94,6 +116,7 @@ extension DashboardLoop {
   /// - Returns: whether something went wrong, which has to be seen.
   @discardableResult
   mutating func keepUp(_ buffer: CellBuffer?, now: UInt64) -> Bool {
+    settleDraft()
     var problem = recorder?.update(state.session.recordedTimeline)
     if let other: String = answers?.update(state.lesson?.answers) { problem = other }
     if let buffer, let other = cast?.add(buffer, now: now) { problem = other }

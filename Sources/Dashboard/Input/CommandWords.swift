@@ -75,13 +75,13 @@ extension AppState {
     case "filter": filter = rest.joined(separator: " ")
     case "goto": goTo(rest.first ?? "")
     case "export" where !rest.contains(where: { $0.first?.isUppercase == true && $0.contains("=") }):
-      export(rest.first ?? "")
+      export(rest)
     case "request": showLastRequest()
     case "lesson", "lessons": lessonCommand(rest.joined(separator: " "))
     case "record" where session.isLessonCluster && rest != ["off"]:
       say("A lesson cannot be recorded; use --answers or :cast", .warn)
-    case "record": record(rest.first ?? "")
-    case "cast": cast(rest.first ?? "")
+    case "record": record(rest)
+    case "cast": cast(rest)
     case "branch":
       if rest.isEmpty { open(.branches) } else { send(.renameBranch(rest.joined(separator: " "))) }
     case "branches": open(.branches)

@@ -1,3 +1,4 @@
+import FileAccess
 import Engine
 import Scenarios
 import TerminalCore
@@ -5,17 +6,15 @@ import TerminalCore
 /// Writes what is done to the cluster into a scenario file, as it is done.
 package struct SessionRecorder {
   package let path: String
-  private var file: GrowingFile
+  private let file: AppendingFile
   private var recording: Recording
   private var branch: BranchID
   private var written = 0
   private var hasBegun = false
   private var last: (at: UInt64, events: UInt64) = (0, 0)
 
-  /// Nil where the file can't be made.
-  package init?(path: String, _ timeline: Timeline) {
-    guard let file = GrowingFile(path: path) else { return nil }
-    self.path = path
+  package init(_ file: AppendingFile, _ timeline: Timeline) {
+    path = file.path
     self.file = file
     branch = timeline.branchID
     recording = Recording(timeline.initialSpec)
@@ -34,8 +33,7 @@ package struct SessionRecorder {
       branch == timeline.branchID && written <= inputs.count
       && (written == 0 || Self.key(inputs[written - 1]) == last)
     if !isSame {
-      guard let fresh = GrowingFile(path: path) else { return OutsideFiles.problem(path) }
-      file = fresh
+      file.restart()
       written = 0
       hasBegun = false
       branch = timeline.branchID
@@ -50,7 +48,7 @@ package struct SessionRecorder {
       last = Self.key(input)
     }
     written = inputs.count
-    return file.append(Array(text.utf8))
+    return file.appendOrReport(text)
   }
 
   private var name: String {
@@ -59,22 +57,21 @@ package struct SessionRecorder {
 
   /// The last lines, with the digest at the end of the branch.
   package mutating func finish(_ timeline: Timeline) -> String? {
-    update(timeline) ?? file.append(Array(recording.end(timeline.latestWorld).utf8))
+    update(timeline) ?? file.appendOrReport(recording.end(timeline.latestWorld))
   }
 }
 
 /// Writes the session as an asciicast.
 package struct SessionCast {
   package let path: String
-  private let file: GrowingFile
+  private let file: AppendingFile
   private var cast: Asciicast
   private let start: UInt64
   /// The first line, until it is written.
   private var header: String
 
-  package init?(path: String, width: Int, height: Int, depth: ColorDepth, now: UInt64) {
-    guard let file = GrowingFile(path: path) else { return nil }
-    self.path = path
+  package init(_ file: AppendingFile, width: Int, height: Int, depth: ColorDepth, now: UInt64) {
+    path = file.path
     self.file = file
     cast = Asciicast(depth: depth)
     start = now
@@ -84,6 +81,17 @@ package struct SessionCast {
   package mutating func add(_ buffer: CellBuffer, now: UInt64) -> String? {
     let text = header + cast.frame(buffer, milliseconds: Int((now - min(start, now)) / 1000))
     header = ""
-    return text.isEmpty ? nil : file.append(Array(text.utf8))
+    return text.isEmpty ? nil : file.appendOrReport(text)
+  }
+}
+
+extension AppendingFile {
+  /// Returns the problem only the first time, so that a full disk is reported once.
+  fileprivate func appendOrReport(_ text: String) -> String? {
+    let wasBehind: Bool = isBehind
+    do throws(FileProblem) { try append(text) } catch {
+      if !wasBehind { return "kept, and tried again: " + error.reasonFirst }
+    }
+    return nil
   }
 }

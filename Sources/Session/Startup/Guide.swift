@@ -98,10 +98,15 @@ extension ClusterSession {
           ?? "no scenario is running")
     }
     switch step.action {
-    case .apply(let manifests): start(.apply(manifests), words: "apply -f \(step.source)")
+    case .apply(let manifests):
+      start(.apply(manifests, context: kubectlContext), words: "apply -f \(step.source)")
     case .kubectl(let words, _):
-      start(KubectlInvocation(words), words: words.joined(separator: " "))
-    case .etcdctl(let words, let input, _): start(EtcdctlInvocation(words, input: input))
+      let invocation: KubectlInvocation = KubectlInvocation(
+        words, context: kubectlContext.discovering(timeline.world.registry))
+      kubectlContext = invocation.context
+      start(invocation, words: words.joined(separator: " "))
+    case .etcdctl(let words, let input, _):
+      start(EtcdctlInvocation(SnapshotFiles.resolve(words, in: step.files), input: input))
     case .fail(let fault):
       for fault in step.faults(fault, in: timeline.world) { give(.fail(fault), said: fault.text) }
     case .heal(let target):

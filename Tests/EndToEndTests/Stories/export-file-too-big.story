@@ -5,7 +5,7 @@ yesterday's picture
 end
 see PAUSE
 press :
-type export $DIR/picture.svg
+type export $DIR/picture.svg --force
 press enter
 see not written: File too large
 holds picture.svg yesterday's picture
