@@ -61,6 +61,7 @@ extension AppState {
     case "fail": fail(rest)
     case "heal": heal(rest)
     case "kill": kill(rest)
+    case "restart": restart(rest)
     case "faults": open(.broken)
     case "why": askWhy(rest)
     case "theme":

@@ -10,10 +10,7 @@ struct ResourcesScreen {
   let settings: ResourceSettings
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    var subtitle: [Span] = [canvas.span(counted(list.objects.count, "object"), .dim)]
-    if !canvas.state.observation.hasQuorum {
-      subtitle.insert(canvas.span("frozen: no quorum  ", .error), at: 0)
-    }
+    var subtitle: [Span] = canvas.subtitle(counts: counted(list.objects.count, "object"))
     // Only the rows that can be in sight are printed.
     let cursor: Int = canvas.state.cursor(.resources).index
     let window: Range<Int> = (cursor - rect.height..<cursor + rect.height + 1).clamped(
