@@ -67,13 +67,12 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.37.6"),
   ],
   targets: [
-    // Layer 0: plain tools
+    // Sources/README.md has the layers.
     module("Basics"),
     module("PersistentCollections", ["Basics"]),
     module("TerminalCore"),
     module("FileAccess"),
     module("Linearizability", ["Basics"]),
-    // Layer 1: the kernel, and the pure cores
     module("Bolt"),
     module("SimulationKernel", ["Basics", "PersistentCollections"]),
     module("Raft", ["Basics", "PersistentCollections"]),
@@ -81,11 +80,9 @@ let package = Package(
     .target(name: "CKubeData", exclude: ["README.md", "data", "extract-schema.py"]),
     module("KubeAPI", ["Basics", "CKubeData", "PersistentCollections"]),
     module("Widgets", ["TerminalCore"]),
-    // Layer 2: what components are made with
     module("Etcd", ["Basics", "Bolt", "PersistentCollections", "Raft", "MVCC"]),
     module("ControllerRuntime", ["Basics", "PersistentCollections", "KubeAPI"]),
     module("KubeRegistry", ["Basics", "KubeAPI"]),
-    // Layer 3: the components
     module(
       "APIServer", ["Basics", "PersistentCollections", "KubeAPI", "KubeRegistry", "MVCC", "Etcd"]),
     module(
@@ -93,7 +90,6 @@ let package = Package(
     module("Controllers", ["Basics", "PersistentCollections", "KubeAPI", "ControllerRuntime"]),
     module("Kubelet", ["Basics", "PersistentCollections", "KubeAPI", "ControllerRuntime"]),
     module("KubeProxy", ["Basics", "PersistentCollections", "KubeAPI", "ControllerRuntime"]),
-    // Layer 4: the world
     module(
       "Engine",
       [
@@ -113,7 +109,6 @@ let package = Package(
         "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Inspection", "KubeAPI",
         "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "SimulationKernel",
       ]),
-    // Layer 5: what people bring to a world
     module("Manifests", ["Basics", "FileAccess", "KubeAPI", yams]),
     module("Kubectl", ["Basics", "FileAccess", "KubeAPI", "KubeRegistry", "Manifests"]),
     module("Etcdctl", ["Basics", "FileAccess", "KubeAPI", "MVCC", "Etcd", "Engine"]),
@@ -136,7 +131,6 @@ let package = Package(
         "Basics", "Engine", "Etcd", "Inspection", "KubeAPI", "LessonFiles", "Manifests",
         "Scenarios",
       ]),
-    // Layers 6 to 8: the face and the command
     .target(
       name: "Themes", dependencies: ["TerminalCore", "Manifests", yams], path: "themes",
       resources: [.embedInCode("data")], swiftSettings: strict),
@@ -180,6 +174,7 @@ let package = Package(
       ],
       swiftSettings: strict),
     // Tests
+    tests("Architecture", []),
     tests("Basics", ["Basics", "PersistentCollections"]),
     tests("FileAccess", ["FileAccess"]),
     tests("Bolt", ["Basics", "Bolt"]),

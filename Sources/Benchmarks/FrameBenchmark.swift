@@ -43,7 +43,8 @@ extension Benchmark {
       loop.look()
       return figures(
         name, stopwatch,
-        [("nodes", .integer(Int64(workers + 3)))] + ViewFigures(loop).fields)
+        [("nodes", .integer(Int64(workers + 3))), ("pods", podCount(loop))]
+          + ViewFigures(loop).fields)
     }
   }
 
@@ -65,9 +66,14 @@ extension Benchmark {
         [
           ("drawMicroseconds", .number(decimal(drawing / Double(count)))),
           ("frames", .integer(Int64(count))), ("nodes", .integer(Int64(workers + 3))),
+          ("pods", podCount(loop)),
           ("turnMicroseconds", .number(decimal(turns))),
         ])
     }
+  }
+
+  private static func podCount(_ loop: DashboardLoop) -> JSONValue {
+    .integer(Int64(loop.state.timeline.world.objects(.pod).count))
   }
 
   // MARK: Turns

@@ -1,0 +1,76 @@
+import Foundation
+import Testing
+
+/// Holds the sources to the table of targets and the import rules in `Sources/README.md`.
+struct ImportTests {
+  static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+    .deletingLastPathComponent().deletingLastPathComponent()
+
+  /// What each target imports, system modules and packages included.
+  let imports: [String: Set<String>]
+  let layers: [String: Int]
+
+  init() throws {
+    let sources = Self.root.appending(path: "Sources")
+    var imports = ["Themes": try Self.imports(in: Self.root.appending(path: "themes"))]
+    for name in try FileManager.default.contentsOfDirectory(atPath: sources.path)
+    where name != "Manual" && !name.contains(".") {
+      imports[name] = try Self.imports(in: sources.appending(path: name))
+    }
+    self.imports = imports
+    let table = try String(contentsOf: sources.appending(path: "README.md"), encoding: .utf8)
+    var layers: [String: Int] = [:]
+    for row in table.matches(of: /\| (\d+) \| `(\w+)`/) { layers[String(row.2)] = Int(row.1) }
+    self.layers = layers
+  }
+
+  static func imports(in folder: URL) throws -> Set<String> {
+    var names: Set<String> = []
+    for path in try FileManager.default.subpathsOfDirectory(atPath: folder.path)
+    where path.hasSuffix(".swift") {
+      let text = try String(contentsOf: folder.appending(path: path), encoding: .utf8)
+      for line in text.prefix(4000).split(separator: "\n") where line.contains("import ") {
+        if let match = line.wholeMatch(of: /\s*(?:@?\w+ )*import (?:\w+ )?(\w+)[\w.]*/) {
+          names.insert(String(match.1))
+        }
+      }
+    }
+    return names
+  }
+
+  func everythingImported(by target: String) -> Set<String> {
+    (imports[target] ?? []).reduce(into: []) { all, name in
+      if all.insert(name).inserted { all.formUnion(everythingImported(by: name)) }
+    }
+  }
+
+  @Test func importsGoToLowerLayers() throws {
+    #expect(Set(layers.keys) == Set(imports.keys))
+    for (target, names) in imports {
+      let layer = try #require(layers[target])
+      #expect(names.filter { layers[$0] ?? -1 >= layer } == [], "\(target)")
+    }
+  }
+
+  @Test func theEngineImportsNothingFromOutsideTheProject() {
+    let engine = everythingImported(by: "Explain")
+    #expect(engine.isSuperset(of: ["Engine", "Inspection", "Raft"]))
+    #expect(engine.subtracting(imports.keys) == [])
+  }
+
+  @Test func clientsOfTheAPIKnowNeitherEtcdNorTheEngine() {
+    for client in ["Controllers", "KubeScheduler", "Kubelet", "KubeProxy", "Kubectl"] {
+      let known = everythingImported(by: client)
+      #expect(known.contains("KubeAPI"))
+      #expect(known.intersection(["APIServer", "Etcd", "MVCC", "Engine"]) == [], "\(client)")
+    }
+  }
+
+  @Test func theDashboardImportsNoComponent() throws {
+    let allowed = [
+      "Basics", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI", "Lessons", "Manifests",
+      "PersistentCollections", "Session", "TerminalCore", "Themes", "Widgets",
+    ]
+    #expect(try #require(imports["Dashboard"]).subtracting(allowed) == [])
+  }
+}
