@@ -52,6 +52,7 @@ public struct KubectlInvocation: Sendable {
   private var watch: Int?
   /// The number under which its owner has sent that watch.
   public var watchNumber: UInt64?
+  private var verbosity: Int = 0
   private var nextToken = 0
   /// Each warning is printed once.
   private var warned: LookupSet<String> = LookupSet()
@@ -86,7 +87,8 @@ public struct KubectlInvocation: Sendable {
     let problem: KubectlProblem?
     do throws(KubectlProblem) {
       verb = try Self.parse(
-        words, isInteractive: isInteractive, context: context, isRecorded: &isRecorded)
+        words, isInteractive: isInteractive, context: context, isRecorded: &isRecorded,
+        verbosity: &verbosity)
       if let config = verb as? ConfigVerb { self.context = config.context }
       problem = nil
     } catch {
@@ -155,7 +157,17 @@ public struct KubectlInvocation: Sendable {
       }
       response = answer
     }
+    log(request.request, response, now: now)
+    let unsent: Int = outgoing.count
     advance(.answer(request, response.asClientReports(request.request), now))
+    for next in outgoing[unsent...] where next.request.verb == .watch {
+      log(next.request, nil, now: now)
+    }
+  }
+
+  private mutating func log(_ request: APIRequest, _ response: APIResponse?, now: Timestamp) {
+    guard verbosity >= RequestLog.verbosity else { return }
+    take(Piece(text: RequestLog.line(request, response, now: now), isError: true))
   }
 
   /// What the person's editor made of the draft, and the file that it is in.

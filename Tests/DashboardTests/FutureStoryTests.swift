@@ -19,7 +19,7 @@ import Testing
     #expect(desk.text.contains("Differences, with first time seen: branch 1 | main"))
     let lines = desk.lines
     let pods = try #require(lines.firstIndex { $0.contains("  Pods ") })
-    #expect(lines[pods + 1].contains("not there | worker-5 Terminating"))
+    #expect(lines[pods + 1].contains("absent | worker-5 Terminating"))
     let node = lines.first { $0.contains("Ready,SchedulingDisabled | NotReady, no power") }
     #expect(node?.contains("0:00:59.") == true, "\(node ?? "no such line")")
     desk.press("esc")
@@ -30,7 +30,7 @@ import Testing
     desk.press("esc")
     desk.command("goto 50s")
     desk.press("B down enter")
-    #expect(desk.text.contains("they part at 0:00:59.0, compared at 0:00:50.0"))
+    #expect(desk.text.contains("branches at 0:00:59.0, compared at 0:00:50.0"))
     #expect(desk.text.contains("none: the branches have not diverged yet"))
   }
 
@@ -45,7 +45,7 @@ import Testing
     desk.press("B down enter")
     desk.settle()
     #expect(desk.text.contains("branched at 0:00:59.0, compared at 0:08:00.0"), "\(desk.text)")
-    #expect(desk.text.contains("branch 1 has come to 0:0"))
+    #expect(desk.text.contains("branch 1 ends at 0:0"))
     let pods = try #require(desk.lines.first { $0.contains("pods ready") })
     #expect(pods.contains("8 of 8"), "the drained pods run elsewhere: \(pods)")
     #expect(desk.microseconds == here && !desk.state.timeline.isInPast, "nothing else moves")

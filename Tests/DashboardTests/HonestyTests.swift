@@ -52,7 +52,7 @@ import Testing
       desk.text.contains(
         "Try: etcd is full; :etcdctl compaction REV, then defrag, then alarm disarm"))
     desk.press("A")
-    #expect(desk.text.contains("no active faults; etcd has its alarm NOSPACE"))
+    #expect(desk.text.contains("no active faults; etcd raised alarm NOSPACE"))
   }
 
   @Test("a member that ends by itself is broken, though no active faults")

@@ -64,7 +64,7 @@ struct KubectlLineTests {
     desk.watch(seconds: 5)
     #expect(desk.text.contains("watching; Ctrl-C stops, Esc closes") && desk.text.contains("1/1"))
     desk.press("esc")
-    #expect(!desk.text.contains("streaming"))
+    #expect(!desk.text.contains("watching;"))
   }
 
   @Test func theNewestOfAWatchIsInSight() {

@@ -70,7 +70,7 @@ import Testing
     let struck = desk.microseconds
     desk.press("N")
     desk.settle()
-    #expect(desk.text.contains("0 of 3 API servers are ready, 1 before"), "\(desk.text)")
+    #expect(desk.text.contains("0 of 3 API servers are ready (was 1)"), "\(desk.text)")
     #expect(desk.microseconds < struck + 5_000_000)
     desk.loop.edit { state in
       state.timeline.advance(to: state.timeline.now + .seconds(20))
@@ -127,12 +127,12 @@ import Testing
     let leader = desk.state.observation.members.first { $0.role == .leader }?.name ?? ""
     desk.command("fail process/\(leader)/etcd")
     var told: [String] = []
-    while told.count < 4, !(told.last?.contains(" leads as etcd") ?? false) {
+    while told.count < 4, !(told.last?.contains(" is etcd leader") ?? false) {
       desk.press("N")
       desk.settle()
       told.append(desk.state.notice?.text ?? "")
     }
-    #expect(told.last?.contains(" leads as etcd") ?? false, "\(told)")
+    #expect(told.last?.contains(" is etcd leader") ?? false, "\(told)")
     #expect(!told.contains { $0.contains("0 of 3 API") || $0.contains("1 of 3 API") }, "\(told)")
   }
 
@@ -185,7 +185,7 @@ import Testing
     var world = desk.state.timeline.world
     world.advance(to: world.now + .seconds(5))
     let told = Moments(world).changes(since: before).map(\.text)
-    #expect(told == ["service web has 0 ready endpoints, 6 before"])
+    #expect(told == ["service web has 0 ready endpoints (was 6)"])
   }
 
   @Test("slow motion tells that a rollout is bad")
@@ -238,9 +238,9 @@ import Testing
     }
     var desk = Desk(width: 120, height: 40)
     desk.press("B")
-    #expect(desk.text.contains("Branches") && !desk.text.contains("Tab edit"))
+    #expect(desk.text.contains("Branches") && !desk.text.contains("Tab Edit"))
     desk.press("esc F")
-    #expect(desk.text.contains("Tab edit"))
+    #expect(desk.text.contains("Tab Edit"))
     desk.press("esc :")
     desk.type("apply -f \(folder.path)/sh")
     desk.press("tab")
@@ -277,7 +277,7 @@ import Testing
     #expect(desk.text.contains("A simulated cluster. Try: "), "\(desk.text)")
     desk.press("?")
     #expect(desk.text.contains("A simulated Kubernetes cluster in virtual time"))
-    #expect(desk.text.contains("The mouse selects"))
+    #expect(desk.text.contains("Click to select"))
     desk.press("esc")
     #expect(!desk.text.contains("A simulated"))
     for key in ["space", "Z"] {

@@ -93,9 +93,9 @@ import Testing
     options.manifests = []
     var desk = Desk(cold: options)
     for _ in 0..<2000 where desk.state.isBooting { desk.frame() }
-    #expect(desk.text.contains("1/2 etcd's clients"))
+    #expect(desk.text.contains("1/2 etcd clients"))
     desk.press("x")
-    #expect(desk.text.contains("passed over"))
+    #expect(desk.text.contains("skipped: etcd clients"))
     desk.press("j")
     #expect(desk.text.contains("2/2 worker-1 loses power"))
   }
@@ -219,7 +219,7 @@ import Testing
 
     var desk = Desk()
     desk.command("create deployment fresh --image=nginx:1.27")
-    #expect(desk.state.suggestion == "N: what becomes of deployment fresh?")
+    #expect(desk.state.suggestion == "press N to follow deployment fresh")
     pass(&desk, seconds: 30)
     desk.press("esc")
     desk.command("set selector service web app=wbe")
@@ -246,7 +246,7 @@ import Testing
   @Test("one line is one line")
   func plural() {
     var desk = Desk()
-    desk.command("cordon worker-1")
+    desk.command("get node worker-1 -o name")
     desk.press("y")
     #expect(desk.text.contains("1 line copied"))
   }
@@ -360,7 +360,7 @@ import Testing
     let then = desk.microseconds
     desk.command("get nodes")
     #expect(desk.text.contains("worker-5"))
-    #expect(desk.text.contains("nothing has changed by it"))
+    #expect(desk.text.contains("no branch was started"))
     #expect(desk.microseconds == then)
     #expect(desk.state.timeline.branches.count == 1)
     desk.press("esc")
@@ -381,7 +381,7 @@ import Testing
     #expect(desk.state.overlays.isEmpty && desk.state.stream == nil)
   }
 
-  @Test("Esc shows filter cleared")
+  @Test("Esc clears the filter")
   func filters() {
     var desk = Desk(width: 120, height: 40)
     desk.press("4 /")
@@ -492,8 +492,8 @@ import Testing
     expect("w on worker-2 asks why")
     desk.press("[")
     desk.settle()
-    expect("before worker-2 is lost: :drain worker-2, and another future begins")
+    expect(":drain worker-2 before it fails")
     desk.command("drain worker-2")
-    expect("B: this future beside the one before")
+    expect("press B to compare this branch")
   }
 }

@@ -306,6 +306,6 @@ import Testing
     desk.watch(seconds: 3)
     #expect(desk.text.contains("PUT"))
     desk.press("esc")
-    #expect(!desk.text.contains("streaming"))
+    #expect(!desk.text.contains("watching;"))
   }
 }

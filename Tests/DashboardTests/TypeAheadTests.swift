@@ -32,7 +32,7 @@ import Testing
     patient.settle()
     let moment = patient.lines.first { $0.contains("compared at") }
     #expect(moment != nil && hasty.lines.first { $0.contains("compared at") } == moment)
-    #expect(hasty.text.contains("faults        1              1"), "\(hasty.text)")
+    #expect(hasty.text.contains("faults              1                       1"), "\(hasty.text)")
   }
 
   @Test("stopped on its way, it compares nothing")

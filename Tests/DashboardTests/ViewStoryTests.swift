@@ -20,7 +20,7 @@ import Testing
   func failingAPod() {
     var desk = Desk()
     desk.press("4 f")
-    #expect(desk.text.contains("F has crash, out of memory, bad image, delete"))
+    #expect(desk.text.contains("press F to choose a pod fault"))
   }
 
   @Test("every view is a key away, named in the tab row, and opens by a click on its name")

@@ -23,7 +23,9 @@ extension Footer {
     guard state.pastedLines.isEmpty else {
       return renderPastedLines(into: &frame, above: layout.hints, theme)
     }
-    guard choices.count > 1 || (word.isEmpty && !choices.isEmpty) else { return }
+    // The list would cover the notice.
+    guard state.notice?.role != .error, choices.count > 1 || (word.isEmpty && !choices.isEmpty)
+    else { return }
     let isFirstWord: Bool = input.head == word
     let list: ChoiceList = ChoiceList(
       choices.map { ChoiceList.Choice($0, detail: isFirstWord ? CommandWord.summary(of: $0) : "") },

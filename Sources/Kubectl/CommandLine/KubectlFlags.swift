@@ -188,8 +188,8 @@ struct KubectlFlags {
     (
       "get",
       "all-namespaces chunk-size field-selector filename ignore-not-found label-columns no-headers "
-        + "output recursive selector show-kind show-labels sort-by template watch watch-only",
-      "kustomize output-watch-events raw server-print subresource"
+        + "output raw recursive selector show-kind show-labels sort-by template watch watch-only",
+      "kustomize output-watch-events server-print subresource"
     ),
     ("label", labelling, "field-manager filename kustomize local output record recursive"),
     (

@@ -33,16 +33,18 @@ extension KubectlInvocation {
       "-f FILE, or deployment, namespace, serviceaccount, configmap NAME, secret generic NAME, "
         + "service clusterip NAME --tcp=80",
       CreateVerb.init),
-    Entry("expose", "a service before deployment NAME: --port=80", ExposeVerb.init),
+    Entry(
+      "expose", "a Service for a deployment: expose deployment NAME --port=80", ExposeVerb.init),
     Entry("run", "a pod: run NAME --image=nginx", CreateVerb.run),
     Entry(
       "set",
       "image deployment/NAME CONTAINER=IMAGE, env deployment/NAME KEY=VALUE, resources "
         + "deployment/NAME --limits=cpu=1, selector service/NAME KEY=VALUE", SetVerb.parse),
-    Entry("explain", "the fields there are: pod.spec.containers, --recursive", ExplainVerb.init),
+    Entry(
+      "explain", "the fields of a resource: pod.spec.containers, --recursive", ExplainVerb.init),
     Entry(
       "get", "objects; -o wide, yaml, json, name, jsonpath=..., go-template=...; -w follows",
-      GetVerb.init),
+      RawVerb.parseGet),
     Entry("edit", "TYPE NAME, in $KUBE_EDITOR, $EDITOR or vi", EditVerb.init),
     Entry(
       "delete", "TYPE NAME, -l SELECTOR, --all, or -f FILE; waits until they are gone",
@@ -54,10 +56,10 @@ extension KubectlInvocation {
       "config", "the context and its namespace: set-context --current --namespace=NAME",
       ConfigVerb.parse),
     Entry("auth", "can-i VERB TYPE", AuthVerb.init),
-    Entry("cluster-info", "where the API servers are reached") {
+    Entry("cluster-info", "the address of the control plane") {
       (a) throws(KubectlProblem) in try DiscoveryVerb(a, .clusterInfo)
     },
-    Entry("top", "node or pod: needs a metrics-server, of which there is none") {
+    Entry("top", "node or pod: needs metrics-server, which is not simulated") {
       (a) throws(KubectlProblem) in try DiscoveryVerb(a, .top)
     },
     Entry("cordon", "marks a node unschedulable") { (a) throws(KubectlProblem) in
@@ -70,14 +72,14 @@ extension KubectlInvocation {
     Entry("taint", "nodes NAME KEY=VALUE:EFFECT, or KEY:EFFECT-", TaintVerb.init),
     Entry("describe", "an object with its events, in detail", DescribeVerb.init),
     Entry(
-      "events", "in the order of time; --for TYPE/NAME, --types Warning; -w follows",
+      "events", "events by time; --for TYPE/NAME, --types Warning; -w follows",
       EventsVerb.init),
     Entry("diff", "-f FILE or FOLDER: what applying it would change", DiffVerb.init),
     Entry(
-      "apply", "-f FILE or FOLDER: makes the objects what it says; --server-side", ApplyVerb.parse),
+      "apply", "-f FILE or FOLDER: creates or updates the objects; --server-side", ApplyVerb.parse),
     Entry("patch", "TYPE NAME -p PATCH [--type merge|strategic|json]", PatchVerb.init),
     Entry(
-      "replace", "-f FILE: the objects take the place of those there are; --force: made anew",
+      "replace", "-f FILE: replaces existing objects; --force deletes and recreates them",
       ReplaceVerb.init),
     Entry(
       "wait", "TYPE NAME --for=condition=Ready, delete, create or jsonpath=...; --timeout=30s",
@@ -88,18 +90,19 @@ extension KubectlInvocation {
     Entry("annotate", "TYPE NAME KEY=VALUE, or KEY-") { (a) throws(KubectlProblem) in
       try LabelVerb(a, .annotation)
     },
-    Entry("api-resources", "the kinds there are, with their short names") {
+    Entry("api-resources", "the resource types, with their short names") {
       (a) throws(KubectlProblem) in try DiscoveryVerb(a, .resources)
     },
-    Entry("api-versions", "the API groups and versions there are") {
+    Entry("api-versions", "the API groups and versions") {
       (a) throws(KubectlProblem) in try DiscoveryVerb(a, .versions)
     },
-    Entry("version", "of kubectl and of the API servers; -o yaml, json", VersionVerb.init),
+    Entry("version", "the client and server versions; -o yaml, json", VersionVerb.init),
   ]
 
   /// - Parameter isRecorded: whether `--record` is among the flags.
   static func parse(
-    _ line: [String], isInteractive: Bool, context: KubectlContext, isRecorded: inout Bool
+    _ line: [String], isInteractive: Bool, context: KubectlContext, isRecorded: inout Bool,
+    verbosity: inout Int
   ) throws(KubectlProblem) -> any KubectlVerb {
     guard let first = line.first, !["--help", "-h"].contains(first) else { return HelpVerb(help) }
     let command = CommandPath(line)
@@ -127,6 +130,7 @@ extension KubectlInvocation {
       throw KubectlProblem(message: "error: standard input is the keyboard here; name a file")
     }
     isRecorded = arguments["record"] != nil
+    verbosity = arguments["v"].flatMap { Int($0) } ?? 0
     return arguments.isSet("help") ? HelpVerb(entry.help) : try entry.make(arguments)
   }
 
@@ -165,7 +169,7 @@ extension KubectlInvocation {
   private static var help: String {
     let lines = table.map { "  \($0.name)\t\($0.summary)\n" }.joined()
     return "kubectl controls the simulated cluster. Commands:\n" + TabText.aligned(lines)
-      + "\nFlags of most: -n NAMESPACE, -A (all namespaces), -l SELECTOR, -o FORMAT\n"
+      + "\nCommon flags: -n NAMESPACE, -A (all namespaces), -l SELECTOR, -o FORMAT\n"
   }
 }
 

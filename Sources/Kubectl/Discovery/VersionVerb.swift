@@ -45,13 +45,7 @@ struct VersionVerb: KubectlVerb {
     var parts: [(String, JSONValue)] = [
       ("clientVersion", Self.info([])), ("kustomizeVersion", .string(Self.kustomizeVersion)),
     ]
-    if hasServer {
-      let range = [
-        ("emulationMajor", "1"), ("emulationMinor", "36"), ("minCompatibilityMajor", "1"),
-        ("minCompatibilityMinor", "35"),
-      ]
-      parts.append(("serverVersion", Self.info(range)))
-    }
+    if hasServer { parts.append(("serverVersion", Self.serverInfo)) }
     let all = JSONValue.object(JSONObject(parts))
     switch format {
     case "yaml": io.print(all.yaml)
@@ -60,6 +54,13 @@ struct VersionVerb: KubectlVerb {
       io.print("Client Version: \(Self.version)\nKustomize Version: \(Self.kustomizeVersion)")
       if hasServer { io.print("Server Version: \(Self.version)") }
     }
+  }
+
+  static var serverInfo: JSONValue {
+    info([
+      ("emulationMajor", "1"), ("emulationMinor", "36"), ("minCompatibilityMajor", "1"),
+      ("minCompatibilityMinor", "35"),
+    ])
   }
 
   /// A `version.Info`, but for the commit and the date of the build.

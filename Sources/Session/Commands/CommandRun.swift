@@ -229,6 +229,12 @@ package struct CommandRun: Sendable {
   package var title: String { name + " " + line }
   package var isRedirected: Bool { pipeline?.isRedirected ?? false }
 
+  /// Known from the start, unlike `isEndless`.
+  package var isEtcdStream: Bool {
+    guard case .etcd(let invocation) = program else { return false }
+    return invocation.arguments.contains { $0 == "watch" || $0 == "keep-alive" }
+  }
+
   /// Whether it succeeded and printed only a line for each object that it changed.
   package var printsProgress: Bool {
     guard case .kubectl(let invocation) = program, exitCode == 0 || isInterrupted else {

@@ -23,4 +23,4 @@ see node/worker-1 drained
 press esc B
 see Compare with the current branch
 press end up enter
-see What differs
+see Differences

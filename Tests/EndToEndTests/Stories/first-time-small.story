@@ -15,19 +15,19 @@ press esc :
 type goto 8m
 press enter
 see 0:08:00.0
-see Try: [ goes back to before it
+see Try: Press f to power worker-2 on
 press [
 see PAST | no faults
 press esc
-see Try: before worker-2 is lost: :drain worker-2
+see Try: :drain worker-2 before it fails
 press :
 type drain worker-2
 press enter
 see node/worker-2 drained
 press esc
-see Try: B: this future beside the one before
+see Try: press B to compare this branch
 press B
 see Compare with the current branch
 press end up enter
-see What differs
+see Differences
 see pods Pending

@@ -37,4 +37,4 @@ see Compare with the current branch
 see drained and lost
 press end up enter
 see drained and lost
-see What differs
+see Differences

@@ -8,4 +8,4 @@ type harm
 see Fault menu
 gone Bookmarks
 press enter ?
-gone What this is
+gone Help: keys

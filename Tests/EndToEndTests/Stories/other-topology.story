@@ -4,7 +4,7 @@ see PAUSE
 press j f
 see 1 fault
 press B
-see There is one future
+see To start a branch
 see With external etcd
 press enter
 see etcd external
@@ -13,7 +13,7 @@ see etcd-1
 press B
 see Branches
 see etcd external (here)
-see With etcd stacked
+see With stacked etcd
 press down
 press enter
 see branched at 0:00:00

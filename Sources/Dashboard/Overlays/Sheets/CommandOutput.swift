@@ -7,7 +7,7 @@ extension AppState {
     guard let run: CommandRun = command else { return }
     if topSheet?.content == .command { overlays.removeLast() }
     let isInLog: Bool = topSheet?.content == .log
-    let isDocked: Bool = run.isRedirected || !(run.isReading || run.isEndless)
+    let isDocked: Bool = run.isRedirected || !(run.isReading || run.isEtcdStream)
     commandLog.begin(run.title, running: run.number, isDocked: isDocked && !isInLog)
     if !isDocked, !isInLog { openSheet(.command, run.title, lines(of: run)) }
     updateSheets(isForced: true)
@@ -54,7 +54,9 @@ extension AppState {
       var parts = piece.text.split(separator: "\n", omittingEmptySubsequences: piece.isError)
       if parts.last?.isEmpty ?? false { parts.removeLast() }
       for line in parts {
-        lines.append(SheetLine(Self.untabbed(line), piece.isError ? .error : .text))
+        let role: Role =
+          !piece.isError ? .text : line.contains(" round_trippers.go] ") ? .info : .error
+        lines.append(SheetLine(Self.untabbed(line), role))
       }
     }
     if let ending = command.ending {

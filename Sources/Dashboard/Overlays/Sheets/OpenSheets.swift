@@ -66,7 +66,11 @@ extension AppState {
   /// Leaves what is on top: a popup, the zoom, a search, a filter.
   mutating func back() {
     if context == .question || topSheet?.content == .log { queuedLines = [] }
-    if !overlays.isEmpty {
+    if topSheet?.content == .stream, commandLog.isVisible {
+      // The docked command is newer than the watch above it.
+      commandLog.isVisible = false
+      send(.closeCommand)
+    } else if !overlays.isEmpty {
       if case .sheet(let sheet) = overlays.removeLast() {
         if sheet.content == .command { send(.closeCommand) }
         if sheet.content == .stream { send(.closeStream) }
