@@ -155,4 +155,35 @@ struct CommandLineTests {
     desk.press("down down up")
     #expect(desk.state.prompt?.text == all.first)
   }
+
+  @Test func aCustomKindHasALiveListThatSurvivesARewind() throws {
+    let path = NSTemporaryDirectory() + "/" + UUID().uuidString + ".yaml"
+    defer { try? FileManager.default.removeItem(atPath: path) }
+    let definition = """
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: widgets.example.com}
+      spec:
+        group: example.com
+        scope: Namespaced
+        names: {plural: widgets, singular: widget, kind: Widget}
+        versions:
+        - name: v1
+          served: true
+          storage: true
+          schema: {openAPIV3Schema: {type: object, properties: {size: {type: string}}}}
+          additionalPrinterColumns: [{name: Size, type: string, jsonPath: .size}]
+      """
+    let widget = "apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: a}\nsize: huge"
+    var desk = Desk()
+    for manifest in [definition, widget] {
+      try manifest.write(toFile: path, atomically: true, encoding: .utf8)
+      #expect(desk.enter("apply -f " + path).contains("created"))
+      desk.press("esc . . .")
+    }
+    desk.enter("widgets")
+    #expect(desk.text.contains("SIZE") && desk.text.contains("huge"))
+    desk.press("<")
+    #expect(desk.text.contains("No widgets in default"))
+  }
 }

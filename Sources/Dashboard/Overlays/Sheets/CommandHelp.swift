@@ -14,7 +14,11 @@ extension AppState {
       line("| and >", "filter or save output: get pods | grep web > pods.txt"),
       .heading("Simulator commands"),
     ]
-    lines += CommandWord.all.map { line($0.name, $0.summary) }
+    // Lessons come first, so that a new user sees them without scrolling.
+    let words: [CommandWord] =
+      CommandWord.all.filter { $0.name == "lesson" }
+      + CommandWord.all.filter { $0.name != "lesson" }
+    lines += words.map { line($0.name, $0.summary) }
     openSheet(.commands, "Commands", lines)
   }
 }

@@ -1,5 +1,6 @@
 import Basics
 import Session
+import TerminalCore
 
 /// Shows what commands print.
 extension AppState {
