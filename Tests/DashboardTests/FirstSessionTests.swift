@@ -103,11 +103,11 @@ import Testing
     let opened = desk.microseconds
     desk.press("[")
     #expect(desk.microseconds == opened)
-    #expect(desk.text.contains("before this is the set-up"))
+    #expect(desk.text.contains("the setup ends here"))
     desk.press("j [")
     #expect(desk.microseconds == opened, "something else came between")
     desk.press("[")
     #expect(desk.microseconds < opened)
-    #expect(desk.text.contains("lacks the rest of the set-up"))
+    #expect(desk.text.contains("skips the rest of the setup"))
   }
 }

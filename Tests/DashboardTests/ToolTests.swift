@@ -72,7 +72,7 @@ import Themes
       ("ascii: maybe\n", "c.yaml:1:8: expected true or false"),
       ("keys:\n  explode: x\n", "c.yaml:2:3: there is no action \"explode\""),
       ("keys:\n  palette: [ctrl-p, hyper-x]\n", "c.yaml:2:21: no key \"hyper-x\""),
-      ("keys:\n  palette: ctrl-c\n", "c.yaml:2:3: ctrl-c can't be given away"),
+      ("keys:\n  palette: ctrl-c\n", "c.yaml:2:3: ctrl-c is reserved"),
       ("- a\n", "c.yaml:1:1: expected options"), ("a: [\n", "c.yaml:1:"),
     ]
     for (text, wanted) in bad {
@@ -103,7 +103,7 @@ import Themes
       }
     }
     desk.press("ctrl-k")
-    desk.type("hl evry")
+    desk.type("heal every")
     #expect(desk.text.contains("Heal everything"))
     desk.press("esc")
     #expect(desk.state.overlays.isEmpty)

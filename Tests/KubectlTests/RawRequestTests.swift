@@ -19,7 +19,7 @@ struct RawRequestTests {
     ("/apis/apps/v1/namespaces/default/deployments/web", "Deployment"),
   ])
   func aPathReturnsItsKind(_ path: String, _ kind: String) throws {
-    #expect(try SourceText.parse(run("get --raw " + path).output)["kind"] == .string(kind))
+    #expect(try JSONParser.parse(run("get --raw " + path).output)["kind"] == .string(kind))
   }
 
   @Test(arguments: [
