@@ -57,7 +57,7 @@ import Testing
     let pod = desk.state.observation.pods[0]
     #expect(pod.key.name.hasPrefix("cache-"))
     let service = RowID.object(.service, ObjectKey(namespace: "default", name: "cache"))
-    #expect(!why(service, desk).contains("still sending"))
+    #expect(!why(service, desk).contains("requests to cache fail"))
     func pass(_ seconds: Int) {
       desk.loop.edit { state in
         state.timeline.advance(to: state.timeline.now + .seconds(seconds))
@@ -68,11 +68,11 @@ import Testing
     pass(3)
     let answer = why(service, desk)
     #expect(answer.contains("FAULT \(pod.node) loses power"))
-    #expect(answer.contains("why is service default/cache still sending to \(pod.ip)?"))
+    #expect(answer.contains("Some requests to cache fail (timed out) because \(pod.node) is off"))
     #expect(answer.contains("on \(pod.node) counts as ready"))
     #expect(answer.contains("marks \(pod.node) Unknown unless a heartbeat comes"))
     pass(70)
-    #expect(!why(service, desk).contains("still sending"))
+    #expect(!why(service, desk).contains("requests to cache fail"))
   }
 
   @Test("the map in big mode has what is selected in sight")

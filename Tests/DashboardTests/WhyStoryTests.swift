@@ -94,7 +94,7 @@ import Testing
   func outsiders() throws {
     var desk = Desk(width: 120, height: 40)
     let balancer = text(desk.state.detailLines(of: .host("lb-1")))
-    #expect(balancer.contains("In turn       3 of 3"))
+    #expect(balancer.contains("In rotation   3 of 3"))
     #expect(balancer.contains("master-2    UP    passed"))
     let cloud = text(desk.state.detailLines(of: .host("cloud")))
     #expect(cloud.contains("Instances (8)") && cloud.contains("running"))
