@@ -1,67 +1,87 @@
-// SwiftPM's embedInCode generates an array literal that is slow to compile; #embed is not.
+// SwiftPM's embedInCode generates an array literal that is slow to compile; these forms are not.
 #include "LessonFiles.h"
 
+// In teaching order. A new lesson also needs its #embed below.
+#define LESSONS(X)                                                \
+  X(tour) X(L01) X(L02) X(L03) X(L04) X(L05) X(L06) X(L07) X(L09) \
+  X(L10) X(L11) X(L12) X(L13) X(L14) X(L15) X(L17) X(L18) X(L19)
+
+#if defined(__has_embed)
 #pragma clang diagnostic ignored "-Wc23-extensions"
+
+static const unsigned char tour[] = {
+#embed "data/tour.yaml" suffix(, 0)
+};
+static const unsigned char L01[] = {
+#embed "data/L01.yaml" suffix(, 0)
+};
+static const unsigned char L02[] = {
+#embed "data/L02.yaml" suffix(, 0)
+};
+static const unsigned char L03[] = {
+#embed "data/L03.yaml" suffix(, 0)
+};
+static const unsigned char L04[] = {
+#embed "data/L04.yaml" suffix(, 0)
+};
+static const unsigned char L05[] = {
+#embed "data/L05.yaml" suffix(, 0)
+};
+static const unsigned char L06[] = {
+#embed "data/L06.yaml" suffix(, 0)
+};
+static const unsigned char L07[] = {
+#embed "data/L07.yaml" suffix(, 0)
+};
+static const unsigned char L09[] = {
+#embed "data/L09.yaml" suffix(, 0)
+};
+static const unsigned char L10[] = {
+#embed "data/L10.yaml" suffix(, 0)
+};
+static const unsigned char L11[] = {
+#embed "data/L11.yaml" suffix(, 0)
+};
+static const unsigned char L12[] = {
+#embed "data/L12.yaml" suffix(, 0)
+};
+static const unsigned char L13[] = {
+#embed "data/L13.yaml" suffix(, 0)
+};
+static const unsigned char L14[] = {
+#embed "data/L14.yaml" suffix(, 0)
+};
+static const unsigned char L15[] = {
+#embed "data/L15.yaml" suffix(, 0)
+};
+static const unsigned char L17[] = {
+#embed "data/L17.yaml" suffix(, 0)
+};
+static const unsigned char L18[] = {
+#embed "data/L18.yaml" suffix(, 0)
+};
+static const unsigned char L19[] = {
+#embed "data/L19.yaml" suffix(, 0)
+};
+
+#else
+
+// Compilers before Clang 19 have no #embed, and do not rebuild this file when a lesson changes.
+// The assembler finds the files relative to the include folder.
+#define EMBED(id)                                                                      \
+  __asm__(".data\nlesson_" #id ":\n.incbin \"../data/" #id ".yaml\"\n.byte 0\n.text"); \
+  extern const unsigned char id[] __asm__("lesson_" #id) __attribute__((visibility("hidden")));
+
+LESSONS(EMBED)
+
+#endif
+
+#define ENTRY(id) {#id, id},
 
 static const struct {
   const char *id;
   const unsigned char *text;
-} lessons[] = {
-  {"tour", (const unsigned char[]){
-#embed "data/tour.yaml" suffix(, 0)
-  }},
-  {"L01", (const unsigned char[]){
-#embed "data/L01.yaml" suffix(, 0)
-  }},
-  {"L02", (const unsigned char[]){
-#embed "data/L02.yaml" suffix(, 0)
-  }},
-  {"L03", (const unsigned char[]){
-#embed "data/L03.yaml" suffix(, 0)
-  }},
-  {"L04", (const unsigned char[]){
-#embed "data/L04.yaml" suffix(, 0)
-  }},
-  {"L05", (const unsigned char[]){
-#embed "data/L05.yaml" suffix(, 0)
-  }},
-  {"L06", (const unsigned char[]){
-#embed "data/L06.yaml" suffix(, 0)
-  }},
-  {"L07", (const unsigned char[]){
-#embed "data/L07.yaml" suffix(, 0)
-  }},
-  {"L09", (const unsigned char[]){
-#embed "data/L09.yaml" suffix(, 0)
-  }},
-  {"L10", (const unsigned char[]){
-#embed "data/L10.yaml" suffix(, 0)
-  }},
-  {"L11", (const unsigned char[]){
-#embed "data/L11.yaml" suffix(, 0)
-  }},
-  {"L12", (const unsigned char[]){
-#embed "data/L12.yaml" suffix(, 0)
-  }},
-  {"L13", (const unsigned char[]){
-#embed "data/L13.yaml" suffix(, 0)
-  }},
-  {"L14", (const unsigned char[]){
-#embed "data/L14.yaml" suffix(, 0)
-  }},
-  {"L15", (const unsigned char[]){
-#embed "data/L15.yaml" suffix(, 0)
-  }},
-  {"L17", (const unsigned char[]){
-#embed "data/L17.yaml" suffix(, 0)
-  }},
-  {"L18", (const unsigned char[]){
-#embed "data/L18.yaml" suffix(, 0)
-  }},
-  {"L19", (const unsigned char[]){
-#embed "data/L19.yaml" suffix(, 0)
-  }},
-};
+} lessons[] = {LESSONS(ENTRY)};
 
 long orrery_lesson_count(void) { return sizeof lessons / sizeof lessons[0]; }
 const char *orrery_lesson_id(long index) { return lessons[index].id; }
