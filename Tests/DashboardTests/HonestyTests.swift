@@ -106,8 +106,8 @@ import Testing
     desk.press("esc 7 j j")
     let line = desk.line(with: "named")
     #expect(line.contains(" 0/6 ") && line.contains("no endpoint"), "\(desk.text)")
-    #expect(desk.text.contains("0 endpoints, current"), "\(desk.text)")
-    #expect(!desk.text.contains("6 endpoints, current"))
+    #expect(desk.text.contains("0 endpoints, up to date"), "\(desk.text)")
+    #expect(!desk.text.contains("6 endpoints, up to date"))
   }
 
   @Test("a scenario that is through says so")

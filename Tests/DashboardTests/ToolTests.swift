@@ -174,17 +174,17 @@ import Themes
     #expect(none.isEmpty && desk.text.contains(".svg"))
   }
 
-  @Test("big mode shows one list under a large clock, and clicks still hit")
+  @Test("big mode shows a status board, and clicks still hit")
   func bigMode() {
     for (width, height) in [(80, 24), (120, 40), (200, 60)] {
       var desk = Desk(width: width, height: height)
       desk.press("Z")
-      #expect(desk.lines[0].contains("███"))
-      let row = desk.lines.firstIndex { $0.contains("worker-4") } ?? 0
+      #expect(desk.text.contains(height < 28 ? "nodes 8/8" : "█▀█  nodes"))
+      let row = desk.lines.firstIndex { $0.prefix(16).contains("worker-4") } ?? 0
       desk.frame(keys: [.mouse(MouseEvent(.press, at: Point(x: 5, y: row)))])
       #expect(desk.state.selectedRow == .node("worker-4"), "\(width)x\(height)")
       desk.press("Z")
-      #expect(!desk.lines[0].contains("███"))
+      #expect(!desk.text.contains(height < 28 ? "nodes 8/8" : "█▀█  nodes"))
     }
   }
 

@@ -163,11 +163,11 @@ import Testing
     var desk = Desk()
     desk.press("2 g")
     #expect(desk.text.contains("★ etcd"))
-    #expect(desk.text.contains("3 of 3 API servers up"))
+    #expect(desk.text.contains("3 of 3 API servers ready"))
     desk.press("l")
     #expect(desk.state.selectedRow == .node("master-2"))
     desk.press("f")
-    #expect(desk.lines.contains { $0.contains("master-2") && $0.contains("OFF") })
+    #expect(desk.text.contains(" OFF ") && desk.text.contains("✖ kube-apiserver"))
     #expect(desk.state.observation.faults.count == 1)
   }
 
@@ -220,7 +220,7 @@ import Testing
     var desk = Desk(width: 120, height: 40)
     desk.press("7")
     #expect(desk.text.contains("100%"))
-    #expect(desk.text.contains("endpoints, current"))
+    #expect(desk.text.contains("endpoints, up to date"))
     desk.press("1 j f 7")
     for _ in 0..<5 {
       desk.loop.pass(.seconds(1))
@@ -261,7 +261,7 @@ import Testing
     desk.press("v v")
     #expect(desk.text.contains("Causes and effects"))
     desk.press("v")
-    #expect(desk.text.contains("Events of the API"))
+    #expect(desk.text.contains("─ Events ─"))
     #expect(desk.text.contains("Scheduled"))
     desk.press("v o")
     #expect(desk.text.contains("heartbeats are shown"))
