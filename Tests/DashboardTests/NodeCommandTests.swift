@@ -37,7 +37,9 @@ struct NodeCommandTests {
     desk.press(".")
     desk.settle()
     func visitViews() {
-      for key in "2345678901" { desk.press("\(key) G tab G enter esc w esc") }
+      // Enter in the Next view would jump in time.
+      desk.press("9 G")
+      for key in "234567801" { desk.press("\(key) G tab G enter esc w esc") }
     }
     visitViews()
     desk.command("node add master")
