@@ -46,7 +46,7 @@ import Testing
     desk.press("space")
     desk.press("esc")
     #expect(desk.text.contains("etcd alarm NOSPACE"))
-    let title = desk.lines.first { $0.contains("─ 5 etcd ") } ?? ""
+    let title = desk.lines.first { $0.contains("─ [5] etcd ") } ?? ""
     #expect(title.contains("─ alarm NOSPACE"))
     #expect(
       desk.text.contains(

@@ -255,7 +255,7 @@ import Testing
     options.isCold = true
     options.isPaused = false
     let cold = Desk(cold: options)
-    #expect(cold.lines[0].contains("◔ etcd starts, no quorum yet"), "\(cold.text)")
+    #expect(cold.lines[0].contains("◔ etcd starting, no quorum yet"), "\(cold.text)")
     #expect(cold.lines.contains { $0.contains("◔ master-1") && $0.contains("starting") })
     #expect(!cold.text.contains("QUORUM"))
     var warm = Desk(width: 120, height: 40)

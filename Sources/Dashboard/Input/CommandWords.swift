@@ -21,6 +21,7 @@ struct CommandWord: Sendable {
     CommandWord("fail", "inject a fault: fail node/worker-2 cut"),
     CommandWord("heal", "remove a fault: heal node/worker-2, or all"),
     CommandWord("kill", "kill a process once: kill process/master-1/etcd"),
+    CommandWord("restart", "restart components: restart control-plane, restart all"),
     CommandWord(
       "why", "explain a state: why node/worker-2, why drain worker-2, why lb", needsMore: false),
     CommandWord("faults", "list the active faults", needsMore: false),
@@ -165,6 +166,7 @@ extension AppState {
     case ("heal", 1):
       return ["all"] + observation.faults.map(\.target.text)
     case ("kill", 1): return targets.filter { $0.hasPrefix("process/") }
+    case ("restart", 1): return ["all", "control-plane"]
     case ("topology", 1):
       return [ClusterSpec.EtcdTopology.external, .stacked].map(\.rawValue)
     case ("why", _): return whyCandidates(after: words)
