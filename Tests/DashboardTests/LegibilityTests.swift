@@ -75,17 +75,12 @@ import Testing
     #expect(rows.count == 8 && rows.allSatisfy { $0.contains("●◀──┤") }, "\(desk.text)")
   }
 
-  @Test("the overview has room for every node, and says where a thing was done")
+  @Test("the overview has room for every node, and names who made each decision")
   func overview() {
     let desk = Desk(width: 120, height: 40)
     for node in desk.state.observation.nodes { #expect(!desk.line(with: node.name).isEmpty) }
-    let deeds = desk.lines.filter { $0.contains(" kube-proxy on ") }
-    #expect(!deeds.isEmpty)
-    for words in deeds.map({ $0.split(separator: " ") }) {
-      // `master-3  kube-proxy on master-3 synced …`
-      let at = words.firstIndex(of: "kube-proxy") ?? 1
-      #expect(words[at - 1] == words[at + 2])
-    }
+    #expect(desk.text.contains(/endpointslice +2 ready endpoints +1 +writes the endpoints/))
+    #expect(!desk.text.contains("kube-proxy"))
   }
 
   @Test("what is wrong with a pod is read in full in the overview")

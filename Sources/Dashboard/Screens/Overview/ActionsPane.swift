@@ -55,7 +55,6 @@ struct ActionsPane {
     if let name: String = action.note.controller { return name.replacing("-controller", with: "") }
     switch ActionText.author(of: action.note) ?? action.role {
     case nil, .user?: return "you"
-    case .containerRuntime?: return Process.Role.kubelet.name
     case let role?: return role.shortName
     }
   }
