@@ -89,7 +89,7 @@ struct DashboardCommand: ParsableCommand {
     loop.inputPaths = input.paths
     if let record { loop.record(to: record, force: force) }
     if let cast { loop.cast(to: cast, force: force) }
-    loop.visitor = visitor
+    loop.gateway = visitor
     loop.answers = answers
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
     let problem = loop.finish()

@@ -43,13 +43,13 @@ public struct DashboardLoop {
   /// The last picture, to draw the next one over. Memory that is given back goes to the growing
   /// world, and fresh pages for each picture took as long as drawing it.
   private var spare: CellBuffer?
-  /// Who asks from outside, where the doors are open.
-  public var visitor: (any SessionGateway)?
+  /// Serves outside clients, if any port is open.
+  public var gateway: (any SessionGateway)?
 
   /// Real microseconds the world may take of each frame.
   static let worldBudget: UInt64 = 12_000
   /// Real milliseconds between two looks while somebody outside waits for an answer.
-  static let visitTime = 2
+  static let gatewayPollMilliseconds = 2
   /// Real microseconds that a running world waits for its turn at most, however seldom pictures are
   /// drawn: the other half is for the turn itself.
   private static let longestWait = ClusterSession.longestGap / 2
@@ -132,7 +132,7 @@ public struct DashboardLoop {
 
   /// Runs until the user quits.
   public mutating func run(on terminal: some DashboardTerminal, clock: () -> UInt64) {
-    defer { visitor?.shut() }
+    defer { gateway?.shut() }
     present(on: terminal, clock)
     // Something has changed since the last picture.
     var isStale = false
@@ -144,11 +144,11 @@ public struct DashboardLoop {
       }
       perform(on: terminal, now: clock())
       let start = clock()
-      let isVisited = state.session.admit(&visitor)
+      let hasClientWaiting = state.session.admit(&gateway)
       state.advance(now: start) { clock() < start + Self.worldBudget }
       answerGateway { clock() < start + Self.worldBudget }
       keepUp(nil, now: start)
-      let mayWait = state.isBusy || isVisited || isStale
+      let mayWait = state.isBusy || hasClientWaiting || isStale
       if !keys.isEmpty || !mayWait || clock() >= lastDraw + frameTime {
         present(on: terminal, clock)
         isStale = false
@@ -159,17 +159,17 @@ public struct DashboardLoop {
   }
 
   private mutating func answerGateway(while hasTime: () -> Bool) {
-    var gateway: (any SessionGateway)? = visitor.take()
-    guard gateway != nil else { return }
-    state.updateSession { $0.answer(&gateway, hasTime) }
-    visitor = gateway
+    var taken: (any SessionGateway)? = gateway.take()
+    guard taken != nil else { return }
+    state.updateSession { $0.answer(&taken, hasTime) }
+    gateway = taken
   }
 
   /// Real milliseconds that the loop may wait for a key; -1 is for ever.
   private func patience(at now: UInt64, isStale: Bool) -> Int {
     if state.isHurried || state.command?.draft != nil { return 0 }
-    if let visitor, visitor.isWaiting(at: state.timeline.now) {
-      return state.isRunning ? Self.visitTime : 0
+    if let gateway, gateway.isWaiting(at: state.timeline.now) {
+      return state.isRunning ? Self.gatewayPollMilliseconds : 0
     }
     guard state.isBusy || isStale else { return -1 }
     let wait = min((lastDraw + frameTime).saturatingDifference(now), Self.longestWait)

@@ -20,7 +20,7 @@ struct Snapshot: Sendable {
   /// When something turned, by the records that the last look read.
   private(set) var turns: [Tick] = []
   private var lastTrace = TraceID.none
-  /// The future that it shows.
+  /// The branch that it shows.
   private(set) var branch: BranchID = 0
 
   private static let actionLimit = 500

@@ -34,7 +34,7 @@ public enum Intent: Sendable, Hashable {
   /// What the scenario proposes.
   case doStep
   case why
-  /// What is asked about, without the deed that led to it.
+  /// What is asked about, without the action that led to it.
   case runWithout
   /// What can be done to the selection; what is broken.
   case faultMenu, broken, nodeMenu
@@ -47,9 +47,9 @@ public enum Intent: Sendable, Hashable {
   /// A bookmark here; the list of them; one of them.
   case mark, marks
   case goTo(Tick)
-  /// A moment of another future.
+  /// A moment of another branch.
   case goToIn(BranchID, Tick)
-  /// The list of futures; one of them; two side by side.
+  /// The list of branches; one of them; two side by side.
   case branches
   case switchBranch(BranchID)
   case compareBranches(BranchID, BranchID)
@@ -62,7 +62,7 @@ public enum Intent: Sendable, Hashable {
   case confirm
   case suspend, quit
   case click(Point)
-  /// The right button: the harm menu of what is there.
+  /// The right button: the fault menu of what is there.
   case menuAt(Point)
   case drag(Point)
   /// A key that the prompt takes as text.

@@ -1,7 +1,7 @@
 import Basics
 import Engine
 
-/// Somebody from outside who asks the world things while it is shown: the doors.
+/// Passes the requests of outside clients to a session, and its answers back.
 public protocol SessionGateway {
   /// Gives the world what was asked since the last call; true where there was something.
   @discardableResult
@@ -19,25 +19,25 @@ public protocol SessionGateway {
 
 extension ClusterSession {
   /// Gives the world what was asked from outside; true while somebody waits for an answer.
-  package mutating func admit(_ visitor: inout (any SessionGateway)?) -> Bool {
-    hasGateway = visitor != nil
-    visitor?.takeIn(&timeline)
-    return visitor?.isWaiting(at: timeline.now) ?? false
+  package mutating func admit(_ gateway: inout (any SessionGateway)?) -> Bool {
+    hasGateway = gateway != nil
+    gateway?.takeIn(&timeline)
+    return gateway?.isWaiting(at: timeline.now) ?? false
   }
 
   /// Hands out answers. While nothing runs, a question takes only as much virtual time as its answer
   /// needs.
-  package mutating func answer(_ visitor: inout (any SessionGateway)?, _ hasTime: () -> Bool) {
-    guard var guest = visitor else { return }
-    visitor = nil
+  package mutating func answer(_ gateway: inout (any SessionGateway)?, _ hasTime: () -> Bool) {
+    guard var taken = gateway else { return }
+    gateway = nil
     let before = timeline.now
-    guest.handOut(&timeline)
-    while !isBusy, guest.isWaiting(at: timeline.now), hasTime() {
+    taken.handOut(&timeline)
+    while !isBusy, taken.isWaiting(at: timeline.now), hasTime() {
       timeline.step(through: timeline.now + .seconds(1))
       noteSecond()
-      if guest.handOutMany(&timeline) { guest.takeIn(&timeline) }
+      if taken.handOutMany(&timeline) { taken.takeIn(&timeline) }
     }
-    visitor = guest
+    gateway = taken
     if timeline.now != before { pump() }
   }
 }

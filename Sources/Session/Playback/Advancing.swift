@@ -119,10 +119,10 @@ extension ClusterSession {
         return
       }
       for _ in 0..<64 {
-        guard let waiting = command, waiting.isAwaited else { return answered(run) }
-        timeline.step(through: waiting.horizon(timeline.now))
+        timeline.step(through: (command ?? run).horizon(timeline.now))
         noteSecond()
         command?.pump(&timeline)
+        guard command?.isAwaited == true else { return answered(run) }
       }
     } while hasTime()
   }

@@ -3,7 +3,7 @@ import Engine
 import Inspection
 
 /// A branch that is run on aside, with nothing more done in it, to where another one has come: one
-/// that is a second old has nothing to show for the deed it began with.
+/// that is a second old has nothing to show for the action it began with.
 package struct BranchCatchUp: Sendable {
   let first: BranchID
   let second: BranchID

@@ -95,7 +95,7 @@ package struct SlowMotion: Sendable {
 }
 
 extension Note {
-  /// Worth a sentence: a decision, a leader, a life, a failure, a deed.
+  /// Worth a sentence: a decision, a leader, a life, a failure, an action.
   fileprivate var isNews: Bool {
     switch kind {
     case .decision: !isCompaction

@@ -27,11 +27,11 @@ extension ClusterSession {
   /// Where a step back has led, and what comes of acting there: what the program itself had still to
   /// set up is not applied in another branch.
   mutating func sayBack() {
-    let future =
+    let outlook: String =
       isInSetup
       ? "a branch from here skips the rest of the setup"
       : "any change here starts a new branch"
-    say("back at \(clockText(timeline.now)); \(future)")
+    say("back at \(clockText(timeline.now)); \(outlook)")
   }
 
   /// The program was still making the cluster and applying what runs on it. Just before a change at

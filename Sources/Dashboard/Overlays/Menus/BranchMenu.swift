@@ -3,7 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// Other futures: the list of them, and going to one.
+/// Other branches: the list of them, and going to one.
 extension AppState {
   func branchItems() -> [MenuItem] {
     let branches = timeline.branches
@@ -42,37 +42,37 @@ extension AppState {
       .intent(.submit("topology \(other)")))
   }
 
-  /// What a future is known by: the deed that began it. One that goes back to power-on began with
+  /// What a branch is known by: the action that began it. One that goes back to power-on began with
   /// nobody's, and is known by its last.
   static func what(began branch: Branch) -> String? {
-    let deeds = deeds(branch.inputs.map(\.input))
-    guard let first = deeds.first, branch.forkedAt > .zero, branch.parent != nil else {
-      return deeds.last
+    let actions = actions(branch.inputs.map(\.input))
+    guard let first = actions.first, branch.forkedAt > .zero, branch.parent != nil else {
+      return actions.last
     }
-    return first + (deeds.count > 1 ? ", and \(deeds.count - 1) more" : "")
+    return first + (actions.count > 1 ? ", and \(actions.count - 1) more" : "")
   }
 
   /// What inputs did, in a person's words. A drain is many of them: it lists the pods of its node,
   /// and evicts each.
-  static func deeds(_ inputs: [Input]) -> [String] {
-    var deeds: [String] = []
+  static func actions(_ inputs: [Input]) -> [String] {
+    var actions: [String] = []
     var listed = ""
     for input in inputs {
       if case .request(let request) = input, request.kind == .pod, request.verb == .list {
         let wanted = request.options.fieldSelector?.requirements ?? []
         listed = wanted.first { $0.field == "spec.nodeName" && $0.isEqual }?.value ?? ""
       }
-      guard let deed = words(input, listed: listed), deed != deeds.last else { continue }
-      if deed == drain(listed), deeds.last == cordon(listed) { deeds.removeLast() }
-      deeds.append(deed)
+      guard let action = words(input, listed: listed), action != actions.last else { continue }
+      if action == drain(listed), actions.last == cordon(listed) { actions.removeLast() }
+      actions.append(action)
     }
-    return deeds
+    return actions
   }
 
   private static func drain(_ node: String) -> String { "\(node) is drained" }
   private static func cordon(_ node: String) -> String { "\(node) is cordoned" }
 
-  /// What an input did; nil for what nobody would name a future after.
+  /// What an input did; nil for what nobody would name a branch after.
   private static func words(_ input: Input, listed node: String) -> String? {
     switch input {
     case .fail(let fault): fault.text

@@ -271,7 +271,7 @@ extension AppState {
     return items + [badImage(pod, container)]
   }
 
-  /// The same harms with letters that run on over the containers of a pod.
+  /// The same faults with letters that run on over the containers of a pod.
   private static func lettered(_ items: [MenuItem]) -> [MenuItem] {
     let letters = Array("abcdefghilmnoprstuvwxyz".unicodeScalars)
     var items = items

@@ -24,7 +24,7 @@ extension AppState {
         }
       }
       if case .host(let name) = subject {
-        // Of very many machines a few: each has six harms of its own.
+        // Of very many machines a few: each has six faults of its own.
         items += linkItems(from: name).prefix(20).flatMap { item -> [MenuItem] in
           guard case .menu(.faults(let link))? = item.act else { return [] }
           return faultsByName(of: link)

@@ -5,7 +5,7 @@ import KubeAPI
 import Session
 import TerminalCore
 
-/// Two futures side by side as lines of a popup: what people look for first (where pods run, how
+/// Two branches side by side as lines of a popup: what people look for first (where pods run, how
 /// nodes are), then the other objects, and last what only follows from those.
 struct ComparisonLines {
   let found: BranchComparison
@@ -20,8 +20,8 @@ struct ComparisonLines {
   }
 
   /// - Parameters:
-  ///   - shown: the moment that was asked about; a future may have ended before.
-  ///   - catchUp: the future that was run on for this.
+  ///   - shown: the moment that was asked about; a branch may have ended before.
+  ///   - catchUp: the branch that was run on for this.
   func lines(shown: Tick, after catchUp: BranchCatchUp? = nil) -> [SheetLine] {
     let isOne = found.at < found.forkedAt
     var when = "\(isOne ? "branches" : "branched") at \(clockText(found.forkedAt))"

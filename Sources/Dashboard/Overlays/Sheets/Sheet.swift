@@ -59,7 +59,7 @@ struct Sheet: Sendable {
     case stream
     /// What changed in an object between two revisions.
     case diff(ObjectReference, from: Int64, to: Int64)
-    /// Two futures side by side.
+    /// Two branches side by side.
     case comparison
     case log
     /// The list of commands.

@@ -262,7 +262,7 @@ extension AppState {
     return "Press f to power \(dark.name) on, or [ to rewind"
   }
 
-  /// The worker that loses its power later on, in the future that was left: what runs on it can be
+  /// The worker that loses its power later on, in the branch that was left: what runs on it can be
   /// saved. A master has no pods to drain.
   private var lostLater: String? {
     for input in timeline.inputs where input.at >= timeline.now {

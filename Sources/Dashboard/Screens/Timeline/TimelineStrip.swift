@@ -168,7 +168,7 @@ struct TimelineStrip {
     var marks = state.bookmarksHere.map {
       Timeline.Mark(at: Int($0.at.second), canvas.glyphs.marker, .mark)
     }
-    // Where another future begins.
+    // Where another branch begins.
     let fork = canvas.glyphs.alphabet == .ascii ? "Y" : "┬"
     for branch in state.timeline.branches where branch.parent != nil {
       marks.append(
