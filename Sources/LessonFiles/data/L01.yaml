@@ -60,6 +60,7 @@ scenes:
 
   - title: Make it reachable
     view: network
+    filter: web
     say: The pods run, but their addresses change whenever they are replaced.
     task: Create a Service named web on port 80. Type a colon, then use the expose command.
     solution:

@@ -90,6 +90,7 @@ scenes:
 
   - title: The last piece
     view: network
+    filter: web
     say: One component is still missing, on both nodes.
     task: Make every request to web succeed. Start a process with :heal process/NODE/NAME.
     solution:

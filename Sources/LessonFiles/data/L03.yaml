@@ -9,6 +9,7 @@ cluster: {masters: 3, workers: 3}
 scenes:
   - title: The first seconds
     view: network
+    filter: web
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
       - kubectl: expose deployment web --port=80

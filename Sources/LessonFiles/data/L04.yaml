@@ -9,6 +9,7 @@ cluster: {masters: 3, workers: 3}
 scenes:
   - title: All masters lose power
     view: network
+    filter: web
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
       - kubectl: expose deployment web --port=80
@@ -32,6 +33,7 @@ scenes:
       keep their containers and their routing rules.
 
   - title: A container crashes
+    filter: web
     say: The masters are still down. Now a web container crashes.
     predict:
       question: Is it restarted?
@@ -47,6 +49,7 @@ scenes:
       their containers by itself. It just cannot report the restart.
 
   - title: A worker fails too
+    filter: web
     say: The masters are still down, and worker-3 loses power.
     predict:
       question: How many requests fail seven minutes later?

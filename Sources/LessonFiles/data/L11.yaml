@@ -9,6 +9,7 @@ cluster: {masters: 1, workers: 3}
 scenes:
   - title: Kill kube-proxy
     view: network
+    filter: web
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=3
       - kubectl: expose deployment web --port=80
@@ -29,6 +30,7 @@ scenes:
       kernel, which picks a random endpoint for each connection. The rules outlive the process.
 
   - title: Replace the pods
+    filter: web
     say: kube-proxy is still down on worker-1. We replace all three pods, so their addresses change.
     predict:
       question: Which requests fail now?
@@ -46,6 +48,7 @@ scenes:
       have new rules. The Service and its endpoints look healthy in kubectl.
 
   - title: Repair the rules
+    filter: web
     say: One node in four has stale rules.
     task: Make every request succeed. Press A to see the active faults.
     solution:
@@ -55,6 +58,7 @@ scenes:
     explain: When kube-proxy starts, it lists all Services and endpoints and rewrites its rules.
 
   - title: A Service with no endpoints
+    filter: web
     setup:
       - kubectl: set selector service web app=wbe
       - wait: 5s

@@ -33,6 +33,7 @@ scenes:
 
   - title: The termination race
     view: network
+    filter: web
     setup:
       - {fail: link/lb-1/worker-1, delay: 1s}
     say: >
@@ -52,6 +53,7 @@ scenes:
       sends SIGTERM, and every kube-proxy removes its rule. Neither waits for the other.
 
   - title: Wait before stopping
+    filter: web
     setup:
       - kubectl: >-
           patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx",

@@ -53,6 +53,7 @@ scenes:
 
   - title: A load balancer that never comes
     view: network
+    filter: public
     setup:
       - fail: process/master-1/cloud-controller-manager
       - kubectl: expose deployment web --name=public --port=80 --type=LoadBalancer

@@ -65,7 +65,7 @@ scenes:
         show: true
       - check: The stored Deployment is unchanged
         that: {field: {kind: deployment, name: web, path: spec.replicas, equals: 6}}
-    explain: The API server authenticates, admits and validates a write before etcd sees it.
+    explain: The API server authenticates, admits and validates before it stores.
 
   - title: Only the API server talks to etcd
     view: etcd
@@ -169,6 +169,7 @@ scenes:
 
   - title: The controller manager maintains endpoints
     view: network
+    filter: web
     say: >
       A Service gives a set of pods one stable address. Its endpoints are the addresses of the
       pods behind it.
@@ -214,6 +215,7 @@ scenes:
 
   - title: The cloud controller manager
     view: network
+    filter: public
     say: >
       The cloud controller manager connects the cluster to a cloud provider. It looks after nodes,
       routes and load balancers. We stop it on every master.
@@ -265,6 +267,7 @@ scenes:
 
   - title: All masters are lost
     view: network
+    filter: web
     say: Now the other two masters lose power. No API server, scheduler or controller is left.
     predict:
       question: What happens to requests to the web Service?
@@ -284,7 +287,7 @@ scenes:
 
   - title: etcd appends
     view: etcd
-    filter: /color
+    filter: color
     cluster: new
     setup:
       - etcdctl: put /color red
@@ -304,7 +307,7 @@ scenes:
       catch up on what it missed.
 
   - title: etcd compacts
-    filter: /color
+    filter: color
     say: >
       History cannot grow forever. Compaction discards the values that were replaced before a given
       revision. We compact to revision $(blue), then ask for red again.

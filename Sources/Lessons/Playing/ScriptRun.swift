@@ -137,6 +137,18 @@ public struct ScriptRun: Sendable {
     for index in trackers.indices { trackers[index].sample(world, into: &state) }
   }
 
+  /// The current step's command as its author typed it, quotes included.
+  private func commandLine(_ step: ScenarioStep) -> String? {
+    switch step.action {
+    case .apply: return "$ kubectl apply -f -"
+    case .kubectl, .etcdctl:
+      return steps.first?.tree.fields.first.map {
+        "$ \($0.key) " + state.figures.fill($0.tree.json.stringValue ?? "")
+      }
+    default: return nil
+    }
+  }
+
   private mutating func act(
     _ step: ScenarioStep, showsOutput: Bool, _ timeline: inout Timeline
   ) throws {
@@ -156,7 +168,7 @@ public struct ScriptRun: Sendable {
     for entry in entries {
       switch entry {
       case .act(let act):
-        let text: String = (act.exitCode == nil ? "" : "$ ") + shown(act.text)
+        let text: String = commandLine(step) ?? act.text
         actions.append(
           Action(
             text: text, output: shown(act.output), showsOutput: showsOutput, step: steps.startIndex)
