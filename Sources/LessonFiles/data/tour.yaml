@@ -92,7 +92,7 @@ scenes:
   - title: The scheduler
     view: control
     cluster: new
-    setup:
+    setup: &web
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
       - kubectl: expose deployment web --port=80
       - until: {endpoints: web, ready: 6}
@@ -170,9 +170,11 @@ scenes:
   - title: The controller manager maintains endpoints
     view: network
     filter: web
+    cluster: new
+    setup: *web
     say: >
-      A Service gives a set of pods one stable address. Its endpoints are the addresses of the
-      pods behind it.
+      The cluster is healthy again. A Service gives the six web pods one stable address. Its
+      endpoints are the addresses of the pods behind it.
     predict:
       question: We scale web to eight and leave the Service alone. How many pods get traffic?
       options: [Eight, Still six, None]
