@@ -46,6 +46,9 @@ scenes:
     run:
       - track: {worst: {min: {traffic: web}}}
       - kubectl: rollout restart deployment web
+      - {until: {proxy: worker-2, service: web, endpoints: 3}, within: 5s}
+      - wait: 100ms
+      - {check: The slow node still routes to a deleted pod, that: {proxy: worker-1, service: web, endpoints: 4}}
       - wait: 40s
       - {check: Some requests fail, that: {value: worst, below: 100}}
     explain: >
