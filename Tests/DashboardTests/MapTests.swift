@@ -40,6 +40,16 @@ import Testing
     }
   }
 
+  @Test("added machines appear, and no API line runs into the cloud")
+  func addedMachines() {
+    var desk = Desk()
+    desk.command("node add master")
+    desk.command("node add worker")
+    desk.press("esc 2")
+    #expect(desk.text.contains("╭ master-4") && desk.text.contains("worker-6"))
+    #expect(!desk.text.contains("─ cloud"))
+  }
+
   @Test("without quorum neither etcd nor an API server looks healthy")
   func quorumLoss() {
     var desk = Desk()

@@ -212,7 +212,7 @@ extension TopologyMap {
     var rest: Rect = layout.summary.cut(bottom: 1).bottom.inset(horizontal: 1)
     rest =
       rest.cut(
-        left: label(shown.id, [canvas.span(shown.name + ":", .title)], in: rest, &canvas).width
+        left: label(shown.id, [canvas.span(shown.name, .title)], in: rest, &canvas).width
       ).rest
     for entry in shown.processes {
       draw(entry, in: rest, &canvas)

@@ -64,10 +64,18 @@ struct TopologyLayout {
     let isMany: Bool = model.workers.count > TopologyModel.workerLimit
     for density in Density.all where !isMany || density.workers == .summary {
       let layout: TopologyLayout = TopologyLayout(model, in: area, density)
+      if layout.isAmbiguous { continue }
       // Spare rows go to the description of the selection first.
       if layout.bottom + (density.gap > 0 ? 3 : 0) <= area.bottom { return layout }
     }
     return TopologyLayout(model, in: area, .tightest)
+  }
+
+  /// On a single row, the lines of tall masters or of a second row of workers would seem to end at
+  /// kubectl or the cloud.
+  private var isAmbiguous: Bool {
+    let lastRow: Int? = model.workers.last.flatMap { machines[$0.host]?.y }
+    return density.middleRows == 1 && (!packsMasters || lastRow ?? 0 > nodeRow + 1)
   }
 
   init(_ model: TopologyModel, in area: Rect, _ density: Density) {

@@ -14,7 +14,10 @@ struct TraceLanes {
     let roles: [Process.Role?] = TraceLane.roles.filter {
       columns >= 100 || $0 != .containerRuntime
     }
-    let isPerHost: Bool = columns >= 62 + (members.count + state.masters.count + roles.count) * 4
+    // The records of a removed master would have no lane of their own.
+    let hasRemovedMaster: Bool = world.hosts.contains { $0.role == .master && $0.isRemoved }
+    let isPerHost: Bool =
+      !hasRemovedMaster && columns >= 62 + (members.count + state.masters.count + roles.count) * 4
     for role in roles {
       let hosts: [String] = role == .etcd ? members : role == .apiServer ? state.masters : []
       lanes += (isPerHost && !hosts.isEmpty ? hosts : [""]).map { TraceLane(role: role, host: $0) }
