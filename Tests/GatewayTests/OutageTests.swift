@@ -22,7 +22,8 @@
           gateway.apply(.fail(fault))
           #expect(try await eventually { !client.channel.isActive })
         }
-        #expect(!Port.isOpen(port))
+        // The port closes on its own thread, and another test's child process may have inherited it.
+        try #require(try await eventually { !Port.isOpen(port) })
         gateway.apply(.healAll)
         try #require(try await eventually { Port.isOpen(port) })
         try await WireClient.with(port: port) { try await $0.put("after") }
