@@ -48,6 +48,8 @@ extension World {
       protocolName: port.protocolName.isEmpty ? "TCP" : port.protocolName)
     var draw = PRNG(
       seed: spec.seedOf(service) ^ self.spec.seed, stream: now.microseconds / 1_000_000)
+    // In a small cluster, most requests take a route that was tried already.
+    var tried: [(client: HostID, backend: Int, failure: ConnectionFailure?)] = []
     for _ in 0..<count {
       let client = processes[clients[draw.index(below: clients.count)]]
       guard let backends = proxies[client.index].rules.backends(of: frontend) else {
@@ -58,7 +60,13 @@ extension World {
         sample.add(.noEndpoint)
         continue
       }
-      sample.add(outcome(from: client.host, to: backends[draw.index(below: backends.count)]))
+      let backend: Int = draw.index(below: backends.count)
+      let route: Int =
+        tried.firstIndex { $0.client == client.host && $0.backend == backend } ?? tried.count
+      if route == tried.count {
+        tried.append((client.host, backend, outcome(from: client.host, to: backends[backend])))
+      }
+      sample.add(tried[route].failure)
     }
     return sample
   }
