@@ -15,10 +15,13 @@ extension APIServer {
       return isProgressArmed
         ? Deadline(.watch, "requests watch progress from etcd for a waiting list") : nil
     case TimerTag.compactor:
+      let action: String =
+        compactor.revision == 0
+        ? "notes the revision, and compacts etcd to it an interval later"
+        : "compacts etcd to revision \(compactor.revision), unless another server did"
       return Deadline(
         .compaction,
-        "compacts etcd to revision \(compactor.revision), unless another server did "
-          + "(etcd-compaction-interval \(configuration.compactionInterval.brief))")
+        "\(action) (etcd-compaction-interval \(configuration.compactionInterval.brief))")
     case TimerTag.masterLease:
       return Deadline(.lease, "renews its address in service kubernetes", isRoutine: true)
     case TimerTag.feed:

@@ -108,7 +108,11 @@ extension Observation.Node {
   var shownStatus: String { isPowered ? status : status + " OFF" }
 
   /// `unreachable,disk-pressure`.
-  var shownTaints: String { taints.map(\.shortKey).joined(separator: ",") }
+  var shownTaints: String {
+    var keys: [String] = []
+    for taint in taints where !keys.contains(taint.shortKey) { keys.append(taint.shortKey) }
+    return keys.joined(separator: ",")
+  }
 }
 
 extension Taint {

@@ -139,7 +139,7 @@ extension AppState {
     if isBooting || setup != nil { return nil }
     if let step = guide?.text { return step }
     if !observation.hasQuorum {
-      return "writes are blocked; press f on a stopped master or member to start it"
+      return "press f on a stopped master or member to start it and unblock writes"
     }
     if let alarm = observation.alarms.first {
       return alarm.kind == .noSpace
