@@ -40,7 +40,9 @@ extension AppState {
     queuedLines = []
     if command?.isFinished == false || stream?.isFinished == false {
       send(.interrupt)
-    } else if topSheet?.isOutput ?? (overlays.isEmpty && commandLog.isVisible) {
+    } else if (command ?? stream)?.isInterrupted == true,
+      topSheet?.isOutput ?? (overlays.isEmpty && commandLog.isVisible)
+    {
       // One Ctrl-C too many must not cost the session.
       back()
     } else {

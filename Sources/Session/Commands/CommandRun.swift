@@ -20,7 +20,7 @@ package struct CommandRun: Sendable {
   /// Counts the session's commands.
   package internal(set) var number: Int = 0
   private var pipeline: OutputPipeline?
-  private var isInterrupted: Bool = false
+  package private(set) var isInterrupted: Bool = false
   package let startedAt: Tick
   /// When the last answer came, or it began: `rollout status` asks again and again.
   package private(set) var heardAt: Tick

@@ -4,7 +4,7 @@ see PAUSE
 press :
 type fail process/master-1/kube-apiserver overload 2s
 press enter
-see is overloaded: 2s a request
+see is overloaded: 2s per request
 press :
 type get nodes
 press enter

@@ -4,7 +4,7 @@ press ?
 see A simulated Kubernetes cluster
 see Run or pause
 press /
-type harm
+type fault
 see Fault menu
 gone Bookmarks
 press enter ?

@@ -3,7 +3,7 @@ see PAUSE
 press :
 type etcdctl snapshot restore b.db
 press enter
-see etcdutl snapshot restore FILE
+see etcdutl snapshot restore b.db
 press :
 type get --raw /api/v1/namespaces/default
 press enter
