@@ -41,7 +41,10 @@ enum RequestLog {
       URLQueryItem(name: $0.name, value: $0.value)
     }
     if !items.isEmpty { url.queryItems = items }
-    return ControlPlaneEndpoint.url + request.path + (url.string ?? "")
+    // A new object is posted to its collection.
+    var target: APIRequest = request
+    if request.verb == .create, request.subresource == nil { target.name = "" }
+    return ControlPlaneEndpoint.url + target.path + (url.string ?? "")
   }
 
   /// Empty if no server answered.
