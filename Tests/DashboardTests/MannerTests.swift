@@ -215,7 +215,7 @@ import Testing
     let pods = most.state.observation.pods.pods(on: "worker-1")
     let answer = try most.state.timeline.world.whyNot(.evicted(#require(pods.first).key))
     let details = answer.unmet?.details.joined(separator: "; ") ?? ""
-    #expect(details.contains("5 of 8 nodes not ready") && details.contains("55 %"), "\(details)")
+    #expect(details.contains("5 of 8 nodes not ready") && details.contains("55%"), "\(details)")
 
     var desk = Desk()
     desk.command("create deployment fresh --image=nginx:1.27")

@@ -240,7 +240,7 @@ import Themes
     _ = answer("fail node/worker-2")
     let why = answer("why node/worker-2")
     #expect(why.contains("why does node worker-2 still count as ready?"))
-    #expect(why.contains(" is Ready as a result of"))
+    #expect(why.contains("why is worker-2 Ready?"))
     #expect(!why.contains("Enter"))
     let faults = answer("faults")
     #expect(faults.contains("worker-2 loses power (heal node/worker-2)"))

@@ -39,7 +39,7 @@ struct RawRequestTests {
     let created = try run("create ns shop -v=6")
     #expect(created.output == "namespace/shop created\n")
     #expect(
-      created.errorOutput.contains("verb=\"POST\" url=\"https://10.0.0.10:6443/api/v1/namespaces"))
+      created.errorOutput.contains("verb=\"POST\" url=\"https://10.0.0.10:6443/api/v1/namespaces?"))
     #expect(created.errorOutput.hasSuffix("status=\"201 Created\"\n"))
     #expect(try run("-v 8 get pod absent").errorOutput.contains("404 Not Found"))
     #expect(try run("get pods -v=5").errorOutput.isEmpty)

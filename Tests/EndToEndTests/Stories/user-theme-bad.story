@@ -5,5 +5,5 @@ name: mine
 roles:
   nonsense: red
 end
-see mine.yaml:3:1: unknown role "nonsense"
+see mine.yaml:3:3: unknown role "nonsense"
 ends 2
