@@ -18,7 +18,7 @@ import Testing
     var cold = Desk(cold: options)
     cold.watch(seconds: 8)
     #expect(cold.microseconds < 8_500_000 && cold.microseconds > 7_000_000)
-    #expect(cold.text.contains("containerd: master-"))
+    #expect(cold.text.contains("containerd: started on"))
     #expect(!cold.text.contains("8 of 8 Ready"))
   }
 

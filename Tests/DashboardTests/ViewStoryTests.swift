@@ -271,7 +271,7 @@ import Testing
   func next() {
     var desk = Desk(width: 120, height: 40)
     desk.press("9")
-    #expect(desk.text.contains("timers and messages wait"))
+    #expect(desk.text.contains("timers and messages pending"))
     #expect(desk.text.contains("(retryPeriod)"))
     let before = desk.microseconds
     desk.press("j j enter")

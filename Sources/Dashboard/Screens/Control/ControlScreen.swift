@@ -181,7 +181,7 @@ struct ControlScreen {
         canvas.span(
           "\(scheduler.backoffCount) backoff ", scheduler.backoffCount > 0 ? .pending : .dim),
         canvas.span("\(stuck) unschedulable", stuck > 0 ? .error : .dim),
-      ])
+      ].suffix(rect.width < 64 ? 1 : 3))
     let theme = canvas.theme
     let now = canvas.state.timeline.now
     let isWide = inner.width >= 60

@@ -64,6 +64,7 @@ struct ActionsPane {
     let host: String = ActionText.place(of: action)
     switch note.reason {
     case .member(let host, _) where action.role != nil: return "\(host) \(note.summary)"
+    case .process(_, let host, .started): return "started on \(host)"
     case .process(_, let host, _) where action.role != nil: return "\(host) \(note.summary)"
     case .member, .process: return note.message
     case .leaderElected: return "\(host) became leader"

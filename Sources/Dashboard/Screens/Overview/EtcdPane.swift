@@ -8,16 +8,20 @@ import Widgets
 struct EtcdPane {
   let members: [Observation.Member]
 
-  static let columns = [
-    Column("MEMBER", width: 10, weight: 2, priority: 9),
-    Column("ROLE", width: 9, weight: 1, priority: 8),
-    Column("TERM", width: 4, alignment: .right, priority: 6),
-    Column("INDEX", width: 6, alignment: .right, priority: 5),
-    Column("REV", width: 6, alignment: .right, priority: 4),
-    Column("FOLLOWS", width: 9, priority: 3),
-    Column("COMMITTED", width: 9, alignment: .right, priority: 2),
-    Column("DATA", width: 7, alignment: .right, priority: 1),
-  ]
+  var columns: [Column] {
+    [
+      Column("MEMBER", width: 10, weight: 2, priority: 9),
+      Column("ROLE", width: 9, weight: 1, priority: 8),
+      Column("TERM", width: 4, alignment: .right, priority: 6),
+      Column("INDEX", width: 6, alignment: .right, priority: 5),
+      Column(
+        "REV", width: members.reduce(6) { max($0, String($1.revision).count) }, alignment: .right,
+        priority: 4),
+      Column("FOLLOWS", width: 9, priority: 3),
+      Column("COMMITTED", width: 9, alignment: .right, priority: 2),
+      Column("DATA", width: 7, alignment: .right, priority: 1),
+    ]
+  }
 
   func cell(_ row: Int, _ column: Int, _ theme: Theme) -> TableCell {
     let member = members[row]

@@ -62,11 +62,11 @@ struct OverviewScreen {
     guard canvas.style == .boxes else {
       let quorum = canvas.span(state.quorumLine(columns: rect.width - 14), state.quorumRole)
       let inner = canvas.framed(.etcd, in: rect, subtitle: [quorum])
-      canvas.table(.etcd, EtcdPane.columns, in: inner) { view.cell($0, $1, theme) }
+      canvas.table(.etcd, view.columns, in: inner) { view.cell($0, $1, theme) }
       return
     }
     let (body, last) = canvas.framed(.etcd, in: rect).cut(bottom: 1)
-    canvas.table(.etcd, EtcdPane.columns, in: body) { view.cell($0, $1, theme) }
+    canvas.table(.etcd, view.columns, in: body) { view.cell($0, $1, theme) }
     canvas.line(
       state.quorumLine(columns: last.width - 2), state.quorumRole, in: last.inset(horizontal: 1))
   }
