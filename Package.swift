@@ -250,4 +250,6 @@ if let selection: String = Context.environment["ORRERY_TESTS"] {
   }
   package.targets.removeAll { !needed.contains($0.name) }
   package.products.removeAll { !needed.contains($0.name) }
+  // SwiftPM fetches a package that no target mentions, so drop all but Yams and ArgumentParser.
+  if !needed.contains("Gateway") { package.dependencies.removeSubrange(2...) }
 }
