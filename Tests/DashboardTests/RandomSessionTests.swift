@@ -278,7 +278,9 @@ struct Monkey {
     #expect(desk.loop.finish() == nil)
     var replay = ScenarioRunner(try ScenarioReader.read(path: path))
     try replay.run()
-    let (replayed, recorded) = (replay.world.digest(), desk.state.timeline.latestWorld.digest())
+    // If the keys opened a lesson, the recorded cluster is the one waiting behind it.
+    let recorded = desk.state.session.recordedTimeline.latestWorld.digest()
+    let replayed = replay.world.digest()
     #expect(replayed == recorded, "seed \(seed)")
     #expect(replay.outcomes.map(\.holds) == [true], "seed \(seed)")
   }
