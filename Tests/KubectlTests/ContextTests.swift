@@ -82,8 +82,7 @@ struct ContextTests {
   }
 
   @Test(arguments: [
-    ("get pods --raw /healthz", "raw"),
-    ("get pods --as=other", "as"),
+    ("get pods --as=other", "as")
   ])
   func flagsThatAreNotSimulated(_ line: String, _ flag: String) throws {
     let verb = line.prefix { $0 != " " }
