@@ -73,7 +73,8 @@ extension World {
         if removed.contains(pod.spec.nodeName), host(named: pod.spec.nodeName) == nil {
           miss("pod \(pod.key.text) is on the removed node \(pod.spec.nodeName)")
         } else if !isStranded, !pod.status.conditions.isTrue("Ready") {
-          miss("pod \(pod.key.text) is \(PodSummary(pod).status)")
+          let status: String = PodSummary(pod).status
+          miss("pod \(pod.key.text) is \(status == "Running" ? "not ready" : status)")
         }
       }
     }

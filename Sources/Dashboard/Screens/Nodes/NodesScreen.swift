@@ -45,7 +45,7 @@ struct NodesScreen {
     let bar: Int = width >= 130 ? 12 : 9
     let sample: ArraySlice<Observation.Node> = list.nodes.prefix(100)
     let name: Int = sample.map(\.name.count).max() ?? 0
-    let labels: Int = sample.map { Self.labels(of: $0, state).custom.count }.max() ?? 0
+    let labels: Int = sample.map { Self.labels(of: $0, state).count }.max() ?? 0
     return [
       Column(" ", width: 1, priority: 12),
       Column("NAME", width: min(max(name, 8), 30), priority: 11),
@@ -90,24 +90,28 @@ struct NodesScreen {
     case 8: return .text("\(node.pods)")
     case 9: return .spans(podCells(of: node.name, state.observation, theme))
     case 10: return .text(node.shownTaints, theme[.warn])
-    case 11: return .text(Self.labels(of: node, state).custom)
+    case 11: return .text(Self.labels(of: node, state))
     case 12: return .text(node.zone, theme[.dim])
     default: return .text(node.age?.humanDuration ?? "-", theme[.dim])
     }
   }
 
-  /// A node's labels as `key=value` lists: those that people added, and those Kubernetes set.
-  private static func labels(of node: Observation.Node, _ state: AppState) -> (
-    custom: String, builtIn: String
-  ) {
+  /// A node's labels as a `key=value` list: those that people added, or those Kubernetes set.
+  private static func labels(
+    of node: Observation.Node, _ state: AppState, builtIn: Bool = false
+  ) -> String {
     let object: APIObject? = state.timeline.world.object(.node, ObjectKey(name: node.name))
-    var (custom, builtIn): ([String], [String]) = ([], [])
-    for label in object?.metadata.labels.entries ?? [] {
-      let isBuiltIn: Bool = label.key.prefix { $0 != "/" }.hasSuffix("kubernetes.io")
-      let text: String = label.key + "=" + label.value
-      if isBuiltIn { builtIn.append(text) } else { custom.append(text) }
+    return (object?.metadata.labels.entries ?? []).filter { isBuiltIn($0.key) == builtIn }
+      .map { $0.key + "=" + $0.value }.joined(separator: ",")
+  }
+
+  /// Compares bytes, because each frame asks this about more than a thousand labels.
+  private static func isBuiltIn(_ key: String) -> Bool {
+    var key: String = key
+    return key.withUTF8 { bytes in
+      let domain: String.UTF8View = "kubernetes.io".utf8
+      return bytes.prefix { $0 != UInt8(ascii: "/") }.suffix(domain.count).elementsEqual(domain)
     }
-    return (custom.joined(separator: ","), builtIn.joined(separator: ","))
   }
 
   /// A sign for each pod on the node; the table cuts what does not fit.
@@ -137,10 +141,11 @@ struct NodesScreen {
     let wide = inner.width >= 100
     let parts = wide ? inner.cut(left: inner.width * 62 / 100) : inner.cut(left: inner.width)
     var lines = conditionLines(object, canvas.state.timeline.world.wallClock)
-    let labels: (custom: String, builtIn: String) = Self.labels(of: node, canvas.state)
-    let separator: String = labels.custom.isEmpty ? "" : ","
+    let custom: String = Self.labels(of: node, canvas.state)
+    let builtIn: String = Self.labels(of: node, canvas.state, builtIn: true)
+    let separator: String = custom.isEmpty ? "" : ","
     lines.append(
-      SheetLine([Ink(" labels ", .dim), Ink(labels.custom), Ink(separator + labels.builtIn, .dim)]))
+      SheetLine([Ink(" labels ", .dim), Ink(custom), Ink(separator + builtIn, .dim)]))
     if !wide { lines = resourceLines(node, isShort: inner.height < 10) + lines }
     canvas.lines(lines, in: parts.left, wraps: false)
     if wide { canvas.lines(resourceLines(node, isShort: false), in: parts.rest, wraps: false) }
