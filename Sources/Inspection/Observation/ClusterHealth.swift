@@ -62,7 +62,11 @@ package struct ClusterHealth: Sendable {
     }
     addNodes("off but Ready") { !$0.isPowered && $0.ready == "True" }
     addNodes("not registered") { $0.isPowered && $0.age == nil }
-    addNodes("NotReady") { $0.isPowered && $0.age != nil && $0.ready != "True" }
+    addNodes("NotReady") { node in
+      guard node.age != nil, node.ready != "True" else { return false }
+      // A node that is off is outstanding only until the controllers have reacted with a taint.
+      return node.isPowered || !node.taints.contains { $0.key.hasPrefix("node.kubernetes.io/") }
+    }
     for deployment in world.objects(.deployment).compactMap(\.deployment) {
       let name: String = deployment.metadata.name
       let desired: Int32 = deployment.spec.replicas ?? 1

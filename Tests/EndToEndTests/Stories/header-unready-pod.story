@@ -3,6 +3,6 @@ size 200 60
 run --paused
 see PAUSE
 press j f N
-see worker-2 | NotReady
+see not converged: worker-2 NotReady
 press N N
 see not converged | is not ready
