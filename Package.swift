@@ -41,6 +41,15 @@ let gatewayPackages: [Target.Dependency] = [
   gated("NIOCore", "swift-nio"),
   gated("NIOHTTP2", "swift-nio-http2"),
 ]
+let httpsPackages: [Target.Dependency] = [
+  gated("HummingbirdCore", "hummingbird"),
+  gated("HummingbirdTLS", "hummingbird"),
+  gated("NIOCore", "swift-nio"),
+  gated("NIOPosix", "swift-nio"),
+  gated("NIOWebSocket", "swift-nio"),
+  gated("NIOSSL", "swift-nio-ssl"),
+  gated("X509", "swift-certificates"),
+]
 let testClientPackages: [Target.Dependency] = [
   gated("NIOPosix", "swift-nio"),
   gated("NIOHPACK", "swift-nio-http2"),
@@ -65,6 +74,8 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
     .package(url: "https://github.com/apple/swift-nio-http2", from: "1.46.0"),
     .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.37.6"),
+    .package(url: "https://github.com/apple/swift-certificates", from: "1.21.1"),
+    .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.1", traits: []),
   ],
   targets: [
     // Sources/README.md has the layers.
