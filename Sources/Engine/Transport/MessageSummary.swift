@@ -129,6 +129,7 @@ extension World {
     case .status(let status):
       return MessageSummary(topic: .api, words: "answer: \(status.code) \(status.message)")
     case .token: return MessageSummary(topic: .token, words: "answer: a token")
+    case .output: return MessageSummary(topic: .api, words: "answer: a container's output")
     case .warned(_, let answer): return words(answer)
     }
   }

@@ -7,7 +7,7 @@ public struct APIRequest: Sendable {
   }
 
   public enum Subresource: String, Sendable {
-    case status, binding, eviction, scale, finalize, token
+    case status, binding, eviction, scale, finalize, token, log, exec
   }
 
   // The small fields side by side, and the rare and large ones in boxes: a request is copied at each
@@ -34,6 +34,8 @@ public struct APIRequest: Sendable {
     /// A patch: an RFC 7386 merge patch, an RFC 6902 JSON patch, a strategic merge patch, or a
     /// server-side apply configuration.
     indirect case patch(Patch)
+    indirect case log(LogOptions)
+    indirect case exec(ExecOptions)
     /// `scale`.
     indirect case scale(replicas: Int32, resourceVersion: Int64)
     /// `serviceaccounts/token`: a TokenRequest for a pod.
@@ -152,6 +154,8 @@ public enum APIResponse: Sendable {
   indirect case status(APIStatus)
   /// `serviceaccounts/token`.
   case token(String, expiration: Timestamp)
+  /// `pods/log` and `pods/exec`.
+  indirect case output(ContainerOutput)
   /// An answer with `Warning` headers.
   indirect case warned([String], APIResponse)
 }

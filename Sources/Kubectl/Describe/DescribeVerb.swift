@@ -63,7 +63,7 @@ struct DescribeVerb: KubectlVerb {
       if objects.isEmpty { io.fail(.notFound(request.request.kind, name)) }
       askMore(&io)
     case .status(let status): io.fail(status)
-    case .object, .token, .warned: break
+    case .object, .token, .output, .warned: break
     }
   }
 
@@ -139,7 +139,7 @@ private struct Related {
       if let lease = object.lease { leases[object.metadata.name] = .success(lease) }
     case .status(let status):
       if request.request.kind == .lease { leases[request.request.name] = .failure(status) }
-    case .token, .warned: break
+    case .token, .output, .warned: break
     }
   }
 

@@ -209,7 +209,7 @@ struct DeleteVerb: KubectlVerb {
     case .status(let status): isGone = status.isNotFound
     // Another of that name is no longer the one that was deleted.
     case .object(let object): isGone = next.uid.map { $0 != object.metadata.uid } ?? false
-    case .list, .token, .warned: break
+    case .list, .token, .output, .warned: break
     }
     if isGone {
       leaving.removeFirst()

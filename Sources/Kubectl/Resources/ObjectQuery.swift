@@ -100,7 +100,7 @@ struct ObjectQuery {
       hasFailed = true
       let isList = named.isEmpty
       io.fail(atEnd: .status(isList ? selectors.about(request.request.kind, status) : status))
-    case .token, .warned: break
+    case .token, .output, .warned: break
     }
     return pending == 0 ? found.flatMap { $0 } : nil
   }

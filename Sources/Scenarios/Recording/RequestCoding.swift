@@ -30,6 +30,8 @@ enum RequestCoding {
     case .patch(let patch):
       fields["patch"] = .object(
         JSONObject([("format", .string(name(patch.format))), ("document", patch.document)]))
+    case .log(let options): fields["log"] = options.recorded
+    case .exec(let options): fields["exec"] = options.recorded
     case .scale(let replicas, let version):
       fields["scale"] = .object(
         JSONObject([
@@ -141,6 +143,8 @@ enum RequestCoding {
         node: binding["node"]?.stringValue ?? "",
         uid: UID(text: binding["uid"]?.stringValue ?? "") ?? .none)
     }
+    if let log: JSONValue = json["log"] { return .log(LogOptions(recorded: log)) }
+    if let exec: JSONValue = json["exec"] { return .exec(ExecOptions(recorded: exec)) }
     if let scale = json["scale"] {
       return .scale(
         replicas: Int32(clamping: scale["replicas"]?.integerValue ?? 0),

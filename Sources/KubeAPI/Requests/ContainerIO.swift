@@ -1,0 +1,93 @@
+import Basics
+
+/// The query of `pods/log`.
+public struct LogOptions: Sendable, Equatable {
+  /// May be empty for a pod with one container.
+  public var container: String = ""
+  public var previous: Bool = false
+  public var timestamps: Bool = false
+  public var tailLines: Int64?
+  public var sinceSeconds: Int64?
+  public var sinceTime: Timestamp?
+  public var limitBytes: Int64?
+  /// Continues an earlier response, which is how a client follows a log. It overrides `tailLines`.
+  public var cursor: LogCursor?
+
+  public init() {}
+}
+
+/// A position in the log of one run of a container.
+public struct LogCursor: Sendable, Equatable {
+  public var container: UInt64
+  public var line: Int
+
+  public init(container: UInt64, line: Int) {
+    self.container = container
+    self.line = line
+  }
+}
+
+/// The query of `pods/exec`. There is no terminal, so all input is sent with the request.
+public struct ExecOptions: Sendable, Equatable {
+  /// May be empty for a pod with one container.
+  public var container: String
+  public var command: [String]
+  public var stdin: String = ""
+
+  public init(container: String = "", command: [String]) {
+    self.container = container
+    self.command = command
+  }
+}
+
+/// A log, or the result of a command.
+public struct ContainerOutput: Sendable, Equatable {
+  public var stdout: String
+  public var stderr: String
+  public var exitCode: Int32
+  /// Where a log continues; nil once its container has exited.
+  public var cursor: LogCursor?
+
+  public init(stdout: String = "", stderr: String = "", exitCode: Int32 = 0) {
+    self.stdout = stdout
+    self.stderr = stderr
+    self.exitCode = exitCode
+  }
+}
+
+extension APIRequest {
+  public static func log(of pod: ObjectKey, _ options: LogOptions) -> APIRequest {
+    var request: APIRequest = APIRequest(.get, .pod, namespace: pod.namespace, name: pod.name)
+    request.subresource = .log
+    request.body = .log(options)
+    return request
+  }
+
+  public static func exec(in pod: ObjectKey, _ options: ExecOptions) -> APIRequest {
+    var request: APIRequest = APIRequest(.create, .pod, namespace: pod.namespace, name: pod.name)
+    request.subresource = .exec
+    request.body = .exec(options)
+    return request
+  }
+}
+
+/// What an API server asks a kubelet, on port 10250.
+public enum KubeletRequest: Sendable {
+  case log(ObjectKey, LogOptions)
+  case exec(ObjectKey, ExecOptions)
+  case usage
+
+  public var path: String {
+    switch self {
+    case .log(let pod, let options): "/containerLogs/\(pod.text)/\(options.container)"
+    case .exec(let pod, let options): "/exec/\(pod.text)/\(options.container)"
+    case .usage: "/metrics/resource"
+    }
+  }
+}
+
+public enum KubeletResponse: Sendable {
+  case output(ContainerOutput)
+  case usage([PodUsage])
+  case failure(APIStatus)
+}
