@@ -116,15 +116,19 @@ struct TimelineTests {
 
   @Test func manyKeyframesAreThinnedOut() throws {
     var timeline = Timeline(
-      try World.booted(masters: 1, workers: 1, seed: 3), interval: .seconds(1), limit: 16)
+      try World.booted(masters: 1, workers: 1, seed: 3), interval: .seconds(1),
+      budget: HistoryBudget(bytes: 1_600_000))
     let start = timeline.now
     timeline.advance(to: start + .seconds(100))
     let digest = timeline.world.digest()
     #expect(timeline.keyframeCount <= 17)
     #expect(timeline.start == start)
-    timeline.rewind(to: start + .seconds(1))
-    timeline.advance(to: start + .seconds(100))
-    #expect(timeline.world.digest() == digest)
+    for second in stride(from: 97, to: 0, by: -12) {
+      timeline.rewind(to: start + .seconds(1) * second)
+      timeline.advance(to: start + .seconds(100))
+      #expect(timeline.world.digest() == digest)
+      #expect(timeline.keyframeCount <= 18)
+    }
   }
 }
 

@@ -37,7 +37,10 @@ package final class Keyframe: Sendable {
   package let world: World
   /// How many of the branch's inputs it has seen.
   package let inputs: Int
+  let footprint: HistoryBudget.Footprint
+
   package init(world: World, inputs: Int) {
+    footprint = HistoryBudget.Footprint(world)
     self.world = world
     self.inputs = inputs
   }
@@ -52,8 +55,6 @@ package struct Future: Sendable {
   package var end: Tick
   package var inputs: [Timeline.Recorded]
   package var keyframes: [Keyframe]
-  /// How many of the keyframes are the parent's too.
-  var shared = 0
 
   init(id: BranchID, name: String, parent: BranchID?, forkedAt: Tick, from world: World) {
     self.init(
@@ -74,8 +75,6 @@ package struct Future: Sendable {
     end = forkedAt
   }
 
-  var ownKeyframes: Int { keyframes.count - min(shared, keyframes.count) }
-
   /// The world at `tick`, inputs of that tick included, and how many inputs it has seen.
   package func state(at tick: Tick) -> (world: World, seen: Int) {
     let place = keyframes.lastIndex { $0.world.now <= tick } ?? 0
@@ -92,20 +91,6 @@ package struct Future: Sendable {
     }
     world.advance(to: tick)
     return (world, seen)
-  }
-
-  /// Drops every second keyframe of the older half, so that the recent past stays dense.
-  mutating func thin() {
-    let half = keyframes.count / 2
-    var kept: [Keyframe] = []
-    var keptShared = 0
-    for (index, keyframe) in keyframes.enumerated()
-    where index == 0 || index >= half || index % 2 == 0 {
-      if index < shared { keptShared += 1 }
-      kept.append(keyframe)
-    }
-    keyframes = kept
-    shared = keptShared
   }
 }
 

@@ -30,31 +30,22 @@ public struct Timeline: Sendable {
   private var nextID = 1
   public let interval: Span
   public let eventLimit: UInt64
-  private let limit: Int
+  public let budget: HistoryBudget
 
   /// A keyframe is taken after `interval` of time or `eventLimit` deliveries, whichever comes
   /// first: what is between two keyframes bounds the time of a rewind, and 13,000 deliveries take
-  /// 65 to 98 ms (`orrery bench timeline`). Of more than `limit` on a branch the older ones are
-  /// thinned out, the older the sparser; without one, of more than `defaultLimit`.
+  /// 65 to 98 ms (`orrery bench timeline`). Older keyframes are thinned to fit `budget`.
   public init(
-    _ world: World, interval: Span = .seconds(60), eventLimit: UInt64 = 13_000, limit: Int? = nil
+    _ world: World, interval: Span = .seconds(60), eventLimit: UInt64 = 13_000,
+    budget: HistoryBudget? = nil
   ) {
-    let limit = limit ?? Self.defaultLimit(machines: world.hosts.count)
-    precondition(interval > .zero && limit >= 8 && eventLimit > 0, "keyframes too dense or too few")
+    precondition(interval > .zero && eventLimit > 0, "keyframes too dense")
     self.world = world
     self.interval = interval
     self.eventLimit = eventLimit
-    self.limit = limit
+    self.budget = budget ?? HistoryBudget(machines: world.hosts.count)
     self.world.shareReplicas()
     futures = [Future(id: 0, name: "main", parent: nil, forkedAt: world.now, from: self.world)]
-  }
-
-  /// How many keyframes of a branch take about 2 GiB, a quarter of a laptop's 8: what changes within
-  /// one takes about 0.45 kB a machine (`orrery bench timeline`, 1,000 nodes with 3,000 pods). 64 at
-  /// least, so that thinning leaves something to go back to; 2048 at most, as a small world needs no
-  /// more.
-  public static func defaultLimit(machines: Int) -> Int {
-    min(2048, max(64, 2 << 30 / (450 * max(1, machines))))
   }
 
   public var now: Tick { world.now }
@@ -101,7 +92,6 @@ public struct Timeline: Sendable {
       keyframes: old.keyframes.filter {
         $0.inputs <= seen && $0.world.events <= world.events && $0.world.now <= world.now
       })
-    branch.shared = branch.keyframes.count
     branch.end = world.now
     nextID += 1
     futures.append(branch)
@@ -182,6 +172,7 @@ public struct Timeline: Sendable {
   /// Shows the world as it was at `tick`, on this branch.
   public mutating func rewind(to tick: Tick) {
     let tick = max(tick, start)
+    restoreKeyframe(before: tick)
     (world, seen) = future.state(at: tick)
   }
 
@@ -211,18 +202,6 @@ public struct Timeline: Sendable {
     world.shareReplicas()
     future.keyframes.append(Keyframe(world: world, inputs: seen))
     limitMemory()
-  }
-
-  /// Thins out what has too many keyframes: this branch first, then the one with most of its own.
-  private mutating func limitMemory() {
-    if future.keyframes.count > limit { future.thin() }
-    let total = futures.reduce(0) { $0 + $1.ownKeyframes }
-    guard total > limit + limit / 2,
-      let most = futures.indices.filter({ $0 != current })
-        .max(by: { futures[$0].ownKeyframes < futures[$1].ownKeyframes }),
-      futures[most].ownKeyframes > 8
-    else { return }
-    futures[most].thin()
   }
 
   // MARK: Branches
