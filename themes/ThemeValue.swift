@@ -1,5 +1,4 @@
 import Manifests
-import Yams
 
 /// A YAML value in a theme file. Scalars stay text, so the key `on` is not a Boolean.
 enum ThemeValue {
@@ -9,19 +8,18 @@ enum ThemeValue {
   /// Nothing follows the key. An unquoted `#rrggbb` reads so, because it is a comment.
   case missing
 
-  init(_ node: Node) {
-    switch node {
-    case .scalar(let scalar):
-      self = scalar.style == .plain && scalar.string.isEmpty ? .missing : .scalar(scalar.string)
+  init(_ node: YAMLNode) {
+    switch node.content {
+    case .scalar("", tag: ""): self = .missing
+    case .scalar(let text, _): self = .scalar(text)
     case .sequence(let items): self = .list(items.map(ThemeValue.init))
     case .mapping(let fields):
       self = .map(
         fields.map { key, value in
           ThemeEntry(
-            line: key.mark?.line ?? 1, column: key.mark?.column ?? 1,
-            key: key.scalar?.string ?? "", value: ThemeValue(value))
+            line: key.place.line, column: key.place.column, key: key.text ?? "",
+            value: ThemeValue(value))
         })
-    case .alias: self = .missing
     }
   }
 }
@@ -40,34 +38,23 @@ struct ThemeEntry {
       switch ThemeValue(node) {
       case .map(let fields): entries += fields
       case .missing: break
-      case .scalar, .list: throw problem("expected \"key: value\"", at: node.mark)
+      case .scalar, .list:
+        throw ThemeProblem(
+          line: node.place.line, column: node.place.column, message: "expected \"key: value\"")
       }
     }
     return entries
   }
 
-  private static func documents(in text: String) throws(ThemeProblem) -> [Node] {
+  private static func documents(in text: String) throws(ThemeProblem) -> [YAMLNode] {
     do {
-      // This applies the limits on depth and aliases, and locates syntax errors.
+      // This refuses repeated keys.
       _ = try YAMLTree.documents(text, file: "")
+      return try YAMLParser.documents(String(text.trimmingPrefix("\u{FEFF}")), file: "")
     } catch {
       throw ThemeProblem(
         line: max(1, error.location.line), column: max(1, error.location.column),
         message: error.message)
     }
-    do {
-      // Yams keeps a pointer into the text, so it must be too long to be stored inline.
-      let padded: String = text + String(repeating: "\n", count: 16)
-      let parser: Parser = try Parser(yaml: padded, resolver: .basic, encoding: .utf8)
-      var nodes: [Node] = []
-      while let node: Node = try parser.nextRoot() { nodes.append(node) }
-      return nodes
-    } catch {
-      throw problem("expected YAML", at: nil)
-    }
-  }
-
-  private static func problem(_ message: String, at mark: Mark?) -> ThemeProblem {
-    ThemeProblem(line: mark?.line ?? 1, column: mark?.column ?? 1, message: message)
   }
 }

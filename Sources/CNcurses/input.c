@@ -96,7 +96,11 @@ void orrery_input_signals(bool on) {
 static void open_pipe(void) {
   if (wake_read >= 0) return;
   int ends[2];
-  if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0) return;
+  if (pipe(ends) != 0) return;
+  for (int end = 0; end < 2; end++) {
+    fcntl(ends[end], F_SETFD, FD_CLOEXEC);
+    fcntl(ends[end], F_SETFL, O_NONBLOCK);
+  }
   wake_read = ends[0];
   wake_write = ends[1];
 }

@@ -15,6 +15,8 @@
 #include <unistd.h>
 #include <wchar.h>
 
+extern char **environ;
+
 #include "input.h"
 #include "internal.h"
 #include "last_line.h"

@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 
 /// An open output that grows by whole pieces, so that it stays readable when the disk fills up.
 public final class AppendingFile {

@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 
 /// An open file, closed when the last reference goes.
 final class Descriptor {
@@ -20,7 +20,7 @@ final class Descriptor {
     var chunk: [UInt8] = [UInt8](repeating: 0, count: 1 << 16)
     while bytes.count < limit {
       let wanted: Int = min(chunk.count, limit - bytes.count)
-      let count: Int = Foundation.read(number, &chunk, wanted)
+      let count: Int = Platform.read(number, &chunk, wanted)
       if count == 0 { break }
       if count > 0 {
         bytes += chunk[..<count]
@@ -35,7 +35,7 @@ final class Descriptor {
     var done: Int = 0
     while done < bytes.count {
       let count: Int = bytes[done...].withUnsafeBytes {
-        Foundation.write(number, $0.baseAddress, $0.count)
+        Platform.write(number, $0.baseAddress, $0.count)
       }
       if count > 0 {
         done += count

@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 
 /// Why a file could not be read or written.
 public struct FileProblem: Error, Sendable, Equatable, CustomStringConvertible {

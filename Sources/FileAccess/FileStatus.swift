@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 
 /// What a path or descriptor refers to, after following symbolic links.
 public struct FileStatus {

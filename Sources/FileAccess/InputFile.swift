@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 
 /// Reads files, always with a size limit.
 public enum InputFile {

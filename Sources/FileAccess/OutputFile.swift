@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 
 /// A path that is safe to write.
 ///
@@ -80,7 +80,7 @@ public struct OutputFile: Sendable {
     if status.isStream, !type.isPrivate { return .stream }
     guard status.isRegular else { throw FileProblem(path, "the path is not a regular file") }
     if force { return .file(status) }
-    let head: [UInt8] = try Descriptor(Foundation.open(path, O_RDONLY | O_CLOEXEC), path: path)
+    let head: [UInt8] = try Descriptor(Platform.open(path, O_RDONLY | O_CLOEXEC), path: path)
       .read(upTo: OutputType.headLength)
     guard head.isEmpty || type.matches(head, status.size) else {
       throw FileProblem(path, "the file exists and is not \(type.name)", kind: .occupied)
@@ -96,7 +96,7 @@ public struct OutputFile: Sendable {
     case .file: flags = O_TRUNC
     case .stream: flags = 0
     }
-    return try Descriptor(Foundation.open(path, O_WRONLY | O_CLOEXEC | flags, mode), path: path)
+    return try Descriptor(Platform.open(path, O_WRONLY | O_CLOEXEC | flags, mode), path: path)
   }
 
   private func stage(beside target: String) throws(FileProblem) -> TemporaryFile {

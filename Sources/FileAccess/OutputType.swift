@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 
 /// A type of file that Orrery writes, and how to recognise an earlier one.
 public struct OutputType: Sendable {

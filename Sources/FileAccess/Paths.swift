@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 
 /// Operations on path names.
 public enum Paths {

@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 
 /// A folder of Orrery's own that only this user can read: mode 0700, with files of mode 0600.
 public struct PrivateFolder: Sendable {

@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 
 /// A file with a random name, created exclusively and removed when the last reference goes.
 public final class TemporaryFile {

@@ -9,8 +9,6 @@ public struct InputLimits: Sendable {
   static let values: Int = 2_000_000
   /// How many values all aliases together may stand for.
   static let aliasedValues: Int = 200_000
-  /// Each repeated key costs another pass over the text.
-  static let repeatedKeys: Int = 100
 
   static let tooDeep: String = "nested deeper than the limit of \(depth) levels"
   static let tooManyValues: String = "the file has more values than the limit of \(values)"

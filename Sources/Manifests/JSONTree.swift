@@ -9,6 +9,7 @@ struct JSONTree {
   /// Where keys and values begin, in the order in which they are asked for.
   private let starts: [Int]
   private var next = 0
+  private var values: Int = 0
   /// The last place that was counted to.
   private var offset = 0
   private var place = (line: 1, column: 1)
@@ -51,14 +52,21 @@ struct JSONTree {
     return YAMLTree.Place(line: place.line, column: place.column)
   }
 
-  private mutating func tree(_ value: JSONValue) throws(ManifestProblem) -> YAMLTree {
+  private mutating func tree(_ value: JSONValue, depth: Int = 0) throws(ManifestProblem) -> YAMLTree
+  {
     let start = nextPlace()
+    values += 1
+    guard depth <= InputLimits.depth, values <= InputLimits.values else {
+      throw ManifestProblem(
+        SourceLocation(file: file, start),
+        depth > InputLimits.depth ? InputLimits.tooDeep : InputLimits.tooManyValues)
+    }
     switch value {
     case .object(let object):
       var fields = MappingFields()
       for field in object.fields {
         let place = nextPlace()
-        let tree = try tree(field.value)
+        let tree = try tree(field.value, depth: depth + 1)
         guard fields.take(YAMLTree.Field(key: field.key, place: place, tree: tree), repeated) else {
           throw .repeated(field.key, SourceLocation(file: file, place))
         }
@@ -66,7 +74,7 @@ struct JSONTree {
       return YAMLTree(place: start, fields: fields.all)
     case .array(let values):
       var items: [YAMLTree] = []
-      for value in values { items.append(try tree(value)) }
+      for value in values { items.append(try tree(value, depth: depth + 1)) }
       return YAMLTree(place: start, json: .array(items.map(\.json)), items: items)
     // A number that is whole is one, however it is written.
     case .number(let text): return YAMLTree(place: start, json: YAMLScalar.resolve(text))

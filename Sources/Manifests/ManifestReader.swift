@@ -95,10 +95,10 @@ public enum ManifestReader {
     // A JSON parser gives the better errors for a file that claims to be JSON.
     if file.hasSuffix(".json") {
       let text: [UInt8] = Array(try TextDecoding.text(bytes, file: file).utf8)
-      try YAMLScreen.check(text, file: file)
       if !text.isEmpty, let error: JSONSyntaxError = JSONStream.error(in: text) {
         throw ManifestProblem(
-          SourceLocation(file: file, line: error.line, column: error.column), error.message)
+          SourceLocation(file: file, line: error.line, column: error.column),
+          error.message.contains("max depth") ? InputLimits.tooDeep : error.message)
       }
     }
     return try YAMLTree.documents(bytes, file: file, repeatedKeys: .lastWins)

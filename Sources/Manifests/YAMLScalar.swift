@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 import KubeAPI
 
 /// What a plain scalar means to `sigs.k8s.io/yaml`, which is YAML 1.1 as go-yaml v2 reads it.
@@ -96,7 +96,7 @@ enum YAMLScalar {
       return .number(text.hasSuffix(".0") ? String(text.dropLast(2)) : text)
     }
     let size = abs(value)
-    if size >= 1e-6, size < 1e21 { return .number(String(format: "%.*f", places(text, e), value)) }
+    if size >= 1e-6, size < 1e21 { return .number(value.decimal(places: places(text, e))) }
     // Go writes e+21 and e-7.
     let exponent = text[text.index(after: e)...]
     let sign = exponent.hasPrefix("-") || exponent.hasPrefix("+") ? "" : "+"

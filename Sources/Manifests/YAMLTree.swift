@@ -101,7 +101,6 @@ extension YAMLTree {
     }
     let text: String = try TextDecoding.text(bytes, file: file)
     let utf8: [UInt8] = Array(text.utf8)
-    try YAMLScreen.check(utf8, file: file)
     if let trees: [YAMLTree] = try JSONTree.read(utf8, file: file, repeatedKeys) { return trees }
     var reader: YAMLReader = YAMLReader(file: file, text: text, repeatedKeys, limits)
     defer { limits = reader.limits }

@@ -2,6 +2,8 @@ import TerminalCore
 
 #if canImport(Glibc)
   import Glibc
+#else
+  import Darwin
 #endif
 
 extension CellBuffer {

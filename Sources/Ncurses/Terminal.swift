@@ -3,6 +3,8 @@ import TerminalCore
 
 #if canImport(Glibc)
   import Glibc
+#else
+  import Darwin
 #endif
 
 /// The real terminal, through ncurses: opens, shows buffers, hands out keys, and is given back as

@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 import Scenarios
 
 /// The terminal before the dashboard takes it over.
@@ -25,8 +25,8 @@ enum Console {
     for use in outside { Failure.warn("notice: " + use.notice) }
     guard asksFirst, !outside.isEmpty else { return }
     attachKeyboard()
-    FileHandle.standardOutput.write(Data("Allow the scenario to use these files? [y/N] ".utf8))
-    let answer: String = readLine()?.trimmingCharacters(in: .whitespaces).lowercased() ?? ""
+    StandardStream.output.print("Allow the scenario to use these files? [y/N] ")
+    let answer: String = readLine()?.filter { !$0.isWhitespace }.lowercased() ?? ""
     guard answer == "y" || answer == "yes" else {
       Failure.badInput("the scenario was not opened, and those files were not touched")
     }

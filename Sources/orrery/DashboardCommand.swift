@@ -2,9 +2,8 @@ import FileAccess
 import ArgumentParser
 import Basics
 import Dashboard
-import Dispatch
 import Engine
-import Foundation
+import Platform
 import Lessons
 import Ncurses
 import Scenarios

@@ -1,5 +1,5 @@
 import Basics
-import Foundation
+import Platform
 
 /// The ways a command ends that is not well.
 enum Failure {
@@ -11,7 +11,7 @@ enum Failure {
 
   /// One line on standard error.
   static func warn(_ message: String) {
-    FileHandle.standardError.write(Data(("orrery: " + oneLine(message) + "\n").utf8))
+    StandardStream.error.print("orrery: " + oneLine(message) + "\n")
   }
 
   private static func oneLine(_ text: String) -> String {

@@ -2,7 +2,7 @@ import FileAccess
 import ArgumentParser
 import Basics
 import Engine
-import Foundation
+import Platform
 import Scenarios
 
 /// `orrery fuzz`: random clusters, loads and faults against the invariants, then healing and the
@@ -84,10 +84,10 @@ struct FuzzCommand: ParsableCommand {
       try Data(text.utf8).write(to: URL(fileURLWithPath: path), options: .withoutOverwriting)
       say("  to repeat it: orrery run \(path)")
     } catch {
-      say("  cannot write \(path): \(error.localizedDescription)")
+      say("  cannot write \(path): \(String(cString: strerror(errno)))")
     }
   }
 
   /// Written at once, so that what was found is seen when the rest is cut short.
-  private func say(_ text: String) { FileHandle.standardOutput.write(Data((text + "\n").utf8)) }
+  private func say(_ text: String) { StandardStream.output.print(text + "\n") }
 }

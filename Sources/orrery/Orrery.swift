@@ -1,6 +1,6 @@
 import ArgumentParser
 import Engine
-import Foundation
+import Platform
 import Scenarios
 
 /// The `orrery` command: reads arguments and hands over.

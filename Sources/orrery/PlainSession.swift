@@ -1,9 +1,8 @@
 import FileAccess
 import Basics
 import Dashboard
-import Dispatch
 import Engine
-import Foundation
+import Platform
 import Ncurses
 import Session
 
@@ -46,9 +45,7 @@ struct PlainSession {
   }
 
   private mutating func say(_ line: String) {
-    do {
-      try FileHandle.standardOutput.write(contentsOf: Data((line.escapingControls + "\n").utf8))
-    } catch {
+    if !StandardStream.output.print(line.escapingControls + "\n") {
       isHeard = false
     }
   }

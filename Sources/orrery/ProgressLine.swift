@@ -1,5 +1,4 @@
-import Dispatch
-import Foundation
+import Platform
 import Synchronization
 
 /// One line on standard error that appears once a command has run for two seconds.
@@ -22,9 +21,9 @@ final class ProgressLine: Sendable {
       return nil
     }
     state = Mutex(State(text: text))
-    Thread.detachNewThread {
-      Thread.sleep(forTimeInterval: 2)
-      while self.draw() { Thread.sleep(forTimeInterval: 0.25) }
+    DispatchQueue.global().async {
+      sleep(2)
+      while self.draw() { usleep(250_000) }
     }
   }
 
@@ -50,6 +49,6 @@ final class ProgressLine: Sendable {
   }
 
   private static func write(_ text: String) {
-    try? FileHandle.standardError.write(contentsOf: Data(text.utf8))
+    StandardStream.error.print(text)
   }
 }

@@ -2,7 +2,7 @@ import FileAccess
 import ArgumentParser
 import Basics
 import Engine
-import Foundation
+import Platform
 import Inspection
 import KubeAPI
 import Manifests

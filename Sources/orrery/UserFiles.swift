@@ -1,6 +1,6 @@
 import FileAccess
 import Dashboard
-import Foundation
+import Platform
 import Manifests
 import TerminalCore
 import Themes

@@ -81,7 +81,7 @@ struct InputFormTests {
     #expect(refusal("a: the '90s\nb: " + times("[", 900)).hasSuffix("limit of 100 levels"))
     let chain = (1...110).map { "a\($0): &a\($0) [*a\($0 - 1)]\n" }.joined()
     #expect(refusal("a0: &a0 x\n" + chain).hasSuffix("limit of 100 levels"))
-    #expect(refusal(times("a: 1\n", 102)).hasSuffix("the limit is 100 repeated keys"))
+    #expect(refusal(times("{\"a\":", 101) + "1" + times("}", 101)).hasSuffix("limit of 100 levels"))
   }
 
   @Test func ordinaryTextIsNotMistakenForABomb() throws {

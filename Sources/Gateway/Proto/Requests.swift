@@ -1,6 +1,6 @@
 #if Doors
   import Basics
-  import Foundation
+  import Platform
   import MVCC
 
   // What came over the wire, in the store's own terms. Throws what a member refuses

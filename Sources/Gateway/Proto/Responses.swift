@@ -2,7 +2,7 @@
   import Basics
   import Engine
   import Etcd
-  import Foundation
+  import Platform
   import MVCC
 
   // The store's answers, as they go over the wire.

@@ -1,5 +1,5 @@
 #if Doors
-  import Foundation
+  import Platform
   import GRPCCore
   import MVCC
 

@@ -1,6 +1,6 @@
 #if Doors
   import Etcd
-  import Foundation
+  import Platform
   import GRPCCore
   import MVCC
 

@@ -1,5 +1,5 @@
 import Basics
-import Foundation
+import Platform
 import KubeAPI
 
 /// `kubectl get --raw PATH`: the JSON at a path of the API.

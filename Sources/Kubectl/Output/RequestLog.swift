@@ -1,5 +1,5 @@
 import Basics
-import Foundation
+import Platform
 import KubeAPI
 
 /// The line that `-v=6` and above print for each request, in klog's format.

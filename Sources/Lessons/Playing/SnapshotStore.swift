@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 
 /// The etcd snapshots that a lesson has saved. They are kept in memory, so a lesson leaves no files
 /// behind and resetting a scene resets its snapshots too.

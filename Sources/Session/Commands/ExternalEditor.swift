@@ -1,5 +1,5 @@
 import FileAccess
-import Foundation
+import Platform
 
 /// The user's editor, found as kubectl finds it.
 package struct ExternalEditor {

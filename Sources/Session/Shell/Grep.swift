@@ -1,8 +1,6 @@
-import Foundation
-
 /// `grep [-EFcinvw] [-A N] [-B N] [-C N] [-e] PATTERN`.
 struct Grep: Sendable {
-  private var expressions: [NSRegularExpression] = []
+  private var patterns: [String] = []
   private var switches: Set<Character> = []
   private var linesBefore: Int = 0
   private var linesAfter: Int = 0
@@ -11,7 +9,6 @@ struct Grep: Sendable {
     "usage: grep [-EFcinvw] [-A N] [-B N] [-C N] [-e] PATTERN")
 
   init(_ arguments: [String]) throws(ShellProblem) {
-    var patterns: [String] = []
     var rest: ArraySlice<String> = arguments[...]
     while let word: String = rest.popFirst() {
       guard word.hasPrefix("-"), word.count > 1 else {
@@ -35,18 +32,18 @@ struct Grep: Sendable {
       if option != "B" { linesAfter = Int(count) }
     }
     guard !patterns.isEmpty else { throw Self.usage }
-    for pattern in patterns { expressions.append(try compile(pattern)) }
+    for pattern in patterns { _ = try compile(pattern) }
   }
 
-  private func compile(_ pattern: String) throws(ShellProblem) -> NSRegularExpression {
+  private func compile(_ pattern: String) throws(ShellProblem) -> Regex<AnyRegexOutput> {
     let body: String =
       switches.contains("F")
-      ? NSRegularExpression.escapedPattern(for: pattern)
+      ? pattern.unicodeScalars.map { "\\u{\(String($0.value, radix: 16))}" }.joined()
       : switches.contains("E") ? pattern : Self.extended(pattern)
     do {
-      return try NSRegularExpression(
-        pattern: switches.contains("w") ? "(?<!\\w)(?:\(body))(?!\\w)" : "(?:\(body))",
-        options: switches.contains("i") ? .caseInsensitive : [])
+      return try Regex(switches.contains("w") ? "(?:^|\\W)(?:\(body))(?!\\w)" : "(?:\(body))")
+        .ignoresCase(switches.contains("i")).wordBoundaryKind(.simple)
+        .matchingSemantics(.unicodeScalar)
     } catch {
       throw ShellProblem("grep: invalid regular expression \"\(pattern)\"")
     }
@@ -66,10 +63,9 @@ struct Grep: Sendable {
   }
 
   func select(from lines: [String]) -> [String] {
+    let expressions: [Regex<AnyRegexOutput>] = patterns.compactMap { try? compile($0) }
     let isMatch: [Bool] = lines.map { line in
-      let range: NSRange = NSRange(location: 0, length: line.utf16.count)
-      return expressions.contains { $0.firstMatch(in: line, range: range) != nil }
-        != switches.contains("v")
+      expressions.contains { line.contains($0) } != switches.contains("v")
     }
     if switches.contains("c") { return [String(isMatch.count { $0 })] }
     var result: [String] = []

@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 
 /// A built-in filter after `|`. No external program is ever started.
 enum OutputFilter: Sendable {
