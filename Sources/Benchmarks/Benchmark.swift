@@ -1,7 +1,7 @@
 import Scenarios
 import Basics
 import Engine
-import Foundation
+import Platform
 import KubeAPI
 import Kubectl
 import SimulationKernel
@@ -23,7 +23,7 @@ package struct Benchmark: Sendable {
     + [timelineSmall, timeline, sceneOpening]
     + gateway
   /// Run only when named.
-  package static let onRequest = [converge1000Defaults, views5000]
+  package static let onRequest = [converge1000Defaults, converge5000, views5000, history]
 
   #if Doors
     private static let gateway = [etcdGatewayPuts, etcdGatewayPuts3]
@@ -68,56 +68,6 @@ package struct Benchmark: Sendable {
       ])
   }
 
-  /// The client limits with which Kubernetes' own scale tests start the control plane
-  /// (kubemark and the 5,000-node jobs of kubernetes/test-infra); with the defaults, 20 and 50
-  /// requests a second, most of the time is spent waiting for one's turn.
-  private static let scaleFlags: [ClusterSpec.ComponentFlag] = [
-    .init(component: "kube-controller-manager", name: "kube-api-qps", value: "100"),
-    .init(component: "kube-controller-manager", name: "kube-api-burst", value: "100"),
-    .init(component: "kube-scheduler", name: "kube-api-qps", value: "100"),
-    .init(component: "kube-scheduler", name: "kube-api-burst", value: "100"),
-  ]
-
-  static let converge100 = converge(
-    "converge-100", workers: 100, deployments: 30, replicas: 100, flags: scaleFlags)
-  static let converge1000 = converge(
-    "converge-1000", workers: 1000, deployments: 100, replicas: 100, flags: scaleFlags)
-  static let converge1000Defaults = converge(
-    "converge-1000-defaults", workers: 1000, deployments: 100, replicas: 100, flags: [])
-
-  private static func converge(
-    _ name: String, workers: Int, deployments: Int, replicas: Int,
-    flags: [ClusterSpec.ComponentFlag]
-  ) -> Benchmark {
-    Benchmark(name: name) {
-      let stopwatch = Stopwatch()
-      var spec = ClusterSpec(workers: workers, seed: 1)
-      spec.flags = flags
-      var world = World(spec)
-      world.powerOn()
-      world.converge(deadline: world.now + .minutes(10))
-      deploy(&world, deployments: deployments, replicas: replicas)
-      let isConverged = world.converge(deadline: world.now + .hours(2))
-      // The world is taken apart after the watch was looked at: that is no part of converging.
-      return withExtendedLifetime(world) {
-        figures(
-          name, stopwatch,
-          [
-            ("converged", .bool(isConverged)), ("events", .integer(Int64(world.events))),
-            (
-              "flags",
-              .array(flags.map { .string("\($0.component) --\($0.name)=\($0.value)") })
-            ),
-            ("microsecondsPerEvent", per(stopwatch, Int(world.events))),
-            ("nodes", .integer(Int64(workers))),
-            ("peakMemoryMiB", .integer(Int64(Stopwatch.peakMemoryMiB))),
-            ("pods", .integer(Int64(deployments * replicas))),
-            ("virtualSeconds", .integer(Int64((world.now - .zero).wholeSeconds))),
-          ])
-      }
-    }
-  }
-
   /// Has kubectl create so many Deployments.
   static func deploy(_ world: inout World, deployments: Int, replicas: Int) {
     for index in 0..<deployments {
@@ -127,7 +77,7 @@ package struct Benchmark: Sendable {
     }
   }
 
-  private static func per(_ stopwatch: Stopwatch, _ count: Int) -> JSONValue {
+  static func per(_ stopwatch: Stopwatch, _ count: Int) -> JSONValue {
     .number(decimal(stopwatch.cpuMicroseconds / Double(max(1, count))))
   }
 
@@ -144,6 +94,6 @@ package struct Benchmark: Sendable {
   }
 
   static func decimal(_ value: Double) -> String {
-    String(format: "%.3f", value)
+    value.decimal(places: 3)
   }
 }

@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 import KubeAPI
 import Ncurses
 import TerminalCore
@@ -8,18 +8,21 @@ extension Benchmark {
   static let firstFrame: Benchmark = Benchmark(name: "first-frame") {
     let (width, height): (Int, Int) = (200, 60)
     let stopwatch: Stopwatch = Stopwatch()
-    let seconds: Double? = secondsUntilBooted(width: width, height: height)
+    let boot: Boot? = measureBoot(width: width, height: height)
     return figures(
       "first-frame", stopwatch,
       [
-        ("booted", .bool(seconds != nil)), ("cells", .integer(Int64(width * height))),
-        ("milliseconds", seconds.map { .number(decimal($0 * 1000)) } ?? .null),
+        ("booted", .bool(boot != nil)), ("cells", .integer(Int64(width * height))),
+        ("milliseconds", boot.map { .number(decimal($0.seconds * 1000)) } ?? .null),
+        ("peakMemoryMiB", boot?.memoryMiB.map { .integer($0) } ?? .null),
       ])
   }
 
+  private typealias Boot = (seconds: Double, memoryMiB: Int64?)
+
   /// Nil if the dashboard does not start, or has not booted after a minute.
-  private static func secondsUntilBooted(width: Int, height: Int) -> Double? {
-    guard let program: String = Bundle.main.executablePath else { return nil }
+  private static func measureBoot(width: Int, height: Int) -> Boot? {
+    guard let program: String = CommandLine.arguments.first else { return nil }
     // The user's configuration and history stay out of it.
     let command: [String] = [
       "/usr/bin/env", "TERM=xterm-256color", "LC_ALL=C.UTF-8", "XDG_CONFIG_HOME=/dev/null",
@@ -39,7 +42,9 @@ extension Benchmark {
       let arrival: Double = stopwatch.wallSeconds
       screen.feed(bytes)
       // The header says so only once the cluster and its application are up.
-      if screen.buffer.plainText().prefix(width).contains("PAUSE") { return arrival }
+      if screen.buffer.plainText().prefix(width).contains("PAUSE") {
+        return (arrival, Stopwatch.peakMemoryMiB(of: terminal.child))
+      }
     }
     return nil
   }

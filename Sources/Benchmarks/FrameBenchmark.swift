@@ -1,7 +1,7 @@
 import Basics
 import Dashboard
 import Engine
-import Foundation
+import Platform
 import KubeAPI
 import Session
 import TerminalCore

@@ -1,6 +1,6 @@
 #if Doors
   import Engine
-  import Foundation
+  import Platform
   import KubeAPI
 
   extension Benchmark {

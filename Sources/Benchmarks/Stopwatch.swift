@@ -1,4 +1,4 @@
-import Foundation
+import Platform
 
 /// Time and memory of this process.
 struct Stopwatch {
@@ -23,13 +23,30 @@ struct Stopwatch {
 
   private static var usage: rusage {
     var usage = rusage()
-    getrusage(Int32(RUSAGE_SELF.rawValue), &usage)
+    #if canImport(Glibc)
+      getrusage(Int32(RUSAGE_SELF.rawValue), &usage)
+    #else
+      getrusage(RUSAGE_SELF, &usage)
+    #endif
     return usage
   }
 
   // MARK: Memory
 
-  static var peakMemoryMiB: Int { Int(usage.ru_maxrss) / 1024 }
+  static var peakMemoryMiB: Int {
+    #if canImport(Glibc)
+      Int(usage.ru_maxrss) >> 10
+    #else
+      Int(usage.ru_maxrss) >> 20
+    #endif
+  }
+
+  /// The peak memory of a running process; nil where the system does not say.
+  static func peakMemoryMiB(of process: pid_t) -> Int64? {
+    let status: String? = try? String(contentsOfFile: "/proc/\(process)/status", encoding: .utf8)
+    let line: Substring? = status?.split(separator: "\n").first { $0.hasPrefix("VmHWM:") }
+    return line.flatMap { Int64($0.filter(\.isNumber)) }.map { $0 >> 10 }
+  }
 
   /// What this process holds in memory now; 0 where the system does not say.
   static var residentBytes: Int64 {

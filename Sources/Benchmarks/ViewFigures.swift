@@ -1,5 +1,5 @@
 import Dashboard
-import Foundation
+import Platform
 import KubeAPI
 import Ncurses
 import Synchronization
@@ -142,7 +142,7 @@ private final class Wire {
     configuration.handlesCrashes = false
     terminal = Terminal(configuration)
     let (counter, end) = (counter, pty)
-    Thread.detachNewThread {
+    DispatchQueue.global().async {
       while let bytes = end.read(timeoutMilliseconds: 1000) { counter.add(bytes) }
     }
     do throws(TerminalError) { try terminal.open() } catch { return nil }
@@ -179,8 +179,8 @@ enum Heap {
     // The totals come last.
     let xml = String(cString: text)
     func last(_ mark: String) -> Int {
-      guard let at = xml.range(of: mark, options: .backwards),
-        let start = xml[at.upperBound...].range(of: "size=\"")
+      guard let at = xml.ranges(of: mark).last,
+        let start = xml[at.upperBound...].firstRange(of: "size=\"")
       else { return 0 }
       return Int(xml[start.upperBound...].prefix { $0.isNumber }) ?? 0
     }

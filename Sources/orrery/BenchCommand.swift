@@ -1,5 +1,6 @@
 import ArgumentParser
 import Benchmarks
+import Platform
 
 /// `orrery bench`: one JSON line a benchmark.
 struct BenchCommand: ParsableCommand {
@@ -21,6 +22,6 @@ struct BenchCommand: ParsableCommand {
       names.isEmpty
       ? Benchmark.all
       : (Benchmark.all + Benchmark.onRequest).filter { names.contains($0.name) }
-    for benchmark in chosen { print(benchmark.run().text) }
+    for benchmark in chosen { StandardStream.output.print(benchmark.run().text + "\n") }
   }
 }

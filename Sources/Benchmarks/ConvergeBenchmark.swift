@@ -1,0 +1,57 @@
+import Basics
+import Engine
+import KubeAPI
+
+extension Benchmark {
+  /// The client limits with which Kubernetes' own scale tests start the control plane
+  /// (kubemark and the 5,000-node jobs of kubernetes/test-infra); with the defaults, 20 and 50
+  /// requests a second, most of the time is spent waiting for one's turn.
+  private static let scaleFlags: [ClusterSpec.ComponentFlag] = [
+    .init(component: "kube-controller-manager", name: "kube-api-qps", value: "100"),
+    .init(component: "kube-controller-manager", name: "kube-api-burst", value: "100"),
+    .init(component: "kube-scheduler", name: "kube-api-qps", value: "100"),
+    .init(component: "kube-scheduler", name: "kube-api-burst", value: "100"),
+  ]
+
+  static let converge100: Benchmark = converge("converge-100", workers: 100, deployments: 30)
+  static let converge1000: Benchmark = converge("converge-1000", workers: 1000, deployments: 100)
+  static let converge1000Defaults: Benchmark = converge(
+    "converge-1000-defaults", workers: 1000, deployments: 100, flags: [])
+  static let converge5000: Benchmark = converge(
+    "converge-5000", workers: 5000, deployments: 1500, rest: .minutes(5))
+
+  /// Boots a cluster, creates Deployments of 100 replicas through the API, and waits until every pod
+  /// is ready. Then it measures the speed of the idle cluster over `rest`.
+  private static func converge(
+    _ name: String, workers: Int, deployments: Int,
+    flags: [ClusterSpec.ComponentFlag] = scaleFlags, rest: Basics.Span? = nil
+  ) -> Benchmark {
+    Benchmark(name: name) {
+      let stopwatch: Stopwatch = Stopwatch()
+      var spec: ClusterSpec = ClusterSpec(workers: workers, seed: 1)
+      spec.flags = flags
+      var world: World = World(spec)
+      world.powerOn()
+      world.converge(deadline: world.now + .minutes(30))
+      deploy(&world, deployments: deployments, replicas: 100)
+      let isConverged: Bool = world.converge(deadline: world.now + .hours(2))
+      var result: Figures = figures(
+        name, stopwatch,
+        [
+          ("converged", .bool(isConverged)), ("events", .integer(Int64(world.events))),
+          ("flags", .array(flags.map { .string("\($0.component) --\($0.name)=\($0.value)") })),
+          ("microsecondsPerEvent", per(stopwatch, Int(world.events))),
+          ("nodes", .integer(Int64(workers))),
+          ("peakMemoryMiB", .integer(Int64(Stopwatch.peakMemoryMiB))),
+          ("virtualSeconds", .integer(Int64((world.now - .zero).wholeSeconds))),
+        ])
+      result.fields["pods"] = .integer(
+        Int64(world.objects(.pod).count { $0.metadata.namespace == "default" }))
+      if let rest {
+        let time: Double = Stopwatch.time { world.advance(to: world.now + rest) }
+        result.fields["speedAtRest"] = .number(decimal(Double(rest.microseconds) / time))
+      }
+      return result
+    }
+  }
+}
