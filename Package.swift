@@ -22,13 +22,25 @@ func tests(
     name: name + "Tests", dependencies: dependencies, exclude: exclude, swiftSettings: strict)
 }
 
-let yams: Target.Dependency = .product(name: "Yams", package: "Yams")
+/// A C library of the system. Linux finds it without pkg-config, whose flags SwiftPM warns about.
+func library(_ name: String, pkgConfig: String, apt: String, brew: String) -> Target {
+  #if os(macOS)
+    .systemLibrary(name: name, pkgConfig: pkgConfig, providers: [.brew([brew])])
+  #else
+    .systemLibrary(name: name, providers: [.apt([apt])])
+  #endif
+}
+
 let arguments: Target.Dependency = .product(
   name: "ArgumentParser", package: "swift-argument-parser")
 
 /// The gateway's packages take minutes to compile, so they are behind the trait `Doors`.
 func gated(_ product: String, _ package: String) -> Target.Dependency {
   .product(name: product, package: package, condition: .when(traits: ["Doors"]))
+}
+
+func gateway(_ name: String) -> Target.Dependency {
+  .target(name: name, condition: .when(traits: ["Doors"]))
 }
 
 let grpcCore: Target.Dependency = gated("GRPCCore", "grpc-swift-2")
@@ -58,13 +70,13 @@ let testClientPackages: [Target.Dependency] = [
 
 let package = Package(
   name: "orrery",
+  platforms: [.macOS(.v15)],
   products: [.executable(name: "orrery", targets: ["orrery"])],
   traits: [
-    .trait(name: "Doors", description: "Gateways for real clients: etcd's gRPC API."),
+    .trait(name: "Doors", description: "Gateways for real clients: the Kubernetes and etcd APIs."),
     .trait(name: "PlantedBugs", description: "For tests: bugs that prove the invariants."),
   ],
   dependencies: [
-    .package(url: "https://github.com/jpsim/Yams", from: "6.2.2"),
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
     // Of the trait Doors alone: neither fetched nor compiled without it.
     .package(url: "https://github.com/grpc/grpc-swift-2", from: "2.4.3"),
@@ -79,40 +91,45 @@ let package = Package(
   ],
   targets: [
     // Sources/README.md has the layers.
+    library("CLibYAML", pkgConfig: "yaml-0.1", apt: "libyaml-dev", brew: "libyaml"),
+    library("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev", brew: "zlib"),
+    library("SystemNcurses", pkgConfig: "ncursesw", apt: "libncurses-dev", brew: "ncurses"),
+    .target(name: "ManualFiles"),
+    module("Platform"),
     module("Basics"),
     module("PersistentCollections", ["Basics"]),
     module("TerminalCore"),
-    module("FileAccess"),
+    module("FileAccess", ["Platform"]),
     module("Linearizability", ["Basics"]),
     module("Bolt"),
     module("SimulationKernel", ["Basics", "PersistentCollections"]),
     module("Raft", ["Basics", "PersistentCollections"]),
     module("MVCC", ["Basics", "PersistentCollections"]),
     .target(name: "CKubeData", exclude: ["README.md", "data", "extract-schema.py"]),
-    module("KubeAPI", ["Basics", "CKubeData", "PersistentCollections"]),
+    module("KubeAPI", ["Basics", "CKubeData"]),
     module("Widgets", ["TerminalCore"]),
-    module("Etcd", ["Basics", "Bolt", "PersistentCollections", "Raft", "MVCC"]),
-    module("ControllerRuntime", ["Basics", "PersistentCollections", "KubeAPI"]),
+    module("Etcd", ["Basics", "Bolt", "MVCC", "PersistentCollections", "Raft"]),
+    module("ControllerRuntime", ["Basics", "KubeAPI", "PersistentCollections"]),
     module("KubeRegistry", ["Basics", "KubeAPI"]),
     module(
-      "APIServer", ["Basics", "PersistentCollections", "KubeAPI", "KubeRegistry", "MVCC", "Etcd"]),
+      "APIServer", ["Basics", "Etcd", "KubeAPI", "KubeRegistry", "MVCC", "PersistentCollections"]),
     module(
-      "KubeScheduler", ["Basics", "PersistentCollections", "KubeAPI", "ControllerRuntime"]),
-    module("Controllers", ["Basics", "PersistentCollections", "KubeAPI", "ControllerRuntime"]),
-    module("Kubelet", ["Basics", "PersistentCollections", "KubeAPI", "ControllerRuntime"]),
-    module("KubeProxy", ["Basics", "PersistentCollections", "KubeAPI", "ControllerRuntime"]),
+      "KubeScheduler", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
+    module("Controllers", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
+    module("Kubelet", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
+    module("KubeProxy", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
     module(
       "Engine",
       [
-        "Basics", "PersistentCollections", "SimulationKernel", "Raft", "MVCC", "KubeAPI", "Etcd",
-        "ControllerRuntime", "APIServer", "KubeScheduler", "Controllers", "Kubelet", "KubeProxy",
+        "APIServer", "Basics", "ControllerRuntime", "Controllers", "Etcd", "KubeAPI", "KubeProxy",
+        "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections", "Raft", "SimulationKernel",
       ]),
     module(
       "Inspection",
       [
-        "APIServer", "KubeRegistry", "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd",
-        "KubeAPI", "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections", "Raft",
-        "SimulationKernel",
+        "APIServer", "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "KubeAPI",
+        "KubeProxy", "KubeRegistry", "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections",
+        "Raft", "SimulationKernel",
       ]),
     module(
       "Explain",
@@ -120,68 +137,61 @@ let package = Package(
         "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Inspection", "KubeAPI",
         "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "SimulationKernel",
       ]),
-    module("Manifests", ["Basics", "FileAccess", "KubeAPI", yams]),
-    module("Kubectl", ["Basics", "FileAccess", "KubeAPI", "KubeRegistry", "Manifests"]),
-    module("Etcdctl", ["Basics", "FileAccess", "KubeAPI", "MVCC", "Etcd", "Engine"]),
-    .systemLibrary(name: "CZlib", providers: [.apt(["zlib1g-dev"])]),
+    module("Manifests", ["CLibYAML", "FileAccess", "KubeAPI", "Platform"]),
+    module(
+      "Kubectl", ["Basics", "FileAccess", "KubeAPI", "KubeRegistry", "Manifests", "Platform"]),
+    module("Etcdctl", ["Basics", "Engine", "Etcd", "FileAccess", "KubeAPI", "MVCC"]),
     module(
       "Scenarios",
       [
-        "Basics", "FileAccess", "Linearizability", "MVCC", "KubeAPI", "Etcd", "Engine",
-        "Inspection", "Explain",
-        "Manifests", "Kubectl",
-        "Etcdctl", "CZlib", yams,
+        "Basics", "CZlib", "Engine", "Etcd", "Etcdctl", "Explain", "FileAccess", "Inspection",
+        "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests",
       ]),
     .target(
-      name: "Gateway", dependencies: ["Basics", "MVCC", "Etcd", "Engine"] + gatewayPackages,
+      name: "Gateway",
+      dependencies: ["Basics", "Engine", "Etcd", "MVCC", "Platform"] + gatewayPackages,
       exclude: ["Proto/kv.proto", "Proto/rpc.proto"], swiftSettings: strict),
     .target(name: "LessonFiles", exclude: ["data"]),
     module(
       "Lessons",
       [
-        "Basics", "Engine", "Etcd", "Inspection", "KubeAPI", "LessonFiles", "Manifests",
+        "Basics", "Engine", "Etcd", "Inspection", "KubeAPI", "LessonFiles", "Manifests", "Platform",
         "Scenarios",
       ]),
     .target(
-      name: "Themes", dependencies: ["TerminalCore", "Manifests", yams], path: "themes",
+      name: "Themes", dependencies: ["Manifests", "TerminalCore"], path: "themes",
       resources: [.embedInCode("data")], swiftSettings: strict),
     .target(
-      name: "CNcurses",
-      linkerSettings: [.linkedLibrary("ncursesw"), .linkedLibrary("tinfo")]),
-    module("Ncurses", ["TerminalCore", "CNcurses"]),
+      name: "CNcurses", dependencies: ["SystemNcurses"],
+      linkerSettings: [
+        .linkedLibrary("ncursesw"), .linkedLibrary("tinfo", .when(platforms: [.linux])),
+      ]),
+    module("Ncurses", ["CNcurses", "TerminalCore"]),
     module(
       "Session",
       [
-        "Basics", "Lessons", "FileAccess", "ControllerRuntime", "Engine", "Etcdctl", "Explain",
-        "Inspection",
-        "KubeAPI", "Kubectl", "Manifests", "Scenarios", "TerminalCore",
+        "Basics", "ControllerRuntime", "Engine", "Etcdctl", "Explain", "FileAccess", "Inspection",
+        "KubeAPI", "Kubectl", "Lessons", "Manifests", "Platform", "Scenarios", "TerminalCore",
       ]),
     module(
       "Dashboard",
       [
-        "Basics", "Lessons", "FileAccess", "Engine", "Explain", "Inspection", "KubeAPI",
-        "Manifests",
-        "PersistentCollections", "Session", "TerminalCore", "Themes", "Widgets",
+        "Basics", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI", "Lessons",
+        "Manifests", "PersistentCollections", "Session", "TerminalCore", "Themes", "Widgets",
       ]),
     module(
       "Benchmarks",
       [
-        "Basics", "Lessons", "Scenarios", "KubeAPI", "Engine", "Inspection", "Explain", "Kubectl",
-        "SimulationKernel",
-        "Raft", "MVCC",
-        "TerminalCore", "Dashboard", "Session", "Ncurses",
-        .target(name: "Gateway", condition: .when(traits: ["Doors"])), grpcCore, grpcTransport,
+        "Basics", "Dashboard", "Engine", "Explain", "Inspection", "KubeAPI", "Kubectl", "Lessons",
+        "MVCC", "Ncurses", "Platform", "Raft", "Scenarios", "Session", "SimulationKernel",
+        "TerminalCore", gateway("Gateway"), grpcCore, grpcTransport,
       ]),
     .executableTarget(
       name: "orrery",
       dependencies: [
-        "Basics", "Lessons", "FileAccess", "KubeAPI", "Engine", "Inspection", "Manifests",
-        "Kubectl",
-        "Scenarios",
-        "TerminalCore",
-        "Widgets", "Themes", "Dashboard", "Session", "Ncurses", "Benchmarks",
-        arguments,
-        .target(name: "Gateway", condition: .when(traits: ["Doors"])),
+        "Basics", "Benchmarks", "Dashboard", "Engine", "FileAccess", "Inspection", "KubeAPI",
+        "Lessons", "Manifests", "ManualFiles", "Ncurses", "Platform", "Scenarios", "Session",
+        "TerminalCore", "Themes", arguments, gateway("Gateway"),
       ],
       swiftSettings: strict),
     // Tests
@@ -192,49 +202,44 @@ let package = Package(
     tests("SimulationKernel", ["Basics", "SimulationKernel"]),
     tests("Raft", ["Basics", "Raft"], exclude: ["Scripts"]),
     tests("Linearizability", ["Basics", "Linearizability"]),
-    tests("MVCC", ["Basics", "PersistentCollections", "MVCC"]),
-    tests("Etcd", ["Basics", "Raft", "MVCC", "Etcd"]),
+    tests("MVCC", ["Basics", "MVCC"]),
+    tests("Etcd", ["Basics", "Etcd", "MVCC", "Raft"]),
     tests("KubeAPI", ["Basics", "KubeAPI", "KubeRegistry", "Manifests"]),
-    tests("ControllerRuntime", ["Basics", "KubeAPI", "ControllerRuntime"]),
-    tests("APIServer", ["Basics", "KubeAPI", "MVCC", "Etcd", "APIServer"]),
+    tests("ControllerRuntime", ["Basics", "ControllerRuntime", "KubeAPI"]),
+    tests("APIServer", ["APIServer", "Basics", "Etcd", "KubeAPI", "MVCC"]),
     tests(
-      "KubeScheduler", ["Basics", "KubeAPI", "ControllerRuntime", "KubeScheduler", "Manifests"]),
-    tests("Controllers", ["Basics", "KubeAPI", "ControllerRuntime", "Controllers"]),
-    tests("Kubelet", ["Basics", "KubeAPI", "ControllerRuntime", "Kubelet", "KubeProxy"]),
-    tests("Etcdctl", ["Basics", "Engine", "Inspection", "Etcdctl"]),
-    tests("Kubectl", ["Basics", "Scenarios", "KubeAPI", "Engine", "Kubectl"]),
+      "KubeScheduler", ["Basics", "ControllerRuntime", "KubeAPI", "KubeScheduler"]),
+    tests("Controllers", ["Basics", "ControllerRuntime", "Controllers", "KubeAPI"]),
+    tests("Kubelet", ["Basics", "ControllerRuntime", "KubeAPI", "KubeProxy", "Kubelet"]),
+    tests("Etcdctl", ["Basics", "Engine", "Etcdctl", "Inspection"]),
+    tests("Kubectl", ["Basics", "Engine", "KubeAPI", "Kubectl", "Scenarios"]),
     tests(
       "Engine",
       [
-        "Basics", "KubeAPI", "MVCC", "Etcd", "Engine", "Inspection", "Explain", "Manifests",
+        "Basics", "Engine", "Etcd", "Explain", "Inspection", "KubeAPI", "MVCC", "Manifests",
         "SimulationKernel",
       ]),
     tests(
       "Scenarios",
       [
-        "Basics", "Linearizability", "KubeAPI", "Etcd", "Engine", "Inspection", "Manifests",
-        "Kubectl", "Etcdctl",
-        "MVCC", "Scenarios",
+        "Basics", "Engine", "Etcd", "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC",
+        "Manifests", "Scenarios",
       ],
       exclude: ["Data"]),
     tests("Lessons", ["Engine", "Lessons", "Manifests"]),
-    tests("TerminalCore", ["TerminalCore", "Widgets", "Ncurses", "Themes"]),
+    tests("TerminalCore", ["Ncurses", "TerminalCore", "Themes", "Widgets"]),
     tests(
       "Dashboard",
       [
-        "Basics", "FileAccess", "Lessons", "KubeAPI", "Kubectl", "Dashboard", "Session", "Engine",
-        "Inspection",
-        "Explain",
-        "Scenarios",
-        "TerminalCore",
-        "Themes",
+        "Basics", "Dashboard", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI",
+        "Kubectl", "Lessons", "Manifests", "Scenarios", "Session", "TerminalCore", "Themes",
       ],
       exclude: ["Golden"]),
     tests(
       "Gateway",
       [
-        "Basics", "MVCC", "Etcd", "Engine", "Etcdctl", "Gateway", "Benchmarks", "TerminalCore",
-        "Ncurses",
+        "Basics", "Benchmarks", "Engine", "Etcd", "Etcdctl", "Gateway", "MVCC", "Ncurses",
+        "TerminalCore",
       ]
         + gatewayPackages + testClientPackages),
     tests("EndToEnd", ["Ncurses", "TerminalCore"], exclude: ["Stories"]),
@@ -247,7 +252,7 @@ if let selection: String = Context.environment["ORRERY_TESTS"] {
   var needed: Set<String> = []
   var pending: [String] = selection.split(separator: ",").map { $0 + "Tests" }
   // These suites start the binary.
-  if pending.contains("EndToEndTests") || pending.contains("GatewayTests") {
+  if pending.contains(where: ["EndToEndTests", "GatewayTests", "APIGatewayTests"].contains) {
     pending.append("orrery")
   }
   while let name: String = pending.popLast() {
@@ -261,6 +266,6 @@ if let selection: String = Context.environment["ORRERY_TESTS"] {
   }
   package.targets.removeAll { !needed.contains($0.name) }
   package.products.removeAll { !needed.contains($0.name) }
-  // SwiftPM fetches a package that no target mentions, so drop all but Yams and ArgumentParser.
-  if !needed.contains("Gateway") { package.dependencies.removeSubrange(2...) }
+  // SwiftPM fetches a package that no target mentions, so drop all but ArgumentParser.
+  if !needed.contains("Gateway") { package.dependencies.removeSubrange(1...) }
 }

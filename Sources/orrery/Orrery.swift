@@ -13,10 +13,11 @@ struct Orrery: ParsableCommand {
       Without a subcommand it opens the dashboard: on manifests, on a scenario, or on a small demo \
       application.
       """,
-    version: "orrery 0.2.0 (engine revision \(Recording.engineRevision))",
+    version: "orrery 0.3.0 (engine revision \(Recording.engineRevision))",
     subcommands: [
       DashboardCommand.self, RunCommand.self, ServeCommand.self, FuzzCommand.self,
       BenchCommand.self, LessonsCommand.self, LessonCommand.self, GradeCommand.self,
+      ManualCommand.self,
     ],
     defaultSubcommand: DashboardCommand.self)
 

@@ -14,7 +14,7 @@ struct ImportTests {
     let sources = Self.root.appending(path: "Sources")
     var imports = ["Themes": try Self.imports(in: Self.root.appending(path: "themes"))]
     for name in try FileManager.default.contentsOfDirectory(atPath: sources.path)
-    where name != "Manual" && !name.contains(".") {
+    where name != "Manual" && name != "run" && !name.contains(".") {
       imports[name] = try Self.imports(in: sources.appending(path: name))
     }
     self.imports = imports
@@ -56,6 +56,12 @@ struct ImportTests {
     let engine = everythingImported(by: "Explain")
     #expect(engine.isSuperset(of: ["Engine", "Inspection", "Raft"]))
     #expect(engine.subtracting(imports.keys) == [])
+  }
+
+  @Test func nothingImportsAllOfFoundation() {
+    for (target, names) in imports where names.contains("Foundation") {
+      #expect(names.contains("FoundationEssentials"), "\(target) would link ICU; import Platform")
+    }
   }
 
   @Test func clientsOfTheAPIKnowNeitherEtcdNorTheEngine() {

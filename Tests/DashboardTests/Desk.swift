@@ -122,8 +122,13 @@ struct Desk {
 
 /// Compares a picture with the file of that name; `RECORD=1` writes it instead.
 func expectGolden(_ text: String, _ name: String, _ location: SourceLocation = #_sourceLocation) {
+  expectGolden(text, path: "Golden/\(name).txt", location)
+}
+
+func expectGolden(_ text: String, path name: String, _ location: SourceLocation = #_sourceLocation)
+{
   let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-  let file = folder.appendingPathComponent("Golden/\(name).txt")
+  let file = folder.appendingPathComponent(name).standardized
   if ProcessInfo.processInfo.environment["RECORD"] == "1" {
     do { try text.write(to: file, atomically: true, encoding: .utf8) } catch {
       Issue.record("cannot write \(file.path): \(error)", sourceLocation: location)

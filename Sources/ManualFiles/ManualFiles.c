@@ -1,0 +1,90 @@
+#include "ManualFiles.h"
+
+// In reading order. A new page also needs its #embed below.
+#define PAGES(X) \
+  X(keys_page, "keys") \
+  X(overview_page, "overview") \
+  X(architecture_page, "architecture") \
+  X(why_page, "why") \
+  X(lessons_page, "lessons") \
+  X(scenarios_page, "scenarios") \
+  X(recordings_page, "recordings") \
+  X(files_page, "files") \
+  X(model_page, "model") \
+  X(resources_page, "resources") \
+  X(nodes_page, "nodes") \
+  X(etcd_page, "etcd") \
+  X(configuration_page, "configuration") \
+  X(limits_page, "limits") \
+  X(install_page, "install")
+
+#if defined(__has_embed)
+#pragma clang diagnostic ignored "-Wc23-extensions"
+
+static const unsigned char keys_page[] = {
+#embed "../Manual/keys.md" suffix(, 0)
+};
+static const unsigned char overview_page[] = {
+#embed "../Manual/overview.md" suffix(, 0)
+};
+static const unsigned char architecture_page[] = {
+#embed "../Manual/architecture.md" suffix(, 0)
+};
+static const unsigned char why_page[] = {
+#embed "../Manual/why.md" suffix(, 0)
+};
+static const unsigned char lessons_page[] = {
+#embed "../Manual/lessons.md" suffix(, 0)
+};
+static const unsigned char scenarios_page[] = {
+#embed "../Manual/scenarios.md" suffix(, 0)
+};
+static const unsigned char recordings_page[] = {
+#embed "../Manual/recordings.md" suffix(, 0)
+};
+static const unsigned char files_page[] = {
+#embed "../Manual/files.md" suffix(, 0)
+};
+static const unsigned char model_page[] = {
+#embed "../Manual/model.md" suffix(, 0)
+};
+static const unsigned char resources_page[] = {
+#embed "../Manual/resources.md" suffix(, 0)
+};
+static const unsigned char nodes_page[] = {
+#embed "../Manual/nodes.md" suffix(, 0)
+};
+static const unsigned char etcd_page[] = {
+#embed "../Manual/etcd.md" suffix(, 0)
+};
+static const unsigned char configuration_page[] = {
+#embed "../Manual/configuration.md" suffix(, 0)
+};
+static const unsigned char limits_page[] = {
+#embed "../Manual/limits.md" suffix(, 0)
+};
+static const unsigned char install_page[] = {
+#embed "../Manual/install.md" suffix(, 0)
+};
+
+#else
+
+// Compilers before Clang 19 have no #embed. The path is relative to the include folder.
+#define EMBED(name, topic)                                                               \
+  __asm__(".data\n" #name ":\n.incbin \"../../Manual/" topic ".md\"\n.byte 0\n.text"); \
+  extern const unsigned char name[] __asm__(#name) __attribute__((visibility("hidden")));
+
+PAGES(EMBED)
+
+#endif
+
+#define ENTRY(name, topic) {topic, name},
+
+static const struct {
+  const char *topic;
+  const unsigned char *text;
+} pages[] = {PAGES(ENTRY)};
+
+long orrery_page_count(void) { return sizeof pages / sizeof pages[0]; }
+const char *orrery_page_topic(long index) { return pages[index].topic; }
+const char *orrery_page_text(long index) { return (const char *)pages[index].text; }

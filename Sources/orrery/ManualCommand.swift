@@ -1,0 +1,31 @@
+import ArgumentParser
+import ManualFiles
+
+/// `orrery manual [TOPIC]`: the pages of `Sources/Manual`.
+struct ManualCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "manual", abstract: "Show a page of the manual, or list the topics.")
+
+  private static let topics: [String] = (0..<orrery_page_count()).map {
+    String(cString: orrery_page_topic($0))
+  }
+
+  @Argument(help: "A topic, or a word of its title.", completion: .list(topics)) var topic: String?
+
+  func run() {
+    let pages: [ManualPage] = Self.topics.indices.map {
+      ManualPage(markdown: String(cString: orrery_page_text($0)))
+    }
+    guard let word: String = topic?.lowercased() else {
+      return print(ManualPage.table(zip(Self.topics, pages).map { [$0, $1.title] }))
+    }
+    guard
+      let index: Int = Self.topics.firstIndex(where: { $0.hasPrefix(word) })
+        ?? pages.firstIndex(where: { $0.title.lowercased().contains(word) })
+    else {
+      Failure.badInput(
+        "no topic \"\(word)\"; expected one of " + Self.topics.joined(separator: ", "))
+    }
+    print(pages[index].text)
+  }
+}
