@@ -21,6 +21,9 @@ public protocol Controller: Sendable, Digestible {
   var watchesDiscoveredKinds: Bool { get }
   /// Kinds it only reads from the cache: it starts when these have synced too.
   var reads: [ResourceKind] { get }
+  /// If not empty, the controller stays dormant until one of these non-essential kinds has had an
+  /// object. It then observes everything in its caches as added, and starts.
+  var activatedBy: [ResourceKind] { get }
   /// How often a failing key is tried again before it is dropped; nil: for ever.
   var maxRetries: Int? { get }
   /// The delay of the first retry, doubled each time up to the second.
@@ -64,6 +67,7 @@ extension Controller {
   public var rateScale: (qps: Int, burst: Int) { (1, 1) }
   public var watchesDiscoveredKinds: Bool { false }
   public var reads: [ResourceKind] { [] }
+  public var activatedBy: [ResourceKind] { [] }
   public var maxRetries: Int? { nil }
   public var retryDelays: (base: Span, ceiling: Span) { (.milliseconds(5), .seconds(1000)) }
   public mutating func start(_ context: inout ControllerContext) {}

@@ -210,6 +210,12 @@ public struct ControllerContext: Sendable {
     effects.note(note)
   }
 
+  public mutating func decide(
+    _ subject: ObjectReference?, _ decision: some ControllerDecision, _ basis: Basis? = nil
+  ) {
+    decide(subject, Note.ControllerAction.other(AnyControllerDecision(decision)), basis)
+  }
+
   /// Adds something noticed to the trace.
   public mutating func notice(
     _ subject: ObjectReference, _ action: Note.ControllerAction, _ basis: Basis? = nil

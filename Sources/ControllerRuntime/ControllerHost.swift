@@ -46,7 +46,9 @@ public struct ControllerHost: Sendable {
 
   public let config: Config
   private let makeControllers: @Sendable () -> [any Controller]
-  public private(set) var controllers: [any Controller]
+  public private(set) var controllers: [any Controller] = []
+  /// The controllers whose kinds are not in use yet.
+  private var dormant: [any Controller] = []
   public private(set) var elector: LeaderElector
   public internal(set) var context: ControllerContext
   /// The newest of any of its controllers; nothing that they do depends on it.
@@ -73,7 +75,6 @@ public struct ControllerHost: Sendable {
     precondition(!config.process.isEmpty && !config.identity.isEmpty, "a process without a name")
     self.config = config
     makeControllers = controllers
-    self.controllers = controllers()
     elector = LeaderElector(
       LeaderElector.Config(
         leaseName: config.process, identity: config.identity, timing: config.election))
@@ -152,7 +153,6 @@ public struct ControllerHost: Sendable {
   private mutating func restart() {
     isOver = false
     hasStartedInformers = false
-    controllers = makeControllers()
     // The generator goes on: a restarted process must not repeat its predecessor's draws.
     elector = LeaderElector(elector.config)
     electionCalls.removeAll()
@@ -169,29 +169,58 @@ public struct ControllerHost: Sendable {
     interested = KindTable(repeating: [])
     informerRequests = KindTable(repeating: 0)
     kindsSeen = 0
-    for (at, controller) in controllers.enumerated() {
-      for kind in controller.watches { interested[kind].append(at) }
-      let delays = controller.retryDelays
-      let scale = controller.rateScale
-      context.lanes.append(
-        ControllerLane(
-          name: controller.name, workers: controller.workers, maxRetries: controller.maxRetries,
-          queue: WorkQueue(base: delays.base, ceiling: delays.ceiling),
-          client: APIClient(
-            user: base.user, qps: config.qps * scale.qps, burst: config.burst * scale.burst,
-            timerTag: Self.laneClientTag + UInt8(at),
-            firstID: (Self.firstLane + UInt64(at)) << Self.rangeBits | 1),
-          events: EventBroadcaster(component: controller.eventSource),
-          needs: (controller.watches + controller.reads).filter(\.isEssential)))
+    let all: [any Controller] = makeControllers()
+    controllers = []
+    dormant = all.filter { !$0.activatedBy.isEmpty }
+    for controller in all where controller.activatedBy.isEmpty {
+      addLane(controller, needs: (controller.watches + controller.reads).filter(\.isEssential))
     }
-    let kinds = ResourceKind.essential.filter { kind in
-      context.lanes.contains { $0.needs.contains(kind) }
-    }
+    let used: [ResourceKind] = all.flatMap { $0.watches + $0.reads }
+    let kinds: [ResourceKind] = ResourceKind.essential.filter(used.contains)
     for kind in kinds {
       let indices = config.indices.first { $0.0 == kind }?.1 ?? []
       context.informerOfKind[kind] = context.informers.count
       context.informers.append(Informer(kind, indices: indices))
     }
+  }
+
+  private mutating func addLane(_ controller: any Controller, needs: [ResourceKind]) {
+    let at: Int = controllers.count
+    controllers.append(controller)
+    for kind in controller.watches { interested[kind].append(at) }
+    let delays = controller.retryDelays
+    let scale = controller.rateScale
+    context.lanes.append(
+      ControllerLane(
+        name: controller.name, workers: controller.workers, maxRetries: controller.maxRetries,
+        queue: WorkQueue(base: delays.base, ceiling: delays.ceiling),
+        client: APIClient(
+          user: base.user, qps: config.qps * scale.qps, burst: config.burst * scale.burst,
+          timerTag: Self.laneClientTag + UInt8(at),
+          firstID: (Self.firstLane + UInt64(at)) << Self.rangeBits | 1),
+        events: EventBroadcaster(component: controller.eventSource), needs: needs))
+  }
+
+  /// Wakes the dormant controllers of a kind whose informer is about to start.
+  mutating func activateControllers(of kind: ResourceKind) {
+    for controller in dormant where controller.activatedBy.contains(kind) {
+      let lane: Int = controllers.count
+      let unsynced: [ResourceKind] = (controller.watches + controller.reads).filter {
+        context.informerOfKind[$0] >= 0 && !context.informers[context.informerOfKind[$0]].hasSynced
+      }
+      addLane(controller, needs: unsynced + [kind])
+      enter(lane, nil)
+      let discovered: [ResourceKind] = context.discoveredKinds.filter {
+        controller.watchesDiscoveredKinds && !controller.watches.contains($0)
+      }
+      for other in discovered { interested[other].append(lane) }
+      for watched in controller.watches + discovered {
+        for (_, object) in context[watched].objects {
+          controllers[lane].observe(.added(object), &context)
+        }
+      }
+    }
+    dormant.removeAll { $0.activatedBy.contains(kind) }
   }
 
   private mutating func exit(_ reason: String) {

@@ -7,7 +7,10 @@ import KubeAPI
 // and empty. A custom kind's informer lives as long as its definition.
 extension ControllerHost {
   mutating func discoverKindsInUse() {
-    for kind in kindsInUse[kindsSeen...] { startInformer(kind) }
+    for kind in kindsInUse[kindsSeen...] {
+      activateControllers(of: kind)
+      startInformer(kind)
+    }
     kindsSeen = kindsInUse.count
   }
 

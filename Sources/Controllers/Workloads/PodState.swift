@@ -33,7 +33,11 @@ extension ObjectMeta {
 extension OwnerReference {
   /// The reference that makes `object` the controller of what carries it.
   static func controller(of object: some Resource) -> OwnerReference {
-    let kind = type(of: object).kind
+    controller(of: object.boxed)
+  }
+
+  static func controller(of object: APIObject) -> OwnerReference {
+    let kind: ResourceKind = object.kind
     return OwnerReference(
       apiVersion: kind.apiVersion, kind: kind.kind, name: object.metadata.name,
       uid: object.metadata.uid, controller: true, blockOwnerDeletion: true)
@@ -41,28 +45,24 @@ extension OwnerReference {
 }
 
 extension APIRequest {
-  static func create(_ object: some Resource) -> APIRequest {
-    var request = APIRequest(
-      .create, type(of: object).kind, namespace: object.metadata.namespace,
-      name: object.metadata.name)
-    request.body = .object(object.boxed)
+  static func create(_ object: some Resource) -> APIRequest { create(object: object.boxed) }
+
+  static func create(object: APIObject) -> APIRequest {
+    var request: APIRequest = update(object: object)
+    request.verb = .create
     return request
   }
 
   /// Replaces the object, if it is still at the revision it was read at.
   static func update(_ object: some Resource, _ subresource: Subresource? = nil) -> APIRequest {
-    var request = APIRequest(
-      .update, type(of: object).kind, namespace: object.metadata.namespace,
-      name: object.metadata.name)
-    request.subresource = subresource
-    request.body = .object(object.boxed)
-    return request
+    update(object: object.boxed, subresource)
   }
 
   /// The same for an object of any kind.
-  static func update(object: APIObject) -> APIRequest {
+  static func update(object: APIObject, _ subresource: Subresource? = nil) -> APIRequest {
     let key = object.key
     var request = APIRequest(.update, object.kind, namespace: key.namespace, name: key.name)
+    request.subresource = subresource
     request.body = .object(object)
     return request
   }

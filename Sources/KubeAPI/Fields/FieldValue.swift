@@ -205,7 +205,7 @@ extension Optional: FieldValue where Wrapped: FieldValue {
 
 extension JSONValue {
   /// Folds this value in; objects in the order of their fields.
-  func digest(into digest: inout Digest) {
+  package func digest(into digest: inout Digest) {
     switch self {
     case .null: digest.combine(0)
     case .bool(let flag): digest.combine(flag ? 2 : 1)

@@ -30,7 +30,7 @@ public struct ResourceKind: Sendable, Hashable, Comparable {
   public static let priorityClass: ResourceKind = named("priorityclasses")
   public static let runtimeClass: ResourceKind = named("runtimeclasses")
 
-  private static func named(_ plural: String) -> ResourceKind {
+  package static func named(_ plural: String) -> ResourceKind {
     guard let kind: ResourceKind = ResourceKind(commandLineName: plural) else {
       preconditionFailure("no \(plural) in resources.json")
     }

@@ -13,6 +13,7 @@ extension Note {
     case createdReplica(desired: Int, current: Int)
     case deletesReplica(desired: Int, current: Int)
     case deletes(DeletionCause)
+    indirect case other(AnyControllerDecision)
 
     // Deployments
     case createsReplicaSet(String, replicas: Int)

@@ -17,6 +17,7 @@ extension Note.ControllerAction {
     case .deletesReplica(let desired, let current):
       "deletes \(object): want \(desired), have \(current)"
     case .deletes(let cause): "deletes \(object): \(cause.text)"
+    case .other(let decision): decision.base.text(about: subject)
     case .createsReplicaSet(let set, let replicas):
       "creates replica set \(set) with \(Wording.count(replicas, "replica")) for a new template"
     case .scaled(let set, let from, let to, let rule):
@@ -71,6 +72,7 @@ extension Note.ControllerAction {
       (Wording.count(desired, "pod"), String(current))
     case .writesEndpoints(let desired, let current, _):
       (Wording.count(desired, "ready endpoint"), String(current))
+    case .other(let decision): decision.base.comparison
     case .createsReplicaSet: ("1 replica set", "0")
     case .createsMissing(let kind, _): ("1 \(kind)", "0")
     case .marksUnknown(let silence, let grace, _):
