@@ -38,6 +38,13 @@ public struct Backend: Hashable, Sendable {
   public var nodeName: String
   /// The pod, where the endpoint names one.
   public var target: ObjectKey?
+
+  public init(ip: String, port: Int32, nodeName: String = "", target: ObjectKey? = nil) {
+    self.ip = ip
+    self.port = port
+    self.nodeName = nodeName
+    self.target = target
+  }
 }
 
 /// The rules of one service as of the last sync: the objects themselves, shared with every cache
@@ -151,17 +158,17 @@ public struct RuleTable: Sendable {
 }
 
 /// Which endpoints of a service's slices take traffic (`proxy/topology.go`).
-struct EndpointChoice {
+package struct EndpointChoice {
   private let slices: [EndpointSlice]
   private let portName: String
 
-  init(_ slices: [APIObject], portName: String) {
+  package init(_ slices: [APIObject], portName: String) {
     self.slices = slices.compactMap(\.endpointSlice)
     self.portName = portName
   }
 
   /// The ready ones; where there are none, those that still serve while they terminate.
-  func backends(onlyOn node: String?) -> [Backend] {
+  package func backends(onlyOn node: String?) -> [Backend] {
     let ready = list(onlyOn: node) { $0.ready ?? true }
     return ready.isEmpty
       ? list(onlyOn: node) { ($0.serving ?? false) && ($0.terminating ?? false) } : ready

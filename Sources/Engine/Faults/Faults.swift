@@ -10,6 +10,7 @@ extension World {
     case .fail(let fault): try fail(fault)
     case .heal(let target): try heal(target)
     case .healAll: while let fault = activeFaults.last { try heal(fault.target) }
+    case .load(let load): try setLoad(load)
     case .kill(let host, let name):
       let process = try process(name, on: host)
       let note = Note(.input, nil, .process(name, host: host, .killed))

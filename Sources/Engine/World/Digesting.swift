@@ -11,6 +11,7 @@ extension World {
     if faultState.hasHeldMessages { digest.combine(faultState.heldMessages.count) }
     network.digest(into: &digest)
     loadBalancer.digest(into: &digest)
+    for load in loads { digest.combine(load.rate) }
     for host in hosts {
       digest.combine(host.isPowered)
       host.clock.digest(into: &digest)

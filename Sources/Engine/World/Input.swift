@@ -12,6 +12,8 @@ public enum Input: Sendable {
   /// Undo the faults of a target.
   indirect case heal(Fault.Target)
   case healAll
+  /// Sets the requests per second on a Service or workload.
+  indirect case load(Load)
   /// A process is killed once; its supervisor starts it again.
   case kill(host: String, process: String)
   /// A client outside the cluster turns to the etcd member on a host; answered with its number.

@@ -97,7 +97,7 @@ private struct Counterparts {
     case .etcdJoin(let host): .etcdJoin(host: member(host))
     case .etcdRestore(let restore): .etcdRestore(counterpart(of: restore))
     case .etcdForceNewCluster(let host): .etcdForceNewCluster(host: member(host))
-    case .request, .healAll, .etcdRequest, .etcdClose, .addMachine, .removeMachine: input
+    case .request, .load, .healAll, .etcdRequest, .etcdClose, .addMachine, .removeMachine: input
     case .deliver, .hold, .drop: nil
     }
   }

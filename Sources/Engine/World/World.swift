@@ -34,6 +34,8 @@ public struct World: Sendable {
   var activatedKinds: [ResourceKind] = []
   /// What was done to this world and not undone, in order.
   public var activeFaults: [Fault] { faultState.active }
+  /// The loads that the user has turned on, the last changed at the end.
+  public internal(set) var loads: [Load] = []
 
   /// Everything that came from outside, in order, with the record each made.
   public internal(set) var recordedInputs = PersistentLog<RecordedInput>()

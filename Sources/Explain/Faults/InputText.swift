@@ -15,6 +15,8 @@ extension RecordedInput {
     case .kill(let host, let process): return "you killed \(process) on \(host)"
     case .heal(let target): return "you healed \(target.text)"
     case .healAll: return "you healed all faults"
+    case .load(let load):
+      return "you set the load on \(load.target.key.name) to \(load.rate) requests/s"
     case .etcdRestore: return "you restored an etcd snapshot"
     case .request(let request):
       var name: String = request.name

@@ -39,6 +39,7 @@ extension Note {
 
     // Clients. A request is given as its verb and path.
     indirect case requestSent(String)
+    indirect case loadChanged(rate: Int)
     indirect case requestRefused(String, code: Int, message: String)
     indirect case requestSlow(String, latency: Span)
     indirect case requestUnanswered(String, error: String)

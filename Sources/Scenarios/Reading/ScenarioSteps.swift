@@ -13,7 +13,7 @@ extension ScenarioReading {
     /// Steps of recordings.
     case reach, fault, request, message, client
     case etcdClients, etcdctl, etcdutl, etcd
-    case addNode, removeNode
+    case addNode, removeNode, load
 
     static var names: String { allCases.map(\.rawValue).joined(separator: ", ") }
 
@@ -26,6 +26,7 @@ extension ScenarioReading {
       case .fail: ["how", "count"] + ScenarioReading.figures
       case .until, .expect: ScenarioReading.timeWords
       case .reach: ["digest"]
+      case .load: ["rate"]
       case .etcdClients: ["seed"]
       case .heal, .kill, .fault, .request, .client: ["command"]
       case .apply, .wait, .message, .addNode, .removeNode: []
@@ -92,6 +93,7 @@ extension ScenarioReading {
       return .kill(host: host, process: name)
     case .addNode: return .input(.addMachine(try addedMachine(value)))
     case .removeNode: return .input(.removeMachine(name: try text(value)))
+    case .load: return .input(.load(try load(value, beside: step)))
     case .wait: return .wait(try span(value))
     case .until:
       let timeout = try limit(step, value) ?? ScenarioStep.defaultTimeout
@@ -129,6 +131,17 @@ extension ScenarioReading {
       }
     }
     return nil
+  }
+
+  private func load(_ tree: YAMLTree, beside step: YAMLTree) throws(ManifestProblem) -> Load {
+    guard let field: YAMLTree = step["rate"] else {
+      throw problem(step, "a load step needs rate: requests per second")
+    }
+    let name: String = try text(tree)
+    let rate: Int = try integer(field, Load.rates)
+    do throws(FaultProblem) { return Load(try Load.target(name), rate: rate) } catch {
+      throw problem(tree, error.message)
+    }
   }
 
   private func etcdClients(

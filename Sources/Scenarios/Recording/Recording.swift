@@ -122,6 +122,7 @@ public struct Recording: Sendable {
     case .fail(let fault): "fault: \(Self.quoted(Self.shellLine(fault.words)))"
     case .heal(let target): "heal: \(Self.quoted(target.text))"
     case .healAll: "heal: all"
+    case .load(let load): "load: \(Self.quoted(load.target.text))\n    rate: \(load.rate)"
     case .kill(let host, let process): "kill: \(Self.quoted("process/\(host)/\(process)"))"
     case .deliver(let id): "message: [deliver, \(Self.place(id))]"
     case .hold(let id): "message: [hold, \(Self.place(id))]"

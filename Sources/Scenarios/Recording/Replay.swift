@@ -145,6 +145,7 @@ struct Replay: Sendable {
     case .deliver: "deliver a message"
     case .hold: "hold a message"
     case .drop: "drop a message"
+    case .load(let load): "set the load on \(load.target.text) to \(load.rate) requests/s"
     case .etcdRestore(let restore): "restore etcd on \(restore.host)"
     case .addMachine(let machine): "add a \(machine.role.rawValue)"
     case .removeMachine(let name): "remove \(name)"

@@ -76,6 +76,7 @@ extension Note {
     case .containerStarted(let container): "container \(container) of pod \(key) started"
     case .containerExited(let container, let code, let reason):
       "container \(container) exited with code \(code) (\(reason))"
+    case .loadChanged(let rate): "set the load on \(objectText) to \(rate) requests/s"
     case .requestSent(let request): request
     case .requestRefused(let request, let code, let message):
       "\(request) was answered \(code): \(message)"

@@ -1,0 +1,34 @@
+import Basics
+import KubeAPI
+import KubeProxy
+
+// The cloud's HTTP proxy sends requests straight to a Service's endpoints, past kube-proxy.
+extension World {
+  package var ingresses: [Ingress] {
+    activatedKinds.contains(.ingress) ? objects(.ingress).map(Ingress.init) : []
+  }
+
+  package var ingressProxy: TrafficSource { TrafficSource(host: processes[processes.cloud].host) }
+
+  /// The endpoints that the proxy chooses from; never empty.
+  package func backends(of route: IngressRoute) -> Result<[Backend], ConnectionFailure> {
+    guard object(.ingress, route.ingress).map(Ingress.init)?.addresses.isEmpty == false else {
+      return .failure(.noAddress)
+    }
+    guard let service: Service = route.service.flatMap({ object(.service, $0)?.service }),
+      let port: ServicePort = route.port(of: service)
+    else { return .failure(.noBackend) }
+    let endpoints: [Backend] = backends(of: service.key, portName: port.name)
+    return endpoints.isEmpty ? .failure(.noEndpoint) : .success(endpoints)
+  }
+
+  /// Sends one request to the proxy at `Ingress.proxyAddress`.
+  public func requestThroughIngress(_ url: String) -> Result<Backend, ConnectionFailure> {
+    guard let route: IngressRoute = ingresses.route(for: url) else { return .failure(.noRoute) }
+    var draw: PRNG = PRNG(seed: spec.seed, stream: now.microseconds)
+    return backends(of: route).flatMap { endpoints in
+      let backend: Backend = endpoints[draw.index(below: endpoints.count)]
+      return connect(from: ingressProxy, to: Frontend(ip: backend.ip, port: backend.port))
+    }
+  }
+}

@@ -1,0 +1,130 @@
+import Basics
+import KubeAPI
+import KubeProxy
+import Kubelet
+import SimulationKernel
+
+/// Why a request fails.
+public enum ConnectionFailure: UInt8, Error, CaseIterable {
+  /// The client's node has no rule for the service.
+  case noRules
+  /// The rules send it nowhere: refused at once.
+  case noEndpoint
+  /// The pod's machine is off or out of reach: silence.
+  case unreachable
+  /// The machine answers, the pod takes no connections on this port.
+  case refused
+  /// A NetworkPolicy drops the packets.
+  case denied
+  /// The address is outside the cluster, where nothing is simulated.
+  case outside
+  /// The Ingress has not been given an address yet.
+  case noAddress
+  /// No Ingress rule matches: HTTP 404.
+  case noRoute
+  /// An Ingress rule names a Service or port that does not exist: HTTP 503.
+  case noBackend
+
+  public var words: String {
+    switch self {
+    case .noRules: "no rules"
+    case .noEndpoint: "no endpoint"
+    case .unreachable: "timed out"
+    case .refused: "refused"
+    case .denied: "policy"
+    case .outside: "external"
+    case .noAddress: "no address"
+    case .noRoute: "no route"
+    case .noBackend: "no backend"
+    }
+  }
+
+  /// Whether the client hears nothing and waits for its timeout.
+  public var isSilent: Bool { [.noRules, .unreachable, .denied].contains(self) }
+}
+
+/// Where a connection starts: in a pod, or on the host itself.
+public struct TrafficSource: Sendable, Equatable {
+  public let host: HostID
+  public let pod: ObjectKey?
+
+  public init(host: HostID, pod: ObjectKey? = nil) {
+    self.host = host
+    self.pod = pod
+  }
+}
+
+extension World {
+  /// Opens a connection to a cluster IP, node port, load balancer or pod.
+  public func connect(from source: TrafficSource, to address: Frontend) -> Result<
+    Backend, ConnectionFailure
+  > {
+    let node: Host? = hosts.first { $0.ip == address.ip && !$0.isRemoved }
+    if let node, !node.isPowered || !isOpen(source.host, node.id) { return .failure(.unreachable) }
+    let router: HostID = node?.id ?? source.host
+    let rules: RuleTable? = proxyRules(on: router)
+    let routed: [Backend]? = rules?.backends(of: address, isNodeAddress: node != nil)
+    if routed == nil,
+      objects(.service).contains(where: { $0.service?.spec.clusterIP == address.ip })
+    {
+      return .failure(.noRules)
+    }
+    let backends: [Backend] = routed ?? [Backend(ip: address.ip, port: address.port)]
+    guard !backends.isEmpty else { return .failure(.noEndpoint) }
+    var draw: PRNG = PRNG(seed: spec.seed &+ UInt64(source.host), stream: now.microseconds)
+    let backend: Backend = located(backends[draw.index(below: backends.count)])
+    guard isAllowed(from: source, to: backend, address.protocolName, by: networkPolicies) else {
+      return .failure(.denied)
+    }
+    return outcome(from: router, to: backend).map { .failure($0) } ?? .success(backend)
+  }
+
+  /// What becomes of a connection that no policy drops.
+  package func outcome(from client: HostID, to address: Backend) -> ConnectionFailure? {
+    let backend: Backend = located(address)
+    let target: Host? =
+      backend.nodeName.isEmpty
+      ? hosts.first { $0.ip == backend.ip } : host(named: backend.nodeName)
+    if target == nil, backend.nodeName.isEmpty, !backend.ip.hasPrefix("10.") { return .outside }
+    guard let target, target.isPowered, isOpen(client, target.id) else { return .unreachable }
+    if backend.nodeName.isEmpty, backend.port == Self.apiServerPort {
+      return process(.apiServer, on: target.id)?.isRunning ?? false ? nil : .refused
+    }
+    guard let runtime = process(.containerRuntime, on: target.id) else { return .refused }
+    // Pods of the host's network have the machine's own address.
+    let isAccepted =
+      backend.ip == target.ip
+      ? runtimes[runtime.index].accepts(
+        connectionsToNodeAt: backend.port, meaning: backend.target)
+      : runtimes[runtime.index].accepts(connectionsTo: backend.ip, port: backend.port)
+    return isAccepted ? nil : .refused
+  }
+
+  private static let apiServerPort: Int32 = 6443
+
+  /// Adds the pod and its node to a bare address.
+  func located(_ backend: Backend) -> Backend {
+    guard backend.nodeName.isEmpty, !hosts.contains(where: { $0.ip == backend.ip }) else {
+      return backend
+    }
+    let pod: Pod? = objects(.pod).compactMap(\.pod).first {
+      $0.status.podIP == backend.ip && !["Succeeded", "Failed"].contains($0.status.phase)
+    }
+    return Backend(
+      ip: backend.ip, port: backend.port, nodeName: pod?.spec.nodeName ?? "", target: pod?.key)
+  }
+
+  /// The rules that the kernel of a node has, whether its kube-proxy runs or not.
+  public func proxyRules(on host: HostID) -> RuleTable? {
+    process(.kubeProxy, on: host).map { proxies[$0.index].rules }
+  }
+
+  /// The endpoints that take a Service's traffic according to etcd.
+  package func backends(of service: ObjectKey, portName: String) -> [Backend] {
+    let slices: [APIObject] = objects(.endpointSlice).filter {
+      $0.key.namespace == service.namespace
+        && $0.metadata.labels["kubernetes.io/service-name"] == service.name
+    }
+    return EndpointChoice(slices, portName: portName).backends(onlyOn: nil)
+  }
+}

@@ -1,0 +1,103 @@
+extension ResourceKind {
+  public static let ingress: ResourceKind = named("ingresses")
+  public static let ingressClass: ResourceKind = named("ingressclasses")
+}
+
+/// Routes HTTP requests from outside the cluster to Services, by host and path.
+package struct Ingress: ObjectView {
+  /// The address of the simulated cloud's HTTP proxy, which serves every Ingress.
+  package static let proxyAddress: String = "198.51.100.1"
+  package static let classAnnotation: String = "kubernetes.io/ingress.class"
+  package static var kind: ResourceKind { .ingress }
+  package let object: APIObject
+
+  package init(_ object: APIObject) { self.object = object }
+
+  package var addresses: [String] {
+    (status["loadBalancer"]?.items("ingress") ?? []).compactMap {
+      ($0["ip"] ?? $0["hostname"])?.stringValue
+    }
+  }
+
+  /// Each path of each rule, then the default backend.
+  package var routes: [IngressRoute] {
+    var routes: [IngressRoute] = []
+    for rule in spec.items("rules") {
+      for entry in rule["http"]?.items("paths") ?? [] {
+        routes.append(
+          IngressRoute(
+            ingress: key, host: rule.string("host"), path: entry.string("path"),
+            pathType: entry.string("pathType"), backend: entry["backend"] ?? .null))
+      }
+    }
+    guard let backend: JSONValue = spec["defaultBackend"] else { return routes }
+    return routes + [
+      IngressRoute(ingress: key, host: "", path: "", pathType: nil, backend: backend)
+    ]
+  }
+}
+
+package struct IngressRoute: Sendable {
+  package let ingress: ObjectKey
+  /// Empty for any host.
+  package let host: String
+  package let path: String
+  /// Nil for a default backend.
+  package let pathType: String?
+  package let backend: JSONValue
+
+  /// Nil if the backend is another kind of resource.
+  package var service: ObjectKey? {
+    backend["service"].map { ObjectKey(namespace: ingress.namespace, name: $0.string("name")) }
+  }
+
+  package var port: IntOrString {
+    let name: String = backend.field("service", "port", "name")
+    return name.isEmpty ? .integer(backend.field("service", "port", "number")) : .string(name)
+  }
+
+  package func port(of service: Service) -> ServicePort? {
+    service.spec.ports.first { port == .integer($0.port) || port == .string($0.name) }
+  }
+
+  /// `rule shop.example/api`.
+  package var text: String {
+    pathType == nil ? "the default backend" : "rule \(host)\(path.isEmpty ? "/" : path)"
+  }
+
+  /// `web:80`.
+  package var backendText: String {
+    service.map { "\($0.name):\(port.text)" } ?? backend.field("resource", "name")
+  }
+
+  fileprivate func matches(host name: String, path requested: Substring) -> Bool {
+    let wildcard: String = "*" + name.drop { $0 != "." }
+    guard host.isEmpty || host == name || host == wildcard else { return false }
+    switch pathType {
+    case "Exact": return requested == path
+    case "Prefix": return requested.split(separator: "/").starts(with: path.split(separator: "/"))
+    // Controllers differ here. This one takes the text before any pattern as a prefix.
+    default: return requested.hasPrefix(path.prefix { !"(*[".contains($0) })
+    }
+  }
+
+  /// An exact host goes before a wildcard, then the longest path, then an exact one.
+  fileprivate var precedence: (Int, Int, Int) {
+    (
+      host.isEmpty ? 0 : host.hasPrefix("*") ? 1 : 2, pathType == nil ? -1 : path.count,
+      pathType == "Exact" ? 1 : 0
+    )
+  }
+}
+
+extension [Ingress] {
+  /// The route for a URL such as `shop.example/api`. A scheme, port or query is ignored.
+  package func route(for url: String) -> IngressRoute? {
+    let scheme: String = ["http://", "https://"].first { url.hasPrefix($0) } ?? ""
+    let rest: Substring = url.dropFirst(scheme.count).prefix { $0 != "?" }
+    let host: String = rest.prefix { $0 != "/" && $0 != ":" }.lowercased()
+    let path: Substring = rest.drop { $0 != "/" }
+    return flatMap(\.routes).filter { $0.matches(host: host, path: path.isEmpty ? "/" : path) }
+      .max { $0.precedence < $1.precedence }
+  }
+}
