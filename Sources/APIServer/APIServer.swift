@@ -50,6 +50,8 @@ public struct APIServer: Sendable {
   let seed: UInt64
   /// How many names were drawn from each prefix, by a digest of kind, namespace and prefix.
   var drawnNames = DrawnNames()
+  /// Those of the last object created. Objects that are created alike share one copy.
+  var lastManagedFields: JSONValue?
   /// What identities were drawn for at the last moment at which there were any.
   var drawnUIDs: (at: Tick, subjects: [UInt64]) = (.zero, [])
   /// The built-in resources, and the custom ones whose definitions this server has seen.

@@ -12,6 +12,9 @@ static const char essential_types[] = {
 static const char other_types[] = {
 #embed "data/other-types.txt" suffix(, 0)
 };
+static const char packages[] = {
+#embed "data/packages.txt" suffix(, 0)
+};
 static const char enums[] = {
 #embed "data/enums.txt" suffix(, 0)
 };
@@ -27,6 +30,7 @@ static const char enums[] = {
 EMBED(resources, "resources.json");
 EMBED(essential_types, "essential-types.txt");
 EMBED(other_types, "other-types.txt");
+EMBED(packages, "packages.txt");
 EMBED(enums, "enums.txt");
 
 #endif
@@ -34,4 +38,5 @@ EMBED(enums, "enums.txt");
 const char *kube_data_resources(void) { return resources; }
 const char *kube_data_essential_types(void) { return essential_types; }
 const char *kube_data_other_types(void) { return other_types; }
+const char *kube_data_packages(void) { return packages; }
 const char *kube_data_enums(void) { return enums; }

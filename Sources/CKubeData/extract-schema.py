@@ -149,3 +149,7 @@ write("essential-types.txt", {label(k): v for k, v in essential.items() if k in 
 write("other-types.txt",
       {label(k): v for k, v in everything.items() if k in structs and k not in essential})
 write("enums.txt", {go_name(k): [v or '""' for v in enums[k]] for k in everything if enums.get(k)})
+write("packages.txt", {
+    "io.k8s." + path.replace("/", "."):
+    sorted(label(k) for k in everything if k in structs and k.startswith(package + "."))
+    for package, path in PACKAGES.items() if package != "core"})

@@ -42,7 +42,7 @@ public struct KubectlInvocation: Sendable {
 
   private var verb: (any KubectlVerb)?
   /// Whether it only looks: nothing that it asks changes an object.
-  public var isReading: Bool { verb.map { type(of: $0).isReading } ?? true }
+  public var isReading: Bool { verb?.isReading ?? true }
   private var outgoing: [Outgoing] = []
   private var open = LookupTable<Int, KubectlRequest>()
   /// Requests that wait for the answer to the one before them, which is `turn`.
@@ -383,6 +383,7 @@ struct KubectlIO {
 protocol KubectlVerb: Sendable {
   /// Whether it only looks.
   static var isReading: Bool { get }
+  var isReading: Bool { get }
   mutating func begin(_ io: inout KubectlIO)
   mutating func receive(
     _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO)
@@ -394,6 +395,7 @@ protocol KubectlVerb: Sendable {
 
 extension KubectlVerb {
   static var isReading: Bool { false }
+  var isReading: Bool { Self.isReading }
   mutating func follow(_ events: [WatchEvent], now: Timestamp, _ io: inout KubectlIO) {}
   mutating func edited(_ text: String, in file: String, _ io: inout KubectlIO) {}
 }

@@ -55,10 +55,7 @@ extension APIServer {
   }
 }
 
-extension APIStatus {
-  static let unknownResource: APIStatus = APIStatus(
-    code: 404, reason: .notFound, message: "the server could not find the requested resource")
-}
+
 
 extension APIResponse {
   /// The response with its custom objects in the version that was asked for.

@@ -36,9 +36,19 @@ extension APIServer {
     let options = watch.request.options
     let wanted = options.resourceVersion ?? 0
     var missed: [WatchEvent] = []
-    if wanted == 0 {
+    if options.sendInitialEvents ?? (wanted == 0) {
+      let revision: Int64 = caches[index].revision
+      guard wanted <= revision else {
+        // The cache is behind what the client has seen, so the client starts over.
+        let message: String = "too large resource version: \(wanted), current: \(revision)"
+        return effects.watchClosed(watch.client, APIStatus(code: 410, reason: .expired, message: message))
+      }
       missed = caches[index].select(selection).map { WatchEvent(.added, $0) }
-    } else {
+      if options.sendInitialEvents != nil, options.allowWatchBookmarks {
+        let end: APIObject = kind.empty(at: revision).withMetadata { $0.annotations["k8s.io/initial-events-end"] = "true" }
+        missed.append(WatchEvent(.bookmark, end))
+      }
+    } else if wanted != 0 {
       do { missed = try changes(kind, after: wanted, selection) } catch {
         effects.watchClosed(watch.client, error)
         return

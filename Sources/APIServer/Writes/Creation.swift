@@ -74,7 +74,7 @@ extension APIServer {
     }
     var object = body.withMetadata { fill(&$0, request, time) }
     object = request.kind.strategy.prepareForCreate(
-      object.defaulted(), now: time.wall.truncatedToSeconds)
+      withManagers(created: object.defaulted(), request, time), now: time.wall.truncatedToSeconds)
     if let outcome: Outcome = admit(&object, .create, call) { return outcome }
     var proposal = Proposal(action: .create, object: object, expected: 0, change: .created)
     if let service = object.service {

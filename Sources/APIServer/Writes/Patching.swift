@@ -17,7 +17,7 @@ extension APIServer {
     var unknown: [String]? = request.options.fieldValidation == .strict ? nil : []
     do throws(APIStatus) {
       let object = try changed(current, patch, request, time, &unknown).defaulted()
-      calls.modify(call.id) { $0.warnings = unknown ?? [] }
+      calls.modify(call.id) { $0.warnings = request.options.fieldValidation == .warn ? unknown ?? [] : [] }
       guard object.kind == request.kind, object.metadata.name == request.name else {
         throw .badRequest(
           "the name of the object (\(object.metadata.name)) does not match the name on the URL"
@@ -37,7 +37,7 @@ extension APIServer {
       return try current.applying(patch, unknown: &unknown)
     }
     if let status = Self.undeclared(in: patch.document, request) { throw status }
-    let document = try applied(current?.json(), patch.document, request, time)
+    let document = try applied(current, patch.document, request, time)
     do { return try APIObject(json: document, as: request.kind) } catch { throw error.status }
   }
 
@@ -46,25 +46,28 @@ extension APIServer {
   private static func undeclared(in document: JSONValue, _ request: APIRequest) -> APIStatus? {
     do throws(DecodingProblem) {
       _ = try APIObject(json: document, as: request.kind)
-      return nil
+      return ServerSideApply.duplicate(in: document, request.kind.root).map { untyped($0, request) }
     } catch {
-      // What else is wrong with it is said where it is needed.
-      guard error.kind == .strict else { return nil }
+      guard error.kind == .strict else { return error.status }
       let places = error.details.map { detail in
         ListType.text(of: detail.path, in: document, request.kind.root)
           + ": field not declared in schema"
       }
       let list = places.count == 1 ? places[0] : "errors:" + places.map { "\n  " + $0 }.joined()
-      let kind = request.kind
-      return APIStatus(
-        code: 500, reason: .unknown,
-        message: "failed to create typed patch object (\(request.namespace)/\(request.name); "
-          + "\(kind.group)/\(kind.version), Kind=\(kind.kind)): " + list)
+      return untyped(list, request)
     }
   }
 
+  private static func untyped(_ problem: String, _ request: APIRequest) -> APIStatus {
+    let kind: ResourceKind = request.kind
+    return APIStatus(
+      code: 500, reason: .unknown,
+        message: "failed to create typed patch object (\(request.namespace)/\(request.name); "
+          + "\(kind.group)/\(kind.version), Kind=\(kind.kind)): " + problem)
+  }
+
   private func applied(
-    _ current: JSONValue?, _ document: JSONValue, _ request: APIRequest, _ time: HostTime
+    _ current: APIObject?, _ document: JSONValue, _ request: APIRequest, _ time: HostTime
   ) throws(APIStatus) -> JSONValue {
     guard !request.options.fieldManager.isEmpty else {
       throw APIStatus(
@@ -78,20 +81,21 @@ extension APIServer {
     if case .object(let metadata)? = wanted["metadata"], metadata["managedFields"] != nil {
       throw .badRequest("metadata.managedFields must be nil")
     }
-    var base = JSONObject()
-    if case .object(let live)? = current {
-      base = live
+    if wanted[path: "metadata.name"] == nil { wanted[path: "metadata.name"] = .string(request.name) }
+    return try ServerSideApply(request).apply(.object(wanted), to: current, at: time.wall.truncatedToSeconds)
+  }
+
+  /// The replica count and resource version of an object's Scale after a patch.
+  static func patchedScale(of object: APIObject, _ patch: Patch) throws(APIStatus) -> (replicas: Int32, revision: Int64) {
+    var scale: JSONValue = object.scaleDocument
+    if patch.format == .json {
+      do { scale = try scale.jsonPatched(with: patch.document) } catch { throw .badRequest(error.message) }
     } else {
-      var metadata = JSONObject()
-      if case .object(let given)? = wanted["metadata"] { metadata = given }
-      metadata["name"] = .string(request.name)
-      wanted["metadata"] = .object(metadata)
+      scale = scale.mergePatched(with: patch.document)
     }
-    let apply = ServerSideApply(
-      manager: request.options.fieldManager, force: request.options.force,
-      apiVersion: request.kind.apiVersion, schema: request.kind.root,
-      now: time.wall.truncatedToSeconds)
-    return .object(try apply.apply(wanted, to: base))
+    if let mistake: String = Schema.typeMistake(in: scale, as: "Scale") { throw .badRequest(mistake) }
+    let revision: String = scale.field("metadata", "resourceVersion")
+    return (scale.field("spec", "replicas"), Int64(revision) ?? 0)
   }
 }
 

@@ -28,12 +28,13 @@ extension APIServer {
               + " (\(request.name))"))
       }
       return replace(current, by: body, call, time)
-    case .patch(let patch) where request.subresource == .scale && current.unstructured != nil:
-      // The patch is of a Scale, whose replica count may be anywhere in the object.
-      guard let count: Int64 = patch.document["spec"]?["replicas"]?.integerValue else {
-        return .refuse(.badRequest("expected a merge patch that sets spec.replicas"))
+    case .patch(let patch) where request.subresource == .scale:
+      do {
+        let (replicas, revision): (Int32, Int64) = try Self.patchedScale(of: current, patch)
+        return scale(current, to: replicas, revision, call, time)
+      } catch {
+        return .refuse(error)
       }
-      return scale(current, to: Int32(clamping: count), 0, call, time)
     case .patch(let patch):
       switch patched(current, patch, call, time) {
       case .success(let body): return replace(current, by: body, call, time)
@@ -81,6 +82,7 @@ extension APIServer {
     if object.resourceVersion != current.resourceVersion {
       object = object.at(resourceVersion: current.resourceVersion)
     }
+    object = withManagers(updated: object, from: current, body: body, request, time)
     if object.body == current.body { return .unchanged(current) }
     if let status = updateFailure(object, current) {
       return .refuse(status)
@@ -185,7 +187,7 @@ extension APIServer {
       return .refuse(.badRequest("this kind has no scale"))
     }
     if scaled.body == current.body { return .unchanged(current) }
-    let object: APIObject = scaled.withMetadata { $0.generation += 1 }
+    let object: APIObject = withManagers(updated: scaled, from: current, body: scaled, call.request, time).withMetadata { $0.generation += 1 }
     if let status: APIStatus = updateFailure(object, current) {
       return .refuse(status)
     }

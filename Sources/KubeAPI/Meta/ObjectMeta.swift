@@ -25,6 +25,12 @@ public struct ObjectMeta: Sendable, Equatable {
 
   var key: ObjectKey { ObjectKey(namespace: namespace, name: name) }
 
+  /// The stored entries. Clients also see derived ones: see `servedJSON`.
+  package var managedFields: JSONValue? {
+    get { carried["managedFields"] }
+    set { carried["managedFields"] = newValue }
+  }
+
   /// The owner with `controller: true`.
   public var controller: OwnerReference? { ownerReferences.first { $0.controller == true } }
 }

@@ -13,7 +13,7 @@ extension APIObject {
 
   /// The same; but where `unknown` is a list, fields that the API does not know are left out, and
   /// the list gets a word on each.
-  convenience init(json: JSONValue, as expected: ResourceKind?, unknown: inout [String]?)
+  package convenience init(json: JSONValue, as expected: ResourceKind?, unknown: inout [String]?)
     throws(DecodingProblem)
   {
     guard case .object(let object) = json else {
@@ -106,12 +106,18 @@ extension APIObject {
     return content.body
   }
 
-  /// The object as the API shows it, fields in alphabetical order.
-  public func json() -> JSONValue {
+  /// The object as kubectl shows it: fields in alphabetical order, and no managedFields.
+  public func json() -> JSONValue { json(keepsManagedFields: false) }
+
+  /// The same with its stored managedFields, so that nothing is lost.
+  public func storedJSON() -> JSONValue { json(keepsManagedFields: true) }
+
+  private func json(keepsManagedFields: Bool) -> JSONValue {
     var object: JSONObject = content.document
     let version = resourceVersion
-    if version != 0, case .object(var metadata)? = object["metadata"] {
-      metadata["resourceVersion"] = .string(String(version))
+    if case .object(var metadata)? = object["metadata"] {
+      if version != 0 { metadata["resourceVersion"] = .string(String(version)) }
+      if !keepsManagedFields { metadata["managedFields"] = nil }
       metadata.sortFields()
       object["metadata"] = .object(metadata)
     }

@@ -38,7 +38,7 @@ public final class APIObject: BlobContent, @unchecked Sendable {
   }
 
   /// Compact JSON, without the resource version: that is the revision under which it lies.
-  public override func encoded() -> [UInt8] { at(resourceVersion: 0).json().encoded() }
+  public override func encoded() -> [UInt8] { at(resourceVersion: 0).storedJSON().encoded() }
 
   /// The object at the resource version that this write gave it.
   public override func written(at revision: Int64) -> BlobContent { at(resourceVersion: revision) }

@@ -20,7 +20,7 @@ extension APIObject {
   private func applyingWhole(
     _ patch: Patch, _ unknown: inout [String]?
   ) throws(APIStatus) -> APIObject {
-    let before = json()
+    let before = storedJSON()
     let after: JSONValue
     do {
       switch patch.format {

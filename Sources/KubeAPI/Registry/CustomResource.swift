@@ -50,7 +50,7 @@ public struct CustomResource: Sendable {
   }
 
   /// Orders versions as Kubernetes does: v2, v1, v1beta2, v1beta1, v1alpha1, then others by name.
-  private static func rank(_ version: String) -> (Int, Int, Int, String) {
+  package static func rank(_ version: String) -> (Int, Int, Int, String) {
     let numbers: [Int] = version.split { !$0.isNumber }.compactMap { Int($0) }
     let major: Int = numbers.first ?? 0
     let minor: Int = numbers.last ?? 0

@@ -48,6 +48,8 @@ public struct APIRequest: Sendable {
     public var labelSelector: LabelSelector?
     public var fieldSelector: FieldSelector?
     public var allowWatchBookmarks = false
+    /// Watch: whether it starts with the current objects and a bookmark that marks their end.
+    public var sendInitialEvents: Bool?
     public var limit = 0
     public var continueToken = ""
     /// Delete: seconds of grace; nil takes the object's own.
@@ -74,6 +76,8 @@ public struct APIRequest: Sendable {
     case warn = "Warn"
     /// The request is refused.
     case strict = "Strict"
+    /// They are left out silently.
+    case ignore = "Ignore"
   }
 
   public init(_ verb: Verb, _ kind: ResourceKind, namespace: String = "", name: String = "") {

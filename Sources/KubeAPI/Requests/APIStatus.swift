@@ -18,6 +18,8 @@ public struct APIStatus: Error, Sendable, Equatable {
     case internalError = "InternalError"
     case serviceUnavailable = "ServiceUnavailable"
     case unsupportedMediaType = "UnsupportedMediaType"
+    case notAcceptable = "NotAcceptable"
+    case requestEntityTooLarge = "RequestEntityTooLarge"
   }
 
   /// One cause of an `Invalid`: a field and what is wrong with it.
@@ -78,6 +80,9 @@ public struct APIStatus: Error, Sendable, Equatable {
   /// The text of an update that lost (`registry.OptimisticLockErrorMsg`).
   public static let objectModified =
     "the object has been modified; please apply your changes to the latest version and try again"
+
+  public static let unknownResource: APIStatus = APIStatus(
+    code: 404, reason: .notFound, message: "the server could not find the requested resource")
 
   public static func badRequest(_ message: String) -> APIStatus {
     APIStatus(code: 400, reason: .badRequest, message: message)

@@ -18,6 +18,28 @@ extension Schema {
     return table
   }()
 
+  private static let packages: LookupTable<String, String> = {
+    var table: LookupTable<String, String> = LookupTable()
+    for words in paragraphs(kube_data_packages()) {
+      for type in words.dropFirst() { table[text(type)] = text(words[0]) }
+    }
+    return table
+  }()
+
+  /// What OpenAPI documents call a built-in struct: `io.k8s.api.apps.v1.Deployment`.
+  package static func openAPIName(of type: String) -> String {
+    (packages[type] ?? "io.k8s.api.core.v1") + "." + named(type).name
+  }
+
+  /// Why a document does not fit a built-in struct; nil if it does, unknown fields aside.
+  package static func typeMistake(in document: JSONValue, as type: String) -> String? {
+    guard let object: JSONObject = document.objectValue else { return "expected an object" }
+    do { try SchemaCheck.check(object, as: .builtIn(type)) } catch {
+      if error.kind == .type { return error.reason }
+    }
+    return nil
+  }
+
   /// The built-in struct of this name, which must exist.
   package static func named(_ name: String) -> Struct {
     guard let found: Struct = essentialTypes[name] ?? otherTypes[name] else {
@@ -27,7 +49,7 @@ extension Schema {
   }
 
   /// The values that a string type allows, by its Go name; nil if it allows any.
-  static func values(of type: String) -> [String]? { enums[type] }
+  package static func values(of type: String) -> [String]? { enums[type] }
 
   private static func types(_ data: UnsafePointer<CChar>) -> LookupTable<String, Struct> {
     var table: LookupTable<String, Struct> = LookupTable()

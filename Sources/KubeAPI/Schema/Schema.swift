@@ -23,12 +23,12 @@ package enum Schema {
     /// Written even when it holds nothing (no `omitempty`, or a struct, on which Go ignores it).
     let isAlwaysWritten: Bool
     /// Whether the API's OpenAPI documents require it.
-    let isRequired: Bool
+    package let isRequired: Bool
     /// How a strategic merge patch merges this list; nil replaces it.
-    let mergeKey: MergeKey?
-    let retainsKeys: Bool
+    package let mergeKey: MergeKey?
+    package let retainsKeys: Bool
     /// How server-side apply merges this list or object; nil for the default.
-    let listType: ListType?
+    package let listType: ListType?
     /// The protobuf field number, after those of the inlined messages that contain the field.
     package let protobufPath: [Int]
     /// The values that a custom resource's field allows. Built-in fields have them by Go type.
@@ -51,7 +51,7 @@ package enum Schema {
     }
   }
 
-  enum MergeKey: Sendable, Equatable {
+  package enum MergeKey: Sendable, Equatable {
     /// A list of structs, by this field.
     case field(String)
     /// A list of plain values, as a set.

@@ -27,7 +27,7 @@ extension Schema.Shape {
   }
 
   /// True where `omitempty` leaves `value` out.
-  func isEmpty(_ value: JSONValue) -> Bool {
+  package func isEmpty(_ value: JSONValue) -> Bool {
     if case .null = value { return true }
     if case .pointer = self { return false }
     switch value {

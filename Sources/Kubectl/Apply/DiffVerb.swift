@@ -106,7 +106,7 @@ struct DiffVerb: KubectlVerb {
   }
 
   private mutating func compare(_ merged: APIObject, _ now: Timestamp, _ io: inout KubectlIO) {
-    var (old, new) = (live?.shown.objectValue, merged.shown.objectValue)
+    var (old, new) = (live?.json().objectValue, merged.json().objectValue)
     if merged.kind == .secret, !showsSecrets {
       let (before, after) = (old?["data"]?.objectValue, new?["data"]?.objectValue)
       old?["data"] = Self.masked(before, after, "before")
@@ -146,18 +146,5 @@ struct DiffVerb: KubectlVerb {
       io.write(diff.hunks)
       io.hasFailed = true
     }
-  }
-}
-
-extension APIObject {
-  /// The object as `-o yaml` and `-o json` show it: who manages its fields is left out
-  /// (`OmitManagedFieldsPrinter`).
-  var shown: JSONValue {
-    guard case .object(var object) = json(), case .object(var metadata)? = object["metadata"],
-      metadata["managedFields"] != nil
-    else { return json() }
-    metadata["managedFields"] = nil
-    object["metadata"] = .object(metadata)
-    return .object(object)
   }
 }

@@ -150,14 +150,14 @@ struct KubectlFlags {
       "create",
       "cert clusterip docker-email docker-password docker-server docker-username dry-run "
         + "external-name filename from-env-file from-file from-literal image key "
-        + "node-port output port record recursive replicas tcp type validate",
-      "append-hash edit field-manager kustomize raw save-config selector"
+        + "node-port output port raw record recursive replicas tcp type validate",
+      "append-hash edit field-manager kustomize save-config selector"
     ),
     (
       "delete",
       "all all-namespaces cascade dry-run field-selector filename force grace-period "
-        + "ignore-not-found now output recursive selector timeout wait",
-      "interactive kustomize raw"
+        + "ignore-not-found now output raw recursive selector timeout wait",
+      "interactive kustomize"
     ),
     (
       "describe", "all-namespaces chunk-size filename recursive selector show-events", "kustomize"
@@ -188,7 +188,8 @@ struct KubectlFlags {
     (
       "get",
       "all-namespaces chunk-size field-selector filename ignore-not-found label-columns no-headers "
-        + "output raw recursive selector show-kind show-labels sort-by template watch watch-only",
+        + "output raw recursive selector show-kind show-labels show-managed-fields sort-by "
+        + "template watch watch-only",
       "kustomize output-watch-events server-print subresource"
     ),
     ("label", labelling, "field-manager filename kustomize local output record recursive"),
@@ -197,8 +198,8 @@ struct KubectlFlags {
       "field-manager kustomize local output record"
     ),
     (
-      "replace", "dry-run filename force grace-period record recursive timeout validate",
-      "cascade field-manager kustomize output raw save-config subresource wait"
+      "replace", "dry-run filename force grace-period raw record recursive timeout validate",
+      "cascade field-manager kustomize output save-config subresource wait"
     ),
     (
       "rollout", "dry-run revision selector timeout to-revision watch",

@@ -44,7 +44,7 @@ extension KubectlInvocation {
       "explain", "the fields of a resource: pod.spec.containers, --recursive", ExplainVerb.init),
     Entry(
       "get", "objects; -o wide, yaml, json, name, jsonpath=..., go-template=...; -w follows",
-      RawVerb.parseGet),
+      GetVerb.init),
     Entry("edit", "TYPE NAME, in $KUBE_EDITOR, $EDITOR or vi", EditVerb.init),
     Entry(
       "delete", "TYPE NAME, -l SELECTOR, --all, or -f FILE; waits until they are gone",
@@ -131,6 +131,7 @@ extension KubectlInvocation {
     }
     isRecorded = arguments["record"] != nil
     verbosity = arguments["v"].flatMap { Int($0) } ?? 0
+    if !arguments.isSet("help"), let raw: RawVerb = try RawVerb(arguments) { return raw }
     return arguments.isSet("help") ? HelpVerb(entry.help) : try entry.make(arguments)
   }
 

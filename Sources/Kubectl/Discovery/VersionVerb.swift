@@ -1,12 +1,13 @@
 import Basics
 import KubeAPI
+import KubeREST
 import Manifests
 
 /// `kubectl version`: its own, and that of the API server, which every one of the simulation has.
 struct VersionVerb: KubectlVerb {
   static var isReading: Bool { true }
 
-  private static let version = "v1.36.2"
+  private static let version: String = ServerVersion.gitVersion
   /// The one built into kubectl 1.36.
   private static let kustomizeVersion = "v5.8.1"
 
@@ -43,9 +44,9 @@ struct VersionVerb: KubectlVerb {
 
   private func print(hasServer: Bool, _ io: inout KubectlIO) {
     var parts: [(String, JSONValue)] = [
-      ("clientVersion", Self.info([])), ("kustomizeVersion", .string(Self.kustomizeVersion)),
+      ("clientVersion", ServerVersion.client), ("kustomizeVersion", .string(Self.kustomizeVersion)),
     ]
-    if hasServer { parts.append(("serverVersion", Self.serverInfo)) }
+    if hasServer { parts.append(("serverVersion", ServerVersion.server)) }
     let all = JSONValue.object(JSONObject(parts))
     switch format {
     case "yaml": io.print(all.yaml)
@@ -54,22 +55,5 @@ struct VersionVerb: KubectlVerb {
       io.print("Client Version: \(Self.version)\nKustomize Version: \(Self.kustomizeVersion)")
       if hasServer { io.print("Server Version: \(Self.version)") }
     }
-  }
-
-  static var serverInfo: JSONValue {
-    info([
-      ("emulationMajor", "1"), ("emulationMinor", "36"), ("minCompatibilityMajor", "1"),
-      ("minCompatibilityMinor", "35"),
-    ])
-  }
-
-  /// A `version.Info`, but for the commit and the date of the build.
-  private static func info(_ range: [(String, String)]) -> JSONValue {
-    let fields =
-      [("major", "1"), ("minor", "36")] + range + [
-        ("gitVersion", version), ("goVersion", "go1.26.4"), ("compiler", "gc"),
-        ("platform", "linux/amd64"),
-      ]
-    return .object(JSONObject(fields.map { ($0.0, .string($0.1)) }))
   }
 }

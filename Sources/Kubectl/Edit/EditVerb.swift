@@ -41,7 +41,7 @@ struct EditVerb: KubectlVerb {
           + "\(objects.count); name one")
     }
     self.object = object
-    io.edit(Self.header([]) + object.shown.yaml)
+    io.edit(Self.header([]) + object.json().yaml)
   }
 
   // MARK: The text
@@ -111,7 +111,7 @@ struct EditVerb: KubectlVerb {
       if let flaw = ManifestStream.flaw(of: json) { return invalid([Self.unread(flaw)], &io) }
       document = json
     }
-    let original = object.shown
+    let original = object.json()
     if document == original { return io.warn("Edit cancelled, no changes made.") }
     if let mistake = APIObject.metadataMistake(in: document) {
       return reopen(

@@ -102,12 +102,12 @@ struct GetVerb: KubectlVerb {
       let rows = rows(first.kind, objects, now, showsKind: false, hasHeader: hasHeader)
       io.write(TabText.table(rows, remembering: &watch.widths))
     case .name: for object in objects { io.print(object.printedName) }
-    case .json: for object in objects { io.print(object.shown.text(pretty: true)) }
+    case .json: for object in objects { io.print(shown(object).text(pretty: true)) }
     case .yaml:
       for (index, object) in objects.enumerated() {
-        io.write((watch.hasPrinted || index > 0 ? "---\n" : "") + object.shown.yaml)
+        io.write((watch.hasPrinted || index > 0 ? "---\n" : "") + shown(object).yaml)
       }
-    case .template(let template): for object in objects { print(template, object.json(), &io) }
+    case .template(let template): for object in objects { print(template, .object(object.servedJSON()), &io) }
     case .columns(let columns): print(columns, objects, hasHeader: hasHeader, &io)
     }
     watch.hasPrinted = true
@@ -141,16 +141,20 @@ struct GetVerb: KubectlVerb {
     switch format {
     case .table, .wide: break
     case .name: for object in objects { io.print(object.printedName) }
-    case .json: io.print(whole(objects, \.shown).text(pretty: true))
-    case .yaml: io.write(whole(objects, \.shown).yaml)
+    case .json: io.print(whole(objects, shown).text(pretty: true))
+    case .yaml: io.write(whole(objects, shown).yaml)
     case .template(let template): print(template, whole(objects), &io)
     case .columns(let columns):
       print(columns, objects, hasHeader: !arguments.isSet("no-headers"), &io)
     }
   }
 
+  private func shown(_ object: APIObject) -> JSONValue {
+    arguments.isSet("show-managed-fields") ? .object(object.servedJSON()) : object.json()
+  }
+
   private func whole(
-    _ objects: [APIObject], _ json: (APIObject) -> JSONValue = { $0.json() }
+    _ objects: [APIObject], _ json: (APIObject) -> JSONValue = { .object($0.servedJSON()) }
   ) -> JSONValue {
     if query.isSingle, let only = objects.first { return json(only) }
     return .object(

@@ -23,7 +23,7 @@ enum RequestCoding {
     put("user", request.user)
     put("bearerToken", request.bearerToken)
     switch request.body {
-    case .object(let object): fields["object"] = object.json()
+    case .object(let object): fields["object"] = object.storedJSON()
     case .binding(let node, let uid):
       fields["binding"] = .object(
         JSONObject([("node", .string(node)), ("uid", .string(uid.text))]))

@@ -1,0 +1,104 @@
+import KubeAPI
+
+/// `/apis/GROUP/VERSION[/watch][/namespaces/NAMESPACE]/RESOURCE[/NAME[/SUBRESOURCE]]`.
+struct ResourcePath {
+  private let kind: ResourceKind
+  private var namespace: String = ""
+  private let name: String
+  private var subresource: APIRequest.Subresource?
+  /// The deprecated spelling of `?watch`.
+  private let isWatch: Bool
+
+  /// Nil for a non-resource URL.
+  init?(_ segments: [String], kinds: [ResourceKind]) throws(APIStatus) {
+    let length: Int = segments.first == "api" ? 2 : 3
+    guard segments.count > length, ["api", "apis"].contains(segments[0]) else { return nil }
+    let apiVersion: String = segments[1..<length].joined(separator: "/")
+    isWatch = segments[length] == "watch"
+    var rest: [String] = Array(segments.dropFirst(length + (isWatch ? 1 : 0)))
+    if rest.count > 2, rest[0] == "namespaces", rest[2] != "status", rest[2] != "finalize" {
+      namespace = rest[1]
+      rest.removeFirst(2)
+    }
+    let plural: String? = rest.first
+    guard let found: ResourceKind = kinds.first(where: { $0.plural == plural && $0.apiVersion == apiVersion }),
+      namespace.isEmpty ? !found.isNamespaced || rest.count == 1 : found.isNamespaced
+    else { throw .unknownResource }
+    kind = found
+    name = rest.dropFirst().first ?? ""
+    guard rest.count > 2 else { return }
+    if let refusal: APIStatus = Self.unsimulated(rest[2], of: found) { throw refusal }
+    guard rest.count == 3, let named: APIRequest.Subresource = APIRequest.Subresource(rawValue: rest[2]),
+      found.definition.subresources.contains(named)
+    else { throw .unknownResource }
+    subresource = named
+  }
+
+  /// The request that `method` means here, without options or a body.
+  func request(method: String, wantsWatch: Bool) throws(APIStatus) -> APIRequest {
+    let verb: APIRequest.Verb
+    switch (method, name.isEmpty) {
+    case ("GET", _) where isWatch || wantsWatch && name.isEmpty: verb = .watch
+    // A WebSocket handshake is a GET, but runs a command all the same.
+    case ("GET", false) where subresource == .exec: verb = .create
+    case ("GET", _), ("HEAD", _): verb = name.isEmpty ? .list : .get
+    case ("POST", _) where name.isEmpty || subresource != nil: verb = .create
+    case ("PUT", false): verb = .update
+    case ("PATCH", false): verb = .patch
+    case ("DELETE", _): verb = name.isEmpty ? .deletecollection : .delete
+    default: throw .unsupportedMethod
+    }
+    let spansNamespaces: Bool = kind.isNamespaced && namespace.isEmpty
+    guard (subresource?.verbs ?? kind.verbNames).contains(verb.rawValue),
+      !spansNamespaces || verb == .list || verb == .watch
+    else { throw .unsupportedMethod }
+    var request: APIRequest = APIRequest(verb, kind, namespace: namespace, name: name)
+    request.subresource = subresource
+    return request
+  }
+
+  private static func unsimulated(_ subresource: String, of kind: ResourceKind) -> APIStatus? {
+    let advice: String
+    switch subresource {
+    case "attach" where kind == .pod: advice = "use kubectl logs -f to follow a container's output"
+    case "portforward" where kind == .pod, "proxy" where [.pod, .service, .node].contains(kind):
+      advice = "simulated containers have no real sockets; use kubectl exec with wget or curl"
+    case "ephemeralcontainers" where kind == .pod: advice = "use kubectl exec or kubectl run"
+    case "resize" where kind == .pod: advice = "recreate the pod to change its resources"
+    default: return nil
+    }
+    return .badRequest("Orrery does not simulate \(kind.plural)/\(subresource): \(advice)")
+  }
+}
+
+extension ResourceKind {
+  var verbNames: [String] {
+    definition.entry.strings("verbs").nonEmpty ?? [
+      "create", "delete", "deletecollection", "get", "list", "patch", "update", "watch",
+    ]
+  }
+}
+
+extension APIRequest.Subresource {
+  var verbs: [String] {
+    switch self {
+    case .binding, .eviction, .token: ["create"]
+    case .finalize: ["update"]
+    case .log: ["get"]
+    case .exec: ["create", "get"]
+    default: ["get", "patch", "update"]
+    }
+  }
+
+  /// What it takes or returns, if that is not an object of its resource.
+  var ownKind: (group: String, kind: String)? {
+    switch self {
+    case .binding: ("", "Binding")
+    case .eviction: ("policy", "Eviction")
+    case .scale: ("autoscaling", "Scale")
+    case .token: ("authentication.k8s.io", "TokenRequest")
+    case .exec: ("", "PodExecOptions")
+    default: nil
+    }
+  }
+}
