@@ -2,6 +2,9 @@ import KubeAPI
 
 /// A request for a resource, and how its answer is to be encoded.
 public struct RESTCall: Sendable {
+  /// The real limit on a JSON patch's operations. Merging takes quadratic time, so it is held to it too.
+  private static let patchWidthLimit: Int = 10_000
+
   /// It has no identity yet.
   public var request: APIRequest
   /// When the client wants a watch to end.
@@ -25,13 +28,17 @@ public struct RESTCall: Sendable {
     }
     representation = try Representation(MediaType.list(http.header("accept")), url)
     switch request.verb {
-    case .get: request.options.resourceVersion = try APIRequest.Options.revision(url["resourceVersion"])
+    case .get:
+      request.options.resourceVersion = try APIRequest.Options.revision(url["resourceVersion"])
     case .list, .watch:
       try request.options.readSelection(url, isWatch: request.verb == .watch)
       timeoutSeconds = try url.integer("timeoutSeconds").flatMap { $0 > 0 ? $0 : nil }
     case .delete, .deletecollection:
-      if request.verb == .deletecollection { try request.options.readSelection(url, isWatch: false) }
-      try request.options.readDeletion(http.body.isEmpty ? .null : http.message("DeleteOptions"), url)
+      if request.verb == .deletecollection {
+        try request.options.readSelection(url, isWatch: false)
+      }
+      try request.options.readDeletion(
+        http.body.isEmpty ? .null : http.message("DeleteOptions"), url)
     case .create, .update:
       let type: String = request.verb == .create ? "CreateOptions" : "UpdateOptions"
       try request.options.readWrite(url, as: type, userAgent: http.header("user-agent"))
@@ -44,11 +51,17 @@ public struct RESTCall: Sendable {
 
   private mutating func readPatch(_ http: RESTRequest, _ url: RequestURL) throws(APIStatus) {
     let patch: Patch = try http.patch(for: request.kind)
+    guard patch.format == .apply || patch.document.width <= Self.patchWidthLimit else {
+      throw .tooLarge(
+        "a list or object in a patch may have at most \(Self.patchWidthLimit) entries")
+    }
     request.body = .patch(patch)
     if patch.format == .apply {
       request.options.fieldManager = url["fieldManager"] ?? ""
     } else if url["force"] != nil {
-      throw .invalidOptions("PatchOptions", "force", "FieldValueForbidden", "Forbidden: may not be specified for non-apply patch")
+      throw .invalidOptions(
+        "PatchOptions", "force", "FieldValueForbidden",
+        "Forbidden: may not be specified for non-apply patch")
     }
   }
 
@@ -56,11 +69,14 @@ public struct RESTCall: Sendable {
     switch request.subresource {
     case .scale:
       let scale: JSONValue = try named("Scale", in: http)
-      let revision: Int64? = try APIRequest.Options.revision(scale["metadata"]?.string("resourceVersion"))
-      request.body = .scale(replicas: scale.field("spec", "replicas"), resourceVersion: revision ?? 0)
+      let revision: Int64? = try APIRequest.Options.revision(
+        scale["metadata"]?.string("resourceVersion"))
+      request.body = .scale(
+        replicas: scale.field("spec", "replicas"), resourceVersion: revision ?? 0)
     case .binding:
       let binding: JSONValue = try named("Binding", in: http)
-      request.body = .binding(node: binding.field("target", "name"), uid: binding.field("metadata", "uid"))
+      request.body = .binding(
+        node: binding.field("target", "name"), uid: binding.field("metadata", "uid"))
     case .eviction:
       let eviction: JSONValue = try named("Eviction", in: http)
       try request.options.readDeletion(eviction["deleteOptions"] ?? .null, url)
@@ -69,8 +85,11 @@ public struct RESTCall: Sendable {
       var unknown: [String]? = request.options.fieldValidation == .strict ? nil : []
       let object: APIObject = try http.object(of: request.kind, unknown: &unknown)
       if request.options.fieldValidation == .warn { warnings = unknown ?? [] }
-      guard !request.kind.isNamespaced || ["", request.namespace].contains(object.metadata.namespace) else {
-        throw .badRequest("the namespace of the provided object does not match the namespace sent on the request")
+      guard
+        !request.kind.isNamespaced || ["", request.namespace].contains(object.metadata.namespace)
+      else {
+        throw .badRequest(
+          "the namespace of the provided object does not match the namespace sent on the request")
       }
       request.body = .object(object)
     }
@@ -92,9 +111,17 @@ public struct RESTCall: Sendable {
     }
     let seconds: Int64 = spec["expirationSeconds"]?.integerValue ?? 3_600
     let pod: ObjectKey = ObjectKey(namespace: request.namespace, name: bound.string("name"))
-    request.body = .tokenRequest(expirationSeconds: seconds, boundPod: bound == .null ? nil : pod, podUID: bound.field("uid"))
+    request.body = .tokenRequest(
+      expirationSeconds: seconds, boundPod: bound == .null ? nil : pod, podUID: bound.field("uid"))
     request.options.audiences = spec.strings("audiences")
-    let audiences: [String] = spec.strings("audiences").nonEmpty ?? ["https://kubernetes.default.svc.cluster.local"]
-    tokenSpec = .fields(["audiences": audiences, "expirationSeconds": seconds, "boundObjectRef": bound])
+    let audiences: [String] =
+      spec.strings("audiences").nonEmpty ?? ["https://kubernetes.default.svc.cluster.local"]
+    tokenSpec = .fields([
+      "audiences": audiences, "expirationSeconds": seconds, "boundObjectRef": bound,
+    ])
   }
+}
+
+extension JSONValue {
+  fileprivate var width: Int { members.reduce(members.count) { max($0, $1.width) } }
 }

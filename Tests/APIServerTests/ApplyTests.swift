@@ -55,7 +55,7 @@ import Testing
       &harness, "bob", "{\"selector\":{\"app\":\"shop\"},\"ports\":[{\"port\":80}]}")
     #expect(
       refused.message
-        == "Apply failed with 1 conflict: conflict with \"alice\" using v1: .spec.selector")
+        == "Apply failed with 1 conflict: conflict with \"alice\": .spec.selector")
     let forced = try apply(
       &harness, "bob", force: true, "{\"selector\":{\"app\":\"shop\"},\"ports\":[{\"port\":80}]}")
     #expect(forced.object?.service?.spec.selector == ["app": "shop"], "\(forced.message)")

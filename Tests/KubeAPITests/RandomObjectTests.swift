@@ -12,10 +12,10 @@ import Testing
     for _ in 0..<40 {
       let document = SchemaSampler.document(kind, &random)
       let object = try APIObject(json: document)
-      let json = object.json()
+      let json = object.storedJSON()
       let again = try APIObject(json: json)
       #expect(again.body == object.body)
-      #expect(again.json() == json)
+      #expect(again.storedJSON() == json)
       #expect(try JSONParser.parse(json.encoded()) == json)
       #expect(digest(again) == digest(object))
       // Through YAML too.
@@ -49,7 +49,7 @@ import Testing
     for _ in 0..<60 {
       let object = try APIObject(json: SchemaSampler.document(kind, &random))
       let patch = SchemaSampler.change(kind, &random)
-      let whole = try APIObject(json: object.json().mergePatched(with: patch))
+      let whole = try APIObject(json: object.storedJSON().mergePatched(with: patch))
       let patched = try object.applying(Patch(.merge, patch))
       #expect(patched.body == whole.body, "\(patch.text())")
       #expect(patched.json() == whole.json())

@@ -186,8 +186,8 @@ import Testing
     let json = try JSONParser.parse(text)
     let object = try APIObject(json: json)
     #expect(object.kind.kind == kind)
-    #expect(object.json().text(pretty: true) == json.sorted.text(pretty: true))
-    let again = try APIObject(decoding: object.json().encoded())
+    #expect(object.storedJSON().text(pretty: true) == json.sorted.text(pretty: true))
+    let again = try APIObject(decoding: object.storedJSON().encoded())
     #expect(again.body == object.body)
     #expect(digest(again) == digest(object))
     // The estimate is one: within a factor of four.

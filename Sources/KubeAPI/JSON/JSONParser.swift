@@ -17,7 +17,7 @@ public struct JSONParser {
   /// Where keys and values begin, in the order in which they stand; nil where nobody asks.
   private var starts: [Int]?
   /// Deeper nesting is refused, so that no document can exhaust the stack.
-  private static let maximumDepth = 500
+  static let maximumDepth = 500
 
   private init(_ bytes: [UInt8]) { self.bytes = bytes }
 

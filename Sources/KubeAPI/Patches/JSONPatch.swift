@@ -12,13 +12,17 @@ extension JSONValue {
         "json: cannot unmarshal \(patch.goKind) into Go value of type []handlers.jsonPatchOp")
     }
     var result = self
-    for operation in operations { try JSONPatchOperation(operation).apply(to: &result) }
+    var room: Int = JSONPatchOperation.sizeLimit
+    for operation in operations { try JSONPatchOperation(operation).apply(to: &result, &room) }
     return result
   }
 }
 
 /// One operation of a JSON patch.
 private struct JSONPatchOperation {
+  /// The bytes that one patch may insert. Each `copy` could otherwise double the document.
+  static let sizeLimit: Int = 3 << 20
+
   private let name: String
   private let path: [String]
   private let from: [String]
@@ -46,20 +50,20 @@ private struct JSONPatchOperation {
       .map { String($0).replacing("~1", with: "/").replacing("~0", with: "~") }
   }
 
-  func apply(to document: inout JSONValue) throws(PatchProblem) {
+  func apply(to document: inout JSONValue, _ room: inout Int) throws(PatchProblem) {
     switch name {
-    case "add": try add(value ?? .null, &document)
+    case "add": try add(value ?? .null, &document, &room)
     case "remove": _ = try document.remove(at: path[...]).orFail(failure("remove"))
     case "replace":
       guard document.value(at: path) != nil else { throw failure("replace") }
       if !path.isEmpty { _ = try document.remove(at: path[...]).orFail(failure("replace")) }
-      try add(value ?? .null, &document)
+      try add(value ?? .null, &document, &room)
     case "move":
       let moved = try document.remove(at: from[...]).orFail(failure("move"))
-      try add(moved, &document)
+      try add(moved, &document, &room)
     case "copy":
       guard let copied = document.value(at: from) else { throw failure("copy") }
-      try add(copied, &document)
+      try add(copied, &document, &room)
     case "test":
       guard document.value(at: path) ?? .null == value ?? .null else {
         throw PatchProblem("testing path \(pathText) failed: test failed")
@@ -68,7 +72,14 @@ private struct JSONPatchOperation {
     }
   }
 
-  private func add(_ value: JSONValue, _ document: inout JSONValue) throws(PatchProblem) {
+  private func add(_ value: JSONValue, _ document: inout JSONValue, _ room: inout Int)
+    throws(PatchProblem)
+  {
+    room -= value.encoded().count
+    guard room >= 0 else { throw PatchProblem("the patch inserts more than the limit of 3 MiB") }
+    guard path.count + value.depth <= JSONParser.maximumDepth else {
+      throw PatchProblem("exceeded max depth")
+    }
     guard document.add(value, at: path[...]) else { throw failure("add") }
   }
 
@@ -86,6 +97,11 @@ extension Optional {
 }
 
 extension JSONValue {
+  /// The items of a list, or the values of an object.
+  package var members: [JSONValue] { arrayValue ?? objectValue?.fields.map(\.value) ?? [] }
+
+  fileprivate var depth: Int { members.reduce(0) { max($0, $1.depth + 1) } }
+
   fileprivate func value(at path: [String]) -> JSONValue? {
     path.reduce(self) { (value: JSONValue?, key) in
       switch value {

@@ -21,14 +21,18 @@ struct ResourcePath {
       rest.removeFirst(2)
     }
     let plural: String? = rest.first
-    guard let found: ResourceKind = kinds.first(where: { $0.plural == plural && $0.apiVersion == apiVersion }),
+    guard
+      let found: ResourceKind = kinds.first(where: {
+        $0.plural == plural && $0.apiVersion == apiVersion
+      }),
       namespace.isEmpty ? !found.isNamespaced || rest.count == 1 : found.isNamespaced
     else { throw .unknownResource }
     kind = found
     name = rest.dropFirst().first ?? ""
     guard rest.count > 2 else { return }
     if let refusal: APIStatus = Self.unsimulated(rest[2], of: found) { throw refusal }
-    guard rest.count == 3, let named: APIRequest.Subresource = APIRequest.Subresource(rawValue: rest[2]),
+    guard rest.count == 3,
+      let named: APIRequest.Subresource = APIRequest.Subresource(rawValue: rest[2]),
       found.definition.subresources.contains(named)
     else { throw .unknownResource }
     subresource = named
@@ -73,7 +77,8 @@ struct ResourcePath {
 
 extension ResourceKind {
   var verbNames: [String] {
-    definition.entry.strings("verbs").nonEmpty ?? [
+    if isMetrics { return ["get", "list"] }
+    return definition.entry.strings("verbs").nonEmpty ?? [
       "create", "delete", "deletecollection", "get", "list", "patch", "update", "watch",
     ]
   }

@@ -1,26 +1,38 @@
 import KubeAPI
 
 extension APIStatus {
-  public static let bodyTooLarge: APIStatus = APIStatus(
-    code: 413, reason: .requestEntityTooLarge, message: "Request entity too large: limit is \(RESTRequest.bodyLimit)")
+  public static let bodyTooLarge: APIStatus = tooLarge("limit is \(RESTRequest.bodyLimit)")
+
+  static func tooLarge(_ problem: String) -> APIStatus {
+    APIStatus(
+      code: 413, reason: .requestEntityTooLarge, message: "Request entity too large: " + problem)
+  }
 
   static let unsupportedMethod: APIStatus = APIStatus(
-    code: 405, reason: .methodNotAllowed, message: "the server does not allow this method on the requested resource")
+    code: 405, reason: .methodNotAllowed,
+    message: "the server does not allow this method on the requested resource")
 
   static func unknownFormat(accepted: [String]) -> APIStatus {
     APIStatus(
       code: 415, reason: .unsupportedMediaType,
-      message: "the body of the request was in an unknown format - accepted media types include: " + accepted.joined(separator: ", "))
+      message: "the body of the request was in an unknown format - accepted media types include: "
+        + accepted.joined(separator: ", "))
   }
 
-  static func invalidOptions(_ type: String, _ field: String, _ reason: String, _ problem: String) -> APIStatus {
+  static func invalidOptions(_ type: String, _ field: String, _ reason: String, _ problem: String)
+    -> APIStatus
+  {
     APIStatus(
-      code: 422, reason: .invalid, message: "\(type).meta.k8s.io \"\" is invalid: \(field): \(problem)",
+      code: 422, reason: .invalid,
+      message: "\(type).meta.k8s.io \"\" is invalid: \(field): \(problem)",
       kind: type, causes: [Cause(reason: reason, message: problem, field: field)])
   }
 
   static func envelope(isSuccess: Bool) -> JSONValue {
-    .fields(["kind": "Status", "apiVersion": "v1", "metadata": JSONValue.fields([:]), "status": isSuccess ? "Success" : "Failure"])
+    .fields([
+      "kind": "Status", "apiVersion": "v1", "metadata": JSONValue.fields([:]),
+      "status": isSuccess ? "Success" : "Failure",
+    ])
   }
 
   var httpCode: Int { isTransport ? 503 : code }
@@ -32,7 +44,8 @@ extension APIStatus {
     }
     let retry: Int64? = retryAfterSeconds > 0 ? Int64(retryAfterSeconds) : nil
     let details: JSONValue = .fields([
-      "name": name.nonEmpty, "group": group?.nonEmpty, "kind": kind.nonEmpty, "causes": listed.nonEmpty, "retryAfterSeconds": retry,
+      "name": name.nonEmpty, "group": group?.nonEmpty, "kind": kind.nonEmpty,
+      "causes": listed.nonEmpty, "retryAfterSeconds": retry,
     ])
     let shown: Reason = isTransport ? .serviceUnavailable : reason
     return Self.envelope(isSuccess: httpCode < 300).adding([

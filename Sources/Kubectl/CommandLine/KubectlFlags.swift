@@ -101,7 +101,7 @@ struct KubectlFlags {
     "ignore-not-found", "list", "minify", "namespaced", "no-headers", "now", "output-patch",
     "overwrite", "quiet",
     "raw", "record", "recursive", "server-side", "show-events", "show-kind", "show-labels",
-    "show-secrets", "wait", "watch", "watch-only",
+    "show-managed-fields", "show-secrets", "wait", "watch", "watch-only",
   ]
 
   /// What `kubectl run` would have a terminal for.

@@ -1,0 +1,7 @@
+apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata: {name: sample}
+spec:
+  signerName: kubernetes.io/kube-apiserver-client
+  usages: [client auth]
+  request: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlHTk1FRUNBUUF3RGpFTU1Bb0dBMVVFQXd3RFlXNXVNQ293QlFZREsyVndBeUVBZmRZKzVEc3B2cVpXWGdzVApQWVQ4SjRONVFmSVJPWlg0Y3RiMkhCbGdCYkdnQURBRkJnTXJaWEFEUVFEYi9RalJTdjNneFVJaGlSU1J1VXFQClZoZjRnSjlHeHpjWTYzMVR0ZnNuWWo4T29NMFR0aFNiY2E4alhuNVdxTnNRbkd4VlVTNmZaZzVTaHRHWGEzVUcKLS0tLS1FTkQgQ0VSVElGSUNBVEUgUkVRVUVTVC0tLS0tCg==
