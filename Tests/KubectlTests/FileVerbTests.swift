@@ -157,7 +157,7 @@ struct FileVerbTests {
     let changed = try TemporaryFile("settings.yaml", Self.settings("slow"))
     #expect(
       shell.refusal("apply --server-side -f \(changed.path)").hasPrefix(
-        "error: Apply failed with 1 conflict: conflict with \"alice\" using v1: .data.mode\n"
+        "error: Apply failed with 1 conflict: conflict with \"alice\": .data.mode\n"
           + "Please review the fields above--they currently have other managers."))
     #expect(
       shell.ok("apply --server-side --force-conflicts -f \(changed.path)")

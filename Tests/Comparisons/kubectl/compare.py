@@ -88,7 +88,7 @@ def main(scratch):
         return __doc__
     kubeconfig = Path(scratch, "kubeconfig")
     command = [sys.argv[1], "serve", "--masters", "1", "--workers", "0", "--listen", "127.0.0.1:0",
-               "--kubeconfig", kubeconfig]
+               "--etcd-listen", "127.0.0.1:0", "--kubeconfig", kubeconfig]
     with subprocess.Popen(command, stdout=subprocess.DEVNULL) as server:
         try:
             for _ in range(600):
