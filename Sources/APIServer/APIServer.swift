@@ -88,6 +88,8 @@ public struct APIServer: Sendable {
 
   var eventLease = EventLease()
   var compactor = Compactor()
+  /// The result of probing each component, empty if healthy. Set before a ComponentStatus request.
+  public var componentErrors: StringMap = StringMap()
   var masterLease = MasterLease()
   var tokens = TokenCache()
   /// Set only in a copy of the world that replays one request.

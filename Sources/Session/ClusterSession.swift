@@ -61,7 +61,7 @@ public struct ClusterSession: Sendable {
   var otherTracks: [BranchID: TimeTrack] = [:]
   var trackBranch: BranchID = 0
   /// Services whose traffic is sampled in addition to the first few.
-  package var watchedServices: [ObjectKey] = []
+  package var watchedServices: [ObjectReference] = []
   /// Sorted by time.
   package internal(set) var bookmarks: [Bookmark] = []
 

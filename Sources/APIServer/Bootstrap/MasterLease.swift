@@ -8,6 +8,8 @@ import MVCC
 struct MasterLease: Sendable {
   enum Step: Sendable { case idle, granting, putting, listing }
   var step = Step.idle
+  /// What this server last wrote to the Endpoints, of which it may have no cache.
+  var published: [EndpointSubset]?
 
   /// controlplane/instance.go.
   static let interval = Span.seconds(10)
@@ -66,6 +68,14 @@ extension APIServer {
     var request = APIRequest(.create, .service, namespace: "default", name: "kubernetes")
     request.body = .object(service.boxed)
     own(.kubernetesService, request, time, into: &effects)
+    let range: IPv4Range = configuration.serviceClusterIPRange
+    let spec: JSONValue = .fields([
+      "cidrs": [CIDR(base: range.base, prefix: range.prefixLength).text]
+    ])
+    request = APIRequest(.create, .serviceCIDR, name: key.name)
+    request.body = .object(
+      .make(.serviceCIDR, ObjectMeta(name: key.name), JSONObject([("spec", spec)])))
+    own(.kubernetesService, request, time, into: &effects)
   }
 
   /// The slice is written only where it differs.
@@ -88,10 +98,32 @@ extension APIServer {
     port.protocolName = "TCP"
     port.port = configuration.port
     slice.ports = [port]
+    reconcileEndpoints(like: slice, time, into: &effects)
     if slice == current { return }
     var request = APIRequest(
       current == nil ? .create : .update, .endpointSlice, namespace: key.namespace, name: key.name)
     request.body = .object(slice.boxed)
+    own(.kubernetesSlice, request, time, into: &effects)
+  }
+
+  private mutating func reconcileEndpoints(
+    like slice: EndpointSlice, _ time: HostTime, into effects: inout Effects
+  ) {
+    var subset: EndpointSubset = EndpointSubset()
+    subset.addresses = slice.endpoints.flatMap(\.addresses).map(EndpointAddress.init(ip:))
+    subset.ports = slice.ports
+    let key: ObjectKey = slice.key
+    let known: [EndpointSubset]? =
+      cache(.endpoints).isReady
+      ? cache(.endpoints).get(key)?.cast(to: Endpoints.self)?.subsets : masterLease.published
+    guard known != [subset] else { return }
+    masterLease.published = [subset]
+    var endpoints: Endpoints = Endpoints(name: key.name, namespace: key.namespace)
+    endpoints.metadata.labels[Endpoints.skipMirrorLabel] = "true"
+    endpoints.subsets = [subset]
+    var request: APIRequest = APIRequest(
+      .update, .endpoints, namespace: key.namespace, name: key.name)
+    request.body = .object(endpoints.boxed)
     own(.kubernetesSlice, request, time, into: &effects)
   }
 }

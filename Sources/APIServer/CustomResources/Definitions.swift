@@ -58,9 +58,9 @@ extension APIServer {
 
 
 extension APIResponse {
-  /// The response with its custom objects in the version that was asked for.
+  /// The response with its objects in the version that was asked for.
   func converted(to kind: ResourceKind) -> APIResponse {
-    guard kind.isCustom else { return self }
+    guard kind.isCustom || kind.definition.versionOf != nil else { return self }
     switch self {
     case .object(let object): return .object(object.converted(to: kind))
     case .list(let items, let revision, let token):

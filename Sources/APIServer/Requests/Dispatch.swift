@@ -19,6 +19,7 @@ extension APIServer {
       effects.respond(client, .status(refusal))
       return
     }
+    if let answer: APIResponse = translate(&request) { return effects.respond(client, answer) }
     if request.verb == .watch {
       openWatch(client, request, time, into: &effects)
       return
@@ -213,9 +214,7 @@ extension APIServer {
     case .client(let client):
       release(call, client)
       answered += 1
-      let response: APIResponse = response.converted(to: call.request.kind)
-      let isWarned = !call.warnings.isEmpty
-      effects.respond(client, isWarned ? .warned(call.warnings, response) : response)
+      effects.respond(client, response.presented(to: call.request, warnings: call.warnings))
     case .own(.finalizeDefinition(let name)): finalizing.removeAll { $0 == name }
     case .own, .nobody: break
     case .collection(let parent): deletedOne(parent, response, into: &effects)

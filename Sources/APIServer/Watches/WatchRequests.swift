@@ -60,7 +60,7 @@ extension APIServer {
       watch.client.request)
     let life = draws.span(configuration.minRequestTimeout, configuration.minRequestTimeout * 2)
     let watcher = Watcher(
-      client: watch.client, kind: kind, selection: selection,
+      client: watch.client, kind: options.clientKind ?? kind, selection: selection,
       from: max(wanted, caches[index].revision), wantsBookmarks: options.allowWatchBookmarks,
       deadline: time.monotonic + life)
     let slot = watchers[index].add(watcher, kind: kind)

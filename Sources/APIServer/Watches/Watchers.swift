@@ -16,7 +16,7 @@ struct Watcher: Sendable {
   let deadline: Tick
 
   func converted(_ events: [WatchEvent]) -> [WatchEvent] {
-    kind.isCustom ? events.map { WatchEvent($0.kind, $0.object.converted(to: kind)) } : events
+    kind.isEssential ? events : events.map { WatchEvent($0.kind, $0.object.converted(to: kind)) }
   }
 }
 

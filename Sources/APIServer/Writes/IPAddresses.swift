@@ -22,7 +22,8 @@ extension APIServer {
 
   /// Whether API servers create and delete `object` by themselves, so no controller needs to see it.
   public static func manages(_ object: APIObject) -> Bool {
-    object.kind == .ipAddress && object.metadata.labels[managedByLabel] != nil
+    if object.kind == .serviceCIDR { return object.key.name == "kubernetes" }
+    return object.kind == .ipAddress && object.metadata.labels[managedByLabel] != nil
       && object.metadata.finalizers.isEmpty
   }
 }

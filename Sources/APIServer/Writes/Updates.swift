@@ -8,7 +8,7 @@ extension APIServer {
     let request = call.request
     guard let current = call.current else {
       if case .patch(let patch) = request.body, patch.format == .apply, request.subresource == nil {
-        switch patched(nil, patch, call, time) {
+        switch patchedInClientVersion(nil, patch, call, time) {
         case .success(let body): return creation(of: body, call, time)
         case .failure(let status): return .refuse(status)
         }
@@ -36,7 +36,7 @@ extension APIServer {
         return .refuse(error)
       }
     case .patch(let patch):
-      switch patched(current, patch, call, time) {
+      switch patchedInClientVersion(current, patch, call, time) {
       case .success(let body): return replace(current, by: body, call, time)
       case .failure(let status): return .refuse(status)
       }

@@ -65,11 +65,7 @@ extension APIServer {
     case (.create, .eviction), (.delete, _): return deletion(call, time)
     case (.create, .token): return tokenRequest(call, time)
     case (.update, _), (.patch, _): return update(call, time)
-    default:
-      return .refuse(
-        APIStatus(
-          code: 405, reason: .methodNotAllowed,
-          message: "the server does not allow this method on the requested resource"))
+    default: return .refuse(.unsupportedMethod)
     }
   }
 

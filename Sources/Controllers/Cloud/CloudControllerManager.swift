@@ -38,6 +38,7 @@ public struct CloudControllerManager: Sendable, Digestible {
         CloudNodeController(), CloudNodeLifecycleController(), ServiceLBController(),
       ]
       if config.configureRoutes { controllers.append(NodeRouteController()) }
+      controllers.append(IngressController())
       return controllers
     }
   }

@@ -6,7 +6,7 @@ import KubeAPI
 /// `staging/src/k8s.io/endpointslice`).
 public struct EndpointSliceController: Controller {
   /// The labels of a slice of this controller.
-  private enum Label {
+  enum Label {
     static let serviceName = "kubernetes.io/service-name"
     static let managedBy = "endpointslice.kubernetes.io/managed-by"
     static let headless = "service.kubernetes.io/headless"
@@ -35,39 +35,11 @@ public struct EndpointSliceController: Controller {
     case .service: context.enqueue(delta.object.reference)
     case .endpointSlice(let slice): observe(delta, slice, &context)
     case .pod(let pod):
-      if case .updated(let old, _) = delta, let before = old.pod {
-        return updated(before, pod, &context)
+      for key in context.services(affectedBy: delta, pod) {
+        context.enqueue(ObjectReference(.service, key))
       }
-      // A pod without an address is in no slice.
-      if isEndpoint(pod) { enqueueServices(of: pod, &context) }
     default: break
     }
-  }
-
-  private func isEndpoint(_ pod: Pod) -> Bool { !pod.isFinished && !pod.status.podIP.isEmpty }
-
-  private func updated(_ old: Pod, _ new: Pod, _ context: inout ControllerContext) {
-    let (was, isOne) = (isEndpoint(old), isEndpoint(new))
-    guard was || isOne else { return }
-    let hasNewLabels = old.metadata.labels != new.metadata.labels
-    let isChanged =
-      was != isOne || old.isReady != new.isReady || old.status.podIP != new.status.podIP
-      || old.spec.nodeName != new.spec.nodeName
-      || (old.metadata.deletionTimestamp == nil) != (new.metadata.deletionTimestamp == nil)
-    guard isChanged || hasNewLabels else { return }
-    enqueueServices(of: new, &context)
-    if hasNewLabels { enqueueServices(of: old, &context) }
-  }
-
-  private func enqueueServices(of pod: Pod, _ context: inout ControllerContext) {
-    var found: [ObjectReference] = []
-    context[.service].forEach(inNamespace: pod.metadata.namespace) { object in
-      guard let selector = object.service?.spec.selector, !selector.isEmpty,
-        selector.isSubset(of: pod.metadata.labels)
-      else { return }
-      found.append(object.reference)
-    }
-    for reference in found { context.enqueue(reference) }
   }
 
   /// Somebody else's change to a slice is put right; our own is expected. The deletion of a slice
@@ -96,10 +68,7 @@ public struct EndpointSliceController: Controller {
       triggers.forget(key.key)
       return
     }
-    // Without a selector the endpoints are somebody else's work; an external name has none.
-    guard service.spec.type != "ExternalName", !service.spec.selector.isEmpty,
-      service.metadata.deletionTimestamp == nil
-    else { return }
+    guard service.selectsPods, service.metadata.deletionTimestamp == nil else { return }
     let existing = slices(of: service, context)
     guard tracker.isFresh(key.key, existing) else {
       return context.fail("EndpointSlice informer cache is out of date")
@@ -148,10 +117,8 @@ public struct EndpointSliceController: Controller {
       guard let pod = object.pod, service.spec.selector.isSubset(of: pod.metadata.labels) else {
         return
       }
-      if let time = pod.status.conditions["Ready"]?.lastTransitionTime {
-        seen.append(EndpointTriggers.PodChange(name: pod.metadata.name, at: time))
-      }
-      guard isEndpoint(pod) else { return }
+      if let change = EndpointTriggers.PodChange(pod) { seen.append(change) }
+      guard pod.isEndpoint else { return }
       let name = pod.spec.nodeName
       if zones[name] == nil, let node = context.get(ObjectKey(name: name), as: Node.self) {
         zones[name] = node.metadata.labels[Label.zone] ?? ""
@@ -165,7 +132,7 @@ public struct EndpointSliceController: Controller {
       }
       let endpoint = endpoint(pod, service, zone: zones[name] ?? "")
       if groups.isEmpty || hasNamedPorts {
-        let ports = ports(service, pod)
+        let ports = service.endpointPorts(of: pod)
         if let at = groups.firstIndex(where: { $0.ports == ports }) {
           groups[at].endpoints.append(endpoint)
         } else {
@@ -191,36 +158,9 @@ public struct EndpointSliceController: Controller {
     endpoint.ready = service.spec.publishNotReadyAddresses || (isServing && !isTerminating)
     endpoint.nodeName = pod.spec.nodeName
     endpoint.zone = zone.isEmpty ? nil : zone
-    var target = TargetReference()
-    target.kind = "Pod"
-    target.namespace = pod.metadata.namespace
-    target.name = pod.metadata.name
-    target.uid = pod.metadata.uid
-    endpoint.targetRef = target
+    endpoint.hostname = pod.hostname(in: service)
+    endpoint.targetRef = pod.endpointTarget
     return endpoint
-  }
-
-  /// The service's target ports as this pod has them; a name the pod lacks is left out.
-  private func ports(_ service: Service, _ pod: Pod) -> [EndpointPort] {
-    service.spec.ports.compactMap { servicePort in
-      var port = EndpointPort()
-      port.name = servicePort.name
-      port.protocolName = servicePort.protocolName.isEmpty ? "TCP" : servicePort.protocolName
-      port.appProtocol = servicePort.appProtocol
-      switch servicePort.targetPort {
-      case .integer(let number): port.port = number == 0 ? servicePort.port : number
-      case .string(let name):
-        let sidecars = pod.spec.initContainers.filter(\.isSidecar)
-        let found = (pod.spec.containers + sidecars).lazy.flatMap(\.ports).first { candidate in
-          candidate.name == name
-            && (candidate.protocolName.isEmpty ? "TCP" : candidate.protocolName)
-              == port.protocolName
-        }
-        guard let found else { return nil }
-        port.port = found.containerPort
-      }
-      return port
-    }
   }
 
   // MARK: Writing

@@ -10,6 +10,13 @@ struct EndpointTriggers: Sendable {
   struct PodChange: Sendable {
     var name: String
     var at: Timestamp
+
+    init?(_ pod: Pod) {
+      guard let time: Timestamp = pod.status.conditions["Ready"]?.lastTransitionTime else {
+        return nil
+      }
+      (name, at) = (pod.metadata.name, time)
+    }
   }
 
   private struct Seen: Sendable {

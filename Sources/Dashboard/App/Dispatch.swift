@@ -22,7 +22,7 @@ extension AppState {
     if hasLineReady { handle(Intent.submit(queuedLines.removeFirst())) }
     if let notice, isBusy, now > notice.since + 10_000_000 { self.notice = nil }
     session.watchedServices =
-      (model as? NetworkStatus)?.services.prefix(NetworkStatus.trafficLimit).map(\.key) ?? []
+      (model as? NetworkStatus)?.services.prefix(NetworkStatus.trafficLimit).map(\.reference) ?? []
     updateSession { $0.advance(now: now, hasTime: hasTime) }
   }
 

@@ -135,6 +135,7 @@ extension AppState {
     case .faultMenu: openFaultMenu()
     case .broken: open(.broken)
     case .nodeMenu: open(.nodes)
+    case .turnLoad(let isUp): turnLoad(isUp: isUp)
     case .lesson(let argument): lessonCommand(argument)
     case .palette: open(.palette)
     case .themes: open(.themes)

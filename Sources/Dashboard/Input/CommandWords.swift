@@ -27,6 +27,7 @@ struct CommandWord: Sendable {
     CommandWord("faults", "list the active faults", needsMore: false),
     CommandWord("node", "add or remove a node: node add master, node remove worker-2"),
     CommandWord("kubeadm", "add a node: kubeadm join --control-plane"),
+    CommandWord("load", "send requests that use CPU: load web 400, load web off"),
     CommandWord("goto", "jump to a time: goto 1m30s, goto 0:01:30"),
     CommandWord("speed", "set the clock speed: speed 10"),
     CommandWord("theme", "change the colours: theme nord"),
@@ -62,6 +63,7 @@ extension AppState {
     case "fail": fail(rest)
     case "heal": heal(rest)
     case "kill": kill(rest)
+    case "load": loadCommand(rest)
     case "restart": restart(rest)
     case "faults": open(.broken)
     case "why": askWhy(rest)
@@ -150,6 +152,7 @@ extension AppState {
   func ownCandidates(after words: [String]) -> [String]? {
     switch (words[0], words.count) {
     case ("node", _), ("kubeadm", _): return nodeCandidates(after: words)
+    case ("load", 1...2): return loadCandidates(after: words)
     case ("theme", 1): return themeNames
     case ("speed", 1): return ["1", "10", "100", "1/10", "1/100", "max"]
     case ("fail", 1): return targets

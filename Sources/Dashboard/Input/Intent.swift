@@ -31,6 +31,7 @@ public enum Intent: Sendable, Hashable {
   case zoom
   case open, back
   case failOrHeal, healAll
+  case turnLoad(isUp: Bool)
   /// What the scenario proposes.
   case doStep
   case why

@@ -13,6 +13,8 @@ extension KeyMap {
       "slow-motion", "Skip waits, slow for changes", time, [.char("a")], [.main, .popup],
       priority: 9, .slowMotion),
     Entry("node-menu", "Add or remove a node", cluster, [.char("J")], [.main], .nodeMenu),
+    Entry("load-up", "More load", cluster, [.char("u")], [.main], .turnLoad(isUp: true)),
+    Entry("load-down", "Less load", cluster, [.char("U")], [.main], .turnLoad(isUp: false)),
     Entry("mark", "Bookmark this moment", time, [.char("m")], [.main], .mark),
     Entry("marks", "Bookmarks", time, [.char("'")], [.main], .marks),
     Entry(

@@ -33,6 +33,9 @@ public struct Load: Sendable, Equatable {
 }
 
 extension World {
+  /// Whether there is a load, or an autoscaler that would react to one.
+  package var usesLoad: Bool { !loads.isEmpty || activatedKinds.contains(.horizontalPodAutoscaler) }
+
   public func load(on target: ObjectReference) -> Int {
     loads.first { $0.target == target }?.rate ?? 0
   }

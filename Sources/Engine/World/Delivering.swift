@@ -207,6 +207,10 @@ extension World {
     case .message(let message):
       switch message.content {
       case .apiRequest(let connection, let request, let body):
+        if !body.kind.isEssential, body.kind == .componentStatus {
+          let errors: StringMap = componentErrors(seenFrom: processes[id].host)
+          apiServers[processes[id].index].componentErrors = errors
+        }
         event = .request(connection, request, body)
       case .apiCancel(let connection, let request): event = .cancel(connection, request)
       case .turnedAway(let connection, let request, _):

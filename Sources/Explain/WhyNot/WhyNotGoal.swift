@@ -1,4 +1,5 @@
 import Engine
+import Inspection
 import KubeAPI
 
 /// What can be asked "why not?" of.
@@ -41,6 +42,10 @@ public enum WhyNotGoal: Sendable, Hashable {
   case acting(String)
   /// Requests to a service fail.
   case reachable(ObjectKey)
+  /// Requests through an Ingress, or from one pod to a service, fail.
+  case served(TrafficProbe)
+  /// A HorizontalPodAutoscaler does not change its target's size.
+  case autoscaled(ObjectKey)
   /// A controller is waiting on an object of any kind, or fails to reconcile it.
   case reconciled(ObjectReference)
 }
@@ -69,6 +74,8 @@ extension World {
     case .endpoints(let service): return whyNoEndpoints(service)
     case .acting(let controller): return whyNotActing(controller)
     case .reachable(let service): return whyNotReachable(service)
+    case .served(let probe): return whyNotServed(probe)
+    case .autoscaled(let key): return whyNotAutoscaled(key)
     case .reconciled(let object): return whyNotReconciled(object)
     }
   }

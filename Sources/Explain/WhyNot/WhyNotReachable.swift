@@ -20,6 +20,14 @@ extension World {
     }
     let share: String = sample.succeeded == 0 ? "all" : "some"
     let problem: String = "\(share) requests to \(key.name) fail (\(failure.words))"
+    if failure == .denied, let answer: WhyNot = whyAllAreDenied(service, problem, chain) {
+      return answer
+    }
+    if failure == .outside {
+      chain.fail(
+        problem, cause: "its endpoints are outside the cluster, where nothing is simulated")
+      return chain.answer(WhyNot.Waiter(nil, "Test this service on a real cluster"))
+    }
     let slices: [EndpointSlice] = objects(.endpointSlice).compactMap(\.endpointSlice).filter {
       $0.metadata.namespace == key.namespace
         && $0.metadata.labels["kubernetes.io/service-name"] == key.name

@@ -143,7 +143,7 @@ extension World {
     guard !spec.selector.isEmpty else {
       return chain.blocked(
         "the service has no selector, so no controller manages its endpoints",
-        advice: "Add a selector, or write its EndpointSlices yourself")
+        advice: "Add a selector, or write its Endpoints or EndpointSlices yourself")
     }
     let everywhere = objects(.pod).compactMap(\.pod).filter {
       !["Succeeded", "Failed"].contains($0.status.phase)

@@ -10,7 +10,9 @@ package struct NetworkStatus: Sendable {
   package typealias ProxyView = KubeProxyView
 
   package struct Service: Sendable {
-    package let key: ObjectKey
+    /// A Service or an Ingress.
+    package let reference: ObjectReference
+    package var key: ObjectKey { reference.key }
     package let type: String
     package let address: String
     package let ports: String
@@ -76,10 +78,16 @@ package struct NetworkStatus: Sendable {
       }
       services.append(
         Service(
-          key: object.key, type: spec.type.isEmpty ? "ClusterIP" : spec.type,
+          reference: object.reference, type: spec.type.isEmpty ? "ClusterIP" : spec.type,
           address: spec.clusterIP, ports: ports.joined(separator: ",")))
     }
     readSlices(world)
+    for ingress in world.ingresses where filter.admits(ingress.key.text, "Ingress") {
+      services.append(
+        Service(
+          reference: ingress.reference, type: "Ingress", address: ingress.addresses.first ?? "",
+          ports: ingress.spec["tls"] == nil ? "80" : "80,443"))
+    }
   }
 
   private mutating func readSlices(_ world: World) {

@@ -25,20 +25,85 @@ public struct TrafficSample: Sendable, Hashable {
   }
 }
 
+/// Test requests to a Service or an Ingress.
+public struct TrafficProbe: Sendable, Hashable {
+  public let target: ObjectReference
+  /// For a Service: the pod that sends them, instead of clients on all nodes.
+  public var client: ObjectKey?
+  /// For an Ingress: the host and path to ask for, instead of each rule in turn.
+  public var url: String?
+
+  public init(_ target: ObjectReference) { self.target = target }
+
+  public var text: String {
+    (url ?? "\(target.kind.singular) \(target.key.text)")
+      + (client.map { " from pod \($0.text)" } ?? "")
+  }
+}
+
 extension World {
-  /// Tries `count` requests of clients on the nodes to each service, through their nodes' rules as
-  /// they are now, to the pods as they are now.
+  public func traffic(to services: [ObjectKey], requests count: Int) -> [TrafficSample] {
+    traffic(of: services.map { TrafficProbe(ObjectReference(.service, $0)) }, requests: count)
+  }
+
+  /// Tries `count` requests for each probe, through the rules and to the pods as they are now.
   ///
   /// Nothing of it is part of the world: it changes nothing and costs nothing while nobody asks. The
   /// clients and the backends drawn follow from the seed and the virtual second.
-  public func traffic(to services: [ObjectKey], requests count: Int) -> [TrafficSample] {
-    let clients = processes.proxies.filter { hosts[processes[$0].host].isPowered }
-    return services.map { traffic(to: $0, from: clients, requests: count) }
+  public func traffic(of probes: [TrafficProbe], requests count: Int) -> [TrafficSample] {
+    let nodes: [HostID] = processes.proxies.map { processes[$0].host }.filter {
+      hosts[$0].isPowered
+    }
+    var check: PolicyCheck = PolicyCheck(self)
+    return probes.map { probe in
+      guard probe.target.kind == .service else {
+        return ingressTraffic(probe, count, check.policies)
+      }
+      let clients: [HostID]? = probe.client.map { source(in: $0).map { [$0.host] } ?? [] }
+      return serviceTraffic(probe, from: clients ?? nodes, count, &check)
+    }
   }
 
-  private func traffic(
-    to service: ObjectKey, from clients: [ProcessID], requests count: Int
+  /// Nil unless the pod is running.
+  package func source(in key: ObjectKey) -> TrafficSource? {
+    guard let pod: Pod = object(.pod, key)?.pod, pod.status.phase == "Running" else { return nil }
+    return host(named: pod.spec.nodeName).map { TrafficSource(host: $0.id, pod: key) }
+  }
+
+  /// The Ingress rules that a probe's requests take. A URL may match a rule of another Ingress.
+  package func routes(of probe: TrafficProbe) -> [IngressRoute] {
+    if let url: String = probe.url { return ingresses.route(for: url).map { [$0] } ?? [] }
+    return object(.ingress, probe.target.key).map(Ingress.init)?.routes ?? []
+  }
+
+  private func ingressTraffic(_ probe: TrafficProbe, _ count: Int, _ policies: [NetworkPolicy])
+    -> TrafficSample
+  {
+    var sample: TrafficSample = TrafficSample()
+    guard object(.ingress, probe.target.key) != nil else { return sample }
+    var outcomes: [[ConnectionFailure?]] = routes(of: probe).prefix(count).map { route in
+      switch backends(of: route) {
+      case .failure(let failure): return [failure]
+      case .success(let endpoints):
+        return endpoints.prefix(count).map {
+          isAllowed(from: ingressProxy, to: $0, "TCP", by: policies)
+            ? outcome(from: ingressProxy.host, to: $0) : .denied
+        }
+      }
+    }
+    if outcomes.isEmpty { outcomes = [[.noRoute]] }
+    // The proxy takes a rule's endpoints in turn.
+    for request in 0..<count {
+      let rule: [ConnectionFailure?] = outcomes[request % outcomes.count]
+      sample.add(rule[request / outcomes.count % rule.count])
+    }
+    return sample
+  }
+
+  private func serviceTraffic(
+    _ probe: TrafficProbe, from clients: [HostID], _ count: Int, _ check: inout PolicyCheck
   ) -> TrafficSample {
+    let service: ObjectKey = probe.target.key
     var sample = TrafficSample()
     guard !clients.isEmpty, let spec = object(.service, service)?.service?.spec,
       let port = spec.ports.first, !spec.clusterIP.isEmpty, spec.clusterIP != "None"
@@ -51,8 +116,8 @@ extension World {
     // In a small cluster, most requests take a route that was tried already.
     var tried: [(client: HostID, backend: Int, failure: ConnectionFailure?)] = []
     for _ in 0..<count {
-      let client = processes[clients[draw.index(below: clients.count)]]
-      guard let backends = proxies[client.index].rules.backends(of: frontend) else {
+      let client: HostID = clients[draw.index(below: clients.count)]
+      guard let backends = proxyRules(on: client)?.backends(of: frontend) else {
         sample.add(.noRules)
         continue
       }
@@ -62,9 +127,13 @@ extension World {
       }
       let backend: Int = draw.index(below: backends.count)
       let route: Int =
-        tried.firstIndex { $0.client == client.host && $0.backend == backend } ?? tried.count
+        tried.firstIndex { $0.client == client && $0.backend == backend } ?? tried.count
       if route == tried.count {
-        tried.append((client.host, backend, outcome(from: client.host, to: backends[backend])))
+        let source: TrafficSource = TrafficSource(host: client, pod: probe.client)
+        let passes: Bool = check.allows(
+          source, to: backends[backend], frontend.protocolName, in: self)
+        tried.append(
+          (client, backend, passes ? outcome(from: client, to: backends[backend]) : .denied))
       }
       sample.add(tried[route].failure)
     }

@@ -6,6 +6,7 @@ extension ResourceKind {
     let types: [any TypedContent.Type] = [
       Namespace.self, Node.self, Pod.self, Service.self, EndpointSlice.self, ConfigMap.self,
       Secret.self, ServiceAccount.self, Event.self, Lease.self, Deployment.self, ReplicaSet.self,
+      Endpoints.self,
     ]
     var table: KindTable<(any TypedContent.Type)?> = KindTable(repeating: nil)
     for type in types { table[type.kind] = type }

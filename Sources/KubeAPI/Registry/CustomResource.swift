@@ -30,6 +30,7 @@ public struct CustomResource: Sendable {
     var entry: JSONObject = spec["names"]?.objectValue ?? JSONObject()
     let subresources: [JSONObject.Field] = version["subresources"]?.objectValue?.fields ?? []
     entry["subresources"] = .array(subresources.map { .string($0.key) })
+    entry["deprecation"] = deprecation(of: version, spec)?.json
     entry["scale"] = version["subresources"]?["scale"]
     entry["openAPIV3Schema"] = version["schema"]?["openAPIV3Schema"]
     entry["selectableFields"] = .array(
@@ -39,6 +40,19 @@ public struct CustomResource: Sendable {
     return ResourceKind(
       custom: entry, apiVersion: spec.string("group") + "/" + version.string("name"),
       isNamespaced: spec.string("scope") == "Namespaced")
+  }
+
+  private static func deprecation(of version: JSONValue, _ spec: JSONValue) -> String? {
+    guard version.isTrue("deprecated") else { return nil }
+    func title(_ name: String) -> String {
+      "\(spec.string("group"))/\(name) \(spec["names"]?.string("kind") ?? "")"
+    }
+    let name: String = version.string("name")
+    let successor: String? = spec.items("versions")
+      .filter { $0.isTrue("served") && !$0.isTrue("deprecated") }.map { $0.string("name") }
+      .filter { rank($0) < rank(name) }.min { rank($0) < rank($1) }
+    return version["deprecationWarning"]?.stringValue
+      ?? "\(title(name)) is deprecated" + (successor.map { "; use " + title($0) } ?? "")
   }
 
   private static func column(_ column: JSONValue) -> JSONValue {

@@ -35,6 +35,11 @@ public final class ResourceDefinition: Sendable {
   public let groupResource: String
   public let shortNames: [String]
   public let categories: [String]
+  public let verbs: [String]
+  /// The `apiVersion` that objects are stored in, if this is a second version of a built-in kind.
+  public let versionOf: String?
+  /// The warning that every request gets.
+  public let deprecation: String?
   public let traits: Traits
   public let nameFormat: NameFormat
   public let subresources: [APIRequest.Subresource]
@@ -60,6 +65,9 @@ public final class ResourceDefinition: Sendable {
     groupResource = group.isEmpty ? plural : plural + "." + group
     shortNames = entry.strings("shortNames")
     categories = entry.strings("categories")
+    verbs = entry["verbs"].map([String].init(json:)) ?? Self.allVerbs
+    versionOf = text("versionOf")
+    deprecation = text("deprecation")
     traits = Traits(entry.strings("traits").compactMap { Traits.byName[$0] })
     nameFormat = text("names").flatMap(NameFormat.init) ?? .subdomain
     subresources = entry.strings("subresources").compactMap(APIRequest.Subresource.init)
@@ -72,6 +80,10 @@ public final class ResourceDefinition: Sendable {
     schema =
       entry["openAPIV3Schema"].map(Schema.Reference.resource) ?? .builtIn(text("type") ?? kind)
   }
+
+  private static let allVerbs: [String] = [
+    "create", "delete", "deletecollection", "get", "list", "patch", "update", "watch",
+  ]
 
   static let builtIn: [ResourceDefinition] = {
     guard case .array(let entries)? = try? JSONParser.parse(String(cString: kube_data_resources()))

@@ -4,6 +4,9 @@ public struct ResourceRegistry: Sendable {
   static let builtInKinds: [ResourceKind] =
     ResourceDefinition.builtIn.indices.map { ResourceKind(.builtIn(UInt16($0))) }
 
+  private static let preferredKinds: [ResourceKind] =
+    builtInKinds.filter { $0.storedVersion?.group != $0.group }
+
   /// Sorted by name.
   public private(set) var customResources: [CustomResource] = []
 
@@ -24,7 +27,7 @@ public struct ResourceRegistry: Sendable {
   public mutating func unregister(_ name: String) { customResources.removeAll { $0.name == name } }
 
   /// Every served kind in its preferred version, built-in kinds first.
-  public var kinds: [ResourceKind] { Self.builtInKinds + customKinds }
+  public var kinds: [ResourceKind] { Self.preferredKinds + customKinds }
 
   public var customKinds: [ResourceKind] { customResources.compactMap(\.served.first) }
 

@@ -59,6 +59,8 @@ public struct APIRequest: Sendable {
     /// Delete and update: the identity and revision the object must have.
     public var preconditionUID: UID?
     public var preconditionResourceVersion: Int64?
+    /// Set by the API server when it stores the resource as another kind: what the client asked for.
+    public var clientKind: ResourceKind?
     public var dryRun = false
     /// Server-side apply and managed fields.
     public var fieldManager = ""

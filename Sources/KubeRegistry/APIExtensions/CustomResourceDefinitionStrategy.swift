@@ -54,8 +54,13 @@ struct CustomResourceDefinitionStrategy: UnstructuredStrategy {
     let schemas: [JSONValue] = spec.items("versions").compactMap {
       $0["schema"]?["openAPIV3Schema"]
     }
-    var ignored: [String] = Validator.uncheckedKeywords.filter { keyword in
-      schemas.contains { $0.uses(keyword) }
+    let nodes: [JSONValue] = schemas.flatMap(\.allSchemas)
+    var ignored: [String] = []
+    if nodes.contains(where: { $0["x-kubernetes-validations"] != nil }) {
+      ignored.append("CEL rules (x-kubernetes-validations)")
+    }
+    if let node: JSONValue = nodes.first(where: { (try? Pattern($0.string("pattern"))) == nil }) {
+      ignored.append("patterns such as " + node.string("pattern").prefix(60))
     }
     if spec["conversion"]?.string("strategy") == "Webhook" {
       ignored.append("the conversion webhook")
@@ -139,6 +144,17 @@ extension Validator {
     if type.isEmpty, !mayBeUntyped { required(path + ".type", "must not be empty " + role) }
     if !type.isEmpty, !types.contains(type) { notSupported(path + ".type", type.json, types) }
     if type == "array", schema["items"] == nil { required(path + ".items", "must be specified") }
+    do throws(Pattern.Problem) { _ = try Pattern(schema.string("pattern")) } catch {
+      if case .invalid(let problem) = error {
+        invalid(
+          path + ".pattern", schema.field("pattern"),
+          "must be a valid regular expression, but isn't: error parsing regexp: " + problem)
+      }
+    }
+    // The default of an object or a list may rely on the defaults inside it.
+    if let value: JSONValue = schema["default"], value != .null, type != "object", type != "array" {
+      structural(path + ".default", value, old: nil, schema)
+    }
     for (name, child) in schema.subschemas {
       structuralSchema(
         path.child(name), child,
@@ -160,7 +176,5 @@ extension JSONValue {
     return found
   }
 
-  fileprivate func uses(_ keyword: String) -> Bool {
-    self[keyword] != nil || subschemas.contains { $0.schema.uses(keyword) }
-  }
+  fileprivate var allSchemas: [JSONValue] { [self] + subschemas.flatMap(\.schema.allSchemas) }
 }

@@ -52,9 +52,10 @@ extension Unstructured {
 }
 
 extension APIObject {
-  /// A custom object in another version of its kind, pruned and defaulted by that version's schema.
-  /// Any other object is returned as it is.
+  /// The object in another version of its kind. A custom object is pruned and defaulted by that
+  /// version's schema.
   public func converted(to target: ResourceKind) -> APIObject {
+    if target.definition.versionOf != nil { return inVersion(target) }
     guard target.isCustom, var object: Unstructured = unstructured, object.kind == target else {
       return self
     }

@@ -2,11 +2,6 @@ import KubeAPI
 
 // Checks a value against an OpenAPI schema.
 extension Validator {
-  /// Schema keywords that are stored but not enforced.
-  static let uncheckedKeywords: [String] = [
-    "allOf", "anyOf", "multipleOf", "not", "oneOf", "pattern", "x-kubernetes-validations",
-  ]
-
   /// An unchanged value passes, so that a stricter schema does not block updates of older objects.
   mutating func structural(_ path: Path, _ value: JSONValue, old: JSONValue?, _ schema: JSONValue) {
     if value == old || value == .null && schema.isTrue("nullable") { return }
@@ -23,6 +18,7 @@ extension Validator {
     if !allowed.isEmpty, !allowed.contains(value) {
       notSupported(path, value, allowed.map(\.goText))
     }
+    combinations(path, value, schema)
     switch value {
     case .object(let object): properties(path, object, old: old, schema)
     case .array(let items): list(path, items, schema)
@@ -32,7 +28,18 @@ extension Validator {
       if let limit: Int = schema.limit("minLength"), length < limit {
         violated(path, value, "should be at least \(limit) chars long")
       }
+      if let pattern: String = schema["pattern"]?.stringValue,
+        (try? Pattern(pattern))?.matches(text) == false
+      {
+        violated(path, value, "should match '\(pattern)'")
+      }
+      if !text.hasFormat(schema.string("format")) {
+        violated(path, value, "must be of type \(schema.string("format")): \(value.text())")
+      }
     case .integer, .number:
+      if let factor: JSONValue = schema["multipleOf"], !value.isMultiple(of: factor) {
+        violated(path, value, "should be a multiple of \(factor.text())")
+      }
       bound(
         path, value, schema["minimum"], isExclusive: schema.isTrue("exclusiveMinimum"),
         isUpper: false)
@@ -40,6 +47,31 @@ extension Validator {
         path, value, schema["maximum"], isExclusive: schema.isTrue("exclusiveMaximum"),
         isUpper: true)
     case .null, .bool: break
+    }
+  }
+
+  /// `allOf`, `anyOf`, `oneOf` and `not`.
+  private mutating func combinations(_ path: Path, _ value: JSONValue, _ schema: JSONValue) {
+    for keyword in ["allOf", "anyOf", "oneOf", "not"] {
+      guard let operand: JSONValue = schema[keyword], operand != .array([]) else { continue }
+      let results: [Validator] = (operand.arrayValue ?? [operand]).map { branch in
+        var trial: Validator = Validator(root: root)
+        trial.structural(path, value, old: nil, branch)
+        return trial
+      }
+      let valid: Int = results.count { $0.causes.isEmpty }
+      let rule: String
+      switch keyword {
+      case "allOf" where valid < results.count: rule = "validate all the schemas (allOf)"
+      case "anyOf" where valid == 0: rule = "validate at least one schema (anyOf)"
+      case "oneOf" where valid != 1:
+        let found: String = valid == 0 ? "none valid" : "\(valid) valid alternatives"
+        rule = "validate one and only one schema (oneOf). Found " + found
+      case "not" where valid > 0: rule = "not validate the schema (not)"
+      default: continue
+      }
+      invalid("<nil>", "".json, "\"\(path)\" must \(rule)")
+      for trial in results.prefix(keyword == "allOf" ? .max : valid == 0 ? 1 : 0) { merge(trial) }
     }
   }
 
@@ -101,6 +133,14 @@ extension JSONValue {
   }
 
   fileprivate func limit(_ keyword: String) -> Int? { self[keyword]?.integerValue.map { Int($0) } }
+
+  fileprivate func isMultiple(of factor: JSONValue) -> Bool {
+    if let whole: Int64 = integerValue, let divisor: Int64 = factor.integerValue {
+      return whole.isMultiple(of: divisor)
+    }
+    let quotient: Double = (Double(text()) ?? 0) / (Double(factor.text()) ?? 1)
+    return abs(quotient - quotient.rounded()) < 1e-9
+  }
 
   fileprivate var openAPIType: String {
     switch self {

@@ -19,8 +19,6 @@ struct ColumnTemplate {
     case pairs
     /// `RWO,ROX`.
     case accessModes
-    /// The address and port pairs of endpoint subsets.
-    case endpoints
     /// No text. The template applies only if the path has a value other than false.
     case when
   }
@@ -95,14 +93,7 @@ struct ColumnTemplate {
     case .pairs: return Cell.pairs(StringMap(json: first))
     case .accessModes:
       return texts.map { $0.filter(\.isUppercase).replacing("M", with: "X") }.joined(separator: ",")
-    case .endpoints: return Cell.limited(values.flatMap(endpoints), "")
     case .when: return first == .bool(false) ? nil : ""
     }
-  }
-
-  private static func endpoints(of subset: JSONValue) -> [String] {
-    let addresses: [String] = subset.items("addresses").map { $0.string("ip") }
-    let ports: [Int64] = subset.items("ports").compactMap { $0["port"]?.integerValue }
-    return ports.isEmpty ? addresses : ports.flatMap { port in addresses.map { "\($0):\(port)" } }
   }
 }

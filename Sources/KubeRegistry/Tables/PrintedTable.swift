@@ -23,11 +23,15 @@ public struct PrintedTable: Sendable {
   public init(_ kind: ResourceKind, _ objects: [APIObject], now: Timestamp) {
     self.kind = kind
     columns = Self.columns(of: kind)
-    rows = kind.strategy.rows(objects, of: kind, now: now)
+    if let stored: ResourceKind = kind.storedVersion {
+      rows = stored.strategy.rows(objects.map { $0.inVersion(stored) }, of: stored, now: now)
+    } else {
+      rows = kind.strategy.rows(objects, of: kind, now: now)
+    }
   }
 
   public static func columns(of kind: ResourceKind) -> [Column] {
-    ColumnTemplate.entries(of: kind).map { entry in
+    ColumnTemplate.entries(of: kind.storedVersion ?? kind).map { entry in
       let isWide: Bool = entry[0].hasSuffix("*")
       return Column(name: String(entry[0].dropLast(isWide ? 1 : 0)), isWide: isWide)
     }

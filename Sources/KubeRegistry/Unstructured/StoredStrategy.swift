@@ -8,7 +8,9 @@ struct StoredStrategy: UnstructuredStrategy {
     var fields: JSONObject = schema.normal(object.fields)
     for case .array(let rule) in definition.entry.items("defaults") {
       if rule.count > 2, !fields.meets(String(json: rule[2])) { continue }
-      fields.visit(String(json: rule[0])) { _, value in if value.isUnset { value = rule[1] } }
+      fields.visit(String(json: rule[0])) { _, value in
+        if value.isUnset || rule.last == .string("\(rule[0].goText)=0") { value = rule[1] }
+      }
     }
     fields.visit(definition.entry.string("podTemplate")) { _, value in
       guard var template: PodTemplateSpec = value.map(PodTemplateSpec.init(json:)) else { return }
@@ -23,6 +25,11 @@ struct StoredStrategy: UnstructuredStrategy {
     var fields: JSONObject = object.fields
     for pattern in entry.strings("required") {
       fields.visit(pattern) { path, value in if value.isUnset { validator.required(path) } }
+    }
+    for case .array(let rule) in entry.items("checks") {
+      fields.visit(String(json: rule[0])) { path, value in
+        if let value { validator.apply(rule[1], to: value, at: path) }
+      }
     }
     for path in entry.strings("immutable") {
       guard let old, fields[path: path] != old.fields[path: path] else { continue }
@@ -50,6 +57,31 @@ struct StoredStrategy: UnstructuredStrategy {
 }
 
 extension Validator {
+  /// One of a kind's `checks`.
+  fileprivate mutating func apply(_ rule: JSONValue, to value: JSONValue, at path: Path) {
+    let message: String? = rule.field("message")
+    if let number: Int64 = value.integerValue {
+      if let least: Int64 = rule["min"]?.integerValue, number < least {
+        invalid(path, value, message ?? "must be greater than or equal to \(least)")
+      }
+      if let most: Int64 = rule["max"]?.integerValue, number > most {
+        invalid(path, value, message ?? "must be less than or equal to \(most)")
+      }
+    }
+    if let text: String = value.stringValue, !text.isEmpty,
+      (try? Pattern(rule.string("pattern")))?.matches(text) == false
+    {
+      invalid(path, value, message ?? "")
+    }
+    if rule["values"] != nil, !rule.items("values").contains(value) {
+      notSupported(path, value, rule.strings("values"))
+    }
+    let choices: [String] = rule.strings("oneOf")
+    if !choices.isEmpty, choices.count(where: { value[$0] != nil }) != 1 {
+      required(path, "exactly one of \(choices.joined(separator: " or ")) is required")
+    }
+  }
+
   fileprivate mutating func podTemplate(
     _ path: Path, _ template: PodTemplateSpec, of owner: Unstructured
   ) {
@@ -104,7 +136,7 @@ extension JSONObject {
   fileprivate func meets(_ condition: String) -> Bool {
     let parts: [String] = condition.split(separator: "=").map(String.init)
     let value: JSONValue? = self[path: parts[0]]
-    return parts.count == 1 ? !value.isUnset : value == .string(parts[1])
+    return parts.count == 1 ? !value.isUnset : value?.goText == parts[1]
   }
 
   /// Visits each field that matches `pattern` and whose parent exists. A `*` is any list item.
@@ -127,8 +159,10 @@ extension JSONObject {
     case ("*", .array(let items)?):
       return .array(
         items.indices.compactMap { visited(items[$0], steps.dropFirst(), "\(path)[\($0)]", body) })
-    case (let key?, .object(var object)?):
-      object[key] = visited(object[key], steps.dropFirst(), path.child(key), body)
+    case (let keys?, .object(var object)?):
+      for key in keys.split(separator: "|").map(String.init) {
+        object[key] = visited(object[key], steps.dropFirst(), path.child(key), body)
+      }
       return .object(object)
     default: return value
     }

@@ -61,6 +61,8 @@ struct Validator {
       "supported values: " + list)
   }
 
+  mutating func merge(_ other: Validator) { causes += other.causes }
+
   private mutating func add(_ reason: String, _ body: String, _ path: Path, _ detail: String) {
     causes.append(
       APIStatus.Cause(

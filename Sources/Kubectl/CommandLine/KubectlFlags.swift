@@ -131,10 +131,7 @@ struct KubectlFlags {
 
   private static let table: [Row] = [
     ("annotate", labelling, "field-manager filename kustomize local output record recursive"),
-    (
-      "api-resources", "api-group namespaced no-headers output",
-      "cached categories sort-by verbs"
-    ),
+    ("api-resources", "api-group categories namespaced no-headers output sort-by verbs", "cached"),
     (
       "apply",
       "dry-run field-manager filename force force-conflicts record recursive server-side validate "
@@ -143,9 +140,17 @@ struct KubectlFlags {
         + "selector subresource timeout"
     ),
     ("auth", "all-namespaces quiet subresource", "list no-headers"),
+    (
+      "autoscale", "cpu cpu-percent dry-run filename max memory min name output",
+      "field-manager kustomize record recursive save-config"
+    ),
     ("cluster-info", "", "all-namespaces namespaces output output-directory pod-running-timeout"),
     ("config", "current flatten minify no-headers output raw", "merge set-raw-bytes"),
     ("cordon", "dry-run", "selector"),
+    (
+      "create ingress", "annotation class default-backend dry-run output rule validate",
+      "field-manager save-config"
+    ),
     (
       "create",
       "cert clusterip docker-email docker-password docker-server docker-username dry-run "

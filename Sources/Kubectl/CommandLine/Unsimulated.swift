@@ -2,7 +2,7 @@
 /// not as something that nobody ever heard of.
 enum Unsimulated {
   private static let verbs: [String] = [
-    "alpha", "attach", "autoscale", "certificate", "completion", "cp", "debug", "exec",
+    "alpha", "attach", "certificate", "completion", "cp", "debug", "exec",
     "kuberc", "kustomize", "logs", "options", "plugin", "port-forward", "proxy",
   ]
 
@@ -47,7 +47,7 @@ enum Unsimulated {
 
   /// The kinds of the real `kubectl create` that are not made here, with their short names.
   private static let creations: [String] = [
-    "clusterrole", "clusterrolebinding", "cronjob", "cj", "ingress", "ing", "job",
+    "clusterrole", "clusterrolebinding", "cronjob", "cj", "job",
     "poddisruptionbudget", "pdb", "priorityclass", "pc", "quota", "resourcequota", "role",
     "rolebinding", "token",
   ]
@@ -62,7 +62,6 @@ enum Unsimulated {
 
   /// The resources of the real API that are computed rather than stored.
   private static let resources: [String] = [
-    "bindings", "binding", "componentstatuses", "componentstatus", "cs",
     "localsubjectaccessreviews",
     "selfsubjectaccessreviews", "selfsubjectreviews", "selfsubjectrulesreviews",
     "subjectaccessreviews", "tokenreviews",

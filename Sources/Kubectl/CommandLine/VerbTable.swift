@@ -52,6 +52,7 @@ extension KubectlInvocation {
     Entry(
       "rollout", "status, history, undo, restart, pause, resume deployment/NAME", RolloutVerb.parse),
     Entry("scale", "deployment NAME --replicas=3, or --all, -l SELECTOR", ScaleVerb.init),
+    Entry("autoscale", "deployment NAME --min=1 --max=10 --cpu=50%", AutoscaleVerb.init),
     Entry(
       "config", "the context and its namespace: set-context --current --namespace=NAME",
       ConfigVerb.parse),

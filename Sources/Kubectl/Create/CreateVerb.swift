@@ -65,6 +65,7 @@ struct CreateVerb: KubectlVerb {
       objects = [ServiceAccount(name: try Self.name(arguments, "serviceaccount")).boxed]
     case "deployment", "deploy": objects = [try Self.deployment(arguments)]
     case "configmap", "cm": objects = [try Self.configMap(arguments)]
+    case "ingress", "ing": objects = [try Self.ingress(arguments)]
     case "secret": objects = [try Self.secret(arguments)]
     case "service", "svc": objects = [try Self.service(arguments)]
     default:

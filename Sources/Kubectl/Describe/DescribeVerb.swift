@@ -103,6 +103,7 @@ struct DescribeVerb: KubectlVerb {
     let sources: [(ResourceKind, ResourceKind)] =
       [
         (.deployment, .replicaSet), (.service, .endpointSlice),
+        (.ingress, .service), (.ingress, .endpointSlice),
       ] + (nodes.isEmpty ? [(.replicaSet, .pod)] : [])
     for (kind, list) in sources {
       var asked = LookupSet<String>()
@@ -126,6 +127,7 @@ private struct Related {
   /// Whether events are shown.
   var hasEvents = false
   private var events: [Event] = []
+  private var services: [Service] = []
   private var leases = LookupTable<String, Result<Lease, APIStatus>>()
   private var podsOfNode = LookupTable<String, [Pod]>()
   private var podsOfSet = LookupTable<UID, [Pod]>()
@@ -146,6 +148,7 @@ private struct Related {
   private mutating func take(_ object: APIObject) {
     let owner = object.metadata.controller?.uid
     switch object.body {
+    case .service(let service): services.append(service)
     case .event(let event): events.append(event)
     case .pod(let pod):
       podsOfNode[pod.spec.nodeName, default: []].append(pod)
@@ -155,6 +158,9 @@ private struct Related {
     case .endpointSlice(let slice):
       guard let name = slice.metadata.labels["kubernetes.io/service-name"] else { return }
       let service = ObjectKey(namespace: slice.metadata.namespace, name: name)
+      guard slicesOfService[service]?.contains(where: { $0.key == slice.key }) != true else {
+        return
+      }
       slicesOfService[service, default: []].append(slice)
     default: break
     }
@@ -171,6 +177,16 @@ private struct Related {
       text.deployment(deployment, setsOfDeployment[uid] ?? [])
     case .replicaSet(let set): text.replicaSet(set, podsOfSet[uid] ?? [])
     case .service(let service): text.service(service, slicesOfService[object.key] ?? [])
+    case .unstructured where object.kind == .ingress:
+      text.ingress(Ingress(object), services, slicesOfService)
+    case .unstructured where object.kind == .ingressClass: text.ingressClass(object)
+    case .unstructured where object.kind == .ipAddress: text.ipAddress(object)
+    case .unstructured where object.kind == .serviceCIDR: text.serviceCIDR(object)
+    case .unstructured where object.kind.storedVersion ?? object.kind == .horizontalPodAutoscaler:
+      text.autoscaler(HorizontalPodAutoscaler(object.inVersion(.horizontalPodAutoscaler)))
+    case .unstructured where object.kind == .networkPolicy:
+      text.networkPolicy(NetworkPolicy(object))
+      return text.text
     case .namespace(let namespace):
       text.namespace(namespace)
       return text.text
@@ -180,6 +196,8 @@ private struct Related {
         return text.text
       } else if let map: ConfigMap = object.configMap {
         text.configMap(map)
+      } else if let endpoints: Endpoints = object.cast() {
+        text.endpoints(endpoints)
       } else if let account: ServiceAccount = object.serviceAccount {
         text.serviceAccount(account)
       } else {

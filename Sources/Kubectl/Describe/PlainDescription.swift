@@ -6,24 +6,26 @@ extension DescriptionText {
   mutating func namespace(_ namespace: Namespace) {
     pairsOfHead(namespace.metadata, isNamespaced: false)
     field("Status", namespace.status.phase)
-    if !namespace.status.conditions.isEmpty {
-      line(0, "Conditions:")
-      heading("Type\tStatus\tLastTransitionTime\tReason\tMessage")
-      for condition in namespace.status.conditions {
-        line(
-          1,
-          [
-            condition.type, condition.status, condition.lastTransitionTime.rfc1123Z,
-            condition.reason, condition.message,
-          ].joined(separator: "\t"))
-      }
-    }
+    timedConditions(namespace.status.conditions)
     line(0, "\nNo resource quota.\n\nNo LimitRange resource.")
   }
 
   mutating func serviceAccount(_ account: ServiceAccount) {
     pairsOfHead(account.metadata, isNamespaced: true)
     list("Image pull secrets", account.imagePullSecrets)
+  }
+
+  mutating func timedConditions(_ conditions: [Condition]) {
+    guard !conditions.isEmpty else { return }
+    line(0, "Conditions:")
+    heading("Type\tStatus\tLastTransitionTime\tReason\tMessage")
+    for condition in conditions {
+      let time: String = condition.lastTransitionTime.rfc1123Z
+      line(
+        1,
+        "\(condition.type)\t\(condition.status)\t\(time)\t\(condition.reason)\t\(condition.message)"
+      )
+    }
   }
 
   mutating func endpointSlice(_ slice: EndpointSlice) {

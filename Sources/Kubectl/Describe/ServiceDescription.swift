@@ -54,7 +54,7 @@ extension DescriptionText {
   }
 
   /// The first three that are ready behind a port, and how many more there are.
-  private static func endpoints(_ slices: [EndpointSlice], _ port: String) -> String {
+  static func endpoints(_ slices: [EndpointSlice], _ port: String) -> String {
     guard !slices.isEmpty else { return "<none>" }
     var all: [String] = []
     for slice in slices {

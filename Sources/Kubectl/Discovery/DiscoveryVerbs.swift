@@ -68,12 +68,6 @@ struct DiscoveryVerb: KubectlVerb {
     }
   }
 
-  private static func verbs(of kind: ResourceKind) -> String {
-    // Namespaces are the one kind that is never deleted as a collection.
-    (["create", "delete"] + (kind == .namespace ? [] : ["deletecollection"])
-      + ["get", "list", "patch", "update", "watch"]).joined(separator: ",")
-  }
-
   private func printResources(_ io: inout KubectlIO) {
     var kinds = arguments.context.registry.kinds.sorted {
       ($0.group, $0.plural) < ($1.group, $1.plural)
@@ -82,6 +76,14 @@ struct DiscoveryVerb: KubectlVerb {
     if let isNamespaced = arguments["namespaced"] {
       kinds.removeAll { $0.isNamespaced != (isNamespaced != "false") }
     }
+    for word in arguments.all("verbs").flatMap({ $0.split(separator: ",") }) {
+      kinds.removeAll { !$0.definition.verbs.contains(String(word)) }
+    }
+    for word in arguments.all("categories").flatMap({ $0.split(separator: ",") }) {
+      kinds.removeAll { !$0.definition.categories.contains(String(word)) }
+    }
+    if arguments["sort-by"] == "name" { kinds.sort { $0.plural < $1.plural } }
+    if arguments["sort-by"] == "kind" { kinds.sort { $0.kind < $1.kind } }
     if isNames {
       for kind in kinds { io.print(kind.groupResource) }
       return
@@ -98,7 +100,10 @@ struct DiscoveryVerb: KubectlVerb {
         String(kind.isNamespaced), kind.kind,
       ]
       if isWide {
-        row += [Self.verbs(of: kind), kind.definition.categories.joined(separator: ",")]
+        row += [
+          kind.definition.verbs.joined(separator: ","),
+          kind.definition.categories.joined(separator: ","),
+        ]
       }
       rows.append(row)
     }

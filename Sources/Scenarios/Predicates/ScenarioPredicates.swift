@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Inspection
 import KubeAPI
 import Manifests
 
@@ -160,7 +161,19 @@ extension ScenarioReading {
   private func traffic(
     _ service: YAMLTree, _ tree: YAMLTree
   ) throws(ManifestProblem) -> TrafficPredicate {
-    try check(tree, ["traffic", "namespace", "atLeast", "atMost"] + Self.timeWords)
+    var target: ObjectKey = try key(service, tree)
+    let isIngress: Bool = target.name.hasPrefix("ingress/")
+    target.name.trimPrefix("ingress/")
+    try check(
+      tree,
+      ["traffic", "namespace", "atLeast", "atMost", isIngress ? "url" : "from"] + Self.timeWords)
+    var probe: TrafficProbe = TrafficProbe(ObjectReference(isIngress ? .ingress : .service, target))
+    probe.url = try optional(tree["url"], text)
+    if let pod: String = try optional(tree["from"], text) {
+      let parts: [String] = pod.split(separator: "/", maxSplits: 1).map(String.init)
+      probe.client = ObjectKey(
+        namespace: parts.count == 2 ? parts[0] : target.namespace, name: parts.last ?? "")
+    }
     guard tree["atLeast"] != nil || tree["atMost"] != nil else {
       throw problem(tree, "a traffic predicate needs atLeast or atMost: N of 100 requests succeed")
     }
@@ -169,7 +182,7 @@ extension ScenarioReading {
     var highest = all
     if let tree = tree["atLeast"] { lowest = try integer(tree, 0...all) }
     if let tree = tree["atMost"] { highest = try integer(tree, lowest...all) }
-    return TrafficPredicate(service: try key(service, tree), succeeding: lowest...highest)
+    return TrafficPredicate(probe: probe, succeeding: lowest...highest)
   }
 
   /// `field: {kind, name, namespace, path, equals | exists | atLeast}` or `object: {kind, name}`.

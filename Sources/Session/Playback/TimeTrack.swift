@@ -28,7 +28,7 @@ package struct TimeTrack: Sendable {
   }
 
   /// Notes a second that it did not reach yet.
-  package mutating func extend(to world: World, trying services: [ObjectKey]) {
+  package mutating func extend(to world: World, trying services: [ObjectReference]) {
     moments.append(Moment(second: world.now.second, signs: world.vitalSigns))
     traffic.sample(world, services: services)
     if moments.count > Self.limit { thin() }
@@ -99,9 +99,11 @@ extension ClusterSession {
   }
 
   /// The first services of all, and of those that the network's view is narrowed to.
-  private var triedServices: [ObjectKey] {
+  private var triedServices: [ObjectReference] {
     let limit = NetworkStatus.trafficLimit
-    let first = timeline.world.objects(.service).prefix(limit).map(\.key)
+    let first =
+      timeline.world.objects(.service).prefix(limit).map(\.reference)
+      + timeline.world.ingresses.prefix(limit).map(\.reference)
     return first + watchedServices.filter { !first.contains($0) }
   }
 }

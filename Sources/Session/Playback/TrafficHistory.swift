@@ -3,7 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// How requests to each service went, for each virtual second of one branch.
+/// How requests to each Service and Ingress went, for each virtual second of one branch.
 package struct TrafficHistory: Sendable {
   /// Requests a second and service.
   package static let requests = 20
@@ -18,12 +18,13 @@ package struct TrafficHistory: Sendable {
     let sample: TrafficSample
   }
 
-  private var runs: [ObjectKey: [Run]] = [:]
+  private var runs: [ObjectReference: [Run]] = [:]
 
   /// Tries the requests of the present second, which is later than all that are known.
-  package mutating func sample(_ world: World, services: [ObjectKey]) {
+  package mutating func sample(_ world: World, services: [ObjectReference]) {
     let second = world.now.second
-    for (key, sample) in zip(services, world.traffic(to: services, requests: Self.requests)) {
+    let probes: [TrafficProbe] = services.map(TrafficProbe.init)
+    for (key, sample) in zip(services, world.traffic(of: probes, requests: Self.requests)) {
       Self.add(sample, at: second, to: &runs[key, default: []])
     }
   }
@@ -45,12 +46,12 @@ package struct TrafficHistory: Sendable {
   }
 
   /// How it went in the second of `now`; nil where it was not tried.
-  package func sample(of service: ObjectKey, at now: Tick) -> TrafficSample? {
+  package func sample(of service: ObjectReference, at now: Tick) -> TrafficSample? {
     runs(of: service, in: now.second...now.second).first?.sample
   }
 
   /// A figure for each of the last seconds up to `now`; 0 for those in which nothing was tried.
-  package func series(of service: ObjectKey, upTo now: Tick, _ figure: (TrafficSample) -> Int)
+  package func series(of service: ObjectReference, upTo now: Tick, _ figure: (TrafficSample) -> Int)
     -> [Int]
   {
     let seconds = (now.second - min(now.second, Self.window - 1))...now.second
@@ -64,7 +65,8 @@ package struct TrafficHistory: Sendable {
     return values
   }
 
-  private func runs(of service: ObjectKey, in seconds: ClosedRange<UInt64>) -> ArraySlice<Run> {
+  private func runs(of service: ObjectReference, in seconds: ClosedRange<UInt64>) -> ArraySlice<Run>
+  {
     let all = runs[service] ?? []
     let first = all.partitioningIndex { $0.seconds.upperBound >= seconds.lowerBound }
     return all[first...].prefix { $0.seconds.lowerBound <= seconds.upperBound }

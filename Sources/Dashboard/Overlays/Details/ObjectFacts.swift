@@ -1,4 +1,5 @@
 import Engine
+import Explain
 import Inspection
 import KubeAPI
 import TerminalCore
@@ -10,6 +11,9 @@ extension AppState {
     case .deployment: object.deployment.map { Self.deploymentLines($0) } ?? []
     case .replicaSet: object.replicaSet.map { Self.replicaSetLines($0) } ?? []
     case .service: object.service.map { serviceLines($0) } ?? []
+    case .ingress: Self.ingressLines(Ingress(object))
+    case .networkPolicy: Self.policyLines(NetworkPolicy(object))
+    case .horizontalPodAutoscaler: Self.autoscalerLines(HorizontalPodAutoscaler(object))
     default: []
     }
   }
@@ -59,6 +63,7 @@ extension AppState {
       lines.append(
         .field("Port", "\(port.port)/\(port.protocolName) to \(port.targetPort.text)\(node)"))
     }
+    lines += timeline.world.ingressRules(protecting: service).map { .field("Policy", $0) }
     guard let row else { return lines }
     let figures = row.endpoints == 0 ? "none" : "\(row.ready) of \(row.endpoints) ready"
     return lines + [.field("Endpoints", figures, row.ready == 0 ? .error : .text)]

@@ -1,5 +1,6 @@
 import Engine
 import Explain
+import Inspection
 import KubeAPI
 
 /// A question: why something is so, or why something is not.
@@ -23,6 +24,8 @@ extension AppState {
     ("writes", "why are they not committed?"), ("request", "why was it slow or refused?"),
     ("lb", "why does the load balancer skip a server?"),
     ("ready HOST", "why is its API server not ready?"), ("restore", "what was lost?"),
+    ("traffic POD SERVICE", "which NetworkPolicy decides?"),
+    ("route HOST/PATH", "which Ingress rule applies?"), ("hpa/NAME", "why does it not scale?"),
     ("revision N", "who wrote it?"), ("nothing", "why does nothing happen?"),
   ]
 
@@ -58,6 +61,18 @@ extension AppState {
       guard let service = key(of: .service, rest) else { return nil }
       let goals = [WhyNotGoal.endpoints(service)] + deadEndpointGoals(of: service)
       return goals.map { WhyQuestion.whyNot($0) }
+    case ("traffic", 3):
+      guard let client: ObjectKey = key(of: .pod, rest),
+        let service: ObjectKey = key(of: .service, words[2])
+      else { return nil }
+      var probe: TrafficProbe = TrafficProbe(ObjectReference(.service, service))
+      probe.client = client
+      return [.whyNot(.served(probe))]
+    case ("route", 2):
+      var probe: TrafficProbe = TrafficProbe(
+        ObjectReference(.ingress, world.ingresses.first?.key ?? ObjectKey(name: rest)))
+      probe.url = rest
+      return [.whyNot(.served(probe))]
     case ("rollout", 2): return key(of: .deployment, rest).map { [.whyNot(.rolledOut($0))] }
     case ("running", 2): return key(of: .pod, rest).map { [.whyNot(.running($0))] }
     case ("evicted", 2): return key(of: .pod, rest).map { [.whyNot(.evicted($0))] }
@@ -215,9 +230,10 @@ extension AppState {
       return Self.whyForms.map { String($0.words.prefix { $0 != " " }) }
         .filter { !$0.contains("/") } + objects(.node, .pod) + members
     }
+    if words.count == 3, words[1] == "traffic" { return names(of: .service) }
     guard words.count == 2 else { return [] }
     switch words[1] {
-    case "running", "evicted", "moved", "copies": return names(of: .pod)
+    case "running", "evicted", "moved", "copies", "traffic": return names(of: .pod)
     case "gone": return names(of: .pod) + objects(.namespace, .deployment, .service)
     case "drain": return names(of: .node)
     case "rollout": return names(of: .deployment)

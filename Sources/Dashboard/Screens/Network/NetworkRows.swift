@@ -3,8 +3,8 @@ import KubeAPI
 
 extension NetworkStatus: ViewModel {
   func service(_ id: RowID?) -> Service? {
-    guard case .object(.service, let key)? = id else { return nil }
-    return services.first { $0.key == key }
+    guard case .object(let kind, let key)? = id else { return nil }
+    return services.first { $0.reference == ObjectReference(kind, key) }
   }
 
   func count(_ pane: Pane) -> Int? {
@@ -17,7 +17,8 @@ extension NetworkStatus: ViewModel {
 
   func row(_ pane: Pane, _ index: Int) -> RowID? {
     switch pane {
-    case .services where services.indices.contains(index): .object(.service, services[index].key)
+    case .services where services.indices.contains(index):
+      .object(services[index].reference.kind, services[index].key)
     case .proxies where proxies.indices.contains(index):
       .control(.kubeProxy, host: proxies.node(index))
     default: nil
@@ -26,7 +27,8 @@ extension NetworkStatus: ViewModel {
 
   func index(of id: RowID, in pane: Pane) -> Int? {
     switch id {
-    case .object(.service, let key): services.firstIndex { $0.key == key }
+    case .object(let kind, let key):
+      services.firstIndex { $0.reference == ObjectReference(kind, key) }
     case .control(.kubeProxy, let host): proxies.indices.first { proxies.node($0) == host }
     default: nil
     }

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Explain
 import Inspection
 import KubeAPI
 import Session
@@ -50,8 +51,11 @@ struct NetworkScreen {
     let (answered, failed) = curves.cut(top: (curves.height * 2 + 1) / 3)
     let theme = canvas.theme
     for (label, values, role, place) in [
-      ("succeeded", traffic.series(of: service.key, upTo: now, \.succeeded), Role.ok, answered),
-      ("failed", traffic.series(of: service.key, upTo: now, \.failed), Role.error, failed),
+      (
+        "succeeded", traffic.series(of: service.reference, upTo: now, \.succeeded), Role.ok,
+        answered
+      ),
+      ("failed", traffic.series(of: service.reference, upTo: now, \.failed), Role.error, failed),
     ] {
       canvas.frame.buffer.text(label, x: labels.x + 1, y: place.y, style: theme[role], clip: labels)
       canvas.frame.buffer.brailleGraph(
@@ -73,7 +77,8 @@ struct NetworkScreen {
     func widest(_ text: (NetworkStatus.Service) -> String) -> Int {
       model.services.prefix(100).map { text($0).count }.max() ?? 0
     }
-    let columns = [
+    let loads: [Load] = canvas.state.timeline.world.loads.filter { $0.target.kind == .service }
+    var columns = [
       Column("SERVICE", width: 12, weight: 1, priority: 9),
       Column("TYPE", width: 12, priority: 2),
       Column("ADDRESS", width: min(max(widest(\.address), 7), 15), priority: 4),
@@ -84,22 +89,25 @@ struct NetworkScreen {
       Column("ERRORS", width: 10, weight: 1, priority: 5),
       Column("CAUSE", width: 11, priority: 6),
     ]
+    if !loads.isEmpty { columns.append(Column("LOAD", width: 7, alignment: .right, priority: 8)) }
     canvas.table(.services, columns, in: inner, placeholder: "no services") {
       [services = model.services] row, column in
       let service = services[row]
-      let last = traffic.sample(of: service.key, at: now)
+      let last = traffic.sample(of: service.reference, at: now)
       func spark(_ figure: (TrafficSample) -> Int, _ role: Role) -> TableCell {
         .spark(
-          traffic.series(of: service.key, upTo: now, figure), ceiling: TrafficHistory.requests,
+          traffic.series(of: service.reference, upTo: now, figure),
+          ceiling: TrafficHistory.requests,
           theme[role])
       }
       switch column {
       case 0:
-        return .text(
-          service.key.namespace == "default" ? service.key.name : service.key.text)
+        let name: String = service.key.namespace == "default" ? service.key.name : service.key.text
+        return .text(service.reference.kind == .ingress ? "ing/" + name : name)
       case 1: return .text(service.type, theme[.dim])
       case 2: return .text(service.address.isEmpty ? "-" : service.address, theme[.dim])
       case 3: return .text(service.ports, theme[.dim])
+      case 4 where service.reference.kind == .ingress: return .text("-", theme[.dim])
       case 4:
         let isWhole = service.ready == service.endpoints && service.ready > 0
         return .text("\(service.ready)/\(service.endpoints)", theme[isWhole ? .ok : .warn])
@@ -109,7 +117,10 @@ struct NetworkScreen {
         return .text("\(share)%", theme[share == 100 ? .ok : share > 50 ? .warn : .error])
       case 6: return spark(\.succeeded, .ok)
       case 7: return spark(\.failed, .error)
-      default: return .text(last?.mainFailure?.words ?? "", theme[.error])
+      case 8: return .text(last?.mainFailure?.words ?? "", theme[.error])
+      default:
+        let load: Load? = loads.first { $0.target == service.reference }
+        return .text(load.map { "\($0.rate)/s" } ?? "", theme[.changed])
       }
     }
   }
@@ -117,7 +128,9 @@ struct NetworkScreen {
   private func renderProxies(_ canvas: inout Canvas, in rect: Rect) {
     let theme = canvas.theme
     let world = canvas.state.timeline.world
-    let service = model.service(canvas.state.selectedRow(in: .services))
+    let service = model.service(canvas.state.selectedRow(in: .services)).flatMap {
+      $0.reference.kind == .service ? $0 : nil
+    }
     let inner = canvas.framed(
       .proxies, in: rect,
       subtitle: service.map { [canvas.span("rules for \($0.key.name), compared with etcd", .dim)] }
@@ -184,12 +197,20 @@ struct NetworkScreen {
       _ = canvas.framed("Endpoints", in: rect)
       return
     }
+    let world: World = canvas.state.timeline.world
+    let selected: APIObject? = world.object(service.reference.kind, service.key)
+    if let ingress: Ingress = selected?.view() {
+      let inner: Rect = canvas.framed("Ingress \(service.key.name)", in: rect)
+      canvas.lines(AppState.ingressLines(ingress), in: inner, wraps: false)
+      return
+    }
     let inner = canvas.framed(
       "Endpoints of \(service.key.name)", in: rect,
       subtitle: [
         canvas.span(counted(service.slices.count, "slice"), .dim)
       ])
-    var lines: [SheetLine] = []
+    let rules: [String] = selected?.service.map(world.ingressRules(protecting:)) ?? []
+    var lines: [SheetLine] = rules.map { SheetLine(" NetworkPolicy " + $0, .info) }
     for object in service.slices where lines.count < inner.height {
       guard let slice = object.endpointSlice else { continue }
       let isReached = service.isReached(slice)

@@ -79,6 +79,9 @@ extension AppState {
       case "fail":
         guard let target = failTarget else { continue }
         title = failTitle(target)
+      case "load-up" where timeline.world.usesLoad,
+        "load-down" where !timeline.world.loads.isEmpty:
+        priority = 8
       case "lessons" where isNew: priority = 9
       case "next-moment" where isNarrow: title = "Next"
       case "next-event" where context == .main && (screen == .topology || screen == .next):

@@ -1,0 +1,174 @@
+import Basics
+import ControllerRuntime
+import KubeAPI
+
+/// One pass over an autoscaler: what it has found so far, and the status that it will write.
+struct AutoscalerSync: Sendable {
+  let autoscaler: HorizontalPodAutoscaler
+  private let startedAt: Timestamp
+  var status: JSONObject
+  private var conditions: [Condition]
+  var target: ObjectReference?
+  var selector: LabelSelector = LabelSelector()
+  var current: Int = 0
+  var desired: Int = 0
+  /// The reason in the SuccessfulRescale event.
+  var reason: String = ""
+  /// The metric that asks for the most replicas, and how many.
+  private(set) var proposal: (replicas: Int, metric: AutoscalingMetric)?
+
+  init(_ autoscaler: HorizontalPodAutoscaler, now: Timestamp) {
+    self.autoscaler = autoscaler
+    startedAt = now.truncatedToSeconds
+    status = autoscaler.status.objectValue ?? JSONObject()
+    conditions = autoscaler.conditions
+  }
+
+  mutating func set(_ type: String, _ isTrue: Bool, _ reason: String, _ message: String) {
+    conditions.set(
+      Condition(type: type, status: isTrue ? "True" : "False", reason: reason, message: message),
+      now: startedAt)
+  }
+
+  func warn(_ reason: String, _ message: String, _ context: inout ControllerContext) {
+    context.event(autoscaler.object, type: "Warning", reason: reason, message: message)
+  }
+
+  /// Turns a condition false, and tells the trace if that is news.
+  mutating func fail(
+    _ type: String, _ reason: String, _ cause: String, prefix: String = "",
+    _ context: inout ControllerContext
+  ) {
+    set(type, false, reason, prefix + cause)
+    guard autoscaler.conditions[type]?.message != prefix + cause else { return }
+    context.decide(autoscaler.reference, AutoscalerDecision.fails(cause))
+  }
+
+  func writeStatus(_ context: inout ControllerContext) {
+    let updated: APIObject = autoscaler.object.withFields {
+      $0["status"] = .object(status)
+      $0[path: "status.conditions"] = conditions.json
+    }
+    if updated !== autoscaler.object { context.call(.update(object: updated, .status)) }
+  }
+
+  /// Sets `proposal`, unless the metrics give none. A metric that fails forbids scaling down.
+  mutating func read(_ calculator: ReplicaCalculator, _ context: inout ControllerContext) {
+    var readings: [JSONValue] = []
+    var failures: [(metric: AutoscalingMetric, message: String)] = []
+    for metric in autoscaler.metrics {
+      do throws(ReplicaCalculator.Failure) {
+        let (replicas, reading): (Int, AutoscalingMetric) = try calculator.propose(for: metric)
+        readings.append(reading.status)
+        if replicas > proposal?.replicas ?? -1 { proposal = (replicas, reading) }
+      } catch {
+        readings.append(.object(JSONObject()))
+        failures.append((metric, error.message))
+        warn("FailedGet\(metric.type)Metric", error.message, &context)
+      }
+    }
+    status["currentMetrics"] = .array(readings)
+    if let (metric, message) = failures.first, proposal?.replicas ?? 0 < current {
+      proposal = nil
+      fail(
+        "ScalingActive", "FailedGet\(metric.type)Metric", message,
+        prefix: "the HPA was unable to compute the replica count: ", &context)
+      let subject: String = (metric.isResource ? metric.name + " " : "") + metric.sourceField
+      warn(
+        "FailedComputeMetricsReplicas",
+        "invalid metrics (\(failures.count) invalid out of \(readings.count)), first error is: "
+          + "failed to get \(subject) metric value: \(message)", &context)
+    }
+    guard let (replicas, metric) = proposal else { return }
+    let scope: String = metric.type == "Resource" ? "resource" : "container resource"
+    let source: String =
+      metric.utilization == nil
+      ? "\(metric.name) resource" : "\(metric.name) \(scope) utilization (percentage of request)"
+    set(
+      "ScalingActive", true, "ValidMetricFound",
+      "the HPA was able to successfully calculate a replica count from " + source)
+    if replicas > current { reason = source + " above target" }
+    if replicas < current { reason = "All metrics below target" }
+  }
+
+  /// Sets `desired`: the recommendation after the stabilization windows, rate limits and bounds.
+  mutating func normalize(_ wanted: Int, _ history: inout ScalingHistory, now: Tick) {
+    let stable: Int = history.stabilize(wanted, current: current, autoscaler, now: now)
+    if stable == wanted {
+      set("AbleToScale", true, "ReadyForNewScale", "recommended size matches current size")
+    } else {
+      let stem: String = stable > wanted ? "high" : "low"
+      set(
+        "AbleToScale", true, stable > wanted ? "ScaleDownStabilized" : "ScaleUpStabilized",
+        "recent recommendations were \(stem)er than current one, applying the \(stem)est recent "
+          + "recommendation")
+    }
+    let isUp: Bool = stable > current
+    let bounded: Int = autoscaler.clamped(stable)
+    let limit: Int = history.rateLimit(isUp: isUp, current: current, autoscaler, now: now)
+    desired = isUp ? min(bounded, limit) : max(bounded, limit)
+    let count: String = "the desired replica count is"
+    if desired != bounded {
+      set(
+        "ScalingLimited", true, isUp ? "ScaleUpLimit" : "ScaleDownLimit",
+        "\(count) \(isUp ? "increasing" : "decreasing") faster than the maximum scale rate")
+    } else if desired != stable {
+      set(
+        "ScalingLimited", true, isUp ? "TooManyReplicas" : "TooFewReplicas",
+        "\(count) \(isUp ? "more than the maximum" : "less than the minimum") replica count")
+    } else {
+      set(
+        "ScalingLimited", false, "DesiredWithinRange",
+        "the desired count is within the acceptable range")
+    }
+  }
+
+  /// `cpu 351%, target 50%`.
+  var evidence: String {
+    proposal.map { "\($0.metric.name) \($0.metric.currentText), target \($0.metric.targetText)" }
+      ?? "allowed are \(autoscaler.minReplicas) to \(autoscaler.maxReplicas)"
+  }
+
+  var basis: Basis {
+    var inputs: [Basis.Input] = [Basis.Input("replicas", String(current), .server)]
+    var rejected: [Basis.Alternative] = []
+    if let (replicas, metric) = proposal {
+      inputs.append(Basis.Input("average \(metric.name)", metric.currentText, .server))
+      if replicas != desired {
+        let limiter: String = conditions.isTrue("ScalingLimited") ? "ScalingLimited" : "AbleToScale"
+        rejected.append(
+          Basis.Alternative(Wording.count(replicas, "replica"), conditions[limiter]?.message ?? ""))
+      }
+    }
+    return Basis(
+      "replicas * usage / target, rounded up", inputs: inputs,
+      parameters: [
+        Basis.Parameter("minReplicas", String(autoscaler.minReplicas), isDefault: false),
+        Basis.Parameter("maxReplicas", String(autoscaler.maxReplicas), isDefault: false),
+      ], alternatives: rejected)
+  }
+}
+
+enum AutoscalerDecision: ControllerDecision {
+  case scales(String, from: Int, to: Int, evidence: String)
+  case holds(String, at: Int, wanted: Int, for: Span, evidence: String)
+  case fails(String)
+
+  func text(about subject: ObjectReference?) -> String {
+    switch self {
+    case .scales(let target, let from, let to, let evidence):
+      "scales \(target) from \(from) to \(to): \(evidence)"
+    case .holds(let target, let current, let wanted, let span, let evidence):
+      "waits \(span.brief) before scaling \(target) \(wanted > current ? "up" : "down"): \(evidence)"
+    case .fails(let cause): "cannot scale \(subject?.key.name ?? ""): \(cause)"
+    }
+  }
+
+  var comparison: (desired: String, current: String)? {
+    switch self {
+    case .scales(_, let current, let desired, _), .holds(_, let current, let desired, _, _):
+      (Wording.count(desired, "pod"), String(current))
+    case .fails: nil
+    }
+  }
+}

@@ -1,0 +1,73 @@
+import ControllerRuntime
+import KubeAPI
+
+// How pods become endpoints, for both the EndpointSlice and the Endpoints controller.
+
+extension Pod {
+  var isEndpoint: Bool { !isFinished && !status.podIP.isEmpty }
+
+  var endpointTarget: TargetReference {
+    var target: TargetReference = TargetReference()
+    target.kind = "Pod"
+    target.namespace = metadata.namespace
+    target.name = metadata.name
+    target.uid = metadata.uid
+    return target
+  }
+
+  /// Its own DNS name below the Service's, as the pods of a StatefulSet have.
+  func hostname(in service: Service) -> String? {
+    spec.carried["subdomain"]?.stringValue == service.metadata.name
+      ? spec.carried["hostname"]?.stringValue : nil
+  }
+}
+
+extension Service {
+  /// Without a selector the user writes the endpoints, and an external name has none.
+  var selectsPods: Bool { spec.type != "ExternalName" && !spec.selector.isEmpty }
+
+  /// The target ports as this pod has them. A name that the pod lacks is left out.
+  func endpointPorts(of pod: Pod) -> [EndpointPort] {
+    spec.ports.compactMap { servicePort in
+      let protocolName: String = servicePort.protocolName.isEmpty ? "TCP" : servicePort.protocolName
+      var port: EndpointPort = EndpointPort()
+      port.name = servicePort.name
+      port.protocolName = protocolName
+      port.appProtocol = servicePort.appProtocol
+      switch servicePort.targetPort {
+      case .integer(let number): port.port = number == 0 ? servicePort.port : number
+      case .string(let name): port.port = pod.port(named: name, protocolName: protocolName)
+      }
+      return port.port == nil ? nil : port
+    }
+  }
+}
+
+extension ControllerContext {
+  /// The Services whose endpoints may change with this pod.
+  func services(affectedBy delta: Delta, _ pod: Pod) -> [ObjectKey] {
+    guard case .updated(let before, _) = delta, let old: Pod = before.pod else {
+      return pod.isEndpoint ? services(selecting: pod) : []
+    }
+    guard old.isEndpoint || pod.isEndpoint else { return [] }
+    if old.metadata.labels != pod.metadata.labels {
+      return services(selecting: pod) + services(selecting: old)
+    }
+    let isChanged: Bool =
+      old.isEndpoint != pod.isEndpoint || old.isReady != pod.isReady
+      || old.status.podIP != pod.status.podIP || old.spec.nodeName != pod.spec.nodeName
+      || (old.metadata.deletionTimestamp == nil) != (pod.metadata.deletionTimestamp == nil)
+    return isChanged ? services(selecting: pod) : []
+  }
+
+  private func services(selecting pod: Pod) -> [ObjectKey] {
+    var found: [ObjectKey] = []
+    self[.service].forEach(inNamespace: pod.metadata.namespace) { object in
+      guard let selector: StringMap = object.service?.spec.selector, !selector.isEmpty,
+        selector.isSubset(of: pod.metadata.labels)
+      else { return }
+      found.append(object.key)
+    }
+    return found
+  }
+}

@@ -1,0 +1,194 @@
+import Engine
+import Inspection
+import KubeAPI
+import KubeProxy
+
+/// Names the NetworkPolicy or Ingress rule that decides a request.
+extension World {
+  func whyNotServed(_ probe: TrafficProbe) -> WhyNot {
+    let chain: RequirementChain = RequirementChain("why do requests to \(probe.text) fail?")
+    guard let target: APIObject = object(probe.target.kind, probe.target.key) else {
+      return chain.notFound(probe.target.kind.singular)
+    }
+    guard let service: Service = target.service else { return whyNotRouted(probe, chain) }
+    guard let client: ObjectKey = probe.client else { return whyNotReachable(service.key) }
+    guard let source: TrafficSource = source(in: client) else {
+      return chain.blocked(
+        "there is no running pod \(client.text)", advice: "Check the name, or start the pod")
+    }
+    return whyNotAllowed(service, from: source, chain)
+  }
+
+  private func whyNotAllowed(
+    _ service: Service, from source: TrafficSource, _ start: RequirementChain
+  ) -> WhyNot {
+    var chain: RequirementChain = start
+    let flows: [NetworkFlow] = flows(to: service, from: source)
+    if let answer: WhyNot = blockedByPolicy(flows, chain) { return answer }
+    if let answer: WhyNot = blockedByPolicy(
+      [dnsQuery(from: source)], chain, problem: "the pod cannot look up the service's name")
+    {
+      return answer
+    }
+    let general: WhyNot = whyNotReachable(service.key)
+    guard general.unmet == nil, let flow: NetworkFlow = flows.first else { return general }
+    chain.pass(permission(of: flow) ?? "no NetworkPolicy applies to this connection")
+    return chain.answer(nil)
+  }
+
+  /// The connections to each endpoint of the Service's first port.
+  private func flows(to service: Service, from source: TrafficSource) -> [NetworkFlow] {
+    guard let port: ServicePort = service.spec.ports.first else { return [] }
+    return backends(of: service.key, portName: port.name)
+      .filter { source.pod == nil || $0.target != source.pod }
+      .map { flow(from: source, to: $0, port.protocolName) }
+  }
+
+  /// Why no client at all may connect to some of the Service's pods.
+  func whyAllAreDenied(_ service: Service, _ problem: String, _ chain: RequirementChain) -> WhyNot?
+  {
+    let policies: [NetworkPolicy] = networkPolicies
+    let clients: [NetworkPeer] = [NetworkPeer(ip: "")] + PolicyCheck.clients(in: self)
+    for route in flows(to: service, from: ingressProxy) {
+      let attempts: [NetworkFlow] = clients.map {
+        NetworkFlow(
+          from: $0, to: route.destination, port: route.port, protocolName: route.protocolName)
+      }
+      guard attempts.allSatisfy({ policies.denial(of: $0) != nil }) else { continue }
+      // If the destination admits a client, that client's own policy is the obstacle.
+      let admitted: [NetworkFlow] = attempts.filter { flow in
+        policies.isolating(flow, .ingress).contains { $0.rule(allowing: flow, .ingress) != nil }
+      }
+      return blockedByPolicy(admitted + attempts, chain, problem: problem)
+    }
+    return nil
+  }
+
+  /// Explains the first flow that is dropped; nil if none is.
+  private func blockedByPolicy(
+    _ flows: [NetworkFlow], _ start: RequirementChain, problem: String = "the connection times out"
+  ) -> WhyNot? {
+    let policies: [NetworkPolicy] = networkPolicies
+    for flow in flows {
+      guard let direction: NetworkPolicy.Direction = policies.denial(of: flow) else { continue }
+      let deciding: [NetworkPolicy] = policies.isolating(flow, direction)
+      let (own, other): (NetworkPeer, NetworkPeer) =
+        direction == .ingress ? (flow.destination, flow.source) : (flow.source, flow.destination)
+      let names: String = deciding.map(\.key.name).joined(separator: ", ")
+      let port: String = "\(flow.port)/\(flow.protocolName)"
+      var chain: RequirementChain = start
+      chain.fail(
+        problem, deciding.flatMap { $0.ruleLines(direction) },
+        cause: "\(own.name) is isolated by NetworkPolicy \(names), and no rule allows "
+          + "\(port) \(direction.peersField) \(other.name)")
+      return chain.answer(
+        WhyNot.Waiter(
+          nil, "Add an \(direction.rawValue) rule that allows it, or check the labels and the port")
+      )
+    }
+    return nil
+  }
+
+  /// The rules that let a flow pass; nil if no policy applies to it.
+  private func permission(of flow: NetworkFlow) -> String? {
+    let rules: [String] = NetworkPolicy.Direction.allCases.compactMap { direction in
+      networkPolicies.isolating(flow, direction).compactMap { policy in
+        policy.rule(allowing: flow, direction).map {
+          "\(direction.rawValue) rule \($0 + 1) of NetworkPolicy \(policy.key.name)"
+        }
+      }.first
+    }
+    return rules.isEmpty ? nil : "the connection is allowed by " + rules.joined(separator: " and ")
+  }
+
+  /// What the policies that select a Service's pods let in, one line for each rule.
+  package func ingressRules(protecting service: Service) -> [String] {
+    let policies: [NetworkPolicy] = networkPolicies
+    guard !policies.isEmpty, let flow: NetworkFlow = flows(to: service, from: ingressProxy).first
+    else { return [] }
+    return policies.isolating(flow, .ingress).flatMap { $0.ruleLines(.ingress) }
+  }
+
+  private func whyNotRouted(_ probe: TrafficProbe, _ start: RequirementChain) -> WhyNot {
+    var chain: RequirementChain = start
+    let routes: [IngressRoute] = routes(of: probe)
+    guard !routes.isEmpty else {
+      return chain.blocked(
+        "no Ingress rule matches \(probe.url ?? "any request") (404)",
+        ingresses.flatMap(\.routes).map { "\($0.ingress.name): \($0.text) (\($0.pathType ?? ""))" },
+        advice: "Check the host, the path and the pathType, or add a default backend")
+    }
+    for route in routes {
+      let rule: String = "\(route.text) of Ingress \(route.ingress.name)"
+      if let answer: WhyNot = obstacle(of: route, "requests for \(rule) fail", chain) {
+        return answer
+      }
+      chain.pass("\(rule) sends requests to \(route.backendText)")
+    }
+    return chain.answer(nil)
+  }
+
+  private func obstacle(of route: IngressRoute, _ problem: String, _ start: RequirementChain)
+    -> WhyNot?
+  {
+    var chain: RequirementChain = start
+    guard let service: Service = route.service.flatMap({ object(.service, $0)?.service }) else {
+      chain.fail(problem, cause: "there is no service \(route.service?.text ?? "behind it")")
+      return chain.answer(WhyNot.Waiter(nil, "Create the service, or fix the rule's backend"))
+    }
+    let underlying: WhyNot
+    switch backends(of: route) {
+    case .failure(.noBackend):
+      let ports: String = service.spec.ports.map { String($0.port) }.joined(separator: ", ")
+      chain.fail(problem, cause: "service \(service.key.name) has no port \(route.port.text)")
+      return chain.answer(WhyNot.Waiter(nil, "Use one of the service's ports: \(ports)"))
+    case .failure(.noAddress):
+      let election: WhyNot = whyNoLeader("cloud-controller-manager")
+      chain.fail("the Ingress has no address yet", because: election)
+      return chain.answer(election.waiter ?? WhyNot.Waiter("ingress-controller", "publishes it"))
+    case .failure: underlying = whyNoEndpoints(service.key)
+    case .success(let endpoints):
+      let flows: [NetworkFlow] = endpoints.map { flow(from: ingressProxy, to: $0, "TCP") }
+      if let answer: WhyNot = blockedByPolicy(flows, chain, problem: problem) { return answer }
+      guard endpoints.contains(where: { outcome(from: ingressProxy.host, to: $0) != nil }) else {
+        return nil
+      }
+      underlying = whyNotReachable(service.key)
+    }
+    chain.fail(problem, because: underlying)
+    return chain.answer(underlying.waiter)
+  }
+}
+
+extension NetworkPeer {
+  fileprivate var name: String {
+    if let pod { return "pod \(pod.key.name)" }
+    return ip.isEmpty ? "any running pod" : ip == Ingress.proxyAddress ? "the proxy at \(ip)" : ip
+  }
+}
+
+extension NetworkPolicy {
+  /// `db allows 5432/TCP from pods app=api`, for each rule.
+  package func ruleLines(_ direction: Direction) -> [String] {
+    let lines: [String] = rules(direction).map { rule in
+      let ports: [String] = rule.items("ports").map { port in
+        let range: [String] = [port["port"], port["endPort"]].compactMap { $0?.goText }
+        return (range.isEmpty ? "" : range.joined(separator: "-") + "/") + port.string("protocol")
+      }
+      let peers: [String] = rule.items(direction.peersField).map(peerText)
+      return "\(key.name) allows \(ports.isEmpty ? "all ports" : ports.joined(separator: ", ")) "
+        + "\(direction.peersField) \(peers.isEmpty ? "anywhere" : peers.joined(separator: ", or "))"
+    }
+    return lines.isEmpty ? ["\(key.name) allows no \(direction.rawValue) traffic"] : lines
+  }
+
+  private func peerText(_ peer: JSONValue) -> String {
+    if let block: JSONValue = peer["ipBlock"] {
+      return ([block.string("cidr")] + block.strings("except")).joined(separator: " except ")
+    }
+    let pods: LabelSelector = peer.field("podSelector")
+    let namespaces: LabelSelector? = peer.field("namespaceSelector")
+    let place: String? = namespaces.map { $0.isEmpty ? "any namespace" : "namespaces \($0.text)" }
+    return "\(pods.isEmpty ? "all pods" : "pods " + pods.text) in \(place ?? key.namespace)"
+  }
+}

@@ -1,0 +1,52 @@
+import Engine
+import Inspection
+import KubeAPI
+
+extension World {
+  /// Why a HorizontalPodAutoscaler leaves its target at the size that it has.
+  func whyNotAutoscaled(_ key: ObjectKey) -> WhyNot {
+    var chain: RequirementChain = RequirementChain("why does autoscaler \(key.text) not scale?")
+    guard let autoscaler: HorizontalPodAutoscaler = object(.horizontalPodAutoscaler, key)?.view()
+    else { return chain.notFound("autoscaler") }
+    let election: WhyNot = whyNoLeader("kube-controller-manager")
+    guard chain.require(election, "its controller runs", else: "its controller is not running")
+    else { return chain.answer(election.waiter) }
+    func waiter(_ topic: Deadline.Topic) -> WhyNot.Waiter? {
+      next { $0.topic == topic && $0.subject == autoscaler.reference }.map { WhyNot.Waiter($0) }
+    }
+    let conditions: [Condition] = autoscaler.conditions
+    let size: String =
+      "\(autoscaler.targetName) stays at \(Wording.count(Int(autoscaler.desiredReplicas), "pod")) "
+      + "(\(autoscaler.metricsSummary))"
+    if let failed: Condition = conditions.first(where: {
+      $0.status == "False" && $0.type != "ScalingLimited"
+    }) {
+      chain.fail(failed.message, advice: Self.advice(for: failed.reason))
+    } else if conditions.isEmpty {
+      chain.fail("the autoscaler has not read any metrics yet")
+    } else if let window: WhyNot.Waiter = waiter(.grace) {
+      chain.fail(size, cause: "an earlier recommendation is still in the stabilization window")
+      return chain.answer(window)
+    } else if let limit: Condition = conditions["ScalingLimited"], limit.status == "True" {
+      chain.fail(size, cause: limit.message, advice: Self.advice(for: limit.reason))
+    } else {
+      chain.pass("\(autoscaler.targetName) has the size that its metrics call for")
+    }
+    return chain.answer(waiter(.poll))
+  }
+
+  private static func advice(for reason: String) -> String? {
+    switch reason {
+    case "FailedGetScale", "InvalidSelector": "Check scaleTargetRef"
+    case "FailedGetResourceMetric", "FailedGetContainerResourceMetric":
+      "Check that the pods are ready and that every container has a request for the resource"
+    case "FailedGetPodsMetric", "FailedGetObjectMetric", "FailedGetExternalMetric":
+      "Scale on cpu or memory; no other metrics are simulated"
+    case "ScalingDisabled": "Scale the target to at least one replica"
+    case "AmbiguousSelector": "Keep one autoscaler for these pods"
+    case "TooManyReplicas": "Raise maxReplicas, or lower the load"
+    case "TooFewReplicas": "Lower minReplicas if you want fewer pods"
+    default: nil
+    }
+  }
+}
