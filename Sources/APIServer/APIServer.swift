@@ -91,7 +91,10 @@ public struct APIServer: Sendable {
   /// The result of probing each component, empty if healthy. Set before a ComponentStatus request.
   public var componentErrors: StringMap = StringMap()
   var masterLease = MasterLease()
-  var tokens = TokenCache()
+  var policy: PolicyState = PolicyState()
+  var quotaQueue: QuotaQueue = QuotaQueue()
+  /// The non-essential kinds that have had an object, in the order of their first use.
+  public var kindsInUse: [ResourceKind] = []
   /// Set only in a copy of the world that replays one request.
   package internal(set) var audit: RequestAudit?
 
@@ -123,6 +126,8 @@ public struct APIServer: Sendable {
     var client: Client
     var request: APIRequest
     var cause: TraceID
+    /// Set for a request of any verb that waits for the RBAC caches.
+    var authorizationDeadline: Tick?
   }
 
   /// What a request to etcd is for.
@@ -130,6 +135,8 @@ public struct APIServer: Sendable {
     case call(UInt64)
     case list(ResourceKind, revision: Int64)
     case watch(ResourceKind)
+    case defaults(ResourceKind)
+    case quota
     case eventLease
     case compactor
     case masterLease
@@ -177,8 +184,10 @@ public struct APIServer: Sendable {
 
   /// The one door.
   public mutating func step(_ event: Event, at time: HostTime, into effects: inout Effects) {
+    if case .started = event { start(time, into: &effects) }
+    if policy.kindsSeen < kindsInUse.count { startPolicyCaches(into: &effects) }
     switch event {
-    case .started: start(time, into: &effects)
+    case .started: break
     case .request(let connection, let id, let request):
       let client = Client(connection: connection, request: id)
       accept(client, request, time, into: &effects)
@@ -243,7 +252,8 @@ public struct APIServer: Sendable {
     eventLease = EventLease()
     compactor = Compactor()
     masterLease = MasterLease()
-    tokens = TokenCache()
+    policy = PolicyState()
+    quotaQueue = QuotaQueue()
     readsInFlight = 0
     writesInFlight = 0
     isReady = false
@@ -252,7 +262,10 @@ public struct APIServer: Sendable {
   private mutating func fire(_ timer: TimerID, _ time: HostTime, into effects: inout Effects) {
     switch timer.tag {
     case TimerTag.deadline: endOverdue(Int(timer.payload), time, into: &effects)
-    case TimerTag.second: everySecond(time, into: &effects)
+    case TimerTag.second:
+      everySecond(time, into: &effects)
+      ensureDefaults(time, into: &effects)
+      endUnauthorized(time, into: &effects)
     case TimerTag.progress: askProgress(into: &effects)
     case TimerTag.compactor: compact(into: &effects)
     case TimerTag.masterLease: reconcileMasters(time, into: &effects)

@@ -67,6 +67,7 @@ extension APIServer {
     case .paging: stage = "etcd is asked for a page"
     case .reading: stage = "etcd is asked for the object's newest state"
     case .lookingUp(let kind, let key): stage = "etcd is asked for \(kind.singular) \(key.text)"
+    case .awaitingQuota: stage = "its ResourceQuota is being charged"
     case .awaitingLease: stage = "etcd is asked for a lease"
     case .committing: stage = "its transaction is on its way to etcd"
     case .collecting: stage = "its deletions are under way"

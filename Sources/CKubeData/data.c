@@ -15,6 +15,9 @@ static const char other_types[] = {
 static const char packages[] = {
 #embed "data/packages.txt" suffix(, 0)
 };
+static const char rbac[] = {
+#embed "data/rbac.txt" suffix(, 0)
+};
 static const char enums[] = {
 #embed "data/enums.txt" suffix(, 0)
 };
@@ -31,6 +34,7 @@ EMBED(resources, "resources.json");
 EMBED(essential_types, "essential-types.txt");
 EMBED(other_types, "other-types.txt");
 EMBED(packages, "packages.txt");
+EMBED(rbac, "rbac.txt");
 EMBED(enums, "enums.txt");
 
 #endif
@@ -39,4 +43,5 @@ const char *kube_data_resources(void) { return resources; }
 const char *kube_data_essential_types(void) { return essential_types; }
 const char *kube_data_other_types(void) { return other_types; }
 const char *kube_data_packages(void) { return packages; }
+const char *kube_data_rbac(void) { return rbac; }
 const char *kube_data_enums(void) { return enums; }

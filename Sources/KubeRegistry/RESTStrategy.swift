@@ -42,6 +42,13 @@ extension ResourceKind {
     table[.configMap] = ConfigMapStrategy()
     table[.secret] = SecretStrategy()
     table[.serviceAccount] = ServiceAccountStrategy()
+    for kind in [ResourceKind.role, .clusterRole] { table[kind] = RoleStrategy() }
+    for kind in [ResourceKind.roleBinding, .clusterRoleBinding] {
+      table[kind] = RoleBindingStrategy()
+    }
+    table[.resourceQuota] = ResourceQuotaStrategy()
+    table[.limitRange] = LimitRangeStrategy()
+    table[.priorityClass] = PriorityClassStrategy()
     table[.event] = EventStrategy()
     table[.lease] = LeaseStrategy()
     table[.deployment] = DeploymentStrategy()

@@ -22,7 +22,7 @@ import Testing
 
   func user(_ harness: inout Harness, _ token: String, name: String) -> APIResponse {
     var request = APIRequest(.create, .configMap, namespace: "default")
-    request.bearerToken = token
+    request.credentials = Credentials(bearerToken: token)
     request.body = .object(ConfigMap(name: name, namespace: "default").boxed)
     return harness.ask(request)
   }

@@ -24,12 +24,12 @@ struct ServiceAccountTests {
       #expect(expiration - world.wallClock > .minutes(59))
 
       var list = APIRequest(.list, .pod, namespace: namespace)
-      list.bearerToken = token
+      list.credentials = Credentials(bearerToken: token)
       guard case .list = try world.ask(list) else {
         Issue.record("the token of \(namespace) was refused")
         continue
       }
-      list.bearerToken = String(token.dropLast(4)) + "AAAA"
+      list.credentials = Credentials(bearerToken: String(token.dropLast(4)) + "AAAA")
       guard case .status(let status) = try world.ask(list) else {
         Issue.record("a forged token was taken")
         continue
@@ -50,7 +50,7 @@ struct ServiceAccountTests {
     _ = try world.ask(APIRequest(.delete, .serviceAccount, namespace: "default", name: "default"))
     world.advance(to: world.now + .seconds(5))
     var list = APIRequest(.list, .pod, namespace: "default")
-    list.bearerToken = token
+    list.credentials = Credentials(bearerToken: token)
     guard case .status(let status) = try world.ask(list) else {
       Issue.record("a token of an account that is gone was taken")
       return

@@ -117,7 +117,7 @@ struct InputCodingTests {
     full.subresource = .status
     full.dialsAnew = true
     full.user = "user"
-    full.bearerToken = "token"
+    full.credentials = Credentials(bearerToken: "token")
     full.options.resourceVersion = 1
     full.options.labelSelector = try LabelSelector(text: "a=b,c notin (d,e),!f")
     full.options.fieldSelector = FieldSelector([.init("a", "b"), .init("c", isEqual: false, "d")])

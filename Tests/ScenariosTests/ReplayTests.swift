@@ -90,7 +90,7 @@ struct ReplayTests {
   @Test func readingAWatchDoesNotChangeTheWorld() throws {
     var timeline = Timeline(try run("wait: 1s", cluster: "workers: 0").world)
     var watch = APIRequest(.watch, .node)
-    watch.bearerToken = "invalid"
+    watch.credentials = Credentials(bearerToken: "invalid")
     let id = try #require(try timeline.apply(.request(watch)))
     timeline.advance(to: timeline.now + .seconds(1))
     let events = timeline.takeNews(id)

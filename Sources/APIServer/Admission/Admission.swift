@@ -36,7 +36,8 @@ extension PodAdmissionPlugin {
 extension APIServer {
   /// In the order that kube-apiserver runs them.
   private static let admissionPlugins: [any AdmissionPlugin] = [
-    NamespaceLifecycle(), ServiceAccountAdmission(), TaintNodesByCondition(), PriorityAdmission(),
+    NamespaceLifecycle(), LimitRangerAdmission(), ServiceAccountAdmission(),
+    TaintNodesByCondition(), PriorityAdmission(),
     DefaultTolerationSeconds(), RuntimeClassAdmission(), PodTopologyLabels(),
   ]
 

@@ -13,39 +13,32 @@ struct TokenClaims: Sendable, Equatable {
   var podUID = UID.none
   var issuedAt: Timestamp
   var expiresAt: Timestamp
+  var audiences: [String]
+  var id: String
 
   /// kubeadm's `--service-account-issuer`.
   static let issuer = "https://kubernetes.default.svc.cluster.local"
 
-  var user: String { "system:serviceaccount:\(account.namespace):\(account.name)" }
-}
-
-/// Tokens verified a moment ago, so that a busy pod's costs one look-up.
-struct TokenCache: Sendable {
-  private var claims = LookupTable<String, TokenClaims>()
-  static let capacity = 10_000
-
-  subscript(token: String) -> TokenClaims? { claims[token] }
-
-  mutating func insert(_ found: TokenClaims, for token: String) {
-    if claims.count >= Self.capacity { claims.removeAll() }
-    claims[token] = found
+  var user: UserInfo {
+    var user: UserInfo = UserInfo(serviceAccount: account, uid: accountUID.text)
+    user.extra["authentication.kubernetes.io/credential-id"] = "JTI=" + id
+    if let pod {
+      user.extra["authentication.kubernetes.io/pod-name"] = pod.name
+      user.extra["authentication.kubernetes.io/pod-uid"] = podUID.text
+    }
+    return user
   }
 }
 
 extension APIServer {
-  /// Replaces the user by the one that the token names; a status where it proves nothing.
-  mutating func authenticate(_ request: inout APIRequest, _ time: HostTime) -> APIStatus? {
-    guard !request.bearerToken.isEmpty else {
-      if request.user.isEmpty { request.user = "system:anonymous" }
-      return nil
-    }
-    let unauthorized = APIStatus(code: 401, reason: .unauthorized, message: "Unauthorized")
-    guard let claims = verified(request.bearerToken), claims.expiresAt > time.wall,
-      isAlive(claims)
-    else { return unauthorized }
-    request.user = claims.user
-    return nil
+  /// The claims of a token that is valid for one of `audiences`, or else for the API server.
+  func validClaims(of token: String, audiences: [String], at now: Timestamp) -> TokenClaims? {
+    guard var claims: TokenClaims = TokenClaims(token: token, key: configuration.serviceAccountKey),
+      claims.expiresAt > now, isAlive(claims)
+    else { return nil }
+    claims.audiences = claims.audiences.filter(
+      (audiences.isEmpty ? [TokenClaims.issuer] : audiences).contains)
+    return claims.audiences.isEmpty ? nil : claims
   }
 
   /// A token dies with its account, and with the pod it is bound to.
@@ -57,35 +50,23 @@ extension APIServer {
     return cache(.pod).get(key)?.metadata.uid == claims.podUID
   }
 
-  private mutating func verified(_ token: String) -> TokenClaims? {
-    if let known = tokens[token] { return known }
-    guard let claims = TokenClaims(token: token, key: configuration.serviceAccountKey) else {
-      return nil
-    }
-    tokens.insert(claims, for: token)
-    return claims
-  }
-
   /// Expiry is at least 10 minutes away (apis/authentication/validation).
   static let minExpirationSeconds: Int64 = 600
 
   mutating func tokenRequest(_ call: Call, _ time: HostTime) -> Outcome {
     let request = call.request
-    guard case .tokenRequest(let seconds, let pod, let podUID) = request.body else {
+    guard case .tokenRequest(let seconds, let pod, var podUID) = request.body else {
       return .refuse(.badRequest("not a TokenRequest"))
     }
     guard seconds >= Self.minExpirationSeconds else {
-      return .answer(
-        .status(
-          .invalid(
-            .serviceAccount, request.name,
-            [
-              .init(
-                reason: "FieldValueInvalid",
-                message:
-                  "Invalid value: \(seconds): may not specify a duration less than 10 minutes",
-                field: "spec.expirationSeconds")
-            ])))
+      let (field, problem): (String, String) = (
+        "spec.expirationSeconds",
+        "Invalid value: \(seconds): may not specify a duration less than 10 minutes"
+      )
+      var status: APIStatus = .invalid(.serviceAccount, "", field: field, problem)
+      status.kind = "TokenRequest"
+      status.message = "TokenRequest.authentication.k8s.io \"\" is invalid: \(field): \(problem)"
+      return .answer(.status(status))
     }
     guard let account = found(.serviceAccount, request.key, call) else {
       return .lookUp(.serviceAccount, request.key)
@@ -102,16 +83,20 @@ extension APIServer {
               "the UID in the bound object reference (\(podUID.text)) does not match the UID in "
                 + "record. The object might have been deleted and then recreated")))
       }
+      podUID = bound.metadata.uid
     }
     let now = time.wall.truncatedToSeconds
     let token = Self.subject(
       .serviceAccount, request.key.namespace, (pod?.name ?? "") + "/" + request.key.name)
     let claims = TokenClaims(
       account: request.key, accountUID: account.metadata.uid, pod: pod, podUID: podUID,
-      issuedAt: now, expiresAt: now + .seconds(Int(min(seconds, 1 << 32))))
+      issuedAt: now, expiresAt: now + .seconds(Int(min(seconds, 1 << 32))),
+      audiences: request.options.audiences.isEmpty
+        ? [TokenClaims.issuer] : request.options.audiences,
+      id: newUID(token, time).text)
     return .answer(
       .token(
-        claims.token(key: configuration.serviceAccountKey, id: newUID(token, time)),
+        claims.token(key: configuration.serviceAccountKey),
         expiration: claims.expiresAt))
   }
 
@@ -127,7 +112,7 @@ extension APIServer {
 
 extension TokenClaims {
   /// `header.claims.signature`, each base64url without padding.
-  func token(key: UInt64, id: UID) -> String {
+  func token(key: UInt64) -> String {
     let header = JSONValue.object(
       JSONObject([("alg", .string("RS256")), ("kid", .string("orrery"))]))
     var bound = JSONObject([("namespace", .string(account.namespace))])
@@ -139,12 +124,12 @@ extension TokenClaims {
       JSONObject([("name", .string(account.name)), ("uid", .string(accountUID.text))]))
     let claims = JSONValue.object(
       JSONObject([
-        ("aud", .array([.string(Self.issuer)])),
+        ("aud", audiences.json),
         ("exp", .integer(expiresAt.microseconds / 1_000_000)),
         ("iat", .integer(issuedAt.microseconds / 1_000_000)), ("iss", .string(Self.issuer)),
-        ("jti", .string(id.text)), ("kubernetes.io", .object(bound)),
+        ("jti", .string(id)), ("kubernetes.io", .object(bound)),
         ("nbf", .integer(issuedAt.microseconds / 1_000_000)),
-        ("sub", .string(user)),
+        ("sub", .string(UserInfo(serviceAccount: account).name)),
       ]))
     let signed = Base64.encodeURL(header.encoded()) + "." + Base64.encodeURL(claims.encoded())
     return signed + "." + Self.signature(of: signed, key: key)
@@ -160,10 +145,13 @@ extension TokenClaims {
       case .object(let bound)? = claims["kubernetes.io"],
       case .string(let namespace)? = bound["namespace"],
       let (name, uid) = Self.reference(bound["serviceaccount"]),
-      case .integer(let expiry)? = claims["exp"], case .integer(let issued)? = claims["iat"]
+      case .integer(let expiry)? = claims["exp"], case .integer(let issued)? = claims["iat"],
+      max(expiry.magnitude, issued.magnitude) < 1 << 40
     else { return nil }
     account = ObjectKey(namespace: namespace, name: name)
     accountUID = uid
+    audiences = JSONValue.object(claims).strings("aud")
+    id = JSONValue.object(claims).string("jti")
     issuedAt = Timestamp(microseconds: issued * 1_000_000)
     expiresAt = Timestamp(microseconds: expiry * 1_000_000)
     if let (podName, uid) = Self.reference(bound["pod"]) {

@@ -3,6 +3,7 @@ import KubeAPI
 
 /// What the server asks of itself, over its loopback client.
 enum OwnTask: Sendable, Equatable {
+  case defaultObject
   case namespace(String)
   case kubernetesService
   case kubernetesSlice
@@ -16,6 +17,8 @@ extension APIServer {
 
   mutating func bootstrap(_ time: HostTime, into effects: inout Effects) {
     ensureNamespaces(time, into: &effects)
+    policy.uncheckedDefaults = DefaultPolicy.kinds
+    ensureDefaults(time, into: &effects)
     reconcileMasters(time, into: &effects)
     becomeReady(into: &effects)
   }

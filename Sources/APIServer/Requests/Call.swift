@@ -30,6 +30,8 @@ struct Call: Sendable {
     case reading
     /// A write needs an object that the caches don't have.
     case lookingUp(ResourceKind, ObjectKey)
+    /// A write waits until its quotas are charged.
+    case awaitingQuota
     /// An event waits for the etcd lease that will end it.
     case awaitingLease
     /// The transaction is on its way.
@@ -46,6 +48,8 @@ struct Call: Sendable {
   /// When the client gets a 504 instead.
   let deadline: Tick
   var stage = Stage.parked
+  /// Nil for a trusted component.
+  var authorization: AccessDecision?
 
   /// A write's original, as far as known, at its resource version.
   var current: APIObject?
@@ -57,6 +61,9 @@ struct Call: Sendable {
   var proposal: Proposal?
   /// What the client is told beside its answer, of the last try.
   var warnings: [String] = []
+  var admissionWarnings: [String] = []
+  /// The quotas that already count this write.
+  var paidQuotas: [String] = []
   /// Objects looked up in etcd past the caches: nil where etcd has none.
   var lookedUp: [(ObjectReference, APIObject?)] = []
   var lookups = 0
@@ -95,6 +102,8 @@ enum Outcome: Sendable {
   /// Nothing would change; this is the answer.
   case unchanged(APIObject)
   case refuse(APIStatus)
+  /// A cache that admission needs is still being filled.
+  case awaitCaches
   /// The answer is something other than an object.
   case answer(APIResponse)
   /// The caches don't have an object that it depends on; etcd may.

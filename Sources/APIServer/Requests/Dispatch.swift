@@ -12,10 +12,14 @@ extension APIServer {
     _ client: Client, _ request: APIRequest, _ time: HostTime, into effects: inout Effects
   ) {
     var request = request
+    var authorization: AccessDecision?
+    if needsAuthorization(request) {
+      authorization = authorize(client, request, time, into: &effects)
+      guard let authorization else { return }
+      request.user = authorization.user.name
+    }
     // A request for a custom resource is checked once its definition is known.
-    if let refusal = authenticate(&request, time)
-      ?? (request.kind.isCustom ? nil : Self.check(request))
-    {
+    if let refusal = request.kind.isCustom ? nil : Self.check(request) {
       effects.respond(client, .status(refusal))
       return
     }
@@ -36,6 +40,7 @@ extension APIServer {
     }
     let id = begin(.client(client), request, time, into: &effects)
     callOfClient[client] = id
+    if let authorization { calls.modify(id) { $0.authorization = authorization } }
     route(id, time, into: &effects)
   }
 
@@ -90,6 +95,7 @@ extension APIServer {
   mutating func route(_ id: UInt64, _ time: HostTime, into effects: inout Effects) {
     guard var call = calls[id] else { return }
     let kind: ResourceKind = call.request.kind
+    if kind.isReview { return review(call, time, into: &effects) }
     var canStart: Bool = call.request.verb == .get || hasCaches(for: kind)
     if !kind.isEssential {
       do throws(APIStatus) { canStart = try resolve(&call.request, into: &effects) } catch {
@@ -97,11 +103,7 @@ extension APIServer {
       }
       calls[id] = call
     }
-    guard canStart else {
-      calls[id]?.stage = .parked
-      parked.append(id)
-      return
-    }
+    guard canStart else { return park(id) }
     switch call.request.verb {
     case .list: startList(id, time, into: &effects)
     case .deletecollection: startCollection(id, time, into: &effects)
@@ -109,6 +111,11 @@ extension APIServer {
     case .watch: break
     case .create, .update, .patch, .delete: startWrite(id, time, into: &effects)
     }
+  }
+
+  mutating func park(_ id: UInt64) {
+    calls[id]?.stage = .parked
+    parked.append(id)
   }
 
   /// A cache is filled: what waited for it goes on in the order it came.
@@ -124,7 +131,11 @@ extension APIServer {
     parkedWatches = []
     for watch in parked {
       effects.because(watch.cause)
-      openWatch(watch.client, watch.request, time, into: &effects)
+      if watch.authorizationDeadline == nil {
+        openWatch(watch.client, watch.request, time, into: &effects)
+      } else {
+        accept(watch.client, watch.request, time, into: &effects)
+      }
     }
   }
 
@@ -197,7 +208,7 @@ extension APIServer {
     case .committing where call.deadline <= time.monotonic:
       finish(id, .status(Self.timedOut), into: &effects)
     case .committing: commit(id, into: &effects)
-    case .parked, .awaitingRevision, .awaitingLease, .collecting: break
+    case .parked, .awaitingRevision, .awaitingQuota, .awaitingLease, .collecting: break
     }
   }
 
@@ -214,7 +225,8 @@ extension APIServer {
     case .client(let client):
       release(call, client)
       answered += 1
-      effects.respond(client, response.presented(to: call.request, warnings: call.warnings))
+      let warnings: [String] = call.warnings + call.admissionWarnings
+      effects.respond(client, response.presented(to: call.request, warnings: warnings))
     case .own(.finalizeDefinition(let name)): finalizing.removeAll { $0 == name }
     case .own, .nobody: break
     case .collection(let parent): deletedOne(parent, response, into: &effects)
@@ -245,7 +257,7 @@ extension APIServer {
     request.writesOneObject ? writeTimeout : configuration.requestTimeout
   }
 
-  private static let timedOut = APIStatus(
+  static let timedOut = APIStatus(
     code: 504, reason: .timeout,
     message: "Timeout: request did not complete within requested timeout - "
       + "context deadline exceeded")

@@ -8,11 +8,14 @@ package struct RequestAudit: Sendable {
     package let before: APIObject
     package let after: APIObject
     package var refusal: APIStatus?
+    /// The plugin runs after validation.
+    package var isValidating: Bool = false
   }
 
   let client: APIServer.Client
   /// Nil if authentication failed.
   package let user: String?
+  package internal(set) var authorization: AccessDecision?
   /// The plugins that ran in the latest attempt, in order.
   package internal(set) var admissions: [Admission] = []
 
@@ -26,6 +29,13 @@ package struct RequestAudit: Sendable {
     if case .refuse(let status)? = outcome { admission.refusal = status }
     admissions.append(admission)
   }
+
+  mutating func add(check plugin: String, of object: APIObject, _ outcome: Outcome?) {
+    var admission: Admission = Admission(
+      plugin: plugin, before: object, after: object, isValidating: true)
+    if case .refuse(let status)? = outcome { admission.refusal = status }
+    admissions.append(admission)
+  }
 }
 
 extension APIServer {
@@ -33,10 +43,12 @@ extension APIServer {
   package mutating func beginAudit(
     of request: APIRequest, _ connection: ConnectionID, _ id: RequestID, at time: HostTime
   ) {
-    var (server, request): (APIServer, APIRequest) = (self, request)
-    let isKnown: Bool = server.authenticate(&request, time) == nil
+    let sender: UserInfo? = identify(request.user, request.credentials, at: time.wall)
     audit = RequestAudit(
-      client: Client(connection: connection, request: id), user: isKnown ? request.user : nil)
+      client: Client(connection: connection, request: id), user: sender?.name,
+      authorization: sender.map {
+        decide($0, as: request.credentials?.impersonated, AccessAttributes(request))
+      })
   }
 
   /// Whether the audited request has passed all checks and waits for etcd.

@@ -51,6 +51,7 @@ extension APIServer {
     caches[slots[kind]].replace(found.kvs, revision: revision > 0 ? revision : found.revision)
     watchFeed(kind, into: &effects)
     if kind == .customResourceDefinition { reloadDefinitions(into: &effects) }
+    if !kind.isEssential { policyListed(kind) }
     unpark(time, into: &effects)
     if !isReady, WatchCache.isKept(kind), areCachesReady { bootstrap(time, into: &effects) }
   }
@@ -185,6 +186,8 @@ extension APIServer {
     case .list(let kind, let revision): listed(kind, at: revision, answer, time, into: &effects)
     case .watch(let kind):
       if case .failure(let error) = answer { feedEnded(kind, error, into: &effects) }
+    case .defaults(let kind): defaultsCreated(kind, answer, into: &effects)
+    case .quota: quotaStored(answer, time, into: &effects)
     case .eventLease: leaseGranted(answer, time, into: &effects)
     case .compactor: compacted(answer, into: &effects)
     case .masterLease: masterLeaseAnswered(answer, time, into: &effects)

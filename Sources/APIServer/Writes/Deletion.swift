@@ -15,6 +15,11 @@ extension APIServer {
       return .unchanged(current)
     }
     if let status = deletePrecondition(failedBy: current, request) { return .refuse(status) }
+    if request.kind == .priorityClass, DefaultPolicy.systemPriority(request.name) != nil {
+      return .refuse(
+        .forbidden(
+          request.kind, request.name, "this is a system priority class and cannot be deleted"))
+    }
     if let namespace = current.namespace {
       if let outcome = deletion(of: namespace, request, time) { return outcome }
     }

@@ -36,7 +36,10 @@ extension APIServer {
     guard var call = calls[id] else { return }
     if call.request.kind.isCustom { call.current = call.current?.converted(to: call.request.kind) }
     switch outcome(of: call, time) {
-    case .propose(let proposal): propose(id, proposal, time, into: &effects)
+    case .propose(let proposal):
+      if awaitQuota(call, proposal, time, into: &effects) { return }
+      propose(id, proposal, time, into: &effects)
+    case .awaitCaches: park(id)
     case .unchanged(let object):
       // The cache may be behind: only etcd can say that there is nothing to write.
       if call.isCurrentFresh {
@@ -60,11 +63,11 @@ extension APIServer {
   private mutating func outcome(of call: Call, _ time: HostTime) -> Outcome {
     let request = call.request
     switch (request.verb, request.subresource) {
-    case (.create, nil): return creation(call, time)
+    case (.create, nil): return validated(creation(call, time), call)
     case (.create, .binding): return binding(call, time)
     case (.create, .eviction), (.delete, _): return deletion(call, time)
     case (.create, .token): return tokenRequest(call, time)
-    case (.update, _), (.patch, _): return update(call, time)
+    case (.update, _), (.patch, _): return validated(update(call, time), call)
     default: return .refuse(.unsupportedMethod)
     }
   }
@@ -146,6 +149,9 @@ extension APIServer {
       wrote: object.reference, change: proposal.change, revision: result.revision,
       subresource: call.request.subresource, user: call.request.user)
     note.isHeartbeat = proposal.isHeartbeat
+    if case .granted? = call.authorization?.verdict, call.request.credentials != nil {
+      note.basis = call.authorization?.basis
+    }
     effects.note(note)
     if proposal.isRemovedNext, !call.isOrphan {
       calls[id]?.current = object

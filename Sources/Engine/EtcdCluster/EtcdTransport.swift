@@ -165,6 +165,8 @@ extension World {
     while position < store.history.endIndex {
       if let object = StoredObject.object(in: store.history[position].kv.value) {
         if object.kind == .lease { noteRenewal(of: object.key) } else { activateKind(of: object) }
+      } else if let old: APIObject = store.history[position].previous?.value.storedObject {
+        activateKind(ofDeleted: old)
       }
       position += 1
     }

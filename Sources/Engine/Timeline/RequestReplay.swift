@@ -122,7 +122,8 @@ package struct RequestReplay: Sendable {
       server = target.id
       world.apiServers[target.index].beginAudit(of: request, connection, id, at: time)
       add(.received(user: world.apiServers[target.index].audit?.user), target.id)
-    case .etcd(let from, _, let number, .txn(let body)) where from == server && cause == record:
+    case .etcd(let from, _, let number, .txn(let body))
+    where from == server && cause == record && isAccepted:
       (transaction, entry, followers, isCommitted) = ((number, body), nil, [], false)
       if let leader: Int = world.memberIndex(world.etcd.members[target.index].leader),
         leader != target.index

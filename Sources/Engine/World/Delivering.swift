@@ -240,6 +240,9 @@ extension World {
     taken.reset(cause: cause)
     let index = processes[id].index
     let time = time(of: id)
+    if apiServers[index].kindsInUse.count != activatedKinds.count {
+      apiServers[index].kindsInUse = activatedKinds
+    }
     apiServers[index].exchange(&recentObjects)
     apiServers[index].step(event, at: time, into: &taken)
     apiServers[index].exchange(&recentObjects)

@@ -19,7 +19,15 @@ extension World {
   mutating func activateKind(of object: APIObject) {
     let kind: ResourceKind = object.kind
     guard !kind.isEssential, !kind.isCustom, !activatedKinds.contains(kind),
-      !APIServer.manages(object)
+      !APIServer.manages(object), !DefaultPolicy.contains(object)
+    else { return }
+    activatedKinds.append(kind)
+  }
+
+  /// The default roles and bindings activate nothing until one of them is changed or deleted.
+  mutating func activateKind(ofDeleted object: APIObject) {
+    let kind: ResourceKind = object.kind
+    guard !kind.isEssential, DefaultPolicy.kinds.contains(kind), !activatedKinds.contains(kind)
     else { return }
     activatedKinds.append(kind)
   }

@@ -6,7 +6,7 @@ import KubeAPI
 /// The steps that one write went through, from kubectl to the watchers.
 package struct RequestSteps: Sendable {
   package enum Stage: String, Sendable, CaseIterable {
-    case kubectl, authentication, admission, validation
+    case kubectl, authentication, authorization, admission, validation
     case leader = "etcd leader"
     case followers, commit, watchers, response
   }
@@ -48,6 +48,9 @@ package struct RequestSteps: Sendable {
         addChecks(replay.audit, refusal: nil)
       }
       describe(event, isStored: revision != nil, host)
+      if case .received = event, let decision: AccessDecision = replay.audit?.authorization {
+        add(decision)
+      }
     }
     watchers.removeAll { $0.event.object.resourceVersion != revision }
     // One step for each component: a thousand nodes may watch the same object.
@@ -75,6 +78,20 @@ package struct RequestSteps: Sendable {
         isFailure: fails))
   }
 
+  private mutating func add(_ decision: AccessDecision) {
+    let user: String = decision.user.name
+    let summary: String =
+      switch decision.verdict {
+      case .granted(let grant, _): "\(grant.roleName) allows it"
+      case .node: "the Node authorizer allows it"
+      case .superuser: "\(user) may do anything"
+      case .denied: "no rule allows it"
+      }
+    let sentence: String =
+      "\(user) \(decision.isAllowed ? "may" : "may not") \(decision.access.text): \(decision.explanation)."
+    add(.authorization, summary, sentence, fails: !decision.isAllowed)
+  }
+
   private mutating func describe(
     _ event: RequestReplay.Event, isStored: Bool, _ host: (ProcessID) -> String
   ) {
@@ -85,9 +102,11 @@ package struct RequestSteps: Sendable {
         .kubectl, "sends \(method) \(path)",
         "kubectl sends \(method) \(path) to the load balancer in front of the API servers.")
     case .received(let user?):
+      let acting: String =
+        (request.credentials?.impersonated).map { ", acting as \($0.name)" } ?? ""
       add(
-        .authentication, "the user is \(user)",
-        "The API server on \(place.host) receives the request and identifies its sender as \(user)."
+        .authentication, "the user is \(user)\(acting)",
+        "The API server on \(place.host) receives the request and identifies its sender as \(user)\(acting)."
       )
     case .received(nil):
       add(
@@ -157,14 +176,7 @@ package struct RequestSteps: Sendable {
     }
   }
 
-  /// Adds admission and validation, as far as the request got.
-  private mutating func addChecks(_ audit: RequestAudit?, refusal: APIStatus?) {
-    guard let admissions: [RequestAudit.Admission] = audit?.admissions else { return }
-    if let last = admissions.last, let status: APIStatus = last.refusal {
-      return add(.admission, "\(last.plugin) rejects it", status.message, fails: true)
-    }
-    guard refusal == nil || refusal?.reason == .invalid else { return }
-    let before: Int = steps.count
+  private mutating func addChanges(by admissions: [RequestAudit.Admission]) {
     for admission in admissions {
       var fields: [String] = []
       for change in FieldDiff.between(admission.before, admission.after) {
@@ -176,12 +188,27 @@ package struct RequestSteps: Sendable {
         .admission, "\(admission.plugin) changes it",
         "The \(admission.plugin) admission plugin changes \(fields.joined(separator: ", ")).")
     }
+  }
+
+  /// Adds admission and validation, as far as the request got.
+  private mutating func addChecks(_ audit: RequestAudit?, refusal: APIStatus?) {
+    guard let admissions: [RequestAudit.Admission] = audit?.admissions else { return }
+    if let last = admissions.last, let status: APIStatus = last.refusal {
+      if last.isValidating { addChanges(by: admissions) }
+      return add(.admission, "\(last.plugin) rejects it", status.message, fails: true)
+    }
+    guard refusal == nil || refusal?.reason == .invalid else { return }
+    let before: Int = steps.count
+    addChanges(by: admissions)
+    let plugins: [String] = admissions.reduce(into: []) {
+      if !$0.contains($1.plugin) { $0.append($1.plugin) }
+    }
     if steps.count == before {
       add(
         .admission, "admits it unchanged",
         admissions.isEmpty
           ? "No admission plugin acts on this kind of request."
-          : "It passes these admission plugins: \(admissions.map(\.plugin).joined(separator: ", "))."
+          : "It passes these admission plugins: \(plugins.joined(separator: ", "))."
       )
     }
     if let refusal {

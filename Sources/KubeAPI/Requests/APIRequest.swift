@@ -21,8 +21,8 @@ public struct APIRequest: Sendable {
   public var name = ""
   /// The authenticated user, as `system:kube-scheduler`; what audit and traces show.
   public var user = ""
-  /// A service account token; where there is one, it and not `user` says who asks.
-  public var bearerToken = ""
+  /// Nil for simulated components and the built-in administrator, which are trusted.
+  public var credentials: Credentials?
   /// The body of a create, update, or a binding's target.
   public var body: Body?
   @Shared public var options: Options
@@ -52,6 +52,8 @@ public struct APIRequest: Sendable {
     public var sendInitialEvents: Bool?
     public var limit = 0
     public var continueToken = ""
+    /// Token request: who the token is meant for. Empty means the API server.
+    public var audiences: [String] = []
     /// Delete: seconds of grace; nil takes the object's own.
     public var gracePeriodSeconds: Int64?
     /// Delete: `Background`, `Foreground`, `Orphan`; nil takes the default.
@@ -94,7 +96,8 @@ public struct APIRequest: Sendable {
   public var isMutating: Bool {
     switch verb {
     case .get, .list, .watch: false
-    case .create, .update, .patch, .delete, .deletecollection: true
+    case .create: !kind.isReview
+    case .update, .patch, .delete, .deletecollection: true
     }
   }
 

@@ -41,6 +41,8 @@ extension Note {
     indirect case requestSent(String)
     indirect case loadChanged(rate: Int)
     indirect case requestRefused(String, code: Int, message: String)
+    indirect case authorization(
+      user: String, AccessAttributes, isAllowed: Bool, explanation: String)
     indirect case requestSlow(String, latency: Span)
     indirect case requestUnanswered(String, error: String)
     indirect case etcdRequestSent(command: String, member: String)
@@ -65,6 +67,7 @@ extension Note {
     case markedTerminating
     indirect case markedForDeletion(graceSeconds: Int)
     indirect case awaitsFinalizers([String])
+    indirect case createdDefaults(ResourceKind, count: Int)
     indirect case bound(node: String)
     indirect case scaled(replicas: Int)
   }

@@ -3,7 +3,7 @@ import KubeAPI
 extension PodSpec {
   /// `Guaranteed`, `Burstable` or `BestEffort` (apis/core/helper/qos): by the cpu and memory
   /// requests and limits of all containers.
-  var computedQOSClass: String {
+  package var computedQOSClass: String {
     var isGuaranteed = true
     var isBestEffort = true
     for container in initContainers + containers {

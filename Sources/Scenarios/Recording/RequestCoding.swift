@@ -21,7 +21,11 @@ enum RequestCoding {
     put("name", request.name)
     put("subresource", request.subresource?.rawValue ?? "")
     put("user", request.user)
-    put("bearerToken", request.bearerToken)
+    if let credentials: Credentials = request.credentials {
+      fields["groups"] = .array(credentials.groups.map(\.json))
+      put("bearerToken", credentials.bearerToken)
+      fields["impersonate"] = credentials.impersonated?.json
+    }
     switch request.body {
     case .object(let object): fields["object"] = object.storedJSON()
     case .binding(let node, let uid):
@@ -65,6 +69,7 @@ enum RequestCoding {
     if options.allowWatchBookmarks { fields["allowWatchBookmarks"] = .bool(true) }
     if options.limit != 0 { fields["limit"] = .integer(Int64(options.limit)) }
     if !options.continueToken.isEmpty { fields["continue"] = .string(options.continueToken) }
+    if !options.audiences.isEmpty { fields["audiences"] = options.audiences.json }
     if let grace = options.gracePeriodSeconds { fields["gracePeriodSeconds"] = .integer(grace) }
     if let policy = options.propagationPolicy { fields["propagationPolicy"] = .string(policy) }
     if let uid = options.preconditionUID { fields["preconditionUID"] = .string(uid.text) }
@@ -109,7 +114,11 @@ enum RequestCoding {
     }
     request.dialsAnew = json["dialsAnew"]?.boolValue ?? false
     request.user = text("user")
-    request.bearerToken = text("bearerToken")
+    if json["groups"] != nil || json["bearerToken"] != nil {
+      request.credentials = Credentials(
+        groups: json.strings("groups"), bearerToken: text("bearerToken"),
+        impersonated: json["impersonate"].map(UserInfo.init(json:)))
+    }
     request.body = try body(json, kind)
     if let options = json["options"] { request.options = try self.options(options) }
     return request
@@ -181,6 +190,7 @@ enum RequestCoding {
     options.allowWatchBookmarks = json["allowWatchBookmarks"]?.boolValue ?? false
     options.limit = Int(json["limit"]?.integerValue ?? 0)
     options.continueToken = json["continue"]?.stringValue ?? ""
+    options.audiences = json.strings("audiences")
     options.gracePeriodSeconds = json["gracePeriodSeconds"]?.integerValue
     options.propagationPolicy = json["propagationPolicy"]?.stringValue
     options.preconditionUID = json["preconditionUID"]?.stringValue.flatMap { UID(text: $0) }

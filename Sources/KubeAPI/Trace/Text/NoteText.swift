@@ -80,6 +80,8 @@ extension Note {
     case .requestSent(let request): request
     case .requestRefused(let request, let code, let message):
       "\(request) was answered \(code): \(message)"
+    case .authorization(let user, let access, let isAllowed, let explanation):
+      "\(user) \(isAllowed ? "may" : "may not") \(access.text): \(explanation)"
     case .requestSlow(let request, let latency): "\(request) took \(latency.brief)"
     case .requestUnanswered(let request, let error): "\(request) got no answer: \(error)"
     case .etcdRequestSent(let command, let member): "etcdctl \(command) on etcd@\(member)"
@@ -108,6 +110,7 @@ extension Note.Write {
       "marked \(object) for deletion (grace period \(graceSeconds)s)"
     case .awaitsFinalizers(let names):
       "marked \(object) for deletion (finalizers \(names.joined(separator: ", ")))"
+    case .createdDefaults(let kind, let count): "created the \(count) default \(kind.plural)"
     case .bound(let node): "bound \(object) to \(node)"
     case .scaled(let replicas): "scaled \(object) to \(replicas)"
     }

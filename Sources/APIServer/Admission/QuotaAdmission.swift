@@ -1,0 +1,158 @@
+import Basics
+import Etcd
+import KubeAPI
+import MVCC
+
+/// The writes that wait to be charged to their quotas. They take turns, so that only other servers
+/// can cause conflicts.
+struct QuotaQueue: Sendable {
+  var calls: [UInt64] = []
+  /// The quota update on its way to etcd.
+  var pending: (quota: APIObject, call: UInt64, cause: TraceID)?
+  /// What etcd has said about quotas since the queue was last empty. The cache may lag behind it.
+  var latest: LookupTable<ObjectKey, APIObject> = LookupTable()
+}
+
+// The ResourceQuota plugin, which runs last. It first adds a write's usage to each quota's status,
+// and only then stores the object. If that fails, the controller's next count corrects the status.
+extension APIServer {
+  /// Takes over a write that may use up a quota. False if the write needs none.
+  mutating func awaitQuota(
+    _ call: Call, _ proposal: Proposal, _ time: HostTime, into effects: inout Effects
+  ) -> Bool {
+    let kind: ResourceKind = call.request.kind
+    guard slots[.resourceQuota] >= 0, call.request.subresource == nil, call.request.verb != .delete,
+      kind.isNamespaced, kind != .event, kind != .lease || proposal.action == .create
+    else { return false }
+    guard let quotas: [APIObject] = policies(.resourceQuota, namespace: call.request.namespace)
+    else {
+      park(call.id)
+      return true
+    }
+    guard quotas.contains(where: { !ResourceQuota($0).resources(of: kind).isEmpty }) else {
+      return false
+    }
+    calls.modify(call.id) {
+      $0.proposal = proposal
+      $0.stage = .awaitingQuota
+    }
+    quotaQueue.calls.append(call.id)
+    serveQuotaQueue(time, into: &effects)
+    return true
+  }
+
+  private mutating func serveQuotaQueue(_ time: HostTime, into effects: inout Effects) {
+    while quotaQueue.pending == nil, !quotaQueue.calls.isEmpty {
+      guard let call: Call = calls[quotaQueue.calls.removeFirst()],
+        let proposal: Proposal = call.proposal
+      else { continue }
+      effects.because(call.cause)
+      do throws(APIStatus) {
+        let charged: [APIObject] = try chargedQuotas(call, proposal.object, at: time.wall)
+        if let quota: APIObject = charged.first, !call.request.options.dryRun {
+          return store(quota, for: call, into: &effects)
+        }
+        if isAudited(call) { audit?.add(check: "ResourceQuota", of: proposal.object, nil) }
+        propose(call.id, proposal, time, into: &effects)
+      } catch {
+        if isAudited(call) {
+          audit?.add(check: "ResourceQuota", of: proposal.object, .refuse(error))
+        }
+        finish(call.id, .status(error), into: &effects)
+      }
+    }
+    if quotaQueue.pending == nil { quotaQueue.latest.removeAll() }
+  }
+
+  /// The quotas that the call has yet to pay, each with the usage added.
+  private func chargedQuotas(_ call: Call, _ object: APIObject, at now: Timestamp) throws(APIStatus)
+    -> [APIObject]
+  {
+    func forbidden(_ reason: String) -> APIStatus {
+      .forbidden(object.kind, object.key.name, reason)
+    }
+    var charged: [APIObject] = []
+    for known in cached(.resourceQuota, in: object.key.namespace)
+    where !call.paidQuotas.contains(known.key.name) {
+      let quota: ResourceQuota = ResourceQuota(quotaQueue.latest[known.key] ?? known)
+      let (name, limits): (String, ResourceList) = (known.key.name, quota.enforced)
+      let usage: ResourceList = quota.usage(of: object, at: now)
+      let resources: [String] = usage.names.filter { limits[$0] != nil }
+      if call.current == nil, let missing: String = object.pod?.unspecified(resources) {
+        throw forbidden("failed quota: \(name): must specify \(missing)")
+      }
+      let requested: ResourceList = usage.amounts(of: resources)
+        .excess(over: quota.usage(of: call.current, at: now))
+      guard !requested.isEmpty else { continue }
+      var used: ResourceList = quota.used
+      if resources.contains(where: { used[$0] == nil }) {
+        throw forbidden(
+          "status unknown for quota: \(name), resources: \(resources.joined(separator: ","))")
+      }
+      used.add(requested)
+      let exceeded: [String] = used.amounts(of: requested.names).excess(over: limits).names
+      guard exceeded.isEmpty else {
+        throw forbidden(
+          "exceeded quota: \(name), requested: \(requested.amounts(of: exceeded).pairs), used: "
+            + "\(quota.used.amounts(of: exceeded).pairs), limited: \(limits.amounts(of: exceeded).pairs)"
+        )
+      }
+      charged.append(quota.with(used: used, enforced: limits))
+    }
+    return charged
+  }
+
+  private mutating func store(_ quota: APIObject, for call: Call, into effects: inout Effects) {
+    let key: Key = StorageKey.object(.resourceQuota, quota.key)
+    var txn: TxnRequest = TxnRequest(
+      compare: [Compare(key: key, .equal, .mod(quota.resourceVersion))],
+      failure: [.range(RangeRequest(key: key))])
+    txn.success = [.put(PutRequest(key: key, value: .boxed(quota.at(resourceVersion: 0))))]
+    quotaQueue.pending = (quota, call.id, call.cause)
+    ask(.txn(txn), for: .quota, into: &effects)
+  }
+
+  mutating func quotaStored(
+    _ answer: Result<EtcdResponse, EtcdError>, _ time: HostTime, into effects: inout Effects
+  ) {
+    guard let (quota, id, cause) = quotaQueue.pending.take() else { return }
+    effects.because(cause)
+    switch answer {
+    case .success(.txn(let result)) where result.succeeded:
+      quotaQueue.latest[quota.key] = quota.at(resourceVersion: result.revision)
+      calls[id]?.paidQuotas.append(quota.key.name)
+      effects.note(
+        Note(
+          wrote: quota.reference, change: .updated, revision: result.revision, subresource: .status,
+          user: Self.loopbackUser))
+    case .success(let response):
+      if case .txn(let result) = response, case .range(let found)? = result.responses.first,
+        let current: APIObject = found.kvs.first?.object, current.reference == quota.reference
+      {
+        quotaQueue.latest[quota.key] = current
+      } else {
+        // The quota was deleted in the meantime.
+        calls[id]?.paidQuotas.append(quota.key.name)
+      }
+    case .failure(let error): finish(id, .status(.internalError(error.message)), into: &effects)
+    }
+    quotaQueue.calls.insert(id, at: 0)
+    serveQuotaQueue(time, into: &effects)
+  }
+}
+
+extension Pod {
+  /// Under a CPU or memory quota, every container has to state that resource. Nil if all do.
+  fileprivate func unspecified(_ quotaResources: [String]) -> String? {
+    guard spec.carried["resources"] == nil else { return nil }
+    let missing: [String] = quotaResources.compactMap { name in
+      let resource: String = String(name.split(separator: ".").last ?? "")
+      guard resource == "cpu" || resource == "memory" else { return nil }
+      let containers: [String] = (spec.containers + spec.initContainers).filter {
+        (name.hasPrefix("limits.") ? $0.resources.limits : $0.resources.requests)[resource] == nil
+      }.map(\.name)
+      return containers.isEmpty ? nil : "\(name) for: \(containers.sorted().joined(separator: ","))"
+    }
+    return missing.isEmpty ? nil : missing.joined(separator: "; ")
+  }
+}
