@@ -68,6 +68,8 @@ public struct ControllerManager: Sendable, Digestible {
       PodGCController(terminatedThreshold: config.terminatedPodThreshold),
       GarbageCollectorController(),
       NamespaceController(),
+      ResourceQuotaController(),
+      ClusterRoleAggregationController(),
       ServiceAccountController(),
       TokensController(certificate: config.rootCertificate),
       RootCACertPublisher(certificate: config.rootCertificate),

@@ -53,6 +53,7 @@ public struct KubectlInvocation: Sendable {
   /// The number under which its owner has sent that watch.
   public var watchNumber: UInt64?
   private var verbosity: Int = 0
+  private var credentials: Credentials?
   private var nextToken = 0
   /// Each warning is printed once.
   private var warned: LookupSet<String> = LookupSet()
@@ -88,7 +89,7 @@ public struct KubectlInvocation: Sendable {
     do throws(KubectlProblem) {
       verb = try Self.parse(
         words, isInteractive: isInteractive, context: context, isRecorded: &isRecorded,
-        verbosity: &verbosity)
+        verbosity: &verbosity, credentials: &credentials)
       if let config = verb as? ConfigVerb { self.context = config.context }
       problem = nil
     } catch {
@@ -228,6 +229,7 @@ public struct KubectlInvocation: Sendable {
     outgoing.append(
       Outgoing(
         token: nextToken, request: request.request.clearingVersionOnCreate, delay: request.delay))
+    outgoing[outgoing.count - 1].request.credentials = credentials
     nextToken += 1
   }
 
@@ -360,6 +362,9 @@ struct KubectlIO {
   /// The same of one error among others (`cmdutil.StandardErrorMessage`).
   private static func standardText(_ status: APIStatus) -> String {
     if status.code == 0 { return "Unable to connect to the server: " + status.message }
+    if status.code == 401 {
+      return "error: You must be logged in to the server (\(status.message))"
+    }
     if status.reason == .unknown { return "Error from server: " + status.message }
     return "Error from server (\(status.reason.rawValue)): " + status.message
   }

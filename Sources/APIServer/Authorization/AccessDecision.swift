@@ -83,9 +83,17 @@ package final class AccessDecision: Sendable {
   }
 
   var basis: Basis {
+    var inputs: [Basis.Input] = [
+      Basis.Input("groups", user.groups.joined(separator: ", "), .server)
+    ]
     var alternatives: [Basis.Alternative] = []
     switch verdict {
     case .granted(let grant, let rule):
+      let binding: APIObject = grant.binding.object
+      inputs.append(
+        Basis.Input(
+          "subject", "\(grant.subject.kind) \(grant.subject.key.text)", of: binding.reference,
+          revision: binding.resourceVersion))
       alternatives = [
         Basis.Alternative(grant.bindingName, isChosen: true, "\(grant.roleName) has \(rule.text)")
       ]
@@ -97,10 +105,7 @@ package final class AccessDecision: Sendable {
       }.prefix(8).map { Basis.Alternative($0.bindingName, shortfall(of: $0)) }
     case .node, .superuser: break
     }
-    return Basis(
-      "authorization",
-      inputs: [Basis.Input("groups", user.groups.joined(separator: ", "), .server)],
-      alternatives: alternatives)
+    return Basis("authorization", inputs: inputs, alternatives: alternatives)
   }
 
   private func shortfall(of grant: RoleGrant) -> String {

@@ -6,9 +6,7 @@ import KubeAPI
 extension APIServer {
   mutating func review(_ call: Call, _ time: HostTime, into effects: inout Effects) {
     guard call.request.verb == .create, let user: UserInfo = call.authorization?.user else {
-      let message: String = "the server does not allow this method on the requested resource"
-      let refusal: APIStatus = APIStatus(code: 405, reason: .methodNotAllowed, message: message)
-      return finish(call.id, .status(refusal), into: &effects)
+      return finish(call.id, .status(.unsupportedMethod), into: &effects)
     }
     guard hasRBACCaches else { return parked.append(call.id) }
     do throws(APIStatus) {

@@ -20,6 +20,7 @@ public struct InvariantMonitor: Sendable {
     case podsBoundOnce = "a pod bound at most once"
     case nodesNotOvercommitted = "no node overcommitted"
     case objectsWrittenByAPIServers = "every object written by an API server"
+    case quotasKept = "no quota exceeded"
 
     /// Its place among all of them.
     var place: Int {
@@ -33,6 +34,7 @@ public struct InvariantMonitor: Sendable {
       case .podsBoundOnce: 6
       case .nodesNotOvercommitted: 7
       case .objectsWrittenByAPIServers: 8
+      case .quotasKept: 9
       }
     }
   }
@@ -69,6 +71,8 @@ public struct InvariantMonitor: Sendable {
   private var nodes = PersistentMap<String, NodeCharge>()
   /// What people wrote past the API servers: what they did to objects is theirs to answer for.
   public private(set) var interventions: [KeyRange] = []
+
+  var quotas: QuotaLedger = QuotaLedger()
 
   struct NodeCharge: Sendable {
     var cpuMilli: Int64 = 0
@@ -161,7 +165,7 @@ public struct InvariantMonitor: Sendable {
     violations.append(Violation(rule: rule, at: now, evidence: evidence))
   }
 
-  private mutating func count(_ rule: Rule) { checks[rule.place] += 1 }
+  mutating func count(_ rule: Rule) { checks[rule.place] += 1 }
 
   // MARK: Raft
 

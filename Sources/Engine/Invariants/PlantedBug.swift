@@ -20,6 +20,8 @@ public enum PlantedBug: Sendable, Equatable {
   case watchEventDropped
   /// An API server sends an event twice in every tenth batch of a watch.
   case watchEventRepeated
+  /// Quota admission forgets to store the usage that it has added.
+  case quotaNotCharged
   /// A write of a pod that is bound already carries this node instead of its own.
   case boundPodMoves(to: String)
   /// A scheduler that knows no limits: every binding names this node.
@@ -113,6 +115,14 @@ struct Sabotage: Sendable {
     func sabotaged(_ request: EtcdRequest) -> EtcdRequest {
       if case .trap(let tick)? = sabotage?.bug {
         precondition(now < tick, "a planted trap at \(now)")
+      }
+      if case .quotaNotCharged? = sabotage?.bug, case .txn(var txn) = request,
+        case .put(var put)? = txn.success.first, let old: Blob = store?.get(put.key)?.value,
+        old.storedObject?.view(as: ResourceQuota.self)?.used.isEmpty == false
+      {
+        put.value = old
+        txn.success[0] = .put(put)
+        return .txn(txn)
       }
       guard case .boundPodMoves(let node)? = sabotage?.bug, case .txn(var txn) = request else {
         return request

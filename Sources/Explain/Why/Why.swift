@@ -64,6 +64,7 @@ struct Inquiry {
         newest { entry in
           switch entry.record.note.reason {
           case .requestRefused, .requestSlow, .requestUnanswered: true
+          case .authorization(let user, _, _, _): user != "system:kube-scheduler"
           default: false
           }
         },

@@ -7,6 +7,7 @@ import KubeAPI
 extension Inquiry {
   func answer(_ subject: WhySubject) -> Explanation {
     var answer: Explanation = chain(for: subject)
+    if let authorization: Explanation = authorization(in: answer) { return authorization }
     guard let effect: Explanation.Step = answer.steps.first else {
       answer.summary = (answer.gap ?? "").asSentence
       return answer

@@ -97,7 +97,7 @@ struct KubectlFlags {
   private static let switches = [
     "all", "all-namespaces", "client", "command", "current", "delete-emptydir-data",
     "disable-eviction", "expose", "flatten", "force", "force-conflicts", "help",
-    "ignore-daemonsets",
+    "global-default", "ignore-daemonsets",
     "ignore-not-found", "list", "minify", "namespaced", "no-headers", "now", "output-patch",
     "overwrite", "quiet",
     "raw", "record", "recursive", "server-side", "show-events", "show-kind", "show-labels",
@@ -114,17 +114,18 @@ struct KubectlFlags {
 
   /// Those that are taken of all commands; the later ones change nothing that is shown here.
   private static let everywhere = [
-    "help", "namespace", "context", "cache-dir", "disable-compression", "insecure-skip-tls-verify",
+    "help", "namespace", "context", "as", "as-group", "as-uid", "token", "cache-dir",
+    "disable-compression", "insecure-skip-tls-verify",
     "match-server-version", "request-timeout", "v", "vmodule",
   ]
 
   /// Flags of all verbs that say how the server is reached and as whom, and of most verbs that
   /// change or print something.
   private static let otherwise = [
-    "allow-missing-template-keys", "as", "as-group", "as-uid", "as-user-extra",
+    "allow-missing-template-keys", "as-user-extra",
     "certificate-authority", "client-certificate", "client-key", "cluster", "kubeconfig", "kuberc",
     "password", "profile", "profile-output", "server", "show-managed-fields", "template",
-    "tls-server-name", "token", "user", "username", "warnings-as-errors",
+    "tls-server-name", "user", "username", "warnings-as-errors",
   ]
 
   private typealias Row = (verb: String, taken: String, others: String)
@@ -139,13 +140,24 @@ struct KubectlFlags {
       "all cascade grace-period kustomize openapi-patch output overwrite prune prune-allowlist "
         + "selector subresource timeout"
     ),
-    ("auth", "all-namespaces quiet subresource", "list no-headers"),
+    ("auth", "all-namespaces list no-headers quiet subresource", ""),
+    ("auth whoami", "output", ""),
     (
       "autoscale", "cpu cpu-percent dry-run filename max memory min name output",
       "field-manager kustomize record recursive save-config"
     ),
     ("cluster-info", "", "all-namespaces namespaces output output-directory pod-running-timeout"),
     ("config", "current flatten minify no-headers output raw", "merge set-raw-bytes"),
+    policyRow("clusterrole", "aggregation-rule non-resource-url resource resource-name verb"),
+    policyRow("clusterrolebinding", "clusterrole group serviceaccount user"),
+    policyRow("priorityclass", "description global-default preemption-policy value"),
+    policyRow("quota", "hard scopes"),
+    policyRow("role", "resource resource-name verb"),
+    policyRow("rolebinding", "clusterrole group role serviceaccount user"),
+    (
+      "create token", "audience bound-object-kind bound-object-name bound-object-uid duration",
+      "output"
+    ),
     ("cordon", "dry-run", "selector"),
     (
       "create ingress", "annotation class default-backend dry-run output rule validate",
@@ -249,6 +261,10 @@ struct KubectlFlags {
       "filename local output recursive"
     ),
   ]
+
+  private static func policyRow(_ kind: String, _ flags: String) -> Row {
+    ("create " + kind, flags + " dry-run output validate", "field-manager save-config")
+  }
 
   private static let labelling =
     "all all-namespaces dry-run field-selector list overwrite resource-version selector"

@@ -47,9 +47,8 @@ enum Unsimulated {
 
   /// The kinds of the real `kubectl create` that are not made here, with their short names.
   private static let creations: [String] = [
-    "clusterrole", "clusterrolebinding", "cronjob", "cj", "job",
-    "poddisruptionbudget", "pdb", "priorityclass", "pc", "quota", "resourcequota", "role",
-    "rolebinding", "token",
+    "cronjob", "cj", "job",
+    "poddisruptionbudget", "pdb",
   ]
 
   /// The refusal of a `kubectl create KIND` of the real kubectl; nil where it has no such kind.
@@ -61,11 +60,7 @@ enum Unsimulated {
   }
 
   /// The resources of the real API that are computed rather than stored.
-  private static let resources: [String] = [
-    "localsubjectaccessreviews",
-    "selfsubjectaccessreviews", "selfsubjectreviews", "selfsubjectrulesreviews",
-    "subjectaccessreviews", "tokenreviews",
-  ]
+  private static let resources: [String] = []
 
   /// The refusal of a resource of the real API; nil where it has none of that name either.
   static func refusal(ofResource name: String) -> String? {

@@ -56,7 +56,7 @@ extension KubectlInvocation {
     Entry(
       "config", "the context and its namespace: set-context --current --namespace=NAME",
       ConfigVerb.parse),
-    Entry("auth", "can-i VERB TYPE", AuthVerb.init),
+    Entry("auth", "can-i VERB TYPE, can-i --list, whoami; each with --as USER", AuthVerb.init),
     Entry("cluster-info", "the address of the control plane") {
       (a) throws(KubectlProblem) in try DiscoveryVerb(a, .clusterInfo)
     },
@@ -103,7 +103,7 @@ extension KubectlInvocation {
   /// - Parameter isRecorded: whether `--record` is among the flags.
   static func parse(
     _ line: [String], isInteractive: Bool, context: KubectlContext, isRecorded: inout Bool,
-    verbosity: inout Int
+    verbosity: inout Int, credentials: inout Credentials?
   ) throws(KubectlProblem) -> any KubectlVerb {
     guard let first = line.first, !["--help", "-h"].contains(first) else { return HelpVerb(help) }
     let command = CommandPath(line)
@@ -133,7 +133,10 @@ extension KubectlInvocation {
     isRecorded = arguments["record"] != nil
     verbosity = arguments["v"].flatMap { Int($0) } ?? 0
     if !arguments.isSet("help"), let raw: RawVerb = try RawVerb(arguments) { return raw }
-    return arguments.isSet("help") ? HelpVerb(entry.help) : try entry.make(arguments)
+    credentials = try arguments.credentials()
+    if arguments.isSet("help") { return HelpVerb(entry.help) }
+    return command.name == "create token"
+      ? try CreateTokenVerb(arguments) : try entry.make(arguments)
   }
 
   /// - Parameter first: what the line begins with.

@@ -59,6 +59,9 @@ struct CreateVerb: KubectlVerb {
       throw KubectlProblem(message: "error: must specify one of -f and -k")
     }
     switch what {
+    case "role", "clusterrole", "rolebinding", "clusterrolebinding", "quota", "resourcequota",
+      "priorityclass", "pc":
+      objects = [try Self.policy(arguments)]
     case "namespace", "ns":
       objects = [Namespace(name: try Self.name(arguments, "namespace")).boxed]
     case "serviceaccount", "sa":
@@ -144,6 +147,7 @@ struct CreateVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) {
     if sources.isEmpty { objects = objects.map { namingContainers($0, io.seed) } }
+    for warning in sources.isEmpty ? objects.flatMap(Self.verbWarnings) : [] { io.warn(warning) }
     sendNext(&io)
   }
 
@@ -201,6 +205,12 @@ struct CreateVerb: KubectlVerb {
     let kinds: [ResourceKind] = [.deployment, .serviceAccount, .configMap, .secret]
     if status.code != 0, let type = objects[next].service?.spec.type, manager == "kubectl-create" {
       return io.fail("error: failed to create \(type) service: \(status.message)")
+    }
+    if status.code != 0,
+      [.roleBinding, .clusterRoleBinding, .resourceQuota, .priorityClass].contains(kind)
+    {
+      let noun: String = kind == .resourceQuota ? "quota" : kind.singular
+      return io.fail("error: failed to create \(noun): \(status.message)")
     }
     guard status.code != 0, kinds.contains(kind) else { return io.fail(status) }
     // Of secrets alone it is said without a colon.

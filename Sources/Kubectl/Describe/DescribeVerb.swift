@@ -89,6 +89,11 @@ struct DescribeVerb: KubectlVerb {
       let place = object.eventsNamespace
       if places.insert(place) { ask(APIRequest(.list, .event, namespace: place), &io) }
     }
+    for object in objects where object.kind == .namespace {
+      for kind in [ResourceKind.resourceQuota, .limitRange] {
+        ask(APIRequest(.list, kind, namespace: object.key.name), &io)
+      }
+    }
     let nodes = objects.filter { $0.kind == .node }
     if !nodes.isEmpty {
       var list = APIRequest(.list, .pod)
@@ -127,6 +132,7 @@ private struct Related {
   /// Whether events are shown.
   var hasEvents = false
   private var events: [Event] = []
+  private var policies: [APIObject] = []
   private var services: [Service] = []
   private var leases = LookupTable<String, Result<Lease, APIStatus>>()
   private var podsOfNode = LookupTable<String, [Pod]>()
@@ -146,6 +152,7 @@ private struct Related {
   }
 
   private mutating func take(_ object: APIObject) {
+    if object.kind == .resourceQuota || object.kind == .limitRange { policies.append(object) }
     let owner = object.metadata.controller?.uid
     switch object.body {
     case .service(let service): services.append(service)
@@ -171,6 +178,8 @@ private struct Related {
     let (name, uid) = (object.metadata.name, object.metadata.uid)
     switch object.body {
     case .pod(let pod): text.pod(pod, now)
+    case .unstructured where text.policy(object):
+      if object.kind != .priorityClass { return text.text }
     case .node(let node):
       text.node(node, lease: leases[name], pods: podsOfNode[name] ?? [], now)
     case .deployment(let deployment):
@@ -189,6 +198,7 @@ private struct Related {
       return text.text
     case .namespace(let namespace):
       text.namespace(namespace)
+      text.namespacePolicies(policies.filter { $0.key.namespace == name })
       return text.text
     case .typed:
       if let secret: Secret = object.secret {

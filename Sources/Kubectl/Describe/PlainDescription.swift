@@ -7,7 +7,6 @@ extension DescriptionText {
     pairsOfHead(namespace.metadata, isNamespaced: false)
     field("Status", namespace.status.phase)
     timedConditions(namespace.status.conditions)
-    line(0, "\nNo resource quota.\n\nNo LimitRange resource.")
   }
 
   mutating func serviceAccount(_ account: ServiceAccount) {
