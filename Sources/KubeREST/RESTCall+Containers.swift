@@ -16,7 +16,8 @@ extension RESTCall {
         throw .badRequest("Orrery does not simulate terminals: run one command, without -t")
       }
       sendsInput = url.flag("stdin")
-      request = .exec(in: request.key, ExecOptions(container: container, command: url.all("command")))
+      request = .exec(
+        in: request.key, ExecOptions(container: container, command: url.all("command")))
       return
     }
     func number(_ name: String, atLeast least: Int) throws(APIStatus) -> Int64? {
@@ -47,7 +48,8 @@ extension RESTCall {
     switch response {
     case .warned(_, let inner): return execFrames(inner)
     case .output(let output):
-      return frames(.output, Array(output.stdout.utf8)) + frames(.errorOutput, Array(output.stderr.utf8))
+      return frames(.output, Array(output.stdout.utf8))
+        + frames(.errorOutput, Array(output.stderr.utf8))
         + frames(.status, Self.exitStatus(Int(output.exitCode)).encoded())
     case .status(let status): return frames(.status, status.document(about: .pod).encoded())
     default: return execFrames(.status(.internalError("the exec returned no output")))

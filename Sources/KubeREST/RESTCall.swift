@@ -88,8 +88,7 @@ public struct RESTCall: Sendable {
       guard
         !request.kind.isNamespaced || ["", request.namespace].contains(object.metadata.namespace)
       else {
-        throw .badRequest(
-          "the namespace of the provided object does not match the namespace sent on the request")
+        throw .namespaceMismatch
       }
       request.body = .object(object)
     }

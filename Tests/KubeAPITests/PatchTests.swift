@@ -203,7 +203,7 @@ import Testing
     let bad = #expect(throws: APIStatus.self) {
       try pod.applying(Patch(.merge, try json(#"{"spec":{"foo":1}}"#)))
     }
-    #expect(bad?.code == 400)
+    #expect(bad?.code == 422)
     let failed = #expect(throws: APIStatus.self) {
       try pod.applying(Patch(.json, try json(#"[{"op":"remove","path":"/spec/x"}]"#)))
     }

@@ -55,8 +55,6 @@ extension APIServer {
   }
 }
 
-
-
 extension APIResponse {
   /// The response with its objects in the version that was asked for.
   func converted(to kind: ResourceKind) -> APIResponse {

@@ -55,7 +55,7 @@ extension APIServer {
     if !options.continueToken.isEmpty {
       guard let token = ContinueToken(text: options.continueToken) else {
         finish(
-          id, .status(.badRequest("continue key is not valid: illegal base64 data")),
+          id, .status(.badRequest("invalid continue token: continue key is not valid")),
           into: &effects)
         return
       }

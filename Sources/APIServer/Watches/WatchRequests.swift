@@ -41,11 +41,14 @@ extension APIServer {
       guard wanted <= revision else {
         // The cache is behind what the client has seen, so the client starts over.
         let message: String = "too large resource version: \(wanted), current: \(revision)"
-        return effects.watchClosed(watch.client, APIStatus(code: 410, reason: .expired, message: message))
+        return effects.watchClosed(
+          watch.client, APIStatus(code: 410, reason: .expired, message: message))
       }
       missed = caches[index].select(selection).map { WatchEvent(.added, $0) }
       if options.sendInitialEvents != nil, options.allowWatchBookmarks {
-        let end: APIObject = kind.empty(at: revision).withMetadata { $0.annotations["k8s.io/initial-events-end"] = "true" }
+        let end: APIObject = kind.empty(at: revision).withMetadata {
+          $0.annotations["k8s.io/initial-events-end"] = "true"
+        }
         missed.append(WatchEvent(.bookmark, end))
       }
     } else if wanted != 0 {

@@ -49,16 +49,16 @@ extension APIServer {
     if request.kind.isNamespaced, !metadata.namespace.isEmpty,
       metadata.namespace != request.namespace
     {
-      return .refuse(
-        .badRequest(
-          "the namespace of the provided object does not match the namespace sent on the request"))
+      return .refuse(.namespaceMismatch)
     }
     if !request.name.isEmpty, !metadata.name.isEmpty, metadata.name != request.name {
       return .refuse(.badRequest("the name of the object does not match the name on the URL"))
     }
     if metadata.resourceVersionIsSet(body) {
       return .refuse(
-        .badRequest("resourceVersion should not be set on objects to be created"))
+        APIStatus(
+          code: 500, reason: .unknown,
+          message: "resourceVersion should not be set on objects to be created"))
     }
     return creation(of: body, call, time)
   }

@@ -5,10 +5,13 @@ import KubeRegistry
 /// Keeps managedFields current. `DerivedManagers.swift` covers the writes that are skipped here.
 extension APIServer {
   /// A new object, with its creator as the owner of its fields.
-  mutating func withManagers(created object: APIObject, _ request: APIRequest, _ time: HostTime) -> APIObject {
+  mutating func withManagers(created object: APIObject, _ request: APIRequest, _ time: HostTime)
+    -> APIObject
+  {
     guard !request.options.fieldManager.isEmpty, !request.isApply else { return object }
     var managed: ManagedFields = ManagedFields()
-    managed.recordUpdate(from: nil, to: object, by: request.manager, at: time.wall.truncatedToSeconds)
+    managed.recordUpdate(
+      from: nil, to: object, by: request.manager, at: time.wall.truncatedToSeconds)
     let json: JSONValue? = managed.json
     if json != lastManagedFields { lastManagedFields = json }
     return object.withMetadata { $0.managedFields = lastManagedFields }
@@ -16,8 +19,15 @@ extension APIServer {
 
   /// `object`, with the writer as the owner of whatever differs from `current`.
   /// - Parameter body: what the client sent, or what its patch produced.
-  func withManagers(updated object: APIObject, from current: APIObject, body: APIObject, _ request: APIRequest, _ time: HostTime) -> APIObject {
-    if request.options.fieldManager.isEmpty, request.subresource == .status || current.metadata.carried.isEmpty { return object }
+  func withManagers(
+    updated object: APIObject, from current: APIObject, body: APIObject, _ request: APIRequest,
+    _ time: HostTime
+  ) -> APIObject {
+    if request.options.fieldManager.isEmpty,
+      request.subresource == .status || current.metadata.carried.isEmpty
+    {
+      return object
+    }
     let before: ManagedFields = ManagedFields(of: current)
     var managed: ManagedFields = before
     // A client may rewrite the list through the main resource, and `[{}]` clears it.
@@ -27,7 +37,8 @@ extension APIServer {
     let plain: APIObject = object.withMetadata { $0.managedFields = current.metadata.managedFields }
     if plain.body == current.body, managed == before { return current }
     if !request.isApply {
-      managed.recordUpdate(from: current, to: object, by: request.manager, at: time.wall.truncatedToSeconds)
+      managed.recordUpdate(
+        from: current, to: object, by: request.manager, at: time.wall.truncatedToSeconds)
     }
     return object.withMetadata { $0.managedFields = managed.json }
   }
@@ -36,7 +47,11 @@ extension APIServer {
 extension APIRequest {
   /// An apply has worked out its own managers, except through `scale`, where it counts as an update.
   fileprivate var isApply: Bool {
-    if case .patch(let patch) = body { patch.format == .apply && subresource != .scale } else { false }
+    if case .patch(let patch) = body {
+      patch.format == .apply && subresource != .scale
+    } else {
+      false
+    }
   }
 
   fileprivate var manager: FieldManager {

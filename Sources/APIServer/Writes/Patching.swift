@@ -17,11 +17,18 @@ extension APIServer {
     var unknown: [String]? = request.options.fieldValidation == .strict ? nil : []
     do throws(APIStatus) {
       let object = try changed(current, patch, request, time, &unknown).defaulted()
-      calls.modify(call.id) { $0.warnings = request.options.fieldValidation == .warn ? unknown ?? [] : [] }
+      calls.modify(call.id) {
+        $0.warnings = request.options.fieldValidation == .warn ? unknown ?? [] : []
+      }
       guard object.kind == request.kind, object.metadata.name == request.name else {
         throw .badRequest(
           "the name of the object (\(object.metadata.name)) does not match the name on the URL"
             + " (\(request.name))")
+      }
+      if request.kind.isNamespaced, object.key.namespace != request.namespace,
+        !object.key.namespace.isEmpty
+      {
+        throw .namespaceMismatch
       }
       return .success(current.map(object.sharing) ?? object)
     } catch {
@@ -46,9 +53,12 @@ extension APIServer {
   private static func undeclared(in document: JSONValue, _ request: APIRequest) -> APIStatus? {
     do throws(DecodingProblem) {
       _ = try APIObject(json: document, as: request.kind)
-      return ServerSideApply.duplicate(in: document, request.kind.root).map { untyped($0, request) }
+      return ServerSideApply.mistake(in: document, request.kind.root).map { untyped($0, request) }
     } catch {
-      guard error.kind == .strict else { return error.status }
+      guard error.kind == .strict else {
+        return ServerSideApply.mistake(in: document, request.kind.root).map { untyped($0, request) }
+          ?? error.status
+      }
       let places = error.details.map { detail in
         ListType.text(of: detail.path, in: document, request.kind.root)
           + ": field not declared in schema"
@@ -62,8 +72,8 @@ extension APIServer {
     let kind: ResourceKind = request.kind
     return APIStatus(
       code: 500, reason: .unknown,
-        message: "failed to create typed patch object (\(request.namespace)/\(request.name); "
-          + "\(kind.group)/\(kind.version), Kind=\(kind.kind)): " + problem)
+      message: "failed to create typed patch object (\(request.namespace)/\(request.name); "
+        + "\(kind.group)/\(kind.version), Kind=\(kind.kind)): " + problem)
   }
 
   private func applied(
@@ -81,19 +91,33 @@ extension APIServer {
     if case .object(let metadata)? = wanted["metadata"], metadata["managedFields"] != nil {
       throw .badRequest("metadata.managedFields must be nil")
     }
-    if wanted[path: "metadata.name"] == nil { wanted[path: "metadata.name"] = .string(request.name) }
-    return try ServerSideApply(request).apply(.object(wanted), to: current, at: time.wall.truncatedToSeconds)
+    if wanted[path: "metadata.name"] == nil {
+      wanted[path: "metadata.name"] = .string(request.name)
+    }
+    if current == nil, let uid: String = wanted[path: "metadata.uid"]?.stringValue, !uid.isEmpty {
+      throw .conflict(
+        request.kind, request.name,
+        "uid mismatch: the provided object specified UID \(uid), and no existing object was found")
+    }
+    return try ServerSideApply(request).apply(
+      .object(wanted), to: current, at: time.wall.truncatedToSeconds)
   }
 
   /// The replica count and resource version of an object's Scale after a patch.
-  static func patchedScale(of object: APIObject, _ patch: Patch) throws(APIStatus) -> (replicas: Int32, revision: Int64) {
+  static func patchedScale(of object: APIObject, _ patch: Patch) throws(APIStatus) -> (
+    replicas: Int32, revision: Int64
+  ) {
     var scale: JSONValue = object.scaleDocument
     if patch.format == .json {
-      do { scale = try scale.jsonPatched(with: patch.document) } catch { throw .badRequest(error.message) }
+      do { scale = try scale.jsonPatched(with: patch.document) } catch {
+        throw .badRequest(error.message)
+      }
     } else {
       scale = scale.mergePatched(with: patch.document)
     }
-    if let mistake: String = Schema.typeMistake(in: scale, as: "Scale") { throw .badRequest(mistake) }
+    if let mistake: String = Schema.typeMistake(in: scale, as: "Scale") {
+      throw .badRequest(mistake)
+    }
     let revision: String = scale.field("metadata", "resourceVersion")
     return (scale.field("spec", "replicas"), Int64(revision) ?? 0)
   }

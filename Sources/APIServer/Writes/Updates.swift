@@ -66,6 +66,12 @@ extension APIServer {
     let old = current.metadata
     let uid = body.metadata.uid
     if !uid.isNone, uid != old.uid {
+      if request.verb == .patch, !request.options.fieldManager.isEmpty {
+        return .refuse(
+          .invalid(
+            kind, request.name, field: "metadata.uid",
+            "Invalid value: \"\(uid.text)\": field is immutable"))
+      }
       return .refuse(
         .conflict(
           kind, request.name,
@@ -173,21 +179,20 @@ extension APIServer {
         .conflict(call.request.kind, call.request.name, APIStatus.objectModified))
     }
     guard replicas >= 0 else {
+      let scale: ResourceKind = ResourceKind(
+        custom: "Scale", apiVersion: "autoscaling/v1", plural: "scales", isNamespaced: true)
       return .refuse(
         .invalid(
-          call.request.kind, call.request.name,
-          [
-            .init(
-              reason: "FieldValueInvalid",
-              message: "Invalid value: \(replicas): must be greater than or equal to 0",
-              field: "spec.replicas")
-          ]))
+          scale, call.request.name, field: "spec.replicas",
+          "Invalid value: \(replicas): must be greater than or equal to 0"))
     }
     guard let scaled: APIObject = call.request.kind.strategy.scaled(current, to: replicas) else {
       return .refuse(.badRequest("this kind has no scale"))
     }
     if scaled.body == current.body { return .unchanged(current) }
-    let object: APIObject = withManagers(updated: scaled, from: current, body: scaled, call.request, time).withMetadata { $0.generation += 1 }
+    let object: APIObject = withManagers(
+      updated: scaled, from: current, body: scaled, call.request, time
+    ).withMetadata { $0.generation += 1 }
     if let status: APIStatus = updateFailure(object, current) {
       return .refuse(status)
     }

@@ -20,6 +20,11 @@ extension APIObject {
   private func applyingWhole(
     _ patch: Patch, _ unknown: inout [String]?
   ) throws(APIStatus) -> APIObject {
+    if patch.format != .json, patch.document.objectValue == nil {
+      throw .badRequest(
+        (patch.format == .merge ? "error decoding patch: " : "") + "json: cannot unmarshal "
+          + "\(patch.document.goKind) into Go value of type map[string]interface {}")
+    }
     let before = storedJSON()
     let after: JSONValue
     do {
@@ -62,7 +67,7 @@ extension APIObject {
     } catch {
       // A strategic patch is not decoded from text: what is wrong with it is told in other words.
       guard patch.format == .strategicMerge, case .object(let object) = after else {
-        throw error.status
+        throw .invalidPatch(patch.document.text(), error.reason)
       }
       if error.kind == .strict { throw .unconvertible(patch.document, error.reason) }
       guard error.kind == .type, let mismatch = TypeMismatch.first(in: object, as: kind) else {

@@ -74,9 +74,13 @@ enum TypeMismatch {
 extension APIStatus {
   /// The 422 of a strategic patch after which the document is no object any more; it names neither.
   static func unconvertible(_ patch: JSONValue, _ mismatch: String) -> APIStatus {
+    invalidPatch(goPrinted(patch), mismatch)
+  }
+
+  static func invalidPatch(_ shown: String, _ mismatch: String) -> APIStatus {
     let cause = Cause(
       reason: "FieldValueInvalid",
-      message: "Invalid value: \(goPrinted(patch).json.text()): \(mismatch)", field: "patch")
+      message: "Invalid value: \(shown.json.text()): \(mismatch)", field: "patch")
     return APIStatus(
       code: 422, reason: .invalid, message: " \"\" is invalid: patch: \(cause.message)",
       causes: [cause])

@@ -84,6 +84,9 @@ public struct APIStatus: Error, Sendable, Equatable {
   public static let unknownResource: APIStatus = APIStatus(
     code: 404, reason: .notFound, message: "the server could not find the requested resource")
 
+  public static let namespaceMismatch: APIStatus = badRequest(
+    "the namespace of the provided object does not match the namespace sent on the request")
+
   public static func badRequest(_ message: String) -> APIStatus {
     APIStatus(code: 400, reason: .badRequest, message: message)
   }

@@ -13,14 +13,18 @@ struct GroupVersion {
 
 /// The API's lists of its own groups, versions and resources.
 struct Discovery: Sendable {
-  static let aggregatedType: String = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
+  static let aggregatedType: String =
+    "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
 
   /// Clients resolve an ambiguous name in this order. The empty place is for custom groups.
   private static let priority: [String?] = [
-    "", "apiregistration.k8s.io", "apps", "events.k8s.io", "authentication.k8s.io", "authorization.k8s.io",
-    "autoscaling", "batch", "certificates.k8s.io", "networking.k8s.io", "policy", "rbac.authorization.k8s.io",
+    "", "apiregistration.k8s.io", "apps", "events.k8s.io", "authentication.k8s.io",
+    "authorization.k8s.io",
+    "autoscaling", "batch", "certificates.k8s.io", "networking.k8s.io", "policy",
+    "rbac.authorization.k8s.io",
     "storage.k8s.io", "admissionregistration.k8s.io", "apiextensions.k8s.io", "scheduling.k8s.io",
-    "coordination.k8s.io", "node.k8s.io", "discovery.k8s.io", "resource.k8s.io", "flowcontrol.apiserver.k8s.io",
+    "coordination.k8s.io", "node.k8s.io", "discovery.k8s.io", "resource.k8s.io",
+    "flowcontrol.apiserver.k8s.io",
     nil, "metrics.k8s.io",
   ]
 
@@ -54,17 +58,30 @@ struct Discovery: Sendable {
   func aggregated(isCore: Bool) -> JSONValue {
     let items: [JSONValue] = groups(isCore: isCore).map { group in
       let served: [JSONValue] = group.map {
-        .fields(["version": $0.version, "resources": $0.kinds.map(Self.aggregatedResource), "freshness": "Current"])
+        .fields([
+          "version": $0.version, "resources": $0.kinds.map(Self.aggregatedResource),
+          "freshness": "Current",
+        ])
       }
-      return .fields(["metadata": JSONValue.fields(["name": group[0].group.nonEmpty]), "versions": served])
+      return .fields([
+        "metadata": JSONValue.fields(["name": group[0].group.nonEmpty]), "versions": served,
+      ])
     }
-    return .fields(["kind": "APIGroupDiscoveryList", "apiVersion": "apidiscovery.k8s.io/v2", "metadata": JSONValue.fields([:]), "items": items])
+    return .fields([
+      "kind": "APIGroupDiscoveryList", "apiVersion": "apidiscovery.k8s.io/v2",
+      "metadata": JSONValue.fields([:]), "items": items,
+    ])
   }
 
   private static func aggregatedResource(_ kind: ResourceKind) -> JSONValue {
     let subresources: [JSONValue] = kind.sortedSubresources.map { subresource in
-      let own: JSONValue? = subresource.ownKind.map { .fields(["group": $0.group, "version": "v1", "kind": $0.kind]) }
-      return .fields(["subresource": subresource.rawValue, "responseKind": own ?? kind.groupVersionKind, "verbs": subresource.verbs])
+      let own: JSONValue? = subresource.ownKind.map {
+        .fields(["group": $0.group, "version": "v1", "kind": $0.kind])
+      }
+      return .fields([
+        "subresource": subresource.rawValue, "responseKind": own ?? kind.groupVersionKind,
+        "verbs": subresource.verbs,
+      ])
     }
     return JSONValue.fields([
       "resource": kind.plural, "responseKind": kind.groupVersionKind,
@@ -73,7 +90,10 @@ struct Discovery: Sendable {
   }
 
   private static func usage(_ kind: ResourceKind) -> JSONValue {
-    .fields(["verbs": kind.verbNames, "shortNames": kind.shortNames.nonEmpty, "categories": kind.definition.categories.nonEmpty])
+    .fields([
+      "verbs": kind.verbNames, "shortNames": kind.shortNames.nonEmpty,
+      "categories": kind.definition.categories.nonEmpty,
+    ])
   }
 
   // MARK: Legacy
@@ -83,26 +103,39 @@ struct Discovery: Sendable {
     func document(_ kind: String) -> JSONValue { .fields(["kind": kind, "apiVersion": "v1"]) }
     if path == "/api" {
       let address: JSONValue = .fields(["clientCIDR": "0.0.0.0/0", "serverAddress": serverAddress])
-      return .fields(["kind": "APIVersions", "versions": ["v1"], "serverAddressByClientCIDRs": [address]])
+      return .fields([
+        "kind": "APIVersions", "versions": ["v1"], "serverAddressByClientCIDRs": [address],
+      ])
     }
     if let version: GroupVersion = versions.first(where: { "/" + $0.path == path }) {
-      return document("APIResourceList").adding(["groupVersion": version.name, "resources": version.kinds.flatMap(Self.legacyResources)])
+      return document("APIResourceList").adding([
+        "groupVersion": version.name, "resources": version.kinds.flatMap(Self.legacyResources),
+      ])
     }
     let named: [JSONValue] = groups(isCore: false).map { group in
-      let served: [JSONValue] = group.map { .fields(["groupVersion": $0.name, "version": $0.version]) }
+      let served: [JSONValue] = group.map {
+        .fields(["groupVersion": $0.name, "version": $0.version])
+      }
       return .fields(["name": group[0].group, "versions": served, "preferredVersion": served[0]])
     }
     if path == "/apis" { return document("APIGroupList").adding(["groups": named]) }
-    return named.first { "/apis/" + $0.string("name") == path }.map { document("APIGroup").adding(contentsOf: $0) }
+    return named.first { "/apis/" + $0.string("name") == path }.map {
+      document("APIGroup").adding(contentsOf: $0)
+    }
   }
 
   private static func legacyResources(_ kind: ResourceKind) -> [JSONValue] {
-    let resource: JSONValue = .fields(["name": kind.plural, "singularName": kind.singular, "namespaced": kind.isNamespaced, "kind": kind.kind])
+    let resource: JSONValue = .fields([
+      "name": kind.plural, "singularName": kind.singular, "namespaced": kind.isNamespaced,
+      "kind": kind.kind,
+    ])
     let subresources: [JSONValue] = kind.sortedSubresources.map { subresource in
       let group: String? = subresource.ownKind?.group.nonEmpty
       return .fields([
-        "name": "\(kind.plural)/\(subresource.rawValue)", "singularName": "", "namespaced": kind.isNamespaced,
-        "group": group, "version": group.map { _ in "v1" }, "kind": subresource.ownKind?.kind ?? kind.kind, "verbs": subresource.verbs,
+        "name": "\(kind.plural)/\(subresource.rawValue)", "singularName": "",
+        "namespaced": kind.isNamespaced,
+        "group": group, "version": group.map { _ in "v1" },
+        "kind": subresource.ownKind?.kind ?? kind.kind, "verbs": subresource.verbs,
       ])
     }
     return [resource.adding(contentsOf: usage(kind))] + subresources

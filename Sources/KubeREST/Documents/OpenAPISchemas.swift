@@ -21,7 +21,9 @@ struct OpenAPISchemas {
       name = Schema.openAPIName(of: type)
       schema = structure(Schema.named(type)).objectValue ?? JSONObject()
     case .resource(let custom), .openAPI(let custom):
-      name = kind.group.split(separator: ".").reversed().joined(separator: ".") + ".\(kind.version).\(kind.kind)"
+      name =
+        kind.group.split(separator: ".").reversed().joined(separator: ".")
+        + ".\(kind.version).\(kind.kind)"
       schema = (version == .v2 ? Self.downgraded(custom) : custom).objectValue ?? JSONObject()
     }
     if version == .v3 || schema["properties"] != nil {
@@ -45,7 +47,9 @@ struct OpenAPISchemas {
   }
 
   private mutating func structure(_ type: Schema.Struct) -> JSONValue {
-    let properties: [(String, JSONValue)] = type.fields.map { ($0.name, schema($0.shape).adding(contentsOf: Self.mergeRules($0))) }
+    let properties: [(String, JSONValue)] = type.fields.map {
+      ($0.name, schema($0.shape).adding(contentsOf: Self.mergeRules($0)))
+    }
     let required: [String] = type.fields.filter(\.isRequired).map(\.name)
     return .fields([
       "type": "object", "required": required.nonEmpty,
@@ -57,7 +61,8 @@ struct OpenAPISchemas {
     switch shape {
     case .pointer(let pointee): return schema(pointee)
     case .list(let item): return .fields(["type": "array", "items": schema(item)])
-    case .map(let item, _): return .fields(["type": "object", "additionalProperties": schema(item)])
+    case .map(let item, _):
+      return .fields(["type": "object", "additionalProperties": schema(item)])
     case .scalar(let type, let goName): return scalar(type, goName)
     case .named(.builtIn(let type)):
       let name: String = Schema.openAPIName(of: type)
@@ -79,21 +84,30 @@ struct OpenAPISchemas {
     case .bool: return Self.primitive("boolean")
     case .bytes: return Self.primitive("string", "byte")
     case .time, .microTime:
-      return define(Self.machinery + "apis.meta.v1." + (type == .time ? "Time" : "MicroTime"), Self.primitive("string", "date-time"))
+      return define(
+        Self.machinery + "apis.meta.v1." + (type == .time ? "Time" : "MicroTime"),
+        Self.primitive("string", "date-time"))
     case .quantity: return define(Self.machinery + "api.resource.Quantity", string(or: "number"))
     case .intOrString:
-      return define(Self.machinery + "util.intstr.IntOrString", string(or: "integer").adding(["format": "int-or-string"]))
+      return define(
+        Self.machinery + "util.intstr.IntOrString",
+        string(or: "integer").adding(["format": "int-or-string"]))
     case .any:
       guard let goName else { return .fields([:]) }
       if goName.hasPrefix("v1.JSON") {
-        return define("io.k8s.apiextensions-apiserver.pkg.apis.apiextensions." + goName, .fields([:]))
+        return define(
+          "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions." + goName, .fields([:]))
       }
-      return define(Self.machinery + (goName.hasPrefix("v1.") ? "apis.meta." : "") + goName, Self.primitive("object"))
+      return define(
+        Self.machinery + (goName.hasPrefix("v1.") ? "apis.meta." : "") + goName,
+        Self.primitive("object"))
     }
   }
 
   private func string(or other: String) -> JSONValue {
-    version == .v2 ? Self.primitive("string") : .fields(["oneOf": [Self.primitive("string"), Self.primitive(other)]])
+    version == .v2
+      ? Self.primitive("string")
+      : .fields(["oneOf": [Self.primitive("string"), Self.primitive(other)]])
   }
 
   private static func primitive(_ type: String, _ format: String? = nil) -> JSONValue {
@@ -103,7 +117,8 @@ struct OpenAPISchemas {
   /// kubectl and helm compute strategic merge patches from these extensions.
   private static func mergeRules(_ field: Schema.Field) -> JSONValue {
     var rules: JSONObject = JSONObject()
-    let strategies: [String] = (field.mergeKey == nil ? [] : ["merge"]) + (field.retainsKeys ? ["retainKeys"] : [])
+    let strategies: [String] =
+      (field.mergeKey == nil ? [] : ["merge"]) + (field.retainsKeys ? ["retainKeys"] : [])
     rules["x-kubernetes-patch-strategy"] = strategies.nonEmpty?.joined(separator: ",").json
     if case .field(let key)? = field.mergeKey { rules["x-kubernetes-patch-merge-key"] = key.json }
     switch field.listType {
@@ -120,16 +135,25 @@ struct OpenAPISchemas {
   /// A custom resource's schema for v2. What v2 cannot express allows any value.
   private static func downgraded(_ schema: JSONValue) -> JSONValue {
     let open: JSONValue = .fields(["description": schema["description"]])
-    let loosening: [String] = ["nullable", Schema.preserveUnknownFields, "x-kubernetes-embedded-resource"]
-    if loosening.contains(where: schema.isTrue) || schema.string("type") == "array" && schema["items"] == nil { return open }
-    let properties: [(String, JSONValue)]? = schema["properties"]?.objectValue?.fields.map { ($0.key, downgraded($0.value)) }
+    let loosening: [String] = [
+      "nullable", Schema.preserveUnknownFields, "x-kubernetes-embedded-resource",
+    ]
+    if loosening.contains(where: schema.isTrue)
+      || schema.string("type") == "array" && schema["items"] == nil
+    {
+      return open
+    }
+    let properties: [(String, JSONValue)]? = schema["properties"]?.objectValue?.fields.map {
+      ($0.key, downgraded($0.value))
+    }
     let required: [String] = schema.strings("required").filter {
       let property: JSONValue = schema["properties"]?[$0] ?? .null
       return !property.isTrue("nullable") && property["default"] == nil
     }
     return open.adding([
       "type": schema["type"], "format": schema["format"], "required": required.nonEmpty,
-      "properties": properties.map { JSONValue.object(JSONObject($0)) }, "items": schema["items"].map(downgraded),
+      "properties": properties.map { JSONValue.object(JSONObject($0)) },
+      "items": schema["items"].map(downgraded),
       "additionalProperties": schema["additionalProperties"].map(downgraded),
     ])
   }

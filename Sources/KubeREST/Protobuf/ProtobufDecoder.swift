@@ -13,7 +13,9 @@ struct ProtobufDecoder {
   /// Unwraps the `runtime.Unknown` envelope. Of another kind than `type`, only the name is read.
   static func object(_ body: [UInt8], as type: Schema.Struct) throws(ProtobufProblem) -> JSONValue {
     guard body.starts(with: magic) else {
-      throw ProtobufProblem(message: "provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]")
+      throw ProtobufProblem(
+        message:
+          "provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]")
     }
     let envelope: WireMessage = try WireMessage(body.dropFirst(magic.count))
     let typeMeta: WireMessage = try envelope.message(1)
@@ -24,7 +26,9 @@ struct ProtobufDecoder {
     return head.adding(contentsOf: try ProtobufDecoder().structure(envelope.message(2), type))
   }
 
-  private func structure(_ message: WireMessage, _ type: Schema.Struct) throws(ProtobufProblem) -> JSONValue {
+  private func structure(_ message: WireMessage, _ type: Schema.Struct) throws(ProtobufProblem)
+    -> JSONValue
+  {
     guard depth < Self.maximumDepth else { throw ProtobufProblem(message: "exceeded max depth") }
     var inner: ProtobufDecoder = self
     inner.depth += 1
@@ -40,7 +44,9 @@ struct ProtobufDecoder {
   }
 
   /// - Parameter occurrences: all values on the wire with one field number.
-  private func value(_ occurrences: [WireMessage.Value], _ shape: Schema.Shape) throws(ProtobufProblem) -> JSONValue {
+  private func value(_ occurrences: [WireMessage.Value], _ shape: Schema.Shape)
+    throws(ProtobufProblem) -> JSONValue
+  {
     guard let last: WireMessage.Value = occurrences.last else { return .null }
     switch shape {
     case .pointer(let pointee): return try value(occurrences, pointee)
@@ -52,7 +58,9 @@ struct ProtobufDecoder {
       for occurrence in occurrences {
         switch (occurrence, item) {
         case (.bytes(var packed), .scalar(.int32, _)), (.bytes(var packed), .scalar(.int64, _)):
-          while !packed.isEmpty { items.append(try value([.varint(WireMessage.varint(&packed))], item)) }
+          while !packed.isEmpty {
+            items.append(try value([.varint(WireMessage.varint(&packed))], item))
+          }
         default: items.append(try value([occurrence], item))
         }
       }
@@ -71,7 +79,9 @@ struct ProtobufDecoder {
   }
 
   /// Embedded JSON, or one of the unions in a CustomResourceDefinition's schema.
-  private func untyped(_ message: WireMessage, _ goName: String?) throws(ProtobufProblem) -> JSONValue {
+  private func untyped(_ message: WireMessage, _ goName: String?) throws(ProtobufProblem)
+    -> JSONValue
+  {
     let schema: Schema.Shape = .named(.builtIn("JSONSchemaProps"))
     let second: [WireMessage.Value] = message.all(2)
     switch goName {
@@ -80,14 +90,19 @@ struct ProtobufDecoder {
     case "v1.JSONSchemaPropsOrArray":
       return try second.isEmpty ? value(message.all(1), schema) : value(second, .list(schema))
     case "v1.JSONSchemaPropsOrStringArray":
-      return try second.isEmpty ? value(message.all(1), schema) : value(second, .list(.scalar(.string, goName: nil)))
+      return try second.isEmpty
+        ? value(message.all(1), schema) : value(second, .list(.scalar(.string, goName: nil)))
     default:
       let raw: [UInt8] = Array(try message.data(1))
-      do { return raw.isEmpty ? .null : try JSONParser.parse(raw) } catch { throw ProtobufProblem(message: error.message) }
+      do { return raw.isEmpty ? .null : try JSONParser.parse(raw) } catch {
+        throw ProtobufProblem(message: error.message)
+      }
     }
   }
 
-  private static func scalar(_ value: WireMessage.Value, _ type: Schema.Scalar) throws(ProtobufProblem) -> JSONValue {
+  private static func scalar(_ value: WireMessage.Value, _ type: Schema.Scalar)
+    throws(ProtobufProblem) -> JSONValue
+  {
     switch type {
     case .string, .any: return .string(String(decoding: try value.data(), as: UTF8.self))
     case .bytes: return .string(Base64.encode(try value.data()))

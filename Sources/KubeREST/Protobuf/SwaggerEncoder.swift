@@ -43,7 +43,9 @@ struct SwaggerEncoder {
     string(2, schema["format"])
     string(4, schema["description"])
     for name in schema.items("required") { string(19, name) }
-    if let values: JSONValue = schema["additionalProperties"] { message(21, 1) { $0.schema(values) } }
+    if let values: JSONValue = schema["additionalProperties"] {
+      message(21, 1) { $0.schema(values) }
+    }
     if let type: JSONValue = schema["type"] { message(22) { $0.string(1, type) } }
     if let items: JSONValue = schema["items"] { message(23, 1) { $0.schema(items) } }
     if let properties: JSONValue = schema["properties"] {
@@ -60,7 +62,9 @@ struct SwaggerEncoder {
   }
 
   /// A name and a message for each field of `object`.
-  private mutating func entries(_ number: Int, _ object: JSONValue?, _ write: (inout SwaggerEncoder, JSONValue) -> Void) {
+  private mutating func entries(
+    _ number: Int, _ object: JSONValue?, _ write: (inout SwaggerEncoder, JSONValue) -> Void
+  ) {
     for field in object?.objectValue?.fields ?? [] {
       message(number) { entry in
         entry.string(1, .string(field.key))

@@ -12,7 +12,8 @@ struct WireMessage {
     case fixed(UInt64)
     case bytes(ArraySlice<UInt8>)
 
-    private static let wrongType: ProtobufProblem = ProtobufProblem(message: "proto: wrong wireType")
+    private static let wrongType: ProtobufProblem = ProtobufProblem(
+      message: "proto: wrong wireType")
 
     func integer() throws(ProtobufProblem) -> Int64 {
       guard case .varint(let bits) = self else { throw Self.wrongType }
@@ -57,13 +58,21 @@ struct WireMessage {
 
   // An absent field is zero or empty, and the last of several wins.
 
-  func integer(_ number: Int) throws(ProtobufProblem) -> Int64 { try (all(number).last ?? .varint(0)).integer() }
+  func integer(_ number: Int) throws(ProtobufProblem) -> Int64 {
+    try (all(number).last ?? .varint(0)).integer()
+  }
 
-  func data(_ number: Int) throws(ProtobufProblem) -> ArraySlice<UInt8> { try (all(number).last ?? .bytes([])).data() }
+  func data(_ number: Int) throws(ProtobufProblem) -> ArraySlice<UInt8> {
+    try (all(number).last ?? .bytes([])).data()
+  }
 
-  func string(_ number: Int) throws(ProtobufProblem) -> String { String(decoding: try data(number), as: UTF8.self) }
+  func string(_ number: Int) throws(ProtobufProblem) -> String {
+    String(decoding: try data(number), as: UTF8.self)
+  }
 
-  func message(_ number: Int) throws(ProtobufProblem) -> WireMessage { try WireMessage(data(number)) }
+  func message(_ number: Int) throws(ProtobufProblem) -> WireMessage {
+    try WireMessage(data(number))
+  }
 
   static func varint(_ rest: inout ArraySlice<UInt8>) throws(ProtobufProblem) -> UInt64 {
     var value: UInt64 = 0
@@ -75,7 +84,9 @@ struct WireMessage {
     throw ProtobufProblem(message: "proto: integer overflow")
   }
 
-  private static func take(_ count: UInt64, from rest: inout ArraySlice<UInt8>) throws(ProtobufProblem) -> ArraySlice<UInt8> {
+  private static func take(_ count: UInt64, from rest: inout ArraySlice<UInt8>)
+    throws(ProtobufProblem) -> ArraySlice<UInt8>
+  {
     guard count <= rest.count else { throw .truncated }
     defer { rest = rest.dropFirst(Int(count)) }
     return rest.prefix(Int(count))

@@ -23,7 +23,9 @@ struct MediaType: Sendable {
   }
 
   subscript(parameter: String) -> String? {
-    parameters.first { $0.hasPrefix(parameter + "=") }.map { String($0.dropFirst(parameter.count + 1)) }
+    parameters.first { $0.hasPrefix(parameter + "=") }.map {
+      String($0.dropFirst(parameter.count + 1))
+    }
   }
 
   var allowsJSON: Bool { name == Self.json || name == "*/*" || name == "application/*" }

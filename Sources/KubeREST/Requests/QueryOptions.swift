@@ -27,12 +27,16 @@ extension APIRequest.Options {
       .invalidOptions("ListOptions", field, "FieldValueForbidden", "Forbidden: " + why)
     }
     if sendInitialEvents != nil {
-      guard isWatch else { throw forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list") }
+      guard isWatch else {
+        throw forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list")
+      }
       if match == "NotOlderThan" { return }
       throw forbidden(field, "sendInitialEvents requires setting \(field) to NotOlderThan")
     }
     guard let match else { return }
-    if isWatch { throw forbidden(field, "\(field) is forbidden for watch unless sendInitialEvents is provided") }
+    if isWatch {
+      throw forbidden(field, "\(field) is forbidden for watch unless sendInitialEvents is provided")
+    }
     guard let revision: Int64 = resourceVersion else {
       throw forbidden(field, "\(field) is forbidden unless resourceVersion is provided")
     }
@@ -51,13 +55,16 @@ extension APIRequest.Options {
   mutating func readWrite(_ url: RequestURL, as type: String, userAgent: String) throws(APIStatus) {
     try readDryRun(url.all("dryRun"), as: type)
     force = url.flag("force")
-    let program: String = String(decoding: userAgent.prefix { $0 != "/" }.utf8.prefix(120), as: UTF8.self)
+    let program: String = String(
+      decoding: userAgent.prefix { $0 != "/" }.utf8.prefix(120), as: UTF8.self)
     fieldManager = url["fieldManager"] ?? program.nonEmpty ?? "unknown"
     guard fieldManager.utf8.count <= 128 else {
-      throw .invalidOptions(type, "fieldManager", "FieldValueTooLong", "Too long: may not be more than 128 bytes")
+      throw .invalidOptions(
+        type, "fieldManager", "FieldValueTooLong", "Too long: may not be more than 128 bytes")
     }
     guard let text: String = url["fieldValidation"] else { return }
-    guard let validation: APIRequest.FieldValidation = APIRequest.FieldValidation(rawValue: text) else {
+    guard let validation: APIRequest.FieldValidation = APIRequest.FieldValidation(rawValue: text)
+    else {
       throw Self.unsupported(type, "fieldValidation", text.json, ["", "Ignore", "Strict", "Warn"])
     }
     fieldValidation = validation
@@ -67,33 +74,46 @@ extension APIRequest.Options {
   mutating func readDeletion(_ body: JSONValue, _ url: RequestURL) throws(APIStatus) {
     try readDryRun(body.strings("dryRun") + url.all("dryRun"), as: "DeleteOptions")
     let queried: Int? = try url.integer("gracePeriodSeconds")
-    gracePeriodSeconds = body["gracePeriodSeconds"]?.integerValue.map { Int64(Int32(clamping: $0)) } ?? queried.map { Int64($0) }
+    gracePeriodSeconds =
+      body["gracePeriodSeconds"]?.integerValue.map { Int64(Int32(clamping: $0)) }
+      ?? queried.map { Int64($0) }
     let orphans: Bool = body.isTrue("orphanDependents") || url.flag("orphanDependents")
-    propagationPolicy = body["propagationPolicy"]?.stringValue ?? url["propagationPolicy"] ?? (orphans ? "Orphan" : nil)
+    propagationPolicy =
+      body["propagationPolicy"]?.stringValue ?? url["propagationPolicy"]
+      ?? (orphans ? "Orphan" : nil)
     let policies: [String] = ["Foreground", "Background", "Orphan"]
     if let policy: String = propagationPolicy, !policies.contains(policy) {
       throw Self.unsupported("DeleteOptions", "propagationPolicy", policy.json, policies + ["nil"])
     }
     preconditionUID = body.field("preconditions", "uid")
-    preconditionResourceVersion = try Self.revision(body["preconditions"]?.string("resourceVersion"))
+    preconditionResourceVersion = try Self.revision(
+      body["preconditions"]?.string("resourceVersion"))
   }
 
   static func revision(_ text: String?) throws(APIStatus) -> Int64? {
     guard let text, !text.isEmpty else { return nil }
     // The upper bound leaves room to count on from any revision.
     guard let number: Int64 = Int64(text), (0..<Int64.max / 2).contains(number) else {
-      throw .badRequest("invalid resource version: strconv.ParseUint: parsing \"\(text)\": invalid syntax")
+      throw .badRequest(
+        "invalid resource version: resourceVersion: Invalid value: \"\(text)\": "
+          + "strconv.ParseUint: parsing \"\(text)\": invalid syntax")
     }
     return number
   }
 
   private mutating func readDryRun(_ values: [String], as type: String) throws(APIStatus) {
-    guard values.allSatisfy({ $0 == "All" }) else { throw Self.unsupported(type, "dryRun", values.json, ["All"]) }
+    guard values.allSatisfy({ $0 == "All" }) else {
+      throw Self.unsupported(type, "dryRun", values.json, ["All"])
+    }
     dryRun = !values.isEmpty
   }
 
-  private static func unsupported(_ type: String, _ field: String, _ value: JSONValue, _ supported: [String]) -> APIStatus {
+  private static func unsupported(
+    _ type: String, _ field: String, _ value: JSONValue, _ supported: [String]
+  ) -> APIStatus {
     let list: String = supported.map { "\"\($0)\"" }.joined(separator: ", ")
-    return .invalidOptions(type, field, "FieldValueNotSupported", "Unsupported value: \(value.text()): supported values: \(list)")
+    return .invalidOptions(
+      type, field, "FieldValueNotSupported",
+      "Unsupported value: \(value.text()): supported values: \(list)")
   }
 }

@@ -7,11 +7,14 @@ extension RESTRequest {
 
   /// The body as an object of `kind`. Unless `unknown` is nil, it collects the unknown fields.
   func object(of kind: ResourceKind, unknown: inout [String]?) throws(APIStatus) -> APIObject {
-    var json: JSONValue = try document(kind.kind, kind.isCustom ? nil : Schema.named(kind.definition.schema))
+    var json: JSONValue = try document(
+      kind.kind, kind.isCustom ? nil : Schema.named(kind.definition.schema))
     if var fields: JSONObject = json.objectValue {
       let version: String = json.string("apiVersion").nonEmpty ?? kind.apiVersion
       guard version == kind.apiVersion else {
-        throw .badRequest("the API version in the data (\(version)) does not match the expected API version (\(kind.apiVersion))")
+        throw .badRequest(
+          "the API version in the data (\(version)) does not match the expected API version (\(kind.apiVersion))"
+        )
       }
       if !kind.isCustom {
         fields["apiVersion"] = .string(version)
@@ -19,7 +22,9 @@ extension RESTRequest {
       }
       json = .object(fields)
     }
-    do { return try APIObject(json: json, as: kind, unknown: &unknown) } catch { throw error.status }
+    do { return try APIObject(json: json, as: kind, unknown: &unknown) } catch {
+      throw error.status
+    }
   }
 
   /// The body as a built-in type that is not a resource, such as `Scale` or `DeleteOptions`.
@@ -33,7 +38,9 @@ extension RESTRequest {
   }
 
   func patch(for kind: ResourceKind) throws(APIStatus) -> Patch {
-    guard let format: Patch.Format = kind.patchTypes.first(where: { $0.name == contentType })?.format else {
+    guard
+      let format: Patch.Format = kind.patchTypes.first(where: { $0.name == contentType })?.format
+    else {
       throw .unknownFormat(accepted: kind.patchTypes.map(\.name))
     }
     do { return Patch(format, try JSONParser.parse(body)) } catch {
@@ -52,19 +59,24 @@ extension RESTRequest {
       }
     case (MediaType.yaml, _): json = try yaml()
     case (MediaType.protobuf, let type?):
-      do { json = try ProtobufDecoder.object(body, as: type) } catch { throw unrecognized(kind, error.message) }
+      do { json = try ProtobufDecoder.object(body, as: type) } catch {
+        throw unrecognized(kind, error.message)
+      }
     default:
-      throw .unknownFormat(accepted: [MediaType.json, MediaType.yaml] + (type == nil ? [] : [MediaType.protobuf]))
+      throw .unknownFormat(
+        accepted: [MediaType.json, MediaType.yaml] + (type == nil ? [] : [MediaType.protobuf]))
     }
     if let given: String = json.string("kind").nonEmpty, given != kind {
-      throw Self.unreadable(given, as: kind, "unknown conversion")
+      throw Self.unreadable(
+        given, as: kind, "converting (v1.\(given)) to (\(kind)): unknown conversion")
     }
     return json
   }
 
   private func yaml() throws(APIStatus) -> JSONValue {
     do {
-      return try YAMLTree.documents(body, file: "body", repeatedKeys: .lastWins).first?.json ?? .fields([:])
+      return try YAMLTree.documents(body, file: "body", repeatedKeys: .lastWins).first?.json
+        ?? .fields([:])
     } catch {
       throw .badRequest("error decoding YAML: " + error.kubectlWords)
     }
@@ -74,7 +86,8 @@ extension RESTRequest {
     let start: ArraySlice<UInt8> = body.prefix(30)
     let summary: String =
       start.first == UInt8(ascii: "{")
-      ? String(decoding: start, as: UTF8.self) : start.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
+      ? String(decoding: start, as: UTF8.self)
+      : start.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
     return .badRequest(
       "the object provided is unrecognized (must be of type \(kind)): \(problem) "
         + "(\(summary.nonEmpty ?? "<empty>")\(body.count > start.count ? " ..." : ""))")

@@ -6,17 +6,22 @@ struct RequestURL: Sendable {
   private var parameters: [(name: String, value: String)] = []
 
   init(_ target: String) throws(APIStatus) {
-    let (path, query): (ArraySlice<UInt8>, ArraySlice<UInt8>) = Self.cut(Array(target.utf8)[...], at: "?")
+    let (path, query): (ArraySlice<UInt8>, ArraySlice<UInt8>) = Self.cut(
+      Array(target.utf8)[...], at: "?")
     guard let decoded: [UInt8] = Self.unescaped(path) else {
       throw .badRequest("invalid URL escape in the path")
     }
-    segments = decoded.split(separator: UInt8(ascii: "/")).map { String(decoding: $0, as: UTF8.self) }
+    segments = decoded.split(separator: UInt8(ascii: "/")).map {
+      String(decoding: $0, as: UTF8.self)
+    }
     let spaced: [UInt8] = query.map { $0 == UInt8(ascii: "+") ? UInt8(ascii: " ") : $0 }
     for pair in spaced.split(separator: UInt8(ascii: "&")) {
       let parts: (ArraySlice<UInt8>, ArraySlice<UInt8>) = Self.cut(pair, at: "=")
-      guard let name: [UInt8] = Self.unescaped(parts.0), let value: [UInt8] = Self.unescaped(parts.1)
+      guard let name: [UInt8] = Self.unescaped(parts.0),
+        let value: [UInt8] = Self.unescaped(parts.1)
       else { throw .badRequest("invalid URL escape in the query") }
-      parameters.append((String(decoding: name, as: UTF8.self), String(decoding: value, as: UTF8.self)))
+      parameters.append(
+        (String(decoding: name, as: UTF8.self), String(decoding: value, as: UTF8.self)))
     }
   }
 
@@ -39,7 +44,9 @@ struct RequestURL: Sendable {
     return Int(Int32(clamping: number))
   }
 
-  private static func cut(_ bytes: ArraySlice<UInt8>, at mark: Unicode.Scalar) -> (ArraySlice<UInt8>, ArraySlice<UInt8>) {
+  private static func cut(_ bytes: ArraySlice<UInt8>, at mark: Unicode.Scalar) -> (
+    ArraySlice<UInt8>, ArraySlice<UInt8>
+  ) {
     let head: ArraySlice<UInt8> = bytes.prefix { $0 != UInt8(ascii: mark) }
     return (head, bytes.dropFirst(head.count + 1))
   }
@@ -49,7 +56,9 @@ struct RequestURL: Sendable {
     var bytes: [UInt8] = []
     while var byte: UInt8 = rest.popFirst() {
       if byte == UInt8(ascii: "%") {
-        let digits: [Int] = rest.prefix(2).compactMap { Character(Unicode.Scalar($0)).hexDigitValue }
+        let digits: [Int] = rest.prefix(2).compactMap {
+          Character(Unicode.Scalar($0)).hexDigitValue
+        }
         guard digits.count == 2 else { return nil }
         byte = UInt8(digits[0] * 16 + digits[1])
         rest.removeFirst(2)

@@ -76,12 +76,7 @@ struct ResourcePath {
 }
 
 extension ResourceKind {
-  var verbNames: [String] {
-    if isMetrics { return ["get", "list"] }
-    return definition.entry.strings("verbs").nonEmpty ?? [
-      "create", "delete", "deletecollection", "get", "list", "patch", "update", "watch",
-    ]
-  }
+  var verbNames: [String] { isMetrics ? ["get", "list"] : definition.verbs }
 }
 
 extension APIRequest.Subresource {

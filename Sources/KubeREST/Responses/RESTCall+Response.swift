@@ -22,17 +22,24 @@ extension RESTCall {
     case .warned(let more, let inner): return response(inner, warnings: warnings + more, now: now)
     case .status(let status): result = RESTResponse(status, about: request.kind)
     case .object(let object):
-      result = representation.response(document(object, now: now), status: request.verb == .create ? 201 : 200)
+      result = representation.response(
+        document(object, now: now), status: request.verb == .create ? 201 : 200)
     case .list(let objects, let revision, let token):
-      result = representation.list(objects, of: objects.first?.kind ?? request.kind, at: revision, continueToken: token, now: now)
+      result = representation.list(
+        objects, of: objects.first?.kind ?? request.kind, at: revision, continueToken: token,
+        now: now)
     case .token(let token, let expiration):
       let granted: JSONValue = .fields([
         "kind": "TokenRequest", "apiVersion": "authentication.k8s.io/v1",
-        "metadata": JSONValue.fields(["name": request.name, "namespace": request.namespace, "creationTimestamp": now]),
-        "spec": tokenSpec, "status": JSONValue.fields(["token": token, "expirationTimestamp": expiration]),
+        "metadata": JSONValue.fields([
+          "name": request.name, "namespace": request.namespace, "creationTimestamp": now,
+        ]),
+        "spec": tokenSpec,
+        "status": JSONValue.fields(["token": token, "expirationTimestamp": expiration]),
       ])
       result = representation.response(granted, status: 201)
-    case .output(let output): result = RESTResponse(type: MediaType.text, body: Array(output.stdout.utf8))
+    case .output(let output):
+      result = RESTResponse(type: MediaType.text, body: Array(output.stdout.utf8))
     }
     result.warn(warnings)
     return result
@@ -41,13 +48,18 @@ extension RESTCall {
   private func document(_ object: APIObject, now: Timestamp) -> JSONValue {
     let kind: ResourceKind = request.kind
     if request.subresource == .scale { return representation.document(scale: object.scaleDocument) }
-    if request.subresource == .binding || request.subresource == .eviction || kind.groupResource == "bindings" {
+    if request.subresource == .binding || request.subresource == .eviction
+      || kind.groupResource == "bindings"
+    {
       return APIStatus.envelope(isSuccess: true).adding(["code": Int64(201)])
     }
     guard request.verb == .delete, object.metadata.finalizers.isEmpty,
       kind.isCustom || !Self.returnsDeletedObject.contains(kind.plural)
     else { return representation.document(object, now: now) }
-    let details: JSONValue = .fields(["name": request.name, "group": kind.group.nonEmpty, "kind": kind.plural, "uid": object.metadata.uid])
+    let details: JSONValue = .fields([
+      "name": request.name, "group": kind.group.nonEmpty, "kind": kind.plural,
+      "uid": object.metadata.uid,
+    ])
     return APIStatus.envelope(isSuccess: true).adding(["details": details])
   }
 
@@ -69,7 +81,8 @@ extension RESTCall {
         case .deleted: "DELETED"
         case .bookmark: "BOOKMARK"
         }
-      let object: JSONValue = representation.document(event.object, isBookmark: event.kind == .bookmark, now: now)
+      let object: JSONValue = representation.document(
+        event.object, isBookmark: event.kind == .bookmark, now: now)
       bytes += JSONValue.fields(["type": type, "object": object]).line
       if event.kind != .bookmark { representation.omitsColumns = true }
     }

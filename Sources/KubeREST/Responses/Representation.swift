@@ -51,23 +51,33 @@ struct Representation: Sendable {
   }
 
   func response(_ json: JSONValue, status: Int = 200) -> RESTResponse {
-    if isYAML { return RESTResponse(status: status, type: MediaType.yaml, body: Array(json.yaml.utf8)) }
-    return RESTResponse(status: status, body: isPretty ? json.encoded(pretty: true, indent: 2) : json.line)
+    if isYAML {
+      return RESTResponse(status: status, type: MediaType.yaml, body: Array(json.yaml.utf8))
+    }
+    return RESTResponse(
+      status: status, body: isPretty ? json.encoded(pretty: true, indent: 2) : json.line)
   }
 
   func document(_ object: APIObject, isBookmark: Bool = false, now: Timestamp) -> JSONValue {
     guard isTable else { return item(object) }
     let table: PrintedTable = PrintedTable(object.kind, isBookmark ? [] : [object], now: now)
-    return head(object.kind, object.resourceVersion).adding(["rows": JSONValue.array(table.rows.map { row($0, object) })])
+    return head(object.kind, object.resourceVersion).adding([
+      "rows": JSONValue.array(table.rows.map { row($0, object) })
+    ])
   }
 
-  func list(_ objects: [APIObject], of kind: ResourceKind, at revision: Int64, continueToken: String, now: Timestamp) -> RESTResponse {
+  func list(
+    _ objects: [APIObject], of kind: ResourceKind, at revision: Int64, continueToken: String,
+    now: Timestamp
+  ) -> RESTResponse {
     let cells: [[String]] = isTable ? PrintedTable(kind, objects, now: now).rows : []
     func entry(_ index: Int) -> JSONValue {
       isTable ? row(cells[index], objects[index]) : item(objects[index], namesKind: kind.isCustom)
     }
     func list(_ entries: [JSONValue]) -> JSONValue {
-      head(kind, revision, continueToken).adding([isTable ? "rows" : "items": JSONValue.array(entries)])
+      head(kind, revision, continueToken).adding([
+        isTable ? "rows" : "items": JSONValue.array(entries)
+      ])
     }
     if isYAML || isPretty { return response(list(objects.indices.map(entry))) }
     // One entry at a time: a tree of a long list takes many times the memory of its text.
@@ -86,26 +96,44 @@ struct Representation: Sendable {
     guard isTable else { return scale }
     let counts: [JSONValue] = ["spec", "status"].map { scale[$0]?["replicas"] ?? .integer(0) }
     let row: JSONValue = .fields([
-      "cells": [scale["metadata"]?["name"] ?? .null] + counts, "object": partial(scale["metadata"] ?? .null),
+      "cells": [scale["metadata"]?["name"] ?? .null] + counts,
+      "object": partial(scale["metadata"] ?? .null),
     ])
-    let columns: [JSONValue] = [Self.column("Name")] + ["Desired", "Available"].map { Self.column($0, type: "integer") }
-    return .fields(["kind": "Table", "apiVersion": metaVersion, "columnDefinitions": columns, "rows": [row]])
+    let columns: [JSONValue] =
+      [Self.column("Name")] + ["Desired", "Available"].map { Self.column($0, type: "integer") }
+    return .fields([
+      "kind": "Table", "apiVersion": metaVersion, "columnDefinitions": columns, "rows": [row],
+    ])
   }
 
-  private func head(_ kind: ResourceKind, _ revision: Int64, _ continueToken: String = "") -> JSONValue {
-    let metadata: JSONValue = .fields(["resourceVersion": String(revision), "continue": continueToken.nonEmpty])
+  private func head(_ kind: ResourceKind, _ revision: Int64, _ continueToken: String = "")
+    -> JSONValue
+  {
+    let metadata: JSONValue = .fields([
+      "resourceVersion": String(revision), "continue": continueToken.nonEmpty,
+    ])
     guard isTable else {
       return .fields([
         "kind": extent == .whole ? kind.listKindName : "PartialObjectMetadataList",
         "apiVersion": extent == .whole ? kind.apiVersion : metaVersion, "metadata": metadata,
       ])
     }
-    let columns: [JSONValue]? = omitsColumns ? nil : PrintedTable.columns(of: kind).map { Self.column($0.name, isWide: $0.isWide) }
-    return .fields(["kind": "Table", "apiVersion": metaVersion, "metadata": metadata, "columnDefinitions": columns])
+    let columns: [JSONValue]? =
+      omitsColumns
+      ? nil : PrintedTable.columns(of: kind).map { Self.column($0.name, isWide: $0.isWide) }
+    return .fields([
+      "kind": "Table", "apiVersion": metaVersion, "metadata": metadata,
+      "columnDefinitions": columns,
+    ])
   }
 
-  private static func column(_ name: String, type: String = "string", isWide: Bool = false) -> JSONValue {
-    .fields(["name": name, "type": type, "format": name == "Name" ? "name" : "", "description": "", "priority": Int64(isWide ? 1 : 0)])
+  private static func column(_ name: String, type: String = "string", isWide: Bool = false)
+    -> JSONValue
+  {
+    .fields([
+      "name": name, "type": type, "format": name == "Name" ? "name" : "", "description": "",
+      "priority": Int64(isWide ? 1 : 0),
+    ])
   }
 
   private func row(_ cells: [String], _ object: APIObject) -> JSONValue {
@@ -115,7 +143,9 @@ struct Representation: Sendable {
   private func item(_ object: APIObject, namesKind: Bool = true) -> JSONValue {
     switch extent {
     case .nothing: return .null
-    case .metadata: return partial(object.metadata.json.adding(["resourceVersion": String(object.resourceVersion)]))
+    case .metadata:
+      return partial(
+        object.metadata.json.adding(["resourceVersion": String(object.resourceVersion)]))
     case .whole:
       var document: JSONObject = object.servedJSON()
       if !namesKind { document.fields.removeAll { $0.key == "kind" || $0.key == "apiVersion" } }

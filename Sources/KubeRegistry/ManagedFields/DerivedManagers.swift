@@ -9,7 +9,8 @@ extension FieldManager {
   fileprivate static let controllerManager: String = "kube-controller-manager"
 
   var isDerived: Bool {
-    subresource == "status" && !isApplier && ["kubelet", "kube-scheduler", Self.controllerManager].contains(name)
+    subresource == "status" && !isApplier
+      && ["kubelet", "kube-scheduler", Self.controllerManager].contains(name)
   }
 
   /// The program that writes as `user`, for requests that name no manager.
@@ -23,7 +24,10 @@ extension FieldManager {
 
 extension ManagedFields {
   /// What admission and binding add to a pod's spec.
-  private static let injected: [String] = ["nodeName", "preemptionPolicy", "priority", "serviceAccount", "serviceAccountName", "tolerations"]
+  private static let injected: [String] = [
+    "nodeName", "preemptionPolicy", "priority", "serviceAccount", "serviceAccountName",
+    "tolerations",
+  ]
 
   /// The stored entries, or else that of the component that created the object.
   package init(of object: APIObject) { self.init(of: object, document: object.json()) }
@@ -45,13 +49,17 @@ extension ManagedFields {
 
   /// Gives the status fields that nobody owns to the component that reports this object's status.
   mutating func deriveStatus(of object: APIObject, document: JSONValue) {
-    guard let status: JSONValue = document["status"], let writer: String = object.statusWriter else { return }
+    guard let status: JSONValue = document["status"], let writer: String = object.statusWriter
+    else { return }
     let kind: ResourceKind = object.kind
     var fields: FieldSet = FieldSet()
-    fields.append("f:status", FieldSet(changedFrom: kind.zeroDocument["status"], to: status, kind.root["status"]))
+    fields.append(
+      "f:status",
+      FieldSet(changedFrom: kind.zeroDocument["status"], to: status, kind.root["status"]))
     let latest: String? = status.items("conditions").map { $0.string("lastTransitionTime") }.max()
     set(
-      fields.subtracting(owned), of: FieldManager(writer, subresource: "status", apiVersion: kind.apiVersion),
+      fields.subtracting(owned),
+      of: FieldManager(writer, subresource: "status", apiVersion: kind.apiVersion),
       at: latest.flatMap { Timestamp(rfc3339: $0) } ?? object.metadata.creationTimestamp)
   }
 }
@@ -75,12 +83,17 @@ extension APIObject {
   fileprivate var creator: String? {
     if kind.isCustom { return nil }
     if kind == .node || metadata.ownerReferences.first?.kind == "Node" { return "kubelet" }
-    if metadata.controller != nil || key.name == "kube-root-ca.crt" { return FieldManager.controllerManager }
+    if metadata.controller != nil || key.name == "kube-root-ca.crt" {
+      return FieldManager.controllerManager
+    }
     if let source: String = event?.reportingComponent {
-      return source == "kubelet" ? source : source.hasSuffix("scheduler") ? "kube-scheduler" : FieldManager.controllerManager
+      return source == "kubelet"
+        ? source : source.hasSuffix("scheduler") ? "kube-scheduler" : FieldManager.controllerManager
     }
     if key.name == "kubernetes" { return "kube-apiserver" }
-    if ["endpoints", "persistentvolumes", "persistentvolumeclaims", "volumeattachments"].contains(kind.plural) {
+    if ["endpoints", "persistentvolumes", "persistentvolumeclaims", "volumeattachments"].contains(
+      kind.plural)
+    {
       return FieldManager.controllerManager
     }
     if key.namespace != "kube-system" { return kind.isNamespaced ? nil : "kube-apiserver" }
@@ -89,10 +102,12 @@ extension APIObject {
 
   fileprivate var statusWriter: String? {
     if let pod: Pod = pod {
-      return !pod.spec.nodeName.isEmpty ? "kubelet" : pod.status.conditions.isEmpty ? nil : "kube-scheduler"
+      return !pod.spec.nodeName.isEmpty
+        ? "kubelet" : pod.status.conditions.isEmpty ? nil : "kube-scheduler"
     }
     if kind == .node { return "kubelet" }
     let isActiveNamespace: Bool = kind == .namespace && metadata.deletionTimestamp == nil
-    return kind.isCustom || kind == .customResourceDefinition || isActiveNamespace ? nil : FieldManager.controllerManager
+    return kind.isCustom || kind == .customResourceDefinition || isActiveNamespace
+      ? nil : FieldManager.controllerManager
   }
 }

@@ -40,7 +40,9 @@ extension JSONValue {
     return .object(object)
   }
 
-  private static let ownableMetadata: [String] = ["annotations", "finalizers", "generateName", "labels", "ownerReferences"]
+  private static let ownableMetadata: [String] = [
+    "annotations", "finalizers", "generateName", "labels", "ownerReferences",
+  ]
 }
 
 extension FieldSet {
@@ -55,7 +57,9 @@ extension FieldSet {
     for part in parts {
       before = before.drop { $0.key < part.key }
       let previous: JSONValue? = before.first?.key == part.key ? before.first?.value : nil
-      if previous != part.value { append(part.key, FieldSet(changedFrom: previous, to: part.value, part.schema(in: schema))) }
+      if previous != part.value {
+        append(part.key, FieldSet(changedFrom: previous, to: part.value, part.schema(in: schema)))
+      }
     }
   }
 

@@ -20,7 +20,9 @@ struct FieldSet: Sendable, Equatable {
 
   /// Keys must be added in order.
   mutating func append(_ key: String, _ fields: FieldSet) {
-    if !fields.isEmpty, children.last?.key != key { children.append(Child(key: key, fields: fields)) }
+    if !fields.isEmpty, children.last?.key != key {
+      children.append(Child(key: key, fields: fields))
+    }
   }
 
   subscript(key: String) -> FieldSet {
@@ -45,7 +47,8 @@ struct FieldSet: Sendable, Equatable {
   func union(_ other: FieldSet) -> FieldSet {
     if isEmpty || other.isEmpty { return isEmpty ? other : self }
     var result: FieldSet = FieldSet(isMember: isMember || other.isMember)
-    for key in (children + other.children).map(\.key).sorted() where result.children.last?.key != key {
+    for key in (children + other.children).map(\.key).sorted()
+    where result.children.last?.key != key {
       result.append(key, self[key].union(other[key]))
     }
     return result
@@ -54,7 +57,9 @@ struct FieldSet: Sendable, Equatable {
   /// As errors list them: `.spec.containers[name="app"].image`.
   var paths: [String] {
     let members: [String] = children.filter(\.fields.isMember).map { ListType.place(ofKey: $0.key) }
-    return members + children.flatMap { child in child.fields.paths.map { ListType.place(ofKey: child.key) + $0 } }
+    return members
+      + children.flatMap { child in child.fields.paths.map { ListType.place(ofKey: child.key) + $0 }
+      }
   }
 
   var json: JSONValue {
@@ -62,7 +67,9 @@ struct FieldSet: Sendable, Equatable {
     var object: JSONObject = JSONObject()
     object.fields.reserveCapacity(children.count + (isMember ? 1 : 0))
     if isMember { object.fields.append(JSONObject.Field(key: ".", value: Self.leafJSON)) }
-    for child in children { object.fields.append(JSONObject.Field(key: child.key, value: child.fields.json)) }
+    for child in children {
+      object.fields.append(JSONObject.Field(key: child.key, value: child.fields.json))
+    }
     return .object(object)
   }
 }

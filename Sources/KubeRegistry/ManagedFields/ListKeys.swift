@@ -4,7 +4,9 @@ extension ListType {
   /// The values of the keys; a protocol left out is TCP.
   static func keyValues(_ item: JSONObject, _ keys: [String]) -> JSONObject {
     var values = JSONObject()
-    for key in keys.sorted() { values[key] = item[key] ?? (key == "protocol" ? .string("TCP") : nil) }
+    for key in keys.sorted() {
+      values[key] = item[key] ?? (key == "protocol" ? .string("TCP") : nil)
+    }
     return values
   }
 
@@ -18,7 +20,9 @@ extension ListType {
   static func place(ofKey key: String) -> String {
     let rest: String = String(key.unicodeScalars.dropFirst(2))
     if key.utf8.starts(with: "f:".utf8) { return "." + rest }
-    guard key.hasPrefix("k:"), case .object(let values)? = try? JSONParser.parse(rest) else { return "[=\(rest)]" }
+    guard key.hasPrefix("k:"), case .object(let values)? = try? JSONParser.parse(rest) else {
+      return "[=\(rest)]"
+    }
     return place(values)
   }
 
@@ -28,7 +32,9 @@ extension ListType {
   }
 
   /// A place in a document, as errors of an apply name it: `.spec.containers[name="app"].image`.
-  package static func text(of path: FieldPath, in document: JSONValue, _ root: FieldOutline) -> String {
+  package static func text(of path: FieldPath, in document: JSONValue, _ root: FieldOutline)
+    -> String
+  {
     var text = ""
     var value: JSONValue? = document
     var schema: FieldOutline = root

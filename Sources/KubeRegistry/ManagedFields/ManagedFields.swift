@@ -8,7 +8,9 @@ package struct FieldManager: Sendable, Equatable {
   let subresource: String
   let apiVersion: String
 
-  package init(_ name: String, isApplier: Bool = false, subresource: String = "", apiVersion: String) {
+  package init(
+    _ name: String, isApplier: Bool = false, subresource: String = "", apiVersion: String
+  ) {
     self.name = name
     self.isApplier = isApplier
     self.subresource = subresource
@@ -20,7 +22,8 @@ package struct FieldManager: Sendable, Equatable {
 
   /// As a conflict names it.
   var text: String {
-    JSONValue.string(name).text() + (subresource.isEmpty ? "" : " with subresource \"\(subresource)\"")
+    JSONValue.string(name).text()
+      + (subresource.isEmpty ? "" : " with subresource \"\(subresource)\"")
       + (isApplier ? "" : " using \(apiVersion)")
   }
 }
@@ -48,8 +51,10 @@ package struct ManagedFields: Sendable, Equatable {
   package init(json: JSONValue?) {
     entries = (json?.arrayValue ?? []).prefix(Self.entryLimit).map {
       let manager: FieldManager = FieldManager(
-        $0.string("manager"), isApplier: $0.string("operation") == "Apply", subresource: $0.string("subresource"), apiVersion: $0.string("apiVersion"))
-      return Entry(manager: manager, fields: FieldSet(json: $0["fieldsV1"] ?? .null), time: $0.field("time"))
+        $0.string("manager"), isApplier: $0.string("operation") == "Apply",
+        subresource: $0.string("subresource"), apiVersion: $0.string("apiVersion"))
+      return Entry(
+        manager: manager, fields: FieldSet(json: $0["fieldsV1"] ?? .null), time: $0.field("time"))
     }
     entries.removeAll { $0.fields.isEmpty || $0.manager.isDerived }
   }
@@ -60,7 +65,8 @@ package struct ManagedFields: Sendable, Equatable {
       .fields([
         "apiVersion": $0.manager.apiVersion, "fieldsType": "FieldsV1", "fieldsV1": $0.fields.json,
         "manager": $0.manager.name, "operation": $0.manager.isApplier ? "Apply" : "Update",
-        "subresource": $0.manager.subresource.isEmpty ? JSONValue.null : $0.manager.subresource.json, "time": $0.time,
+        "subresource": $0.manager.subresource.isEmpty
+          ? JSONValue.null : $0.manager.subresource.json, "time": $0.time,
       ])
     }
     return items.isEmpty ? nil : .array(items)
@@ -72,14 +78,19 @@ package struct ManagedFields: Sendable, Equatable {
 
   private var sorted: [Entry] {
     func rank(_ entry: Entry) -> (Int, Int64, String, String) {
-      (entry.manager.isApplier ? 0 : 1, entry.time?.microseconds ?? 0, entry.manager.name, entry.manager.subresource)
+      (
+        entry.manager.isApplier ? 0 : 1, entry.time?.microseconds ?? 0, entry.manager.name,
+        entry.manager.subresource
+      )
     }
     return entries.sorted { rank($0) < rank($1) }
   }
 
   var owned: FieldSet { entries.reduce(FieldSet()) { $0.union($1.fields) } }
 
-  func fields(of manager: FieldManager) -> FieldSet { entries.first { $0.manager == manager }?.fields ?? FieldSet() }
+  func fields(of manager: FieldManager) -> FieldSet {
+    entries.first { $0.manager == manager }?.fields ?? FieldSet()
+  }
 
   mutating func set(_ fields: FieldSet, of manager: FieldManager, at time: Timestamp?) {
     entries.removeAll { $0.manager.name == manager.name && $0.manager == manager }
@@ -88,12 +99,16 @@ package struct ManagedFields: Sendable, Equatable {
 
   /// Takes these fields from every manager.
   mutating func release(_ fields: FieldSet) {
-    for index in entries.indices { entries[index].fields = entries[index].fields.subtracting(fields) }
+    for index in entries.indices {
+      entries[index].fields = entries[index].fields.subtracting(fields)
+    }
     entries.removeAll(where: \.fields.isEmpty)
   }
 
   /// Any write but an apply: the manager takes over whatever it changed, without conflicts.
-  package mutating func recordUpdate(from old: APIObject?, to new: APIObject, by manager: FieldManager, at time: Timestamp) {
+  package mutating func recordUpdate(
+    from old: APIObject?, to new: APIObject, by manager: FieldManager, at time: Timestamp
+  ) {
     let kind: ResourceKind = new.kind
     let before: JSONValue = (old?.json() ?? kind.zeroDocument).ownable
     let after: JSONValue = old == nil ? kind.withoutStatus(new.json().ownable) : new.json().ownable
@@ -124,7 +139,8 @@ extension ResourceKind {
 
   /// What a write to the main resource can set.
   func withoutStatus(_ document: JSONValue) -> JSONValue {
-    guard definition.subresources.contains(.status), var object: JSONObject = document.objectValue else { return document }
+    guard definition.subresources.contains(.status), var object: JSONObject = document.objectValue
+    else { return document }
     object["status"] = nil
     return .object(object)
   }

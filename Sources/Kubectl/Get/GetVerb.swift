@@ -107,7 +107,8 @@ struct GetVerb: KubectlVerb {
       for (index, object) in objects.enumerated() {
         io.write((watch.hasPrinted || index > 0 ? "---\n" : "") + shown(object).yaml)
       }
-    case .template(let template): for object in objects { print(template, .object(object.servedJSON()), &io) }
+    case .template(let template):
+      for object in objects { print(template, .object(object.servedJSON()), &io) }
     case .columns(let columns): print(columns, objects, hasHeader: hasHeader, &io)
     }
     watch.hasPrinted = true

@@ -5,16 +5,23 @@ import Manifests
 
 /// `kubectl get --raw PATH`, and the same flag of `create`, `replace` and `delete`: one HTTP request.
 struct RawVerb: KubectlVerb {
-  private static let methods: [String: String] = ["get": "GET", "create": "POST", "replace": "PUT", "delete": "DELETE"]
+  private static let methods: [String: String] = [
+    "get": "GET", "create": "POST", "replace": "PUT", "delete": "DELETE",
+  ]
 
   let isReading: Bool
   private let route: RESTRoute
 
   /// Nil for a command without `--raw PATH`.
   init?(_ arguments: KubectlArguments) throws(KubectlProblem) {
-    guard let method: String = Self.methods[arguments.command], let path: String = arguments.nonEmpty("raw") else { return nil }
-    guard arguments.words.isEmpty, ["output", "selector", "watch", "dry-run"].allSatisfy({ arguments[$0] == nil }) else {
-      throw KubectlProblem(message: "error: --raw takes no arguments, --output, --selector, --watch or --dry-run")
+    guard let method: String = Self.methods[arguments.command],
+      let path: String = arguments.nonEmpty("raw")
+    else { return nil }
+    guard arguments.words.isEmpty,
+      ["output", "selector", "watch", "dry-run"].allSatisfy({ arguments[$0] == nil })
+    else {
+      throw KubectlProblem(
+        message: "error: --raw takes no arguments, --output, --selector, --watch or --dry-run")
     }
     guard path.hasPrefix("/") else {
       throw KubectlProblem(message: "error: --raw must be a valid URL path, such as /api/v1/pods")
@@ -23,11 +30,16 @@ struct RawVerb: KubectlVerb {
     guard files.count == 1 || files.isEmpty && ["GET", "DELETE"].contains(method) else {
       throw KubectlProblem(message: "error: --raw can only use a single local file or stdin")
     }
-    var request: RESTRequest = RESTRequest(method: method, target: path, headers: [RESTHeader("User-Agent", "kubectl")])
+    var request: RESTRequest = RESTRequest(
+      method: method, target: path, headers: [RESTHeader("User-Agent", "kubectl")])
     if let file: String = files.first {
-      do { request.body = try ManifestReader.bytes(path: file) } catch { throw KubectlProblem(message: "error: " + error.message) }
+      do { request.body = try ManifestReader.bytes(path: file) } catch {
+        throw KubectlProblem(message: "error: " + error.message)
+      }
     }
-    route = RESTRouter(registry: arguments.context.registry, serverAddress: ControlPlaneEndpoint.ip + ":6443").route(request)
+    route = RESTRouter(
+      registry: arguments.context.registry, serverAddress: ControlPlaneEndpoint.ip + ":6443"
+    ).route(request)
     guard case .call(let call) = route else {
       isReading = true
       return
@@ -44,7 +56,9 @@ struct RawVerb: KubectlVerb {
     io.send(APIRequest(.get, .namespace, name: "kube-system"))
   }
 
-  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO) {
+  mutating func receive(
+    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
+  ) {
     var isEtcdHealthy: Bool = true
     if case .status(let status) = response {
       if status.isTransport || status.reason == .unauthorized { return io.fail(status) }
@@ -58,7 +72,9 @@ struct RawVerb: KubectlVerb {
       }
     let text: String = String(decoding: answer.body, as: UTF8.self)
     guard answer.status >= 300 else { return io.write(text) }
-    let message: String = "an error on the server (\(text.json.text())) has prevented the request from succeeding"
-    io.fail(answer.failure ?? APIStatus(code: answer.status, reason: .internalError, message: message))
+    let message: String =
+      "an error on the server (\(text.json.text())) has prevented the request from succeeding"
+    io.fail(
+      answer.failure ?? APIStatus(code: answer.status, reason: .internalError, message: message))
   }
 }
