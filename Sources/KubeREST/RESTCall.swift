@@ -112,6 +112,7 @@ public struct RESTCall: Sendable {
     let pod: ObjectKey = ObjectKey(namespace: request.namespace, name: bound.string("name"))
     request.body = .tokenRequest(
       expirationSeconds: seconds, boundPod: bound == .null ? nil : pod, podUID: bound.field("uid"))
+    request.options.audiences = spec.strings("audiences")
     let audiences: [String] =
       spec.strings("audiences").nonEmpty ?? ["https://kubernetes.default.svc.cluster.local"]
     tokenSpec = .fields([
