@@ -71,6 +71,8 @@ extension APIServer {
     case .awaitingLease: stage = "etcd is asked for a lease"
     case .committing: stage = "its transaction is on its way to etcd"
     case .collecting: stage = "its deletions are under way"
+    case .readingBudgets: stage = "it reads the pod's disruption budgets from etcd"
+    case .chargingBudget: stage = "it updates the pod's disruption budget"
     }
     return CallView(stage: stage, deadline: call.deadline, timeout: timeout(of: call.request))
   }

@@ -13,6 +13,14 @@ public struct CloudRequest: Sendable, Equatable {
     case deleteLoadBalancer(service: ObjectKey, uid: UID)
     /// CreateRoute: packets for `cidr` go to the instance of `nodeName`.
     case ensureRoute(nodeName: String, cidr: String)
+    /// A call of the CSI controller service.
+    indirect case disk(DiskAction, handle: String)
+  }
+
+  public enum DiskAction: Sendable, Equatable {
+    case create, expand, delete
+    case attach(node: String)
+    case detach(node: String)
   }
 
   /// Comes back in the answer.

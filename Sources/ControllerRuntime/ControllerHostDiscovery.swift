@@ -11,6 +11,8 @@ extension ControllerHost {
       activateControllers(of: kind)
       startInformer(kind)
     }
+    // A newly active controller may read a kind that no other needed.
+    for kind in kindsInUse where context.informerOfKind[kind] < 0 { startInformer(kind) }
     kindsSeen = kindsInUse.count
   }
 

@@ -11,6 +11,8 @@ enum ClusterEvent: Sendable {
   case podUpdated(old: PodInfo, new: PodInfo, PodChange)
   /// A pod that had a node, or was to have one, is gone.
   case podDeleted(PodInfo)
+  /// An object of one of `StorageTable.kinds` changed.
+  case storageChanged(APIObject)
   /// The pod waited for five minutes, or somebody wants it tried at once.
   case wildcard
 
@@ -23,6 +25,7 @@ enum ClusterEvent: Sendable {
     case .podAdded: [PluginSet(.podTopologySpread), PluginSet(.interPodAffinity)]
     case .podUpdated(_, _, let change): change.interest
     case .podDeleted: Self.podDeletedInterest
+    case .storageChanged: VolumeFilters.plugins
     case .wildcard: PluginSet(rawValue: .max)
     }
   }
@@ -30,12 +33,13 @@ enum ClusterEvent: Sendable {
   static let nodeAddedInterest: PluginSet = [
     PluginSet(.nodeUnschedulable), PluginSet(.nodeName), PluginSet(.taintToleration),
     PluginSet(.nodeAffinity), PluginSet(.nodePorts), PluginSet(.nodeResourcesFit),
-    PluginSet(.volumeRestrictions), PluginSet(.volumeBinding), PluginSet(.podTopologySpread),
+    VolumeFilters.plugins, PluginSet(.podTopologySpread),
     PluginSet(.interPodAffinity), PluginSet(.nodeDeclaredFeatures),
   ]
   static let podDeletedInterest: PluginSet = [
     PluginSet(.nodePorts), PluginSet(.nodeResourcesFit), PluginSet(.podTopologySpread),
-    PluginSet(.interPodAffinity), PluginSet(.defaultPreemption),
+    PluginSet(.interPodAffinity), PluginSet(.defaultPreemption), PluginSet(.volumeRestrictions),
+    PluginSet(.nodeVolumeLimits),
   ]
 
   /// The words of the scheduler's metrics and logs (`ClusterEvent.Label`).
@@ -47,6 +51,7 @@ enum ClusterEvent: Sendable {
     case .podAdded: "AssignedPodAdd"
     case .podUpdated: "AssignedPodUpdate"
     case .podDeleted: "AssignedPodDelete"
+    case .storageChanged(let object): object.kind.kind + "Update"
     case .wildcard: "UnschedulableTimeout"
     }
   }
@@ -86,7 +91,8 @@ struct NodeChange: OptionSet, Sendable {
     if contains(.declaredFeatures) { plugins.insert(.nodeDeclaredFeatures) }
     if contains(.labels) {
       plugins.formUnion([
-        PluginSet(.nodeAffinity), PluginSet(.volumeBinding), PluginSet(.podTopologySpread),
+        PluginSet(.nodeAffinity), PluginSet(.volumeBinding), PluginSet(.volumeZone),
+        PluginSet(.podTopologySpread),
         PluginSet(.interPodAffinity),
       ])
     }

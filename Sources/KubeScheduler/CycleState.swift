@@ -10,6 +10,7 @@ struct CycleState {
   private(set) var nodeAffinity: NodeAffinity?
   private(set) var nodePorts: NodePorts?
   private(set) var nodeResourcesFit: NodeResourcesFit
+  private(set) var volumes: VolumeFilters?
   private(set) var podTopologySpread: PodTopologySpread?
   private(set) var interPodAffinity: InterPodAffinity?
   private(set) var nodeDeclaredFeatures: NodeDeclaredFeatures?
@@ -22,6 +23,7 @@ struct CycleState {
     nodeAffinity = NodeAffinity(info)
     nodePorts = NodePorts(info)
     nodeResourcesFit = NodeResourcesFit(info)
+    volumes = VolumeFilters(info, cache)
     podTopologySpread = PodTopologySpread(info, &cache)
     interPodAffinity = InterPodAffinity(info, &cache)
     nodeDeclaredFeatures = NodeDeclaredFeatures(info)
@@ -47,6 +49,7 @@ struct CycleState {
     if let nodeAffinity { Self.sweep(nodeAffinity, slots, cache, &verdicts) }
     if let nodePorts { Self.sweep(nodePorts, slots, cache, &verdicts) }
     Self.sweep(nodeResourcesFit, slots, cache, &verdicts)
+    if let volumes { Self.sweep(volumes, slots, cache, &verdicts) }
     if let podTopologySpread { Self.sweep(podTopologySpread, slots, cache, &verdicts) }
     if let interPodAffinity { Self.sweep(interPodAffinity, slots, cache, &verdicts) }
     if let nodeDeclaredFeatures { Self.sweep(nodeDeclaredFeatures, slots, cache, &verdicts) }
@@ -69,6 +72,7 @@ struct CycleState {
     if verdict.isFeasible, let nodeAffinity { verdict = nodeAffinity.filter(slot, cache) }
     if verdict.isFeasible, let nodePorts { verdict = nodePorts.filter(slot, cache) }
     if verdict.isFeasible { verdict = nodeResourcesFit.filter(slot, cache) }
+    if verdict.isFeasible, let volumes { verdict = volumes.filter(slot, cache) }
     if verdict.isFeasible, let podTopologySpread {
       verdict = podTopologySpread.filter(slot, cache)
     }
@@ -85,6 +89,7 @@ struct CycleState {
     _ other: PodInfo, on slot: Int, sign: Int64, _ cache: inout SchedulerCache
   ) {
     cache.count(other, on: slot, sign: sign)
+    volumes?.update(other, on: slot, sign: sign)
     podTopologySpread?.update(other, on: slot, sign: sign, cache)
     interPodAffinity?.update(other, on: slot, sign: sign, &cache)
   }
@@ -102,8 +107,8 @@ struct CycleState {
       ]
     case .nodePorts: [NodePorts.reason]
     case .nodeResourcesFit: nodeResourcesFit.texts(verdict.reasons)
-    case .volumeRestrictions: [VolumeRestrictions.reason(info.pod) ?? ""]
-    case .volumeBinding: [VolumeBinding.reason(info.pod) ?? ""]
+    case .volumeRestrictions, .nodeVolumeLimits, .volumeBinding, .volumeZone:
+      volumes?.texts(verdict) ?? []
     case .podTopologySpread: [PodTopologySpread.text(verdict.reasons)]
     case .interPodAffinity: [InterPodAffinity.text(verdict.reasons)]
     case .nodeDeclaredFeatures: [NodeDeclaredFeatures.reason]

@@ -35,6 +35,11 @@ extension SchedulerProcess {
         isEnd
           ? "closes finished Event series (every 6m)"
           : "refreshes ongoing Event series (every 30m)", isRoutine: true)
+    case TimerTag.volumes:
+      guard let wait: VolumeWait = volumeWaits[timer.payload] else { return nil }
+      return Deadline(
+        .volume, wait.pod.reference,
+        "binds \(wait.pod.key.text) to \(wait.node) if its claims are bound")
     case TimerTag.statusRetry:
       guard let patch = heldPatches[timer.payload] else { return nil }
       return Deadline(

@@ -9,7 +9,9 @@ public enum Plugin: UInt8, CaseIterable, Sendable, Comparable {
   case nodePorts
   case nodeResourcesFit
   case volumeRestrictions
+  case nodeVolumeLimits
   case volumeBinding
+  case volumeZone
   case podTopologySpread
   case interPodAffinity
   case nodeDeclaredFeatures
@@ -30,7 +32,9 @@ public enum Plugin: UInt8, CaseIterable, Sendable, Comparable {
     case .nodePorts: "NodePorts"
     case .nodeResourcesFit: "NodeResourcesFit"
     case .volumeRestrictions: "VolumeRestrictions"
+    case .nodeVolumeLimits: "NodeVolumeLimits"
     case .volumeBinding: "VolumeBinding"
+    case .volumeZone: "VolumeZone"
     case .podTopologySpread: "PodTopologySpread"
     case .interPodAffinity: "InterPodAffinity"
     case .nodeDeclaredFeatures: "NodeDeclaredFeatures"

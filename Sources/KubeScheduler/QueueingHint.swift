@@ -13,9 +13,8 @@ enum QueueingHint {
     case (.schedulingGates, .podUpdated(_, let new, _)): new.uid == pod.uid
     case (.nodeUnschedulable, _): nodeUnschedulable(pod, event)
     case (.nodeName, .nodeAdded): true
-    // Claims are no kind here, so that of their events only those of nodes are left.
-    case (.volumeRestrictions, .nodeAdded): true
-    case (.volumeBinding, .nodeAdded), (.volumeBinding, .nodeUpdated): true
+    case (.volumeRestrictions, _), (.nodeVolumeLimits, _), (.volumeBinding, _), (.volumeZone, _):
+      VolumeFilters.mayHelp(event, pod)
     case (.nodeDeclaredFeatures, .nodeAdded): true
     case (.nodeDeclaredFeatures, .nodeUpdated(_, _, let change)):
       change.contains(.declaredFeatures)
@@ -156,6 +155,7 @@ enum QueueingHint {
         ($0.labelSelector?.matches(old.labels) ?? false)
           != ($0.labelSelector?.matches(new.labels) ?? false)
       }
+    case .storageChanged: return false
     case .wildcard: return true
     }
   }

@@ -30,6 +30,7 @@ public struct ClusterSnapshot: Sendable {
   public var services: [Service] = []
   public var controllers: [Controller] = []
   public var disruptionBudgets: [DisruptionBudget] = []
+  fileprivate var storage: StorageTable = StorageTable()
   /// The time by which a pod that has not started yet counts as started.
   public var now = Timestamp.powerOn
 
@@ -48,6 +49,8 @@ public struct ClusterSnapshot: Sendable {
           Controller(
             apiVersion: "apps/v1", kind: "ReplicaSet", namespace: set.metadata.namespace,
             name: set.metadata.name, selector: set.spec.selector))
+      case .unstructured where StorageTable.kinds.contains(object.kind):
+        storage[object.kind, object.key] = object
       default: break
       }
     }
@@ -95,6 +98,7 @@ public func schedule(_ pod: Pod, on cluster: ClusterSnapshot, seed: UInt64 = 0) 
 extension ClusterSnapshot {
   fileprivate func loaded() -> (cache: SchedulerCache, nominator: Nominator) {
     var cache = SchedulerCache()
+    cache.storage = storage
     var nominator = Nominator()
     for namespace in namespaces {
       cache.namespaces.set(namespace.metadata.name, namespace.metadata.labels)

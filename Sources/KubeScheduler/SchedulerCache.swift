@@ -23,6 +23,7 @@ struct SchedulerCache: Sendable {
   private(set) var images = ImageTable()
   var namespaces = NamespaceTable()
   var owners = OwnerTable()
+  var storage: StorageTable = StorageTable()
   private var slots = LookupTable<String, Int32>()
   private var freeSlots: [Int32] = []
   private var pods = LookupTable<UID, PodState>()

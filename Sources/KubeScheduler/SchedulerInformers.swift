@@ -56,7 +56,8 @@ extension SchedulerProcess {
       case InformerIndex.nodes: applyNode(delta, now: now, cause: cause)
       case InformerIndex.namespaces: applyNamespace(delta)
       case InformerIndex.services: applyService(delta)
-      default: applyReplicaSet(delta)
+      case InformerIndex.replicaSets: applyReplicaSet(delta)
+      default: applyOptional(delta, now: now, cause: cause)
       }
     }
   }

@@ -34,6 +34,7 @@ public struct SchedulerProcess: Sendable {
     case inform(Int, Informer.Call)
     case elect(LeaderElector.Call)
     case bind(UID)
+    case bindVolume(UInt64)
     // In a box: it is large, and most requests are none.
     indirect case setStatus(StatusPatch)
     case recordEvent(UInt64)
@@ -57,6 +58,7 @@ public struct SchedulerProcess: Sendable {
     static let finishSeries: UInt8 = 11
     static let refreshSeries: UInt8 = 12
     static let statusRetry: UInt8 = 13
+    static let volumes: UInt8 = 14
   }
 
   /// A pod on its way to a node.
@@ -91,6 +93,14 @@ public struct SchedulerProcess: Sendable {
   var nominator = Nominator()
   var algorithm = SchedulingAlgorithm()
   var bindings = LookupTable<UID, Binding>()
+  /// By the number of their timer.
+  var volumeWaits: PersistentMap<UInt64, VolumeWait> = PersistentMap()
+  var volumeWaitCount: UInt64 = 0
+  /// The non-essential built-in kinds that have had objects. The owner only appends to it.
+  public var kindsInUse: [ResourceKind] = []
+  var kindsSeen: Int = 0
+  /// Scheduling pauses for a late informer's first list, which a real scheduler would have had.
+  var isAwaitingLists: Bool = false
   /// Victims on their way out, by preemptor, in the order of the preemptions.
   var preemptions: [Preemption] = []
   /// Changes of statuses that are sent again in a moment, by the number of their timer.
@@ -165,6 +175,7 @@ public struct SchedulerProcess: Sendable {
       }
     case .disconnected(let reason): disconnected(reason, at: time, into: &effects)
     }
+    if kindsSeen < kindsInUse.count { startOptionalInformers(at: time, into: &effects) }
     runCycles(at: time, into: &effects)
     armQueueTimers(at: time, into: &effects)
   }
@@ -207,6 +218,7 @@ public struct SchedulerProcess: Sendable {
     case TimerTag.finishSeries: finishSeries(at: time, into: &effects)
     case TimerTag.refreshSeries: refreshSeries(at: time, into: &effects)
     case TimerTag.statusRetry: retryStatus(timer.payload, at: time, into: &effects)
+    case TimerTag.volumes: pollVolumes(timer.payload, at: time, into: &effects)
     case TimerTag.backoff:
       backoffArmedFor = nil
       queue.flushBackoff(now: now)
@@ -235,8 +247,10 @@ public struct SchedulerProcess: Sendable {
       follow(next, index, at: time, into: &effects)
       apply(deltas, of: index, at: time, into: &effects)
       beginElectionIfSynced(at: time, into: &effects)
+      if isAwaitingLists { isAwaitingLists = !informers.allSatisfy(\.hasSynced) }
     case .elect(let call): elected(call, response, at: time, into: &effects)
     case .bind(let uid): bound(uid, response, at: time, into: &effects)
+    case .bindVolume(let number): volumeWritten(number, response, at: time, into: &effects)
     case .setStatus(let patch): statusAnswered(patch, response, at: time, into: &effects)
     case .deleteVictim(let victim): victimDeleted(victim, response, at: time, into: &effects)
     case .recordEvent(let number): eventAnswered(number, response, at: time, into: &effects)

@@ -32,7 +32,7 @@ struct SchedulingAlgorithm: Sendable {
     if all.isEmpty { return .noNodes }
     let pod = state.info.pod
     let narrowing = NodeAffinity.narrowing(pod.spec)
-    if let (plugin, reason) = Self.refusal(pod, narrowing) {
+    if let (plugin, reason) = Self.refusal(state, narrowing) {
       // Every node then has this status, as in the real framework.
       let verdict = Verdict(plugin, isResolvable: false)
       for slot in all { table.verdicts[Int(slot)] = verdict }
@@ -51,12 +51,10 @@ struct SchedulingAlgorithm: Sendable {
 
   /// The first plugin whose PreFilter refuses the pod as a whole.
   private static func refusal(
-    _ pod: Pod, _ narrowing: NodeAffinity.Narrowing
+    _ state: CycleState, _ narrowing: NodeAffinity.Narrowing
   ) -> (plugin: Plugin, reason: String)? {
     if narrowing == .conflict { return (.nodeAffinity, NodeAffinity.conflict) }
-    if let reason = VolumeRestrictions.reason(pod) { return (.volumeRestrictions, reason) }
-    if let reason = VolumeBinding.reason(pod) { return (.volumeBinding, reason) }
-    return nil
+    return state.volumes?.rejection
   }
 
   private func existing(_ name: String, _ cache: SchedulerCache) -> Int32? {

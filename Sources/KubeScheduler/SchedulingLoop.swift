@@ -7,7 +7,7 @@ import KubeAPI
 extension SchedulerProcess {
   /// Runs cycles while there are pods and the loop is not busy with the last one.
   mutating func runCycles(at time: HostTime, into effects: inout Effects) {
-    guard isLeading else { return }
+    guard isLeading, !isAwaitingLists else { return }
     let now = time.monotonic
     while now >= busyUntil, let pod = queue.pop() {
       busyUntil = now + config.cycleTime
@@ -17,7 +17,7 @@ extension SchedulerProcess {
 
   mutating func armQueueTimers(at time: HostTime, into effects: inout Effects) {
     let now = time.monotonic
-    if isLeading, queue.hasNext, !isCycleArmed {
+    if isLeading, !isAwaitingLists, queue.hasNext, !isCycleArmed {
       isCycleArmed = true
       effects.arm(TimerID(tag: TimerTag.cycle), after: busyUntil - now)
     }
@@ -95,7 +95,7 @@ extension SchedulerProcess {
     queued.mainRejector = main
     let basis = refusalBasis(state)
     var luck = luck(of: queued)
-    let result = DefaultPreemption(budgets: [], now: time.wall).run(
+    let result = DefaultPreemption(budgets: disruptionBudgets, now: time.wall).run(
       &state, algorithm, &cache, nominator, prng: &luck)
     let message = FitError(algorithm.table, state, cache).message(postFilter: result.message)
     lastCycle?.preemption = Decision.Preemption(result, cache)
@@ -142,6 +142,14 @@ extension SchedulerProcess {
         .decision, info.reference, .nodeChosen(choice(node, score: total)),
         basis: bindingBasis(node, total, state))
     )
+    if !bindVolumes(state, on: node, at: time, into: &effects) {
+      sendBinding(info, to: node, at: time, into: &effects)
+    }
+  }
+
+  mutating func sendBinding(
+    _ info: PodInfo, to node: String, at time: HostTime, into effects: inout Effects
+  ) {
     var request = APIRequest(
       .create, .pod, namespace: info.namespace, name: info.key.name)
     request.subresource = .binding
@@ -214,7 +222,9 @@ extension SchedulerProcess {
     guard let binding = bindings.removeValue(forKey: uid) else { return }
     let info = binding.pod.info
     if case .status(let status) = response, status.code == 0 || status.code >= 300 {
-      bindingFailed(binding, status, at: time, into: &effects)
+      bindingFailed(
+        binding, "running Bind plugin \"DefaultBinder\": \(status.message)", at: time,
+        into: &effects)
       return
     }
     boundCount += 1
@@ -224,11 +234,10 @@ extension SchedulerProcess {
       at: time, into: &effects)
   }
 
-  private mutating func bindingFailed(
-    _ binding: Binding, _ status: APIStatus, at time: HostTime, into effects: inout Effects
+  mutating func bindingFailed(
+    _ binding: Binding, _ message: String, at time: HostTime, into effects: inout Effects
   ) {
     let info = binding.pod.info
-    let message = "running Bind plugin \"DefaultBinder\": \(status.message)"
     forget(info.uid, now: time.monotonic, cause: effects.cause)
     var queued = binding.pod
     queued.cause = effects.cause

@@ -20,6 +20,7 @@ extension KubeletWork {
       if status.addresses != addresses { status.addresses = addresses }
     }
     setNodeInfo(&status, &step)
+    reportVolumes(in: &status)
     status.kubeletPort = 10250
     setImages(&status)
     setCondition(

@@ -127,6 +127,7 @@ extension KubeletWork {
         recordNodeEvent(reason, "Node \(config.nodeName) status is now: \(reason)", &step)
       }
       node.wasUnschedulable = object.spec.unschedulable
+      resumeAttachedPods(&step)
     }
   }
 }

@@ -48,7 +48,8 @@ extension KubeletWork {
     let frequency = config.nodeStatusReportFrequency
     let wasReported = step.heartbeat.seldom.statusReportedAt != nil
     guard isChanged || step.isStatusOverdue($config, at: step.now) else {
-      step.heartbeat.seldom.unchanged = runtime.isSettled ? current.$status : nil
+      step.heartbeat.seldom.unchanged =
+        runtime.isSettled && areVolumesReported(in: current.status) ? current.$status : nil
       return
     }
     // `calculateDelay`: ±50 % after a change, none after a report that was due.
@@ -72,7 +73,9 @@ extension KubeletWork {
       if let object = object.node {
         adopt(object)
         // What was just posted is what would be computed now, unless the runtime has come up meanwhile.
-        let isCurrent = runtime.isSettled && object.status.conditions.isTrue("Ready")
+        let isCurrent =
+          runtime.isSettled && object.status.conditions.isTrue("Ready")
+          && areVolumesReported(in: object.status)
         step.heartbeat.seldom.unchanged = isCurrent ? object.$status : nil
       }
       return

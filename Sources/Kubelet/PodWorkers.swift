@@ -57,7 +57,7 @@ extension KubeletWork {
         ContainerRecord(isInit: true, isSidecar: $0.restartPolicy == "Always")
       } + pod.spec.containers.map { _ in ContainerRecord(isInit: false, isSidecar: false) }
     worker.requests = PodRequests(pod)
-    worker.volumes = VolumeNeeds(pod.spec)
+    worker.volumes = VolumeNeeds(pod)
     worker.$status = pod.$status
     if let found { adopt(found, &worker, &step) }
     workers[number] = Shared(wrappedValue: worker)

@@ -24,6 +24,7 @@ extension KubeletWork {
       hold(&worker, problem, &step)
       return false
     }
+    guard mountClaims(&worker, &step) else { return false }
     var isComplete = true
     for need in worker.volumes.mounts {
       let reference = reference(need, worker.key.namespace)
@@ -92,13 +93,15 @@ extension KubeletWork {
         problem = "\(reference.kind.singular) \"\(reference.key.name)\" not found"
         objects.entries[reference] = ObjectCache.Entry(object: nil, fetchedAt: step.now)
       }
-    } else if case .object(let object) = response {
+    } else if case .object(let object) = response, reference.kind.isEssential {
       objects.entries[reference] = ObjectCache.Entry(object: object, fetchedAt: step.now)
     }
     let isAbsent = isFailure(response)?.isNotFound ?? false
     for number in waiters {
       update(number, &step) { kubelet, worker, step in
         switch worker.operation {
+        case .mounting where !reference.kind.isEssential:
+          kubelet.claimObjectArrived(&worker, reference, response, &step)
         case .mounting:
           kubelet.objectArrived(&worker, reference, problem, isAbsent: isAbsent, &step)
         case .configuring(let at): kubelet.referenceArrived(&worker, at, &step)
@@ -161,7 +164,7 @@ extension KubeletWork {
   }
 
   /// The volume manager tries again after 0.5 s, doubled up to 2 min 2 s.
-  private mutating func retryMount(_ worker: inout PodWorker, _ step: inout Step) {
+  mutating func retryMount(_ worker: inout PodWorker, _ step: inout Step) {
     worker.mountBackoff =
       worker.mountBackoff == .zero
       ? .milliseconds(500) : min(worker.mountBackoff * 2, .seconds(122))

@@ -20,16 +20,21 @@ struct VolumeNeeds: Sendable {
   var hasPullSecrets = false
   /// Volumes that this node can't mount.
   var problems: [VolumeProblem] = []
+  var claims: [ClaimMount] = []
 
   init() {}
 
-  init(_ spec: PodSpec) {
+  init(_ pod: Pod) {
+    let spec: PodSpec = pod.spec
+    for use in pod.claims where spec.mounts(use.volume) {
+      claims.append(ClaimMount(volume: use.volume, claim: use.key))
+    }
     for volume in spec.volumes where !volume.carried.isEmpty {
       add(volume.name, .object(volume.carried.object))
       for source in volume.carried["projected"]?["sources"]?.elements ?? [] {
         add(volume.name, source)
       }
-      if let problem = VolumeProblem(volume), problem.concerns(spec) { problems.append(problem) }
+      if let problem = VolumeProblem(volume), spec.mounts(volume.name) { problems.append(problem) }
     }
     for secret in spec.carried["imagePullSecrets"]?.elements ?? [] {
       guard let name = secret["name"]?.text, !name.isEmpty else { continue }
@@ -109,4 +114,6 @@ struct ObjectCache: Sendable {
   var entries = LookupTable<ObjectReference, Entry>()
   /// Workers that wait for an answer, by object.
   var waiters = LookupTable<ObjectReference, [UInt64]>()
+  /// Whether any pod has needed an attached volume since the kubelet started.
+  var hasAttachableVolumes: Bool = false
 }

@@ -1,7 +1,7 @@
 import KubeAPI
 
-/// Why a volume can't be mounted on any node of this world, whatever the API holds: there are no CSI
-/// drivers, and of the disks of clouds nobody attaches one.
+/// Why a volume source cannot be mounted on any node: there are no drivers for inline CSI volumes or
+/// for the disks of real clouds.
 struct VolumeProblem: Sendable {
   enum Kind: Sendable {
     /// Its plugin tries and fails, again and again.
@@ -51,10 +51,12 @@ struct VolumeProblem: Sendable {
     default: return nil
     }
   }
+}
 
+extension PodSpec {
   /// Whether a container of the pod uses the volume: what none does is not mounted.
-  func concerns(_ spec: PodSpec) -> Bool {
-    (spec.initContainers + spec.containers).contains { container in
+  func mounts(_ volume: String) -> Bool {
+    (initContainers + containers).contains { container in
       ["volumeMounts", "volumeDevices"].contains { field in
         (container.carried[field]?.elements ?? []).contains { $0["name"]?.text == volume }
       }

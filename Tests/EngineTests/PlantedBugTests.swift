@@ -26,6 +26,8 @@ struct PlantedBugTests {
       provoke: powerCycleAllMasters),
     Case(rule: .logsMatch, bug: .diskForgets(records: 60), provoke: powerCycleAllMasters),
     Case(rule: .votesKept, bug: .etcd(.votesNotWritten), provoke: powerCycleAllMastersTwice),
+    Case(rule: .volumesOnOneNode, bug: .volumesSeemShared, provoke: shareAClaim),
+    Case(rule: .evictionsWithinBudget, bug: .budgetsOverlooked, provoke: evictEveryPod),
     Case(rule: .revisionsGrow, bug: .storeGoesBack(member: 1), provoke: goOn),
     Case(rule: .watchesComplete, bug: .watchEventDropped, provoke: scaleUpAndDown),
     Case(rule: .watchesComplete, bug: .watchEventRepeated, provoke: scaleUpAndDown),
@@ -75,6 +77,46 @@ struct PlantedBugTests {
 
   private static let goOn: @Sendable (inout World) throws -> Void = { world in
     world.advance(to: world.now + .minutes(1))
+  }
+
+  private static let shareAClaim: @Sendable (inout World) throws -> Void = { world in
+    try world.create(
+      yaml: """
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: data}
+        spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+        """)
+    for node in ["worker-1", "worker-2"] {
+      try world.create(
+        yaml: """
+          apiVersion: v1
+          kind: Pod
+          metadata: {name: on-\(node)}
+          spec:
+            nodeSelector: {kubernetes.io/hostname: \(node)}
+            containers: [{name: web, image: nginx}]
+            volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+          """)
+    }
+    try goOn(&world)
+  }
+
+  private static let evictEveryPod: @Sendable (inout World) throws -> Void = { world in
+    try world.create(
+      yaml: """
+        apiVersion: policy/v1
+        kind: PodDisruptionBudget
+        metadata: {name: web}
+        spec: {maxUnavailable: 1, selector: {}}
+        """)
+    try goOn(&world)
+    for pod in world.objects(.pod) where pod.key.namespace == "default" {
+      var request = APIRequest(.create, .pod, namespace: "default", name: pod.key.name)
+      request.subresource = .eviction
+      try world.apply(.request(request))
+    }
+    try goOn(&world)
   }
 
   /// Members far from one another lose their leader again and again: votes cross on the way.

@@ -50,7 +50,12 @@ struct OracleCase {
     for (member, apiVersion, kind) in [
       ("nodes", "v1", "Node"), ("pods", "v1", "Pod"), ("nominatedPods", "v1", "Pod"),
       ("namespaces", "v1", "Namespace"), ("services", "v1", "Service"),
-      ("replicaSets", "apps/v1", "ReplicaSet"),
+      ("replicaSets", "apps/v1", "ReplicaSet"), ("persistentVolumes", "v1", "PersistentVolume"),
+      ("persistentVolumeClaims", "v1", "PersistentVolumeClaim"),
+      ("storageClasses", "storage.k8s.io/v1", "StorageClass"),
+      ("csiNodes", "storage.k8s.io/v1", "CSINode"),
+      ("csiDrivers", "storage.k8s.io/v1", "CSIDriver"),
+      ("csiStorageCapacities", "storage.k8s.io/v1", "CSIStorageCapacity"),
     ] {
       for value in input[member]?.array ?? [] {
         objects.append(try object(value, apiVersion: apiVersion, kind: kind))

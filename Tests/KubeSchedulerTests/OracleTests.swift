@@ -5,11 +5,11 @@ import Testing
 
 /// Our decisions against those of the real scheduler, case by case and to the last score.
 @Suite struct OracleTests {
-  /// The families whose plugins are modelled. Volumes and dynamic resources are not.
+  /// The families whose plugins are modelled. Dynamic resources are not.
   static let families = [
     "resources", "taints", "node-affinity", "nodename", "host-ports", "topology-spread",
     "default-spreading", "inter-pod-affinity", "image-locality", "scheduling-gates", "mixed",
-    "large", "preemption", "declared-features",
+    "large", "preemption", "declared-features", "volumes",
   ]
 
   @Test(.enabled(if: OracleCase.folder != nil), arguments: families)
@@ -24,14 +24,6 @@ import Testing
       #expect(problems.isEmpty, "\(item.id) (\(item.topic)): \(problems.joined(separator: "; "))")
     }
     print("\(family): \(agreed) of \(cases.count) decisions agree")
-  }
-
-  /// Of the volumes' family this much is modelled: a claim that is not there.
-  @Test func agreesOnMissingClaims() throws {
-    for item in try OracleCase.load("volumes") where item.topic == "missing-claim" {
-      let problems = differences(item, schedule(item.pod, on: item.cluster, seed: 1))
-      #expect(problems.isEmpty, "\(item.id): \(problems.joined(separator: "; "))")
-    }
   }
 
   private func differences(_ item: OracleCase, _ decision: Decision) -> [String] {
@@ -75,7 +67,7 @@ import Testing
     _ nodes: JSONObject?, _ decision: Decision, _ compare: (String, String, String) -> Void
   ) {
     for field in nodes?.fields ?? [] {
-      guard let want = field.value.object, want["stage"]?.string != "PreFilter" else { continue }
+      guard let want = field.value.object else { continue }
       let have = decision[node: field.key]
       compare(
         field.key + " feasible", "\(have?.isFeasible ?? false)",

@@ -11,6 +11,8 @@ struct Call: Sendable {
     case own(OwnTask)
     /// A `deletecollection` that this deletion is part of.
     case collection(UInt64)
+    /// The eviction that this update of a disruption budget is part of.
+    case eviction(UInt64)
     /// Whoever asked has given up; the transaction on its way may still be carried out.
     case nobody
   }
@@ -38,6 +40,8 @@ struct Call: Sendable {
     case committing
     /// A `deletecollection` waits for its deletions.
     case collecting
+    /// An eviction reads the disruption budgets, then updates the one that covers its pod.
+    case readingBudgets, chargingBudget
   }
 
   let id: UInt64
@@ -73,6 +77,7 @@ struct Call: Sendable {
   /// A `deletecollection`'s objects still to delete, last first, and those deleted.
   var remaining: [ObjectKey] = []
   var deleted: [APIObject] = []
+  var clearance: EvictionClearance?
 
   var reference: ObjectReference { ObjectReference(request.kind, request.key) }
   var isMutating: Bool { request.isMutating }

@@ -166,6 +166,7 @@ extension APIServer {
       attempt(id, time, into: &effects)
     case (.lookingUp(let kind, let key), .range(let found)):
       lookedUp(id, ObjectReference(kind, key), found.kvs.first?.object, time, into: &effects)
+    case (.readingBudgets, .range(let found)): checkBudgets(call, found, time, into: &effects)
     case (.committing, .txn(let result)): committed(id, result, time, into: &effects)
     default:
       finish(id, .status(.internalError("etcd gave an unexpected answer")), into: &effects)
@@ -202,13 +203,13 @@ extension APIServer {
     effects.because(call.cause)
     switch call.stage {
     case .getting, .askingRevision, .paging: route(id, time, into: &effects)
-    case .reading: readCurrent(id, into: &effects)
+    case .reading, .readingBudgets: readCurrent(id, into: &effects)
     case .lookingUp(let kind, let key): askObject(id, kind, key, into: &effects)
     case .committing where call.isOrphan: calls[id] = nil
     case .committing where call.deadline <= time.monotonic:
       finish(id, .status(Self.timedOut), into: &effects)
     case .committing: commit(id, into: &effects)
-    case .parked, .awaitingRevision, .awaitingQuota, .awaitingLease, .collecting: break
+    case .parked, .awaitingRevision, .awaitingQuota, .awaitingLease, .collecting, .chargingBudget: break
     }
   }
 
@@ -230,6 +231,7 @@ extension APIServer {
     case .own(.finalizeDefinition(let name)): finalizing.removeAll { $0 == name }
     case .own, .nobody: break
     case .collection(let parent): deletedOne(parent, response, into: &effects)
+    case .eviction(let parent): budgetCharged(parent, response, into: &effects)
     }
   }
 

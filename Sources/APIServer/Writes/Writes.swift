@@ -35,6 +35,7 @@ extension APIServer {
   mutating func attempt(_ id: UInt64, _ time: HostTime, into effects: inout Effects) {
     guard var call = calls[id] else { return }
     if call.request.kind.isCustom { call.current = call.current?.converted(to: call.request.kind) }
+    if call.request.subresource == .eviction, awaitsBudgets(call, into: &effects) { return }
     switch outcome(of: call, time) {
     case .propose(let proposal):
       if awaitQuota(call, proposal, time, into: &effects) { return }
@@ -65,7 +66,8 @@ extension APIServer {
     switch (request.verb, request.subresource) {
     case (.create, nil): return validated(creation(call, time), call)
     case (.create, .binding): return binding(call, time)
-    case (.create, .eviction), (.delete, _): return deletion(call, time)
+    case (.create, .eviction): return eviction(call, time)
+    case (.delete, _): return deletion(call, time)
     case (.create, .token): return tokenRequest(call, time)
     case (.update, _), (.patch, _): return validated(update(call, time), call)
     default: return .refuse(.unsupportedMethod)
@@ -153,6 +155,9 @@ extension APIServer {
       note.basis = call.authorization?.basis
     }
     effects.note(note)
+    if call.request.subresource == .eviction, proposal.change == .updated, !call.isOrphan {
+      return markedForEviction(id, object, time, into: &effects)
+    }
     if proposal.isRemovedNext, !call.isOrphan {
       calls[id]?.current = object
       calls[id]?.isCurrentFresh = true

@@ -36,6 +36,7 @@ public struct CloudControllerManager: Sendable, Digestible {
     host = ControllerHost(hostConfig) {
       var controllers: [any Controller] = [
         CloudNodeController(), CloudNodeLifecycleController(), ServiceLBController(),
+        DiskProvisioner(), DiskAttacher(),
       ]
       if config.configureRoutes { controllers.append(NodeRouteController()) }
       controllers.append(IngressController())
@@ -66,6 +67,12 @@ public struct CloudControllerManager: Sendable, Digestible {
     _ kind: ResourceKind, with objects: PersistentMap<Key, APIObject>
   ) {
     host.share(kind, with: objects)
+  }
+
+  /// The non-essential built-in kinds that have had objects, and so need informers.
+  public var kindsInUse: [ResourceKind] {
+    get { host.kindsInUse }
+    set { host.kindsInUse = newValue }
   }
 
   public var isLeader: Bool { host.isLeader }

@@ -3,7 +3,7 @@ import ControllerRuntime
 import KubeAPI
 import PersistentCollections
 
-/// A cloud as far as Kubernetes asks it: machines, load balancers, routes. It answers at once; the
+/// A cloud as far as Kubernetes asks it: machines, load balancers, routes, disks. It answers at once; the
 /// world carries its messages.
 public struct SimulatedCloud: Sendable, Digestible {
   /// A load balancer and what it forwards to.
@@ -22,6 +22,7 @@ public struct SimulatedCloud: Sendable, Digestible {
   public private(set) var routes = PersistentMap<String, String>()
   /// What every request is refused with, while it is not nil.
   public var outage: String?
+  private var disks: PersistentMap<String, Bool> = PersistentMap()
   private var nextAddress: UInt32 = 0
 
   public init() {}
@@ -73,6 +74,15 @@ public struct SimulatedCloud: Sendable, Digestible {
       guard instances.contains(nodeName) else { return .failed("instance not found") }
       routes[nodeName] = cidr
       return .done
+    case .disk(let action, let handle):
+      switch action {
+      case .create: disks[handle] = true
+      case .delete: disks[handle] = nil
+      case .attach(let node) where !instances.contains(node): return .failed("instance not found")
+      case .attach, .expand: if !disks.contains(handle) { return .failed("disk not found") }
+      case .detach: break
+      }
+      return .done
     }
   }
 
@@ -91,6 +101,7 @@ public struct SimulatedCloud: Sendable, Digestible {
     }
     digest.combine(loadBalancers.count)
     digest.combine(routes.count)
+    for handle in disks.keys { digest.combine(handle) }
     digest.combine(UInt64(nextAddress))
     digest.combine(outage ?? "")
   }

@@ -21,6 +21,8 @@ public struct InvariantMonitor: Sendable {
     case nodesNotOvercommitted = "no node overcommitted"
     case objectsWrittenByAPIServers = "every object written by an API server"
     case quotasKept = "no quota exceeded"
+    case volumesOnOneNode = "a ReadWriteOnce volume on one node"
+    case evictionsWithinBudget = "no eviction past a budget"
 
     /// Its place among all of them.
     var place: Int {
@@ -35,6 +37,8 @@ public struct InvariantMonitor: Sendable {
       case .nodesNotOvercommitted: 7
       case .objectsWrittenByAPIServers: 8
       case .quotasKept: 9
+      // The others are checked only in clusters that use their kinds.
+      default: Self.allCases.firstIndex(of: self) ?? 0
       }
     }
   }
@@ -66,6 +70,8 @@ public struct InvariantMonitor: Sendable {
   private var kindRevisions: KindTable<PersistentLog<UInt32>>
   /// From which the revisions in `kindRevisions` count, so that each takes half a word.
   private var firstRevision: Int64 = 0
+  var attachments: AttachmentLedger = AttachmentLedger()
+  var evictions: EvictionLedger = EvictionLedger()
   /// A restore went back behind this revision: numbers up to it were given twice.
   private var reused: Int64 = 0
   private var nodes = PersistentMap<String, NodeCharge>()
@@ -147,10 +153,14 @@ public struct InvariantMonitor: Sendable {
     firstRevision = store.revision
     kindRevisions = KindTable(repeating: PersistentLog())
     nodes = PersistentMap()
-    for kind in [ResourceKind.node, .pod] {
+    (attachments, evictions) = (AttachmentLedger(), EvictionLedger())
+    for kind in [
+      ResourceKind.node, .pod, .persistentVolume, .volumeAttachment, .podDisruptionBudget,
+    ] {
       let request = RangeRequest(prefix: Key(kind.registryPrefix), serializable: true)
       for kv in (try? store.range(request))?.kvs ?? [] {
         guard let object = StoredObject.object(in: kv.value) else { continue }
+        applyVolumeOrBudget(old: nil, new: object, at: now)
         if let node = object.node {
           nodes[node.metadata.name] = NodeCharge(allocatable: node.status.allocatable)
         } else if let pod = object.pod, Self.isCharged(pod) {
@@ -314,7 +324,7 @@ public struct InvariantMonitor: Sendable {
       let allocatable = new?.node?.status.allocatable
       if let known = nodes[name], known.allocatable == allocatable { return }
       nodes[name, default: NodeCharge()].allocatable = allocatable
-    default: break
+    default: if !kind.isEssential { applyVolumeOrBudget(old: old, new: new, at: now) }
     }
   }
 
@@ -329,6 +339,7 @@ public struct InvariantMonitor: Sendable {
           "\(new.reference.text) moved from \(old.spec.nodeName) to \(new.spec.nodeName)")
       }
     }
+    if !evictions.isEmpty { checkEviction(old: old, new: new, at: now) }
     let isNewlyCharged = new.map(Self.isCharged) ?? false
     let wasCharged = old.map(Self.isCharged) ?? false
     guard isNewlyCharged != wasCharged else { return }

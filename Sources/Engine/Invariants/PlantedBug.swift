@@ -28,6 +28,10 @@ public enum PlantedBug: Sendable, Equatable {
   case everyBindingTo(String)
   /// The first kube-scheduler writes a config map to the first etcd member by itself, now.
   case writePastAPIServer
+  /// Watchers are told that every bound volume is ReadWriteMany.
+  case volumesSeemShared
+  /// An eviction looks for disruption budgets under the wrong prefix.
+  case budgetsOverlooked
   /// Every etcd process started from now on has this bug.
   case etcd(EtcdBug)
   /// The engine traps at the first request to etcd from this tick on: to show what a bug of the
@@ -97,6 +101,14 @@ struct Sabotage: Sendable {
 
     /// What a batch of watch events becomes as its API server sends it.
     mutating func sabotaged(_ events: [WatchEvent]) -> [WatchEvent] {
+      if sabotage?.bug == .volumesSeemShared {
+        return events.map { event in
+          guard event.object.view(as: PersistentVolume.self)?.phase == "Bound" else { return event }
+          return WatchEvent(
+            event.kind,
+            event.object.withFields { $0[path: "spec.accessModes"] = ["ReadWriteMany"].json })
+        }
+      }
       guard let bug = sabotage?.bug, bug == .watchEventDropped || bug == .watchEventRepeated,
         let first = events.firstIndex(where: { $0.kind != .bookmark })
       else { return events }
@@ -123,6 +135,12 @@ struct Sabotage: Sendable {
         put.value = old
         txn.success[0] = .put(put)
         return .txn(txn)
+}
+      if sabotage?.bug == .budgetsOverlooked, case .range(let range) = request,
+        range
+          == RangeRequest(prefix: Key(ResourceKind.podDisruptionBudget.registryPrefix + "default/"))
+      {
+        return .range(RangeRequest(prefix: Key("/registry/budgets/")))
       }
       guard case .boundPodMoves(let node)? = sabotage?.bug, case .txn(var txn) = request else {
         return request

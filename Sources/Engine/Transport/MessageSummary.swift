@@ -266,6 +266,11 @@ extension CloudRequest.Operation {
     case .instance(_, let node): "instance of \(node)"
     case .ensureLoadBalancer(let service, _, _, _): "load balancer of \(service.text)"
     case .deleteLoadBalancer(let service, _): "delete the load balancer of \(service.text)"
+    case .disk(.create, let handle): "create disk \(handle)"
+    case .disk(.expand, let handle): "expand disk \(handle)"
+    case .disk(.delete, let handle): "delete disk \(handle)"
+    case .disk(.attach(let node), let handle): "attach disk \(handle) to \(node)"
+    case .disk(.detach(let node), let handle): "detach disk \(handle) from \(node)"
     case .ensureRoute(let node, let cidr): "route \(cidr) to \(node)"
     }
   }

@@ -109,7 +109,9 @@ extension World {
     let index = processes[id].index
     let time = time(of: id)
     switch processes[id].role {
-    case .scheduler: schedulers[index].step(event, at: time, into: &effects)
+    case .scheduler:
+      schedulers[index].kindsInUse = activatedKinds
+      schedulers[index].step(event, at: time, into: &effects)
     case .controllerManager:
       if !activatedKinds.isEmpty { controllerManagers[index].kindsInUse = activatedKinds }
       controllerManagers[index].step(event, at: time, into: &effects)
@@ -151,6 +153,7 @@ extension World {
   ) {
     effects.reset(cause: cause)
     cloudRequests.removeAll(keepingCapacity: true)
+    cloudControllerManagers[processes[id].index].kindsInUse = activatedKinds
     cloudControllerManagers[processes[id].index].step(
       event, at: time(of: id), into: &effects, cloud: &cloudRequests)
     routeCloud(id, cause: cause)

@@ -17,7 +17,11 @@ extension World {
   /// Watches on resources that never had an object carry nothing, so they are not simulated. Once a
   /// kind is activated, the controller manager lists and watches it over the network like any other.
   mutating func activateKind(of object: APIObject) {
-    let kind: ResourceKind = object.kind
+    var kind: ResourceKind = object.kind
+    // The first claim may be one that a controller has to create for an ephemeral volume.
+    if let pod: Pod = object.pod, pod.status.conditions.isEmpty, !pod.claims.isEmpty {
+      kind = .persistentVolumeClaim
+    }
     guard !kind.isEssential, !kind.isCustom, !activatedKinds.contains(kind),
       !APIServer.manages(object), !DefaultPolicy.contains(object)
     else { return }

@@ -140,6 +140,16 @@ extension World {
   func whyNotReconciled(_ object: ObjectReference) -> WhyNot {
     var chain: RequirementChain = RequirementChain(
       "why is \(object.text) not in its desired state?")
+    if let claim: PersistentVolumeClaim = self.object(object.kind, object.key)?.view(),
+      claim.phase != "Bound"
+    {
+      return whyNotBound(claim, chain)
+    }
+    if let budget: PodDisruptionBudget = self.object(object.kind, object.key)?.view(),
+      budget.objection != nil
+    {
+      return whyNoDisruption(budget, chain)
+    }
     if let (retry, problem) = failedReconcile(of: object) {
       chain.fail(problem, advice: "Fix that error; the controller retries by itself")
       return chain.answer(WhyNot.Waiter(retry))

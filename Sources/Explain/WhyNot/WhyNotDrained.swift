@@ -31,6 +31,20 @@ extension World {
         "kubectl cannot delete \(error.words)", names(error.pods),
         advice: "Drain again with that flag, or delete those pods")
     }
+    let budgets: [PodDisruptionBudget] = objects(.podDisruptionBudget).map(PodDisruptionBudget.init)
+    for pod in staying where pod.isSubjectToBudgets {
+      let covering: [PodDisruptionBudget] = budgets.filter { $0.covers(pod) }
+      guard covering.count <= 1 else {
+        return chain.blocked(
+          "pod \(pod.key.name) has more than one disruption budget", covering.map(\.key.text),
+          advice: "Delete all but one of them")
+      }
+      if let budget: PodDisruptionBudget = covering.first, budget.objection != nil,
+        !budget.exempts(pod)
+      {
+        return whyNoDisruption(budget, chain)
+      }
+    }
     chain.require(
       staying.isEmpty, "every pod was evicted",
       else: "\(staying.count) of \(wanted.count) pods have not been evicted",
@@ -53,5 +67,29 @@ extension World {
       else: "the drain is waiting for \(Wording.count(leaving.count, "terminating pod"))",
       leaving.prefix(4).map { "\($0.key.text): \(whatHolds($0))" }, cause: stuckCause(of: leaving))
     return chain.answer(lastWaiter(of: leaving))
+  }
+
+  func whyNoDisruption(_ budget: PodDisruptionBudget, _ chain: RequirementChain) -> WhyNot {
+    var chain: RequirementChain = chain
+    let problem: String = "disruption budget \(budget.key.name) allows no eviction"
+    let reason: String = "it " + (budget.objection ?? "")
+    guard budget.observedGeneration >= budget.metadata.generation || !budget.conditions.isEmpty
+    else {
+      chain.fail(problem, cause: "its pods have not been counted yet")
+      return chain.answer(whyNotActing("disruption-controller").waiter)
+    }
+    let unready: Pod? = objects(.pod).compactMap(\.pod).first {
+      budget.covers($0) && $0.metadata.deletionTimestamp == nil
+        && !$0.status.conditions.isTrue("Ready")
+    }
+    guard let unready else {
+      chain.fail(problem, cause: reason)
+      return chain.answer(WhyNot.Waiter(nil, "Add a replica, or relax the budget"))
+    }
+    let pod: WhyNot = whyNotRunning(unready.key)
+    chain.fail(
+      problem, ["\(unready.key.name): \(whatIsMissing(to: unready))"], cause: reason,
+      advice: pod.unmet?.advice)
+    return chain.answer(pod.waiter)
   }
 }

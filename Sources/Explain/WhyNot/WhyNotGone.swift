@@ -24,6 +24,7 @@ extension World {
       guard content.isEmpty else { return whyNotEmptied(object, content, chain) }
       chain.pass("the namespace is empty")
     }
+    if let inUse: WhyNot = protectionObstacle(of: found, chain) { return inUse }
     let finalizers = found.metadata.finalizers + (found.namespace?.spec.finalizers ?? [])
     if let first = finalizers.first {
       chain.fail("the deletion is waiting for finalizer \(finalizers.joined(separator: ", "))")

@@ -72,6 +72,9 @@ extension World {
             name(of: kubelet.id), "receives the pod in a watch event",
             suppressor: suppressors(of: kubelet, from: now, to: now).first))
     }
+    if worker.operation == .mounting, let volume: WhyNot = volumeObstacle(of: pod, chain) {
+      return volume
+    }
     let unready: [KubeletView.Container] = worker.containers.filter { !$0.isReady }
     let states: [String] = unready.map {
       "container \($0.name): \(Self.words($0, of: pod))"

@@ -16,6 +16,7 @@ extension World {
       return chain.answer(election.waiter)
     }
     chain.pass("the scheduler on \(leader) is active")
+    if let unbound: WhyNot = claimObstacle(of: pod, chain) { return unbound }
     let scheduler: SchedulerProcess = schedulers[process.index]
     guard let waiting = scheduler.waiting(pod.metadata.uid) else {
       chain.fail("the pod is not in the scheduler's queue")
@@ -77,6 +78,9 @@ extension World {
       case .nodeResourcesFit?: "Lower its requests, delete other pods, or add a node"
       case .taintToleration?: "Add a toleration, or remove a taint"
       case .nodeUnschedulable?: "Uncordon a node"
+      case .volumeBinding?, .volumeZone?:
+        "Provide a node that can reach its volumes, or a volume that matches its claim"
+      case .volumeRestrictions?: "Delete the other pod that uses the volume"
       default: "Relax the pod's constraints, or add a node that meets them"
       }
     return ("\(noNode) fits the pod: \(closest.reasons.joined(separator: ", "))", advice)

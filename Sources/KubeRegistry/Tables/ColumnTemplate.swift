@@ -91,8 +91,7 @@ struct ColumnTemplate {
       let selector: LabelSelector = LabelSelector(json: first)
       return selector.isEmpty ? nil : selector.text
     case .pairs: return Cell.pairs(StringMap(json: first))
-    case .accessModes:
-      return texts.map { $0.filter(\.isUppercase).replacing("M", with: "X") }.joined(separator: ",")
+    case .accessModes: return AccessModes.text(texts)
     case .when: return first == .bool(false) ? nil : ""
     }
   }

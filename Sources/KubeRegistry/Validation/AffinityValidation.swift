@@ -12,16 +12,19 @@ extension Validator {
 
   private mutating func nodeAffinity(_ path: Path, _ affinity: NodeAffinity) {
     if let terms = affinity.required {
-      let place: Path = "\(path).\(Self.required).nodeSelectorTerms"
-      if terms.isEmpty { required(place, "must have at least one node selector term") }
-      for (index, term) in terms.enumerated() {
-        nodeTerm("\(place)[\(index)]", term, checksValues: true)
-      }
+      nodeTerms("\(path).\(Self.required).nodeSelectorTerms", terms)
     }
     for (index, term) in affinity.preferred.enumerated() {
       let place: Path = "\(path).\(Self.preferred)[\(index)]"
       weight(place + ".weight", term.weight)
       nodeTerm(place + ".preference", term.preference, checksValues: false)
+    }
+  }
+
+  mutating func nodeTerms(_ path: Path, _ terms: [NodeSelectorTerm]) {
+    if terms.isEmpty { required(path, "must have at least one node selector term") }
+    for (index, term) in terms.enumerated() {
+      nodeTerm("\(path)[\(index)]", term, checksValues: true)
     }
   }
 

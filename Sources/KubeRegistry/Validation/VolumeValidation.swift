@@ -35,7 +35,7 @@ extension Validator {
     "csi", "ephemeral", "image",
   ]
 
-  private mutating func volumeSources(_ path: Path, _ sources: [JSONObject.Field]) {
+  mutating func volumeSources(_ path: Path, _ sources: [JSONObject.Field]) {
     var sources = sources
     if sources.count > 1 {
       sources.sort {
@@ -68,6 +68,11 @@ extension Validator {
         forbidden(path + ".sizeLimit", "SizeLimit field must be a valid resource quantity")
       }
     case "persistentVolumeClaim": needsText(path, source.value, "claimName")
+    case "ephemeral":
+      guard let template: JSONValue = source.value["volumeClaimTemplate"] else {
+        return required(path + ".volumeClaimTemplate")
+      }
+      claimSpec(path + ".volumeClaimTemplate.spec", template["spec"] ?? .null)
     case "hostPath": hostPath(path, source.value)
     case "nfs":
       needsText(path, source.value, "server")

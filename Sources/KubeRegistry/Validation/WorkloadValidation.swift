@@ -129,7 +129,7 @@ extension Validator {
     }
   }
 
-  private mutating func share(_ path: Path, _ share: IntOrString) {
+  mutating func share(_ path: Path, _ share: IntOrString) {
     switch share {
     case .integer(let number): nonNegative(path, Int64(number))
     case .string(let text):

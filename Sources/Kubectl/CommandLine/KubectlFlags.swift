@@ -160,6 +160,11 @@ struct KubectlFlags {
     ),
     ("cordon", "dry-run", "selector"),
     (
+      "create poddisruptionbudget",
+      "dry-run max-unavailable min-available output selector validate",
+      "field-manager save-config"
+    ),
+    (
       "create ingress", "annotation class default-backend dry-run output rule validate",
       "field-manager save-config"
     ),

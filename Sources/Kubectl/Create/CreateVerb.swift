@@ -67,6 +67,7 @@ struct CreateVerb: KubectlVerb {
     case "serviceaccount", "sa":
       objects = [ServiceAccount(name: try Self.name(arguments, "serviceaccount")).boxed]
     case "deployment", "deploy": objects = [try Self.deployment(arguments)]
+    case "poddisruptionbudget", "pdb": objects = [try Self.disruptionBudget(arguments)]
     case "configmap", "cm": objects = [try Self.configMap(arguments)]
     case "ingress", "ing": objects = [try Self.ingress(arguments)]
     case "secret": objects = [try Self.secret(arguments)]
@@ -211,6 +212,9 @@ struct CreateVerb: KubectlVerb {
     {
       let noun: String = kind == .resourceQuota ? "quota" : kind.singular
       return io.fail("error: failed to create \(noun): \(status.message)")
+}
+    if status.code != 0, kind == .podDisruptionBudget {
+      return io.fail("error: failed to create \(kind.plural): \(status.message)")
     }
     guard status.code != 0, kinds.contains(kind) else { return io.fail(status) }
     // Of secrets alone it is said without a colon.

@@ -107,7 +107,7 @@ struct DescribeVerb: KubectlVerb {
     // The pods that nodes ask for are all there are.
     let sources: [(ResourceKind, ResourceKind)] =
       [
-        (.deployment, .replicaSet), (.service, .endpointSlice),
+        (.persistentVolumeClaim, .pod), (.deployment, .replicaSet), (.service, .endpointSlice),
         (.ingress, .service), (.ingress, .endpointSlice),
       ] + (nodes.isEmpty ? [(.replicaSet, .pod)] : [])
     for (kind, list) in sources {
@@ -133,6 +133,7 @@ private struct Related {
   var hasEvents = false
   private var events: [Event] = []
   private var policies: [APIObject] = []
+  private var podsWithClaims: [Pod] = []
   private var services: [Service] = []
   private var leases = LookupTable<String, Result<Lease, APIStatus>>()
   private var podsOfNode = LookupTable<String, [Pod]>()
@@ -158,6 +159,7 @@ private struct Related {
     case .service(let service): services.append(service)
     case .event(let event): events.append(event)
     case .pod(let pod):
+      if !pod.claims.isEmpty { podsWithClaims.append(pod) }
       podsOfNode[pod.spec.nodeName, default: []].append(pod)
       if let owner { podsOfSet[owner, default: []].append(pod) }
     case .replicaSet(let set):
@@ -196,6 +198,13 @@ private struct Related {
     case .unstructured where object.kind == .networkPolicy:
       text.networkPolicy(NetworkPolicy(object))
       return text.text
+    case .unstructured where object.kind == .persistentVolume:
+      text.persistentVolume(PersistentVolume(object), now)
+    case .unstructured where object.kind == .persistentVolumeClaim:
+      text.claim(PersistentVolumeClaim(object), pods: podsWithClaims, now)
+    case .unstructured where object.kind == .storageClass: text.storageClass(StorageClass(object))
+    case .unstructured where object.kind == .podDisruptionBudget:
+      text.disruptionBudget(PodDisruptionBudget(object))
     case .namespace(let namespace):
       text.namespace(namespace)
       text.namespacePolicies(policies.filter { $0.key.namespace == name })

@@ -11,7 +11,7 @@ extension DescriptionText {
     }
   }
 
-  private mutating func source(_ volume: Volume) {
+  mutating func source(_ volume: Volume) {
     func text(_ value: JSONValue?, _ other: String = "") -> String { value?.stringValue ?? other }
     func isOptional(_ value: JSONValue) -> String {
       value["optional"]?.boolValue == true ? "true" : "false"
@@ -50,6 +50,10 @@ extension DescriptionText {
       field(
         "Type", "Projected (a volume that contains injected data from multiple sources)", depth: 2)
       for part in projected["sources"]?.arrayValue ?? [] { self.projected(part) }
+    } else if let csi: JSONValue = volume.carried["csi"] {
+      csiSource(csi)
+    } else if let template: JSONValue = volume.carried["ephemeral"]?["volumeClaimTemplate"] {
+      ephemeralSource(template)
     } else if let plain = Self.plainSources.first(where: { volume.carried[$0.name] != nil }) {
       field("Type", plain.type, depth: 2)
       for (title, key, absent) in plain.fields {
@@ -66,6 +70,10 @@ extension DescriptionText {
       (
         "nfs", "NFS (an NFS mount that lasts the lifetime of a pod)",
         [("Server", "server", ""), ("Path", "path", ""), ("ReadOnly", "readOnly", "false")]
+      ),
+      (
+        "local", "LocalVolume (a persistent volume backed by local storage on a node)",
+        [("Path", "path", "")]
       ),
       (
         "image", "Image (a container image or OCI artifact)",

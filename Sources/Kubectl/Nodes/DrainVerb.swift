@@ -3,7 +3,7 @@ import KubeAPI
 
 /// `kubectl drain`: cordons a node, evicts its pods, and waits until they are gone.
 struct DrainVerb: KubectlVerb {
-  private enum Tag { static let cordon = 0, list = 1, evict = 2, wait = 3 }
+  private enum Tag { static let cordon = 0, list = 1, evict = 2, wait = 3, retry = 4 }
 
   private let arguments: KubectlArguments
   /// All nodes are cordoned before the first is drained, and they are drained one after another.
@@ -42,6 +42,7 @@ struct DrainVerb: KubectlVerb {
       evictedAt = now
       evict(objects.compactMap(\.pod), &io)
     case (Tag.list, .status(let status)): giveUp(status.message, &io)
+    case (Tag.retry, _): retry(request.request.key, response, now, &io)
     case (Tag.evict, .status(let status)) where status.code >= 400 || status.code == 0:
       refused(request, status, &io)
     case (Tag.evict, _) where dryRun == .server: gone(request.request.key, &io)
@@ -104,21 +105,37 @@ struct DrainVerb: KubectlVerb {
     if wanted.isEmpty || dryRun == .client { return finish(&io) }
     leaving = wanted.map { ($0.key, $0.metadata.uid) }
     for pod in wanted {
-      if !arguments.isSet("disable-eviction") {
-        io.print("evicting pod \(pod.key.text)\(dryRun.suffix)")
-      }
-      send(pod.key, &io, after: .zero)
+      announce(pod.key, &io)
+      send(pod.key, &io)
     }
   }
 
-  private func send(_ pod: ObjectKey, _ io: inout KubectlIO, after delay: Span) {
+  private func announce(_ pod: ObjectKey, _ io: inout KubectlIO) {
+    if !arguments.isSet("disable-eviction") { io.print("evicting pod \(pod.text)\(dryRun.suffix)") }
+  }
+
+  /// Asks again after a disruption budget's refusal, unless the pod was replaced or time is up.
+  private mutating func retry(
+    _ pod: ObjectKey, _ response: APIResponse, _ now: Timestamp, _ io: inout KubectlIO
+  ) {
+    if case .object(let found) = response,
+      !leaving.contains(where: { $0.uid == found.metadata.uid })
+    {
+      return gone(pod, &io)
+    }
+    announce(pod, &io)
+    guard let timeout, let evictedAt, now - evictedAt >= timeout else { return send(pod, &io) }
+    abandon(pod, "global timeout reached: \(timeout.brief)", &io)
+  }
+
+  private func send(_ pod: ObjectKey, _ io: inout KubectlIO) {
     var request = APIRequest(
       arguments.isSet("disable-eviction") ? .delete : .create, .pod, namespace: pod.namespace,
       name: pod.name)
     if !arguments.isSet("disable-eviction") { request.subresource = .eviction }
     request.options.gracePeriodSeconds = grace
     request.options.dryRun = dryRun == .server
-    io.send(request, tag: Tag.evict, after: delay)
+    io.send(request, tag: Tag.evict)
   }
 
   private mutating func refused(
@@ -130,21 +147,25 @@ struct DrainVerb: KubectlVerb {
       io.warn(
         "error when evicting pods/\"\(pod.name)\" -n \"\(pod.namespace)\" (will retry after 5s): "
           + status.message)
-      return send(pod, &io, after: .seconds(5))
+      return wait(pod, &io, after: .seconds(5), tag: Tag.retry)
     }
+    abandon(pod, status.message, &io)
+  }
+
+  private mutating func abandon(_ pod: ObjectKey, _ error: String, _ io: inout KubectlIO) {
     leaving.removeAll { $0.pod == pod }
     stuck.append(
       (
         pod,
-        "error when evicting pods/\"\(pod.name)\" -n \"\(pod.namespace)\": \(status.message)"
+        "error when evicting pods/\"\(pod.name)\" -n \"\(pod.namespace)\": \(error)"
       ))
     if leaving.isEmpty { finish(&io) }
   }
 
-  private func wait(_ pod: ObjectKey, _ io: inout KubectlIO, after delay: Span) {
+  private func wait(_ pod: ObjectKey, _ io: inout KubectlIO, after delay: Span, tag: Int = Tag.wait)
+  {
     io.send(
-      APIRequest(.get, .pod, namespace: pod.namespace, name: pod.name), tag: Tag.wait,
-      after: delay)
+      APIRequest(.get, .pod, namespace: pod.namespace, name: pod.name), tag: tag, after: delay)
   }
 
   private mutating func look(_ object: APIObject, _ now: Timestamp, _ io: inout KubectlIO) {

@@ -1,0 +1,195 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+
+/// Why a claim is not bound, a volume is not attached, or either is not deleted.
+extension World {
+  private static let binder: String = "persistentvolume-binder-controller"
+  private static let attachDetach: String = "persistentvolume-attach-detach-controller"
+
+  private func pods(using claim: ObjectKey) -> [Pod] {
+    objects(.pod).compactMap(\.pod).filter { $0.uses(claim: claim) }
+  }
+
+  /// Ends a chain with a step that a controller is about to take, or with what stops it.
+  private func awaiting(
+    _ controller: String, in manager: String = "kube-controller-manager", _ problem: String,
+    about subject: ObjectReference, _ chain: RequirementChain
+  ) -> WhyNot {
+    var chain: RequirementChain = chain
+    let election: WhyNot = whyNoLeader(manager)
+    guard election.unmet == nil else {
+      chain.fail(problem, because: election)
+      return chain.answer(election.waiter)
+    }
+    chain.fail(problem, cause: failedReconcile(of: subject)?.problem)
+    let turn: PendingItem? = next { $0.subject == subject && $0.controller == controller }
+    return chain.answer(
+      turn.map { WhyNot.Waiter($0) } ?? WhyNot.Waiter(controller, "acts on the next watch event"))
+  }
+
+  // MARK: Binding
+
+  /// Nil unless a claim keeps the pod from being scheduled.
+  func claimObstacle(of pod: Pod, _ chain: RequirementChain) -> WhyNot? {
+    for use in pod.claims {
+      guard let claim: PersistentVolumeClaim = object(.persistentVolumeClaim, use.key)?.view()
+      else {
+        let problem: String = "claim \(use.key.name) does not exist"
+        return use.template == nil
+          ? chain.blocked(problem, advice: "Create the PersistentVolumeClaim, or fix claimName")
+          : awaiting("ephemeral-volume-controller", problem, about: pod.reference, chain)
+      }
+      if claim.phase != "Bound", !awaitsScheduler(claim) { return whyNotBound(claim, chain) }
+    }
+    return nil
+  }
+
+  private func awaitsScheduler(_ claim: PersistentVolumeClaim) -> Bool {
+    let storageClass: StorageClass? = object(.storageClass, ObjectKey(name: claim.className))?
+      .view()
+    return storageClass?.waitsForConsumer == true && claim.selectedNode == nil
+      && claim.volumeName.isEmpty
+  }
+
+  func whyNotBound(_ claim: PersistentVolumeClaim, _ chain: RequirementChain) -> WhyNot {
+    let name: String = "claim \(claim.key.name)"
+    if claim.phase == "Lost" {
+      return chain.blocked(
+        "\(name) has lost its volume \(claim.volumeName)",
+        advice: "Recreate the volume or the claim")
+    }
+    if awaitsScheduler(claim) {
+      let problem: String =
+        "\(name) is bound only when a pod is scheduled with it (WaitForFirstConsumer)"
+      guard let pod: Pod = pods(using: claim.key).first(where: \.spec.nodeName.isEmpty) else {
+        return chain.blocked(
+          problem, advice: "Create a pod that uses the claim and has no nodeName")
+      }
+      return whyNotScheduled(pod, chain)
+    }
+    let volumes: [PersistentVolume] = objects(.persistentVolume).map(PersistentVolume.init)
+      .filter { claim.volumeName.isEmpty || $0.key == claim.volumeKey }
+    let storageClass: StorageClass? = object(.storageClass, ObjectKey(name: claim.className))?
+      .view()
+    if claim.bestMatch(among: volumes) == nil {
+      guard let storageClass, storageClass.canProvision, claim.volumeName.isEmpty else {
+        let absent: Bool = storageClass == nil && !claim.className.isEmpty
+        return chain.blocked(
+          "no volume matches \(name)"
+            + (absent ? ", and there is no StorageClass \(claim.className)" : ""),
+          volumes.prefix(4).map { volume in
+            let other: String =
+              volume.claim.map { "\(volume.phase), claimed by \($0.text)" } ?? "labels do not match"
+            return "\(volume.key.name): " + (volume.mismatch(with: claim) ?? other)
+          },
+          advice: "Create a matching PersistentVolume, or recreate the claim with the default class"
+        )
+      }
+      guard CloudDriver.serves(storageClass.provisioner) else {
+        return chain.blocked(
+          "\(name) needs provisioner \(storageClass.provisioner), which does not run in this cluster",
+          advice: "Use provisioner \(CloudDriver.name), or create a matching PersistentVolume")
+      }
+      if claim.provisioner != nil {
+        return awaiting(
+          "csi-provisioner", in: "cloud-controller-manager", "\(name) has no volume yet",
+          about: claim.reference, chain)
+      }
+    }
+    return awaiting(Self.binder, "\(name) is not bound yet", about: claim.reference, chain)
+  }
+
+  // MARK: Attaching
+
+  /// Nil unless a scheduled pod is waiting for one of its persistent volumes.
+  func volumeObstacle(of pod: Pod, _ chain: RequirementChain) -> WhyNot? {
+    let node: String = pod.spec.nodeName
+    let status: NodeStatus = object(.node, ObjectKey(name: node))?.node?.status ?? NodeStatus()
+    for use in pod.claims {
+      guard let claim: PersistentVolumeClaim = object(.persistentVolumeClaim, use.key)?.view()
+      else { continue }
+      guard claim.phase == "Bound" else { return whyNotBound(claim, chain) }
+      guard let volume: PersistentVolume = object(.persistentVolume, claim.volumeKey)?.view(),
+        let csi: CSIVolume = volume.csi
+      else { continue }
+      let name: String = "the volume of claim \(use.key.name)"
+      if status.volumesAttached.contains(csi.uniqueName) {
+        if status.volumesInUse.contains(csi.uniqueName) { continue }
+        var chain: RequirementChain = chain
+        chain.fail("\(name) is attached, but the kubelet has not reported it as in use yet")
+        return chain.answer(
+          WhyNot.Waiter("kubelet@\(node)", "mounts it after its next node status update"))
+      }
+      guard csi.driver == CloudDriver.name else {
+        return chain.blocked(
+          "\(name) needs CSI driver \(csi.driver), which does not run in this cluster",
+          advice: "Use a claim of the default class")
+      }
+      let attachments: [VolumeAttachment] = objects(.volumeAttachment).map(VolumeAttachment.init)
+        .filter { $0.volumeKey == volume.key && ($0.node == node || volume.isSingleNode) }
+      let problem: String = "\(name) is not attached to \(node) yet"
+      if let busy: VolumeAttachment = attachments.first(where: { $0.isDeleted || !$0.isAttached }) {
+        return awaiting(
+          "csi-attacher", in: "cloud-controller-manager", problem, about: busy.reference, chain)
+      }
+      if let holder: String = attachments.first?.node, holder != node {
+        return whyNotDetached(claim, from: holder, chain)
+      }
+      return awaiting(Self.attachDetach, problem, about: volume.reference, chain)
+    }
+    return nil
+  }
+
+  private func whyNotDetached(
+    _ claim: PersistentVolumeClaim, from holder: String, _ chain: RequirementChain
+  )
+    -> WhyNot
+  {
+    var chain: RequirementChain = chain
+    let volume: ObjectReference = ObjectReference(.persistentVolume, claim.volumeKey)
+    let problem: String =
+      "the ReadWriteOnce volume of claim \(claim.key.name) is still attached to \(holder)"
+    let user: Pod? = pods(using: claim.key).first {
+      $0.spec.nodeName == holder && !["Succeeded", "Failed"].contains($0.status.phase)
+    }
+    let details: [String] = user.map { ["pod \($0.metadata.name) on \(holder) uses it"] } ?? []
+    if object(.node, ObjectKey(name: holder))?.node?.status.conditions.isTrue("Ready") == false {
+      let advice: String =
+        "Repair \(holder) or, if it is powered off, run kubectl taint node \(holder) "
+        + "\(Taint.outOfService)=nodeshutdown:NoExecute"
+      chain.fail(problem + ", which is not Ready", details, advice: advice)
+      let forced: PendingItem? = next { $0.subject == volume && $0.controller == Self.attachDetach }
+      return chain.answer(forced.map { WhyNot.Waiter($0) } ?? WhyNot.Waiter(nil, advice))
+    }
+    guard let user else { return awaiting(Self.attachDetach, problem, about: volume, chain) }
+    guard user.metadata.deletionTimestamp != nil else {
+      return chain.blocked(
+        problem, details, advice: "Delete pod \(user.metadata.name), or give each pod its own claim"
+      )
+    }
+    chain.fail(problem, details)
+    return chain.answer(whyNotGone(user.reference).waiter)
+  }
+
+  // MARK: Deleting
+
+  /// Nil unless a deleted claim or volume is kept because it is in use.
+  func protectionObstacle(of found: APIObject, _ chain: RequirementChain) -> WhyNot? {
+    if let volume: PersistentVolume = found.view(), volume.phase == "Bound",
+      let claim: ObjectKey = volume.claim
+    {
+      return chain.blocked(
+        "the volume is still bound to claim \(claim.text)", advice: "Delete that claim")
+    }
+    guard found.kind == .persistentVolumeClaim,
+      let pod: Pod = pods(using: found.key).first(where: { $0.holds(found.key) })
+    else { return nil }
+    var chain: RequirementChain = chain
+    chain.fail("the claim is still used by pod \(pod.metadata.name)")
+    return chain.answer(
+      pod.metadata.deletionTimestamp == nil
+        ? WhyNot.Waiter(nil, "Delete that pod") : whyNotGone(pod.reference).waiter)
+  }
+}
