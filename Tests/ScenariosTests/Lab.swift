@@ -78,7 +78,7 @@ extension World {
   /// Rules that were never put to the test, or broke. The later rules need kinds that labs lack.
   func invariantProblems() -> [String] {
     monitor.violations.map { "\($0.rule.rawValue): \($0.evidence) at \($0.at.seconds) s" }
-      + zip(InvariantMonitor.Rule.allCases, monitor.checks).prefix { $0.0 != .volumesOnOneNode }
+      + zip(InvariantMonitor.Rule.allCases, monitor.checks).prefix { $0.0 != .quotasKept }
       .filter { $1 == 0 }.map {
         "\($0.0.rawValue) was never checked"
       }

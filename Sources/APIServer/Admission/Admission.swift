@@ -38,7 +38,8 @@ extension APIServer {
   private static let admissionPlugins: [any AdmissionPlugin] = [
     NamespaceLifecycle(), LimitRangerAdmission(), ServiceAccountAdmission(),
     TaintNodesByCondition(), PriorityAdmission(),
-    DefaultTolerationSeconds(), RuntimeClassAdmission(), PodTopologyLabels(),
+    DefaultTolerationSeconds(), DefaultStorageClass(), StorageObjectInUseProtection(),
+    PersistentVolumeClaimResize(), RuntimeClassAdmission(), PodTopologyLabels(),
   ]
 
   /// Runs the plugins until one stops the request. Nil if all admit the object.

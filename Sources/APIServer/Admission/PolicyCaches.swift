@@ -15,7 +15,7 @@ struct PolicyState: Sendable {
 extension APIServer {
   static let policyKinds: [ResourceKind] =
     rbacKinds + [
-      .limitRange, .priorityClass, .resourceQuota,
+      .limitRange, .priorityClass, .resourceQuota, .storageClass,
     ]
 
   mutating func startPolicyCaches(into effects: inout Effects) {

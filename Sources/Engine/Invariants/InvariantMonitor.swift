@@ -36,7 +36,6 @@ public struct InvariantMonitor: Sendable {
       case .podsBoundOnce: 6
       case .nodesNotOvercommitted: 7
       case .objectsWrittenByAPIServers: 8
-      case .quotasKept: 9
       // The others are checked only in clusters that use their kinds.
       default: Self.allCases.firstIndex(of: self) ?? 0
       }

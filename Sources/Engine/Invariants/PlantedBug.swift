@@ -135,10 +135,9 @@ struct Sabotage: Sendable {
         put.value = old
         txn.success[0] = .put(put)
         return .txn(txn)
-}
+      }
       if sabotage?.bug == .budgetsOverlooked, case .range(let range) = request,
-        range
-          == RangeRequest(prefix: Key(ResourceKind.podDisruptionBudget.registryPrefix + "default/"))
+        range.key == Key(ResourceKind.podDisruptionBudget.registryPrefix + "default/")
       {
         return .range(RangeRequest(prefix: Key("/registry/budgets/")))
       }
