@@ -14,7 +14,9 @@ struct BigCluster {
   /// The cluster a while after its control plane was switched on: API servers and informers have
   /// listed what etcd holds, kubelets have registered and found their pods' containers running.
   func world() -> World {
-    let spec = ClusterSpec(workers: workers, zones: 3, seed: 1)
+    var spec = ClusterSpec(workers: workers, zones: 3, seed: 1)
+    // Thousands of kube-proxy pods would still be starting during the measurement.
+    spec.hasKubeSystem = false
     do {
       var world = try World(spec, holding: objects(spec), containersRun: true)
       world.powerOn()
@@ -44,7 +46,7 @@ struct BigCluster {
     guard
       let node = small.object(.node, ObjectKey(name: "worker-1"))?.node,
       let set = small.objects(.replicaSet).first?.replicaSet,
-      let pod = small.objects(.pod).compactMap(\.pod).first(where: {
+      let pod = small.userObjects(.pod).compactMap(\.pod).first(where: {
         $0.spec.nodeName == "worker-1"
       })
     else { preconditionFailure("no node, replica set or pod to make others after") }

@@ -6,6 +6,9 @@
 static const char resources[] = {
 #embed "data/resources.json" suffix(, 0)
 };
+static const char kube_system[] = {
+#embed "data/kube-system.json" suffix(, 0)
+};
 static const char essential_types[] = {
 #embed "data/essential-types.txt" suffix(, 0)
 };
@@ -31,6 +34,7 @@ static const char enums[] = {
   extern const char name[] __asm__("kube_" #name) __attribute__((visibility("hidden")))
 
 EMBED(resources, "resources.json");
+EMBED(kube_system, "kube-system.json");
 EMBED(essential_types, "essential-types.txt");
 EMBED(other_types, "other-types.txt");
 EMBED(packages, "packages.txt");
@@ -40,6 +44,7 @@ EMBED(enums, "enums.txt");
 #endif
 
 const char *kube_data_resources(void) { return resources; }
+const char *kube_data_kube_system(void) { return kube_system; }
 const char *kube_data_essential_types(void) { return essential_types; }
 const char *kube_data_other_types(void) { return other_types; }
 const char *kube_data_packages(void) { return packages; }

@@ -29,7 +29,7 @@ extension SchedulerCache {
         sum.requestedMemory += info.requests.memory
         sum.nonZeroMilliCPU += info.nonZeroMilliCPU
         sum.nonZeroMemory += info.nonZeroMemory
-        sum.podCount += 1
+        sum.podCount += info.key.podSlots
         lowest = min(lowest ?? info.priority, info.priority)
         guard let state = pod(info.uid), Int(state.slot) == slot else {
           throw .init(message: "\(info.key.text) is on \(details[slot].name) and elsewhere")

@@ -211,7 +211,7 @@ struct SchedulerCache: Sendable {
     rows[slot].requestedEphemeralStorage += sign * info.requests.ephemeralStorage
     rows[slot].nonZeroMilliCPU += sign * info.nonZeroMilliCPU
     rows[slot].nonZeroMemory += sign * info.nonZeroMemory
-    rows[slot].podCount += sign
+    rows[slot].podCount += sign * info.key.podSlots
     rows[slot].balance = -1
     if !info.requests.scalars.isEmpty { details[slot].requested.add(info.requests, sign: sign) }
     for port in info.hostPorts {

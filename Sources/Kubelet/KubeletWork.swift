@@ -6,6 +6,7 @@ import PersistentCollections
 /// What reaches a kubelet.
 public enum KubeletEvent: Sendable {
   case client(ClientEvent)
+  indirect case host(HostReport)
   case runtime(CRIMessage)
   /// The runtime's socket is gone: every call under way is lost.
   case runtimeConnectionLost
@@ -26,6 +27,7 @@ struct KubeletWork: Sendable {
     case podStatus(UInt64, version: UInt64)
     case podForStatus(UInt64)
     case podDelete(UInt64)
+    case mirrorPod(String)
     case token(UInt64)
     case volumeObject(ObjectReference)
     case event
@@ -72,6 +74,8 @@ struct KubeletWork: Sendable {
     static let preStop: UInt8 = 18
     static let deadline: UInt8 = 19
     static let eventRetry: UInt8 = 20
+    static let pressure: UInt8 = 40
+    static let eviction: UInt8 = 41
     static let postStart: UInt8 = 21
     static let references: UInt8 = 22
     static let statusWake: UInt8 = 23
@@ -99,6 +103,8 @@ struct KubeletWork: Sendable {
   let hostIPs: Carried
 
   var node = NodeState()
+  var components: ComponentState = ComponentState()
+  @Shared var pressure: NodePressure = NodePressure()
 
   /// Boxed: most are left alone while one is changed.
   var workers = PersistentMap<UInt64, Shared<PodWorker>>()
@@ -155,6 +161,7 @@ struct KubeletWork: Sendable {
   mutating func handle(_ event: KubeletEvent, _ step: inout Step) {
     switch event {
     case .client(let event): handle(event, &step)
+    case .host(let report): hostChanged(report, &step)
     case .runtime(.response(let response)): handle(response, &step)
     case .runtime(.event(let event)): handle(event, &step)
     case .runtimeConnectionLost: runtimeLost(&step)
@@ -232,6 +239,8 @@ struct KubeletWork: Sendable {
     case Timer.podRelist: podRelistDue(timer.payload, &step)
     case Timer.podSync: podSyncDue(timer.payload, &step)
     case Timer.statusBatch: statusBatchDue(&step)
+    case Timer.pressure: pressureCheckDue(timer.payload, &step)
+    case Timer.eviction: evictionDue(&step)
     case Timer.probe: probeDue(timer.payload, &step)
     case Timer.mount: mountDue(timer.payload, &step)
     case Timer.references: referencesDue(timer.payload, &step)
@@ -278,6 +287,7 @@ struct KubeletWork: Sendable {
     case .podStatus(let number, let version):
       podStatusAnswered(number, version, response, &step)
     case .podForStatus(let number): podForStatusAnswered(number, response, &step)
+    case .mirrorPod(let name): mirrorPodAnswered(name, &step)
     case .podDelete(let number): podDeleteAnswered(number, response, &step)
     case .token(let number): tokenAnswered(number, response, &step)
     case .volumeObject(let reference): volumeObjectAnswered(reference, response, &step)

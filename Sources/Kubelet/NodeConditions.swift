@@ -23,31 +23,31 @@ extension KubeletWork {
     reportVolumes(in: &status)
     status.kubeletPort = 10250
     setImages(&status)
+    for resource in NodeResource.allCases {
+      let isShort: Bool = pressure.isShort(of: resource)
+      setCondition(&status, resource.condition, isShort, resource.report(isShort: isShort), &step)
+    }
     setCondition(
-      &status, "MemoryPressure", "KubeletHasSufficientMemory",
-      "kubelet has sufficient memory available", "NodeHasSufficientMemory", &step)
-    setCondition(
-      &status, "DiskPressure", "KubeletHasNoDiskPressure", "kubelet has no disk pressure",
-      "NodeHasNoDiskPressure", &step)
-    setCondition(
-      &status, "PIDPressure", "KubeletHasSufficientPID", "kubelet has sufficient PID available",
-      "NodeHasSufficientPID", &step)
+      &status, "PIDPressure", false, ("HasSufficientPID", "kubelet has sufficient PID available"),
+      &step)
     setReady(&status, &step)
     object.status = status
   }
 
-  /// A pressure condition. The model's hosts never run short, so it is False.
+  /// A pressure condition.
   private mutating func setCondition(
-    _ status: inout NodeStatus, _ type: String, _ reason: String, _ message: String,
-    _ event: String, _ step: inout Step
+    _ status: inout NodeStatus, _ type: String, _ isShort: Bool,
+    _ report: (reason: String, message: String), _ step: inout Step
   ) {
     let now = step.wall.truncatedToSeconds
     var condition = status.conditions[type] ?? Condition(type: type, status: "Unknown")
     condition.lastHeartbeatTime = now
-    if condition.status != "False" {
-      condition.status = "False"
-      condition.reason = reason
-      condition.message = message
+    let wanted: String = isShort ? "True" : "False"
+    if condition.status != wanted {
+      let event: String = "Node" + report.reason
+      condition.status = wanted
+      condition.reason = "Kubelet" + report.reason
+      condition.message = report.message
       condition.lastTransitionTime = now
       recordNodeEvent(event, "Node \(config.nodeName) status is now: \(event)", &step)
     }

@@ -67,6 +67,7 @@ extension KubeletWork {
     ensureLease(&step)
     syncNodeStatus(&step)
     armFastStatus(&step)
+    reconcileComponents(&step)
   }
 
   /// Takes over a node object that is newer than the one held.

@@ -76,6 +76,7 @@ extension KubeletWork {
         let isCurrent =
           runtime.isSettled && object.status.conditions.isTrue("Ready")
           && areVolumesReported(in: object.status)
+          && pressure.isReported(in: object.status)
         step.heartbeat.seldom.unchanged = isCurrent ? object.$status : nil
       }
       return

@@ -13,14 +13,16 @@ extension KubeletWork {
   /// Counts the pod against the node, or says why it can't be.
   mutating func admit(_ worker: inout PodWorker) -> Rejection? {
     let pod = worker.pod
+    if worker.component != nil { return nil }
+    if let rejection: Rejection = pressure.rejection(of: pod) { return rejection }
     if let problem = SysctlAllowlist.problem(of: pod.spec) {
       return Rejection(reason: "SysctlForbidden", message: "forbidden sysctl: " + problem)
     }
-    if let rejection = Self.otherSystem(pod) ?? shortage(worker.requests) ?? misfit(pod.spec) {
+    if let rejection = Self.otherSystem(pod) ?? shortage(worker) ?? misfit(pod.spec) {
       return rejection
     }
     worker.isCounted = true
-    usedPods += 1
+    usedPods += worker.key.podSlots
     used.cpuMilli += worker.requests.cpuMilli
     used.memory += worker.requests.memory
     used.storage += worker.requests.storage
@@ -40,10 +42,11 @@ extension KubeletWork {
       message: "Failed to admit pod as the OS field doesn't match node OS")
   }
 
-  private func shortage(_ wanted: PodRequests) -> Rejection? {
+  private func shortage(_ worker: PodWorker) -> Rejection? {
+    let wanted: PodRequests = worker.requests
     let room = config.allocatable
     let checks: [(String, Int64, Int64, Int64)] = [
-      ("pods", 1, usedPods, room["pods"]?.value ?? 0),
+      ("pods", worker.key.podSlots, usedPods, room["pods"]?.value ?? 0),
       ("cpu", wanted.cpuMilli, used.cpuMilli, room.cpuMilli),
       ("memory", wanted.memory, used.memory, room.memoryBytes),
       (
@@ -87,7 +90,7 @@ extension KubeletWork {
   mutating func uncount(_ worker: inout PodWorker) {
     guard worker.isCounted else { return }
     worker.isCounted = false
-    usedPods -= 1
+    usedPods -= worker.key.podSlots
     used.cpuMilli -= worker.requests.cpuMilli
     used.memory -= worker.requests.memory
     used.storage -= worker.requests.storage

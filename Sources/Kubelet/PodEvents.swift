@@ -20,6 +20,12 @@ extension KubeletWork {
     record(worker, fieldPath: field + worker.spec(at).name + "}", reason, message, type, &step)
   }
 
+  mutating func recordBackOff(_ worker: PodWorker, _ at: Int, _ step: inout Step) {
+    let message: String =
+      "Back-off restarting failed container \(worker.spec(at).name) in pod \(worker.text)"
+    record(worker, at, "BackOff", message, type: "Warning", &step)
+  }
+
   private mutating func record(
     _ worker: PodWorker, fieldPath: String, _ reason: String, _ message: String, _ type: String,
     _ step: inout Step

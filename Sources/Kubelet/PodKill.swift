@@ -44,7 +44,7 @@ extension KubeletWork {
       let status = generateStatus(&worker, isTerminal: false, step)
       setStatus(&worker, status, &step)
     }
-    let grace = grace(of: worker)
+    let grace = worker.isEvicted ? 1 : grace(of: worker)
     beginGrace(&worker, grace, step)
     worker.killProblems = []
     var count = 0

@@ -19,7 +19,9 @@ extension KubeletWork {
       status.message = failure.message
       return status
     }
-    for at in worker.containers.indices { beginProbes(&worker, at, step) }
+    for at in worker.containers.indices where worker.component == nil {
+      beginProbes(&worker, at, step)
+    }
     let statuses = worker.containers.indices.map { containerStatus(worker, $0) }
     status.initContainerStatuses = Array(statuses[..<worker.initCount])
     status.containerStatuses = Array(statuses[worker.initCount...])

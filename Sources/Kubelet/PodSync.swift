@@ -12,6 +12,7 @@ extension KubeletWork {
     worker.syncDue = nil
     worker.retryAt = nil
     worker.hasError = false
+    if let index: UInt8 = worker.component { return syncComponent(Int(index), &worker, &step) }
     switch worker.state {
     case .syncing: beginSync(&worker, &step)
     case .terminating: beginKill(&worker, &step)
@@ -187,16 +188,8 @@ extension KubeletWork {
     let exitedAt = container.wasKilled ? container.exitedBefore : container.exitedAt
     if container.state == .exited, exitedAt > .zero {
       if let end = container.backoff.end(since: exitedAt, now: step.now, ceiling: ceiling) {
-        let name = worker.spec(at).name
-        record(
-          worker, at, "BackOff",
-          "Back-off restarting failed container \(name) in pod \(worker.text)", type: "Warning",
-          &step)
-        worker.containers[at].waiting = (
-          "CrashLoopBackOff",
-          "back-off \(GoDuration.text(container.backoff.span)) restarting failed container=\(name)"
-            + " pod=\(worker.text)"
-        )
+        recordBackOff(worker, at, &step)
+        worker.containers[at].waiting = worker.crashLoop(at, backoff: container.backoff.span)
         worker.fail(retryAt: end)
         return false
       }
@@ -413,6 +406,13 @@ extension KubeletWork {
 }
 
 extension PodWorker {
+  func crashLoop(_ at: Int, backoff: Span) -> (reason: String, message: String) {
+    (
+      "CrashLoopBackOff",
+      "back-off \(GoDuration.text(backoff)) restarting failed container=\(spec(at).name) pod=\(text)"
+    )
+  }
+
   /// The sync under way met a problem; `retryAt` when a back-off says when it may be tried again.
   mutating func fail(retryAt end: Tick? = nil) {
     hasError = true

@@ -79,6 +79,10 @@ struct PodWorker: Sendable {
   var requests = PodRequests()
   var isCounted = false
   var isRejected = false
+  /// It was evicted because its node ran short.
+  var isDisrupted: Bool = false
+  /// For a pod that runs a simulated process, its position in `ComponentState.statuses`.
+  var component: UInt8?
 
   var volumes = VolumeNeeds()
   var isMounted = false

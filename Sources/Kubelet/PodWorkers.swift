@@ -22,6 +22,7 @@ extension KubeletWork {
         }
       }
     }
+    if deltas.contains(where: \.object.key.isSystemComponent) { reconcileComponents(&step) }
   }
 
   /// After the start: the API's pods by age, each with what the runtime holds of it; the rest of
@@ -39,6 +40,7 @@ extension KubeletWork {
     for sandbox in found.sandboxes where numbers[sandbox.uid] == nil {
       killOrphan(sandbox, found, &step)
     }
+    reconcileComponents(&step)
   }
 
   private mutating func added(
@@ -59,7 +61,8 @@ extension KubeletWork {
     worker.requests = PodRequests(pod)
     worker.volumes = VolumeNeeds(pod)
     worker.$status = pod.$status
-    if let found { adopt(found, &worker, &step) }
+    worker.component = component(of: pod)
+    if let found, worker.component == nil { adopt(found, &worker, &step) }
     workers[number] = Shared(wrappedValue: worker)
     let isDone = pod.status.phase == "Succeeded" || pod.status.phase == "Failed"
     update(number, &step) { kubelet, worker, step in

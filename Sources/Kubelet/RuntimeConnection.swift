@@ -204,6 +204,7 @@ extension KubeletWork {
       if pods.hasSynced { admitFirstPods(&step) }
     } else if isReturn {
       compare(snapshot, &step)
+      reconcileComponents(&step)
     }
   }
 

@@ -55,6 +55,7 @@ extension KubeletWork {
     guard worker.ackedVersion < worker.version else { return deleteIfDone(&worker, &step) }
     var pod = worker.pod
     pod.$status = merged(worker)
+    if worker.isDisrupted { worker.addDisruptionTarget(to: &pod, at: step.wall) }
     var request = APIRequest(
       .update, .pod, namespace: worker.key.namespace, name: worker.key.name)
     request.subresource = .status
@@ -141,8 +142,10 @@ extension KubeletWork {
   /// The last act: the pod shows its final status, so the API may forget it.
   private mutating func deleteIfDone(_ worker: inout PodWorker, _ step: inout Step) {
     let phase = worker.pod.status.phase
-    guard worker.isFinished, worker.pod.metadata.deletionTimestamp != nil,
-      phase == "Succeeded" || phase == "Failed"
+    guard worker.isFinished,
+      worker.pod.isMirror
+        || worker.pod.metadata.deletionTimestamp != nil
+          && (phase == "Succeeded" || phase == "Failed")
     else { return }
     worker.isDeleting = true
     var request = APIRequest(
@@ -183,6 +186,7 @@ extension KubeletWork {
 
   mutating func statusBatchDue(_ step: inout Step) {
     isStatusBatchArmed = false
+    retryMirrorPods(&step)
     for number in Array(workers.keys) {
       update(number, &step) { kubelet, worker, step in kubelet.sendStatus(&worker, &step) }
     }

@@ -16,5 +16,6 @@ extension PodWorker {
 extension KubeletWork {
   /// Called after the runtime has reported a container's new usage.
   mutating func usageChanged(_ step: inout Step) {
+    monitorPressure(&step)
   }
 }

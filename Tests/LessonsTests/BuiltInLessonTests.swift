@@ -39,7 +39,8 @@ private var isThorough: Bool {
       var lesson = whole
       lesson.scenes[index].setup.removeAll(where: \.isFault)
       lesson.scenes[index].steps.removeAll(where: \.isFault)
-      #expect(try !LessonCheck(lesson).passed, "scene \(index + 1)")
+      // A setup that waits for the effect of its fault throws.
+      #expect((try? LessonCheck(lesson))?.passed != true, "scene \(index + 1)")
     }
   }
 

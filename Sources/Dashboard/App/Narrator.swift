@@ -58,7 +58,7 @@ public struct Narrator: Sendable {
         seen = TraceID(state.timeline.world.trace.total)
         say(
           "The cluster is up: \(ready) of \(state.observation.nodes.count) nodes Ready, "
-            + "\(pods) of \(state.observation.pods.count) pods ready.")
+            + "\(pods) of \(state.observation.pods.userCount) pods ready.")
       }
     }
     read()

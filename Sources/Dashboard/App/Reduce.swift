@@ -91,6 +91,7 @@ extension AppState {
 
   /// Does what a person wants.
   mutating func apply(_ intent: Intent) {
+    guard !isHidden(intent) else { return say(BlindScreen.refusal, .warn) }
     let insists = wasToldOfSetup
     // A click on a hint is the key it stands for, and comes back here as that.
     if case .click = intent {} else { wasToldOfSetup = false }

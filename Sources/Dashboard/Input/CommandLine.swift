@@ -102,7 +102,11 @@ extension AppState {
   mutating func submit(_ line: String) {
     let words: [String] = Array(ShellWords.split(line).drop { $0 == "$" })
     guard !words.isEmpty else { return }
-    if submitOwn(words) || openResourceList(words) { openLongNotice() } else { send(.run(line)) }
+    if submitOwn(words) || !isBlind && openResourceList(words) {
+      openLongNotice()
+    } else {
+      send(.run(line))
+    }
   }
 
 }

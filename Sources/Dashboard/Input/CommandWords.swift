@@ -59,8 +59,12 @@ extension AppState {
     case "q", "quit", "q!": effects.append(.quit)
     case "help" where rest.isEmpty: openCommandHelp()
     case "keys", "help": apply(.help)
+    case "why" where isBlind, "faults" where isBlind, "request" where isBlind:
+      say(BlindScreen.refusal, .warn)
     case "log": toggleCommandLog()
     case "fail": fail(rest)
+    case "heal" where isBlind && (rest.isEmpty || rest == ["all"]):
+      say("In this scene, name what to heal", .warn)
     case "heal": heal(rest)
     case "kill": kill(rest)
     case "load": loadCommand(rest)
@@ -167,7 +171,7 @@ extension AppState {
         $0.words.count > 1 ? $0.words[1] : nil
       }
     case ("heal", 1):
-      return ["all"] + observation.faults.map(\.target.text)
+      return isBlind ? [] : ["all"] + observation.faults.map(\.target.text)
     case ("kill", 1): return targets.filter { $0.hasPrefix("process/") }
     case ("restart", 1): return ["all", "control-plane"]
     case ("topology", 1):

@@ -182,6 +182,7 @@ extension World {
     etcd.restoreCount += 1
     etcd.lastStore = restored.state.store
     activateKinds(in: restored.state.store)
+    if !Self.hasAddons(restored.state.store) { beginAddonInstallation() }
     monitor.restored(restored.state.store, index: restored.state.index, at: now)
   }
 

@@ -41,6 +41,10 @@ public struct Fault: Sendable, Hashable {
     case terminate
     /// A process under SIGSTOP.
     case pause
+    /// A static pod's file is moved out of `/etc/kubernetes/manifests`.
+    case removeManifest
+    /// Something outside all pods takes whatever a node has left of a resource.
+    case pressure(NodeResource)
     case slow(Span)
     case full
     /// A machine that stops dead for a moment: what etcd wrote and its disk had not synced is gone.
@@ -154,6 +158,9 @@ extension Fault {
     case (.cloud(let name), _): "instance \(name) is terminated in the cloud"
     case (.process(let host, let name), .stop): "\(name) on \(host) is stopped"
     case (.process(let host, let name), .terminate): "\(name) on \(host) is sent SIGTERM"
+    case (.process(let host, let name), .removeManifest):
+      "the manifest of \(name) is removed from \(host)"
+    case (.host(let name), .pressure(let resource)): "\(name) runs out of \(resource.noun)"
     case (.process(let host, let name), .pause): "\(name) on \(host) is paused"
     case (.process(let host, let name), .overload(let span)):
       "\(name) on \(host) is overloaded: \(span.text) per request"

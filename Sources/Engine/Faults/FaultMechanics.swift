@@ -78,6 +78,10 @@ extension World {
   /// SIGTERM, and nobody starts it again until it is healed.
   mutating func terminate(_ id: ProcessID, cause: TraceID) {
     processes[id].isHeldDown = true
+    sendSIGTERM(to: id, cause: cause)
+  }
+
+  mutating func sendSIGTERM(to id: ProcessID, cause: TraceID) {
     guard processes[id].state != .stopped else { return }
     guard processes[id].isRunning else {
       // What has not begun, or is stopped by SIGSTOP, has no handler that could run.
@@ -99,7 +103,7 @@ extension World {
       effects.reset(cause: cause)
       schedulers[processes[id].index].terminate(at: time(of: id), into: &effects)
       route(id, cause: cause)
-    default: kill(id, cause: cause)
+    default: kill(id, code: 0, cause: cause)
     }
     if !processes[id].isAlive { setState(of: id, to: .stopped) }
   }
@@ -204,6 +208,15 @@ extension World {
   mutating func inflict(
     _ effect: Fault.Effect, on pod: ObjectKey, container: String, cause: TraceID
   ) throws(FaultProblem) {
+    if let component: Process = object(.pod, pod)?.pod.flatMap({ process(runBy: $0) }) {
+      switch effect {
+      case .crash(let code): return kill(component.id, code: Int(code), cause: cause)
+      case .oomKill: return kill(component.id, cause: cause)
+      default:
+        throw FaultProblem(
+          message: "the container of \(component.role.name) can only crash or run out of memory")
+      }
+    }
     let kind: ContainerFault.Kind
     switch effect {
     case .crash(let code): kind = .crash(exitCode: code)

@@ -36,12 +36,17 @@ extension Fault.Target {
     "expected node/HOST, process/HOST/NAME, etcd/HOST, link/A/B, link/A->B, disk/HOST, "
     + "clock/HOST, zone/NAME, cloud/HOST or container/NAMESPACE/POD/NAME"
 
+  private static func manifestEffects(of name: String) -> [Fault.Effect] {
+    Process.Role.allCases.contains { $0.isControlPlane && $0.name == name } ? [.removeManifest] : []
+  }
+
   /// The effects that this target can suffer, each with figures that do something visible.
   public var effects: [Fault.Effect] {
     switch self {
-    case .host: [.powerOff, .shutdown, .cut]
+    case .host: [.powerOff, .shutdown, .cut, .pressure(.memory), .pressure(.disk)]
     case .process(_, let name):
       [.stop, .terminate, .pause]
+        + Self.manifestEffects(of: name)
         + (name == "kube-apiserver" ? [.overload(.milliseconds(500))] : [])
     case .link:
       [
@@ -71,6 +76,8 @@ extension Fault.Effect {
     case .stop: ["stop"]
     case .terminate: ["terminate"]
     case .pause: ["pause"]
+    case .removeManifest: ["remove-manifest"]
+    case .pressure(let resource): [resource == .memory ? "memory-pressure" : "disk-pressure"]
     case .slow(let span): ["slow", span.text]
     case .full: ["full"]
     case .unsynced: ["unsynced"]
@@ -90,8 +97,10 @@ extension Fault.Effect {
 
   /// Every effect's word, for completion.
   public static let names = [
-    "cut", "crash", "corrupt-log", "corrupt-value", "delay", "flap", "full", "jump", "loss", "lost",
-    "offset", "oom", "overload", "pause", "power", "probes", "rate", "shutdown", "slow", "stop",
+    "cut", "crash", "corrupt-log", "corrupt-value", "delay", "disk-pressure", "flap", "full",
+    "jump", "loss", "lost",
+    "memory-pressure", "offset", "oom", "overload", "pause", "power", "probes", "rate",
+    "remove-manifest", "shutdown", "slow", "stop",
     "terminate", "unsynced",
   ]
 
@@ -130,6 +139,9 @@ extension Fault.Effect {
     case "stop": self = .stop
     case "terminate": self = .terminate
     case "pause": self = .pause
+    case "remove-manifest": self = .removeManifest
+    case "memory-pressure": self = .pressure(.memory)
+    case "disk-pressure": self = .pressure(.disk)
     case "slow": self = .slow(try span(figure, "500ms"))
     case "full": self = .full
     case "lost": self = .lost

@@ -115,7 +115,19 @@ extension World {
       setState(of: id, to: .stopped)
     case (.process(let host, let name), .terminate):
       terminate(try process(name, on: host), cause: cause)
-    case (.process(let host, let name), .pause): pause(try process(name, on: host))
+    case (.process(let host, let name), .pause): pause(try process(name, on: host), cause: cause)
+    case (.process(let host, let name), .removeManifest):
+      let id: ProcessID = try process(name, on: host)
+      guard processes[id].isStaticPod else {
+        throw FaultProblem(message: "\(name) on \(host) is not a static pod, so it has no manifest")
+      }
+      containerChanged(id, cause: cause)
+    case (.host(let name), .pressure):
+      let id: HostID = try hostID(name)
+      guard process(.kubelet, on: id) != nil else {
+        throw FaultProblem(message: "\(name) is not a node; expected a worker or a master")
+      }
+      scheduleReport(on: id, cause: cause)
     case (.process(let host, let name), .overload(let span)):
       try overload(try process(name, on: host), by: span)
     case (.container(let pod, let name), let effect):
@@ -216,6 +228,7 @@ extension World {
     case .host(let name):
       let id = try hostID(name)
       network.setIsolated(false, host: id)
+      scheduleReport(on: id, cause: cause)
       // Switched on again before it was down: it begins anew.
       if hosts[id].isShuttingDown { powerOff(id, cause: cause) }
       powerOn(id, cause: cause)
@@ -229,7 +242,8 @@ extension World {
       powerOn(try hostID(name), cause: cause)
     case .process(let host, let name):
       let id = try process(name, on: host)
-      unpause(id)
+      unpause(id, cause: cause)
+      containerChanged(id, cause: cause)
       faultState.serverLoads.removeValue(forKey: id)
       if processes[id].isHeldDown {
         processes[id].isHeldDown = false

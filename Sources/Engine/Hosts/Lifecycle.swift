@@ -7,6 +7,7 @@ extension World {
   /// Everything is switched on at once.
   public mutating func powerOn() {
     for host in hosts.indices { powerOn(host, cause: .none) }
+    beginAddonInstallation()
   }
 
   mutating func powerOn(_ host: HostID, cause: TraceID) {
@@ -25,7 +26,7 @@ extension World {
       let delay = Process.bootDelay(processes[id].role, isFirst: order == 0)
       var draws = draws(.boot, id)
       at += draws.span(delay.low, delay.high)
-      guard !processes[id].isHeldDown else { continue }
+      guard !processes[id].isHeldDown, processes[id].container?.isWanted != false else { continue }
       setState(of: id, to: .starting)
       schedule(.control(.start), to: id, at: at, cause: cause)
     }
@@ -48,11 +49,12 @@ extension World {
       if processes[id].role == .kubeProxy {
         // The rules were the kernel's: they outlive the process and not the machine.
         proxies[processes[id].index] = makeProxy(host: host, process: id, incarnation: 0)
+        processes[id].container?.isWanted = false
       }
       if processes[id].role == .containerRuntime {
         runtimes[processes[id].index].powerLost()
       }
-      end(id, cause: cause)
+      end(id, code: 255, cause: cause)
     }
     reviewConnections()
     etcdServersReview()
@@ -71,7 +73,13 @@ extension World {
   }
 
   /// A process is dead: what was meant for it is void.
-  private mutating func end(_ id: ProcessID, cause: TraceID) {
+  private mutating func end(_ id: ProcessID, code: Int, cause: TraceID) {
+    if processes[id].isAlive {
+      let startedAt: Tick = processes[id].startedAt
+      processes[id].container?.lastStartedAt = startedAt
+      processes[id].container?.lastExitCode = UInt8(truncatingIfNeeded: code)
+    }
+    containerChanged(id, cause: cause)
     processes[id].endedAt = now
     processes[id].endedBy = settled(cause)
     if processes[id].role == .etcd {
@@ -93,16 +101,18 @@ extension World {
 
   /// A process dies on a live host (SIGKILL, a crash, its own exit). Its supervisor starts it again
   /// after a back-off unless a person holds it down.
-  mutating func kill(_ id: ProcessID, cause: TraceID) {
+  mutating func kill(_ id: ProcessID, code: Int = 137, cause: TraceID) {
     guard processes[id].isAlive || processes[id].state == .starting else { return }
     if processes[id].role == .etcd { etcd.disks[processes[id].index].loseWriter() }
     let ranFor = now - processes[id].startedAt
     closeConnections(of: id)
     if processes[id].role == .loadBalancer { closeConnections(throughBalancerTo: nil) }
-    end(id, cause: cause)
+    end(id, code: code, cause: cause)
     etcdProcessDied(id)
     if processes[id].role == .containerRuntime { runtimeDied(on: processes[id].host) }
-    guard !processes[id].isHeldDown, !hosts[processes[id].host].isShuttingDown else { return }
+    guard !processes[id].isHeldDown, !hosts[processes[id].host].isShuttingDown,
+      processes[id].container?.isWanted != false
+    else { return }
     let delay = Process.restartDelay(processes[id].role)
     // The kubelet forgets a container's back-off when it has run for ten minutes.
     let backoff =
@@ -119,7 +129,7 @@ extension World {
     let note = Note(
       .lifecycle, nil,
       .process(processes[id].role.name, host: host, .exited(code: Int(code), error: reason)))
-    kill(id, cause: record(note, by: id, cause: cause))
+    kill(id, code: code, cause: record(note, by: id, cause: cause))
   }
 
   /// A process begins a new life with empty memory.
@@ -128,6 +138,7 @@ extension World {
       !hosts[processes[id].host].isShuttingDown
     else { return }
     let process = processes[id]
+    guard startCondition(of: process) == nil else { return setState(of: id, to: .stopped) }
     setState(of: id, to: .running)
     processes[id].startedAt = now
     if process.incarnation > 0 { processes[id].restarts += 1 }
@@ -139,6 +150,8 @@ extension World {
         cause: cause)
     }
     processes[id].startedBy = cause
+    processes[id].container?.starts += 1
+    containerChanged(id, cause: cause)
     let host = process.host
     let life = process.incarnation
     switch process.role {
@@ -173,6 +186,7 @@ extension World {
       schedule(.control(.healthCheck), to: id, at: now, cause: cause)
     case .cloud, .user: break
     }
+    resumeComponents(after: id, cause: cause)
   }
 
   /// The kernel's own deliveries.
@@ -180,6 +194,8 @@ extension World {
     switch control {
     case .start: if !postponeStart(of: id, cause: cause) { start(id, cause: cause) }
     case .kubeadm(let host): stepKubeadm(on: HostID(host), cause: cause)
+    case .installAddons: installAddons()
+    case .hostReport: reportToKubelet(on: processes[id].host, cause: cause)
     case .dialFailed:
       processes[id].isDialing = false
       let reason = api.dialFailures.removeValue(forKey: id) ?? "connection refused"
@@ -207,22 +223,24 @@ extension World {
   // MARK: Pausing
 
   /// SIGSTOP: the process holds what it has and does nothing.
-  mutating func pause(_ id: ProcessID) {
+  mutating func pause(_ id: ProcessID, cause: TraceID) {
     guard processes[id].isRunning else { return }
     setState(of: id, to: .paused)
+    containerChanged(id, cause: cause)
     if processes[id].role == .containerRuntime { runtimePaused(on: processes[id].host) }
     if id == processes.balancer { reviewConnections() }
   }
 
   /// SIGCONT: what came meanwhile is handled now, in order, and before anything else that is due at
   /// this microsecond: that came later.
-  mutating func unpause(_ id: ProcessID) {
+  mutating func unpause(_ id: ProcessID, cause: TraceID) {
     guard processes[id].state == .paused else { return }
     setState(of: id, to: .running)
     if id == processes.balancer { reviewConnections(isResent: false) }
     let backlog = processes[id].backlog
     processes[id].backlog = []
     for delivery in backlog { deliver(delivery) }
+    resumeComponents(after: id, cause: cause)
   }
 
   // MARK: The load balancer's checks

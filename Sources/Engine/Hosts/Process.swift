@@ -53,6 +53,8 @@ public struct Process: Sendable {
   public internal(set) var isHeldDown = false
   /// The supervisor's back-off before the next start.
   package var backoff = Span.zero
+  /// Nil unless it runs in a pod.
+  package var container: ComponentContainer?
   /// The API client's current connection; 0 for none.
   package var connection: ConnectionID = 0
   /// A dial is failing: what is asked meanwhile is lost with it.

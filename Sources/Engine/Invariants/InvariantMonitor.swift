@@ -347,7 +347,8 @@ public struct InvariantMonitor: Sendable {
   }
 
   private static func isCharged(_ pod: Pod) -> Bool {
-    !pod.spec.nodeName.isEmpty && pod.status.phase != "Succeeded" && pod.status.phase != "Failed"
+    !pod.spec.nodeName.isEmpty && !pod.key.isSystemComponent && pod.status.phase != "Succeeded"
+      && pod.status.phase != "Failed"
   }
 
   private mutating func charge(_ pod: Pod, sign: Int64, at now: Tick) {

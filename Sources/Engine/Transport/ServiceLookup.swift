@@ -9,6 +9,7 @@ extension World {
   /// Whether a program on `host` finds the service, or gets a connection to it through the node's
   /// rules. Names are as etcd holds them: there is no CoreDNS with a cache of its own.
   func isThere(_ wait: ServiceWait, from host: HostID) -> Bool {
+    guard resolvesNames(from: host) else { return false }
     guard let spec = object(.service, wait.service)?.service?.spec else { return false }
     guard wait.connects else { return true }
     guard let port = wait.port ?? spec.ports.first?.port else { return false }

@@ -91,6 +91,7 @@ extension World {
       let id = processes.count
       let index = addComponent(role, process: id, host: host)
       processes.append(Process(id: id, role: role, host: host, index: index))
+      processes[id].container = makeContainer(for: role, on: host)
       hosts[host].processes.append(id)
     }
   }

@@ -16,6 +16,12 @@ public struct Convergence: Sendable, Equatable {
 }
 
 extension World {
+  /// Without the pods, workloads and Services that come with the cluster. Those follow the faults of
+  /// machines and processes, and a cluster may come to rest with such faults.
+  public func userObjects(_ kind: ResourceKind) -> [APIObject] {
+    objects(kind).filter { !$0.key.isSystemComponent }
+  }
+
   public func convergence() -> Convergence {
     var missing: [String] = []
     func miss(_ text: @autoclosure () -> String) {
@@ -40,7 +46,8 @@ extension World {
     where object(.lease, ObjectKey(namespace: "kube-system", name: lease)) == nil {
       miss("\(lease) has no leader")
     }
-    for deployment in objects(.deployment).compactMap(\.deployment) {
+    if addons.isExpectedSoon { miss("kubeadm has not installed CoreDNS and kube-proxy") }
+    for deployment in userObjects(.deployment).compactMap(\.deployment) {
       let wanted = deployment.spec.replicas ?? 1
       let status = deployment.status
       let isDone =
@@ -53,7 +60,7 @@ extension World {
         )
       }
     }
-    for set in objects(.replicaSet).compactMap(\.replicaSet) {
+    for set in userObjects(.replicaSet).compactMap(\.replicaSet) {
       let wanted = set.spec.replicas ?? 1
       if set.status.replicas != wanted || set.status.readyReplicas != wanted
         || set.status.observedGeneration < set.metadata.generation
@@ -62,7 +69,7 @@ extension World {
       }
     }
     let removed: [String] = hosts.filter(\.isRemoved).map(\.name)
-    for pod in objects(.pod).compactMap(\.pod) {
+    for pod in userObjects(.pod).compactMap(\.pod) {
       switch pod.status.phase {
       case "Succeeded", "Failed": break
       default:

@@ -130,6 +130,7 @@ extension World {
       event, at: time(of: id), into: &effects, runtime: &criRequests)
     if hasWorked { noteTokens(of: index) }
     let cause = route(id, cause: cause)
+    if hasWorked { carryOutComponentCommands(of: id, cause: cause) }
     guard !criRequests.isEmpty,
       let runtime = processes.find(.containerRuntime, among: hosts[processes[id].host].processes)
     else { return }
@@ -397,8 +398,8 @@ extension Control {
   /// Controls that concern a machine or a connection, whatever life its process is in.
   package var outlivesProcess: Bool {
     switch self {
-    case .connectionSilent, .powerOn, .shutdownOver, .flap, .kubeadm: true
-    case .start, .dialFailed, .healthCheck: false
+    case .connectionSilent, .powerOn, .shutdownOver, .flap, .installAddons, .kubeadm: true
+    case .start, .dialFailed, .hostReport, .healthCheck: false
     }
   }
 }

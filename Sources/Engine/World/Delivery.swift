@@ -50,6 +50,9 @@ package enum Control: Sendable {
   case shutdownOver(Int32)
   case flap(UInt32)
   case healthCheck
+  case installAddons
+  /// A kubelet notices what has changed on its machine.
+  case hostReport
   /// The next step of a join or a removal of this host.
   case kubeadm(Int32)
 }

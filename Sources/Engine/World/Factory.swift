@@ -106,6 +106,12 @@ extension World {
     return SchedulerProcess(config, seed: seed(process, incarnation))
   }
 
+  /// The usual 10.244.0.0/16 has room for 256 nodes.
+  var podNetwork: CIDR {
+    spec.machines.count > 256
+      ? CIDR(base: 10 << 24 | 128 << 16, prefix: 9) : CIDR(base: 10 << 24 | 244 << 16, prefix: 16)
+  }
+
   func makeControllerManager(
     host: HostID, process: ProcessID, incarnation: UInt32
   ) -> ControllerManager {
@@ -115,10 +121,7 @@ extension World {
     if let span = spec.duration(component, "node-monitor-grace-period") {
       config.nodeLifecycle.gracePeriod = span
     }
-    if spec.machines.count > 256 {
-      // The usual 10.244.0.0/16 has room for 256 nodes.
-      config.clusterCIDR = CIDR(base: 10 << 24 | 128 << 16, prefix: 9)
-    }
+    config.clusterCIDR = podNetwork
     if let span = spec.duration(component, "node-monitor-period") {
       config.nodeLifecycle.monitorPeriod = span
     }

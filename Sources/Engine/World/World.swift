@@ -44,6 +44,7 @@ public struct World: Sendable {
   package var etcd: EtcdCluster = EtcdCluster()
   package var api: APIConnections = APIConnections()
   package var machineChanges: MachineChanges = MachineChanges()
+  var addons: AddonInstallation = AddonInstallation()
   package var faultState: FaultState = FaultState()
   package var heartbeats: Heartbeats = Heartbeats()
   /// What each restore left out, in order; of the members restored together the first tells.

@@ -66,6 +66,10 @@ extension World {
     case (.host, .cut): return "its processes keep running but cannot send or receive"
     case (.zone, .cut): return "its machines can reach only each other"
     case (.process, .stop), (.process, .terminate): return "it stays down until it is healed"
+    case (.process, .removeManifest):
+      return "the kubelet runs a static pod only while its file exists"
+    case (.host, .pressure):
+      return "its kubelet evicts pods, and the node is tainted against new ones"
     case (.process, .pause): return "it does nothing, and its connections stay open"
     case (.process, .overload): return "requests are queuing"
     default: return ""

@@ -46,6 +46,9 @@ extension Fault {
     case (.cloud(let name), _): "terminated instance \(name)"
     case (.process(let host, let name), .stop), (.process(let host, let name), .terminate):
       "stopped \(name) on \(host)"
+    case (.process(let host, let name), .removeManifest):
+      "removed the manifest of \(name) from \(host)"
+    case (.host(let name), .pressure(let resource)): "used up the \(resource.noun) of \(name)"
     case (.process(let host, let name), .pause): "paused \(name) on \(host)"
     default: "injected a fault (\(text))"
     }

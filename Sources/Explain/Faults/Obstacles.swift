@@ -44,7 +44,9 @@ extension World {
 
   /// How to get a process working again, as an instruction.
   func remedy(for process: Process) -> String {
-    suppressor(of: process)?.remedy ?? "Wait for \(name(of: process.id)) to come back"
+    suppressor(of: process)?.remedy ?? startCondition(of: process).map {
+      "\(name(of: process.id)) starts when \($0)"
+    } ?? "Wait for \(name(of: process.id)) to come back"
   }
 
   /// The scheduled restart of a process, or else what the user must do.

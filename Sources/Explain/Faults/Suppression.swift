@@ -106,6 +106,7 @@ extension World {
     case .kill(let host, let binary): return binary == "etcd" && members.contains(host)
     case .hold(let id), .drop(let id): return processes[id.process].role == .etcd
     case .fail(let fault):
+      if case .pressure = fault.effect { return false }
       switch fault.target {
       case .host(let name), .cloud(let name): return members.contains(name)
       // One wrong value is no hindrance: the member does not know of it.
@@ -131,6 +132,7 @@ extension World {
   }
 
   func strikes(_ fault: Fault, _ process: Process) -> Bool {
+    if case .pressure = fault.effect { return false }
     let host = hosts[process.host]
     switch fault.target {
     case .host(let name), .cloud(let name): return name == host.name
@@ -162,7 +164,7 @@ extension RecordedInput {
     guard case .fail(let fault) = input else { return false }
     if case .link = fault.target { return false }
     switch fault.effect {
-    case .powerOff, .shutdown, .cut, .stop, .terminate, .pause: return true
+    case .powerOff, .shutdown, .cut, .stop, .terminate, .pause, .removeManifest: return true
     default: return false
     }
   }

@@ -21,7 +21,7 @@ extension Inquiry {
   /// The copy is there because of a decision; the first one is still there because nobody could
   /// confirm its end.
   func copies(of object: ObjectReference) -> Explanation {
-    let pods = world.objects(.pod).compactMap(\.pod)
+    let pods = world.userObjects(.pod).compactMap(\.pod)
     let question = "why are there two of \(object.text)?"
     guard let pod = pods.first(where: { $0.key == object.key }) else {
       return nothing(question, "there is no such pod")

@@ -84,6 +84,8 @@ extension Inquiry {
       return (
         name, value == "True" ? "Ready" : value == "False" ? "not Ready" : "not Ready (\(value))"
       )
+    case ("status.conditions[MemoryPressure].status", "True"): return (name, "low on memory")
+    case ("status.conditions[DiskPressure].status", "True"): return (name, "low on disk space")
     case ("metadata.deletionTimestamp", _?): return (name, "Terminating")
     case (_, let value): return ("\(path) of \(name)", value.map { "set to " + $0 } ?? "not set")
     }

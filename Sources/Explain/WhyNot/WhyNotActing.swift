@@ -159,7 +159,7 @@ extension World {
       return chain.answer(nil)
     }
     let owner: UID? = self.object(object.kind, object.key)?.metadata.uid
-    let unready: Pod? = objects(.pod).compactMap(\.pod).first {
+    let unready: Pod? = userObjects(.pod).compactMap(\.pod).first {
       $0.metadata.controller?.uid == owner && !$0.status.conditions.isTrue("Ready")
     }
     guard let pod: WhyNot = unready.map({ whyNotRunning($0.key) }) else {

@@ -56,6 +56,15 @@ extension World {
 
   private func whyNotStarted(_ pod: Pod, by kubelet: Process, _ chain: RequirementChain) -> WhyNot {
     var chain: RequirementChain = chain
+    if pod.status.reason == "Evicted" {
+      return chain.blocked(
+        "the kubelet on \(pod.spec.nodeName) evicted the pod", [pod.status.message],
+        advice: "Free the node's memory or disk, and request what the pod really uses")
+    }
+    if let component: Process = process(runBy: pod), !component.isRunning {
+      chain.fail(problem(with: component), [state(of: component)])
+      return chain.answer(recovery(of: component))
+    }
     if pod.status.phase == "Succeeded" || pod.status.phase == "Failed" {
       return chain.blocked(
         "the pod has finished with status \(PodSummary(pod).status)",

@@ -67,7 +67,7 @@ package struct ClusterHealth: Sendable {
       // A node that is off is outstanding only until the controllers have reacted with a taint.
       return node.isPowered || !node.taints.contains { $0.key.hasPrefix("node.kubernetes.io/") }
     }
-    for deployment in world.objects(.deployment).compactMap(\.deployment) {
+    for deployment in world.userObjects(.deployment).compactMap(\.deployment) {
       let name: String = deployment.metadata.name
       let desired: Int32 = deployment.spec.replicas ?? 1
       if deployment.status.availableReplicas != desired {
@@ -78,7 +78,13 @@ package struct ClusterHealth: Sendable {
         found.append("\(name) rolling out")
       }
     }
-    for entry in observation.pods.tally.byStatus {
+    let dns: ObjectKey = ObjectKey(namespace: "kube-system", name: "coredns")
+    if let coreDNS: Deployment = world.object(.deployment, dns)?.deployment,
+      coreDNS.status.availableReplicas == 0, coreDNS.spec.replicas != 0
+    {
+      found.append("CoreDNS unavailable")
+    }
+    for entry in observation.pods.userTally.byStatus {
       switch PodHealth(status: entry.status, isReady: entry.state.isReady) {
       case .starting, .failing: found.append("\(counted(entry.count, "pod")) \(entry.status)")
       default: break

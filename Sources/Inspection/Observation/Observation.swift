@@ -143,7 +143,7 @@ public struct Observation: Sendable {
     mutating func take(_ pod: Pod, sign: Int) {
       guard !pod.node.isEmpty, pod.phase != "Succeeded", pod.phase != "Failed" else { return }
       var entry = self[pod.node]
-      entry.pods += sign
+      entry.pods += sign * Int(pod.key.podSlots)
       entry.cpu += Int64(sign) * pod.cpuRequested
       entry.memory += Int64(sign) * pod.memoryRequested
       entries[pod.node] = entry

@@ -3,7 +3,7 @@ import Engine
 import KubeAPI
 import PersistentCollections
 
-/// All pods of a look at a world, in the order of their keys in etcd: what changes between two looks
+/// All pods of a look at a world, the user's before the cluster's own: what changes between two looks
 /// is put in place, what is asked for is read out, and neither costs more in a big cluster.
 ///
 /// A row by its number, UID or key, and the pods of a node, are found in O(log n); copies share
@@ -27,6 +27,7 @@ public struct PodTable: Sendable {
     static func == (a: Place, b: Place) -> Bool { a.key == b.key }
 
     static func < (a: Place, b: Place) -> Bool {
+      if a.key.isSystemComponent != b.key.isSystemComponent { return b.key.isSystemComponent }
       if a.key.namespace == b.key.namespace { return a.key.name < b.key.name }
       return a.key.namespace + "/" < b.key.namespace + "/"
     }
@@ -51,6 +52,8 @@ public struct PodTable: Sendable {
   private var bindings = PersistentMap<Binding, PodState>()
   /// How many pods are in which state.
   public private(set) var tally = PodTally()
+  /// The same without the cluster's own pods.
+  public private(set) var userTally: PodTally = PodTally()
   /// What the last look found changed, in the order of the keys.
   public private(set) var changes: [Change] = []
   private var lineage = Lineage()
@@ -63,7 +66,10 @@ public struct PodTable: Sendable {
     for pod in pods { put(pod) }
   }
 
-  public var readyCount: Int { tally.ready }
+  public var userCount: Int { userTally.total }
+  public var userPods: Slice<PodTable> { self[0..<userCount] }
+  /// How many of the user's pods are ready.
+  public var readyCount: Int { userTally.ready }
 
   /// Whether this table holds what `other` held, ages left out.
   public func holdsSame(as other: PodTable) -> Bool {
@@ -100,6 +106,7 @@ public struct PodTable: Sendable {
     if !pod.node.isEmpty {
       bindings.updateValue(PodState(pod), forKey: Binding(node: pod.node, place: place))
     }
+    if !pod.key.isSystemComponent { userTally.take(pod, sign: 1) }
     tally.take(pod, sign: 1)
   }
 
@@ -107,6 +114,7 @@ public struct PodTable: Sendable {
     guard let old = rows.removeValue(forKey: place) else { return nil }
     uids.removeValue(forKey: old.uid)
     if !old.node.isEmpty { bindings.removeValue(forKey: Binding(node: old.node, place: place)) }
+    if !old.key.isSystemComponent { userTally.take(old, sign: -1) }
     tally.take(old, sign: -1)
     return old
   }
@@ -127,8 +135,8 @@ public struct PodTable: Sendable {
   /// The row of the pod; nil where there is none with this UID.
   public func index(of uid: UID) -> Int? { uids[uid].map { rows.rank(of: $0) } }
 
-  /// How many pods are bound to a node, those that have ended too.
-  public func count(on node: String) -> Int { bindings(to: node).count }
+  /// How many of the user's pods are bound to a node, those that have ended too.
+  public func count(on node: String) -> Int { states(on: node).count }
 
   /// The first pods that are bound to a node.
   public func pods(on node: String, limit: Int = .max) -> [Pod] {
@@ -137,11 +145,13 @@ public struct PodTable: Sendable {
     }
   }
 
-  /// The states of the first pods that are bound to a node: for thousands of cells.
+  /// The states of the user's first pods that are bound to a node: for thousands of cells.
   public func states(on node: String, limit: Int = .max) -> [PodState] {
     var states: [PodState] = []
     bindings.forEach(from: Binding(node: node, place: nil)) { binding, state in
-      guard states.count < limit, binding.node == node else { return false }
+      guard states.count < limit, binding.node == node,
+        binding.place?.key.isSystemComponent == false
+      else { return false }
       states.append(state)
       return true
     }

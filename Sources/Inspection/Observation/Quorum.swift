@@ -40,6 +40,7 @@ extension Observation {
       return healthy.filter { $0 == name }
     case (.process(let host, Process.Role.etcd.name), .stop),
       (.process(let host, Process.Role.etcd.name), .terminate),
+      (.process(let host, Process.Role.etcd.name), .removeManifest),
       (.process(let host, Process.Role.etcd.name), .pause):
       return healthy.filter { $0 == host }
     // A member that finds an empty disk does not begin anew.

@@ -230,6 +230,10 @@ extension World {
         return make(.timer, .connection, "a flapping link changes its state")
       case .kubeadm(let host):
         return make(.timer, .poll, "kubeadm takes its next step for \(hosts[HostID(host)].name)")
+      case .installAddons:
+        return make(.timer, .poll, "kubeadm installs CoreDNS and kube-proxy", isRoutine: true)
+      case .hostReport:
+        return make(.timer, .relist, "notices what has changed on its machine")
       case .healthCheck:
         return make(.timer, .poll, "load balancer checks its backends", isRoutine: true)
       }

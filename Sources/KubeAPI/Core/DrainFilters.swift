@@ -69,12 +69,16 @@ public struct DrainFilters: Sendable {
     guard let controller = pod.metadata.controller, controller.kind == "DaemonSet",
       controller.apiVersion == "apps/v1", !pod.isFinished
     else { return .okay }
+    // Scenarios written before kube-proxy had pods drain without the flag.
+    if !ignoresDaemonSets, pod.component != nil {
+      return .warning(deletes: false, Words.proxyWarning)
+    }
     return ignoresDaemonSets
       ? .warning(deletes: false, Words.daemonSetWarning) : .error(Words.daemonSetError)
   }
 
   private func mirrorPod(_ pod: Pod) -> Status {
-    pod.metadata.annotations["kubernetes.io/config.mirror"] == nil ? .okay : .skip
+    pod.isMirror ? .skip : .okay
   }
 
   /// Its warning is lost to the filter after it, as kubectl's is.
@@ -93,6 +97,8 @@ public struct DrainFilters: Sendable {
   fileprivate enum Words {
     static let daemonSetError = "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)"
     static let daemonSetWarning = "ignoring DaemonSet-managed Pods"
+    static let proxyWarning: String =
+      "ignoring kube-proxy (the real kubectl needs --ignore-daemonsets)"
     static let localStorageError =
       "Pods with local storage (use --delete-emptydir-data to override)"
     static let localStorageWarning = "deleting Pods with local storage"

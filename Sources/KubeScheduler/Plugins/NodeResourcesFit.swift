@@ -7,8 +7,10 @@ struct NodeResourcesFit: FilterPlugin {
   private let scoredMilliCPU: Int64
   private let scoredMemory: Int64
   private let requestsNothing: Bool
+  private let podSlots: Int64
 
   init(_ info: PodInfo) {
+    podSlots = info.key.podSlots
     // What was worked out when the pod came holds, unless a kubelet or the pod as a whole has a say.
     let isPlain =
       info.pod.status.containerStatuses.isEmpty && info.pod.status.initContainerStatuses.isEmpty
@@ -42,7 +44,7 @@ struct NodeResourcesFit: FilterPlugin {
 
   func filter(_ slot: Int, _ cache: SchedulerCache) -> Verdict {
     let row = cache.rows[slot]
-    var reasons: UInt16 = row.podCount + 1 > row.allowedPods ? Self.podsBit : 0
+    var reasons: UInt16 = row.podCount + podSlots > row.allowedPods ? Self.podsBit : 0
     if requestsNothing { return reasons == 0 ? .feasible : refusal(reasons, true) }
 
     var isResolvable = true

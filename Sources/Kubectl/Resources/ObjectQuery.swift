@@ -128,10 +128,6 @@ struct ObjectQuery {
       io.warn(
         "(no controller writes Endpoints here; `kubectl get endpointslices` shows the addresses)")
     }
-    if kinds == [.pod], namespace == "kube-system", !isEverywhere {
-      // Where most clusters have them, and whoever knows that would take this for a broken cluster.
-      io.warn("(the control plane runs as processes of its hosts here, not as pods)")
-    }
   }
 }
 

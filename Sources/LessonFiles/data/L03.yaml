@@ -71,7 +71,21 @@ scenes:
       kubelet can confirm that they have stopped.
 
   - title: The node returns
-    say: We power worker-2 on again and wait two minutes.
+    cluster:
+      masters: 3
+      workers: 3
+      flags:
+        kube-controller-manager: {node-monitor-grace-period: 15s}
+        kube-apiserver: {default-unreachable-toleration-seconds: 1}
+    setup:
+      - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
+      - kubectl: expose deployment web --port=80
+      - until: {endpoints: web, ready: 6}
+      - fail: node/worker-2
+      - {until: {pods: {selector: app=web, notOnNode: worker-2, ready: 6}}, within: 1m}
+    say: >
+      Here is the same failure, replayed with shorter timeouts. We power worker-2 on again and wait
+      two minutes.
     predict:
       question: How many web pods run on it then?
       options: [None, The two old ones, Two new ones]
@@ -86,6 +100,13 @@ scenes:
       rebalances the ones that are running.
 
   - title: Rebalance
+    cluster: new
+    setup:
+      - kubectl: cordon worker-2
+      - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
+      - kubectl: expose deployment web --port=80
+      - until: {endpoints: web, ready: 6}
+      - kubectl: uncordon worker-2
     say: Two workers carry all the load while worker-2 is idle.
     task: Get a web pod onto worker-2, and keep six replicas. Type a colon to enter a command.
     solution:

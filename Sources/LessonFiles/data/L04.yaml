@@ -68,6 +68,17 @@ scenes:
 
   - title: Bring it back
     view: topology
+    cluster: new
+    setup:
+      - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
+      - kubectl: expose deployment web --port=80
+      - until: {endpoints: web, ready: 6}
+      - wait: 2s
+      - fail: node/master-1
+      - fail: node/master-2
+      - fail: node/master-3
+      - fail: node/worker-3
+      - wait: 1m
     say: You have only enough power for the smallest control plane that works.
     task: Power on as few masters as will do, with :heal node/NAME. Leave worker-3 off.
     solution:

@@ -31,7 +31,7 @@ scenes:
     setup:
       - kubectl: create deployment api --image=nginx:1.27 --replicas=2
       - until: {pods: {selector: app=api, ready: 2}}
-      - wait: 2m
+      - wait: 1m
       - let: {latest: {etcd: revision}}
     say: >
       Since the snapshot we have deployed api, with two pods. Now we restore etcd from revision
@@ -55,18 +55,26 @@ scenes:
       so they hear nothing.
 
   - title: Restore with a revision bump
+    cluster: new
+    setup:
+      - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=2
+      - kubectl: expose deployment web --port=80
+      - until: {endpoints: web, ready: 2}
+      - etcdctl: snapshot save backup.db
+      - kubectl: create deployment api --image=nginx:1.27 --replicas=2
+      - until: {pods: {selector: app=api, ready: 2}}
     say: >
-      We restore the same file again, with --bump-revision and --mark-compacted. The revision jumps
-      far ahead, and all earlier revisions count as compacted.
+      We start again, and this time restore with --bump-revision and --mark-compacted. The revision
+      jumps far ahead, and all earlier revisions count as compacted.
     predict:
       question: What happens to the api containers now?
       options: [They are stopped, They keep running, Their pods reappear]
       answer: a
     run:
       - etcdutl: snapshot restore backup.db --bump-revision 1000000000 --mark-compacted
+      - {check: The api containers are strays, that: {phantoms: 2}, within: 5s}
       - {check: The stray containers stop, that: {phantoms: 0}, within: 3m}
       - let: {delay: {since: run}}
-      - wait: 30s
     explain: >
       They were gone after $(delay). A watch on a compacted revision fails, so every component
       listed its objects again and saw the restored state. Use both flags for Kubernetes, and
@@ -74,7 +82,12 @@ scenes:
 
   - title: Redo what was lost
     view: pods
-    say: The cluster is consistent again, but every change since the snapshot is lost.
+    cluster: new
+    setup:
+      - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=2
+      - kubectl: expose deployment web --port=80
+      - until: {endpoints: web, ready: 2}
+    say: A restore leaves a cluster like this one. web runs, but every later change is lost.
     task: Bring back api with two replicas of nginx. Use :create deployment.
     solution:
       - kubectl: create deployment api --image=nginx:1.27 --replicas=2

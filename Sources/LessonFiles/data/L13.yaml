@@ -57,12 +57,28 @@ scenes:
 
   - title: Wait before stopping
     filter: web
+    cluster: new
     setup:
-      - kubectl: >-
-          patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx",
-          "lifecycle":{"preStop":{"sleep":{"seconds":10}}},
-          "readinessProbe":{"httpGet":{"port":80},"periodSeconds":2}}]}}}}'
-      - wait: 60s
+      - &web
+        apply:
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: {name: web, labels: {app: web}}
+          spec:
+            replicas: 4
+            selector: {matchLabels: {app: web}}
+            template:
+              metadata: {labels: {app: web}}
+              spec:
+                containers:
+                  - name: nginx
+                    image: nginx:1.28
+                    lifecycle: {preStop: {sleep: {seconds: 10}}}
+                    readinessProbe: {httpGet: {port: 80}, periodSeconds: 2}
+      - &expose {kubectl: expose deployment web --port=80}
+      - &ready {until: {endpoints: web, ready: 4}}
+      - wait: 2s
+      - {fail: link/lb-1/worker-1, delay: 1s}
     say: >
       The pods now have a readiness probe, and a preStop hook that sleeps for 10 seconds. worker-1
       is still slow. We roll out again.
@@ -73,6 +89,9 @@ scenes:
     run:
       - track: {worst: {min: {traffic: web}}}
       - kubectl: rollout restart deployment web
+      - {until: {proxy: worker-2, service: web, endpoints: 3}, within: 5s}
+      - wait: 100ms
+      - {check: The slow node still lags, that: {proxy: worker-1, service: web, endpoints: 4}}
       - wait: 60s
       - {check: Every request succeeds, that: {value: worst, is: 100}}
     explain: >
@@ -81,8 +100,8 @@ scenes:
 
   - title: A bad image
     view: pods
-    setup:
-      - heal: all
+    cluster: new
+    setup: [*web, *expose, *ready]
     say: We roll out an image tag that does not exist.
     predict:
       question: What do we find ten minutes later?
@@ -98,6 +117,13 @@ scenes:
       deadline but never rolls back by itself.
 
   - title: Roll back
+    cluster: new
+    setup:
+      - *web
+      - *expose
+      - *ready
+      - kubectl: set image deployment/web nginx=nginx:lattest
+      - wait: 15s
     say: The Deployment keeps its earlier ReplicaSets. Type :rollout history deployment web.
     task: Get back to four ready pods.
     solution:

@@ -59,12 +59,19 @@ scenes:
       fault that evictions would make worse. In a zone of up to 50 nodes it stops tainting.
 
   - title: All eight nodes
-    say: Now the masters' kubelets stop too. The control plane and all web containers keep running.
+    cluster: new
+    setup: *web
+    say: This time all eight kubelets stop. The control plane and all web containers keep running.
     predict:
       question: What happens to the web pods?
       options: [They stay but get no traffic, They stay and keep serving, They are all evicted]
       answer: a
     run:
+      - fail: process/worker-1/kubelet
+      - fail: process/worker-2/kubelet
+      - fail: process/worker-3/kubelet
+      - fail: process/worker-4/kubelet
+      - fail: process/worker-5/kubelet
       - fail: process/master-1/kubelet
       - fail: process/master-2/kubelet
       - fail: process/master-3/kubelet
@@ -79,6 +86,20 @@ scenes:
       send requests.
 
   - title: Find the threshold
+    cluster:
+      masters: 3
+      workers: 5
+      flags: {kube-controller-manager: {node-monitor-grace-period: 15s}}
+    setup:
+      - fail: process/worker-1/kubelet
+      - fail: process/worker-2/kubelet
+      - fail: process/worker-3/kubelet
+      - fail: process/worker-4/kubelet
+      - fail: process/worker-5/kubelet
+      - fail: process/master-1/kubelet
+      - fail: process/master-2/kubelet
+      - fail: process/master-3/kubelet
+      - {until: {value: {nodes: notReady}, is: 8}, within: 1m}
     say: All eight kubelets are down. Evictions resume when fewer than 55% of the nodes are unhealthy.
     task: Start just enough kubelets for that, with :heal process/NODE/kubelet.
     solution:

@@ -32,6 +32,8 @@ public struct Scene: Sendable {
   public var view: View = .overview
   /// Narrows the view, as the `/` key does.
   public var filter: String = ""
+  /// The learner has only commands to go by until the scene has run.
+  public var isBlind: Bool = false
   /// A new cluster to boot; nil continues where the previous scene ended.
   public var cluster: ClusterSpec?
   /// Runs before the scene opens.

@@ -59,11 +59,12 @@ public struct LessonReader {
       tree,
       [
         "title", "view", "filter", "cluster", "setup", "say", "predict", "task", "solution", "run",
-        "explain",
+        "explain", "blind",
       ])
     var scene: Scene = Scene(title: try syntax.text(syntax.required("title", in: tree)))
     scene.view = previous?.view ?? .overview
     if let view: YAMLTree = tree["view"] { scene.view = try syntax.choice(view) }
+    if let blind: YAMLTree = tree["blind"] { scene.isBlind = try syntax.bool(blind) }
     if previous == nil { scene.cluster = cluster }
     if let own: YAMLTree = tree["cluster"] {
       scene.cluster = own.json == .string("new") ? cluster : try syntax.cluster(own)

@@ -15,7 +15,7 @@ struct Measure: Sendable {
 
 extension Measure {
   private enum Kind: String, CaseIterable {
-    case since, leader, follower, memberID, etcd, nodes, apiServers
+    case since, oneOf, leader, follower, memberID, etcd, nodes, apiServers
     case pods, readyPods, restarts, podName, nodeOf, containers, traffic
   }
   private enum Origin: String, CaseIterable { case run, fault }
@@ -50,6 +50,15 @@ extension Measure {
     case .leader:
       let component: String = Self.elected[try syntax.index(value, in: Self.elected)]
       self = .name { $0.leaders(of: component).first }
+    case .oneOf:
+      var names: [String] = []
+      for item in try syntax.list(value, of: "names", 1...100) {
+        names.append(try syntax.text(item))
+      }
+      self = .name { [names] world in
+        var draws: Draws = Draws(world.spec.seed, world.now.microseconds)
+        return names[Int(draws.next() % UInt64(names.count))]
+      }
     case .follower:
       let number: Int = try syntax.integer(value, 1...6)
       self = .name { world in

@@ -49,6 +49,10 @@ public struct LessonPlayer: Sendable {
   /// The learner's attempt at a task did not pass.
   public var canRetry: Bool { phase == .result && submitted != nil && run?.passed == false }
 
+  public var hidesCluster: Bool {
+    scene.isBlind && (phase == .intro || phase == .running || canRetry)
+  }
+
   /// Whether the learner has changed the cluster in this scene. Reading does not count.
   public func hasActed(on timeline: Timeline) -> Bool {
     timeline.world.recordedInputs.endIndex != start.world.recordedInputs.endIndex

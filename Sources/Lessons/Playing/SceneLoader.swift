@@ -29,23 +29,24 @@ public struct SceneLoader: Sendable {
     } else if let known: Position = ends[index - 1] {
       base = known
     } else {
-      let previous: (run: ScriptRun, world: World) = try playModel(index - 1)
+      let previous: (run: ScriptRun, world: World) = try play(
+        index - 1, isTracking: lesson.dependsOnTrackers(of: index - 1))
       if let problem: ManifestProblem = previous.run.problem { throw problem }
       base = Position(world: previous.world, state: previous.run.state)
     }
-    var timeline: Timeline = Timeline(base.world)
+    var world: World = base.world
     var setup: ScriptRun = ScriptRun(
-      scene.setup, file: lesson.file, state: base.state, at: timeline.now)
-    setup.finish(on: &timeline)
+      scene.setup, file: lesson.file, state: base.state, at: world.now)
+    setup.finish(on: &world)
     if let problem: ManifestProblem = setup.problem { throw problem }
-    let start: Position = Position(world: timeline.world, state: setup.state)
+    let start: Position = Position(world: world, state: setup.state)
     starts[index] = start
     return start
   }
 
   /// The steps of a scene that opened at `start`, ready to run on `timeline`.
   public func script(
-    _ index: Int, from start: Position, on timeline: Timeline, withSolution: Bool
+    _ index: Int, from start: Position, on timeline: some ScriptTarget, withSolution: Bool
   ) -> ScriptRun {
     let scene: Scene = lesson.scenes[index]
     return ScriptRun(
@@ -58,12 +59,19 @@ public struct SceneLoader: Sendable {
   public mutating func playModel(
     _ index: Int
   ) throws(ManifestProblem) -> (run: ScriptRun, world: World) {
+    try play(index, isTracking: true)
+  }
+
+  private mutating func play(
+    _ index: Int, isTracking: Bool
+  ) throws(ManifestProblem) -> (run: ScriptRun, world: World) {
     let start: Position = try open(index)
-    var timeline: Timeline = Timeline(start.world)
-    var run: ScriptRun = script(index, from: start, on: timeline, withSolution: true)
-    run.finish(on: &timeline)
-    keepModel(run, world: timeline.world, of: index)
-    return (run, timeline.world)
+    var world: World = start.world
+    var run: ScriptRun = script(index, from: start, on: world, withSolution: true)
+    run.isTracking = isTracking
+    run.finish(on: &world)
+    keepModel(run, world: world, of: index)
+    return (run, world)
   }
 
   /// Keeps the end of an undisturbed run, so that the next scene need not play it again.

@@ -37,6 +37,8 @@ public struct ScriptRun: Sendable {
   public private(set) var problem: ManifestProblem?
   /// The step that stopped it names something that the cluster does not have.
   public private(set) var isInvalid: Bool = false
+  /// False samples each tracker only once, for a run whose checkpoints nobody reads.
+  var isTracking: Bool = true
 
   private let syntax: ScenarioSyntax
   private var steps: ArraySlice<LessonStep>
@@ -61,12 +63,12 @@ public struct ScriptRun: Sendable {
   public var isFinished: Bool { steps.isEmpty || problem != nil }
   public var passed: Bool { problem == nil && checkpoints.allSatisfy(\.holds) }
 
-  public mutating func finish(on timeline: inout Timeline) {
+  public mutating func finish(on timeline: inout some ScriptTarget) {
     while !isFinished { step(on: &timeline) }
   }
 
   /// Carries out one action, or waits for at most a virtual second.
-  public mutating func step(on timeline: inout Timeline) {
+  public mutating func step(on timeline: inout some ScriptTarget) {
     guard !isFinished, let step: LessonStep = steps.first else { return }
     do {
       let (instruction, since): (Instruction, Tick) =
@@ -90,7 +92,7 @@ public struct ScriptRun: Sendable {
 
   /// Returns whether the instruction is complete.
   private mutating func perform(
-    _ instruction: Instruction, since: Tick, _ timeline: inout Timeline
+    _ instruction: Instruction, since: Tick, _ timeline: inout some ScriptTarget
   ) throws -> Bool {
     switch instruction {
     case .act(let step, let showsOutput): try act(step, showsOutput: showsOutput, &timeline)
@@ -125,12 +127,12 @@ public struct ScriptRun: Sendable {
   }
 
   /// Polls less often as a wait grows, except for trackers, which need evenly spaced samples.
-  private mutating func wait(since: Tick, limit: Span, _ timeline: inout Timeline) {
+  private mutating func wait(since: Tick, limit: Span, _ timeline: inout some ScriptTarget) {
     let interval: Span =
       trackers.isEmpty
       ? min(max((timeline.now - since) / 20, .milliseconds(10)), .seconds(1)) : .milliseconds(100)
     timeline.advance(to: max(timeline.now, min(since + limit, timeline.now + interval)))
-    sample(timeline.world)
+    if isTracking, !trackers.isEmpty { sample(timeline.world) }
   }
 
   private mutating func sample(_ world: World) {
@@ -150,7 +152,7 @@ public struct ScriptRun: Sendable {
   }
 
   private mutating func act(
-    _ step: ScenarioStep, showsOutput: Bool, _ timeline: inout Timeline
+    _ step: ScenarioStep, showsOutput: Bool, _ timeline: inout some ScriptTarget
   ) throws {
     var entries: [ScenarioRunner.Entry] = []
     var folder: String?
@@ -179,27 +181,5 @@ public struct ScriptRun: Sendable {
         stop(shown("expected that \(outcome.text), found: \(found)"))
       }
     }
-  }
-}
-
-extension Timeline {
-  /// Runs scenario steps on a copy of the world, then gives this timeline the same inputs at the
-  /// same moments, so that they can be rewound like any others.
-  mutating func run(_ steps: [ScenarioStep]) throws -> [ScenarioRunner.Entry] {
-    var runner: ScenarioRunner = ScenarioRunner(
-      Scenario(name: "", cluster: world.spec, steps: steps), world: world)
-    while !runner.isFinished, try runner.runNext() {}
-    for given in runner.inputs {
-      reach(given.at, events: given.events)
-      // The runner has already reported any input that the world refuses.
-      _ = try? apply(given.input)
-    }
-    reach(runner.world.now, events: runner.world.events)
-    return runner.entries
-  }
-
-  mutating func reach(_ tick: Tick, events: UInt64) {
-    while world.events < events, step(through: tick) {}
-    if now < tick { advance(to: tick) }
   }
 }

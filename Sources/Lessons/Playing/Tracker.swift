@@ -1,4 +1,5 @@
 import Engine
+import KubeAPI
 import Manifests
 import Scenarios
 
@@ -35,5 +36,36 @@ struct Tracker: Sendable {
     }
     let result: Int128 = statistic == .mean ? (accumulated + samples / 2) / samples : accumulated
     state.figures.values[name] = measure.standIn.with(magnitude: Int(result))
+  }
+}
+
+extension Lesson {
+  /// Whether a figure that this scene tracks can change how it ends, or what the scenes that continue
+  /// it say or do.
+  func dependsOnTrackers(of index: Int) -> Bool {
+    let own: [LessonStep] = scenes[index].solution + scenes[index].steps
+    let names: [String] = own.flatMap { $0.tree["track"]?.fields.map(\.key) ?? [] }
+    guard !names.isEmpty else { return false }
+    var steps: [LessonStep] = own.filter { !$0.isInstantCheck }
+    var texts: [String] = []
+    for scene in scenes[(index + 1)...].prefix(while: { $0.cluster == nil }) {
+      steps += scene.setup + scene.solution + scene.steps
+      texts += [scene.title, scene.filter, scene.narration, scene.task ?? "", scene.explanation]
+      if let prediction: Prediction = scene.prediction {
+        texts += [prediction.question] + prediction.options
+      }
+    }
+    let text: String = (texts + steps.map { $0.tree.json.text() }).joined()
+    return names.contains {
+      text.contains("$(\($0))") || text.contains("\"value\":" + JSONValue.string($0).text())
+    }
+  }
+}
+
+extension LessonStep {
+  /// A checkpoint that neither waits nor stops the scene.
+  fileprivate var isInstantCheck: Bool {
+    verb == "check"
+      && ["within", "timeout"].allSatisfy { tree[$0] == nil && tree["that"]?[$0] == nil }
   }
 }

@@ -7,7 +7,11 @@ import Manifests
 extension ScenarioReading {
   func cluster(_ tree: YAMLTree) throws(ManifestProblem) -> ClusterSpec {
     try check(
-      tree, ["masters", "workers", "zones", "etcd", "etcdMembers", "seed", "machines", "flags"])
+      tree,
+      [
+        "masters", "workers", "zones", "etcd", "etcdMembers", "seed", "machines", "flags",
+        "kubeSystem",
+      ])
     var topology = ClusterSpec.EtcdTopology.stacked
     if let etcd = tree["etcd"] {
       guard let found = ClusterSpec.EtcdTopology(rawValue: try text(etcd)) else {
@@ -27,6 +31,7 @@ extension ScenarioReading {
       zones: try number("zones", 1...16, 1), etcd: topology,
       etcdMembers: try number("etcdMembers", 1...7, 3),
       seed: try optional(tree["seed"], seed) ?? 1)
+    spec.hasKubeSystem = try optional(tree["kubeSystem"], bool) ?? spec.hasKubeSystem
     if let machines = tree["machines"] {
       spec.machines = try self.machines(machines, topology)
     }

@@ -53,6 +53,7 @@ public struct Recording: Sendable {
     } else {
       cluster["machines"] = .array(spec.machines.map(Self.machine))
     }
+    if !spec.hasKubeSystem { cluster["kubeSystem"] = .bool(false) }
     var flags = JSONObject()
     for flag in spec.flags {
       var own = flags[flag.component]?.objectValue ?? JSONObject()

@@ -139,12 +139,14 @@ package struct Moments: Sendable {
     nodes = Dictionary(
       observation.nodes.map { ($0.name, NodeState($0)) }, uniquingKeysWith: { $1 })
     pods = Dictionary(
-      observation.pods.map { ($0.uid, PodState($0)) }, uniquingKeysWith: { $1 })
-    let deployments = world.objects(.deployment).compactMap(\.deployment)
+      observation.pods.userPods.map { ($0.uid, PodState($0)) }, uniquingKeysWith: { $1 })
+    let deployments = world.userObjects(.deployment).compactMap(\.deployment)
     rollouts = Dictionary(
       deployments.map { ($0.key, Rollout($0)) }, uniquingKeysWith: { $1 })
     services = Dictionary(
-      NetworkStatus(world, RowFilter("")).services.map { ($0.key, $0.ready) },
+      NetworkStatus(world, RowFilter("")).services.filter { !$0.key.isSystemComponent }.map {
+        ($0.key, $0.ready)
+      },
       uniquingKeysWith: { $1 })
     leaders = [:]
     processes = [:]
@@ -239,7 +241,9 @@ package struct Moments: Sendable {
 
   /// What a write has turned of a pod or a rollout: the component that did it says no word of it.
   static func turn(by write: Note, in world: World) -> String? {
-    guard let subject = write.subject, subject.kind == .pod || subject.kind == .deployment else {
+    guard let subject = write.subject, !subject.key.isSystemComponent,
+      subject.kind == .pod || subject.kind == .deployment
+    else {
       return nil
     }
     let states = world.revisions(of: subject).filter { $0.revision <= write.revision }.suffix(2)

@@ -13,7 +13,7 @@ struct StartupMilestones: Sendable {
   init?(_ observation: Observation) {
     guard observation.faults.isEmpty, observation.now < Self.deadline else { return nil }
     let nodes: [Observation.Node] = observation.nodes
-    let pods: PodTable = observation.pods
+    let pods: Slice<PodTable> = observation.pods.userPods
     let leader: String? = observation.members.first { $0.role == .leader }?.name
     let servers: [Observation.ControlProcess] = observation.control.filter { $0.role == .apiServer }
     let elected: [Process.Role] = [.controllerManager, .scheduler, .cloudControllerManager]
@@ -30,7 +30,7 @@ struct StartupMilestones: Sendable {
       (!pods.isEmpty, "controllers are creating the application's pods"),
       (pods.contains { !$0.node.isEmpty }, "the scheduler is assigning pods to nodes"),
       (
-        !pods.isEmpty && pods.readyCount == pods.count,
+        !pods.isEmpty && observation.pods.readyCount == pods.count,
         "\(pods.count) of \(pods.count) pods are ready"
       ),
     ]

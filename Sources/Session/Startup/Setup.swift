@@ -69,7 +69,7 @@ package struct Setup: Sendable {
     case .applying: return "applying the application"
     case .settling:
       let ready = observation.pods.readyCount
-      return "settling: \(ready) of \(observation.pods.count) pods ready"
+      return "settling: \(ready) of \(observation.pods.userCount) pods ready"
     case .done: return ""
     }
   }

@@ -10,7 +10,9 @@ struct CommandLogView {
   private var rowLimit: Int { state.screenSize.height < 34 ? 3 : 6 }
 
   private var rows: [Ink] {
-    guard state.commandLog.isVisible, state.topSheet?.content != .log else { return [] }
+    guard state.commandLog.isVisible, !state.isBlind, state.topSheet?.content != .log else {
+      return []
+    }
     let lines: [SheetLine] = state.commandLog.entries.filter(\.isDocked).suffix(rowLimit).flatMap(
       \.lines)
     return wrapped(lines.suffix(rowLimit)).suffix(rowLimit)
@@ -18,7 +20,7 @@ struct CommandLogView {
 
   func fits(_ lines: [SheetLine]) -> Bool { wrapped(lines.prefix(rowLimit + 1)).count <= rowLimit }
 
-  private func wrapped(_ lines: ArraySlice<SheetLine>) -> [Ink] {
+  func wrapped(_ lines: ArraySlice<SheetLine>) -> [Ink] {
     var printed: PrintedLines = PrintedLines(
       columns: max(state.screenSize.width, ScreenLayout.minimum.width) - 2)
     return lines.flatMap(\.ink).flatMap { ink in printed.wrap(ink.text).map { Ink($0, ink.role) } }

@@ -152,6 +152,9 @@ extension AppState {
       MenuItem(
         "T", "Taint", "NoExecute: evicts pods without a toleration",
         .kubectl("taint nodes \(name) experiment=yes:NoExecute")),
+      .heading("Node pressure"),
+      item("M", "Use up its memory", Fault(.host(name), .pressure(.memory))),
+      item("F", "Use up its disk space", Fault(.host(name), .pressure(.disk))),
       .heading("Cloud and zone"), item("X", "Terminate the instance", Fault(.cloud(name))),
       item("Z", "Zone \(host.zone): power off", Fault(.zone(host.zone))),
       item("Y", "Zone \(host.zone): isolate", Fault(.zone(host.zone), .cut)),
@@ -185,6 +188,9 @@ extension AppState {
         item("g", "Stop gracefully", Fault(target, .terminate)),
         item("p", "Pause (SIGSTOP)", Fault(target, .pause)),
       ]
+    }
+    if process.isStaticPod {
+      items.append(item("r", "Remove its manifest", Fault(target, .removeManifest)))
     }
     if name == Process.Role.apiServer.name {
       items.append(

@@ -62,8 +62,8 @@ struct ComparisonLines {
       row("controller manager") { Self.leader(.controllerManager, in: $0) },
       row("scheduler") { Self.leader(.scheduler, in: $0) },
       row("nodes Ready") { "\($0.nodes.readyCount) of \($0.nodes.count)\(Self.staleness($0))" },
-      row("pods ready") { "\($0.pods.readyCount) of \($0.pods.count)\(Self.staleness($0))" },
-      row("pods Pending") { "\($0.pods.count { $0.phase == "Pending" })" },
+      row("pods ready") { "\($0.pods.readyCount) of \($0.pods.userCount)\(Self.staleness($0))" },
+      row("pods Pending") { "\($0.pods.userPods.count { $0.phase == "Pending" })" },
       row("faults") { "\($0.faults.count)" },
       row("revision") { "\($0.revision)" },
     ]

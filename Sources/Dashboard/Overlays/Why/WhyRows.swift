@@ -36,13 +36,15 @@ extension AppState {
     if !host.isPowered { return "when \(host.name) is powered on" }
     if host.isShuttingDown { return "after \(host.name) has shut down and is powered on" }
     if process.isHeldDown { return "when you heal it: press f" }
+    if let condition: String = timeline.world.startCondition(of: process) {
+      return "when " + condition
+    }
     // Behind a long back-off many other things wait.
     let start = timeline.world.pending(limit: 5_000).first {
       $0.topic == .start && $0.process == process.id
     }
     guard let start else { return "no restart is scheduled" }
-    let isService = process.role == .kubelet || process.role == .containerRuntime
-    let who = isService ? "systemd" : "its supervisor"
+    let who: String = process.container == nil ? "systemd" : "the kubelet"
     return "\(who): \(start.words), at \(start.due.clock)"
   }
 

@@ -10,8 +10,7 @@ extension AppState {
   /// What is asked about a row, the most telling first.
   func whySubjects(of row: RowID) -> [WhySubject] {
     switch row {
-    case .node(let name):
-      [.field(ObjectReference(.node, ObjectKey(name: name)), "status.conditions[Ready].status")]
+    case .node(let name): whySubjects(ofNode: ObjectKey(name: name))
     case .pod(let uid): observation.pods[uid].map { whySubjects(of: $0) } ?? []
     case .member(let name):
       member(name).map { [.process($0)] + (leads(name) ? [.leader("etcd")] : []) } ?? []
@@ -43,6 +42,16 @@ extension AppState {
       if kind == .node { return .node(words[1]) }
       return .object(kind, ObjectKey(namespace: pod.key.namespace, name: words[1]))
     case .none: return nil
+    }
+  }
+
+  private func whySubjects(ofNode key: ObjectKey) -> [WhySubject] {
+    let node: Node? = timeline.world.object(.node, key)?.node
+    let pressures: [String] = ["MemoryPressure", "DiskPressure"].filter {
+      node?.status.conditions.isTrue($0) == true
+    }
+    return (pressures.isEmpty ? ["Ready"] : pressures).map {
+      .field(ObjectReference(.node, key), "status.conditions[\($0)].status")
     }
   }
 

@@ -30,7 +30,7 @@ struct StatusBoard {
         all: observation.nodes.count, alert: alert),
       Tile(
         name: "pods", status: status, good: observation.pods.readyCount,
-        all: observation.pods.count, alert: alert),
+        all: observation.pods.userCount, alert: alert),
       Tile(name: "API", status: "ready", good: servers.ready, all: servers.all),
       Tile(
         name: "etcd", status: hasLostQuorum ? "no quorum" : "healthy",

@@ -7,7 +7,12 @@ import Widgets
 struct PodsPane {
   let pods: PodTable
 
-  var counts: String { pods.isEmpty ? "" : "\(pods.readyCount) of \(pods.count) ready" }
+  var counts: String {
+    let system: Int = pods.count - pods.userCount
+    guard pods.userCount > 0 else { return system == 0 ? "" : "\(system) system" }
+    return "\(pods.readyCount) of \(pods.userCount) ready"
+      + (system == 0 ? "" : " +\(system) system")
+  }
 
   /// What `columns` lays out.
   private static let shown: [PodColumn] = [
@@ -23,7 +28,7 @@ struct PodsPane {
     let room = max(width - 18 - pods.nodeWidth, 9)
     let status = min(max(longest, width < 100 ? 7 : 17), room)
     // Names are cut only once every optional column is gone.
-    let longestName: Int = pods.prefix(100).map(\.key.name.count).max() ?? 0
+    let longestName: Int = pods.sample.map(\.key.name.count).max() ?? 0
     let name: Int = max(min(longestName, width - 6 - status - pods.nodeWidth), 12)
     return [
       Column(" ", width: 1, priority: 10),
@@ -45,7 +50,7 @@ struct PodsPane {
   static func cell(_ pod: Observation.Pod, _ column: PodColumn, _ theme: Theme) -> TableCell {
     switch column {
     case .mark: .text(glyph(pod.role, theme.glyphs), theme[pod.role])
-    case .name: .text(pod.key.name)
+    case .name: pod.key.isSystemComponent ? .text(pod.key.name, theme[.dim]) : .text(pod.key.name)
     case .status: .text(pod.summary.status, theme[pod.role])
     case .ready:
       .text("\(pod.summary.readyContainers)/\(pod.summary.totalContainers)", theme[.dim])
@@ -72,6 +77,9 @@ struct PodsPane {
 }
 
 extension PodTable {
+  /// The rows that decide the widths of columns: the user's pods, if there are any.
+  var sample: Slice<PodTable> { self[0..<Swift.min(100, userCount > 0 ? userCount : count)] }
+
   /// The columns for the names of nodes, as the first rows have them. They are cut last: a node is
   /// what one looks for.
   var nodeWidth: Int { Swift.min(Swift.max(prefix(100).map(\.node.count).max() ?? 0, 8), 14) }

@@ -71,7 +71,7 @@ extension AppState {
     let isNarrow = screenSize.width < 100
     var hints: [HintLine.Hint] = []
     for (index, entry) in keys.entries.enumerated() where entry.contexts.contains(context) {
-      guard let key = entry.keys.first else { continue }
+      guard let key = entry.keys.first, !isHidden(entry.intent) else { continue }
       var title = entry.title
       var priority = entry.priority
       switch entry.id {
@@ -176,10 +176,10 @@ extension AppState {
 
   /// What to ask about a pod that can't run.
   private var stuckPod: String? {
-    let states = observation.pods.tally.entries.map(\.state)
+    let states = observation.pods.userTally.entries.map(\.state)
     guard states.contains(where: { $0.role == .error || $0.role == .pending }) else { return nil }
     // Of very many pods the first: it is looked for in every frame.
-    let pod = observation.pods.prefix(100).first { $0.isStuck }
+    let pod = observation.pods.userPods.prefix(100).first { $0.isStuck }
     let state = states.first { $0.role == .error || $0.status == "Pending" }
     guard let status = pod?.summary.status ?? state?.status else { return nil }
     let place = screen == .pods ? "" : " (\(Screen.pods.key))"
@@ -192,7 +192,7 @@ extension AppState {
   /// A deployment that was changed while time stands: nobody has seen it yet.
   private var unseenDeployment: String? {
     guard !isRunning, observation.faults.isEmpty, !hasManyPods else { return nil }
-    let found = timeline.world.objects(.deployment).compactMap(\.deployment).first {
+    let found = timeline.world.userObjects(.deployment).compactMap(\.deployment).first {
       $0.status.observedGeneration < $0.metadata.generation
     }
     return found?.metadata.name
@@ -244,7 +244,9 @@ extension AppState {
     if dark.ready == "True" {
       return "N: who notices that \(dark.name) is gone, and when? (+ runs faster)"
     }
-    let pods = observation.pods.pods(on: dark.name, limit: 100).filter { !$0.isTerminating }
+    let pods = observation.pods.pods(on: dark.name, limit: 100).filter {
+      !$0.isTerminating && !$0.key.isSystemComponent
+    }
     if !pods.isEmpty {
       let world = timeline.world
       let due = pods.compactMap { world.evictionDue(of: $0.key) }.min()

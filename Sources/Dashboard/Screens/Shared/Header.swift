@@ -9,7 +9,9 @@ struct Header {
   let state: AppState
 
   func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) {
-    let (left, right): ([StatusLine.Segment], [StatusLine.Segment]) = (left(theme), right(theme))
+    let (left, right): ([StatusLine.Segment], [StatusLine.Segment]) = (
+      left(theme), state.isBlind ? [] : right(theme)
+    )
     // The revision and the seed give way to it.
     let used: Int = (left + right).filter { $0.priority > 3 }.reduce(2) { $0 + $1.spans.width + 2 }
     StatusLine(left: left + convergence(columns: rect.width - used, theme), right: right)
@@ -18,7 +20,7 @@ struct Header {
 
   /// Whether the cluster has converged and, as far as it fits, what is outstanding.
   private func convergence(columns: Int, _ theme: Theme) -> [StatusLine.Segment] {
-    guard !state.isBooting else { return [] }
+    guard !state.isBooting, !state.isBlind else { return [] }
     let health: ClusterHealth = state.snapshot.health
     let items: [String] = health.outstanding
     var forms: [String] = [health.isConverged ? "converged" : "settling"]

@@ -23,7 +23,7 @@ public enum MainScreen {
     if let banner: LessonBanner = LessonBanner(state, width: width, height: height) {
       return banner.render(width: width, height: height, theme: theme)
     }
-    if state.isBig, BigScreen.fits(width: width, height: height) {
+    if state.isBig, !state.isBlind, BigScreen.fits(width: width, height: height) {
       return BigScreen.render(state, width: width, height: height, theme: theme)
     }
     var frame = Frame(buffer: spare.take() ?? CellBuffer(width: 0, height: 0))
@@ -38,7 +38,7 @@ public enum MainScreen {
     }
     let layout = ScreenLayout(
       width: width, height: height, focus: state.focus, isZoomed: state.isZoomed,
-      rows: max(state.observation.nodes.count, state.observation.pods.count),
+      rows: max(state.observation.nodes.count, state.observation.pods.userCount),
       members: state.observation.members.count,
       messageRows: Footer(state: state).messageRows(width: width))
     var canvas = Canvas(state: state, frame: frame, theme: theme, style: layout.style)
@@ -63,10 +63,15 @@ public enum MainScreen {
   private static func renderView(_ canvas: inout Canvas, _ layout: ScreenLayout) {
     let (state, theme) = (canvas.state, canvas.theme)
     Header(state: state).render(into: &canvas.frame.buffer, in: layout.header, theme: theme)
-    canvas.frame.geometry.screens = TabRow(active: state.screen)
-      .render(into: &canvas.frame.buffer, in: layout.screens, theme: theme)
-    state.screen.presenter.render(&canvas, layout: layout)
-    TimelineStrip(state: state).render(&canvas, in: layout.strip)
+    if state.isBlind {
+      BlindScreen.render(
+        &canvas, in: Rect(x: 0, y: 1, width: layout.header.width, height: layout.message.y - 1))
+    } else {
+      canvas.frame.geometry.screens = TabRow(active: state.screen)
+        .render(into: &canvas.frame.buffer, in: layout.screens, theme: theme)
+      state.screen.presenter.render(&canvas, layout: layout)
+      TimelineStrip(state: state).render(&canvas, in: layout.strip)
+    }
     Footer(state: state).render(into: &canvas.frame, layout: layout, theme: theme)
   }
 

@@ -1,0 +1,45 @@
+import Lessons
+import TerminalCore
+
+/// Stands in for every view while a lesson hides its fault. It shows only the learner's commands.
+struct BlindScreen {
+  static let refusal: String = "Hidden until the scene has run. Investigate with : and kubectl"
+
+  private static let tips: [String] = [
+    "The views are hidden. Type : and a command; Space lets time pass.",
+    "  get nodes        get pods -A -o wide      get events",
+    "  describe pod X   logs X                   etcdctl endpoint status",
+  ]
+
+  static func render(_ canvas: inout Canvas, in rect: Rect) {
+    let frame: PaneFrame = PaneFrame(
+      title: "On call", key: "", isFocused: true, style: .rules, subtitle: [])
+    let theme: Theme = canvas.theme
+    let inner: Rect = frame.render(into: &canvas.frame.buffer, in: rect, theme: theme).inset(
+      horizontal: 1)
+    let log: [SheetLine] = canvas.state.commandLog.entries.suffix(20).flatMap(\.lines)
+    let lines: [SheetLine] = tips.map { SheetLine($0, .dim) } + log
+    let rows: [Ink] = CommandLogView(state: canvas.state).wrapped(
+      lines.suffix(max(0, inner.height)))
+    for (row, ink) in rows.suffix(max(0, inner.height)).enumerated() {
+      canvas.frame.buffer.line(ink.text, in: inner, row: row, style: theme[ink.role])
+    }
+  }
+}
+
+extension AppState {
+  var isBlind: Bool { lesson?.hidesCluster ?? false }
+
+  /// Whether the intent would show what a blind scene hides.
+  func isHidden(_ intent: Intent) -> Bool {
+    guard isBlind else { return false }
+    switch intent {
+    case .toggleRun, .tick, .faster, .slower, .rewind, .forward, .back, .lesson, .themes,
+      .nextTheme,
+      .big, .help, .prompt, .commandLog, .confirm, .suspend, .quit, .click, .typed, .submit:
+      return false
+    case .move, .scroll, .filter, .copy: return overlays.isEmpty
+    default: return true
+    }
+  }
+}

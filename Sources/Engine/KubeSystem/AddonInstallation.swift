@@ -1,0 +1,90 @@
+import Basics
+import ControllerRuntime
+import KubeAPI
+import KubeProxy
+import MVCC
+import SimulationKernel
+
+/// The progress of the last phases of `kubeadm init`.
+struct AddonInstallation: Sendable {
+  /// After this many attempts, kubeadm slows down and stops waiting for the masters.
+  static let patience: Int = 240
+
+  var attempts: Int = 0
+  var isActive: Bool = false
+
+  var isExpectedSoon: Bool { isActive && attempts < Self.patience }
+}
+
+// kubeadm creates whatever is missing, so a lost or refused request is sent again.
+extension World {
+  /// Also runs after a restore, because a snapshot may predate the add-ons.
+  mutating func beginAddonInstallation() {
+    guard spec.hasKubeSystem, !processes.apiServers.isEmpty, !addons.isActive else { return }
+    addons = AddonInstallation(attempts: 0, isActive: true)
+    schedule(.control(.installAddons), to: processes.user, at: now + .seconds(10), cause: .none)
+  }
+
+  static func hasAddons(_ store: MVCC.Store) -> Bool {
+    KubeadmManifests.addons.contains { addon in
+      let request: RangeRequest = RangeRequest(
+        prefix: Key(storageKey(of: addon.reference)), serializable: true)
+      return (try? store.range(request))?.kvs.isEmpty == false
+    }
+  }
+
+  mutating func installAddons() {
+    func absent(_ objects: [APIObject]) -> [APIObject] {
+      objects.filter { object($0.kind, $0.key) == nil }
+    }
+    let configuration: [APIObject] = absent(KubeadmManifests.configuration)
+    let workloads: [APIObject] = absent(KubeadmManifests.addons)
+    guard !configuration.isEmpty || !workloads.isEmpty else {
+      addons.isActive = false
+      if user.isIdle { hangUp(processes.user) }
+      return
+    }
+    let isServing: Bool = loadBalancer.backends.contains {
+      $0.isUp && isAPIServerReady(on: hosts[processes[$0.server].host].name)
+    }
+    if isServing {
+      create(configuration)
+      if !addons.isExpectedSoon || configuration.isEmpty && mastersTakePods { create(workloads) }
+    }
+    addons.attempts += 1
+    let wait: Span = addons.isExpectedSoon ? .milliseconds(500) : .seconds(10)
+    schedule(.control(.installAddons), to: processes.user, at: now + wait, cause: .none)
+  }
+
+  /// In a real cluster CoreDNS starts before any worker joins. Here all machines boot at once, so it
+  /// waits for a master per replica, and leaves the workers' capacity to the user.
+  private var mastersTakePods: Bool {
+    let powered: [Host] = masterHosts.map { hosts[$0] }.filter(\.isPowered)
+    let open: Int = powered.count { host in
+      guard let node: Node = object(.node, ObjectKey(name: host.name))?.node else { return false }
+      return node.status.conditions.isTrue("Ready")
+        && !node.spec.taints.contains { $0.key.hasPrefix("node.") }
+    }
+    return open >= min(2, powered.count)
+  }
+
+  /// The request numbers are not the user's, so the responses are dropped.
+  private mutating func create(_ objects: [APIObject]) {
+    for (index, object) in objects.enumerated() {
+      var request: APIRequest = APIRequest(
+        .create, object.kind, namespace: object.key.namespace, name: object.key.name)
+      request.user = "kubeadm"
+      request.body = .object(expanded(object))
+      let id: RequestID = 1 << 60 | events << 8 | UInt64(index)
+      sendToServer(processes.user, .apiRequest(0, id, request), cause: .none)
+    }
+  }
+
+  /// Whether a pod on `host` reaches a DNS server through the kube-dns Service.
+  public func resolvesNames(from host: HostID) -> Bool {
+    guard spec.hasKubeSystem else { return true }
+    let dns: Frontend = Frontend(ip: "10.96.0.10", port: 53, protocolName: "UDP")
+    let servers: [Backend] = proxyRules(on: host)?.backends(of: dns) ?? []
+    return servers.contains { outcome(from: host, to: $0) == nil }
+  }
+}

@@ -1,0 +1,148 @@
+import Basics
+import KubeAPI
+import Kubelet
+import SimulationKernel
+
+/// The container of a process that runs in a pod.
+package struct ComponentContainer: Sendable {
+  /// When the run that ended last had begun.
+  var lastStartedAt: Tick = .zero
+  var starts: Int32 = 0
+  var lastExitCode: UInt8 = 0
+  /// Whether the kubelet has a pod for it.
+  package var isWanted: Bool
+}
+
+// The engine stands in for the container runtime of the control plane and kube-proxy: it carries out
+// the kubelet's commands, and reports back what the processes do.
+extension World {
+  /// How long a container takes to start, and the kubelet to notice a change.
+  private static let containerLatency: Span = .milliseconds(300)
+
+  func makeContainer(for role: Process.Role, on host: HostID) -> ComponentContainer? {
+    guard spec.hasKubeSystem, hosts[host].role != .etcd else { return nil }
+    return role == .kubeProxy || role.isControlPlane
+      ? ComponentContainer(isWanted: role.isControlPlane) : nil
+  }
+
+  /// The process behind a mirror pod or a kube-proxy pod.
+  public func process(runBy pod: Pod) -> Process? {
+    guard let name: String = pod.component, let host: HostID = hostNumbers[pod.spec.nodeName],
+      let process: Process = process(named: name, on: host), process.container != nil
+    else { return nil }
+    return process
+  }
+
+  /// What a stopped component is waiting for, as a clause; nil if nothing keeps it from starting.
+  package func startCondition(of process: Process) -> String? {
+    guard let container: ComponentContainer = process.container else { return nil }
+    if isManifestRemoved(process) && !container.isWanted { return "its manifest is restored" }
+    // A process that the user starts by hand needs no kubelet.
+    let needsKubelet: Bool =
+      !container.isWanted || process.backoff > .zero
+      || process.startedAt <= hosts[process.host].poweredAt
+    for role in [Process.Role.kubelet, .containerRuntime]
+    where needsKubelet && self.process(role, on: process.host)?.isRunning != true {
+      return "\(role.name) runs again"
+    }
+    return container.isWanted ? nil : "the kubelet is given its pod"
+  }
+
+  private func isManifestRemoved(_ process: Process) -> Bool {
+    activeFaults.contains(
+      Fault(.process(host: hosts[process.host].name, name: process.role.name), .removeManifest))
+  }
+
+  // MARK: From the kubelet
+
+  mutating func carryOutComponentCommands(of kubelet: ProcessID, cause: TraceID) {
+    for command in kubelets[processes[kubelet].index].takeComponentCommands() {
+      guard let id: ProcessID = process(named: command.name, on: processes[kubelet].host)?.id
+      else { continue }
+      processes[id].container?.isWanted = command.shouldRun
+      processes[id].backoff = .zero
+      if command.shouldRun {
+        startContainer(id, cause: cause)
+      } else {
+        processes[id].container?.starts = 0
+        sendSIGTERM(to: id, cause: cause)
+      }
+    }
+  }
+
+  /// Starts the components that were waiting for this kubelet or container runtime.
+  mutating func resumeComponents(after id: ProcessID, cause: TraceID) {
+    guard processes[id].role == .kubelet || processes[id].role == .containerRuntime else { return }
+    let host: HostID = processes[id].host
+    for other in hosts[host].processes { startContainer(other, cause: cause) }
+    reportToKubelet(on: host, cause: cause)
+  }
+
+  private mutating func startContainer(_ id: ProcessID, cause: TraceID) {
+    guard processes[id].container?.isWanted == true, processes[id].state == .stopped,
+      !processes[id].isHeldDown
+    else { return }
+    setState(of: id, to: .starting)
+    schedule(.control(.start), to: id, at: now + Self.containerLatency, cause: cause)
+  }
+
+  // MARK: To the kubelet
+
+  mutating func scheduleReport(on host: HostID, cause: TraceID) {
+    guard let kubelet: Process = process(.kubelet, on: host), kubelet.isRunning else { return }
+    schedule(.control(.hostReport), to: kubelet.id, at: now + Self.containerLatency, cause: cause)
+  }
+
+  mutating func containerChanged(_ id: ProcessID, cause: TraceID) {
+    if processes[id].container != nil { scheduleReport(on: processes[id].host, cause: cause) }
+  }
+
+  mutating func reportToKubelet(on host: HostID, cause: TraceID) {
+    guard let kubelet: Process = process(.kubelet, on: host), kubelet.isRunning else { return }
+    var report: HostReport = HostReport()
+    report.components = hosts[host].processes.compactMap { componentStatus(processes[$0]) }
+    report.exhausted = NodeResource.allCases.filter {
+      activeFaults.contains(Fault(.host(hosts[host].name), .pressure($0)))
+    }
+    stepKubelet(kubelet.id, .host(report), cause: cause)
+  }
+
+  private func componentStatus(_ process: Process) -> ComponentStatus? {
+    guard let container: ComponentContainer = process.container else { return nil }
+    func wall(_ tick: Tick) -> Timestamp {
+      (time(of: process.id).wall + (tick - now)).truncatedToSeconds
+    }
+    var status: ComponentStatus = ComponentStatus(name: process.role.name)
+    if process.role.isControlPlane, !isManifestRemoved(process) {
+      status.manifest = staticPod(of: process)
+    }
+    status.isWanted = container.isWanted
+    status.starts = container.starts
+    if process.isAlive {
+      status.state = .running(since: wall(process.startedAt), isResponsive: process.isRunning)
+    } else if process.state == .starting, process.backoff >= .seconds(10) {
+      status.state = .backingOff(process.backoff)
+    }
+    if let endedAt: Tick = process.endedAt {
+      var end: ContainerTermination = ContainerTermination()
+      end.exitCode = Int32(container.lastExitCode)
+      end.reason = end.exitCode == 0 ? "Completed" : end.exitCode == 255 ? "Unknown" : "Error"
+      (end.startedAt, end.finishedAt) = (wall(container.lastStartedAt), wall(endedAt))
+      status.lastExit = end
+    }
+    return status
+  }
+}
+
+extension Process.Role {
+  package var isControlPlane: Bool {
+    switch self {
+    case .etcd, .apiServer, .scheduler, .controllerManager, .cloudControllerManager: true
+    case .containerRuntime, .kubelet, .kubeProxy, .loadBalancer, .cloud, .user: false
+    }
+  }
+}
+
+extension Process {
+  public var isStaticPod: Bool { container != nil && role.isControlPlane }
+}

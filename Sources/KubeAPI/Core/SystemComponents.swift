@@ -1,0 +1,39 @@
+extension ObjectKey {
+  private static let componentPrefixes: [String] = [
+    "kube-proxy", "coredns", "kube-dns", "etcd-", "kube-apiserver-", "kube-controller-manager-",
+    "kube-scheduler-", "cloud-controller-manager-",
+  ]
+
+  /// Whether it names a pod, workload or Service that comes with the cluster.
+  public var isSystemComponent: Bool {
+    namespace == "kube-system" && Self.componentPrefixes.contains { name.hasPrefix($0) }
+  }
+
+  /// What this pod counts against a node's pod limit. Unlike in Kubernetes, the cluster's own pods
+  /// are exempt, so that a scenario's `pods: 3` is room for three of the scenario's pods.
+  public var podSlots: Int64 { isSystemComponent ? 0 : 1 }
+}
+
+extension Pod {
+  public static let mirrorAnnotation: String = "kubernetes.io/config.mirror"
+
+  /// Whether it only reports on a static pod, which a kubelet runs from a file.
+  public var isMirror: Bool { metadata.annotations[Self.mirrorAnnotation] != nil }
+
+  /// The simulated process that this pod runs: a control-plane component or kube-proxy.
+  /// Nil for a pod with ordinary containers, such as CoreDNS.
+  public var component: String? {
+    guard key.isSystemComponent, spec.containers.count == 1, spec.initContainers.isEmpty else {
+      return nil
+    }
+    let container: Container = spec.containers[0]
+    if isMirror {
+      return metadata.name == "\(container.name)-\(spec.nodeName)" ? container.name : nil
+    }
+    let release: String = "registry.k8s.io/kube-proxy:v"
+    let isProxy: Bool =
+      container.image.hasPrefix(release)
+      && container.image.dropFirst(release.count).allSatisfy { $0.isNumber || $0 == "." }
+    return isProxy ? "kube-proxy" : nil
+  }
+}

@@ -1,0 +1,53 @@
+import Basics
+import KubeAPI
+
+/// What a kubelet finds on its machine besides ordinary containers.
+public struct HostReport: Sendable {
+  public var components: [ComponentStatus] = []
+  /// The resources that something outside all pods has used up.
+  public var exhausted: [NodeResource] = []
+
+  public init() {}
+}
+
+/// The container of a control-plane component or of kube-proxy. Its program is a simulated process,
+/// so the engine runs it in place of the container runtime.
+public struct ComponentStatus: Sendable {
+  public enum State: Sendable, Equatable {
+    case running(since: Timestamp, isResponsive: Bool)
+    case backingOff(Span)
+    case stopped
+  }
+
+  public let name: String
+  /// Its file in `/etc/kubernetes/manifests`; nil for kube-proxy, and once the file is removed.
+  public var manifest: Pod?
+  /// Whether the kubelet has asked for it to run.
+  public var isWanted: Bool = false
+  /// How often it has started in its current pod.
+  public var starts: Int32 = 0
+  public var state: State = .stopped
+  public var lastExit: ContainerTermination?
+
+  public init(name: String) { self.name = name }
+}
+
+/// A kubelet's request to start or stop a component's container.
+public struct ComponentCommand: Sendable {
+  public let name: String
+  public let shouldRun: Bool
+}
+
+extension Kubelet {
+  /// The requests that the last step made, once.
+  public mutating func takeComponentCommands() -> [ComponentCommand] {
+    let commands: [ComponentCommand] = heartbeat.workBox.withPointer {
+      $0.pointee.components.commands
+    }
+    guard !commands.isEmpty else { return [] }
+    var work: Shared<KubeletWork> = heartbeat.takeWork()
+    work.wrappedValue.components.commands = []
+    heartbeat.putBack(work)
+    return commands
+  }
+}

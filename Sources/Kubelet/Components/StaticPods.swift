@@ -1,0 +1,149 @@
+import Basics
+import ControllerRuntime
+import KubeAPI
+
+struct ComponentState: Sendable {
+  var statuses: [ComponentStatus] = []
+  var commands: [ComponentCommand] = []
+  /// Components whose mirror pod was requested and has not come back through the watch.
+  var awaitedMirrors: [String] = []
+}
+
+// Decides which components run: those with a manifest, and kube-proxy while its pod is bound here.
+// A mirror pod only reports on a static pod, so deleting it stops nothing.
+extension KubeletWork {
+  mutating func hostChanged(_ report: HostReport, _ step: inout Step) {
+    components.statuses = report.components
+    reconcileComponents(&step)
+    for worker in componentWorkers {
+      update(worker.number, &step) { kubelet, worker, step in kubelet.requestSync(&worker, &step) }
+    }
+    if pressure.exhausted != report.exhausted {
+      pressure.exhausted = report.exhausted
+      monitorPressure(&step)
+    }
+  }
+
+  private var componentWorkers: [PodWorker] {
+    workers.values.compactMap { $0.wrappedValue.component == nil ? nil : $0.wrappedValue }
+  }
+
+  /// The position in `components.statuses` of the component that a pod runs.
+  func component(of pod: Pod) -> UInt8? {
+    guard let name: String = pod.component else { return nil }
+    return components.statuses.firstIndex { $0.name == name }.map { UInt8($0) }
+  }
+
+  mutating func reconcileComponents(_ step: inout Step) {
+    guard runtime.lostAt == nil, !components.statuses.isEmpty else { return }
+    let knowsPods: Bool = pods.hasSynced && runtime.hasList && runtime.found == nil
+    let all: [PodWorker] = componentWorkers
+    for (index, status) in components.statuses.enumerated() {
+      let own: [PodWorker] = all.filter { $0.component == UInt8(index) }
+      if status.name == "kube-proxy" {
+        if knowsPods { setWanted(own.contains { $0.state == .syncing }, component: index) }
+        continue
+      }
+      let hasManifest: Bool = status.manifest != nil
+      if hasManifest != status.isWanted {
+        note(hasManifest ? .started : .stopped, status, &step)
+        setWanted(hasManifest, component: index)
+      }
+      if !own.isEmpty {
+        components.awaitedMirrors.removeAll { $0 == status.name }
+      } else if knowsPods {
+        createMirrorPod(of: status, &step)
+      }
+    }
+  }
+
+  mutating func setWanted(_ isWanted: Bool, component index: Int) {
+    guard components.statuses[index].isWanted != isWanted else { return }
+    components.statuses[index].isWanted = isWanted
+    if !isWanted { components.statuses[index].starts = 0 }
+    components.commands.append(
+      ComponentCommand(name: components.statuses[index].name, shouldRun: isWanted))
+  }
+
+  private mutating func createMirrorPod(of status: ComponentStatus, _ step: inout Step) {
+    guard var pod: Pod = status.manifest, let owner: Node = node.object,
+      !components.awaitedMirrors.contains(status.name)
+    else { return }
+    pod.metadata.name = mirrorKey(of: status).name
+    let hash: String = String(Hexadecimal.text(Hexadecimal.hash(pod.metadata.name)).prefix(32))
+    pod.metadata.annotations.merge([
+      "kubernetes.io/config.hash": hash, Pod.mirrorAnnotation: hash,
+      "kubernetes.io/config.source": "file",
+    ])
+    pod.metadata.ownerReferences = [
+      OwnerReference(
+        apiVersion: "v1", kind: "Node", name: config.nodeName, uid: owner.metadata.uid,
+        controller: true)
+    ]
+    pod.spec.nodeName = config.nodeName
+    var toleration: Toleration = Toleration()
+    (toleration.operatorName, toleration.effect) = ("Exists", "NoExecute")
+    pod.spec.tolerations = [toleration]
+    var request: APIRequest = APIRequest(
+      .create, .pod, namespace: pod.metadata.namespace, name: pod.metadata.name)
+    request.body = .object(pod.boxed)
+    components.awaitedMirrors.append(status.name)
+    client.call(request, tag: .mirrorPod(status.name), now: step.now, into: &step.effects)
+  }
+
+  /// The next status batch tries again if the pod has not appeared by then.
+  mutating func mirrorPodAnswered(_ name: String, _ step: inout Step) {
+    guard components.awaitedMirrors.contains(name) else { return }
+    armStatusBatch(&step)
+  }
+
+  mutating func retryMirrorPods(_ step: inout Step) {
+    guard !components.awaitedMirrors.isEmpty else { return }
+    components.awaitedMirrors = []
+    reconcileComponents(&step)
+  }
+
+  private func mirrorKey(of status: ComponentStatus) -> ObjectKey {
+    ObjectKey(namespace: "kube-system", name: "\(status.name)-\(config.nodeName)")
+  }
+
+  func note(_ decision: StaticPodDecision, _ status: ComponentStatus, _ step: inout Step) {
+    let file: Basis.Input = Basis.Input(
+      "\(status.name).yaml", status.manifest == nil ? "absent" : "present", .memory)
+    step.decide(
+      ObjectReference(.pod, mirrorKey(of: status)), decision,
+      Basis(
+        "static pods", inputs: [file],
+        parameters: [Basis.Parameter("staticPodPath", "/etc/kubernetes/manifests")]))
+  }
+}
+
+enum StaticPodDecision: ControllerDecision {
+  case started, stopped, mirrorReplaced
+
+  func text(about subject: ObjectReference?) -> String {
+    let name: String = subject?.key.name ?? ""
+    return switch self {
+    case .started: "starts static pod \(name): its manifest is back"
+    case .stopped: "stops static pod \(name): its manifest is gone"
+    case .mirrorReplaced: "recreates mirror pod \(name), and leaves its container running"
+    }
+  }
+
+  var comparison: (desired: String, current: String)? {
+    switch self {
+    case .started: ("running", "stopped")
+    case .stopped: ("stopped", "running")
+    case .mirrorReplaced: ("a mirror pod", "deleted")
+    }
+  }
+}
+
+extension Step {
+  mutating func decide(
+    _ subject: ObjectReference, _ decision: some ControllerDecision, _ basis: Basis
+  ) {
+    let action: Note.ControllerAction = .other(AnyControllerDecision(decision))
+    effects.note(Note(.decision, subject, .controller("kubelet", action), basis: basis))
+  }
+}

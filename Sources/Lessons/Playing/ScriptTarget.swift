@@ -1,0 +1,45 @@
+import Basics
+import Engine
+import Scenarios
+
+/// What a script runs on: a timeline that the learner can rewind, or just a world, which is cheaper.
+public protocol ScriptTarget {
+  var world: World { get }
+  var now: Tick { get }
+  mutating func advance(to deadline: Tick)
+  /// Catches up with a runner that began with this target's world.
+  mutating func follow(_ runner: ScenarioRunner)
+}
+
+extension ScriptTarget {
+  mutating func run(_ steps: [ScenarioStep]) throws -> [ScenarioRunner.Entry] {
+    var runner: ScenarioRunner = ScenarioRunner(
+      Scenario(name: "", cluster: world.spec, steps: steps), world: world)
+    while !runner.isFinished, try runner.runNext() {}
+    follow(runner)
+    return runner.entries
+  }
+}
+
+extension World: ScriptTarget {
+  public var world: World { self }
+
+  public mutating func follow(_ runner: ScenarioRunner) { self = runner.world }
+}
+
+extension Timeline: ScriptTarget {
+  /// Applies the same inputs at the same moments, so that they can be rewound like any others.
+  public mutating func follow(_ runner: ScenarioRunner) {
+    for given in runner.inputs {
+      reach(given.at, events: given.events)
+      // The runner has already reported any input that the world refuses.
+      _ = try? apply(given.input)
+    }
+    reach(runner.world.now, events: runner.world.events)
+  }
+
+  mutating func reach(_ tick: Tick, events: UInt64) {
+    while world.events < events, step(through: tick) {}
+    if now < tick { advance(to: tick) }
+  }
+}

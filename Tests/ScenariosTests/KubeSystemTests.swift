@@ -1,0 +1,15 @@
+import Engine
+import Scenarios
+import Testing
+
+struct KubeSystemTests {
+  @Test(arguments: ["static-pods", "addons", "disk-pressure", "memory-pressure"])
+  func scenarioHolds(_ name: String) throws {
+    var runner = ScenarioRunner(
+      try ScenarioReader.read(path: DataFile.path("KubeSystem/\(name).yaml")))
+    try runner.run()
+    #expect(runner.failed.map { "\($0.source): found \($0.found)" } == [])
+    #expect(runner.isFinished)
+    #expect(runner.world.invariantProblems() == [])
+  }
+}
