@@ -47,6 +47,16 @@ void orrery_term_wake(void) {
   errno = saved;
 }
 
+static void drain_wakes(void) {
+  char drain[64];
+  while (read(wake_read, drain, sizeof drain) > 0) {}
+}
+
+void orrery_input_sleep(int timeout_ms) {
+  struct pollfd wake = {.fd = wake_read, .events = POLLIN};
+  if (poll(&wake, 1, timeout_ms) > 0) drain_wakes();
+}
+
 static void on_winch(int number) {
   (void)number;
   size_changed = 1;
@@ -447,10 +457,7 @@ void orrery_term_next_event(int timeout_ms, orrery_event *event) {
     event->kind = ORRERY_EVENT_PASTE;
     return;
   }
-  if (ready > 0 && sources[1].revents != 0) {
-    char drain[64];
-    while (read(wake_read, drain, sizeof drain) > 0) {}
-  }
+  if (ready > 0 && sources[1].revents != 0) drain_wakes();
   if (take_signal(event) || take_resize(event)) return;
   if (ready <= 0) return;
   if (sources[0].revents & POLLIN) {

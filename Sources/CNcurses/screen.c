@@ -217,6 +217,13 @@ static pid_t start_program(const char *const argv[]) {
   posix_spawn_file_actions_adddup2(&files, fileno(in_stream), STDIN_FILENO);
   posix_spawn_file_actions_adddup2(&files, out_descriptor, STDOUT_FILENO);
   posix_spawn_file_actions_adddup2(&files, out_descriptor, STDERR_FILENO);
+  /* The gateways' sockets are not close-on-exec, and a child would keep their ports open. */
+  short flags = POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF;
+#ifdef __APPLE__
+  flags |= POSIX_SPAWN_CLOEXEC_DEFAULT;
+#else
+  posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
+#endif
   posix_spawnattr_t attributes;
   posix_spawnattr_init(&attributes);
   sigset_t none, usual;
@@ -224,9 +231,10 @@ static pid_t start_program(const char *const argv[]) {
   sigemptyset(&usual);
   sigaddset(&usual, SIGINT);
   sigaddset(&usual, SIGQUIT);
+  sigaddset(&usual, SIGPIPE);
   posix_spawnattr_setsigmask(&attributes, &none);
   posix_spawnattr_setsigdefault(&attributes, &usual);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+  posix_spawnattr_setflags(&attributes, flags);
   pid_t pid = 0;
   int problem = posix_spawnp(&pid, argv[0], &files, &attributes, (char *const *)argv, environ);
   posix_spawnattr_destroy(&attributes);
@@ -234,27 +242,43 @@ static pid_t start_program(const char *const argv[]) {
   return problem == 0 ? pid : 0;
 }
 
-int orrery_term_run(const char *const argv[]) {
-  if (screen == NULL) return -1;
+static pid_t program;
+static struct sigaction old_interrupt, old_quit, old_stop;
+
+static void return_from_program(void) {
+  /* A shell that was killed leaves its own process group in the foreground. */
+  struct sigaction old_output;
+  handle_signal(SIGTTOU, SIG_IGN, &old_output);
+  if (program > 0 && tcgetpgrp(out_descriptor) == program) tcsetpgrp(out_descriptor, getpgrp());
+  sigaction(SIGTTOU, &old_output, NULL);
+  sigaction(SIGTSTP, &old_stop, NULL);
+  sigaction(SIGQUIT, &old_quit, NULL);
+  sigaction(SIGINT, &old_interrupt, NULL);
+  orrery_screen_return();
+}
+
+bool orrery_term_spawn(const char *const argv[]) {
+  if (screen == NULL) return false;
   leave_screen();
   /* What is typed at the other program is meant for it; a stop is meant for the whole job. */
-  struct sigaction interrupt, quit, stop;
-  handle_signal(SIGINT, SIG_IGN, &interrupt);
-  handle_signal(SIGQUIT, SIG_IGN, &quit);
-  handle_signal(SIGTSTP, SIG_DFL, &stop);
+  handle_signal(SIGINT, SIG_IGN, &old_interrupt);
+  handle_signal(SIGQUIT, SIG_IGN, &old_quit);
+  handle_signal(SIGTSTP, SIG_DFL, &old_stop);
+  program = start_program(argv);
+  if (program == 0) return_from_program();
+  return program != 0;
+}
+
+bool orrery_term_reap(int timeout_ms, int *code) {
+  enum { POLL_MS = 50 };
+  orrery_input_sleep(timeout_ms < 0 || timeout_ms > POLL_MS ? POLL_MS : timeout_ms);
+  /* Ending the dashboard ends the program too. An interactive shell ignores SIGTERM. */
+  if (orrery_crash_asked() != 0) kill(program, getpgid(program) == program ? SIGHUP : SIGTERM);
   int status = 0;
-  pid_t pid = start_program(argv);
-  while (pid > 0 && waitpid(pid, &status, 0) < 0) {
-    if (errno != EINTR) break;
-    /* Who ends the dashboard means the program before it, too. */
-    if (orrery_crash_asked() != 0) kill(pid, SIGTERM);
-  }
-  sigaction(SIGTSTP, &stop, NULL);
-  sigaction(SIGQUIT, &quit, NULL);
-  sigaction(SIGINT, &interrupt, NULL);
-  orrery_screen_return();
-  if (pid <= 0) return -1;
-  return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
+  if (waitpid(program, &status, WNOHANG) == 0) return false;
+  return_from_program();
+  *code = WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
+  return true;
 }
 
 void orrery_term_size(int *columns, int *rows) {

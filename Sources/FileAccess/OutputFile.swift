@@ -30,11 +30,14 @@ public struct OutputFile: Sendable {
 
   public func write(_ text: String) throws(FileProblem) { try write(Array(text.utf8)) }
 
-  /// Writes the whole file, or leaves the old one untouched. A replaced file keeps its mode.
-  public func write(_ bytes: [UInt8]) throws(FileProblem) {
+  /// Writes the whole file, or leaves the old one untouched. A replaced file keeps its mode,
+  /// unless `resetsMode` is set.
+  public func write(_ bytes: [UInt8], resetsMode: Bool = false) throws(FileProblem) {
     let target: String = Paths.canonical(path)
     switch try destination() {
-    case .new: try stage(beside: target).commit(bytes, to: target, shown: path)
+    case .new,
+      .file where resetsMode:
+      try stage(beside: target).commit(bytes, to: target, shown: path)
     case .file(let old) where access(Paths.folder(of: target), W_OK) == 0:
       let staged: TemporaryFile = try stage(beside: target)
       // Only root may give a file away, so this is allowed to fail.

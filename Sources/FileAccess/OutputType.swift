@@ -55,6 +55,18 @@ extension OutputType {
     head.dropFirst(16).starts(with: [0xED, 0xDA, 0x0C, 0xED]) && size % 512 == 32
   }
 
+  /// The extension on each cluster that Orrery writes. A comment would not survive `kubectl config`.
+  public static let kubeconfigMark: String = "name: orrery/generated"
+
+  /// A kubeconfig that Orrery wrote, unless another cluster was merged into it.
+  public static let kubeconfig: OutputType = OutputType(
+    name: "a kubeconfig written by Orrery", isPrivate: true
+  ) { head, size in
+    let lines: [Substring] = String(decoding: head, as: UTF8.self).split(separator: "\n")
+    let marks: Int = lines.count { $0.hasSuffix(kubeconfigMark) }
+    return size == head.count && marks > 0 && marks == lines.count { $0.contains("server:") }
+  }
+
   private static func firstLine(of head: String, begins start: String, has part: String) -> Bool {
     head.hasPrefix(start) && head.prefix { $0 != "\n" }.contains(part)
   }

@@ -1,5 +1,4 @@
 #if Doors
-  import Dispatch
   import GRPCCore
   import Synchronization
 
@@ -53,18 +52,9 @@
     public func openBlocking(members: [String], stopped: [String] = []) throws(ListenAddress
       .Problem)
     {
-      let problem: Mutex<ListenAddress.Problem?> = Mutex(nil)
-      let done: DispatchSemaphore = DispatchSemaphore(value: 0)
-      Task { @Sendable in
-        do throws(ListenAddress.Problem) {
-          try await open(members: members, stopped: stopped)
-        } catch {
-          problem.withLock { $0 = error }
-        }
-        done.signal()
+      try runBlocking { [self] () async throws(ListenAddress.Problem) in
+        try await open(members: members, stopped: stopped)
       }
-      done.wait()
-      if let error: ListenAddress.Problem = problem.withLock({ $0 }) { throw error }
     }
 
     public func close() { accept(only: []) }
@@ -82,9 +72,10 @@
         if let index: Int = listeners.firstIndex(where: { $0.member == member }) {
           return listeners[index].listener
         }
-        var own: ListenAddress = address
-        if own.port != 0 { own.port += listeners.count }
-        let listener: Listener = Listener(own, services: services(of: member))
+        let services: [any RegistrableRPCService] = services(of: member)
+        let listener: Listener = Listener(port: address.port(at: listeners.count)) { [address] in
+          try await MemberServer(address: address, services: services, listener: $0).start()
+        }
         listeners.append((member, listener))
         return listener
       }

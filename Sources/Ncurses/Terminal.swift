@@ -196,13 +196,18 @@ public final class Terminal {
 
   /// Hands the terminal to another program until that has ended.
   ///
+  /// - Parameter meanwhile: called repeatedly, and after each `wake`. It returns the milliseconds
+  ///   until its next call, or -1 if it has no work.
   /// - Returns: its exit code, 128 and the number of the signal that ended it, or nil where it could
   ///   not be started.
-  public func run(_ words: [String]) -> Int32? {
+  public func run(_ words: [String], meanwhile: () -> Int = { -1 }) -> Int32? {
     guard isOpen, !words.isEmpty else { return nil }
     var arguments = words.map { UnsafePointer(strdup($0)) } + [nil]
     defer { for argument in arguments { free(UnsafeMutableRawPointer(mutating: argument)) } }
-    let code = orrery_term_run(&arguments)
+    var code: Int32 = -1
+    if orrery_term_spawn(&arguments) {
+      while !orrery_term_reap(Int32(clamping: meanwhile()), &code) {}
+    }
     shown = nil
     return code < 0 ? nil : code
   }

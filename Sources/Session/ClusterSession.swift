@@ -55,6 +55,7 @@ public struct ClusterSession: Sendable {
   package internal(set) var isLessonCluster: Bool = false
   /// Outside clients may have seen the present, so a search must not be undone.
   var hasGateway: Bool = false
+  package internal(set) var clients: [ExternalClient] = []
 
   /// Per-second figures of the current branch.
   package internal(set) var track: TimeTrack = TimeTrack()

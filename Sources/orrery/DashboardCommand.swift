@@ -46,7 +46,7 @@ struct DashboardCommand: ParsableCommand {
   @Flag(help: "Let an output replace any file.") var force: Bool = false
   @Option(help: "The configuration. Default: $XDG_CONFIG_HOME/orrery/config.yaml.")
   var config: String?
-  @Flag(help: "Serve etcd's gRPC API, as `orrery serve` does.") var serve = false
+  @Flag(help: "Serve the Kubernetes and etcd APIs, as `orrery serve` does.") var serve = false
   @OptionGroup var gateway: GatewayOptions
 
   func run() { run(lesson: nil, answers: nil) }
@@ -64,10 +64,10 @@ struct DashboardCommand: ParsableCommand {
     _ = outputs.claim("--cast", cast, as: .cast)
     if !plain, !files.isEmpty { Console.attachKeyboard() }
     let options = options(user, input.scenario)
-    var visitor: (any SessionGateway)?
-    if serve { visitor = gateway.open(for: options.spec) }
+    let served: OpenGateways? = serve ? gateway.open(for: options.spec) : nil
     if plain {
-      var narration = PlainSession(options, for: plainSpan, record: recordFile)
+      var narration = PlainSession(
+        options, for: plainSpan, record: recordFile, gateway: served?.dispatcher)
       return narration.run()
     }
     var configuration = Terminal.Configuration(
@@ -88,7 +88,8 @@ struct DashboardCommand: ParsableCommand {
     loop.inputPaths = input.paths
     if let record { loop.record(to: record, force: force) }
     if let cast { loop.cast(to: cast, force: force) }
-    loop.gateway = visitor
+    loop.gateway = served?.dispatcher
+    loop.kubeconfig = served?.kubeconfig
     loop.answers = answers
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
     let problem = loop.finish()

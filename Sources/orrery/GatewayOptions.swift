@@ -1,21 +1,31 @@
 import ArgumentParser
-import Dashboard
 import Engine
 import Foundation
-import Session
+import FileAccess
 
 #if Doors
+  import APIGateway
   import Gateway
-  import Ncurses
 #endif
 
-/// The flags that say where the etcd gateway listens.
+/// The flags that say where the gateways listen.
 struct GatewayOptions: ParsableArguments {
   @Option(
+    help: """
+      Where the Kubernetes API's load balancer listens; the masters use the ports after it. \
+      Default: 127.0.0.1:6443, or free ports if that is taken.
+      """)
+  var listen: String?
+  @Option(help: "Where to write the kubeconfig. Default: a temporary file.") var kubeconfig: String?
+  @Option(
+    name: .customLong("user"),
+    help: "Add a client certificate and a context to the kubeconfig: NAME or NAME=GROUP,GROUP.")
+  var users: [String] = []
+  @Option(
     name: .customLong("etcd-listen"),
-    help: "Where the first member listens; the others on the ports after it.")
-  var etcdListen: String = "127.0.0.1:2379"
-  @Option(name: .customLong("etcd-cert-file"), help: "The gateway's TLS certificate (PEM).")
+    help: "Where the first etcd member listens; the others follow. Default: 127.0.0.1:2379.")
+  var etcdListen: String?
+  @Option(name: .customLong("etcd-cert-file"), help: "The etcd gateway's TLS certificate (PEM).")
   var certFile: String?
   @Option(name: .customLong("etcd-key-file"), help: "Its key (PEM).") var keyFile: String?
   @Option(
@@ -36,34 +46,45 @@ struct GatewayOptions: ParsableArguments {
       }
       do throws(ListenAddress.Problem) {
         return try ListenAddress(
-          etcdListen, certFile: certFile, keyFile: keyFile, trustedCAFile: trustedCAFile)
+          etcdListen ?? "127.0.0.1:2379", certFile: certFile, keyFile: keyFile,
+          trustedCAFile: trustedCAFile)
       } catch {
         Failure.badInput("--etcd-listen \(error)")
       }
     }
 
-    /// Opens the members' ports, or exits with one line.
-    static func open(
-      _ members: [String], stopped: [String] = [], at address: ListenAddress, _ mailbox: Mailbox
-    ) -> EtcdGateway {
-      let gateway: EtcdGateway = EtcdGateway(at: address, mailbox: mailbox)
+    var apiAddress: ListenAddress {
+      let usual: String = "127.0.0.1:6443"
       do throws(ListenAddress.Problem) {
-        try gateway.openBlocking(members: members, stopped: stopped)
+        return try ListenAddress(parsing: listen ?? usual, example: usual)
       } catch {
-        Failure.badInput("--etcd-listen \(error)")
+        Failure.badInput("--listen \(error)")
       }
-      return gateway
     }
 
-    /// Opens the gateway beside the dashboard, whose loop wakes for each request.
-    func open(for spec: ClusterSpec) -> any SessionGateway {
-      let mailbox: Mailbox = Mailbox()
-      mailbox.onPost { Terminal.wake() }
-      return EtcdDispatcher(
-        Self.open(spec.etcdMachines.map(\.name), at: address, mailbox), mailbox: mailbox)
+    var kubeconfigFile: OutputFile? {
+      guard let kubeconfig else { return nil }
+      do throws(FileProblem) { return try OutputFile(kubeconfig, as: .kubeconfig) } catch {
+        Failure.badInput("--kubeconfig \(error)")
+      }
     }
+
+    var certifiedUsers: [CertifiedUser] {
+      users.reduce(into: [.admin]) { all, text in
+        guard let user: CertifiedUser = CertifiedUser(text) else {
+          Failure.badInput("--user \(text): expected NAME or NAME=GROUP,GROUP, such as jane=dev")
+        }
+        if all.contains(where: { $0.name == user.name }) {
+          Failure.badInput("--user \(text): there already is a user with that name")
+        }
+        all.append(user)
+      }
+    }
+
+    /// Rejects bad flags before a cluster is booted.
+    func check() { _ = (address, apiAddress, kubeconfigFile, certifiedUsers) }
   #else
-    func open(for _: ClusterSpec) -> any SessionGateway { Self.notBuilt() }
+    func open(for _: ClusterSpec) -> OpenGateways { Self.notBuilt() }
   #endif
 
   static func notBuilt() -> Never {
@@ -71,11 +92,3 @@ struct GatewayOptions: ParsableArguments {
       "this build has no gateway; build one with: swift run -c release --traits Doors orrery serve")
   }
 }
-
-#if Doors
-  extension EtcdDispatcher: SessionGateway {
-    public mutating func handOutMany(_ timeline: inout Engine.Timeline) -> Bool {
-      handOut(&timeline)
-    }
-  }
-#endif

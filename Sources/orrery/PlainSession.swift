@@ -16,8 +16,11 @@ struct PlainSession {
   private var isHeard = true
   private let record: OutputFile?
 
-  init(_ options: AppState.Options, for span: Span?, record: OutputFile?) {
+  init(
+    _ options: AppState.Options, for span: Span?, record: OutputFile?, gateway: (any ClientGateway)?
+  ) {
     narrator = Narrator(options)
+    narrator.gateway = gateway
     self.span = span
     self.record = record
   }
@@ -33,13 +36,14 @@ struct PlainSession {
       }
       for sentence in narrator.takeSentences() { say(sentence) }
       // Between two looks at the world there is time to hear what is typed.
-      for line in lines(waiting: narrator.isHurried ? 0 : 50) {
+      for line in lines(waiting: narrator.isHurried ? 0 : narrator.gateway == nil ? 50 : 5) {
         narrator.submit(line)
       }
       // Time stands, and nobody is left to let it go on.
       if !isInputOpen, narrator.isStill { break }
     }
     for sentence in narrator.takeSentences() { say(sentence) }
+    narrator.gateway?.shut()
     record?.writeOrExit(narrator.recordingText)
     Terminal.obeySignal()
   }

@@ -16,10 +16,11 @@ import Session
 struct ServeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "serve",
-    abstract: "Run a cluster whose etcd members real clients can reach.",
+    abstract: "Run a cluster that the real kubectl, helm, k9s and etcdctl can use.",
     discussion: """
-      Each member gets an address of its own, on consecutive ports; they are printed. A scenario's \
-      steps run before the ports open. Needs a build with `--traits Doors`.
+      The load balancer, each API server and each etcd member get a port. The addresses are \
+      printed, with the line that sets KUBECONFIG. A scenario's steps run before the ports open. \
+      Needs a build with `--traits Doors`.
       """)
 
   @Argument(help: "A scenario, or manifests (YAML or JSON) in place of the demo application.")
@@ -32,18 +33,15 @@ struct ServeCommand: ParsableCommand {
 
   #if Doors
     mutating func run() throws {
-      let address: ListenAddress = options.address
+      options.check()
       let pace: Speed = speed.map(Speed.option) ?? .real
       let timeline: Timeline = Timeline(world())
       let mailbox: Mailbox = Mailbox()
-      let stopped: [String] = timeline.etcdHosts.filter { !timeline.runningEtcdHosts.contains($0) }
-      let gateway: EtcdGateway = GatewayOptions.open(
-        timeline.etcdHosts, stopped: stopped, at: address, mailbox)
       let ending = Ending(mailbox)
-      printEndpoints(of: gateway)
+      let served: OpenGateways = options.open(for: timeline, mailbox)
       var loop = ServeLoop(
-        timeline, dispatcher: EtcdDispatcher(gateway, mailbox: mailbox), mailbox: mailbox,
-        perMille: pace.perMille, isPaused: paused)
+        timeline, dispatcher: served.dispatcher, mailbox: mailbox, perMille: pace.perMille,
+        isPaused: paused)
       loop.run(clock: { DispatchTime.now().uptimeNanoseconds / 1000 }) { ending.isWanted }
       ending.follow()
     }
@@ -65,15 +63,6 @@ struct ServeCommand: ParsableCommand {
         Failure.warn("\(outcome.source): \(outcome.text): found \(outcome.found)")
       }
       return runner.world
-    }
-
-    private func printEndpoints(of gateway: EtcdGateway) {
-      var text = ""
-      for endpoint in gateway.endpoints { text += "\(endpoint.member)  \(endpoint.url)\n" }
-      let addresses = gateway.endpoints.map(\.address).joined(separator: ",")
-      text += "etcdctl --endpoints \(addresses) endpoint status -w table\n"
-      // Written at once: whoever started this reads the addresses while it runs.
-      FileHandle.standardOutput.write(Data(text.utf8))
     }
 
     /// SIGINT and SIGTERM ask the loop to end. Once all is closed the process ends by the signal, as

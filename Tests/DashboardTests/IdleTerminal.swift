@@ -27,5 +27,5 @@ final class IdleTerminal: DashboardTerminal {
 
   func copy(_: String) {}
   func suspend() {}
-  func run(_: [String]) -> Int32? { nil }
+  func run(_: [String], meanwhile: () -> Int) -> Int32? { nil }
 }

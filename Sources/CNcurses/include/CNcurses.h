@@ -88,9 +88,11 @@ void orrery_term_close(void);
 bool orrery_term_is_open(void);
 /* Stops the process (ctrl-z) with the terminal given back; returns once it is continued. */
 void orrery_term_suspend(void);
-/* Hands the terminal to another program until that has ended: its exit status, 128 + the signal that
- * ended it, or -1 when it can't be started. */
-int orrery_term_run(const char *const argv[]);
+/* Hands the terminal to another program; false if it can't be started. */
+bool orrery_term_spawn(const char *const argv[]);
+/* Waits for that program, a wake or the timeout. Once it has ended, takes the terminal back and
+ * returns true with its exit status, or 128 + the signal that ended it. */
+bool orrery_term_reap(int timeout_ms, int *code);
 
 void orrery_term_size(int *columns, int *rows);
 /* Colours that the opened terminal really has: 0 for none. */

@@ -1,4 +1,5 @@
 import Basics
+import Engine
 import Session
 import TerminalCore
 import Themes
@@ -15,7 +16,9 @@ public protocol DashboardTerminal {
   func suspend()
   /// Hands the terminal to another program until that has ended: its exit code, or nil where it could
   /// not be started.
-  func run(_ words: [String]) -> Int32?
+  ///
+  /// - Parameter meanwhile: called repeatedly; returns the milliseconds until its next call, or -1.
+  func run(_ words: [String], meanwhile: () -> Int) -> Int32?
 }
 
 /// The main loop: keys in, time on, picture out; one thread.
@@ -44,7 +47,9 @@ public struct DashboardLoop {
   /// world, and fresh pages for each picture took as long as drawing it.
   private var spare: CellBuffer?
   /// Serves outside clients, if any port is open.
-  public var gateway: (any SessionGateway)?
+  public var gateway: (any ClientGateway)?
+  /// The path of the kubeconfig, if the Kubernetes API is served.
+  public var kubeconfig: String?
 
   /// Real microseconds the world may take of each frame.
   static let worldBudget: UInt64 = 12_000
@@ -142,12 +147,9 @@ public struct DashboardLoop {
         keepUp(nil, now: clock())
         return
       }
+      if state.effects.contains(.shell) { openShell(on: terminal, clock) }
       perform(on: terminal, now: clock())
-      let start = clock()
-      let hasClientWaiting = state.session.admit(&gateway)
-      state.advance(now: start) { clock() < start + Self.worldBudget }
-      answerGateway { clock() < start + Self.worldBudget }
-      keepUp(nil, now: start)
+      let hasClientWaiting: Bool = advance(clock)
       let mayWait = state.isBusy || hasClientWaiting || isStale
       if !keys.isEmpty || !mayWait || clock() >= lastDraw + frameTime {
         present(on: terminal, clock)
@@ -158,11 +160,29 @@ public struct DashboardLoop {
     }
   }
 
-  private mutating func answerGateway(while hasTime: () -> Bool) {
-    var taken: (any SessionGateway)? = gateway.take()
-    guard taken != nil else { return }
-    state.updateSession { $0.answer(&taken, hasTime) }
-    gateway = taken
+  /// Gives the world and its external clients one turn. Returns whether a client is active.
+  private mutating func advance(_ clock: () -> UInt64) -> Bool {
+    let start: UInt64 = clock()
+    let isActive: Bool = state.advance(now: start, serving: &gateway) {
+      clock() < start + Self.worldBudget
+    }
+    keepUp(nil, now: start)
+    return isActive
+  }
+
+  /// Hands the terminal to the user's shell. The cluster keeps running and answering behind it.
+  private mutating func openShell(on terminal: some DashboardTerminal, _ clock: () -> UInt64) {
+    guard let kubeconfig else {
+      return state.say("start orrery with --serve to use the real kubectl, helm or k9s", .warn)
+    }
+    let command: [String] = ExternalShell.command(
+      kubeconfig: kubeconfig, isPaused: !state.isRunning)
+    let code: Int32? = terminal.run(command) {
+      _ = advance(clock)
+      lastDraw = clock()
+      return patience(at: lastDraw, isStale: false)
+    }
+    if code == nil { state.report("the shell could not be started", isProblem: true) }
   }
 
   /// Real milliseconds that the loop may wait for a key; -1 is for ever.

@@ -5,7 +5,7 @@ import TerminalCore
 
 /// What the program does outside for the state, which does no I/O itself.
 public enum Effect: Sendable, Hashable {
-  case quit, suspend
+  case quit, suspend, shell
   /// To the clipboard.
   case copy(String)
   /// The screen as it is, into a file.

@@ -5,7 +5,7 @@ import Session
 extension DashboardLoop {
   /// Gives a text to the person's editor, and what became of it to the command.
   mutating func edit(_ text: String, on terminal: some DashboardTerminal) {
-    let result: SessionCommand = ExternalEditor().edit(text) { terminal.run($0) }
+    let result: SessionCommand = ExternalEditor().edit(text) { terminal.run($0) { -1 } }
     if case .finishEdit(let edited, _) = result { editedText = edited }
     state.run([result])
   }

@@ -10,7 +10,7 @@ extension DashboardLoop {
     if let draft = state.command?.draft { edit(draft, on: terminal) }
     for effect in state.takeEffects() {
       switch effect {
-      case .quit: break
+      case .quit, .shell: break
       case .suspend: terminal.suspend()
       case .copy(let text):
         terminal.copy(text)

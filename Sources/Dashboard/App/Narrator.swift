@@ -6,6 +6,8 @@ import KubeAPI
 /// The dashboard without a screen: what happens as sentences, for a pipe or a screen reader.
 public struct Narrator: Sendable {
   private var state: AppState
+  /// Serves external clients, if any port is open.
+  public var gateway: (any ClientGateway)?
   private var seen = TraceID.none
   private var sentences: [String] = []
   /// Kept until it is clear whether the next says the same.
@@ -47,7 +49,7 @@ public struct Narrator: Sendable {
   /// Lets the world go on up to the real moment `now`, in microseconds, and reads what happened.
   public mutating func advance(now: UInt64, hasTime: () -> Bool) {
     let wasBooting = state.isBooting
-    state.advance(now: now, hasTime: hasTime)
+    state.advance(now: now, serving: &gateway, hasTime: hasTime)
     if state.isBooting { return }
     if begun == nil {
       begun = state.timeline.now

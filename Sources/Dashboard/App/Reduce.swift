@@ -153,6 +153,7 @@ extension AppState {
     case .compareBranches(let a, let b): send(.compareBranches(a, b))
     case .nextTheme: nextTheme()
     case .confirm: confirm()
+    case .shell: effects.append(.shell)
     case .suspend: effects.append(.suspend)
     case .quit: effects.append(.quit)
     case .click(let point): click(point)

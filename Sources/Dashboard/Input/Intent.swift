@@ -61,7 +61,7 @@ public enum Intent: Sendable, Hashable {
   case prompt, commandLog
   case nextTheme
   case confirm
-  case suspend, quit
+  case shell, suspend, quit
   case click(Point)
   /// The right button: the fault menu of what is there.
   case menuAt(Point)

@@ -41,10 +41,16 @@ extension World {
     let cause =
       request.isMutating
       ? record(
-        Note(.input, ObjectReference(request.kind, request.key), .requestSent(words)), by: nil,
+        Note(
+          .input, ObjectReference(request.kind, request.key),
+          .requestSent(words, client: request.clientName)), by: nil,
         cause: .none)
       : TraceID.none
-    sendToServer(processes.user, .apiRequest(0, id, request), cause: cause)
+    if let origin: RequestOrigin = request.options.origin {
+      sendExternal(request, id: id, from: origin, cause: cause)
+    } else {
+      sendToServer(processes.user, .apiRequest(0, id, request), cause: cause)
+    }
     return id
   }
 

@@ -4,11 +4,13 @@ import PersistentCollections
 /// The connections between API clients and API servers.
 package struct APIConnections: Sendable {
   /// Indexed by ID; nil once closed. IDs are never reused, so a late message or timer cannot reach
-  /// the wrong connection. Only restarts and partitions add entries.
+  /// the wrong connection. Only restarts, partitions and external writes add entries.
   package var connections: PagedVector<Connection?> = PagedVector([nil])
   var arrivals: StreamArrivals = StreamArrivals()
   /// The number of open connections to each API server.
   var openCounts: LookupTable<ProcessID, Int> = LookupTable()
+  /// The request that each external connection carries.
+  var externalRequests: LookupTable<ConnectionID, UInt64> = LookupTable()
   /// The error that each client's pending dial will fail with.
   package var dialFailures: LookupTable<ProcessID, String> = LookupTable()
 

@@ -103,14 +103,21 @@ extension World {
       return .failed(
         "net/http: TLS handshake timeout", after: roundTrip + waited + Connection.handshakeTimeout)
     }
+    let id: ConnectionID = openConnection(from: client, to: server, via: via)
+    // TCP's and TLS 1.3's handshakes take a round trip each.
+    return .connected(id, handshake: roundTrip * 2 + waited)
+  }
+
+  mutating func openConnection(from client: ProcessID, to server: ProcessID, via: HostID?)
+    -> ConnectionID
+  {
     let id = ConnectionID(api.connections.count)
     api.connections.append(
       Connection(
         id: id, client: client, clientIncarnation: processes[client].incarnation, server: server,
-        serverIncarnation: target.incarnation, via: via, openedAt: now))
+        serverIncarnation: processes[server].incarnation, via: via, openedAt: now))
     api.openCounts[server, default: 0] += 1
-    // TCP's and TLS 1.3's handshakes take a round trip each.
-    return .connected(id, handshake: roundTrip * 2 + waited)
+    return id
   }
 
   /// The backend that the balancer reaches, and what it lost on another that it believed to be up.
@@ -146,7 +153,7 @@ extension World {
     api.openCounts[server, default: 0]
   }
 
-  private mutating func forget(_ connection: Connection) {
+  mutating func forget(_ connection: Connection) {
     api.connections[Int(connection.id)] = nil
     api.openCounts[connection.server, default: 0] -= 1
     assert(connectionCount(to: connection.server) >= 0, "closed more often than opened")
@@ -174,7 +181,7 @@ extension World {
       + network.transit(from: via, to: to, at: now)
   }
 
-  private mutating func transmit(
+  mutating func transmit(
     _ id: ConnectionID, toServer: Bool, _ message: Message, extra: Span, cause: TraceID
   ) {
     guard let connection = api.connections[Int(id)] else { return }
@@ -290,7 +297,7 @@ extension World {
     guard let connection = api.connections[Int(id)] else { return }
     forget(connection)
     if processes[connection.client].incarnation == connection.clientIncarnation,
-      processes[connection.client].connection == id
+      processes[connection.client].connection == id || api.externalRequests.contains(id)
     {
       let at = max(
         now + loopback(on: processes[connection.client].host),

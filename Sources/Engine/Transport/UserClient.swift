@@ -13,6 +13,9 @@ package struct UserClient: Sendable {
     let isMutating: Bool
     /// What it was to change. That somebody looked at an object is no news about the object.
     package let subject: ObjectReference?
+    let client: String
+    /// It has a connection of its own.
+    let isExternal: Bool
   }
   /// Watches that have not ended. Unlike `watches`, this does not depend on whether anybody reads
   /// their events, which nobody does in a replay.
@@ -32,7 +35,8 @@ package struct UserClient: Sendable {
     }
     open[id] = Asked(
       at: now, words: "\(request.verb.rawValue) \(request.path)", isMutating: request.isMutating,
-      subject: request.isMutating ? ObjectReference(request.kind, request.key) : nil)
+      subject: request.isMutating ? ObjectReference(request.kind, request.key) : nil,
+      client: request.clientName, isExternal: request.options.origin != nil)
     return id
   }
 
@@ -48,6 +52,9 @@ package struct UserClient: Sendable {
     switch event {
     case .response(let id, let response):
       if liveWatches.contains(id) { return end(id, response.refusal) }
+      if let status: APIStatus = response.refusal, status.isTransport {
+        return fail(id, status.message, at: now, into: &effects)
+      }
       guard let asked = open.removeValue(forKey: id) else { return }
       answers[id] = response
       let latency = now - asked.at
@@ -65,9 +72,10 @@ package struct UserClient: Sendable {
         parameters: [Basis.Parameter("slow from", Self.slow.brief)],
         absence: latency < Self.slow
           ? nil : Basis.Absence("an answer", from: "kube-apiserver", silence: latency))
-      var reason: Note.Reason = .requestSlow(asked.words, latency: latency)
+      var reason: Note.Reason = .requestSlow(asked.words, latency: latency, client: asked.client)
       if let refusal, isRefused {
-        reason = .requestRefused(asked.words, code: Int(refusal.code), message: refusal.message)
+        reason = .requestRefused(
+          asked.words, code: Int(refusal.code), message: refusal.message, client: asked.client)
       }
       effects.note(Note(isRefused ? .failure : .observation, asked.subject, reason, basis: basis))
     case .watch(let id, let events):
@@ -75,19 +83,26 @@ package struct UserClient: Sendable {
     case .watchClosed(let id, let status): end(id, status)
     case .disconnected(let reason):
       for id in liveWatches { end(id, .transport(reason)) }
-      for id in open.sortedKeys {
-        guard let asked = open.removeValue(forKey: id) else { continue }
-        effects.note(
-          Note(
-            .failure, asked.subject, .requestUnanswered(asked.words, error: reason),
-            basis: Basis(
-              "request", inputs: [Basis.Input("latency", (now - asked.at).secondsText, .clock)],
-              absence: Basis.Absence(
-                "an answer", from: "kube-apiserver", silence: now - asked.at))))
-        answers[id] = .status(.transport(reason))
+      for id in open.sortedKeys where open[id]?.isExternal == false {
+        fail(id, reason, at: now, into: &effects)
       }
     case .started, .timer: break
     }
+  }
+
+  private mutating func fail(
+    _ id: RequestID, _ reason: String, at now: Tick, into effects: inout Effects
+  ) {
+    guard let asked = open.removeValue(forKey: id) else { return }
+    effects.note(
+      Note(
+        .failure, asked.subject,
+        .requestUnanswered(asked.words, error: reason, client: asked.client),
+        basis: Basis(
+          "request", inputs: [Basis.Input("latency", (now - asked.at).secondsText, .clock)],
+          absence: Basis.Absence(
+            "an answer", from: "kube-apiserver", silence: now - asked.at))))
+    answers[id] = .status(.transport(reason))
   }
 
   private mutating func end(_ id: RequestID, _ status: APIStatus?) {

@@ -70,7 +70,7 @@ extension World {
         case .etcdClientPing(let client) = message.content
       {
         pingEtcd(client)
-      } else if let event = clientEvent(payload, to: id) {
+      } else if let event = externalResponse(in: payload) ?? clientEvent(payload, to: id) {
         stepClient(id, event, cause: cause)
       }
     case .scheduler, .controllerManager, .kubeProxy:

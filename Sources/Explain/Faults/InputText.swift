@@ -22,7 +22,8 @@ extension RecordedInput {
       var name: String = request.name
       if case .object(let body) = request.body { name = body.key.name }
       let object: String = name.isEmpty ? request.kind.plural : "\(request.kind.singular) \(name)"
-      return "you asked to \(request.verb.rawValue) \(object)"
+      return
+        "\(request.options.origin?.client ?? "you") asked to \(request.verb.rawValue) \(object)"
     default: return "you made a change (\(text(in: world)))"
     }
   }

@@ -27,7 +27,7 @@ extension Inquiry {
     answer.summary = "\(fact) because \(clause)".asSentence
     if subject == .record(input.record) { answer.summary = clause.asSentence }
     if !input.isFault,
-      case .requestRefused(_, _, let error)? = evidence[effect.record]?.record.note.reason
+      case .requestRefused(_, _, let error, _)? = evidence[effect.record]?.record.note.reason
     {
       answer.summary = "\(fact): \(error)".asSentence
     }
@@ -66,8 +66,8 @@ extension Inquiry {
 
   private func fact(_ step: Explanation.Step) -> String {
     switch evidence[step.record]?.record.note.reason {
-    case .requestRefused(_, let code, _)?: "the request failed with \(code)"
-    case .requestSlow(_, let latency)?: "the request took \(latency.brief)"
+    case .requestRefused(_, let code, _, _)?: "the request failed with \(code)"
+    case .requestSlow(_, let latency, _)?: "the request took \(latency.brief)"
     case .requestUnanswered?: "the request got no response"
     default: "this happened"
     }

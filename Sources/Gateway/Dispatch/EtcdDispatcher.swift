@@ -6,7 +6,7 @@
 
   /// The main loop's side of the gateway. It turns queued calls into inputs of the timeline, returns
   /// the members' responses, and keeps each port open only while its member runs.
-  public struct EtcdDispatcher: Sendable {
+  public struct EtcdDispatcher: ClientGateway {
     /// The simulated connection that all unary calls to one member share.
     private struct Connection {
       let member: String
@@ -30,6 +30,8 @@
       self.gateway = gateway
       self.mailbox = mailbox
     }
+
+    public var clients: [ExternalClient] { [] }
 
     /// Whether a client is waiting for something that needs virtual time.
     public func isWaiting(at now: Tick) -> Bool {

@@ -42,11 +42,14 @@
         contents.posts.append(post)
         return contents.posts.count
       }
-      if count == 1 {
-        wake()
-        contents.withLock { $0.onPost }?()
-      }
+      if count == 1 { notify() }
       return count != nil
+    }
+
+    /// Tells the main loop that there is work, wherever it sleeps.
+    package func notify() {
+      wake()
+      contents.withLock { $0.onPost }?()
     }
 
     func nextStream() -> UInt64 {

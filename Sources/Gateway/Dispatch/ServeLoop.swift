@@ -5,7 +5,7 @@
   /// The main loop without a screen: lets virtual time pass and serves the gateway, on one thread.
   public struct ServeLoop: Sendable {
     public private(set) var timeline: Timeline
-    private var dispatcher: EtcdDispatcher
+    private var dispatcher: any ClientGateway
     private let mailbox: Mailbox
     /// Virtual microseconds per 1000 real ones; nil for as fast as it goes.
     private let perMille: Int?
@@ -20,7 +20,7 @@
     private static let idleWait = 10_000
 
     public init(
-      _ timeline: Timeline, dispatcher: EtcdDispatcher, mailbox: Mailbox, perMille: Int?,
+      _ timeline: Timeline, dispatcher: any ClientGateway, mailbox: Mailbox, perMille: Int?,
       isPaused: Bool
     ) {
       self.timeline = timeline
@@ -58,6 +58,7 @@
     /// While paused, each request gets as much virtual time as its response needs.
     private mutating func answer(_ isOver: () -> Bool) {
       dispatcher.takeIn(&timeline)
+      dispatcher.handOut(&timeline)
       var steps: Int = 0
       while dispatcher.isWaiting(at: timeline.now), !isOver() {
         timeline.step(through: timeline.now + WatchStream.deliveryTime)

@@ -13,6 +13,8 @@ public struct ListenAddress: Sendable, Equatable {
   /// What is wrong with an address or its keys, in a line.
   public struct Problem: Error, Sendable, Equatable, CustomStringConvertible {
     public let description: String
+
+    package init(description: String) { self.description = description }
   }
 
   public init(host: String = "127.0.0.1", port: Int) {
@@ -25,22 +27,30 @@ public struct ListenAddress: Sendable, Equatable {
   public init(
     _ text: String, certFile: String? = nil, keyFile: String? = nil, trustedCAFile: String? = nil
   ) throws(Problem) {
-    guard let colon = text.lastIndex(of: ":"), let port = Int(text[text.index(after: colon)...]),
-      (0...65_535).contains(port)
-    else { throw Problem(description: "\(text): expected an address such as 127.0.0.1:2379") }
-    var host = String(text[..<colon])
-    if host.hasPrefix("["), host.hasSuffix("]") { host = String(host.dropFirst().dropLast()) }
-    if host.isEmpty || host == "localhost" { host = "127.0.0.1" }
-    let isNumber = host.contains(":") || host.split(separator: ".").count == 4
-    guard isNumber, host.allSatisfy({ $0.isHexDigit || $0 == "." || $0 == ":" }) else {
-      throw Problem(description: "\(text): expected an address as a number, as 127.0.0.1:2379")
-    }
-    self.init(host: host, port: port)
+    try self.init(parsing: text, example: "127.0.0.1:2379")
     self.certFile = certFile
     self.keyFile = keyFile
     self.trustedCAFile = trustedCAFile
     try check()
   }
+
+  /// Reads any numeric address, for a server that brings its own TLS.
+  public init(parsing text: String, example: String) throws(Problem) {
+    guard let colon = text.lastIndex(of: ":"), let port = Int(text[text.index(after: colon)...]),
+      (0...65_535).contains(port)
+    else { throw Problem(description: "\(text): expected an address such as \(example)") }
+    var host = String(text[..<colon])
+    if host.hasPrefix("["), host.hasSuffix("]") { host = String(host.dropFirst().dropLast()) }
+    if host.isEmpty || host == "localhost" { host = "127.0.0.1" }
+    let isNumber = host.contains(":") || host.split(separator: ".").count == 4
+    guard isNumber, host.allSatisfy({ $0.isHexDigit || $0 == "." || $0 == ":" }) else {
+      throw Problem(description: "\(text): expected an address as a number, as \(example)")
+    }
+    self.init(host: host, port: port)
+  }
+
+  /// The port of the listener with this index.
+  package func port(at index: Int) -> Int { port == 0 ? 0 : port + index }
 
   public var isLoopback: Bool { host.hasPrefix("127.") || host == "::1" }
   public var isSecure: Bool { certFile != nil }

@@ -1,13 +1,10 @@
 #if Doors
-  import GRPCCore
-  import GRPCNIOTransportHTTP2Posix
+  import Dispatch
   import NIOCore
   import Synchronization
 
-  /// A gRPC server on one port, which closes and reopens as a simulated process stops and starts.
-  final class Listener: Sendable {
-    private typealias Transport = HTTP2ServerTransport.Posix
-
+  /// A server on one port, which closes and reopens as a simulated process stops and starts.
+  package final class Listener: Sendable {
     private struct State {
       var port: Int
       var isAccepting: Bool = true
@@ -18,39 +15,30 @@
       var connections: [ObjectIdentifier: any Channel] = [:]
     }
 
-    private let address: ListenAddress
-    private let services: [any RegistrableRPCService]
+    private let start: @Sendable (Listener) async throws -> Void
     private let state: Mutex<State>
 
     /// Time to write the last responses, such as that of a member that removed itself.
     private static let dropDelay: TimeAmount = .milliseconds(100)
     private static let bindRetryInterval: Duration = .milliseconds(500)
 
-    init(_ address: ListenAddress, services: [any RegistrableRPCService]) {
-      self.address = address
-      self.services = services
-      state = Mutex(State(port: address.port))
+    /// - Parameter start: starts a server on `port`, and returns once it listens. The server reports
+    ///   its sockets to `didBind` and `accept`.
+    package init(port: Int, start: @escaping @Sendable (Listener) async throws -> Void) {
+      self.start = start
+      state = Mutex(State(port: port))
     }
 
     /// A port that the system chose is kept from the first `bind` on.
-    var port: Int { state.withLock { $0.port } }
+    package var port: Int { state.withLock { $0.port } }
+    package var connectionCount: Int { state.withLock { $0.connections.count } }
 
     /// Opens the port, and returns once it accepts connections.
-    func bind() async throws {
+    package func bind() async throws {
       guard port <= 65_535 else {
         throw ListenAddress.Problem(description: "the highest port is 65535")
       }
-      let transport: Transport = Transport(
-        address: address.host.contains(":")
-          ? .ipv6(host: address.host, port: port) : .ipv4(host: address.host, port: port),
-        transportSecurity: security, config: config)
-      let server: GRPCServer<Transport> = GRPCServer(transport: transport, services: services)
-      let serving: Task<Void, any Error> = Task { try await server.serve() }
-      do { _ = try await transport.listeningAddress } catch {
-        // The server's error has the reason.
-        try await serving.value
-        throw error
-      }
+      try await start(self)
       guard let socket: any Channel = state.withLock({ $0.pending.take() }) else { return }
       let boundPort: Int = socket.localAddress?.port ?? port
       let isAccepting: Bool = state.withLock { state in
@@ -66,7 +54,7 @@
     }
 
     /// Reopens the port, or closes it and drops its connections.
-    func setAccepting(_ isAccepting: Bool) {
+    package func setAccepting(_ isAccepting: Bool) {
       let current: State = state.withLock { state in
         state.isAccepting = isAccepting
         return state
@@ -93,8 +81,9 @@
       }
     }
 
-    private func accept(_ connection: any Channel) throws {
-      try ControlFrameFilter.install(on: connection)
+    package func didBind(_ socket: any Channel) { state.withLock { $0.pending = socket } }
+
+    package func accept(_ connection: any Channel) {
       let id: ObjectIdentifier = ObjectIdentifier(connection)
       let isAccepting: Bool = state.withLock { state in
         state.connections[id] = connection
@@ -107,41 +96,21 @@
       }
     }
 
-    private var config: Transport.Config {
-      var config: Transport.Config = .defaults
-      config.http2.maxConcurrentStreams = 10_000
-      config.http2.targetWindowSize = 4 << 20
-      // Above `MessageLimit.bytes`, because the library resets the stream without giving a reason.
-      config.rpc.maxRequestPayloadSize = 64 << 20
-      config.connection.keepalive.clientBehavior.allowWithoutCalls = true
-      config.connection.keepalive.clientBehavior.minPingIntervalWithoutCalls = .zero
-      // These callbacks are the library's only access to its channels.
-      config.channelDebuggingCallbacks.onBindTCPListener = { [self] socket in
-        state.withLock { $0.pending = socket }
-        return socket.eventLoop.makeSucceededVoidFuture()
-      }
-      config.channelDebuggingCallbacks.onAcceptTCPConnection = { [self] connection in
-        connection.eventLoop.makeCompletedFuture { try accept(connection) }
-      }
-      config.channelDebuggingCallbacks.onAcceptHTTP2Stream = { stream in
-        stream.eventLoop.makeCompletedFuture { try ControlFrameFilter.register(stream: stream) }
-      }
-      return config
-    }
+  }
 
-    /// As in etcd, a trusted authority makes client certificates mandatory.
-    private var security: Transport.TransportSecurity {
-      guard let certFile: String = address.certFile, let keyFile: String = address.keyFile else {
-        return .plaintext
+  /// Runs `body` for the main thread. It blocks, so it must not be called from a task.
+  package func runBlocking(
+    _ body: @escaping @Sendable () async throws(ListenAddress.Problem) -> Void
+  ) throws(ListenAddress.Problem) {
+    let problem: Mutex<ListenAddress.Problem?> = Mutex(nil)
+    let done: DispatchSemaphore = DispatchSemaphore(value: 0)
+    Task { @Sendable in
+      do throws(ListenAddress.Problem) { try await body() } catch {
+        problem.withLock { $0 = error }
       }
-      return .tls(
-        certificateChain: [.file(path: certFile, format: .pem)],
-        privateKey: .file(path: keyFile, format: .pem)
-      ) { tls in
-        guard let authority: String = address.trustedCAFile else { return }
-        tls.trustRoots = .certificates([.file(path: authority, format: .pem)])
-        tls.clientCertificateVerification = .noHostnameVerification
-      }
+      done.signal()
     }
+    done.wait()
+    if let error: ListenAddress.Problem = problem.withLock({ $0 }) { throw error }
   }
 #endif

@@ -100,7 +100,9 @@ package struct RequestSteps: Sendable {
     case .sent:
       add(
         .kubectl, "sends \(method) \(path)",
-        "kubectl sends \(method) \(path) to the load balancer in front of the API servers.")
+        "\(request.clientName) sends \(method) \(path) to "
+          + (request.options.origin?.isBalanced == false
+            ? "one API server directly." : "the load balancer in front of the API servers."))
     case .received(let user?):
       let acting: String =
         (request.credentials?.impersonated).map { ", acting as \($0.name)" } ?? ""
@@ -147,7 +149,7 @@ package struct RequestSteps: Sendable {
     case .answered(let answer):
       guard let status: APIStatus = answer.refusal else {
         return add(
-          .response, "kubectl reports success",
+          .response, "\(request.clientName) reports success",
           isStored
             ? "The change is stored. The response does not wait for controllers to act on it."
             : "The request succeeded without a write to etcd.")

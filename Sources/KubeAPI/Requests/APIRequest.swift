@@ -64,6 +64,8 @@ public struct APIRequest: Sendable {
     /// Set by the API server when it stores the resource as another kind: what the client asked for.
     public var clientKind: ResourceKind?
     public var dryRun = false
+    /// Set on the requests of external clients.
+    public var origin: RequestOrigin?
     /// Server-side apply and managed fields.
     public var fieldManager = ""
     public var force = false

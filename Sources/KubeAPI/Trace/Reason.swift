@@ -38,13 +38,13 @@ extension Note {
     indirect case containerExited(String, code: Int, reason: String)
 
     // Clients. A request is given as its verb and path.
-    indirect case requestSent(String)
     indirect case loadChanged(rate: Int)
-    indirect case requestRefused(String, code: Int, message: String)
     indirect case authorization(
       user: String, AccessAttributes, isAllowed: Bool, explanation: String)
-    indirect case requestSlow(String, latency: Span)
-    indirect case requestUnanswered(String, error: String)
+    indirect case requestSent(String, client: String)
+    indirect case requestRefused(String, code: Int, message: String, client: String)
+    indirect case requestSlow(String, latency: Span, client: String)
+    indirect case requestUnanswered(String, error: String, client: String)
     indirect case etcdRequestSent(command: String, member: String)
 
     // Faults. A target is given in scenario syntax, such as `node/worker-2`.

@@ -76,6 +76,11 @@ enum RequestCoding {
     if let version = options.preconditionResourceVersion {
       fields["preconditionResourceVersion"] = .integer(version)
     }
+    if let origin: RequestOrigin = options.origin {
+      fields["client"] = .string(origin.client)
+      fields["master"] = .string(origin.master)
+      fields["balanced"] = .bool(origin.isBalanced)
+    }
     if options.dryRun { fields["dryRun"] = .bool(true) }
     if !options.fieldManager.isEmpty { fields["fieldManager"] = .string(options.fieldManager) }
     if options.force { fields["force"] = .bool(true) }
@@ -195,6 +200,10 @@ enum RequestCoding {
     options.propagationPolicy = json["propagationPolicy"]?.stringValue
     options.preconditionUID = json["preconditionUID"]?.stringValue.flatMap { UID(text: $0) }
     options.preconditionResourceVersion = json["preconditionResourceVersion"]?.integerValue
+    options.origin = json["master"]?.stringValue.map {
+      RequestOrigin(
+        client: json.string("client"), master: $0, isBalanced: json["balanced"]?.boolValue ?? true)
+    }
     options.dryRun = json["dryRun"]?.boolValue ?? false
     options.fieldManager = json["fieldManager"]?.stringValue ?? ""
     options.force = json["force"]?.boolValue ?? false

@@ -16,6 +16,7 @@ extension AppState {
     switch host.role {
     case .loadBalancer: return balancerLines(host)
     case .cloud: return cloudLines(host)
+    case .laptop: return machineLines(host) + clientLines + processSection(on: host.id)
     default: return machineLines(host) + processSection(on: host.id)
     }
   }

@@ -140,7 +140,7 @@ extension TopologyMap {
     let status: Ink = status(of: box, isShort: rect.width < 28)
     let titleRole: Role = status.role == .error ? .error : .title
     guard rect.height > 1 else {
-      var spans: [Span] = [canvas.span(box.role == .laptop ? "kubectl" : box.name, titleRole)]
+      var spans: [Span] = [canvas.span(box.role == .laptop ? status.text : box.name, titleRole)]
       if box.role == .loadBalancer {
         spans = [Span("[")] + spans + [canvas.span(" " + status.text, status.role), Span("]")]
       }
@@ -169,7 +169,7 @@ extension TopologyMap {
         isShort ? "\(ready)/\(all) ready" : "\(ready) of \(all) API servers ready",
         ready == all ? .ok : ready > 0 ? .warn : .error)
     case .cloud: return world.cloud.outage == nil ? Ink("provider API") : Ink("outage", .error)
-    default: return Ink("kubectl")
+    default: return Ink(state.clientLabel)
     }
   }
 

@@ -22,7 +22,9 @@ extension Note {
     case .process(let name, let host, _): "\(name) on \(host)"
     case .nodeRegistered: "kubelet"
     case .backendUp, .backendDown: "load balancer"
-    case .requestSent, .requestRefused, .requestSlow, .requestUnanswered: "kubectl"
+    case .requestSent(_, let client), .requestRefused(_, _, _, let client),
+      .requestSlow(_, _, let client), .requestUnanswered(_, _, let client):
+      client
     default: nil
     }
   }
@@ -77,13 +79,13 @@ extension Note {
     case .containerExited(let container, let code, let reason):
       "container \(container) exited with code \(code) (\(reason))"
     case .loadChanged(let rate): "set the load on \(objectText) to \(rate) requests/s"
-    case .requestSent(let request): request
-    case .requestRefused(let request, let code, let message):
+    case .requestSent(let request, _): request
+    case .requestRefused(let request, let code, let message, _):
       "\(request) was answered \(code): \(message)"
     case .authorization(let user, let access, let isAllowed, let explanation):
       "\(user) \(isAllowed ? "may" : "may not") \(access.text): \(explanation)"
-    case .requestSlow(let request, let latency): "\(request) took \(latency.brief)"
-    case .requestUnanswered(let request, let error): "\(request) got no answer: \(error)"
+    case .requestSlow(let request, let latency, _): "\(request) took \(latency.brief)"
+    case .requestUnanswered(let request, let error, _): "\(request) got no answer: \(error)"
     case .etcdRequestSent(let command, let member): "etcdctl \(command) on etcd@\(member)"
     case .faultInjected(_, let description): description
     case .faultHealed(let target): "\(target) is healed"

@@ -1,0 +1,43 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+import Session
+import TerminalCore
+
+/// The programs that use the cluster through `--serve`.
+extension AppState {
+  /// Advances the world and serves its clients. Returns whether a client is active.
+  @discardableResult
+  mutating func advance(
+    now: UInt64, serving gateway: inout (any ClientGateway)?, hasTime: () -> Bool
+  ) -> Bool {
+    let isActive: Bool = session.admit(&gateway)
+    advance(now: now, hasTime: hasTime)
+    guard gateway != nil else { return false }
+    let before: [ExternalClient] = session.clients
+    updateSession { $0.answer(&gateway, hasTime) }
+    if session.clients != before { updateSheets() }
+    return isActive
+  }
+
+  /// The connected clients, short enough for the map.
+  var clientLabel: String {
+    let connected: [ExternalClient] = session.clients.filter { !$0.connections.isEmpty }
+    return connected.count > 1
+      ? "\(connected.count) clients" : connected.first?.program ?? "kubectl"
+  }
+
+  var clientLines: [SheetLine] {
+    session.clients.flatMap { client -> [SheetLine] in
+      let connections: [String] = client.connections.sorted { $0.key < $1.key }
+        .map { "\($0.value) to \($0.key)" }
+      return [
+        SheetLine(""), .heading("External client: \(client.program)"),
+        .field("User", client.user),
+        .field("Connections", connections.isEmpty ? "none" : connections.joined(separator: ", ")),
+        .field("Requests", "\(client.requests), last: \(client.lastRequest)"),
+      ]
+    }
+  }
+}

@@ -1,0 +1,120 @@
+import APIServer
+import Basics
+import Etcd
+import KubeAPI
+import MVCC
+import Raft
+import SimulationKernel
+
+/// The outcome of a request that leaves the world unchanged.
+package enum ExternalRead: Sendable {
+  case response(APIResponse, latency: Span)
+  case watch(DetachedWatch, initial: [WatchEvent])
+  case watchEnded(APIStatus?)
+  /// No response can come yet, for example because etcd has no quorum.
+  case blocked
+}
+
+extension Timeline {
+  /// Serves a request from a copy of the world, so that it needs no input and starts no branch.
+  package func read(_ request: APIRequest, from origin: RequestOrigin) -> ExternalRead {
+    var copy: World = world
+    return copy.serveAlone(request, from: origin)
+  }
+
+  /// What a linearizable read through this master sees; nil if such a read would block.
+  package func linearizableStore(through master: String) -> MVCC.Store? {
+    world.apiServerProcess(on: master).flatMap { world.linearizableStore(through: $0) }
+  }
+
+  /// Whether etcd has enough members for a quorum but no leader.
+  package var isElectingEtcdLeader: Bool { world.quorumLeader == nil && world.etcdHealth.hasQuorum }
+}
+
+extension World {
+  /// Delivers only the messages that follow from `request`. Everything else stands still, so the
+  /// response cannot show a revision that the original world has not reached.
+  fileprivate mutating func serveAlone(
+    _ request: APIRequest, from origin: RequestOrigin
+  ) -> ExternalRead {
+    guard let server: Process = apiServerProcess(on: origin.master) else { return .blocked }
+    var store: MVCC.Store? = linearizableStore(through: server)
+    if let store, request.verb == .list || request.verb == .watch {
+      let time: Tick = time(of: server.id).monotonic
+      apiServers[server.index].fastForward(request.kind, to: store, at: time)
+    }
+    wheel = TimingWheel()
+    let start: Tick = now
+    let deadline: Tick = now + apiServers[server.index].configuration.requestTimeout
+    guard let connection: ConnectionID = sendExternal(request, id: 1, from: origin, cause: .none)
+    else { return .blocked }
+    var initial: [WatchEvent] = []
+    var lacksEtcd: Bool = false
+    while let (tick, delivery) = wheel.next(through: deadline) {
+      now = tick
+      guard case .message(let message) = delivery.payload else {
+        // A timeout is not certain: etcd may recover first.
+        if !lacksEtcd, tick < deadline { deliver(delivery) }
+        continue
+      }
+      switch message.content {
+      case .apiResponse(connection, _, let response):
+        return .response(response, latency: now - start)
+      case .watchClosed(connection, _, let status): return .watchEnded(status)
+      case .watchEvents(connection, _, let events): initial += events
+      case .etcd(server.id, _, let number, let query):
+        lacksEtcd = store == nil
+        guard let response: EtcdResponse = store?.response(to: query) else { continue }
+        stepAPIServer(server.id, APIServer.Event.etcdResponse(number, response), cause: .none)
+      case .etcdDisconnected: lacksEtcd = true
+      case .etcd, .apiResponse, .watchEvents, .watchClosed: break
+      default: deliver(delivery)
+      }
+    }
+    let watch: DetachedWatch? = apiServers[server.index].detachWatch(connection, 1, at: start)
+    return watch.map { .watch($0, initial: initial) } ?? .blocked
+  }
+
+  fileprivate func linearizableStore(through server: Process) -> MVCC.Store? {
+    let index: Int = etcd.endpoints[server.index]
+    let member: Process = processes[etcdProcess(index)]
+    guard server.isRunning, member.isRunning, !etcd.isSilent[server.index],
+      isOpen(server.host, member.host), etcd.launches[index].clusterID == etcd.clusterID,
+      let leader: HostID = quorumLeader, isOpen(member.host, leader)
+    else { return nil }
+    return store
+  }
+
+  /// The host of the etcd leader, if it reaches a majority of the voters.
+  fileprivate var quorumLeader: HostID? {
+    let running: [Int] = etcd.members.indices.filter {
+      processes[etcdProcess($0)].isRunning && etcd.launches[$0].clusterID == etcd.clusterID
+    }
+    for leader in running where etcd.members[leader].role == .leader {
+      guard let state: AppliedState = etcd.members[leader].state else { continue }
+      let host: HostID = processes[etcdProcess(leader)].host
+      let reached: Int = running.count {
+        state.member(etcd.members[$0].id)?.isLearner == false
+          && isOpen(host, processes[etcdProcess($0)].host)
+      }
+      if reached > state.voterCount / 2 { return host }
+    }
+    return nil
+  }
+}
+
+extension MVCC.Store {
+  /// Answers ranges, and the transactions of a dry run.
+  fileprivate mutating func response(to request: EtcdRequest) -> EtcdResponse? {
+    do throws(EtcdError) {
+      switch request {
+      case .range(let query): return .range(try range(query))
+      case .txn(let query): return .txn(try txn(query))
+      default: return nil
+      }
+    } catch {
+      // A future revision comes from before a rewind. As after a compaction, the client must relist.
+      return .failure(error == .futureRevision ? .compacted : error)
+    }
+  }
+}

@@ -1,0 +1,100 @@
+import Engine
+import FileAccess
+import Foundation
+
+#if Doors
+  import APIGateway
+  import Gateway
+  import Ncurses
+  import Session
+#endif
+
+/// The etcd and Kubernetes gateways, once their ports are open.
+struct OpenGateways {
+  let dispatcher: any ClientGateway
+  /// Nil if the cluster has no masters.
+  let kubeconfig: String?
+}
+
+#if Doors
+  extension GatewayOptions {
+    /// Opens the gateways beside the dashboard, whose loop wakes for each request.
+    func open(for spec: ClusterSpec) -> OpenGateways {
+      check()
+      let mailbox: Mailbox = Mailbox()
+      mailbox.onPost { Terminal.wake() }
+      let etcd: EtcdGateway = openEtcd(spec.etcdMachines.map(\.name), stopped: [], mailbox)
+      return announce(etcd, openAPI(spec.masters.map(\.name), up: nil, mailbox), mailbox)
+    }
+
+    /// Opens the gateways of a running cluster.
+    func open(for timeline: Timeline, _ mailbox: Mailbox) -> OpenGateways {
+      let world: World = timeline.world
+      let stopped: [String] = world.etcdHosts.filter { !world.runningEtcdHosts.contains($0) }
+      let etcd: EtcdGateway = openEtcd(world.etcdHosts, stopped: stopped, mailbox)
+      let masters: [String] = world.masterHosts.map { world.hosts[$0].name }
+      return announce(etcd, openAPI(masters, up: timeline.apiEndpoints, mailbox), mailbox)
+    }
+
+    private func openEtcd(_ members: [String], stopped: [String], _ mailbox: Mailbox) -> EtcdGateway
+    {
+      // A user who asks only for the Kubernetes API does not mind where etcd listens.
+      let mayMove: Bool = etcdListen == nil && (listen != nil || kubeconfig != nil)
+      return Self.bind("--etcd-listen", at: address, mayMove: mayMove) {
+        let gateway: EtcdGateway = EtcdGateway(at: $0, mailbox: mailbox)
+        try gateway.openBlocking(members: members, stopped: stopped)
+        return gateway
+      }
+    }
+
+    private func openAPI(_ masters: [String], up: APIEndpoints?, _ mailbox: Mailbox) -> KubeGateway?
+    {
+      if masters.isEmpty { return nil }
+      return Self.bind("--listen", at: apiAddress, mayMove: listen == nil) {
+        let gateway: KubeGateway = try KubeGateway(at: $0, users: certifiedUsers, mailbox: mailbox)
+        try runBlocking { () async throws(ListenAddress.Problem) in
+          try await gateway.open(masters: masters, up: up)
+        }
+        return gateway
+      }
+    }
+
+    /// Opens a gateway, on free ports if necessary and allowed, or exits with one line.
+    private static func bind<Opened>(
+      _ flag: String, at address: ListenAddress, mayMove: Bool,
+      _ open: (ListenAddress) throws -> Opened
+    ) -> Opened {
+      do { return try open(address) } catch {
+        guard mayMove else { Failure.badInput("\(flag) \(error)") }
+        var free: ListenAddress = address
+        free.port = 0
+        return bind(flag, at: free, mayMove: false, open)
+      }
+    }
+
+    /// Writes the kubeconfig and prints the addresses.
+    private func announce(_ etcd: EtcdGateway, _ api: KubeGateway?, _ mailbox: Mailbox)
+      -> OpenGateways
+    {
+      var dispatchers: [any ClientGateway] = [EtcdDispatcher(etcd, mailbox: mailbox)]
+      var text: String = etcd.endpoints.map { "\($0.member)  \($0.url)\n" }.joined()
+      let addresses: String = etcd.endpoints.map(\.address).joined(separator: ",")
+      text += "etcdctl --endpoints \(addresses) endpoint status -w table\n"
+      var path: String?
+      if let api {
+        dispatchers.append(APIDispatcher(api))
+        for (master, url) in api.endpoints {
+          text += "Kubernetes API at \(url) (\(master ?? "load balancer"))\n"
+        }
+        do throws(FileProblem) { path = try api.writeKubeconfig(to: kubeconfigFile) } catch {
+          guard kubeconfig == nil else { Failure.badInput("--kubeconfig \(error)") }
+          Failure.warn("no kubeconfig was written; use --kubeconfig: \(error)")
+        }
+      }
+      if let path { text += ExternalShell.exportLine(kubeconfig: path) + "\n" }
+      // Written at once, because scripts read the addresses while the server runs.
+      FileHandle.standardOutput.write(Data(text.utf8))
+      return OpenGateways(dispatcher: GatewayGroup(dispatchers), kubeconfig: path)
+    }
+  }
+#endif
