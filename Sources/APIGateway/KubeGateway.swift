@@ -2,13 +2,8 @@
   import Engine
   import FileAccess
   import Gateway
+  import Platform
   import Synchronization
-
-  #if canImport(Glibc)
-    import Glibc
-  #else
-    import Darwin
-  #endif
 
   /// The network side of the Kubernetes API: a port for the load balancer, then one for each master.
   /// Requests go through the inbox to `APIDispatcher` on the main loop.

@@ -1,6 +1,6 @@
 import Engine
 import FileAccess
-import Foundation
+import Platform
 
 #if Doors
   import APIGateway
@@ -93,7 +93,7 @@ struct OpenGateways {
       }
       if let path { text += ExternalShell.exportLine(kubeconfig: path) + "\n" }
       // Written at once, because scripts read the addresses while the server runs.
-      FileHandle.standardOutput.write(Data(text.utf8))
+      StandardStream.output.print(text)
       return OpenGateways(dispatcher: GatewayGroup(dispatchers), kubeconfig: path)
     }
   }

@@ -129,6 +129,7 @@ struct InputCodingTests {
     full.options.preconditionUID = uid
     full.options.preconditionResourceVersion = 4
     full.options.dryRun = true
+    full.options.origin = RequestOrigin(client: "helm", master: "master-2", isBalanced: true)
     full.options.fieldManager = "manager"
     full.options.force = true
     full.options.fieldValidation = .strict
@@ -146,6 +147,7 @@ struct InputCodingTests {
       var request = APIRequest(.create, .pod)
       if case .object(let object) = body { request.kind = object.kind }
       request.body = body
+      request.options.origin = RequestOrigin(client: "k9s", master: "master-1", isBalanced: false)
       request.options.fieldSelector = .name("a")
       requests.append(request)
     }

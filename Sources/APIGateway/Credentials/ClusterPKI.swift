@@ -3,14 +3,9 @@
   import KubeAPI
   import NIOCore
   import NIOSSL
+  import Platform
   import SwiftASN1
   import X509
-
-  #if canImport(FoundationEssentials)
-    import FoundationEssentials
-  #else
-    import Foundation
-  #endif
 
   /// A user who gets a client certificate.
   public struct CertifiedUser: Sendable {

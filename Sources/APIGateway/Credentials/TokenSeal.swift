@@ -11,7 +11,7 @@
     private static let length: Int = 43
 
     func sealed(_ token: String) -> String {
-      let code: HMAC<SHA256>.MAC = HMAC<SHA256>.authenticationCode(
+      let code: HMAC<Crypto.SHA256>.MAC = HMAC<Crypto.SHA256>.authenticationCode(
         for: Array(token.utf8), using: SymmetricKey(data: key))
       return token + Base64.encodeURL(Array(code))
     }
@@ -20,7 +20,7 @@
     func opened(_ sealed: String) -> String? {
       let token: String = String(sealed.dropLast(Self.length))
       guard let code: [UInt8] = Base64.decodeURL(String(sealed.suffix(Self.length))),
-        HMAC<SHA256>.isValidAuthenticationCode(
+        HMAC<Crypto.SHA256>.isValidAuthenticationCode(
           code, authenticating: Array(token.utf8), using: SymmetricKey(data: key))
       else { return nil }
       return token

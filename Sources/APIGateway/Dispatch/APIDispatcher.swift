@@ -85,7 +85,7 @@
       case .access(let verb, let path):
         let refusal: APIStatus? = timeline.apiServer(on: origin.master)?.refusal(
           of: AccessAttributes(verb: verb, path: path), user: caller.user,
-          credentials: caller.credentials, at: timeline.wallClock)
+          credentials: caller.credentials, at: timeline.wallClock(on: origin.master))
         let isHealthy: Bool = timeline.linearizableStore(through: origin.master) != nil
         exchange.finish(.access(refusal: refusal, isEtcdHealthy: isHealthy))
       case .precheck(let request):

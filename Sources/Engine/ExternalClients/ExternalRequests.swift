@@ -69,6 +69,10 @@ extension Timeline {
   /// The newest revision of any running etcd member.
   package var etcdRevision: Int64 { world.etcd.members.reduce(0) { max($0, $1.revision) } }
 
+  package func wallClock(on master: String) -> Timestamp {
+    world.apiServerProcess(on: master).map { world.time(of: $0.id).wall } ?? wallClock
+  }
+
   package func apiServer(on master: String) -> APIServer? {
     world.apiServerProcess(on: master).map { world.apiServers[$0.index] }
   }

@@ -1,0 +1,1 @@
+../GatewayTests/Tool.swift
