@@ -1,4 +1,5 @@
 #if Doors
+  import APIServer
   import Basics
   import HTTPTypes
   import HummingbirdCore

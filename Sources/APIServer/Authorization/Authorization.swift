@@ -150,6 +150,6 @@ extension UserInfo {
 }
 
 extension APIStatus {
-  static let unauthorized: APIStatus = APIStatus(
+  package static let unauthorized: APIStatus = APIStatus(
     code: 401, reason: .unauthorized, message: "Unauthorized")
 }
