@@ -9,6 +9,9 @@ static const char resources[] = {
 static const char kube_system[] = {
 #embed "data/kube-system.json" suffix(, 0)
 };
+static const char time_zones[] = {
+#embed "data/time-zones.txt" suffix(, 0)
+};
 static const char essential_types[] = {
 #embed "data/essential-types.txt" suffix(, 0)
 };
@@ -35,6 +38,7 @@ static const char enums[] = {
 
 EMBED(resources, "resources.json");
 EMBED(kube_system, "kube-system.json");
+EMBED(time_zones, "time-zones.txt");
 EMBED(essential_types, "essential-types.txt");
 EMBED(other_types, "other-types.txt");
 EMBED(packages, "packages.txt");
@@ -45,6 +49,7 @@ EMBED(enums, "enums.txt");
 
 const char *kube_data_resources(void) { return resources; }
 const char *kube_data_kube_system(void) { return kube_system; }
+const char *kube_data_time_zones(void) { return time_zones; }
 const char *kube_data_essential_types(void) { return essential_types; }
 const char *kube_data_other_types(void) { return other_types; }
 const char *kube_data_packages(void) { return packages; }

@@ -32,7 +32,7 @@ struct EventNames: Sendable {
 
 extension TargetReference {
   /// A reference as `reference.GetReference` makes it.
-  init(_ object: APIObject, fieldPath: String = "") {
+  package init(_ object: APIObject, fieldPath: String = "") {
     self.init()
     let metadata = object.metadata
     apiVersion = object.kind.apiVersion

@@ -59,6 +59,12 @@ public struct ControllerManager: Sendable, Digestible {
     var controllers: [any Controller] = [
       DeploymentController(),
       ReplicaSetController(),
+      ReplicaSetController(kind: .replicationController),
+      DaemonSetController(),
+      StatefulSetController(),
+      JobController(),
+      CronJobController(),
+      TTLAfterFinishedController(),
       EndpointSliceController(),
       EndpointsController(),
       EndpointSliceMirroringController(),

@@ -21,14 +21,7 @@ extension DeploymentController {
 
 extension ReplicaSetController {
   public func waits(_ context: ControllerContext) -> [ControllerWait] {
-    context[.replicaSet].objects.compactMap { _, object -> ControllerWait? in
-      guard let set: ReplicaSet = object.replicaSet, set.status.readyReplicas < set.wanted else {
-        return nil
-      }
-      return ControllerWait(
-        object.reference, desired: Int(set.wanted), current: Int(set.status.readyReplicas),
-        unit: "pods ready")
-    }
+    context.waitsForReadyPods(of: kind)
   }
 }
 

@@ -56,6 +56,12 @@ extension ResourceKind {
     table[.event] = EventStrategy()
     table[.lease] = LeaseStrategy()
     table[.deployment] = DeploymentStrategy()
+    table[.statefulSet] = StatefulSetStrategy()
+    table[.daemonSet] = DaemonSetStrategy()
+    table[.controllerRevision] = ControllerRevisionStrategy()
+    table[.job] = JobStrategy()
+    table[.cronJob] = CronJobStrategy()
+    table[.replicationController] = ReplicationControllerStrategy()
     table[.replicaSet] = ReplicaSetStrategy()
     table[.customResourceDefinition] = CustomResourceDefinitionStrategy()
     return table

@@ -17,12 +17,8 @@ struct ControllerExpectations: Sendable {
 
   private var entries = LookupTable<ObjectKey, Entry>()
 
-  mutating func expectCreations(_ key: ObjectKey, _ count: Int, now: Tick) {
-    entries[key] = Entry(creations: count, setAt: now)
-  }
-
-  mutating func expectDeletions(_ key: ObjectKey, _ pods: [ObjectKey], now: Tick) {
-    var entry = Entry(creations: 0, setAt: now)
+  mutating func expect(_ key: ObjectKey, creations: Int, deletions pods: [ObjectKey], now: Tick) {
+    var entry = Entry(creations: creations, setAt: now)
     for pod in pods { entry.deletions.insert(pod) }
     entries[key] = entry
   }

@@ -3,39 +3,36 @@ import ControllerRuntime
 import KubeAPI
 import PersistentCollections
 
-/// Keeps as many pods of each replica set as it wants (`pkg/controller/replicaset`).
+/// Keeps as many pods of each replica set as it wants (`pkg/controller/replicaset`). A second
+/// instance handles ReplicationControllers by converting them, as the real controller does.
 public struct ReplicaSetController: Controller {
   /// Where a key stands between its first call and its status.
   private struct Work: Sendable {
+    var object: APIObject
     var set: ReplicaSet
     /// The status as counted before anything was created or deleted.
     var status: ReplicaSetStatus
     var have: Int
-    var toCreate: Int
-    var batch: Int
-    var outstanding = 0
     var failure: String?
   }
 
   /// `BurstReplicas`: the most pods created or deleted in one go.
   static let burstReplicas = 500
 
-  private enum Step {
-    static let create = 1
-    static let delete = 2
-    static let status = 3
-    static let adopt = 4
-  }
-
-  public let name = "replicaset-controller"
+  public let name: String
   public let workers = 5
-  public let watches: [ResourceKind] = [.pod, .replicaSet]
-  private var expectations = ControllerExpectations()
+  let kind: ResourceKind
+  public var watches: [ResourceKind] { [.pod, kind] }
+  public var activatedBy: [ResourceKind] { kind.isEssential ? [] : [kind] }
+  private var pods: PodControl = PodControl()
   private var work = LookupTable<ObjectReference, Work>()
   /// Pods without a controller: the few that a replica set might adopt.
   private var orphans = PersistentMap<ObjectKey, Bool>()
 
-  public init() {}
+  public init(kind: ResourceKind = .replicaSet) {
+    self.kind = kind
+    name = kind == .replicaSet ? "replicaset-controller" : "replication-controller"
+  }
 
   // MARK: Changes
 
@@ -52,7 +49,7 @@ public struct ReplicaSetController: Controller {
         orphans[pod.key] = nil
         return deleted(pod, &context)
       }
-      expectations.delete(object.key)
+      pods.expectations.delete(object.key)
       context.enqueue(object.reference)
     }
   }
@@ -60,7 +57,7 @@ public struct ReplicaSetController: Controller {
   private mutating func added(_ pod: Pod, _ context: inout ControllerContext) {
     guard pod.metadata.deletionTimestamp == nil else { return deleted(pod, &context) }
     if let owner = owner(of: pod, context) {
-      expectations.creationObserved(owner.key)
+      pods.expectations.creationObserved(owner.key)
       context.enqueue(owner)
     } else if pod.metadata.controller == nil {
       orphans[pod.key] = true
@@ -92,7 +89,7 @@ public struct ReplicaSetController: Controller {
     guard let owner = owner(of: new, context) else { return }
     context.enqueue(owner)
     // The pod becomes available by the passing of time alone.
-    guard isReady, !old.isReady, let set = context.get(owner.key, as: ReplicaSet.self),
+    guard isReady, !old.isReady, let set = context[kind][owner.key]?.asReplicaSet,
       set.spec.minReadySeconds > 0
     else { return }
     context.enqueue(owner, after: .seconds(Int(set.spec.minReadySeconds) + 1))
@@ -100,30 +97,17 @@ public struct ReplicaSetController: Controller {
 
   private mutating func deleted(_ pod: Pod, _ context: inout ControllerContext) {
     guard let owner = owner(of: pod, context) else { return }
-    expectations.deletionObserved(owner.key, pod: pod.key)
+    pods.expectations.deletionObserved(owner.key, pod: pod.key)
     context.enqueue(owner)
   }
 
   /// The replica set that controls the pod, if the cache has that very one.
   private func owner(of pod: Pod, _ context: ControllerContext) -> ObjectReference? {
-    guard let reference = pod.metadata.controller, reference.kind == "ReplicaSet" else {
-      return nil
-    }
-    let key = ObjectKey(namespace: pod.metadata.namespace, name: reference.name)
-    guard let set = context.get(key, as: ReplicaSet.self), set.metadata.uid == reference.uid
-    else { return nil }
-    return ObjectReference(.replicaSet, key)
+    context.controller(of: pod.metadata, kind)?.reference
   }
 
   private func enqueueMatching(_ pod: Pod, _ context: inout ControllerContext) {
-    var found: [ObjectReference] = []
-    context[.replicaSet].forEach(inNamespace: pod.metadata.namespace) { object in
-      guard let selector = object.replicaSet?.spec.selector, !selector.isEmpty,
-        selector.matches(pod.metadata.labels)
-      else { return }
-      found.append(object.reference)
-    }
-    for reference in found { context.enqueue(reference) }
+    for reference in context.workloads(kind, selecting: pod) { context.enqueue(reference) }
   }
 
   // MARK: Sync
@@ -131,23 +115,22 @@ public struct ReplicaSetController: Controller {
   public mutating func reconcile(
     _ key: ObjectReference, _ context: inout ControllerContext
   ) {
-    guard let set = context.get(key.key, as: ReplicaSet.self) else {
-      expectations.delete(key.key)
+    guard let object = context[kind][key.key], let set = object.asReplicaSet else {
+      pods.expectations.delete(key.key)
       return
     }
-    let needsSync = expectations.isSatisfied(key.key, now: context.now)
-    let (active, terminating) = claim(set, &context)
+    let needsSync = pods.expectations.isSatisfied(key.key, now: context.now)
+    let (active, terminating) = claim(set, object, &context)
     let status = count(set, active, terminating, context.time.wall)
     let want = Int(set.spec.replicas ?? 1)
-    var item = Work(
-      set: set, status: status, have: active.count, toCreate: 0, batch: 1)
+    let item = Work(object: object, set: set, status: status, have: active.count)
     if needsSync && set.metadata.deletionTimestamp == nil && active.count != want {
       if active.count < want {
-        item.toCreate = min(want - active.count, Self.burstReplicas)
-        expectations.expectCreations(key.key, item.toCreate, now: context.now)
-        createBatch(&item, &context)
+        let pod: Pod = Pod(from: set.spec.template, controller: object)
+        let count: Int = min(want - active.count, Self.burstReplicas)
+        pods.start(for: object, creating: Array(repeating: pod, count: count), &context)
       } else {
-        delete(min(active.count - want, Self.burstReplicas), of: active, &item, &context)
+        delete(min(active.count - want, Self.burstReplicas), of: active, item, &context)
       }
     } else {
       updateStatus(item, &context)
@@ -159,7 +142,7 @@ public struct ReplicaSetController: Controller {
   /// The active and the terminating pods of the set. Adopts orphans that match, and lets go of pods
   /// that no longer do (`PodControllerRefManager`).
   private mutating func claim(
-    _ set: ReplicaSet, _ context: inout ControllerContext
+    _ set: ReplicaSet, _ owner: APIObject, _ context: inout ControllerContext
   ) -> (active: [Pod], terminating: Int) {
     guard let selector = set.spec.selector else { return ([], 0) }
     var active: [Pod] = []
@@ -180,21 +163,13 @@ public struct ReplicaSetController: Controller {
       return true
     }
     guard set.metadata.deletionTimestamp == nil else { return (active, terminating) }
-    for pod in released {
-      var copy = pod
-      copy.metadata.ownerReferences.removeAll { $0.uid == set.metadata.uid }
-      context.decide(
-        pod.reference,
-        .releases(owner: set.metadata.name)
-      )
-      context.call(.update(copy), step: Step.adopt)
-    }
-    adopt(set, selector, &active, &context)
+    for pod in released { context.release(pod, from: owner) }
+    adopt(owner, selector, &active, &context)
     return (active, terminating)
   }
 
   private mutating func adopt(
-    _ set: ReplicaSet, _ selector: LabelSelector, _ active: inout [Pod],
+    _ set: APIObject, _ selector: LabelSelector, _ active: inout [Pod],
     _ context: inout ControllerContext
   ) {
     guard !orphans.isEmpty else { return }
@@ -204,11 +179,7 @@ public struct ReplicaSetController: Controller {
       guard let pod = context.get(key, as: Pod.self), pod.metadata.controller == nil,
         pod.isActive, selector.matches(pod.metadata.labels)
       else { continue }
-      var copy = pod
-      copy.metadata.ownerReferences.append(.controller(of: set))
-      context.decide(
-        pod.reference, .adopts(owner: set.metadata.name))
-      context.call(.update(copy), step: Step.adopt)
+      context.adopt(pod.boxed, by: set)
       active.append(pod)
     }
   }
@@ -231,42 +202,16 @@ public struct ReplicaSetController: Controller {
     status.fullyLabeledReplicas = labelled
     status.readyReplicas = ready
     status.availableReplicas = available
-    status.terminatingReplicas = Int32(terminating)
+    if kind == .replicaSet { status.terminatingReplicas = Int32(terminating) }
     return status
-  }
-
-  // MARK: Creating
-
-  /// Slow start: 1, 2, 4, … at a time, and no further batch after a failure.
-  private func createBatch(_ item: inout Work, _ context: inout ControllerContext) {
-    let count = min(item.batch, item.toCreate)
-    let pod = stamp(item.set)
-    let request = APIRequest.create(pod)
-    for _ in 0..<count { context.call(request, step: Step.create) }
-    item.outstanding += count
-    item.toCreate -= count
-    item.batch *= 2
-  }
-
-  /// A pod of the set's template; it shares the template's spec.
-  private func stamp(_ set: ReplicaSet) -> Pod {
-    let template = set.spec.template
-    var pod = Pod()
-    pod.metadata.generateName = set.metadata.name + "-"
-    pod.metadata.namespace = set.metadata.namespace
-    pod.metadata.labels = template.metadata.labels
-    pod.metadata.annotations = template.metadata.annotations
-    pod.metadata.finalizers = template.metadata.finalizers
-    pod.metadata.ownerReferences = [.controller(of: set)]
-    pod.$spec = template.$spec
-    return pod
   }
 
   private func basis(_ item: Work) -> Basis {
     Basis(
       "manageReplicas",
       inputs: [
-        Basis.Input("spec.replicas", String(item.set.spec.replicas ?? 1), of: item.set.reference),
+        Basis.Input(
+          "spec.replicas", String(item.set.spec.replicas ?? 1), of: item.object.reference),
         Basis.Input("active pods", String(item.have), .cache),
       ],
       parameters: [Basis.Parameter("burstReplicas", String(Self.burstReplicas))])
@@ -275,21 +220,16 @@ public struct ReplicaSetController: Controller {
   // MARK: Deleting
 
   private mutating func delete(
-    _ count: Int, of active: [Pod], _ item: inout Work, _ context: inout ControllerContext
+    _ count: Int, of active: [Pod], _ item: Work, _ context: inout ControllerContext
   ) {
     let set = item.set
     let doomed = PodDeletionOrder(now: context.time.wall).choose(
       count, of: active, related: related(to: set, context))
-    expectations.expectDeletions(set.key, doomed.map(\.key), now: context.now)
-    for pod in doomed {
-      context.decide(
-        pod.reference,
-        .deletesReplica(desired: Int(set.wanted), current: Int(item.have)), basis(item)
-      )
-      context.call(
-        .delete(.pod, pod.key, uid: pod.metadata.uid), step: Step.delete)
-    }
-    item.outstanding = doomed.count
+    let action: Note.ControllerAction = .deletesReplica(
+      desired: Int(set.wanted), current: item.have)
+    pods.start(
+      for: item.object, deleting: doomed.map { PodDeletion($0, action) }, basis: basis(item),
+      &context)
   }
 
   /// The pods of every replica set with the same controller (`getIndirectlyRelatedPods`); none for
@@ -297,7 +237,7 @@ public struct ReplicaSetController: Controller {
   private func related(to set: ReplicaSet, _ context: ControllerContext) -> [Pod] {
     guard let owner = set.metadata.controller else { return [] }
     var pods: [Pod] = []
-    context[.replicaSet].owned(by: owner.uid).forEach { _, sibling in
+    context[kind].owned(by: owner.uid).forEach { _, sibling in
       context[.pod].owned(by: sibling.metadata.uid).forEach { _, object in
         if let pod = object.pod { pods.append(pod) }
         return true
@@ -312,78 +252,20 @@ public struct ReplicaSetController: Controller {
   public mutating func answered(
     _ call: ControllerCall, _ response: APIResponse, _ context: inout ControllerContext
   ) -> CallOutcome {
-    guard let key = call.key else { return .ok }
-    switch call.step {
-    case Step.create: created(key, response, &context)
-    case Step.delete: removed(key, call.target, response, &context)
-    default: return call.step == Step.adopt ? .unlessGone(response) : .usual(response)
+    guard PodControl.made(call), var item: Work = call.key.flatMap({ work[$0] }) else {
+      return call.step == WorkloadStep.ownership ? .unlessGone(response) : .usual(response)
     }
-    guard let item = work[key], item.outstanding == 0 else { return .ok }
-    return continueWork(key, &context)
-  }
-
-  private mutating func created(
-    _ key: ObjectReference, _ response: APIResponse, _ context: inout ControllerContext
-  ) {
-    guard var item = work[key] else { return }
-    item.outstanding -= 1
-    if let pod = response.object {
-      let name = pod.metadata.name
+    if call.verb == .create, let pod: APIObject = response.object {
       context.decide(
-        pod.reference,
-        .createdReplica(desired: Int(item.set.wanted), current: Int(item.have)),
+        pod.reference, .createdReplica(desired: Int(item.set.wanted), current: item.have),
         basis(item))
-      context.event(
-        item.set.boxed, reason: "SuccessfulCreate", message: "Created pod: \(name)")
-    } else if let refusal = response.refusal,
-      // In a namespace on its way out no creation can succeed. That is no error, and as the pod
-      // goes on being expected, nothing is created until the expectation is given up.
-      !refusal.causes.contains(where: { $0.reason == "NamespaceTerminating" })
-    {
-      expectations.creationObserved(key.key)
-      item.failure = refusal.message
-      context.event(
-        item.set.boxed, type: "Warning", reason: "FailedCreate",
-        message: "Error creating: \(refusal.message)")
     }
-    work[key] = item
-  }
-
-  private mutating func removed(
-    _ key: ObjectReference, _ pod: ObjectReference, _ response: APIResponse,
-    _ context: inout ControllerContext
-  ) {
-    guard var item = work[key] else { return }
-    item.outstanding -= 1
-    if let refusal = response.refusal {
-      expectations.deletionObserved(key.key, pod: pod.key)
-      if !refusal.isNotFound {
-        item.failure = "unable to delete pods: " + refusal.message
-        context.event(
-          item.set.boxed, type: "Warning", reason: "FailedDelete",
-          message: "Error deleting: \(refusal.message)")
-      }
-    } else {
-      context.event(
-        item.set.boxed, reason: "SuccessfulDelete", message: "Deleted pod: \(pod.name)")
-    }
-    work[key] = item
-  }
-
-  private mutating func continueWork(
-    _ key: ObjectReference, _ context: inout ControllerContext
-  ) -> CallOutcome {
-    guard var item = work[key] else { return .ok }
-    if item.failure == nil && item.toCreate > 0 {
-      createBatch(&item, &context)
-      work[key] = item
+    guard let result: PodControl.Result = pods.answered(call, response, &context) else {
       return .ok
     }
-    // What was skipped must not be expected.
-    for _ in 0..<item.toCreate { expectations.creationObserved(key.key) }
-    work.removeValue(forKey: key)
+    item.failure = result.failure
     updateStatus(item, &context)
-    return item.failure.map { .retry($0) } ?? .ok
+    return result.outcome
   }
 
   // MARK: Status
@@ -397,9 +279,10 @@ public struct ReplicaSetController: Controller {
     guard status != set.status else { return }
     var copy = set
     copy.status = status
-    let request = APIRequest.update(copy, .status)
+    let updated: APIObject =
+      kind == .replicaSet ? copy.boxed : item.object.withFields { $0["status"] = status.json }
     // After a failed batch the key goes back at once when this call is answered.
-    context.call(request, step: Step.status)
+    context.call(.update(object: updated, .status), step: WorkloadStep.status)
   }
 
   private func setFailure(_ item: Work, _ status: inout ReplicaSetStatus, _ now: Timestamp) {
@@ -426,7 +309,7 @@ public struct ReplicaSetController: Controller {
       if wait >= .zero { soonest = min(soonest ?? wait, wait) }
       return true
     }
-    let key = item.set.reference
+    let key = item.object.reference
     context.enqueue(key, after: (soonest ?? .seconds(Int(seconds))) + .milliseconds(1))
   }
 

@@ -31,6 +31,8 @@ struct Evidence {
       } else if case .controller(_, let action) = note.reason {
         switch action {
         case .createdReplica, .deletesReplica, .scaled: told.append((entry.cause, entry.id))
+        case .other(let decision) where decision.base.followsWrite:
+          told.append((entry.cause, entry.id))
         default: break
         }
       }

@@ -1,12 +1,15 @@
 /// A typed view of an object that is stored as JSON. It names only the fields that a component acts
 /// on, and reads them on demand, so making one costs nothing.
-package protocol ObjectView: Sendable {
+package protocol ObjectView: ObjectHolder {
   static var kind: ResourceKind { get }
-  var object: APIObject { get }
   init(_ object: APIObject)
 }
 
-extension ObjectView {
+package protocol ObjectHolder: Sendable {
+  var object: APIObject { get }
+}
+
+extension ObjectHolder {
   package var metadata: ObjectMeta { object.metadata }
   package var key: ObjectKey { object.key }
   package var reference: ObjectReference { object.reference }

@@ -4,10 +4,13 @@ public protocol ControllerDecision: Sendable, Equatable {
   func text(about subject: ObjectReference?) -> String
   /// The desired and current state that the Controller actions pane shows.
   var comparison: (desired: String, current: String)? { get }
+  /// Whether it is recorded when its write has succeeded, because only then is the name known.
+  var followsWrite: Bool { get }
 }
 
 extension ControllerDecision {
   public var comparison: (desired: String, current: String)? { nil }
+  public var followsWrite: Bool { false }
 
   fileprivate func equals(_ other: any ControllerDecision) -> Bool { self == other as? Self }
 }

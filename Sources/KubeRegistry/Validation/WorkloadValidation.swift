@@ -1,6 +1,7 @@
 import KubeAPI
 
-// Deployments and replica sets (pkg/apis/apps/validation/validation.go).
+// Deployments, replica sets, and what all workloads share
+// (pkg/apis/apps/validation/validation.go).
 
 extension Validator {
   mutating func deployment(_ deployment: Deployment) {
@@ -12,26 +13,28 @@ extension Validator {
     metadataUpdate(new.metadata, old.metadata)
     if new.$spec.isIdentical(to: old.$spec) { return }
     deploymentSpec(new.spec)
-    if new.spec.selector != old.spec.selector {
-      invalid("spec.selector", new.spec.selector?.goJSON ?? .null, "field is immutable")
-    }
+    immutableSelector(new.spec.selector, old.spec.selector)
+  }
+
+  mutating func immutableSelector(_ new: LabelSelector?, _ old: LabelSelector?) {
+    if new != old { invalid("spec.selector", new?.goJSON ?? .null, "field is immutable") }
   }
 
   /// The most pods that Kubernetes supports in one cluster.
   private static let maximumReplicas: Int32 = 150_000
 
-  private mutating func replicas(_ count: Int32) {
-    nonNegative("spec.replicas", Int64(count))
+  mutating func replicas(_ count: Int32, at path: Path = "spec.replicas") {
+    nonNegative(path, Int64(count))
     if count > Self.maximumReplicas {
       invalid(
-        "spec.replicas", count.json,
+        path, count.json,
         "must be at most \(Self.maximumReplicas), the limit of this simulation")
     }
   }
 
   private mutating func deploymentSpec(_ spec: DeploymentSpec) {
     replicas(spec.replicas ?? 1)
-    workloadSelector(spec.selector, spec.template)
+    workloadSelector(spec.selector, spec.template, of: .replicaSet)
     strategy(spec)
     nonNegative("spec.minReadySeconds", Int64(spec.minReadySeconds))
     if let limit = spec.revisionHistoryLimit {
@@ -55,18 +58,18 @@ extension Validator {
     metadataUpdate(new.metadata, old.metadata)
     if new.$spec.isIdentical(to: old.$spec) { return }
     replicaSetSpec(new.spec)
-    if new.spec.selector != old.spec.selector {
-      invalid("spec.selector", new.spec.selector?.goJSON ?? .null, "field is immutable")
-    }
+    immutableSelector(new.spec.selector, old.spec.selector)
   }
 
   private mutating func replicaSetSpec(_ spec: ReplicaSetSpec) {
     replicas(spec.replicas ?? 1)
     nonNegative("spec.minReadySeconds", Int64(spec.minReadySeconds))
-    workloadSelector(spec.selector, spec.template)
+    workloadSelector(spec.selector, spec.template, of: .replicaSet)
   }
 
-  private mutating func workloadSelector(_ selector: LabelSelector?, _ template: PodTemplateSpec) {
+  mutating func workloadSelector(
+    _ selector: LabelSelector?, _ template: PodTemplateSpec, of kind: ResourceKind
+  ) {
     if let selector {
       let before = causes.count
       self.selector("spec.selector", selector)
@@ -76,20 +79,33 @@ extension Validator {
       }
       if selector.isEmpty {
         // The API says "deployment" for a replica set too.
-        invalid("spec.selector", selector.goJSON, "empty selector is invalid for deployment")
+        let noun: String = kind == .replicaSet ? "deployment" : kind.singular
+        invalid("spec.selector", selector.goJSON, "empty selector is invalid for \(noun)")
       }
-    } else {
+    } else if kind != .daemonSet {
       required("spec.selector")
     }
+    selects(selector, template)
+    longRunningTemplate(template, of: kind)
+  }
+
+  mutating func selects(_ selector: LabelSelector?, _ template: PodTemplateSpec) {
     // Without a selector nothing is selected, the template's pods neither.
     if !(selector?.matches(template.metadata.labels) ?? false) {
       invalid(
         "spec.template.metadata.labels", template.metadata.labels.labelsJSON,
         "`selector` does not match template `labels`")
     }
-    labels("spec.template.labels", template.metadata.labels)
-    annotations("spec.template.annotations", template.metadata.annotations)
-    podSpec(root + "spec.template.spec", template.spec)
+  }
+
+  mutating func workloadTemplate(_ path: Path, _ template: PodTemplateSpec) {
+    labels(path + ".labels", template.metadata.labels)
+    annotations(path + ".annotations", template.metadata.annotations)
+    podSpec(path + ".spec", template.spec)
+  }
+
+  mutating func longRunningTemplate(_ template: PodTemplateSpec, of kind: ResourceKind) {
+    workloadTemplate(root + "spec.template", template)
     if template.spec.restartPolicy != "Always" {
       notSupported(
         "spec.template.spec.restartPolicy", template.spec.restartPolicy.json, ["Always"])
@@ -97,7 +113,7 @@ extension Validator {
     if template.spec.activeDeadlineSeconds != nil {
       forbidden(
         "spec.template.spec.activeDeadlineSeconds",
-        "activeDeadlineSeconds in ReplicaSet is not Supported")
+        "activeDeadlineSeconds in \(kind.kind) is not Supported")
     }
   }
 
@@ -124,8 +140,12 @@ extension Validator {
       invalid(
         path + ".maxUnavailable", unavailable.json, "may not be 0 when `maxSurge` is 0")
     }
-    if case .string = unavailable, unavailable.plainValue > 100 {
-      invalid(path + ".maxUnavailable", unavailable.json, "must not be greater than 100%")
+    atMostHundredPercent(path + ".maxUnavailable", unavailable)
+  }
+
+  mutating func atMostHundredPercent(_ path: Path, _ share: IntOrString) {
+    if case .string = share, share.plainValue > 100 {
+      invalid(path, share.json, "must not be greater than 100%")
     }
   }
 
@@ -164,7 +184,7 @@ extension DeploymentSpec {
 
 extension IntOrString {
   /// The number, or the digits of a percentage.
-  fileprivate var plainValue: Int {
+  var plainValue: Int {
     switch self {
     case .integer(let number): Int(number)
     case .string(let text): Int(text.dropLast()) ?? 0

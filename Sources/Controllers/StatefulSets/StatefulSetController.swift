@@ -1,0 +1,185 @@
+import Basics
+import ControllerRuntime
+import KubeAPI
+import PersistentCollections
+
+/// Keeps one pod for each ordinal of a StatefulSet (`pkg/controller/statefulset`).
+///
+/// A pod's name is its identity, so a replacement cannot exist until the old object is gone.
+struct StatefulSetController: Controller {
+  private struct Work: Sendable {
+    let set: StatefulSet
+    var podCount: Int
+    let statusUpdate: APIRequest?
+  }
+
+  let name: String = "statefulset-controller"
+  let workers: Int = 5
+  let watches: [ResourceKind] = [.pod, .persistentVolumeClaim, .controllerRevision, .statefulSet]
+  let activatedBy: [ResourceKind] = [.statefulSet]
+
+  private var work: LookupTable<ObjectKey, Work> = LookupTable()
+  /// What each set was last said to wait for, so that the trace says it once.
+  private var announced: LookupTable<ObjectKey, WorkloadDecision> = LookupTable()
+  private var ownership: PodOwnership = PodOwnership(.statefulSet)
+  private var writes: StatusWrites = StatusWrites()
+  private var wakeups: Wakeups = Wakeups()
+
+  mutating func observe(_ delta: Delta, _ context: inout ControllerContext) {
+    let object: APIObject = delta.object
+    switch object.kind {
+    case .pod:
+      for owner in ownership.observePod(delta, &context) { context.enqueue(owner.reference) }
+    case .statefulSet:
+      ownership.observeOwner(delta)
+      if delta.remaining == nil { announced[object.key] = nil }
+      context.enqueue(object.reference)
+    case .controllerRevision:
+      if let owner: APIObject = context.controller(of: object.metadata, .statefulSet) {
+        context.enqueue(owner.reference)
+      }
+    default:
+      guard delta.remaining == nil else { return }
+      for set in context.views(of: StatefulSet.self, in: object.key.namespace)
+      where pod(ofClaim: object.key.name, in: set) != nil {
+        context.enqueue(set.reference)
+      }
+    }
+  }
+
+  mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
+    wakeups.clear(key, &context)
+    guard !writes.isStale(key, context), let set: StatefulSet = context.view(key.key),
+      ownership.settle(set.workload, &context, accepts: { set.ordinal(ofPod: $0) != nil })
+    else { return }
+    let history: RevisionHistory = RevisionHistory(of: set.workload, context)
+    guard let update: ControllerRevision = history.latest(&context) else { return }
+    let current: ControllerRevision = history[set.status.string("currentRevision")] ?? update
+    let sync: StatefulSetSync = StatefulSetSync(set, current: current, update: update, context)
+    let item: Work = Work(set: set, podCount: sync.pods.count, statusUpdate: sync.statusUpdate)
+    work[key.key] = item
+    history.prune(&context) { revision in
+      revision.key == current.key
+        || sync.pods.values.contains { $0.revisionLabel == revision.key.name }
+    }
+    for step in sync.steps { perform(step, item, &context) }
+    if let request: APIRequest = item.statusUpdate {
+      context.then(request, step: WorkloadStep.status)
+    }
+    announce(sync.steps.isEmpty ? sync.blocker : nil, item, &context)
+    guard set.minReadySeconds > 0 else { return }
+    for pod in sync.pods.values {
+      guard
+        let span: Span = pod.timeToAvailable(
+          minReadySeconds: set.minReadySeconds, now: context.time.wall)
+      else { continue }
+      wakeups.plan(
+        key, after: span, .requeue,
+        "\(name) counts pod \(pod.metadata.name) as available (minReadySeconds)", &context)
+    }
+  }
+
+  private func perform(
+    _ step: StatefulSetSync.Step, _ item: Work, _ context: inout ControllerContext
+  ) {
+    switch step {
+    case .create(let object):
+      context.then(
+        .create(object: object), step: object.kind == .pod ? WorkloadStep.pod : WorkloadStep.claim)
+    case .delete(let deletion):
+      let pod: Pod = deletion.pod
+      context.decide(pod.reference, deletion.action, basis(item))
+      context.then(.delete(.pod, pod.key, uid: pod.metadata.uid), step: WorkloadStep.pod)
+    case .setOwner(let claim):
+      context.decide(
+        claim.reference, WorkloadDecision.setsClaimOwner(claim.metadata.controller?.name))
+      context.then(.update(object: claim), step: WorkloadStep.ownership)
+    case .fail(let pod, let error):
+      record("Create", "Pod \(pod)", item.set, error: error, &context)
+    }
+  }
+
+  private mutating func announce(_ pod: Pod?, _ item: Work, _ context: inout ControllerContext) {
+    let wait: WorkloadDecision? = pod.map {
+      $0.metadata.deletionTimestamp == nil
+        ? .awaitsReady(pod: $0.metadata.name) : .awaitsTermination(pod: $0.metadata.name)
+    }
+    guard wait != announced[item.set.key] else { return }
+    announced[item.set.key] = wait
+    if let wait { context.decide(item.set.reference, wait, basis(item)) }
+  }
+
+  private func basis(_ item: Work) -> Basis {
+    Basis(
+      "one pod for each ordinal",
+      inputs: [
+        Basis.Input("spec.replicas", String(item.set.replicas), of: item.set.reference),
+        Basis.Input("pods", String(item.podCount)),
+      ],
+      parameters: [
+        Basis.Parameter(
+          "podManagementPolicy", item.set.spec.string("podManagementPolicy"),
+          isDefault: item.set.isOrdered)
+      ])
+  }
+
+  mutating func answered(
+    _ call: ControllerCall, _ response: APIResponse, _ context: inout ControllerContext
+  ) -> CallOutcome {
+    if call.step == WorkloadStep.status { return writes.answered(response, context) }
+    if call.step == WorkloadStep.revision {
+      return RevisionHistory.answered(call, response, &context)
+    }
+    guard let item: Work = call.key.flatMap({ work[$0.key] }) else { return .usual(response) }
+    let error: String? = response.refusal?.message
+    let exists: Bool = response.refusal?.isAlreadyExists == true
+    let target: String = call.target.name
+    if call.step == WorkloadStep.claim {
+      if exists { return .ok }
+      if error == nil { context.decide(call.target, WorkloadDecision.createdClaim) }
+      let pod: String = pod(ofClaim: target, in: item.set) ?? ""
+      let subject: String = "Claim \(target) \(error == nil ? "" : "for ")Pod \(pod)"
+      record("Create", subject, item.set, error: error, success: "success", &context)
+    } else if call.step == WorkloadStep.pod, !exists {
+      if call.verb == .create, error == nil {
+        context.decide(
+          call.target, .createdReplica(desired: Int(item.set.replicas), current: item.podCount),
+          basis(item))
+        work[item.set.key]?.podCount += 1
+      }
+      let verb: String = call.verb == .create ? "Create" : "Delete"
+      record(verb, "Pod \(target)", item.set, error: error, &context)
+    }
+    // A failure drops the calls that were to follow, but the status is still written.
+    if error != nil, let request: APIRequest = item.statusUpdate {
+      context.call(request, step: WorkloadStep.status)
+    }
+    return .usual(response)
+  }
+
+  private func record(
+    _ verb: String, _ subject: String, _ set: StatefulSet, error: String?,
+    success: String = "successful", _ context: inout ControllerContext
+  ) {
+    let result: String = error.map { "failed error: \($0)" } ?? success
+    context.event(
+      set.object, type: error == nil ? "Normal" : "Warning",
+      reason: (error == nil ? "Successful" : "Failed") + verb,
+      message: "\(verb) \(subject) in StatefulSet \(set.key.name) \(result)")
+  }
+
+  private func pod(ofClaim claim: String, in set: StatefulSet) -> String? {
+    let pod: String = "\(set.key.name)-\(claim.split(separator: "-").last ?? "")"
+    return claim.hasSuffix("-" + pod) ? pod : nil
+  }
+
+  mutating func finished(_ key: ObjectReference, failed: Bool, _ context: inout ControllerContext) {
+    work.removeValue(forKey: key.key)
+  }
+
+  func purpose(ofDelayed key: ObjectReference) -> Deadline? { wakeups[key] }
+
+  func waits(_ context: ControllerContext) -> [ControllerWait] {
+    context.waitsForReadyPods(of: .statefulSet)
+  }
+}
