@@ -4,7 +4,7 @@
 // In teaching order. A new lesson also needs its #embed below.
 #define LESSONS(X)                                                \
   X(tour) X(L01) X(L02) X(L03) X(L04) X(L05) X(L06) X(L07) X(L09) \
-  X(L10) X(L11) X(L12) X(L13) X(L14) X(L15) X(L16) X(L17) X(L18) X(L19) X(L20)
+  X(L10) X(L11) X(L12) X(L13) X(L14) X(L15) X(L16) X(L17) X(L18) X(L19) X(L20) X(L21)
 
 #if defined(__has_embed)
 #pragma clang diagnostic ignored "-Wc23-extensions"
@@ -62,6 +62,9 @@ static const unsigned char L17[] = {
 };
 static const unsigned char L18[] = {
 #embed "data/L18.yaml" suffix(, 0)
+};
+static const unsigned char L21[] = {
+#embed "data/L21.yaml" suffix(, 0)
 };
 static const unsigned char L19[] = {
 #embed "data/L19.yaml" suffix(, 0)

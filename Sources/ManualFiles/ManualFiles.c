@@ -8,6 +8,7 @@
   X(why_page, "why") \
   X(lessons_page, "lessons") \
   X(scenarios_page, "scenarios") \
+  X(access_page, "access") \
   X(recordings_page, "recordings") \
   X(files_page, "files") \
   X(model_page, "model") \
@@ -38,6 +39,9 @@ static const unsigned char lessons_page[] = {
 };
 static const unsigned char scenarios_page[] = {
 #embed "../Manual/scenarios.md" suffix(, 0)
+};
+static const unsigned char access_page[] = {
+#embed "../Manual/access.md" suffix(, 0)
 };
 static const unsigned char recordings_page[] = {
 #embed "../Manual/recordings.md" suffix(, 0)

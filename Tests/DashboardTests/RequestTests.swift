@@ -43,6 +43,7 @@ import Testing
     arguments: [
       ("run Bad_Name --image=nginx", RequestSteps.Stage.validation),
       ("run solo --image=nginx -n missing", .admission),
+      ("run solo --image=nginx --as jane", .authorization),
       ("create namespace default", .commit),
     ])
   func refusal(command: String, stage: RequestSteps.Stage) throws {

@@ -34,6 +34,7 @@ struct PlantedBugTests {
     Case(rule: .podsBoundOnce, bug: .boundPodMoves(to: "worker-1"), provoke: scaleUpAndDown),
     Case(
       rule: .nodesNotOvercommitted, bug: .everyBindingTo("worker-2"), provoke: askForManyCores),
+    Case(rule: .quotasKept, bug: .quotaNotCharged, provoke: scaleUnderAQuota),
     Case(rule: .objectsWrittenByAPIServers, bug: .writePastAPIServer, provoke: goOn),
   ]
 
@@ -138,6 +139,13 @@ struct PlantedBugTests {
       try world.apply(.heal(target))
       if !world.monitor.violations.isEmpty { return }
     }
+  }
+
+  private static let scaleUnderAQuota: @Sendable (inout World) throws -> Void = { world in
+    try world.create(
+      yaml: "apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: q}\nspec: {hard: {pods: 4}}")
+    world.advance(to: world.now + .seconds(15))
+    try scaleUpAndDown(&world)
   }
 
   private static let powerCycleAllMasters: @Sendable (inout World) throws -> Void = { world in

@@ -25,10 +25,11 @@ struct ServiceAccountTests {
 
       var list = APIRequest(.list, .pod, namespace: namespace)
       list.credentials = Credentials(bearerToken: token)
-      guard case .list = try world.ask(list) else {
-        Issue.record("the token of \(namespace) was refused")
+      guard case .status(let denial) = try world.ask(list) else {
+        Issue.record("an account without a role listed pods")
         continue
       }
+      #expect(denial.code == 403 && denial.message.contains("serviceaccount:\(namespace):default"))
       list.credentials = Credentials(bearerToken: String(token.dropLast(4)) + "AAAA")
       guard case .status(let status) = try world.ask(list) else {
         Issue.record("a forged token was taken")

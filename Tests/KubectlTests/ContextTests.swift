@@ -82,7 +82,7 @@ struct ContextTests {
   }
 
   @Test(arguments: [
-    ("get pods --as=other", "as")
+    ("get pods --cluster=other", "cluster")
   ])
   func flagsThatAreNotSimulated(_ line: String, _ flag: String) throws {
     let verb = line.prefix { $0 != " " }

@@ -117,7 +117,10 @@ struct InputCodingTests {
     full.subresource = .status
     full.dialsAnew = true
     full.user = "user"
-    full.credentials = Credentials(bearerToken: "token")
+    var jane = UserInfo(name: "jane", groups: ["dev"], uid: "7")
+    jane.extra["scope"] = "shop"
+    full.credentials = Credentials(groups: ["ops"], bearerToken: "token", impersonated: jane)
+    full.options.audiences = ["vault"]
     full.options.resourceVersion = 1
     full.options.labelSelector = try LabelSelector(text: "a=b,c notin (d,e),!f")
     full.options.fieldSelector = FieldSelector([.init("a", "b"), .init("c", isEqual: false, "d")])
@@ -148,6 +151,7 @@ struct InputCodingTests {
       if case .object(let object) = body { request.kind = object.kind }
       request.body = body
       request.options.origin = RequestOrigin(client: "k9s", master: "master-1", isBalanced: false)
+      request.credentials = Credentials(impersonated: UserInfo(name: "joe"))
       request.options.fieldSelector = .name("a")
       requests.append(request)
     }

@@ -12,6 +12,12 @@ extension APIServer {
     return decide(sender, as: credentials?.impersonated, access).refusal
   }
 
+  /// What this server would decide now; nil while it is not ready to.
+  package func decision(on access: AccessAttributes, by user: String) -> AccessDecision? {
+    guard isReady, hasRBACCaches else { return nil }
+    return identify(user, nil, at: .powerOn).map { decide($0, access) }
+  }
+
   /// Simulated components and the administrator are trusted, so their requests cost nothing. The
   /// scheduler is checked once somebody has changed cluster roles or their bindings.
   func needsAuthorization(_ request: APIRequest) -> Bool {

@@ -5,8 +5,8 @@ import KubeAPI
 // the answer is the same object with a status.
 extension APIServer {
   mutating func review(_ call: Call, _ time: HostTime, into effects: inout Effects) {
-    guard call.request.verb == .create, let user: UserInfo = call.authorization?.user else {
-      return finish(call.id, .status(.unsupportedMethod), into: &effects)
+    guard let user: UserInfo = call.authorization?.user else {
+      return finish(call.id, .status(.unauthorized), into: &effects)
     }
     guard hasRBACCaches else { return parked.append(call.id) }
     do throws(APIStatus) {
@@ -92,7 +92,9 @@ extension APIServer {
     if user.name.isEmpty, user.groups.isEmpty {
       invalid("user", "".json, "at least one of user or group must be specified")
     }
-    guard causes.isEmpty else { throw .invalid(request.kind, "", causes) }
-    return decide(user, access)
+    if causes.isEmpty { return decide(user, access) }
+    var status: APIStatus = .invalid(request.kind, "", causes)
+    status.kind = ""
+    throw status
   }
 }

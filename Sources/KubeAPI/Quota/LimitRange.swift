@@ -34,7 +34,7 @@ extension ResourceList {
 
   /// The amounts of these resources, with zero for a missing one.
   package func amounts(of names: [String]) -> ResourceList {
-    names.reduce(into: ResourceList()) { $0[$1] = self[$1] ?? .zero }
+    names.reduce(into: ResourceList()) { $0[$1] = self[$1] ?? Quantity(0) }
   }
 
   /// The resources of which this list has more than `other`, with the difference.

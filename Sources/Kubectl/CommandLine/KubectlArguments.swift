@@ -155,9 +155,7 @@ struct KubectlArguments {
   private func kind(_ word: String) throws(KubectlProblem) -> ResourceKind {
     if let kind = context.registry.kind(commandLineName: word) { return kind }
     throw KubectlProblem(
-      message: Unsimulated.refusal(ofResource: word)
-        // Without its group.
-        ?? "error: the server doesn't have a resource type \"\(word.prefix { $0 != "." })\"")
+      message: "error: the server doesn't have a resource type \"\(word.prefix { $0 != "." })\"")
   }
 
   /// Whether a selector, or `--all`, chooses objects.

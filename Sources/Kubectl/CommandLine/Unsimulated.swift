@@ -58,17 +58,4 @@ enum Unsimulated {
       "error: kubectl create \(kind) is not supported in this simulation; `kubectl help` lists "
       + "what there is"
   }
-
-  /// The resources of the real API that are computed rather than stored.
-  private static let resources: [String] = []
-
-  /// The refusal of a resource of the real API; nil where it has none of that name either.
-  static func refusal(ofResource name: String) -> String? {
-    isResource(name) ? "error: resource type \"\(name)\" is not supported in this simulation" : nil
-  }
-
-  /// Whether the real API has a resource of this name, any case, with or without its group.
-  static func isResource(_ name: String) -> Bool {
-    resources.contains(name.prefix { $0 != "." }.lowercased())
-  }
 }

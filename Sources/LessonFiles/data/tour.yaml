@@ -65,7 +65,7 @@ scenes:
         show: true
       - check: The stored Deployment is unchanged
         that: {field: {kind: deployment, name: web, path: spec.replicas, equals: 6}}
-    explain: The API server authenticates, admits and validates before it stores.
+    explain: It is authenticated, authorized, admitted and validated, then stored.
 
   - title: Only the API server talks to etcd
     view: etcd

@@ -25,6 +25,7 @@ public indirect enum Predicate: Sendable {
   case apiServer(host: String, isReady: Bool)
   /// Containers that run for pods etcd knows nothing of.
   case phantoms(Int)
+  case access(AccessPredicate)
   case event(EventPredicate)
   case traffic(TrafficPredicate)
   case converged
@@ -111,6 +112,7 @@ extension Predicate {
     case .apiServer(let host, let isReady):
       return "the API server on \(host) is \(isReady ? "" : "not ")ready"
     case .phantoms(let count): return "\(count) containers run for pods that etcd does not know"
+    case .access(let access): return access.text
     case .event(let event): return event.text
     case .traffic(let traffic): return traffic.text
     case .converged: return "the cluster has converged"
@@ -170,6 +172,7 @@ extension Predicate {
         found.count == count,
         found.isEmpty
           ? "none" : found.map { "\($0.pod.text) on \($0.host)" }.joined(separator: ", "))
+    case .access(let access): return access.evaluate(world)
     case .event(let event): return event.evaluate(world)
     case .traffic(let traffic): return traffic.evaluate(world)
     case .converged:

@@ -47,6 +47,7 @@ extension ScenarioReading {
       return .proxy(
         node: try text(first.tree), service: try key(service, tree),
         endpoints: try integer(endpoints, 0...1_000_000))
+    case "user": return .access(try access(first.tree, tree))
     case "event":
       try check(tree, ["event"] + Self.timeWords)
       return .event(try event(first.tree))
@@ -58,7 +59,7 @@ extension ScenarioReading {
 
   private var predicates: String {
     "expected converged, pods, node, deployment, endpoints, leader, etcd, apiserver, phantoms, "
-      + "proxy, event, traffic, object or field"
+      + "proxy, event, traffic, user, object or field"
   }
 
   private func key(_ name: YAMLTree, _ tree: YAMLTree) throws(ManifestProblem) -> ObjectKey {

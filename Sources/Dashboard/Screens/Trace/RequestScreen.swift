@@ -36,7 +36,7 @@ struct RequestScreen {
   private func stages(through index: Int, columns: Int, _ canvas: borrowing Canvas) -> [Span] {
     let current: RequestSteps.Stage = model.steps[index].stage
     let short: [RequestSteps.Stage: String] =
-      columns < 100 ? [.authentication: "auth", .leader: "leader"] : [:]
+      columns < 100 ? [.authentication: "authn", .authorization: "authz", .leader: "leader"] : [:]
     var spans: [Span] = []
     for stage in RequestSteps.Stage.allCases where stage != .response {
       let reached: RequestSteps.Step? = model.steps[...index].last { $0.stage == stage }

@@ -1,0 +1,103 @@
+apiVersion: orrery/v1
+kind: Lesson
+metadata:
+  name: L21
+  title: Who may do what
+  description: Grant a user just enough with RBAC, then take the scheduler's permissions away.
+  minutes: 10
+cluster: {masters: 1, workers: 2}
+scenes:
+  - title: A new user
+    view: request
+    say: Jane has just joined the team. We act as her with --as jane and create a pod.
+    predict:
+      question: Which step stops the request?
+      options: [Authentication, Authorization, Admission, None]
+      answer: b
+    run:
+      - {kubectl: run web --image=nginx --as jane, exitCode: 1, output: cannot create}
+      - {check: There is no pod, that: {object: {kind: pod, name: web, present: false}}}
+    explain: >
+      The API server knows who Jane is, but no rule allows this, so it answers 403. RBAC only
+      grants: everything else is forbidden.
+
+  - title: A role
+    view: pods
+    say: We create the Role pod-reader, which allows get and list on pods in the default namespace.
+    predict:
+      question: Can Jane list pods now?
+      options: ["Yes", "No"]
+      answer: b
+    run:
+      - kubectl: create role pod-reader --verb=get,list --resource=pods
+      - {kubectl: auth can-i list pods --as jane, exitCode: 1, show: true}
+      - {check: Jane still cannot list pods, that: {user: jane, cannot: list pods}}
+    explain: A role is only a list of rules. It takes a binding to give them to somebody.
+
+  - title: Just enough access
+    view: pods
+    say: >
+      After any request with --as jane, :why request names the rule that allowed it or is missing.
+    task: >
+      Let Jane list pods in this namespace only. Use :kubectl create rolebinding NAME with --role
+      and --user.
+    solution:
+      - kubectl: create rolebinding jane-reads --role=pod-reader --user=jane
+    run:
+      - {check: Jane can list pods, that: {user: jane, can: list pods}, within: 2s}
+      - {check: She cannot delete them, that: {user: jane, cannot: delete pods}}
+      - check: She cannot list those of kube-system
+        that: {user: jane, cannot: list pods, namespace: kube-system}
+    explain: A RoleBinding applies in its own namespace. A ClusterRoleBinding applies in all of them.
+
+  - title: Promoting yourself
+    view: request
+    setup:
+      - kubectl: create rolebinding jane-admin --clusterrole=admin --user=jane
+    say: >
+      Jane is now an admin of this namespace, so she may create RoleBindings. She binds
+      cluster-admin to herself.
+    predict:
+      question: Is the binding created?
+      options: ["Yes", "No"]
+      answer: b
+    run:
+      - kubectl: create rolebinding promotion --clusterrole=cluster-admin --user=jane --as jane
+        exitCode: 1
+        output: not currently held
+      - check: There is no such binding
+        that: {object: {kind: rolebinding, name: promotion, present: false}}
+    explain: The request is authorized, but users can only grant permissions that they already have.
+
+  - title: The scheduler is a user too
+    view: pods
+    say: We delete the ClusterRoleBinding system:kube-scheduler, then create a pod as the administrator.
+    predict:
+      question: What happens to the pod?
+      options: [It runs, It stays Pending, It is refused]
+      answer: b
+    run:
+      - kubectl: delete clusterrolebinding system:kube-scheduler
+      - wait: 1s
+      - kubectl: run web --image=nginx
+      - wait: 15s
+      - check: The pod has no node
+        that: {field: {kind: pod, name: web, path: spec.nodeName, exists: false}}
+    explain: The scheduler chooses a node, but its request to bind the pod is forbidden.
+
+  - title: Default roles come back
+    view: pods
+    say: Nobody recreates the binding. We only kill the API server, which then restarts.
+    predict:
+      question: What happens to the pod?
+      options: [It runs, It stays Pending]
+      answer: a
+    run:
+      - kill: process/master-1/kube-apiserver
+      - check: The binding is back
+        that: {object: {kind: clusterrolebinding, name: "system:kube-scheduler"}}
+        within: 1m
+      - {check: The pod runs, that: {pods: {name: web, ready: 1}}, within: 3m}
+    explain: >
+      Whenever it starts, an API server repairs the default roles and bindings. It does not restore
+      the ones that you created.
