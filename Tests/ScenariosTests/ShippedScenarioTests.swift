@@ -17,6 +17,9 @@ struct ShippedScenarioTests {
     try expectReplay(runner.recordingText, endsIn: runner.world)
   }
 
+  @Test(arguments: ["rbac", "validation", "priority", "quota", "pod-security", "node-authorizer"])
+  func holdsForAccess(_ name: String) throws { try holdsForEtcd("Access/\(name).yaml") }
+
   @Test(arguments: ["etcd-disaster.yaml", "etcd-restore.yaml", "replace-a-member.yaml"])
   func holdsForEtcd(_ file: String) throws {
     var runner = ScenarioRunner(try ScenarioReader.read(path: DataFile.path(file)))

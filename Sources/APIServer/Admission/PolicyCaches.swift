@@ -15,7 +15,8 @@ struct PolicyState: Sendable {
 extension APIServer {
   static let policyKinds: [ResourceKind] =
     rbacKinds + [
-      .limitRange, .priorityClass, .resourceQuota, .storageClass,
+      .limitRange, .persistentVolume, .volumeAttachment, .priorityClass, .resourceQuota,
+      .storageClass,
     ]
 
   mutating func startPolicyCaches(into effects: inout Effects) {

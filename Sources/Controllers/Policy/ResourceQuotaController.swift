@@ -43,7 +43,10 @@ struct ResourceQuotaController: Controller {
 
   mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
     guard let quota: ResourceQuota = context.view(key.key) else { return }
-    guard context.hasSyncedDiscoveredKinds else {
+    let kinds: [ResourceKind] = (watches.filter(\.isEssential) + context.discoveredKinds).filter {
+      !quota.resources(of: $0).isEmpty
+    }
+    guard kinds.allSatisfy(\.isEssential) || context.hasSyncedDiscoveredKinds else {
       return context.enqueue(key, after: .milliseconds(100))
     }
     if !isResyncArmed { context.arm(0, after: Self.resyncPeriod) }
@@ -51,8 +54,7 @@ struct ResourceQuotaController: Controller {
     let now: Timestamp = context.time.wall
     var used: ResourceList = ResourceList().amounts(
       of: quota.hard.names.filter { ResourceQuota.source(of: $0) != nil })
-    for kind in watches.filter(\.isEssential) + context.discoveredKinds
-    where !quota.resources(of: kind).isEmpty {
+    for kind in kinds {
       context[kind].forEach(inNamespace: key.key.namespace) {
         used.add(quota.usage(of: $0, at: now))
       }

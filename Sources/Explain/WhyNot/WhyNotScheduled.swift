@@ -17,6 +17,7 @@ extension World {
     }
     chain.pass("the scheduler on \(leader) is active")
     if let unbound: WhyNot = claimObstacle(of: pod, chain) { return unbound }
+    if let forbidden: WhyNot = bindingForbidden(pod, for: process, chain) { return forbidden }
     let scheduler: SchedulerProcess = schedulers[process.index]
     guard let waiting = scheduler.waiting(pod.metadata.uid) else {
       chain.fail("the pod is not in the scheduler's queue")

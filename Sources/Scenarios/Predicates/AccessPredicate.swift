@@ -12,8 +12,10 @@ public struct AccessPredicate: Sendable {
   var text: String { "\(user) \(isAllowed ? "can" : "cannot") \(access.text)" }
 
   func evaluate(_ world: World) -> Finding {
-    let decisions: [AccessDecision] = world.processIDs(.apiServer).map { world.processes[$0] }
-      .filter(\.isRunning).compactMap { world.apiServers[$0.index].decision(on: access, by: user) }
+    let decisions: [AccessDecision] = world.processes.filter {
+      $0.role == .apiServer && $0.isRunning
+    }
+    .compactMap { world.apiServers[$0.index].decision(on: access, by: user) }
     guard
       let decision: AccessDecision = decisions.first(where: { $0.isAllowed != isAllowed })
         ?? decisions.first

@@ -1,0 +1,5 @@
+apiVersion: authorization.k8s.io/v1
+kind: SubjectAccessReview
+spec:
+  user: jane
+  resourceAttributes: {verb: list, resource: pods, namespace: default}
