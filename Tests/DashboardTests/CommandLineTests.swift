@@ -9,7 +9,7 @@ import Testing
 
 extension Desk {
   fileprivate var deployments: [String] {
-    state.timeline.world.objects(.deployment).map(\.key.name)
+    state.timeline.world.userObjects(.deployment).map(\.key.name)
   }
 
   fileprivate mutating func paste(_ text: String) { frame(keys: [.char(":"), .paste(text)]) }

@@ -57,7 +57,7 @@ import Testing
     #expect(desk.text.contains("6 desired, 6 updated, 6 total, 6 available, 0 unavailable"))
     #expect(desk.text.contains("MinimumReplicasAvailable"), "\(desk.text)")
     desk.press("esc")
-    let sets = desk.state.timeline.world.objects(.replicaSet)
+    let sets = desk.state.timeline.world.userObjects(.replicaSet)
     open(.replicaSet, try #require(sets.first { $0.metadata.name.hasPrefix("web-") }).key)
     #expect(desk.text.contains("6 current, 6 desired, 6 ready"), "\(desk.text)")
     desk.press("esc")

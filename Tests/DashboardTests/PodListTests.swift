@@ -62,12 +62,12 @@ import Testing
         }
       }
     }
-    #expect(seen.pods.count == 4)
-    #expect(seen.pods.readyCount == seen.pods.count { $0.isReady })
+    #expect(seen.pods.userCount == 4)
+    #expect(seen.pods.readyCount == seen.pods.userPods.count { $0.isReady })
     for node in ["worker-1", "worker-2"] {
       let there = seen.pods.filter { $0.node == node }.map(\.uid)
       #expect(seen.pods.pods(on: node).map(\.uid) == there)
-      #expect(seen.pods.count(on: node) == there.count)
+      #expect(seen.pods.count(on: node) == seen.pods.userPods.count { $0.node == node })
     }
   }
 }

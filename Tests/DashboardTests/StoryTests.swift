@@ -108,11 +108,11 @@ import Testing
     desk.settle()
     #expect(desk.text.contains("nosuchkind"))
     desk.press("esc")
-    for _ in 0..<12 where desk.state.observation.pods.count < 11 {
+    for _ in 0..<12 where desk.state.observation.pods.userCount < 11 {
       desk.press("N")
       desk.settle()
     }
-    #expect(desk.state.observation.pods.count == 11)
+    #expect(desk.state.observation.pods.userCount == 11)
   }
 
   @Test("time goes back and on again to the same state")

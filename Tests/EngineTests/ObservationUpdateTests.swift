@@ -104,7 +104,7 @@ import Testing
       world.update(&seen)
       #expect(same(seen, world.observe()), "pod \(number)")
     }
-    #expect(seen.pods.count == 12)
+    #expect(seen.pods.userCount == 12)
     for number in [3, 0, 11, 5] {
       let request = APIRequest(.delete, .pod, namespace: "default", name: "p\(number)")
       _ = try world.apply(.request(request))
@@ -112,6 +112,6 @@ import Testing
       world.update(&seen)
       #expect(same(seen, world.observe()), "without pod \(number)")
     }
-    #expect(seen.pods.count == 8)
+    #expect(seen.pods.userCount == 8)
   }
 }

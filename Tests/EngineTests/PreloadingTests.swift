@@ -63,15 +63,15 @@ import Testing
     small.converge(deadline: small.now + .minutes(5))
     try small.create(yaml: World.web(replicas: 2))
     small.advance(to: small.now + .seconds(30))
-    let pods = small.objects(.pod)
+    let pods = small.userObjects(.pod)
     #expect(pods.count == 2)
     let held = [.node, .deployment, .replicaSet].flatMap { small.objects($0) } + pods
     var world = try World(
       ClusterSpec(masters: 1, workers: 1, seed: 9), holding: held, containersRun: true)
-    let before = world.objects(.pod).compactMap(\.pod)
+    let before = world.userObjects(.pod).compactMap(\.pod)
     world.powerOn()
     world.advance(to: world.now + .seconds(60))
-    let after = world.objects(.pod).compactMap(\.pod)
+    let after = world.userObjects(.pod).compactMap(\.pod)
     #expect(after.map(\.metadata.uid) == before.map(\.metadata.uid))
     let changed = zip(before, after).flatMap { before, after in
       FieldDiff.between(before.boxed, after.boxed).map(\.text)

@@ -162,7 +162,7 @@ struct ChangeTests {
     #expect(
       slices.compactMap { $0.metadata.labels["kubernetes.io/service-name"] }.sorted()
         == ["other", "web"])
-    let pods = shell.world.objects(.pod).compactMap(\.pod)
+    let pods = shell.world.userObjects(.pod).compactMap(\.pod)
       .filter { $0.metadata.labels["app"] == "web" }.map(\.status.podIP).sorted()
     for slice in slices {
       #expect(slice.endpoints.flatMap(\.addresses).sorted() == pods && pods.count == 3)

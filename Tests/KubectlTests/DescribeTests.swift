@@ -254,11 +254,11 @@ struct DescribeTests {
 
   @Test func aDeploymentInDetail() throws {
     var shell = try Shell.withWeb()
-    let first = try #require(shell.world.objects(.replicaSet).first?.metadata.name)
+    let first = try #require(shell.world.userObjects(.replicaSet).first?.metadata.name)
     shell.ok("set image deployment/web nginx=nginx:1.28")
     shell.ok("rollout status deployment/web")
     let second = try #require(
-      shell.world.objects(.replicaSet).map(\.metadata.name).first { $0 != first })
+      shell.world.userObjects(.replicaSet).map(\.metadata.name).first { $0 != first })
     let text = shell.ok("describe deployment web")
     let rest = try #require(text.firstRange(of: "Labels:").map { String(text[$0.lowerBound...]) })
     #expect(

@@ -94,7 +94,7 @@ struct RolloutTests {
     var shell = try Shell.withWeb()
     let text = shell.ok("rollout history deployment/web --revision=1")
     let hash = try #require(
-      shell.world.objects(.replicaSet).first?.metadata.labels["pod-template-hash"])
+      shell.world.userObjects(.replicaSet).first?.metadata.labels["pod-template-hash"])
     #expect(
       text == """
         deployment.apps/web with revision #1
@@ -144,8 +144,8 @@ struct RolloutTests {
         "error: failed to create patch for web: if restart has already been triggered within the "
           + "past second"))
     shell.ok("rollout status deployment/web")
-    #expect(shell.world.objects(.replicaSet).count == 2)
-    let pods = shell.world.objects(.pod).filter { $0.metadata.labels["app"] == "web" }
+    #expect(shell.world.userObjects(.replicaSet).count == 2)
+    let pods = shell.world.userObjects(.pod).filter { $0.metadata.labels["app"] == "web" }
     #expect(
       pods.count { $0.metadata.annotations["kubectl.kubernetes.io/restartedAt"] == stamp } == 3)
   }
@@ -162,13 +162,13 @@ struct RolloutTests {
         + "first)\n")
     shell.ok("set image deployment/web nginx=nginx:1.28")
     shell.wait(.seconds(30))
-    #expect(shell.world.objects(.replicaSet).count == 1)
+    #expect(shell.world.userObjects(.replicaSet).count == 1)
     #expect(shell.ok("rollout resume deployment/web") == "deployment.apps/web resumed\n")
     #expect(
       shell.refusal("rollout resume deployment/web")
         == "error: deployments.apps \"web\" is not paused\n")
     shell.ok("rollout status deployment/web")
-    #expect(shell.world.objects(.replicaSet).count == 2)
+    #expect(shell.world.userObjects(.replicaSet).count == 2)
   }
 
   @Test(arguments: [

@@ -159,7 +159,7 @@ struct ScenarioRunnerTests {
       """)
     #expect(!runner.isFinished)
     #expect(runner.failed.count == 1)
-    #expect(runner.world.objects(.deployment).isEmpty)
+    #expect(runner.world.userObjects(.deployment).isEmpty)
   }
 
   @Test func unexpectedExitCodeFails() throws {
@@ -197,7 +197,7 @@ struct ScenarioRunnerTests {
           output: configmap/settings
       """)
     #expect(runner.failed.isEmpty, "\(runner.failed)")
-    #expect(runner.world.objects(.deployment).map(\.metadata.namespace) == ["shop"])
+    #expect(runner.world.userObjects(.deployment).map(\.metadata.namespace) == ["shop"])
   }
 
   /// Nobody confirms that the pod is gone: a drain waits for ever. Its heir has no node to go to.
@@ -227,7 +227,7 @@ struct ScenarioRunnerTests {
 
       """
     func restarts(_ runner: ScenarioRunner) -> [Int] {
-      runner.world.objects(.pod).compactMap(\.pod).map { PodSummary($0).restarts }.sorted()
+      runner.world.userObjects(.pod).compactMap(\.pod).map { PodSummary($0).restarts }.sorted()
     }
     let one = try run(
       web + "  - fail: container/default/app=web/nginx\n    count: 1\n  - wait: 1m\n")

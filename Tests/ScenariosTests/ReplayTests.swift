@@ -114,7 +114,8 @@ struct ReplayTests {
     #expect(replay.scenario.replayNotice?.contains("engine revision 0") == true)
     #expect(replay.outcomes.isEmpty)
     #expect(replay.world.now == original.world.now)
-    #expect(replay.world.objects(.pod).map { $0.pod?.spec.nodeName } == ["worker-2", "worker-2"])
+    #expect(
+      replay.world.userObjects(.pod).map { $0.pod?.spec.nodeName } == ["worker-2", "worker-2"])
     #expect(replay.world.object(.configMap, ObjectKey(namespace: "shop", name: "inline")) != nil)
     let skipped = reports(replay).filter { $0.hasPrefix("not applied") }
     #expect(skipped.count == 1 && skipped.allSatisfy { $0.contains("pod shop/web-") }, "\(skipped)")

@@ -34,7 +34,7 @@ public struct ClusterSpec: Sendable, Equatable {
   /// Flags by component's real name, then flag name without dashes.
   public var flags: [ComponentFlag]
   /// False runs the control plane and kube-proxy as plain services, and resolves names without CoreDNS.
-  public var hasKubeSystem: Bool = false
+  public var hasKubeSystem: Bool = true
 
   public struct ComponentFlag: Sendable, Equatable {
     public var component: String

@@ -84,7 +84,7 @@ package struct ClusterHealth: Sendable {
     {
       found.append("CoreDNS unavailable")
     }
-    for entry in observation.pods.userTally.byStatus {
+    for entry in observation.pods.userTally.byStatus where entry.status != "Evicted" {
       switch PodHealth(status: entry.status, isReady: entry.state.isReady) {
       case .starting, .failing: found.append("\(counted(entry.count, "pod")) \(entry.status)")
       default: break

@@ -188,8 +188,11 @@ extension World {
       cpu += container.resources.requests.cpuMilli
       memory += container.resources.requests.memoryBytes
     }
+    var summary: PodSummary = PodSummary(pod)
+    // kubectl shows how an evicted pod's container ended, which may well be "Completed".
+    if pod.status.reason == "Evicted" { summary.status = pod.status.reason }
     return Observation.Pod(
-      uid: pod.metadata.uid, key: pod.key, summary: PodSummary(pod), phase: pod.status.phase,
+      uid: pod.metadata.uid, key: pod.key, summary: summary, phase: pod.status.phase,
       isReady: pod.status.conditions.isTrue("Ready"),
       isTerminating: pod.metadata.deletionTimestamp != nil, node: pod.spec.nodeName,
       ip: pod.status.podIP, created: pod.metadata.creationTimestamp, age: .zero,

@@ -131,6 +131,8 @@ extension AppState {
 
   private func failTitle(_ target: Fault.Target) -> String {
     switch target {
+    case .host(let name)
+    where isBroken(target) && timeline.world.host(named: name)?.isPowered == true: "Heal"
     case .host: isBroken(target) ? "Power on" : "Cut power"
     case .process: isBroken(target) ? "Start it" : "Stop it"
     default: isBroken(target) ? "Heal" : "Fail"
