@@ -17,4 +17,4 @@ see Context "kubernetes-admin@kubernetes" modified.
 press esc :
 type k get pods
 press enter
-see No resources found in kube-system namespace.
+see kube-scheduler-master-3
