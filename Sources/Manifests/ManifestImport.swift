@@ -48,7 +48,10 @@ public enum ManifestImport {
   /// Whether the cluster, or the controller of another imported object, creates this one.
   private static func isRecreated(_ document: ManifestDocument, owners: Set<String>) -> Bool {
     switch (document.json["kind"]?.stringValue, document.metadata("name")) {
-    case ("ConfigMap", "kube-root-ca.crt"): return true
+    case ("ConfigMap", "kube-root-ca.crt"), ("ServiceCIDR", "kubernetes"): return true
+    case ("Endpoints", _)
+    where document.object.metadata.labels["endpoints.kubernetes.io/managed-by"] != nil:
+      return true
     case ("Service", "kubernetes"), ("EndpointSlice", "kubernetes"), ("Endpoints", "kubernetes"):
       return document.metadata("namespace") == "default"
     default:

@@ -4,11 +4,13 @@ import KubeAPI
 extension ManifestReader {
   /// The objects in a file, or in the manifests of a folder; `-` is standard input.
   public static func read(
-    path: String, isRecursive: Bool = false, registry: ResourceRegistry = ResourceRegistry()
+    path: String, isRecursive: Bool = false, registry: ResourceRegistry = ResourceRegistry(),
+    keepsUnknown: Bool = false
   ) throws(ManifestProblem) -> [ManifestDocument] {
     try Kustomization.check(path: path)
     guard isFolder(path) else {
-      return try read(bytes: try bytes(path: path), file: path, registry: registry)
+      return try read(
+        bytes: try bytes(path: path), file: path, registry: registry, keepsUnknown: keepsUnknown)
     }
     let files: [String] = paths(path, isRecursive: isRecursive)
     for file in files { try Kustomization.check(path: file) }
@@ -21,7 +23,8 @@ extension ManifestReader {
       for (tree, file) in found
       where (tree.json.string("kind") == ResourceKind.customResourceDefinition.kind) == isDefinition
       {
-        let read: [ManifestDocument] = try objects(in: tree, file: file, registry: registry)
+        let read: [ManifestDocument] = try objects(
+          in: tree, file: file, registry: registry, keepsUnknown: keepsUnknown)
         registry.register(read)
         documents += read
       }

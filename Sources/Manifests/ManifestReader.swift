@@ -9,6 +9,8 @@ public struct ManifestDocument: Sendable {
   public var json: JSONValue
   /// The places of its fields.
   public var tree: YAMLTree
+  /// Set if its kind is unknown. `object` is then an empty placeholder.
+  public var refusal: ManifestProblem?
 }
 
 /// One object of a file as it was written: of a known kind, whatever else is wrong with it.
@@ -37,13 +39,16 @@ public enum ManifestReader {
   }
 
   /// The objects in `bytes`; `file` is what errors call them.
+  ///
+  /// - Parameter keepsUnknown: an unknown kind gives a document with a `refusal`, not an error.
   public static func read(
-    bytes: [UInt8], file: String, registry: ResourceRegistry = ResourceRegistry()
+    bytes: [UInt8], file: String, registry: ResourceRegistry = ResourceRegistry(),
+    keepsUnknown: Bool = false
   ) throws(ManifestProblem) -> [ManifestDocument] {
     var documents: [ManifestDocument] = []
     var registry: ResourceRegistry = registry
     try read(bytes, file) { (tree) throws(ManifestProblem) in
-      documents.append(try document(tree, file, registry))
+      documents.append(try document(tree, file, registry, keepsUnknown: keepsUnknown))
       registry.register(documents.suffix(1))
     }
     return documents
@@ -108,12 +113,13 @@ public enum ManifestReader {
 
   /// The object, or with `kind: List` the objects, of one document of `file`.
   public static func objects(
-    in tree: YAMLTree, file: String, registry: ResourceRegistry = ResourceRegistry()
+    in tree: YAMLTree, file: String, registry: ResourceRegistry = ResourceRegistry(),
+    keepsUnknown: Bool = false
   ) throws(ManifestProblem) -> [ManifestDocument] {
     var documents: [ManifestDocument] = []
     var registry: ResourceRegistry = registry
     try objects(tree, file) { (tree) throws(ManifestProblem) in
-      documents.append(try document(tree, file, registry))
+      documents.append(try document(tree, file, registry, keepsUnknown: keepsUnknown))
       registry.register(documents.suffix(1))
     }
     return documents
@@ -152,11 +158,21 @@ public enum ManifestReader {
   }
 
   private static func document(
-    _ tree: YAMLTree, _ file: String, _ registry: ResourceRegistry
+    _ tree: YAMLTree, _ file: String, _ registry: ResourceRegistry, keepsUnknown: Bool = false
   ) throws(ManifestProblem) -> ManifestDocument {
-    try document(
-      tree, file,
-      as: registry.kind(apiVersion: tree.json.string("apiVersion"), kind: tree.json.string("kind")))
+    let (version, name): (String, String) = (
+      tree.json.string("apiVersion"), tree.json.string("kind")
+    )
+    do throws(ManifestProblem) {
+      return try document(tree, file, as: registry.kind(apiVersion: version, kind: name))
+    } catch {
+      guard keepsUnknown, error.kind == .unknownKind else { throw error }
+      let kind: ResourceKind = ResourceKind(
+        custom: name, apiVersion: version, plural: "", isNamespaced: false)
+      return ManifestDocument(
+        object: kind.empty(at: 0), location: error.location, json: .null, tree: tree, refusal: error
+      )
+    }
   }
 
   static func document(_ tree: YAMLTree, _ file: String, as kind: ResourceKind?)
@@ -196,6 +212,9 @@ public enum ManifestReader {
           + "namespace: \"\(metadata?["namespace"]?.stringValue ?? "")\" from \"\(file)\": "
           + problem.message, decoding: problem, kind: .unknownKind)
       found.objectKind = kind
+      if let served: ResourceKind = ResourceRegistry().kinds.first(where: { $0.kind == kind }) {
+        found.hint = "; \(kind) is in apiVersion \(served.apiVersion)"
+      }
       return found
     }
     if problem.kind == .unknownKind {

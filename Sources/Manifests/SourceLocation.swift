@@ -41,6 +41,8 @@ public struct ManifestProblem: Error, Sendable, Equatable, CustomStringConvertib
   public var kind: Kind
   /// What an object said it is, where nothing of that kind and version is modelled.
   public var objectKind = ""
+  /// Ends the description; kubectl does not print it.
+  var hint: String = ""
   /// What go-yaml, which kubectl reads with, says of a text that is no YAML; it counts lines in its
   /// own way: `line 5: did not find expected key`.
   public var yamlWords = ""
@@ -60,7 +62,7 @@ public struct ManifestProblem: Error, Sendable, Equatable, CustomStringConvertib
   }
 
   /// `shop.yaml:12:7: unknown field "spec.replica"`.
-  public var description: String { "\(location): \(message)" }
+  public var description: String { "\(location): \(message)\(hint)" }
 
   /// What `kubectl apply -f` prints for this; its own line where kubectl's says no more.
   public var kubectlText: String {

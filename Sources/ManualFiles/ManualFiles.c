@@ -14,6 +14,8 @@
   X(model_page, "model") \
   X(resources_page, "resources") \
   X(nodes_page, "nodes") \
+  X(network_page, "network") \
+  X(scaling_page, "scaling") \
   X(etcd_page, "etcd") \
   X(configuration_page, "configuration") \
   X(limits_page, "limits") \
@@ -57,6 +59,12 @@ static const unsigned char resources_page[] = {
 };
 static const unsigned char nodes_page[] = {
 #embed "../Manual/nodes.md" suffix(, 0)
+};
+static const unsigned char network_page[] = {
+#embed "../Manual/network.md" suffix(, 0)
+};
+static const unsigned char scaling_page[] = {
+#embed "../Manual/scaling.md" suffix(, 0)
 };
 static const unsigned char etcd_page[] = {
 #embed "../Manual/etcd.md" suffix(, 0)

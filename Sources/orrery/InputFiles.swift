@@ -25,6 +25,8 @@ struct InputFiles {
   private(set) var scenario: Scenario = Scenario(name: "manifests")
   /// Every file that the run uses, which no output may replace.
   private(set) var paths: [String]
+  /// The first object of an unknown kind. The other objects are applied all the same.
+  private(set) var refusal: ManifestProblem?
 
   /// Reads the files, or exits with code 2.
   ///
@@ -51,6 +53,8 @@ struct InputFiles {
           scenario = try ScenarioReader.read(trees, file: path)
         }
       }
+      refusal = files.joined().lazy.compactMap(\.refusal).first
+      if let refusal, files.joined().allSatisfy({ $0.refusal != nil }) { throw refusal }
       paths += Set(files.joined().map(\.location.file))
       files = try ManifestImport.prepare(files, namespace: options?.namespace)
       scenario.steps += zip(files, arguments + ["demo"]).map {
@@ -81,12 +85,14 @@ struct InputFiles {
     guard isAlone, !ManifestReader.isFolder(path) else {
       return .manifests(
         try ManifestReader.read(
-          path: path, isRecursive: options?.recursive == true, registry: registry))
+          path: path, isRecursive: options?.recursive == true, registry: registry,
+          keepsUnknown: true))
     }
     try Kustomization.check(path: path)
     let bytes: [UInt8] = try ManifestReader.bytes(path: path)
     guard let trees: [YAMLTree] = try ScenarioReader.documents(ifScenario: bytes, file: path) else {
-      return .manifests(try ManifestReader.read(bytes: bytes, file: path, registry: registry))
+      return .manifests(
+        try ManifestReader.read(bytes: bytes, file: path, registry: registry, keepsUnknown: true))
     }
     guard options?.namespace == nil else {
       throw ManifestProblem(location, "-n is for manifests; a scenario names its own namespaces")

@@ -11,7 +11,8 @@ import Testing
   /// The seconds up to the one shown in which requests to `cache` failed, once its pods had started.
   private func outage(_ desk: Desk) -> [Int] {
     let failed = desk.state.track.traffic.series(
-      of: ObjectKey(namespace: "default", name: "cache"), upTo: desk.state.timeline.now, \.failed)
+      of: ObjectReference(.service, ObjectKey(namespace: "default", name: "cache")),
+      upTo: desk.state.timeline.now, \.failed)
     return failed.indices.dropFirst(30).filter { failed[$0] > 0 }
   }
 

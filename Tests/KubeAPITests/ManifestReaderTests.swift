@@ -151,7 +151,7 @@ import Testing
     ),
     (
       "apiVersion: extensions/v1beta1\nkind: Deployment\nmetadata: {name: x}\n",
-      "f.yaml:2:1: resource mapping not found for name: \"x\" namespace: \"\" from \"f.yaml\": no matches for kind \"Deployment\" in version \"extensions/v1beta1\""
+      "f.yaml:2:1: resource mapping not found for name: \"x\" namespace: \"\" from \"f.yaml\": no matches for kind \"Deployment\" in version \"extensions/v1beta1\"; Deployment is in apiVersion apps/v1"
     ),
     (
       "apiVersion: apps/v1\nkind: Deployment\nspec:\n  replicas: 2\n  replica: 3\n",

@@ -32,7 +32,7 @@ struct RegistryTests {
   }
 
   @Test func noStoragePrefixContainsAnother() {
-    let prefixes = ResourceRegistry().kinds.map(\.registryPrefix)
+    let prefixes = ResourceRegistry().storedKinds.map(\.registryPrefix)
     for prefix in prefixes { #expect(prefixes.count { $0.hasPrefix(prefix) } == 1, "\(prefix)") }
   }
 
@@ -56,9 +56,10 @@ struct RegistryTests {
     let facts = try #require(Self.facts)
     for resource in facts.items("resources") where !resource.string("name").contains("/") {
       let name = resource.string("kind")
-      #expect(Schema.essentialTypes.contains(name) || Schema.otherTypes.contains(name), "\(name)")
+      #expect(
+        ResourceKind(apiVersion: resource.string("groupVersion"), kind: name) != nil, "\(name)")
     }
-    for kind in ResourceRegistry().kinds {
+    for kind in ResourceRegistry().versions {
       let real = try #require(
         facts.items("resources").first {
           $0.string("name") == kind.plural && $0.string("groupVersion") == kind.apiVersion
@@ -67,6 +68,7 @@ struct RegistryTests {
       #expect(
         kind.isNamespaced == real.isTrue("namespaced")
           && kind.shortNames == real.strings("shortNames"))
+      #expect(kind.definition.verbs == real.strings("verbs").sorted(), "\(kind)")
       guard let table = facts["tables"]?[kind.plural] else { continue }
       let columns = PrintedTable.columns(of: kind)
       #expect(columns.map(\.name) == table.items("columns").map { $0.string("name") })

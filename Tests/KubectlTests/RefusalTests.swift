@@ -81,14 +81,6 @@ struct RefusalTests {
       "error: kubectl exec is not supported in this simulation; `kubectl help` lists what there is\n"
     ),
     ("frobnicate", "error: unknown command \"frobnicate\" for \"kubectl\"\n"),
-    (
-      "get pods,ComponentStatuses",
-      "error: resource type \"ComponentStatuses\" is not supported in this simulation\n"
-    ),
-    (
-      "describe bindings.v1/one",
-      "error: resource type \"bindings.v1\" is not supported in this simulation\n"
-    ),
     ("get jobs.apps", "error: the server doesn't have a resource type \"jobs\"\n"),
     ("get things", "error: the server doesn't have a resource type \"things\"\n"),
   ])

@@ -22,26 +22,25 @@ struct StoredKindTests {
         http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}
     """
 
-  @Test func anIngressIsPrintedAndWarnsOnce() throws {
+  @Test func aStoredOnlyKindWarnsOnce() throws {
     var shell = try Shell.withWeb()
-    let two = Self.ingress + "\n---\n" + Self.ingress.replacing("shop", with: "blog")
+    let one = "---\n{apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: {name: gpu}}\n"
     #expect(
-      try shell.apply(two) == """
-        Warning: ingresses are stored, but nothing acts on them in this simulation
-        ingress.networking.k8s.io/shop created
-        ingress.networking.k8s.io/blog created
+      try shell.apply(one + one.replacing("gpu", with: "nic")) == """
+        Warning: deviceclasses are stored, but nothing acts on them in this simulation
+        deviceclass.resource.k8s.io/gpu created
+        deviceclass.resource.k8s.io/nic created
 
         """)
-    #expect(try shell.apply(Self.ingress) == "ingress.networking.k8s.io/shop unchanged\n")
-    #expect(
-      shell.ok("get ing shop").hasPrefix(
-        "NAME   CLASS    HOSTS         ADDRESS   PORTS     AGE\nshop   <none>   example.com             80, 443   "
-      ))
+    #expect(try shell.apply(one) == "deviceclass.resource.k8s.io/gpu unchanged\n")
   }
 
   @Test(arguments: [
     ("pathType: Prefix, ", "", "spec.rules[0].http.paths[0].pathType: Required value"),
     ("Prefix", "Suffix", #"paths[0].pathType: Unsupported value: "Suffix""#),
+    ("example.com", "10.0.0.1", "must be a DNS name, not an IP address"),
+    ("path: /,", "path: api,", "must be an absolute path"),
+    ("number: 80", "", "port name or number is required"),
     ("host:", "hots:", #"unknown field "spec.rules[0].hots""#),
     ("networking.k8s.io/v1", "extensions/v1beta1", "Ingress is in apiVersion networking.k8s.io/v1"),
   ])

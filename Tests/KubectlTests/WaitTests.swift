@@ -138,7 +138,7 @@ struct WaitTests {
       shell.ok("version")
         == "Client Version: v1.36.2\nKustomize Version: v5.8.1\nServer Version: v1.36.2\n")
     #expect(
-      shell.ok("api-versions").contains("\napps/v1\nautoscaling/v2\nbatch/v1\n"))
+      shell.ok("api-versions").contains("\nautoscaling/v1\nautoscaling/v2\nbatch/v1\n"))
     let resources = shell.ok("api-resources").split(separator: "\n").map(String.init)
     #expect(resources.count == ResourceRegistry().kinds.count + 1)
     #expect(

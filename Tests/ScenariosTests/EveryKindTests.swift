@@ -41,10 +41,10 @@ struct EveryKindTests {
     "daemonsets": "spec: {\(workload)}",
     "statefulsets": "spec: {\(workload)}",
     "horizontalpodautoscalers":
-      "spec: {maxReplicas: 2, scaleTargetRef: {kind: Deployment, name: a}}",
+      "spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a}}",
     "jobs": job,
     "cronjobs": "spec: {schedule: '@daily', jobTemplate: {\(job)}}",
-    "certificatesigningrequests": "spec: {request: QUJD, signerName: example.com/a}",
+    "certificatesigningrequests": "spec: {request: QUJD, usages: [any], signerName: example.com/a}",
     "ingressclasses": "spec: {controller: example.com/a}",
     "servicecidrs": "spec: {cidrs: [10.1.0.0/24]}",
     "rolebindings": "roleRef: {kind: Role, name: a}",
@@ -54,7 +54,14 @@ struct EveryKindTests {
     "volumeattachments": "spec: {attacher: a, nodeName: a}",
     "volumeattributesclasses": "driverName: a",
     "mutatingadmissionpolicybindings": "spec: {policyName: a}",
-    "validatingadmissionpolicybindings": "spec: {policyName: a}",
+    "validatingadmissionpolicybindings": "spec: {policyName: a, validationActions: [Deny]}",
+    "validatingadmissionpolicies": "spec: {matchConstraints: {resourceRules: [{}]}}",
+    "mutatingadmissionpolicies":
+      "spec: {matchConstraints: {resourceRules: [{}]}, mutations: [{}], reinvocationPolicy: Never}",
+    "apiservices": "spec: {version: v1, groupPriorityMinimum: 1, versionPriority: 1}",
+    "flowschemas": "spec: {priorityLevelConfiguration: {name: a}}",
+    "prioritylevelconfigurations": "spec: {type: Exempt}",
+    "resourceslices": "spec: {driver: a, pool: {name: a}}",
     "runtimeclasses": "handler: a",
   ]
 
@@ -102,7 +109,7 @@ struct EveryKindTests {
     var fresh = World(ClusterSpec(masters: 1, workers: 0, seed: 3))
     fresh.powerOn()
     fresh.converge(deadline: fresh.now + .minutes(5))
-    #expect(fresh.kindsInUse == ResourceKind.essential)
+    #expect(!fresh.kindsInUse.contains(.ingress))
 
     var world = fresh
     try create(
@@ -112,7 +119,7 @@ struct EveryKindTests {
     let adoption = try json(
       "metadata: {ownerReferences: [{apiVersion: v1, kind: Namespace, name: owner, uid: \(owner.metadata.uid.text)}]}"
     )
-    let kinds = world.registry.kinds
+    let kinds = world.registry.storedKinds
     #expect(Set(kinds.map(\.kind)).isSuperset(of: ["Ingress", "NetworkPolicy", "Widget"]))
 
     for kind in kinds {

@@ -94,6 +94,7 @@ struct InputCodingTests {
       .healAll, .kill(host: "a", process: "etcd"), .etcdOpen(member: "a"), .etcdClose(client: 2),
       .deliver(message), .hold(message), .drop(DeliveryID(due: .zero, order: 0, process: 0)),
       .etcdJoin(host: "a"), .etcdForceNewCluster(host: "a"), .removeMachine(name: "a"),
+      .load(Load(ObjectReference(.deployment, ObjectKey(namespace: "a", name: "b")), rate: 7)),
       .addMachine(ClusterSpec.Machine(name: "", role: .worker)), .addMachine(machine),
       .etcdRestore(EtcdRestore(host: "a", cluster: [], snapshot: [1, 2, 3])),
       .etcdRestore(

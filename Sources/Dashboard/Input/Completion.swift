@@ -44,7 +44,7 @@ extension AppState {
         CommandWord.all.map(\.name) + CommandVocabulary.etcdPrograms
         + CommandVocabulary.kubectlVerbs
       return commands
-        + timeline.world.registry.kinds.map(\.plural).filter { !commands.contains($0) }
+        + timeline.world.registry.storedKinds.map(\.plural).filter { !commands.contains($0) }
     }
     if Self.wantsFile(words) { return fileChoices }
     if CommandVocabulary.etcdPrograms.contains(verb) {
@@ -78,7 +78,7 @@ extension AppState {
     case ("apply", 1), ("diff", 1), ("replace", 1): return ["-f"]
     case ("get", 1), ("describe", 1), ("delete", 1), ("edit", 1), ("label", 1), ("annotate", 1),
       ("patch", 1):
-      return timeline.world.registry.kinds.map { verb == "get" ? $0.plural : $0.singular }
+      return timeline.world.registry.storedKinds.map { verb == "get" ? $0.plural : $0.singular }
     case ("get", 2), ("describe", 2), ("delete", 2), ("edit", 2), ("scale", 2), ("label", 2),
       ("annotate", 2),
       ("patch", 2), ("expose", 2):

@@ -29,6 +29,11 @@ public struct ResourceRegistry: Sendable {
   /// Every served kind in its preferred version, built-in kinds first.
   public var kinds: [ResourceKind] { Self.preferredKinds + customKinds }
 
+  /// The kinds with objects of their own in etcd.
+  public var storedKinds: [ResourceKind] {
+    kinds.filter { $0.definition.versionOf == nil && $0.definition.verbs.contains("watch") }
+  }
+
   public var customKinds: [ResourceKind] { customResources.compactMap(\.served.first) }
 
   /// Every served version of every kind.

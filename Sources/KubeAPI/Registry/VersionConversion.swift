@@ -2,6 +2,7 @@ extension ResourceKind {
   public static let binding: ResourceKind = named("bindings")
   public static let componentStatus: ResourceKind = named("componentstatuses")
   public static let serviceCIDR: ResourceKind = named("servicecidrs")
+  public static let certificateSigningRequest: ResourceKind = named("certificatesigningrequests")
 
   /// For a second version of a built-in resource, such as `autoscaling/v1`: the stored one.
   package var storedVersion: ResourceKind? {

@@ -7,7 +7,7 @@ public struct APIRequest: Sendable {
   }
 
   public enum Subresource: String, Sendable {
-    case status, binding, eviction, scale, finalize, token, log, exec
+    case approval, status, binding, eviction, scale, finalize, token, log, exec
   }
 
   // The small fields side by side, and the rare and large ones in boxes: a request is copied at each

@@ -63,7 +63,7 @@ extension Validator {
   }
 
   private mutating func ingressPath(_ path: Path, _ entry: JSONValue) {
-    guard entry["pathType"] != nil else {
+    guard entry["pathType"]?.stringValue != nil else {
       return required(path + ".pathType", "pathType must be specified")
     }
     let text: String = entry.string("path")

@@ -14,6 +14,8 @@ struct ColumnTemplate {
     case count
     /// The time since a timestamp.
     case age
+    /// A number of seconds.
+    case duration
     case selector
     /// A map as `key=value` pairs.
     case pairs
@@ -87,6 +89,7 @@ struct ColumnTemplate {
     case .few: return Cell.limited(texts, "")
     case .count: return String(values.count)
     case .age: return Cell.age(Timestamp(rfc3339: texts[0]), now)
+    case .duration: return Span.seconds(Int(Int32(json: first))).humanDuration
     case .selector:
       let selector: LabelSelector = LabelSelector(json: first)
       return selector.isEmpty ? nil : selector.text

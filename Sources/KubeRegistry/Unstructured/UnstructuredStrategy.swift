@@ -34,7 +34,7 @@ extension UnstructuredStrategy {
   {
     var new: Unstructured = unboxed(object)
     var kept: Unstructured = unboxed(old)
-    if subresource == .status {
+    if subresource == .status || subresource == .approval {
       kept.fields["status"] = new.fields["status"]
       return kept.boxed
     }

@@ -18,10 +18,11 @@ struct ApplyVerb: KubectlVerb {
 
   /// Applies objects that were read already; `namespace` is that of those that name none.
   init(_ documents: [ManifestDocument], in namespace: String) {
-    objects = documents.map {
+    objects = documents.filter { $0.refusal == nil }.map {
       WrittenObject(kind: $0.object.kind, json: $0.json, file: $0.location.file)
     }
     problems = FileProblems()
+    for refusal in documents.compactMap(\.refusal) { problems.add(refusal, ResourceRegistry()) }
     self.namespace = namespace
     dryRun = .none
     createsUnnamed = true

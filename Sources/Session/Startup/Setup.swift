@@ -45,7 +45,8 @@ package struct Setup: Sendable {
     case .applying:
       guard let run = command, run.isFinished else { return }
       if run.exitCode != 0 {
-        problem = run.errorOutput.split(separator: "\n").first.map(String.init)
+        problem = run.errorOutput.split(separator: "\n").first { !$0.hasPrefix("Warning:") }.map(
+          String.init)
       }
       command = nil
       stage = .settling

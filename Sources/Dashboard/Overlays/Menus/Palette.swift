@@ -39,7 +39,7 @@ extension AppState {
     }
     items += nodeItems().map { MenuItem(nil, $0.title, $0.detail, $0.act) }
     items += etcdItems
-    items += timeline.world.registry.kinds.filter {
+    items += timeline.world.registry.storedKinds.filter {
       !CommandVocabulary.kubectlVerbs.contains($0.plural)
     }.map {
       MenuItem(nil, "List \($0.plural)", "live list", .intent(.submit($0.plural)))

@@ -69,8 +69,13 @@ extension AppState {
     guard let name: String = words.first, !CommandVocabulary.kubectlVerbs.contains(name),
       let kind: ResourceKind = timeline.world.registry.kind(commandLineName: name)
     else { return false }
+    // What is computed on request has no live list.
+    guard kind.definition.verbs.contains("watch") else {
+      send(.run("get " + name))
+      return true
+    }
     var settings: ResourceSettings = ResourceSettings(
-      kind: kind, namespace: session.defaultNamespace)
+      kind: kind.storedVersion ?? kind, namespace: session.defaultNamespace)
     let scope: [String] = Array(words.dropFirst().drop { $0 == "-n" || $0 == "--namespace" })
     switch scope {
     case []: break

@@ -16,7 +16,7 @@ timeline:
         subdomain: web
         containers:
           - {name: c, image: nginx, readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 10}}
-  - kubectl: expose pod web --port 80
+  - kubectl: expose pod web --port 80 -l app=web
   - kubectl: expose pod web --name headless --cluster-ip None
   - kubectl: expose pod web --name named --port 80 --target-port x
   - {kubectl: get ep web, output: <none>}

@@ -1,0 +1,13 @@
+import KubeAPI
+
+/// Records who asked for a certificate, whatever the request itself claims.
+struct CertificateRequestor: AdmissionPlugin {
+  func handles(_ operation: AdmissionReview.Operation, _ kind: ResourceKind) -> Bool {
+    operation == .create && !kind.isEssential && kind == .certificateSigningRequest
+  }
+
+  func admit(_ review: inout AdmissionReview, _ call: Call, _ server: APIServer) -> Outcome? {
+    review.object = review.object.withFields { $0[path: "spec.username"] = call.request.user.json }
+    return nil
+  }
+}

@@ -1,0 +1,58 @@
+import Engine
+import Explain
+import Inspection
+import KubeAPI
+import Scenarios
+import Testing
+
+struct NetworkScenarioTests {
+  @discardableResult
+  private func run(_ name: String) throws -> World {
+    var runner = ScenarioRunner(
+      try ScenarioReader.read(path: DataFile.path("Network/\(name).yaml")))
+    try runner.run()
+    #expect(runner.failed.map { "\($0.source): \($0.text): found \($0.found)" } == [])
+    try expectReplay(runner.recordingText, endsIn: runner.world)
+    return runner.world
+  }
+
+  private func key(_ name: String) -> ObjectKey { ObjectKey(namespace: "default", name: name) }
+
+  @Test(arguments: ["endpoints", "virtual-resources"])
+  func holds(_ name: String) throws { try run(name) }
+
+  @Test func whyNamesThePolicy() throws {
+    let world = try run("policies")
+    var probe = TrafficProbe(ObjectReference(.service, key("web")))
+    probe.client = key("other")
+    #expect(
+      world.whyNot(.served(probe)).summary.hasSuffix(
+        "pod web is isolated by NetworkPolicy deny, web, and no rule allows 80/TCP from pod other.")
+    )
+    probe.client = ObjectKey(namespace: "ops", name: "front")
+    #expect(
+      world.whyNot(.served(probe)).summary.contains("NetworkPolicy out, and no rule allows 53/UDP"))
+  }
+
+  @Test func whyNamesTheIngressRule() throws {
+    let world = try run("ingress")
+    var probe = TrafficProbe(ObjectReference(.ingress, key("shop")))
+    for (url, answer) in [
+      (
+        "a.example/api/old",
+        "rule a.example/api/old of Ingress shop fail because there is no service"
+      ),
+      ("b.example", "service web has no port 81"),
+      ("a.example/api", "NetworkPolicy inside, and no rule allows 80/TCP from the proxy"),
+    ] {
+      probe.url = url
+      #expect(world.whyNot(.served(probe)).summary.contains(answer))
+    }
+  }
+
+  @Test func whySaysWhatStopsAnAutoscaler() throws {
+    let world = try run("autoscaling")
+    #expect(world.whyNot(.autoscaled(key("bare"))).summary.contains("missing request for cpu"))
+    #expect(world.whyNot(.autoscaled(key("old"))).advice == "Check scaleTargetRef.")
+  }
+}
