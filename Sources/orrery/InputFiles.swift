@@ -25,8 +25,6 @@ struct InputFiles {
   private(set) var scenario: Scenario = Scenario(name: "manifests")
   /// Every file that the run uses, which no output may replace.
   private(set) var paths: [String]
-  /// The first object of an unknown kind. The other objects are applied all the same.
-  private(set) var refusal: ManifestProblem?
 
   /// Reads the files, or exits with code 2.
   ///
@@ -53,8 +51,9 @@ struct InputFiles {
           scenario = try ScenarioReader.read(trees, file: path)
         }
       }
-      refusal = files.joined().lazy.compactMap(\.refusal).first
-      if let refusal, files.joined().allSatisfy({ $0.refusal != nil }) { throw refusal }
+      // Objects of unknown kinds do not stop the others, if there are any.
+      let refusals: [ManifestProblem] = files.joined().compactMap(\.refusal)
+      if let first = refusals.first, refusals.count == files.joined().count { throw first }
       paths += Set(files.joined().map(\.location.file))
       files = try ManifestImport.prepare(files, namespace: options?.namespace)
       scenario.steps += zip(files, arguments + ["demo"]).map {

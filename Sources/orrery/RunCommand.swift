@@ -73,7 +73,6 @@ struct RunCommand: ParsableCommand {
     case .json: print(JSONReport(runner).text)
     }
     if !runner.world.monitor.violations.isEmpty { throw ExitCode(3) }
-    if let refusal: String = input.refusal?.description { Failure.badInput(refusal) }
     if !runner.failed.isEmpty { throw ExitCode(1) }
   }
 

@@ -19,6 +19,16 @@ struct BadInputTests {
       "apiVersion")
   }
 
+  @Test func aRemovedVersionDoesNotStopTheRestOfItsFile() throws {
+    let old = "apiVersion: batch/v1beta1\nkind: CronJob\nmetadata: {name: a}\n"
+    let hint = "CronJob is in apiVersion batch/v1"
+    expectRefusal(try OrreryCommand(["run", "-"], input: Data(old.utf8)), ":2:1:", hint)
+    let both = old + "---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\n"
+    let command = try OrreryCommand(["run", "-", "--masters", "1"], input: Data(both.utf8))
+    #expect(command.exitCode == 1)
+    #expect(command.output.contains("configmap/b created") && command.output.contains(hint))
+  }
+
   @Test func truncatedYAML() throws {
     let text = "apiVersion: v1\nkind: Pod\nmetadata: {name: a\nspec:\n  containers: [{name: \"x"
     expectRefusal(try OrreryCommand(["run", "-"], input: Data(text.utf8)), "orrery: ", ":")

@@ -15,7 +15,7 @@ struct PolicyState: Sendable {
 extension APIServer {
   static let policyKinds: [ResourceKind] =
     rbacKinds + [
-      .limitRange, .persistentVolume, .volumeAttachment, .priorityClass, .resourceQuota,
+      .ingressClass, .limitRange, .persistentVolume, .volumeAttachment, .priorityClass, .resourceQuota,
       .storageClass,
     ]
 

@@ -48,7 +48,7 @@ enum Unsimulated {
   /// The kinds of the real `kubectl create` that are not made here, with their short names.
   private static let creations: [String] = [
     "cronjob", "cj", "job",
-    
+
   ]
 
   /// The refusal of a `kubectl create KIND` of the real kubectl; nil where it has no such kind.
