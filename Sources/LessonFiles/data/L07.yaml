@@ -31,7 +31,7 @@ scenes:
     setup:
       - kubectl: create deployment api --image=nginx:1.27 --replicas=2
       - until: {pods: {selector: app=api, ready: 2}}
-      - wait: 1m
+      - wait: 35s
       - let: {latest: {etcd: revision}}
     say: >
       Since the snapshot we have deployed api, with two pods. Now we restore etcd from revision

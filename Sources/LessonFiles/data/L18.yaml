@@ -45,9 +45,9 @@ scenes:
     cluster:
       masters: 1
       workers: 1
-      flags: {etcd: {quota-backend-bytes: 300000}}
+      flags: {etcd: {quota-backend-bytes: 480000}}
     say: >
-      This is an idle Kubernetes cluster with a tiny etcd quota: 300 kB instead of 2 GiB. Every
+      This is an idle Kubernetes cluster with a tiny etcd quota: 480 kB instead of 2 GiB. Every
       heartbeat adds a revision, so the database grows.
     predict:
       question: What happens when it reaches the quota?
