@@ -57,6 +57,10 @@ struct StorageTests {
     #expect(answer.advice.contains("Delete pod four"))
   }
 
+  @Test func preemptionSparesAPodUnderABudget() throws {
+    #expect(try play("preemption").object(.pod, key("guarded")) != nil)
+  }
+
   @Test func evictsWithinTheBudget() throws {
     let world = try play("budget")
     let order = writes(world, [.pod, .podDisruptionBudget])

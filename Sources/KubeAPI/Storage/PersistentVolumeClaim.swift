@@ -66,7 +66,7 @@ package struct PodClaim: Sendable {
 extension Pod {
   package var claims: [PodClaim] {
     spec.volumes.compactMap { volume -> PodClaim? in
-      let template: JSONValue? = volume.carried["ephemeral"]?["volumeClaimTemplate"]
+      let template: JSONValue? = volume.carried["ephemeral"].map { $0.field("volumeClaimTemplate") }
       let name: String? =
         template == nil
         ? volume.carried["persistentVolumeClaim"]?.string("claimName")
