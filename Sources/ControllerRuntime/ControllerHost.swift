@@ -68,6 +68,8 @@ public struct ControllerHost: Sendable {
   var kindsSeen: Int = 0
   private var hasStartedInformers = false
   private var isOver = false
+  /// The revision at which this process took the lease.
+  private var electedAt: Int64 = .max
 
   /// `controllers` makes the controllers with empty memory: at `init`, and at each start of the
   /// process.
@@ -281,6 +283,7 @@ public struct ControllerHost: Sendable {
           .leadership, elector.leaseReference, .leaderElected(identity: config.identity),
           basis: elector.basis(process: config.process)))
       if let object = response.object {
+        electedAt = object.resourceVersion
         send(
           events.record(
             object, reason: "LeaderElection", message: "\(config.identity) became leader",
@@ -335,7 +338,19 @@ public struct ControllerHost: Sendable {
     let (deltas, next) = context.informers[at].answered(
       informerCall, response, now: context.now, luck: config.seed)
     follow(at, next)
-    deliver(context.informers[at].kind, deltas)
+    let cause: TraceID = context.effects.cause
+    let kind: ResourceKind = context.informers[at].kind
+    if wasSynced || kind.isEssential {
+      deliver(kind, deltas)
+    } else {
+      // A late informer lists objects that a real one would have watched being written.
+      for delta in deltas {
+        let revision: Int64 = delta.object.resourceVersion
+        context.effects.because(
+          revision > electedAt ? TraceID(writeOf: revision, otherwise: cause) : cause)
+        deliver(kind, [delta])
+      }
+    }
     if !wasSynced && context.informers[at].hasSynced { synced(context.informers[at].kind) }
   }
 

@@ -17,8 +17,7 @@ struct AttachDetachController: Controller {
     var due: Tick?
   }
 
-  let name: String = "persistentvolume-attach-detach-controller"
-  let eventSource: String = "attachdetach-controller"
+  let name: String = "attachdetach-controller"
   let workers: Int = 1
   let watches: [ResourceKind] = [
     .node, .pod, .persistentVolumeClaim, .persistentVolume, .volumeAttachment,

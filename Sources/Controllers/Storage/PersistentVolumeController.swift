@@ -6,8 +6,7 @@ import KubeAPI
 /// (`pkg/controller/volume/persistentvolume`). Each pass makes one write, and its answer starts the
 /// next pass.
 struct PersistentVolumeController: Controller {
-  let name: String = "persistentvolume-binder-controller"
-  let eventSource: String = "persistentvolume-controller"
+  let name: String = "persistentvolume-controller"
   let workers: Int = 1
   let watches: [ResourceKind] = [.persistentVolumeClaim, .persistentVolume]
   let reads: [ResourceKind] = [.pod, .storageClass]

@@ -3,7 +3,7 @@ import KubeAPI
 
 /// Keeps a deleted claim until no scheduled pod uses it (`pkg/controller/volume/pvcprotection`).
 struct ClaimProtectionController: Controller {
-  let name: String = "persistentvolumeclaim-protection-controller"
+  let name: String = "pvc-protection-controller"
   let workers: Int = 1
   let watches: [ResourceKind] = [.pod, .persistentVolumeClaim]
   let activatedBy: [ResourceKind] = [.persistentVolumeClaim]
@@ -45,7 +45,7 @@ struct ClaimProtectionController: Controller {
 
 /// Keeps a deleted volume while it is bound (`pkg/controller/volume/pvprotection`).
 struct VolumeProtectionController: Controller {
-  let name: String = "persistentvolume-protection-controller"
+  let name: String = "pv-protection-controller"
   let workers: Int = 1
   let watches: [ResourceKind] = [.persistentVolume]
   var activatedBy: [ResourceKind] { watches }

@@ -6,7 +6,7 @@ import SimulationKernel
 /// The objects that kubeadm writes, from `kube-system.json`. `$NAME` stands for a cluster's own value.
 enum KubeadmManifests {
   static let staticPods: [Pod] = objects("staticPods").compactMap(\.pod)
-  /// ConfigMaps, ServiceAccounts and the DNS Service.
+  /// ConfigMaps, ServiceAccounts, the DNS Service and the default StorageClass.
   static let configuration: [APIObject] = objects("configuration")
   /// CoreDNS and kube-proxy.
   static let addons: [APIObject] = objects("addons")

@@ -10,16 +10,16 @@ extension World {
   /// The component that runs a controller: its role.
   private func component(of controller: String) -> Process.Role? {
     let roles: [(Process.Role, [ControllerHostView.Controller])] = [
-      (.controllerManager, controllerManagers.first?.view.controllers ?? []),
-      (.cloudControllerManager, cloudControllerManagers.first?.view.controllers ?? []),
+      (.controllerManager, controllerManagers.flatMap(\.view.controllers)),
+      (.cloudControllerManager, cloudControllerManagers.flatMap(\.view.controllers)),
     ]
     return roles.first { $0.1.contains { $0.name == controller } }?.0
   }
 
   /// The names of all controllers, in the order of their managers.
   public var controllerNames: [String] {
-    (controllerManagers.first?.view.controllers ?? []).map(\.name)
-      + (cloudControllerManagers.first?.view.controllers ?? []).map(\.name)
+    var seen: LookupSet<String> = LookupSet()
+    return controllerHosts.flatMap { $0.controllers.map(\.name) }.filter { seen.insert($0) }
   }
 
   func whyNotActing(_ controller: String) -> WhyNot {

@@ -5,8 +5,8 @@ import KubeAPI
 
 /// Why a claim is not bound, a volume is not attached, or either is not deleted.
 extension World {
-  private static let binder: String = "persistentvolume-binder-controller"
-  private static let attachDetach: String = "persistentvolume-attach-detach-controller"
+  private static let binder: String = "persistentvolume-controller"
+  private static let attachDetach: String = "attachdetach-controller"
 
   private func pods(using claim: ObjectKey) -> [Pod] {
     objects(.pod).compactMap(\.pod).filter { $0.uses(claim: claim) }

@@ -24,9 +24,12 @@ public struct FuzzScenario: Sendable {
   /// Adds a step that shrinking keeps.
   mutating func require(_ step: String) { steps.append(.required(step)) }
 
-  mutating func kubectl(_ line: String, timeout: Span) {
-    steps.append(.optional("kubectl: \(line)\n    exitCode: any\n    timeout: \(timeout.text)"))
+  mutating func kubectl(_ line: String, timeout: Span, isRequired: Bool = false) {
+    let step: String = "kubectl: \(line)\n    exitCode: any\n    timeout: \(timeout.text)"
+    steps.append(isRequired ? .required(step) : .optional(step))
   }
+
+  mutating func apply(_ object: String) { steps.append(.optional("apply: \(object)")) }
 
   mutating func add(_ input: Input) {
     var recording: Recording = Recording(spec)

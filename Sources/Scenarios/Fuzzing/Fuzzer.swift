@@ -2,6 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import Kubectl
+import Manifests
 
 /// One seed of fuzzing: a random cluster and load, random faults for a while, then everything is
 /// healed and has to converge. The invariants are watched throughout.
@@ -39,8 +40,11 @@ public struct Fuzzer: Sendable {
   private var prng: PRNG
   private var world: World
   private var scenario: FuzzScenario
+  private var workloads: FuzzWorkloads
   private let recovery: Span
   private var faults = 0
+  /// Workloads that the healthy cluster did not accept.
+  private var refused: [String] = []
 
   /// - Parameter recovery: how long the cluster has to converge once everything is healed.
   public init(seed: UInt64, span: Span, recovery: Span = .minutes(45)) {
@@ -56,6 +60,7 @@ public struct Fuzzer: Sendable {
       ClusterSpec(masters: masters, workers: workers, zones: zones, etcd: etcd, seed: seed))
     self.prng = prng
     scenario = FuzzScenario(name: "fuzz-\(seed)", world.spec)
+    workloads = FuzzWorkloads(world.spec)
     world.powerOn()
   }
 
@@ -68,13 +73,16 @@ public struct Fuzzer: Sendable {
   private mutating func go() -> Result {
     world.converge(deadline: world.now + .minutes(5))
     load()
+    for action in workloads.setUp() where !perform(action) { refused.append("\(action)") }
     wait(.seconds(30))
     let end = world.now + span
     while world.now < end, world.monitor.violations.isEmpty {
       act()
+      if let action: FuzzWorkloads.Action = workloads.next() { perform(action) }
       wait(prng.span(.milliseconds(100), .seconds(40)))
     }
     give(.healAll)
+    repair()
     // A cluster that could not write looks quiet at first.
     wait(Convergence.quietSpan)
     scenario.require("until: converged\n    timeout: \(recovery.text)")
@@ -84,7 +92,8 @@ public struct Fuzzer: Sendable {
     let state = world.convergence()
     return Result(
       seed: seed, violations: world.monitor.violations,
-      missing: state.isConverged ? [] : state.missing + (state.missing.isEmpty ? ["quiet"] : []),
+      missing: refused.map { "refused: " + $0 } + state.missing
+        + (state.isConverged || !state.missing.isEmpty ? [] : ["quiet"]),
       faults: faults, events: world.events, virtualTime: world.now - .zero,
       digest: world.digest().hexadecimal, scenario: scenario)
   }
@@ -99,11 +108,48 @@ public struct Fuzzer: Sendable {
     scenario.add(input)
   }
 
-  private mutating func kubectl(_ line: String) {
-    let timeout: Span = .seconds(70)
-    scenario.kubectl(line, timeout: timeout)
-    var invocation = KubectlInvocation(line: line)
+  @discardableResult
+  private mutating func kubectl(
+    _ line: String, timeout: Span = .seconds(70), isRequired: Bool = false
+  )
+    -> KubectlInvocation
+  {
+    scenario.kubectl(line, timeout: timeout, isRequired: isRequired)
+    var invocation: KubectlInvocation = KubectlInvocation(line: line)
     world.run(&invocation, for: timeout)
+    return invocation
+  }
+
+  /// False if the command failed.
+  @discardableResult
+  private mutating func perform(_ action: FuzzWorkloads.Action) -> Bool {
+    switch action {
+    case .kubectl(let line): return kubectl(line, timeout: .seconds(12)).exitCode == 0
+    case .input(let input):
+      give(input)
+      return true
+    case .apply(let object):
+      scenario.apply(object)
+      guard
+        let documents: [ManifestDocument] = try? ManifestReader.read(
+          text: "---\n" + object, file: scenario.name)
+      else { return false }
+      var invocation: KubectlInvocation = .apply(documents)
+      world.run(&invocation, for: .minutes(1))
+      return invocation.exitCode == 0
+    }
+  }
+
+  /// Undoes cordons, taints and oversized Deployments, once delayed requests have arrived.
+  private mutating func repair() {
+    if !workloads.repairs.isEmpty { wait(.minutes(2)) }
+    for line in workloads.repairs {
+      for _ in 0..<20 {
+        let result: KubectlInvocation = kubectl(line, isRequired: true)
+        if result.exitCode == 0 || result.errorOutput.contains("not found") { break }
+        wait(.seconds(30))
+      }
+    }
   }
 
   private mutating func load() {

@@ -5,7 +5,7 @@ metadata: {name: provisioning}
 cluster: {masters: 1, workers: 2, zones: 2}
 timeline:
   - kubectl: get sc
-    output: 'standard (default)'
+    output: 'cloud-disk (default)'
   - apply:
       apiVersion: v1
       kind: Pod
@@ -21,7 +21,7 @@ timeline:
   - expect: {within: 20s, event: {name: scratch-v, reason: ProvisioningSucceeded, message: 'Successfully provisioned volume pvc-'}}
   - expect: {within: 40s, pods: {selector: app=scratch, ready: 1}}
   - kubectl: get pvc scratch-v -o jsonpath={.spec.storageClassName},{.metadata.ownerReferences[0].name}
-    output: 'standard,scratch'
+    output: 'cloud-disk,scratch'
 
   # A disk stays in its zone.
   - apply:
