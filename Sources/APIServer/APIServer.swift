@@ -266,6 +266,7 @@ public struct APIServer: Sendable {
       everySecond(time, into: &effects)
       ensureDefaults(time, into: &effects)
       endUnauthorized(time, into: &effects)
+      retryUncounted(time, into: &effects)
     case TimerTag.progress: askProgress(into: &effects)
     case TimerTag.compactor: compact(into: &effects)
     case TimerTag.masterLease: reconcileMasters(time, into: &effects)

@@ -20,7 +20,7 @@ import Testing
     let firsts = RequestSteps.Stage.allCases.dropLast().compactMap { stage in
       steps.firstIndex { $0.stage == stage }
     }
-    #expect(firsts.count == 8 && firsts == firsts.sorted())
+    #expect(firsts.count == 9 && firsts == firsts.sorted())
     let world = desk.state.timeline.world
     let revision = try #require(
       desk.state.history(ofKey: "/registry/pods/default/solo")?.revisions.last

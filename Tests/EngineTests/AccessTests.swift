@@ -62,13 +62,12 @@ struct AccessTests {
     var world = try World.booted()
     try world.create(
       yaml: "apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: q}\nspec: {hard: {secrets: 7}}")
-    world.advance(to: world.now + .seconds(10))
     for index in 1...30 {
       var request = APIRequest(.create, .secret, namespace: "default")
       request.body = .object(Secret(name: "s\(index)").boxed)
       try world.apply(.request(request))
     }
-    world.advance(to: world.now + .seconds(2))
+    world.advance(to: world.now + .seconds(4))
     #expect(world.objects(.secret).count { $0.key.namespace == "default" } == 7)
     #expect(world.monitor.violations == [])
   }

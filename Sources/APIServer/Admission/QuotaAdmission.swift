@@ -7,6 +7,8 @@ import MVCC
 /// can cause conflicts.
 struct QuotaQueue: Sendable {
   var calls: [UInt64] = []
+  /// Some writes wait for the first count of a new quota.
+  var hasParkedCalls: Bool = false
   /// The quota update on its way to etcd.
   var pending: (quota: APIObject, call: UInt64, cause: TraceID)?
   /// What etcd has said about quotas since the queue was last empty. The cache may lag behind it.
@@ -29,8 +31,14 @@ extension APIServer {
       park(call.id)
       return true
     }
-    guard quotas.contains(where: { !ResourceQuota($0).resources(of: kind).isEmpty }) else {
-      return false
+    let relevant: [ResourceQuota] = quotas.map(ResourceQuota.init).filter {
+      !$0.resources(of: kind).isEmpty
+    }
+    guard !relevant.isEmpty else { return false }
+    if relevant.contains(where: { $0.awaitsFirstCount(at: time.wall) }) {
+      quotaQueue.hasParkedCalls = true
+      park(call.id)
+      return true
     }
     calls.modify(call.id) {
       $0.proposal = proposal
@@ -39,6 +47,12 @@ extension APIServer {
     quotaQueue.calls.append(call.id)
     serveQuotaQueue(time, into: &effects)
     return true
+  }
+
+  mutating func retryUncounted(_ time: HostTime, into effects: inout Effects) {
+    guard quotaQueue.hasParkedCalls else { return }
+    quotaQueue.hasParkedCalls = false
+    unpark(time, into: &effects)
   }
 
   private mutating func serveQuotaQueue(_ time: HostTime, into effects: inout Effects) {
@@ -138,6 +152,17 @@ extension APIServer {
     }
     quotaQueue.calls.insert(id, at: 0)
     serveQuotaQueue(time, into: &effects)
+  }
+}
+
+extension ResourceQuota {
+  /// A quota has no effect until the controller has counted it. Simulated commands follow each other
+  /// within milliseconds, so they would win that race far more often than real ones do.
+  fileprivate func awaitsFirstCount(at now: Timestamp) -> Bool {
+    guard enforced.isEmpty, let created: Timestamp = metadata.creationTimestamp else {
+      return false
+    }
+    return (now - created).wholeSeconds.magnitude < 3
   }
 }
 

@@ -89,6 +89,7 @@ extension APIServer {
     // got that far. Without, it is a promise that everything up to it was told.
     if response.isProgress { caches[index].progress(response.revision) }
     if !kind.isEssential { finalizeDefinitions(time, into: &effects) }
+    if kind == .resourceQuota { retryUncounted(time, into: &effects) }
     if !isReady, kind == .namespace { becomeReady(into: &effects) }
     releaseWaiting(kind, time, into: &effects)
   }

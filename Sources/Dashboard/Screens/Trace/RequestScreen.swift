@@ -36,16 +36,14 @@ struct RequestScreen {
   private func stages(through index: Int, columns: Int, _ canvas: borrowing Canvas) -> [Span] {
     let current: RequestSteps.Stage = model.steps[index].stage
     let short: [RequestSteps.Stage: String] =
-      columns < 100 ? [.authentication: "authn", .authorization: "authz", .leader: "leader"] : [:]
+      columns < 112 ? [.authentication: "authn", .authorization: "authz", .leader: "leader"] : [:]
+    let arrow: String = columns < 90 ? "\(canvas.glyphs.arrow)" : " \(canvas.glyphs.arrow) "
     var spans: [Span] = []
     for stage in RequestSteps.Stage.allCases where stage != .response {
       let reached: RequestSteps.Step? = model.steps[...index].last { $0.stage == stage }
       let style: Style = canvas.theme[reached.map { $0.isFailure ? .error : .ok } ?? .dim]
       let isCurrent: Bool = stage == (current == .response ? .kubectl : current)
-      if !spans.isEmpty || columns > 80 {
-        spans.append(
-          canvas.span(spans.isEmpty || columns < 80 ? " " : " \(canvas.glyphs.arrow) ", .dim))
-      }
+      spans.append(canvas.span(spans.isEmpty ? " " : arrow, .dim))
       spans.append(
         Span(short[stage] ?? stage.rawValue, isCurrent ? style.adding([.bold, .reverse]) : style))
     }
