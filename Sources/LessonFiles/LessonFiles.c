@@ -3,7 +3,7 @@
 
 // In teaching order. A new lesson also needs its #embed below.
 #define LESSONS(X)                                                \
-  X(tour) X(L01) X(L02) X(L03) X(L04) X(L05) X(L06) X(L07) X(L09) \
+  X(tour) X(L01) X(L02) X(L03) X(L04) X(L05) X(L06) X(L07) X(L08) X(L09) \
   X(L10) X(L11) X(L12) X(L13) X(L14) X(L15) X(L16) X(L17) X(L18) X(L19) X(L20) X(L21) X(L22)
 
 #if defined(__has_embed)
@@ -32,6 +32,9 @@ static const unsigned char L06[] = {
 };
 static const unsigned char L07[] = {
 #embed "data/L07.yaml" suffix(, 0)
+};
+static const unsigned char L08[] = {
+#embed "data/L08.yaml" suffix(, 0)
 };
 static const unsigned char L09[] = {
 #embed "data/L09.yaml" suffix(, 0)

@@ -59,10 +59,11 @@ public enum ManifestImport {
         return false
       }
       return references.contains { reference in
-        // Other kinds are only stored: no controller would create their objects.
+        // No built-in controller would create the dependents of other kinds.
         reference["controller"] == .bool(true)
           && owners.contains(reference["uid"]?.stringValue ?? "")
-          && ["Deployment", "ReplicaSet", "Service"].contains(reference["kind"]?.stringValue ?? "")
+          && (Workload.kinds + [.service]).map(\.kind).contains(
+            reference["kind"]?.stringValue ?? "")
       }
     }
   }
@@ -79,6 +80,14 @@ public enum ManifestImport {
     remove(serverMetadata, from: "metadata")
     fields["status"] = nil
     switch fields["kind"]?.stringValue {
+    case "Job" where fields[path: "spec.manualSelector"] != .bool(true):
+      // The generated selector and labels hold the UID that it had in the other cluster.
+      remove(["selector"], from: "spec")
+      for path in ["metadata.labels", "spec.template.metadata.labels"] {
+        guard var labels: JSONObject = fields[path: path]?.objectValue else { continue }
+        labels.fields.removeAll { $0.key.hasSuffix("controller-uid") }
+        fields[path: path] = .object(labels)
+      }
     case "Pod": remove(["nodeName"], from: "spec")
     case "Service" where fields["spec"]?["clusterIP"] != .string("None"):
       remove(["clusterIP", "clusterIPs"], from: "spec")

@@ -28,6 +28,7 @@ struct PlantedBugTests {
     Case(rule: .votesKept, bug: .etcd(.votesNotWritten), provoke: powerCycleAllMastersTwice),
     Case(rule: .volumesOnOneNode, bug: .volumesSeemShared, provoke: shareAClaim),
     Case(rule: .evictionsWithinBudget, bug: .budgetsOverlooked, provoke: evictEveryPod),
+    Case(rule: .onePodPerOrdinal, bug: .controllerForcesDeletion, provoke: isolateAStatefulPod),
     Case(rule: .revisionsGrow, bug: .storeGoesBack(member: 1), provoke: goOn),
     Case(rule: .watchesComplete, bug: .watchEventDropped, provoke: scaleUpAndDown),
     Case(rule: .watchesComplete, bug: .watchEventRepeated, provoke: scaleUpAndDown),
@@ -101,6 +102,26 @@ struct PlantedBugTests {
           """)
     }
     try goOn(&world)
+  }
+
+  private static let isolateAStatefulPod: @Sendable (inout World) throws -> Void = { world in
+    try world.create(
+      yaml: """
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: db}
+        spec:
+          selector: {matchLabels: {app: db}}
+          template:
+            metadata: {labels: {app: db}}
+            spec:
+              nodeSelector: {kubernetes.io/hostname: worker-1}
+              tolerations: [{operator: Exists, effect: NoExecute, tolerationSeconds: 0}]
+              containers: [{name: db, image: nginx}]
+        """)
+    world.advance(to: world.now + .seconds(15))
+    try world.apply(.fail(Fault(.host("worker-1"), .cut)))
+    world.advance(to: world.now + .seconds(70))
   }
 
   private static let evictEveryPod: @Sendable (inout World) throws -> Void = { world in

@@ -113,10 +113,7 @@ struct CreateTests {
       "create secret generic UPPER",
       "error: failed to create secret Secret \"UPPER\" is invalid: metadata.name: Invalid value"
     ),
-    (
-      "create job x --image=y",
-      "error: kubectl create job is not supported in this simulation; `kubectl help` lists what"
-    ),
+    ("create job x", "error: either --image or --from must be specified"),
     ("create secret tls x", "error: key and cert must be specified"),
     ("create secret docker-registry x", "error: either --from-file or the combination of"),
     (

@@ -62,7 +62,12 @@ extension APIServer {
     var metadata = current.metadata
     let grace = gracefulDeletion(of: current, &metadata, request, time)
     if grace == .pending { return .unchanged(current) }
-    metadata.finalizers = finalizers(metadata.finalizers, request.options.propagationPolicy)
+    // These two kinds keep their pods unless the client names a policy, as kubectl does.
+    let orphans: Bool =
+      (request.kind == .job || request.kind == .replicationController)
+      && metadata.deletionTimestamp == nil
+    metadata.finalizers = finalizers(
+      metadata.finalizers, request.options.propagationPolicy ?? (orphans ? "Orphan" : nil))
     if request.kind == .customResourceDefinition, metadata.deletionTimestamp == nil,
       CustomResource(current) != nil, !metadata.finalizers.contains(Self.cleanupFinalizer)
     {

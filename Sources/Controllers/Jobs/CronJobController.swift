@@ -14,6 +14,8 @@ struct CronJobController: Controller {
     var lastSuccess: Timestamp?
     /// The time of the run that is being started.
     var starting: Timestamp?
+    /// Its Jobs, until the status has been checked against them.
+    var unaccounted: [Job]?
   }
 
   private enum Step {
@@ -46,12 +48,27 @@ struct CronJobController: Controller {
       cron: cron, active: cron.active, lastSchedule: cron.lastScheduleTime,
       lastSuccess: cron.status.field("lastSuccessfulTime"))
     let jobs: [Job] = context.dependents(.job, of: cron.object).map(Job.init)
-    account(for: jobs, &item, &context)
-    if cron.metadata.deletionTimestamp == nil, !cron.spec.isTrue("suspend") {
-      schedule(&item, &context)
-    }
     prune(jobs, of: cron, &context)
-    if context.outstanding == 0 { updateStatus(item, &context) } else { work[key.key] = item }
+    item.unaccounted = jobs
+    proceed(item, isIdle: context.outstanding == 0, &context)
+  }
+
+  /// Once old Jobs are deleted, starts a run if one is due. After that, writes the status.
+  private mutating func proceed(_ start: Work, isIdle: Bool, _ context: inout ControllerContext) {
+    var item: Work = start
+    let cron: CronJob = item.cron
+    let before: Int = context.outstanding
+    if isIdle, let jobs: [Job] = item.unaccounted.take() {
+      account(for: jobs, &item, &context)
+      if cron.metadata.deletionTimestamp == nil, !cron.spec.isTrue("suspend") {
+        schedule(&item, &context)
+      }
+    }
+    if isIdle, context.outstanding == before {
+      updateStatus(item, &context)
+    } else {
+      work[cron.key] = item
+    }
   }
 
   private func account(for jobs: [Job], _ item: inout Work, _ context: inout ControllerContext) {
@@ -180,7 +197,7 @@ struct CronJobController: Controller {
       context.event(
         item.cron.object, reason: "MissingJob", message: "Active job went missing: \(job)")
     }
-    if context.outstanding == 1 { updateStatus(item, &context) } else { work[key] = item }
+    proceed(item, isIdle: context.outstanding == 1, &context)
     return outcome
   }
 

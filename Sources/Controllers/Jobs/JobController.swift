@@ -112,7 +112,7 @@ struct JobController: Controller {
         key, WorkloadDecision.backsOff(failures: backoff.failures, delay: delay), basis(sync))
     }
     wakeups.plan(
-      key, after: delay, .backoff,
+      key, after: delay, .retry,
       "\(name) creates a pod for job \(key.name) (back-off after "
         + "\(Wording.count(backoff.failures, "failure")))", &context)
   }

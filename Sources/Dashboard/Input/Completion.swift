@@ -64,8 +64,8 @@ extension AppState {
       return timeline.world.objects(.service).filter { $0.key.namespace == usual }
         .map { "service/" + $0.key.name }
     case ("set", 2), ("rollout", 2):
-      return timeline.world.objects(.deployment).filter { $0.key.namespace == usual }
-        .map { "deployment/" + $0.key.name }
+      return [.deployment, .statefulSet, .daemonSet].flatMap(timeline.world.objects)
+        .filter { $0.key.namespace == usual }.map { $0.kind.singular + "/" + $0.key.name }
     case ("expose", 1): return ["deployment"]
     case ("expose", 3): return ["--port="]
     case ("run", 2): return ["--image="]

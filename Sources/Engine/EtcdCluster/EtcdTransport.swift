@@ -156,6 +156,7 @@ extension World {
       let store = etcd.members.withUnsafeBufferPointer({ $0[index].store })
     {
       noteWrites(in: store, after: monitor.appliedRevision)
+      checkOrdinals(in: store, after: monitor.appliedRevision)
       checkQuotas(in: store, after: monitor.appliedRevision)
       monitor.apply(store, at: now)
     }

@@ -6,7 +6,9 @@ import SimulationKernel
 extension World {
   mutating func carryOut(_ input: Input) throws(FaultProblem) -> UInt64? {
     switch input {
-    case .request(let request): return submit(request)
+    case .request(let request):
+      monitor.ordinals.observe(userRequest: request)
+      return submit(request)
     case .fail(let fault): try fail(fault)
     case .heal(let target): try heal(target)
     case .healAll: while let fault = activeFaults.last { try heal(fault.target) }

@@ -23,6 +23,7 @@ public struct InvariantMonitor: Sendable {
     case quotasKept = "no quota exceeded"
     case volumesOnOneNode = "a ReadWriteOnce volume on one node"
     case evictionsWithinBudget = "no eviction past a budget"
+    case onePodPerOrdinal = "one pod per StatefulSet ordinal unless forced"
 
     /// Its place among all of them.
     var place: Int {
@@ -77,6 +78,7 @@ public struct InvariantMonitor: Sendable {
   /// What people wrote past the API servers: what they did to objects is theirs to answer for.
   public private(set) var interventions: [KeyRange] = []
 
+  var ordinals: OrdinalLedger = OrdinalLedger()
   var quotas: QuotaLedger = QuotaLedger()
 
   struct NodeCharge: Sendable {

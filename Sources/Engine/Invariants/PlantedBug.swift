@@ -32,6 +32,8 @@ public enum PlantedBug: Sendable, Equatable {
   case volumesSeemShared
   /// An eviction looks for disruption budgets under the wrong prefix.
   case budgetsOverlooked
+  /// Controllers delete pods without a grace period, so nothing waits for the kubelet.
+  case controllerForcesDeletion
   /// Every etcd process started from now on has this bug.
   case etcd(EtcdBug)
   /// The engine traps at the first request to etcd from this tick on: to show what a bug of the
@@ -159,6 +161,13 @@ struct Sabotage: Sendable {
 
     /// What a client's request becomes on its way.
     func sabotaged(_ request: APIRequest) -> APIRequest {
+      if sabotage?.bug == .controllerForcesDeletion, request.verb == .delete, request.kind == .pod,
+        request.user == "system:kube-controller-manager"
+      {
+        var forced: APIRequest = request
+        forced.options.gracePeriodSeconds = 0
+        return forced
+      }
       guard case .everyBindingTo(let node)? = sabotage?.bug,
         case .binding(_, let uid)? = request.body
       else { return request }

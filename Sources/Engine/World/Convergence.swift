@@ -68,14 +68,17 @@ extension World {
         miss("replicaset \(set.key.text) has \(set.status.readyReplicas) of \(wanted) ready")
       }
     }
+    for (workload, state) in unsettledWorkloads {
+      miss("\(workload.kind.singular) \(workload.key.text) is \(state)")
+    }
     let removed: [String] = hosts.filter(\.isRemoved).map(\.name)
     for pod in userObjects(.pod).compactMap(\.pod) {
       switch pod.status.phase {
       case "Succeeded", "Failed": break
       default:
-        // A pod on a machine that is off stays Terminating until that returns.
+        // A pod on a machine that is off stays Terminating until that returns; a daemon pod just stays.
         let isStranded =
-          pod.metadata.deletionTimestamp != nil
+          (pod.metadata.deletionTimestamp != nil || pod.metadata.controller?.kind == "DaemonSet")
           && host(named: pod.spec.nodeName)?.isPowered == false
         if removed.contains(pod.spec.nodeName), host(named: pod.spec.nodeName) == nil {
           miss("pod \(pod.key.text) is on the removed node \(pod.spec.nodeName)")

@@ -26,6 +26,11 @@ extension World {
       !APIServer.manages(object), !DefaultPolicy.contains(object)
     else { return }
     activatedKinds.append(kind)
+    // A timer without a meaning makes them look now, as an open watch would have.
+    for id in processIDs(.controllerManager) + processIDs(.cloudControllerManager)
+    where processes[id].isRunning {
+      arm(id, 0, after: .milliseconds(2), cause: .none)
+    }
   }
 
   /// The default roles and bindings activate nothing until one of them is changed or deleted.

@@ -76,7 +76,7 @@ extension World {
     case .reachable(let service): return whyNotReachable(service)
     case .served(let probe): return whyNotServed(probe)
     case .autoscaled(let key): return whyNotAutoscaled(key)
-    case .reconciled(let object): return whyNotReconciled(object)
+    case .reconciled(let object): return whyNotSettled(object) ?? whyNotReconciled(object)
     }
   }
 }

@@ -161,11 +161,8 @@ private struct Surveyor {
     if let lease = object.lease {
       return "held by \(lease.spec.holderIdentity ?? "nobody")"
     }
-    if let deployment = object.deployment {
-      return "wants \(deployment.spec.replicas ?? 1), ready \(deployment.status.readyReplicas)"
-    }
-    if let set = object.replicaSet {
-      return "wants \(set.spec.replicas ?? 1), ready \(set.status.readyReplicas)"
+    if let progress: Workload.Progress = object.workload?.progress {
+      return "wants \(progress.desired), ready \(progress.ready)"
     }
     return "generation \(object.metadata.generation)"
   }

@@ -84,9 +84,13 @@ package struct ClusterHealth: Sendable {
     {
       found.append("CoreDNS unavailable")
     }
+    found += world.unsettledWorkloads.map { "\($0.workload.key.name) \($0.state)" }
+    let history: [String] = world.failedJobPodStatuses
     for entry in observation.pods.userTally.byStatus where entry.status != "Evicted" {
+      let count: Int = entry.count - history.count { $0 == entry.status }
+      guard count > 0 else { continue }
       switch PodHealth(status: entry.status, isReady: entry.state.isReady) {
-      case .starting, .failing: found.append("\(counted(entry.count, "pod")) \(entry.status)")
+      case .starting, .failing: found.append("\(counted(count, "pod")) \(entry.status)")
       default: break
       }
     }

@@ -300,18 +300,9 @@ extension World {
   public var phantoms: [(host: String, pod: ObjectKey)] {
     var known = LookupSet<UID>()
     for pod in objects(.pod) { known.insert(pod.metadata.uid) }
-    var found: [(host: String, pod: ObjectKey)] = []
-    for host in hosts where host.isPowered {
-      guard let process = process(.containerRuntime, on: host.id) else { continue }
-      let runtime = runtimes[process.index].snapshot
-      for sandbox in runtime.sandboxes where sandbox.isReady && !known.contains(sandbox.uid) {
-        let isRunning = runtime.containers.contains {
-          $0.sandbox == sandbox.id && $0.state == .running
-        }
-        if isRunning { found.append((host.name, sandbox.pod)) }
-      }
+    return hosts.flatMap { host in
+      runningPods(on: host).filter { !known.contains($0.uid) }.map { (host.name, $0.key) }
     }
-    return found
   }
 }
 

@@ -64,7 +64,7 @@ public struct DrainFilters: Sendable {
 
   // MARK: The filters
 
-  /// The model has no DaemonSets of its own: none is looked up, so none is missed.
+  /// Unlike kubectl, this does not check that the DaemonSet still exists.
   private func daemonSet(_ pod: Pod) -> Status {
     guard let controller = pod.metadata.controller, controller.kind == "DaemonSet",
       controller.apiVersion == "apps/v1", !pod.isFinished

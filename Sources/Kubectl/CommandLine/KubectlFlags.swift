@@ -150,6 +150,8 @@ struct KubectlFlags {
     ("config", "current flatten minify no-headers output raw", "merge set-raw-bytes"),
     policyRow("clusterrole", "aggregation-rule non-resource-url resource resource-name verb"),
     policyRow("clusterrolebinding", "clusterrole group serviceaccount user"),
+    policyRow("cronjob", "image restart schedule"),
+    policyRow("job", "from image"),
     policyRow("priorityclass", "description global-default preemption-policy value"),
     policyRow("quota", "hard scopes"),
     policyRow("role", "resource resource-name verb"),

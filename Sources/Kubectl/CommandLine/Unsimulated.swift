@@ -37,25 +37,10 @@ enum Unsimulated {
   /// The refusal of a command like `set resources` or `create ingress`, whatever follows it.
   static func refusal(of words: [String]) -> String? {
     guard words.count > 1 else { return nil }
-    if words[0] == "create" { return refusal(ofCreating: words[1]) }
     guard
       let entry = subcommands.first(where: { $0.verb == words[0] && $0.words.contains(words[1]) })
     else { return nil }
     return "error: kubectl \(words[0]) \(words[1]) is not supported in this simulation; "
       + "`\(entry.instead)` may do instead"
-  }
-
-  /// The kinds of the real `kubectl create` that are not made here, with their short names.
-  private static let creations: [String] = [
-    "cronjob", "cj", "job",
-
-  ]
-
-  /// The refusal of a `kubectl create KIND` of the real kubectl; nil where it has no such kind.
-  static func refusal(ofCreating kind: String) -> String? {
-    guard creations.contains(kind) else { return nil }
-    return
-      "error: kubectl create \(kind) is not supported in this simulation; `kubectl help` lists "
-      + "what there is"
   }
 }

@@ -135,6 +135,9 @@ extension KubectlInvocation {
     if !arguments.isSet("help"), let raw: RawVerb = try RawVerb(arguments) { return raw }
     credentials = try arguments.credentials()
     if arguments.isSet("help") { return HelpVerb(entry.help) }
+    if command.name == "create job", let source: String = arguments.nonEmpty("from") {
+      return try JobFromCronJobVerb(from: source, arguments)
+    }
     return command.name == "create token"
       ? try CreateTokenVerb(arguments) : try entry.make(arguments)
   }

@@ -68,14 +68,13 @@ struct CreateVerb: KubectlVerb {
       objects = [ServiceAccount(name: try Self.name(arguments, "serviceaccount")).boxed]
     case "deployment", "deploy": objects = [try Self.deployment(arguments)]
     case "poddisruptionbudget", "pdb": objects = [try Self.disruptionBudget(arguments)]
+    case "job": objects = [try Self.job(arguments)]
+    case "cronjob", "cj": objects = [try Self.cronJob(arguments)]
     case "configmap", "cm": objects = [try Self.configMap(arguments)]
     case "ingress", "ing": objects = [try Self.ingress(arguments)]
     case "secret": objects = [try Self.secret(arguments)]
     case "service", "svc": objects = [try Self.service(arguments)]
     default:
-      if let refusal = Unsimulated.refusal(ofCreating: what) {
-        throw KubectlProblem(message: refusal)
-      }
       // A file without its -f, mostly.
       throw .unexpected(arguments.words, "create")
     }
@@ -203,7 +202,7 @@ struct CreateVerb: KubectlVerb {
     guard sources.isEmpty else {
       return problems.add(.status(status.about("creating", sources[next])))
     }
-    let kinds: [ResourceKind] = [.deployment, .serviceAccount, .configMap, .secret]
+    let kinds: [ResourceKind] = [.deployment, .job, .cronJob, .serviceAccount, .configMap, .secret]
     if status.code != 0, let type = objects[next].service?.spec.type, manager == "kubectl-create" {
       return io.fail("error: failed to create \(type) service: \(status.message)")
     }
@@ -212,7 +211,7 @@ struct CreateVerb: KubectlVerb {
     {
       let noun: String = kind == .resourceQuota ? "quota" : kind.singular
       return io.fail("error: failed to create \(noun): \(status.message)")
-}
+    }
     if status.code != 0, kind == .podDisruptionBudget {
       return io.fail("error: failed to create \(kind.plural): \(status.message)")
     }

@@ -50,7 +50,9 @@ struct ExposeVerb: KubectlVerb {
   }
 
   /// What can be exposed, of the kinds there are (`canBeExposed`).
-  private static let kinds: [ResourceKind] = [.service, .pod, .deployment, .replicaSet]
+  private static let kinds: [ResourceKind] = [
+    .service, .pod, .deployment, .replicaSet, .replicationController,
+  ]
 
   private func service(before object: APIObject) throws(KubectlProblem) -> Service {
     guard Self.kinds.contains(object.kind) else {
@@ -71,8 +73,6 @@ struct ExposeVerb: KubectlVerb {
     if let text = arguments.nonEmpty("selector") { return try Self.map(text) }
     let selector: LabelSelector?
     switch object.body {
-    case .deployment(let deployment): selector = deployment.spec.selector
-    case .replicaSet(let set): selector = set.spec.selector
     case .pod(let pod):
       guard !pod.metadata.labels.isEmpty else {
         throw Self.noSelector("the pod has no labels and cannot be exposed")
@@ -83,7 +83,7 @@ struct ExposeVerb: KubectlVerb {
         throw Self.noSelector("the service has no pod selector set")
       }
       return service.spec.selector
-    default: selector = nil
+    default: selector = object.workload?.selector
     }
     guard let selector, !selector.matchLabels.isEmpty else {
       throw Self.noSelector(
@@ -161,12 +161,9 @@ struct ExposeVerb: KubectlVerb {
   private static func known(_ object: APIObject) -> [(number: Int32, protocolName: String)] {
     let containers: [Container]
     switch object.body {
-    case .deployment(let deployment): containers = deployment.spec.template.spec.containers
-    case .replicaSet(let set): containers = set.spec.template.spec.containers
-    case .pod(let pod): containers = pod.spec.containers
     case .service(let service):
       return service.spec.ports.map { ($0.port, $0.protocolName.isEmpty ? "TCP" : $0.protocolName) }
-    default: containers = []
+    default: containers = object.podSpec?.containers ?? []
     }
     return containers.flatMap(\.ports).map {
       ($0.containerPort, $0.protocolName.isEmpty ? "TCP" : $0.protocolName)

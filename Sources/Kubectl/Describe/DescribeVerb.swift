@@ -105,16 +105,17 @@ struct DescribeVerb: KubectlVerb {
         APIRequest(.get, .lease, namespace: "kube-node-lease", name: node.metadata.name), &io)
     }
     // The pods that nodes ask for are all there are.
+    let owners: [ResourceKind] = [.replicaSet, .statefulSet, .daemonSet, .replicationController]
     let sources: [(ResourceKind, ResourceKind)] =
       [
         (.persistentVolumeClaim, .pod), (.deployment, .replicaSet), (.service, .endpointSlice),
         (.ingress, .service), (.ingress, .endpointSlice),
-      ] + (nodes.isEmpty ? [(.replicaSet, .pod)] : [])
+      ] + (nodes.isEmpty ? owners.map { ($0, .pod) } : [])
+    var asked = LookupSet<String>()
     for (kind, list) in sources {
-      var asked = LookupSet<String>()
       for object in objects where object.kind == kind {
         let place = object.metadata.namespace
-        if asked.insert(place) { ask(APIRequest(.list, list, namespace: place), &io) }
+        if asked.insert("\(list)/\(place)") { ask(APIRequest(.list, list, namespace: place), &io) }
       }
     }
   }
@@ -186,6 +187,7 @@ private struct Related {
       text.node(node, lease: leases[name], pods: podsOfNode[name] ?? [], now)
     case .deployment(let deployment):
       text.deployment(deployment, setsOfDeployment[uid] ?? [])
+    case .unstructured where object.workload != nil: text.workload(object, podsOfSet[uid] ?? [])
     case .replicaSet(let set): text.replicaSet(set, podsOfSet[uid] ?? [])
     case .service(let service): text.service(service, slicesOfService[object.key] ?? [])
     case .unstructured where object.kind == .ingress:

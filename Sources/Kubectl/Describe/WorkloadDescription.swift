@@ -54,13 +54,17 @@ extension DescriptionText {
     annotations("Annotations", set.metadata.annotations)
     if let owner = set.metadata.controller { field("Controlled By", owner.kind + "/" + owner.name) }
     field("Replicas", "\(set.status.replicas) current / \(set.spec.replicas ?? 0) desired")
+    podsStatus(pods)
+    template(set.spec.template)
+    conditions(set.status.conditions)
+  }
+
+  mutating func podsStatus(_ pods: [Pod]) {
     func count(_ phase: String) -> Int { pods.count { $0.status.phase == phase } }
     field(
       "Pods Status",
       "\(count("Running")) Running / \(count("Pending")) Waiting / \(count("Succeeded")) Succeeded "
         + "/ \(count("Failed")) Failed")
-    template(set.spec.template)
-    conditions(set.status.conditions)
   }
 
   private mutating func conditions(_ conditions: [Condition]) {

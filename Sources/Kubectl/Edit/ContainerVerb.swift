@@ -143,27 +143,16 @@ extension ContainerVerb {
 
 extension APIObject {
   /// The spec of a pod, or of the pods that an object stamps; nil in objects without either.
-  var podSpec: PodSpec? {
-    switch body {
-    case .pod(let pod): pod.spec
-    case .deployment(let deployment): deployment.spec.template.spec
-    case .replicaSet(let set): set.spec.template.spec
-    default: nil
-    }
-  }
+  var podSpec: PodSpec? { pod?.spec ?? workload?.template.spec }
 
   fileprivate func with(podSpec: PodSpec) -> APIObject {
-    switch body {
-    case .pod(var pod):
+    if var pod {
       pod.spec = podSpec
       return pod.boxed
-    case .deployment(var deployment):
-      deployment.spec.template.spec = podSpec
-      return deployment.boxed
-    case .replicaSet(var set):
-      set.spec.template.spec = podSpec
-      return set.boxed
-    default: return self
     }
+    guard let workload else { return self }
+    var template: PodTemplateSpec = workload.template
+    template.spec = podSpec
+    return workload.with(template)
   }
 }

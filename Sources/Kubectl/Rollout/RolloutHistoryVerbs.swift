@@ -1,39 +1,39 @@
 import Basics
 import KubeAPI
 
-/// What `rollout history` and `rollout undo` begin with: deployments, and the replica sets of each.
-private struct DeploymentsWithSets {
+/// What `rollout history` and `rollout undo` begin with: workloads, and the revisions of each.
+private struct RevisionQuery {
   var query: ObjectQuery
   private var objects: [APIObject] = []
 
   init(_ query: ObjectQuery) { self.query = query }
 
-  /// A deployment with its revisions, when an answer completes one. `refuse` says what is wrong
+  /// A workload with its revisions, when an answer completes one. `refuse` says what is wrong
   /// with an object of another kind.
   mutating func receive(
     _ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO,
     refuse: (ResourceKind) -> String
-  ) -> (Deployment, APIObject, RolloutRevisions)? {
+  ) -> (APIObject, RolloutRevisions)? {
     if let found = query.receive(request, response, &io) {
       objects = found
       for (index, object) in found.enumerated() {
-        guard let deployment = object.deployment else {
+        guard RolloutRevisions.kinds.contains(object.kind) else {
           io.fail(atEnd: .words(refuse(object.kind)))
           continue
         }
-        var list = APIRequest(.list, .replicaSet, namespace: deployment.metadata.namespace)
-        list.options.labelSelector = deployment.spec.selector
+        var list = APIRequest(
+          .list, object.kind == .deployment ? .replicaSet : .controllerRevision,
+          namespace: object.key.namespace)
+        list.options.labelSelector = object.workload?.selector
         io.send(list, tag: ObjectQuery.firstFreeTag + index)
       }
       return nil
     }
     let index = request.tag - ObjectQuery.firstFreeTag
-    guard objects.indices.contains(index), let deployment = objects[index].deployment else {
-      return nil
-    }
+    guard objects.indices.contains(index) else { return nil }
     switch response {
     case .list(let sets, _, _):
-      return (deployment, objects[index], RolloutRevisions(deployment, sets))
+      return (objects[index], RolloutRevisions(of: objects[index], sets))
     case .status(let status):
       io.fail(atEnd: .status(status))
       return nil
@@ -46,11 +46,11 @@ private struct DeploymentsWithSets {
 struct RolloutHistoryVerb: KubectlVerb {
   static var isReading: Bool { true }
 
-  private var source: DeploymentsWithSets
+  private var source: RevisionQuery
   private let revision: Int64
 
   init(_ query: ObjectQuery, _ arguments: KubectlArguments) throws(KubectlProblem) {
-    source = DeploymentsWithSets(query)
+    source = RevisionQuery(query)
     revision = Int64(try arguments.integer("revision") ?? 0)
     guard revision >= 0 else {
       throw KubectlProblem(message: "error: revision must be a positive integer: \(revision)")
@@ -65,16 +65,16 @@ struct RolloutHistoryVerb: KubectlVerb {
     let answer = source.receive(request, response, &io) {
       "no history viewer has been implemented for \"\($0.groupKind)\""
     }
-    guard let (_, object, revisions) = answer else { return }
+    guard let (object, revisions) = answer else { return }
     guard revision > 0 else {
       return io.print(object.printedName + " \n" + Self.table(revisions))
     }
     let title = object.printedName + " with revision #\(revision)\n"
-    guard !revisions.sets.isEmpty else { return io.print(title + Self.nothing) }
+    guard !revisions.all.isEmpty else { return io.print(title + Self.nothing) }
     guard let set = revisions[revision] else {
       return io.fail(atEnd: .words("unable to find the specified revision"))
     }
-    var template = set.spec.template
+    var template = set.template
     if let cause = set.metadata.annotations[RolloutRevisions.changeCause], !cause.isEmpty {
       template.metadata.annotations[RolloutRevisions.changeCause] = cause
     }
@@ -87,24 +87,24 @@ struct RolloutHistoryVerb: KubectlVerb {
   private static let nothing = "No rollout history found."
 
   private static func table(_ revisions: RolloutRevisions) -> String {
-    guard !revisions.sets.isEmpty else { return nothing }
+    guard !revisions.all.isEmpty else { return nothing }
     var text = "REVISION\tCHANGE-CAUSE\n"
-    for (revision, set) in revisions.sets {
+    for set in revisions.all {
       let cause = set.metadata.annotations[RolloutRevisions.changeCause] ?? ""
-      text += "\(revision)\t\(cause.isEmpty ? "<none>" : cause)\n"
+      text += "\(set.number)\t\(cause.isEmpty ? "<none>" : cause)\n"
     }
     return TabText.aligned(text)
   }
 }
 
-/// `kubectl rollout undo`: gives a deployment the template of an older replica set.
+/// `kubectl rollout undo`: gives a workload the template of an older revision.
 struct RolloutUndoVerb: KubectlVerb {
-  private var source: DeploymentsWithSets
+  private var source: RevisionQuery
   private let revision: Int64
   private let dryRun: DryRun
 
   init(_ query: ObjectQuery, _ arguments: KubectlArguments) throws(KubectlProblem) {
-    source = DeploymentsWithSets(query)
+    source = RevisionQuery(query)
     dryRun = try DryRun(arguments)
     revision = Int64(try arguments.integer("to-revision") ?? 0)
   }
@@ -126,16 +126,16 @@ struct RolloutUndoVerb: KubectlVerb {
     let answer = source.receive(request, response, &io) {
       "no rollbacker has been implemented for \"\($0.groupKind)\""
     }
-    if let (deployment, object, revisions) = answer {
-      undo(deployment, object, revisions, &io)
+    if let (object, revisions) = answer {
+      undo(object, revisions, &io)
     }
   }
 
   private func undo(
-    _ deployment: Deployment, _ object: APIObject, _ revisions: RolloutRevisions,
+    _ object: APIObject, _ revisions: RolloutRevisions,
     _ io: inout KubectlIO
   ) {
-    if deployment.metadata.annotations[ClientSideApply.annotation] != nil {
+    if object.metadata.annotations[ClientSideApply.annotation] != nil {
       let name = "\(object.kind.plural)/\(object.metadata.name)"
       io.warn(
         "Warning: resource \(name) was previously managed with 'kubectl apply'. Rolling back will "
@@ -145,6 +145,9 @@ struct RolloutUndoVerb: KubectlVerb {
     }
     let found = revision == 0 ? revisions.previous : revisions[revision]
     guard let set = found else {
+      if revision == 0, object.kind != .deployment {
+        return io.fail(atEnd: .words("no last revision to roll back to"))
+      }
       return io.fail(
         atEnd: .words(
           revision == 0
@@ -154,31 +157,37 @@ struct RolloutUndoVerb: KubectlVerb {
     if dryRun == .client {
       // What would be rolled back to takes the place of what was done.
       var text = DescriptionText()
-      text.template(set.spec.template)
+      text.template(set.template)
       return io.print(
         object.printedName + " " + TabText.expanded(text.raw) + dryRun.suffix)
     }
-    guard !deployment.spec.paused else {
+    guard object.deployment?.spec.paused != true else {
       return io.fail(
         atEnd: .words(
           "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' "
             + "and try again"))
     }
-    guard !set.spec.template.isSame(as: deployment.spec.template) else {
+    guard object.workload?.template.isSame(as: set.template) != true else {
       return io.print(
         object.printedName
           + " skipped rollback (current template already matches revision \(revision))"
           + dryRun.suffix)
     }
-    send(deployment, set, &io)
+    var request: APIRequest = APIRequest(
+      .patch, object.kind, namespace: object.key.namespace, name: object.key.name)
+    request.body = .patch(patch(object, to: set.object))
+    request.options.dryRun = dryRun == .server
+    io.send(request, tag: -1)
   }
 
-  private func send(_ deployment: Deployment, _ set: ReplicaSet, _ io: inout KubectlIO) {
-    var clean = set
-    clean.spec.template = set.spec.template.withoutHash
-    guard let template = clean.boxed.json()["spec"]?["template"] else { return }
+  private func patch(_ workload: APIObject, to revision: APIObject) -> Patch {
+    guard var set: ReplicaSet = revision.replicaSet else {
+      return Patch(.strategicMerge, ControllerRevision(revision).data)
+    }
+    set.spec.template = set.spec.template.withoutHash
+    let template: JSONValue = set.boxed.json().field("spec", "template")
     var annotations = JSONObject()
-    for entry in deployment.metadata.annotations.entries
+    for entry in workload.metadata.annotations.entries
     where DeploymentAnnotation.notCopied.contains(entry.key) {
       annotations[entry.key] = .string(entry.value)
     }
@@ -190,17 +199,10 @@ struct RolloutUndoVerb: KubectlVerb {
       .object(
         JSONObject([("op", .string("replace")), ("path", .string(path)), ("value", value)]))
     }
-    var request = APIRequest(
-      .patch, .deployment, namespace: deployment.metadata.namespace,
-      name: deployment.metadata.name)
-    request.body = .patch(
-      Patch(
-        .json,
-        .array([
-          replace("/spec/template", template),
-          replace("/metadata/annotations", .object(annotations)),
-        ])))
-    request.options.dryRun = dryRun == .server
-    io.send(request, tag: -1)
+    return Patch(
+      .json,
+      .array([
+        replace("/spec/template", template), replace("/metadata/annotations", .object(annotations)),
+      ]))
   }
 }

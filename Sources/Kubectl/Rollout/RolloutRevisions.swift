@@ -1,23 +1,37 @@
 import KubeAPI
 
-/// The revisions of a deployment: its replica sets, by the number in their annotation.
+/// The revisions of a workload: a Deployment's ReplicaSets, or else ControllerRevisions.
 struct RolloutRevisions {
+  struct Revision {
+    let number: Int64
+    let template: PodTemplateSpec
+    let object: APIObject
+
+    var metadata: ObjectMeta { object.metadata }
+  }
+
   static let changeCause = "kubernetes.io/change-cause"
+  /// The kinds that have rollouts.
+  static let kinds: [ResourceKind] = [.deployment, .daemonSet, .statefulSet]
 
-  /// In the order of the revisions.
-  let sets: [(revision: Int64, set: ReplicaSet)]
+  /// Oldest first.
+  let all: [Revision]
 
-  init(_ deployment: Deployment, _ objects: [APIObject]) {
-    sets = objects.compactMap(\.replicaSet).compactMap { set in
-      guard set.metadata.controller?.uid == deployment.metadata.uid else { return nil }
-      return set.metadata.deploymentRevision.map { ($0, set) }
-    }.sorted { $0.revision < $1.revision }
+  init(of owner: APIObject, _ objects: [APIObject]) {
+    all = objects.compactMap { object -> Revision? in
+      guard object.metadata.controller?.uid == owner.metadata.uid else { return nil }
+      guard let set: ReplicaSet = object.replicaSet else {
+        let stored: ControllerRevision = ControllerRevision(object)
+        return Revision(number: stored.number, template: stored.template, object: object)
+      }
+      return set.metadata.deploymentRevision.map {
+        Revision(number: $0, template: set.spec.template, object: object)
+      }
+    }.sorted { $0.number < $1.number }
   }
 
-  subscript(revision: Int64) -> ReplicaSet? {
-    sets.first { $0.revision == revision }?.set
-  }
+  subscript(number: Int64) -> Revision? { all.first { $0.number == number } }
 
   /// The one before the newest.
-  var previous: ReplicaSet? { sets.dropLast().last?.set }
+  var previous: Revision? { all.dropLast().last }
 }

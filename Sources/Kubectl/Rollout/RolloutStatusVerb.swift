@@ -1,9 +1,9 @@
 import Basics
 import KubeAPI
 
-/// `kubectl rollout status`: says how far a deployment's rollout is, until it is done.
+/// `kubectl rollout status`: says how far a workload's rollout is, until it is done.
 ///
-/// kubectl watches the deployment; this one asks for it twice a second and speaks when it changed.
+/// kubectl watches the workload; this one asks for it twice a second and speaks when it changed.
 struct RolloutStatusVerb: KubectlVerb {
   static var isReading: Bool { true }
 
@@ -57,7 +57,7 @@ struct RolloutStatusVerb: KubectlVerb {
     startedAt = now
     seen = -1
     guard let first = waiting.first else { return }
-    guard first.kind == .deployment else {
+    guard RolloutRevisions.kinds.contains(first.kind) else {
       return end("no status viewer has been implemented for \(first.kind.groupKind)", now, &io)
     }
     look(first, now, &io)
@@ -70,12 +70,10 @@ struct RolloutStatusVerb: KubectlVerb {
   }
 
   private mutating func look(_ object: APIObject, _ now: Timestamp, _ io: inout KubectlIO) {
-    guard object.resourceVersion != seen, let deployment = object.deployment else {
-      return ask(now, &io)
-    }
+    guard object.resourceVersion != seen else { return ask(now, &io) }
     seen = object.resourceVersion
     do throws(KubectlProblem) {
-      let (line, isDone) = try Self.status(of: deployment, revision: revision)
+      let (line, isDone) = try Self.status(of: object, revision: revision)
       io.print(line)
       if isDone || !watches { end(nil, now, &io) } else { ask(now, &io) }
     } catch {

@@ -87,11 +87,12 @@ struct RolloutChangeVerb: KubectlVerb {
   /// The part of the deployment's spec that is sent.
   private func spec(_ object: APIObject, _ now: Timestamp) throws(KubectlProblem) -> JSONValue {
     let resource = "error: \(object.kind.groupResource) \"\(object.metadata.name)\" "
-    guard let deployment = object.deployment else {
+    let kinds: [ResourceKind] = change == .restart ? RolloutRevisions.kinds : [.deployment]
+    guard kinds.contains(object.kind) else {
       let word = change == .restart ? "restarting" : change == .pause ? "pausing" : "resuming"
       throw KubectlProblem(message: resource + word + " is not supported")
     }
-    let isPaused = deployment.spec.paused
+    let isPaused = object.deployment?.spec.paused == true
     switch change {
     case .pause where isPaused: throw KubectlProblem(message: resource + "is already paused")
     case .resume where !isPaused: throw KubectlProblem(message: resource + "is not paused")
@@ -103,7 +104,7 @@ struct RolloutChangeVerb: KubectlVerb {
           message: resource + "can't restart paused deployment (run rollout resume first)")
       }
       let time = now.rfc3339
-      guard deployment.spec.template.metadata.annotations[Self.restartedAt] != time else {
+      guard object.workload?.template.metadata.annotations[Self.restartedAt] != time else {
         throw KubectlProblem(
           message: "failed to create patch for \(object.metadata.name): if restart has already "
             + "been triggered within the past second, please wait before attempting to trigger "

@@ -16,7 +16,7 @@ struct Measure: Sendable {
 extension Measure {
   private enum Kind: String, CaseIterable {
     case since, oneOf, leader, follower, memberID, etcd, nodes, apiServers
-    case pods, readyPods, restarts, podName, nodeOf, containers, traffic
+    case pods, readyPods, restarts, podName, nodeOf, containers, copies, traffic
   }
   private enum Origin: String, CaseIterable { case run, fault }
   private enum NodeState: String, CaseIterable { case ready, notReady, evicting }
@@ -79,6 +79,11 @@ extension Measure {
     case .containers:
       _ = try syntax.index(value, in: ["phantom"])
       self = .count { $0.phantoms.count }
+    case .copies:
+      let prefix: String = try syntax.text(value) + "-"
+      self = .count { world in
+        world.hosts.flatMap(world.runningPods).count { $0.key.name.hasPrefix(prefix) }
+      }
     case .traffic:
       let service: ObjectKey = ObjectKey(
         namespace: try option("namespace") ?? "default", name: try syntax.text(value))

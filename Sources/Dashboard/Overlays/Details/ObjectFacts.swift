@@ -14,7 +14,7 @@ extension AppState {
     case .ingress: Self.ingressLines(Ingress(object))
     case .networkPolicy: Self.policyLines(NetworkPolicy(object))
     case .horizontalPodAutoscaler: Self.autoscalerLines(HorizontalPodAutoscaler(object))
-    default: []
+    default: object.workload.map(Self.workloadLines) ?? []
     }
   }
 

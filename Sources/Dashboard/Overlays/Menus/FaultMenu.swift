@@ -297,7 +297,9 @@ extension AppState {
   private func badImage(_ pod: Pod, _ container: Container) -> MenuItem {
     let image = String(container.image.prefix { $0 != ":" && $0 != "@" }) + ":no-such-tag"
     var what = "pod/" + pod.metadata.name
-    if let owner = pod.metadata.controller, owner.kind == "ReplicaSet" {
+    if let owner = pod.metadata.controller, ["StatefulSet", "DaemonSet"].contains(owner.kind) {
+      what = owner.kind.lowercased() + "/" + owner.name
+    } else if let owner = pod.metadata.controller, owner.kind == "ReplicaSet" {
       let key = ObjectKey(namespace: pod.metadata.namespace, name: owner.name)
       what = "replicaset/" + owner.name
       if let set = timeline.world.object(.replicaSet, key)?.replicaSet,

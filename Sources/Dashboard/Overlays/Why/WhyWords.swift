@@ -73,6 +73,8 @@ extension AppState {
         ObjectReference(.ingress, world.ingresses.first?.key ?? ObjectKey(name: rest)))
       probe.url = rest
       return [.whyNot(.served(probe))]
+    case ("rollout", 2) where [.statefulSet, .daemonSet].contains(self.kind(in: rest)):
+      return object(named: rest).map { [.whyNot(.reconciled($0))] }
     case ("rollout", 2): return key(of: .deployment, rest).map { [.whyNot(.rolledOut($0))] }
     case ("running", 2): return key(of: .pod, rest).map { [.whyNot(.running($0))] }
     case ("evicted", 2): return key(of: .pod, rest).map { [.whyNot(.evicted($0))] }

@@ -1,0 +1,37 @@
+import KubeAPI
+
+extension World {
+  /// The user's StatefulSets, DaemonSets, ReplicationControllers and Jobs that lack pods, each with
+  /// its state in a few words. A Job whose pods are running is as it should be.
+  package var unsettledWorkloads: [(workload: ObjectReference, state: String)] {
+    let kinds: [ResourceKind] = [.statefulSet, .daemonSet, .replicationController, .job]
+    return kinds.filter(activatedKinds.contains).flatMap(userObjects).compactMap { object in
+      Self.unsettledState(of: object).map { (object.reference, $0) }
+    }
+  }
+
+  private static func unsettledState(of object: APIObject) -> String? {
+    if let job: Job = object.view() {
+      guard job.isInProgress, job.active == 0 else { return nil }
+      return "\(job.succeeded)/\(job.completions ?? 1) complete"
+    }
+    guard let progress: Workload.Progress = object.workload?.progress, !progress.isComplete else {
+      return nil
+    }
+    // A daemon pod stays on a machine that is off, so its readiness is judged pod by pod.
+    let isDaemon: Bool = object.kind == .daemonSet
+    let have: Int32 = isDaemon ? progress.current : progress.available
+    if have != progress.desired {
+      return "\(have)/\(progress.desired) \(isDaemon ? "scheduled" : "available")"
+    }
+    return isDaemon && progress.isObserved && progress.outdated <= 0 ? nil : "rolling out"
+  }
+
+  /// The statuses of the failed pods that Jobs keep as a record. Nothing is to be done about them.
+  package var failedJobPodStatuses: [String] {
+    guard activatedKinds.contains(.job) else { return [] }
+    return objects(.pod).compactMap(\.pod)
+      .filter { $0.status.phase == "Failed" && $0.metadata.controller?.kind == "Job" }
+      .map { PodSummary($0).status }
+  }
+}

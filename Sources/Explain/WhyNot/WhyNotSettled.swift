@@ -1,0 +1,115 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+
+/// What holds up a StatefulSet, DaemonSet, Job or CronJob.
+extension World {
+  /// Nil for other kinds, and where the general answer is enough.
+  func whyNotSettled(_ reference: ObjectReference) -> WhyNot? {
+    guard [.statefulSet, .daemonSet, .job, .cronJob].contains(reference.kind),
+      let workload: Workload = object(reference.kind, reference.key)?.workload,
+      failedReconcile(of: reference) == nil
+    else { return nil }
+    let pods: [Pod] = objects(.pod).compactMap(\.pod).filter {
+      $0.metadata.controller?.uid == workload.metadata.uid
+    }
+    if let job: Job = workload.object.view() { return whyNotComplete(job, pods) }
+    if let cron: CronJob = workload.object.view() { return whyNoRun(cron) }
+    var chain: RequirementChain = RequirementChain(
+      "why is \(reference.text) not in its desired state?")
+    if reference.kind == .daemonSet, workload.desired == 0, workload.progress?.isObserved == true {
+      return chain.blocked(
+        "no node is eligible for its pods",
+        advice: "Check its nodeSelector and affinity, and its tolerations against the nodes' taints"
+      )
+    }
+    if let leaving: Pod = pods.first(where: { $0.metadata.deletionTimestamp != nil }) {
+      let gone: WhyNot = whyNotGone(leaving.reference)
+      chain.fail("it is waiting until pod \(leaving.key.name) is gone", because: gone)
+      return chain.answer(gone.waiter)
+    }
+    if let set: StatefulSet = workload.object.view(), set.isOrdered, set.isRollingUpdate,
+      let stuck: Pod = pods.first(where: { !$0.status.conditions.isTrue("Ready") }),
+      set.ordinal(ofPod: stuck.key.name) ?? 0 >= Int(set.partition ?? 0),
+      stuck.metadata.labels[ControllerRevision.podLabel] != set.status.string("updateRevision")
+    {
+      return chain.blocked(
+        "pod \(stuck.key.name) has an old template, and is not replaced until it is ready",
+        [whatIsMissing(to: stuck)], advice: "If it cannot become ready, delete it")
+    }
+    return workload.progress?.isComplete == true ? nil : lackOfLeader(chain)
+  }
+
+  private func lackOfLeader(_ start: RequirementChain) -> WhyNot? {
+    var chain: RequirementChain = start
+    let election: WhyNot = whyNoLeader("kube-controller-manager")
+    guard election.unmet != nil else { return nil }
+    chain.fail("no controller manager is active", because: election)
+    return chain.answer(election.waiter)
+  }
+
+  private func plannedStep(for object: ObjectReference) -> WhyNot.Waiter? {
+    next { $0.subject == object && $0.controller != nil }.map { WhyNot.Waiter($0) }
+  }
+
+  private func whyNotComplete(_ job: Job, _ pods: [Pod]) -> WhyNot? {
+    var chain: RequirementChain = RequirementChain("why is job \(job.key.text) not complete?")
+    let failed: [String] = pods.filter { $0.status.phase == "Failed" }.prefix(4)
+      .map { "\($0.key.name): \(PodSummary($0).status)" }
+    if let target: Condition = job.conditions["FailureTarget"], target.status == "True" {
+      return chain.blocked(
+        "it has failed: \(target.message)", failed,
+        advice: "Fix the cause, then delete the job and create it again")
+    }
+    guard job.outcome == nil else { return nil }
+    if job.isSuspended { return chain.blocked("it is suspended", advice: Self.resumeAdvice) }
+    if job.parallelism == 0 { return chain.blocked("its parallelism is 0", advice: "Raise it") }
+    if job.isManagedElsewhere {
+      return chain.blocked(
+        "it is managed by \(job.spec.string("managedBy"))", advice: "Run that controller")
+    }
+    if let leaderless: WhyNot = lackOfLeader(chain) { return leaderless }
+    let progress: String = "it has \(job.succeeded) of \(job.completions ?? 1) completions"
+    let live: [Pod] = pods.filter { !["Succeeded", "Failed"].contains($0.status.phase) }
+    if let unready: Pod = live.first(where: { !$0.status.conditions.isTrue("Ready") }) {
+      let pod: WhyNot =
+        unready.metadata.deletionTimestamp == nil
+        ? whyNotRunning(unready.key) : whyNotGone(unready.reference)
+      chain.fail(progress, because: pod)
+      return chain.answer(pod.waiter)
+    }
+    if !live.isEmpty {
+      chain.fail("\(progress), with \(Wording.count(live.count, "pod")) still running")
+    } else if job.failed > 0 {
+      chain.fail(
+        "\(Wording.count(Int(job.failed), "pod")) failed so far (backoffLimit \(job.backoffLimit))",
+        failed, advice: "Read the logs of a failed pod")
+    } else {
+      chain.fail(progress)
+    }
+    return chain.answer(
+      plannedStep(for: job.reference) ?? WhyNot.Waiter("job-controller", "acts when a pod ends"))
+  }
+
+  private func whyNoRun(_ cron: CronJob) -> WhyNot {
+    var chain: RequirementChain = RequirementChain(
+      "why is cronjob \(cron.key.text) not starting a job?")
+    if cron.spec.isTrue("suspend") {
+      return chain.blocked("it is suspended", advice: Self.resumeAdvice)
+    }
+    if let leaderless: WhyNot = lackOfLeader(chain) { return leaderless }
+    if cron.spec.string("concurrencyPolicy") == "Forbid", let job: String = cron.active.first?.name
+    {
+      chain.fail("job \(job) is still running, and concurrencyPolicy is Forbid")
+      return chain.answer(WhyNot.Waiter("cronjob-controller", "acts when that job ends"))
+    }
+    chain.fail(
+      "no run is due (schedule \"\(cron.schedule)\")",
+      advice: "To run it now: kubectl create job NAME --from=cronjob/\(cron.key.name)")
+    return chain.answer(
+      plannedStep(for: cron.reference) ?? WhyNot.Waiter(nil, "Check the schedule"))
+  }
+
+  private static let resumeAdvice: String = "Set spec.suspend to false"
+}
