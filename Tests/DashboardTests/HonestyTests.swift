@@ -35,7 +35,7 @@ import Testing
   func alarms() {
     var options = Desk.options
     options.spec.flags = [
-      ClusterSpec.ComponentFlag(component: "etcd", name: "quota-backend-bytes", value: "700000")
+      ClusterSpec.ComponentFlag(component: "etcd", name: "quota-backend-bytes", value: "1150000")
     ]
     options.isPaused = false
     options.speed = .maximum

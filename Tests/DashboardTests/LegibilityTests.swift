@@ -71,7 +71,7 @@ import Testing
     desk.press("8")
     desk.loop.edit { $0.filter = "sandbox" }
     desk.frame()
-    let rows = desk.lines.filter { $0.contains("containerd: sandbox of pod") }
+    let rows = desk.lines.filter { $0.contains("containerd: sandbox of pod default/") }
     #expect(rows.count == 8 && rows.allSatisfy { $0.contains("●◀──┤") }, "\(desk.text)")
   }
 

@@ -44,7 +44,7 @@ struct OverviewTests {
     let desk = Desk(width: width, height: height)
     let text = desk.text
     for node in desk.state.observation.nodes { #expect(text.contains("● " + node.name)) }
-    for pod in desk.state.observation.pods { #expect(text.contains("● " + pod.key.name)) }
+    for pod in desk.state.observation.pods.userPods { #expect(text.contains("● " + pod.key.name)) }
   }
 
   @Test func tablesAreFrozenWithoutQuorum() {
