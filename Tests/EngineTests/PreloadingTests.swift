@@ -39,7 +39,7 @@ import Testing
     for host in ["master-1", "master-2", "master-3"] {
       let id = try #require(world.host(named: host)).id
       let view = try #require(world.apiServerView(on: id))
-      #expect(view.caches.first { $0.kind == .pod }?.objects == 1)
+      #expect(view.caches.first { $0.kind == .pod }?.objects == seen.pods.count)
     }
   }
 
