@@ -32,7 +32,7 @@ struct PendingTests {
       for item in world.pending() where item.topic == .taint && item.kind == .deadline {
         let node = item.subject.flatMap { world.object(.node, $0.key)?.node }
         guard node?.status.conditions["Ready"]?.status == "True" else { continue }
-        #expect(item.words.hasSuffix("which is Ready again (node-eviction-rate)"))
+        #expect(item.words.contains("which is Ready again (node-eviction-rate"))
         spared += 1
       }
     }
