@@ -65,6 +65,6 @@ struct StorageTests {
     let world = try play("budget")
     let order = writes(world, [.pod, .podDisruptionBudget])
     #expect(order.prefix { $0 != "po/eviction" }.last == "pdb/status")
-    #expect(world.whyNot(.drained("worker-1")).summary.contains("needs 1 healthy pods and has 1"))
+    #expect(world.whyNot(.drained("worker-2")).summary.contains("needs 2 healthy pods and has 2"))
   }
 }

@@ -37,3 +37,8 @@ timeline:
   - wait: 1s
   - kubectl: get pdb api -o jsonpath={.status.disruptionsAllowed},{.status.currentHealthy},{.status.desiredHealthy},{.status.conditions[0].reason}
     output: '1,3,2,SufficientPods'
+
+  # The first replacement has nowhere to go, so the second eviction is refused.
+  - kubectl: drain worker-2 --ignore-daemonsets --timeout=7s
+    exitCode: 1
+  - expect: {pods: {selector: app=api, ready: 2}}
