@@ -9,6 +9,7 @@ cluster: {masters: 3, workers: 3}
 scenes:
   - title: A drain meets a budget
     view: pods
+    filter: web
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=3
       - kubectl: expose deployment web --port=80
@@ -34,6 +35,7 @@ scenes:
 
   - title: Unblock the drain
     view: pods
+    filter: web
     say: $(node) is cordoned, but still runs web. We will drain it again.
     task: Let the drain finish with three pods ready throughout. Use :scale deployment.
     solution:
@@ -49,6 +51,7 @@ scenes:
 
   - title: A budget meets a crash
     view: pods
+    filter: web
     setup:
       - kubectl: uncordon $(node)
       - kubectl: scale deployment web --replicas=3
@@ -68,7 +71,7 @@ scenes:
       count against it, so no drain can make things worse until they are replaced.
 
   - title: One master at a time
-    view: control
+    view: etcd
     cluster: {masters: 3, workers: 1}
     say: >
       The masters need the new kernel too. We reboot each in turn, and wait for its etcd member and
