@@ -75,6 +75,7 @@ public struct APIServer: Sendable {
   var unanswered: [Call] = []
   /// Calls that wait for the caches, in order of arrival.
   var parked: [UInt64] = []
+  var scrapes: LookupTable<UInt64, Scrape> = LookupTable()
   var nextCall: UInt64 = 1
   /// What has the whole of `--request-timeout`, and writes, which have less.
   var deadlines = [DeadlineQueue(), DeadlineQueue()]
@@ -151,6 +152,7 @@ public struct APIServer: Sendable {
     static let feed: UInt8 = 6
     static let retry: UInt8 = 7
     static let freshness: UInt8 = 8
+    static let scrape: UInt8 = 20
   }
 
   /// - Parameter seed: what its luck is drawn from.
@@ -199,6 +201,8 @@ public struct APIServer: Sendable {
     case .etcdWatchCanceled(let id, let error):
       guard case .watch(let kind) = feeds.removeValue(forKey: id) else { return }
       feedEnded(kind, error, into: &effects)
+    case .kubeletResponse(let id, let node, let response):
+      kubeletAnswered(id, node: node, response, time, into: &effects)
     case .etcdDisconnected: disconnected(time, into: &effects)
     case .timer(let timer): fire(timer, time, into: &effects)
     }
@@ -242,6 +246,7 @@ public struct APIServer: Sendable {
     watches = PersistentMap()
     parkedWatches = []
     calls = LookupTable()
+    scrapes = LookupTable()
     unanswered = []
     callOfClient = PersistentMap()
     parked = []
@@ -272,6 +277,7 @@ public struct APIServer: Sendable {
     case TimerTag.masterLease: reconcileMasters(time, into: &effects)
     case TimerTag.feed:
       if let kind: ResourceKind = cachedKind(at: Int(timer.payload)) { feed(kind, into: &effects) }
+    case TimerTag.scrape: finishScrape(timer.payload, time, into: &effects)
     case TimerTag.retry: retry(timer.payload, time, into: &effects)
     case TimerTag.freshness: endStale(timer.payload, time, into: &effects)
     default: break

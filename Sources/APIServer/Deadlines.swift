@@ -29,6 +29,8 @@ extension APIServer {
         cache(kind).feed == 0
       else { return nil }
       return Deadline(.retry, "lists or watches \(kind.plural) in etcd again")
+    case TimerTag.scrape where scrapes.contains(timer.payload):
+      return Deadline(.timeout, "stops waiting for the kubelets' metrics")
     case TimerTag.retry:
       guard let call = calls[timer.payload] else { return nil }
       return Deadline(

@@ -70,6 +70,7 @@ extension APIServer {
     case .awaitingQuota: stage = "its ResourceQuota is being charged"
     case .awaitingLease: stage = "etcd is asked for a lease"
     case .committing: stage = "its transaction is on its way to etcd"
+    case .askingKubelets: stage = "it waits for the kubelet"
     case .collecting: stage = "its deletions are under way"
     case .readingBudgets: stage = "it reads the pod's disruption budgets from etcd"
     case .chargingBudget: stage = "it updates the pod's disruption budget"

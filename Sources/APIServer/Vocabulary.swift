@@ -28,6 +28,8 @@ extension APIServer {
     case etcdWatchCanceled(UInt64, EtcdError)
     /// The connection to etcd is gone: nobody knows which open requests were carried out.
     case etcdDisconnected
+    /// A kubelet's answer for the call with this number.
+    indirect case kubeletResponse(UInt64, node: String, KubeletResponse)
     /// A timer armed with `Effects.arm` is due.
     case timer(TimerID)
   }
@@ -55,6 +57,8 @@ extension APIServer {
     case watchClosed(ConnectionID, RequestID, APIStatus?)
     /// Ask etcd; the answer comes back under the number, which is also the number of a watch.
     case etcd(UInt64, EtcdRequest)
+    /// Ask a kubelet on behalf of the call with this number.
+    indirect case kubelet(UInt64, node: String, KubeletRequest)
     /// Deliver the timer after a span of this host's monotonic clock.
     case arm(TimerID, Span)
     /// Add to the trace; what follows in this step is caused by it.
@@ -92,6 +96,9 @@ extension APIServer {
       list.append(.watchClosed(client.connection, client.request, status))
     }
     mutating func etcd(_ id: UInt64, _ request: EtcdRequest) { list.append(.etcd(id, request)) }
+    mutating func kubelet(_ id: UInt64, node: String, _ request: KubeletRequest) {
+      list.append(.kubelet(id, node: node, request))
+    }
     mutating func arm(_ timer: TimerID, after span: Span) {
       list.append(.arm(timer, max(span, .zero)))
     }

@@ -24,6 +24,9 @@ static const char packages[] = {
 static const char rbac[] = {
 #embed "data/rbac.txt" suffix(, 0)
 };
+static const char images[] = {
+#embed "data/images.json" suffix(, 0)
+};
 static const char enums[] = {
 #embed "data/enums.txt" suffix(, 0)
 };
@@ -43,6 +46,7 @@ EMBED(essential_types, "essential-types.txt");
 EMBED(other_types, "other-types.txt");
 EMBED(packages, "packages.txt");
 EMBED(rbac, "rbac.txt");
+EMBED(images, "images.json");
 EMBED(enums, "enums.txt");
 
 #endif
@@ -54,4 +58,5 @@ const char *kube_data_essential_types(void) { return essential_types; }
 const char *kube_data_other_types(void) { return other_types; }
 const char *kube_data_packages(void) { return packages; }
 const char *kube_data_rbac(void) { return rbac; }
+const char *kube_data_images(void) { return images; }
 const char *kube_data_enums(void) { return enums; }

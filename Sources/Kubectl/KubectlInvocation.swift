@@ -185,8 +185,10 @@ public struct KubectlInvocation: Sendable {
     refuse(KubectlProblem(message: "error: " + problem))
   }
 
-  /// Whether it goes on for as long as its watch does.
-  public var isFollowing: Bool { !isFinished && watch != nil }
+  /// Whether it goes on for as long as its watch or its log does.
+  public var isFollowing: Bool {
+    !isFinished && (watch != nil || (verb as? LogsVerb)?.isFollowing == true)
+  }
 
   /// What its watch brought; kubectl ends with the watch, and says nothing of it unless the watch
   /// was refused.

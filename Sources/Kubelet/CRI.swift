@@ -1,3 +1,4 @@
+import ContainerModel
 import Basics
 import KubeAPI
 
@@ -33,24 +34,14 @@ public struct SandboxConfig: Sendable {
 
 /// What a container is made of (`ContainerConfig`).
 public struct ContainerConfig: Sendable {
-  public var name: String
-  public var image: String
-  public var command: [String]
-  public var args: [String]
+  var setup: ContainerSetup
   /// How often this container was started before.
-  public var attempt: Int32
-  /// Whether a later start can follow: where the runtime keeps the grace period of orphans.
-  public var gracePeriodSeconds: Int64
-  /// What its memory is limited to, in bytes; 0 for no limit.
-  public var memoryLimit: Int64 = 0
-  /// An init container, not a sidecar: its program is there to end.
-  public var isToEnd = false
-  /// What is set by value, of containers that are to end: their scripts are read.
-  public var environment = StringMap()
-  /// The ports it declares, and the rest of its manifest with the mounts: what its program serves
-  /// is read off these.
-  public var ports: [ContainerPort] = []
-  public var carried = Carried()
+  var attempt: Int32
+
+  var name: String { setup.spec.name }
+  var image: String { setup.spec.image }
+  /// What the container gets if its pod turns out to be an orphan.
+  var gracePeriodSeconds: Int64 { setup.podSpec.terminationGracePeriodSeconds ?? 30 }
 }
 
 /// A call of the kubelet to the container runtime (CRI v1).
@@ -72,7 +63,20 @@ public struct CRIRequest: Sendable {
     /// `ListPodSandbox`, `ListContainers` and `ListImages` in one consistent answer.
     case list
     case pullImage(String)
+    indirect case inspect(Inspection)
   }
+
+  /// A call that reaches into containers. For logs, HTTP hooks and mounted files, the real kubelet
+  /// uses the node's disk and network instead.
+  public enum Inspection: Sendable {
+    case log(ContainerID, LogOptions)
+    case exec(ContainerID, ExecOptions)
+    case hook(ContainerID, JSONValue)
+    /// New metadata, ConfigMaps and Secrets for the container's pod.
+    case update(ContainerID, ObjectMeta, [APIObject])
+    case usage
+  }
+
   public var id: UInt64
   public var call: Call
   /// The record that made the kubelet ask.
@@ -92,7 +96,7 @@ extension CRIRequest.Call {
     switch self {
     case .runPodSandbox: return usual * 2
     case .stopContainer(_, let grace): return usual + grace
-    case .pullImage: return nil
+    case .pullImage, .inspect(.hook): return nil
     default: return usual
     }
   }
@@ -108,6 +112,8 @@ public struct CRIResponse: Sendable {
     case started(at: Timestamp)
     case image(ImageInfo)
     case list(RuntimeSnapshot)
+    indirect case output(ContainerOutput)
+    case usage([PodUsage])
     case failure(CRIError)
   }
   public var id: UInt64
@@ -121,6 +127,8 @@ public enum ContainerEvent: Sendable {
   /// The container answers its probes otherwise from now on. The real kubelet finds out by
   /// probing; see `Prober` for why it is told here.
   case probesChanged(ContainerID, ProbeFaults)
+  /// Its probe results or its usage have changed.
+  case changed(ContainerID, ContainerReport)
 }
 
 /// What reaches the kubelet from the runtime's socket.
@@ -199,6 +207,7 @@ public struct RuntimeSnapshot: Sendable {
     public var startedAt: Timestamp?
     public var exit: ContainerExit?
     public var probeFaults: ProbeFaults
+    var report: ContainerReport
     public var gracePeriodSeconds: Int64
   }
   /// By creation.

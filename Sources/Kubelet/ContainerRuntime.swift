@@ -1,3 +1,4 @@
+import ContainerModel
 import Basics
 import ControllerRuntime
 import KubeAPI
@@ -38,21 +39,22 @@ public struct ContainerRuntime: Sendable {
     /// When the process ends, by itself or because it was told, and with what.
     var exitAt: Tick?
     var exitCode: Int32 = 0
-    var ignoresTerm = false
+    /// False for a plain server, which nobody has looked into.
+    var hasMachine: Bool = false
+    var isOutOfMemory: Bool = false
     var probeFaults = ProbeFaults()
     /// `StopContainer` calls that wait for the exit.
     var stops: [UInt64] = []
-    /// It takes more memory than it may: the kernel will end it.
-    var isTooBig = false
-    /// Its program looks for a service until it is there, see `ContainerConfig.wait`.
-    var isLooking = false
     /// Why it will end, for the trace.
     var cause = TraceID.none
+
+    var podNumber: UInt64 { config.setup.metadata.uid.podNumber }
+    var exitReason: String { exitCode == 0 ? "Completed" : isOutOfMemory ? "OOMKilled" : "Error" }
   }
 
   static let operationTimer: UInt8 = 1
   static let exitTimer: UInt8 = 2
-  static let lookTimer: UInt8 = 3
+  static let podTimer: UInt8 = 3
 
   public let config: Config
   var sandboxes = PersistentMap<UInt64, Sandbox>()
@@ -60,6 +62,13 @@ public struct ContainerRuntime: Sendable {
   var images = PersistentMap<String, ImageInfo>()
   /// Calls under way, by the number of their timer.
   var operations = PersistentMap<UInt64, CRIRequest>()
+  /// By pod rather than by sandbox, because `emptyDir` volumes survive a reboot.
+  var pods: PersistentMap<UInt64, Shared<HostedPod>> = PersistentMap()
+  /// The pod that each live timer wakes.
+  var podTimers: PersistentMap<UInt64, UInt64> = PersistentMap()
+  var lastPodTimer: UInt64 = 0
+  /// The volumes that outlive pods. The world lends them for the length of a step.
+  public var disks: VolumeStore = VolumeStore()
   var addresses: AddressPool?
   private var sequence: UInt64 = 0
   private let salt: UInt64
@@ -85,26 +94,21 @@ public struct ContainerRuntime: Sendable {
       effects.because(request.cause)
       guard isInTime(request, time, &effects) else { return }
       complete(request, time, &effects)
-    case .timer(let timer) where timer.tag == Self.lookTimer:
-      guard let container = containers[timer.payload], container.state == .running,
-        let wait = wait(of: container)
-      else { return }
-      effects.look(timer.payload, wait)
-    case .looked(let number, let isThere):
-      guard let container = containers[number], container.state == .running else { return }
-      guard isThere else {
-        return effects.arm(TimerID(tag: Self.lookTimer, payload: number), after: Self.lookInterval)
+    case .timer(let timer) where timer.tag == Self.podTimer:
+      if let pod: UInt64 = podTimers.removeValue(forKey: timer.payload) {
+        runPod(pod, time, &effects)
       }
-      effects.because(container.cause)
-      exit(number, code: 0, reason: "Completed", time, &effects)
+    case .response(let caller, let response):
+      drive(caller.container, time, &effects) {
+        $0.deliver(response, to: caller, at: time.monotonic)
+      }
+    case .inbound(let request): serve(request, time, &effects)
     case .timer(let timer):
       guard let container = containers[timer.payload], container.state == .running,
         let exitAt = container.exitAt, exitAt <= time.monotonic
       else { return }
       effects.because(container.cause)
-      let reason =
-        container.exitCode == 0 ? "Completed" : container.isTooBig ? "OOMKilled" : "Error"
-      exit(timer.payload, code: container.exitCode, reason: reason, time, &effects)
+      exit(timer.payload, code: container.exitCode, reason: container.exitReason, time, &effects)
     }
   }
 
@@ -122,6 +126,7 @@ public struct ContainerRuntime: Sendable {
   public mutating func powerLost() {
     operations.removeAll()
     for (number, container) in containers where container.state != .exited {
+      pods.modify(container.podNumber) { $0.wrappedValue.machine.losePower() }
       containers.modify(number) {
         $0.state = .exited
         $0.exitAt = nil
@@ -134,12 +139,11 @@ public struct ContainerRuntime: Sendable {
     }
   }
 
-  /// How long scripts sleep before they try again, as in the documentation's examples.
-  private static let lookInterval = Span.seconds(2)
-
   /// The calls that were under way are lost with the process; what ended meanwhile is found ended.
   private mutating func started(_ time: HostTime, _ effects: inout RuntimeEffects) {
     operations.removeAll()
+    podTimers.removeAll()
+    for pod in pods.keys { runPod(pod, time, &effects) }
     // What a power loss ended is taken to have ended when that is found out (`loadContainer`).
     for (number, container) in containers
     where container.state == .exited && container.exit == nil {
@@ -149,30 +153,17 @@ public struct ContainerRuntime: Sendable {
     }
     for (number, container) in containers where container.state == .running {
       containers.modify(number) { $0.stops = [] }
-      if container.isLooking {
-        effects.arm(TimerID(tag: Self.lookTimer, payload: number), after: Self.lookInterval)
-      }
       guard let exitAt = container.exitAt else { continue }
       if exitAt <= time.monotonic {
-        let past = HostTime(
-          monotonic: exitAt,
-          wall: Timestamp(
-            microseconds: time.wall.microseconds - (time.monotonic - exitAt).microseconds))
-        let reason = container.exitCode == 0 ? "Completed" : "Error"
-        exit(number, code: container.exitCode, reason: reason, past, &effects)
+        let past: Timestamp = time.wall + (exitAt - time.monotonic)
+        exit(
+          number, code: container.exitCode, reason: container.exitReason, finishedAt: past, time,
+          &effects)
       } else {
         effects.arm(
           TimerID(tag: Self.exitTimer, payload: number), after: exitAt - time.monotonic)
       }
     }
-  }
-
-  /// What a container that looks for a service looks for.
-  func wait(of container: Container) -> ServiceWait? {
-    guard container.isLooking, let pod = sandboxes[container.sandbox]?.config.pod else {
-      return nil
-    }
-    return container.config.wait(in: pod.namespace)
   }
 
   mutating func nextNumber() -> UInt64 {
@@ -186,6 +177,10 @@ public struct ContainerRuntime: Sendable {
     operations[sequence] = request
     effects.arm(TimerID(tag: Self.operationTimer, payload: sequence), after: span)
   }
+}
+
+extension UID {
+  var podNumber: UInt64 { high ^ low }
 }
 
 extension ContainerRuntime: Digestible {
@@ -206,6 +201,7 @@ extension ContainerRuntime: Digestible {
       digest.combine(UInt64(container.probeFaults.rawValue))
       digest.combine(Int(container.exit?.exitCode ?? -1))
     }
+    for pod in pods.values { pod.wrappedValue.machine.digest(into: &digest) }
     for (name, _) in images { digest.combine(name) }
     for (number, request) in operations {
       digest.combine(number)

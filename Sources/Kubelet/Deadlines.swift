@@ -46,6 +46,8 @@ extension KubeletWork {
         .relist, ObjectReference(.pod, pod.key), "PLEG relists \(pod.key.text) on demand")
     case Timer.statusBatch: return Deadline(.status, me, "syncs pod statuses (every 10s)")
     case Timer.pressure: return pressurePurpose(timer)
+    case Timer.refresh:
+      return Deadline(.volume, me, "refreshes mounted ConfigMaps and Secrets", isRoutine: true)
     case Timer.eventRetry: return events.purposeOfRetry(me)
     case Timer.runtimeCheck:
       guard runtime.lostAt != nil else { return nil }
@@ -147,7 +149,9 @@ extension KubeletWork {
     let purpose: String
     switch worker.containers[at].hold {
     case .none: return nil
-    case .hook: purpose = "preStop hook of \(container) ends"
+    case .hook:
+      let isSleep: Bool = LifecycleHook(.preStop, of: worker, at)?.sleep != nil
+      purpose = "preStop hook of \(container) " + (isSleep ? "ends" : "runs out of time")
     case .turn: purpose = "\(container) is stopped, even if earlier containers are still running"
     }
     return Deadline(.container, ObjectReference(.pod, worker.key), purpose)
@@ -172,17 +176,12 @@ extension KubeletWork {
 extension ContainerRuntime {
   /// What a timer in line for this runtime is for; nil where it ignores it when it comes.
   public func purpose(of timer: TimerID) -> Deadline? {
+    if timer.tag == Self.podTimer { return purpose(ofPodTimer: timer.payload) }
     if timer.tag == Self.operationTimer {
       return operations[timer.payload].map { purpose(of: $0) }
     }
     guard let container = containers[timer.payload], container.state == .running else { return nil }
     let pod = sandboxes[container.sandbox].map { ObjectReference(.pod, $0.config.pod) }
-    if timer.tag == Self.lookTimer, let wait = wait(of: container) {
-      return Deadline(
-        .container, pod,
-        "container \(container.config.name) of \(pod?.key.text ?? "a removed pod") looks for "
-          + "service \(wait.service.text) again")
-    }
     guard container.exitAt != nil else { return nil }
     let why =
       container.stops.isEmpty
@@ -236,6 +235,10 @@ extension CRIRequest {
     case .removeContainer: "RemoveContainer"
     case .list: "ListContainers"
     case .pullImage: "PullImage"
+    case .inspect(.log): "ReadLogs"
+    case .inspect(.exec), .inspect(.hook): "ExecSync"
+    case .inspect(.update): "UpdateVolumes"
+    case .inspect(.usage): "ListContainerStats"
     }
   }
 }

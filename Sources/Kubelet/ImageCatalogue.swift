@@ -1,15 +1,15 @@
+import ContainerModel
 import Basics
 
 /// What the world's image registries hold: every image there is, with a size that depends on its
 /// name only, and the names that fail.
 ///
 /// Rule for failures: a registry host that ends in `.invalid` does not resolve; a repository whose
-/// name contains `does-not-exist`, `nonexistent`, `no-such` or `invalid` is refused as Docker Hub
+/// name has the word `does-not-exist`, `nonexistent`, `no-such` or `invalid` is refused as Docker Hub
 /// refuses a repository that is private or absent; a tag that contains one of these is not found.
 /// Misspelt official images and tags they can't have (`OfficialImages`) fail in the same ways.
 public enum ImageCatalogue {
   private static let hub = "docker.io/"
-  private static let failing = ["does-not-exist", "nonexistent", "no-such", "invalid"]
 
   /// Compressed sizes of images people use, rounded, in bytes.
   private static let sizes: [(name: String, bytes: Int64)] = [
@@ -22,22 +22,6 @@ public enum ImageCatalogue {
     ("kube-proxy", 25_779_421), ("agnhost", 53_621_675), ("perl", 350_881_129),
     ("traefik", 53_411_902), ("grafana", 161_722_380), ("prometheus", 121_240_337),
   ]
-
-  /// What images listen on by themselves, by the end of their repository: the `EXPOSE` lines of
-  /// Docker's official images, the probes' ports of kubeadm's CoreDNS and of ingress-nginx.
-  private static let listening: [(repository: String, ports: [Int64])] = [
-    ("/library/nginx", [80]), ("/library/httpd", [80]), ("/library/redis", [6379]),
-    ("/library/memcached", [11_211]), ("/library/postgres", [5432]),
-    ("/library/mysql", [3306, 33_060]), ("/library/mariadb", [3306]), ("/library/mongo", [27_017]),
-    ("/coredns/coredns", [53, 8080, 8181, 9153]),
-    ("/ingress-nginx/controller", [80, 443, 8443, 10_254]),
-  ]
-
-  /// The ports an image is known to listen on; none for most.
-  static func ports(of image: String) -> [Int64] {
-    let repository = repository(of: normalized(image))
-    return listening.first { repository.hasSuffix($0.repository) }?.ports ?? []
-  }
 
   /// `nginx` becomes `docker.io/library/nginx:latest`: the reference the runtime works with.
   public static func normalized(_ image: String) -> String {
@@ -99,7 +83,7 @@ public enum ImageCatalogue {
           unresolved + "failed to do request: Head \"\(url)\(tag(of: reference) ?? "latest")\": "
             + "dial tcp: lookup \(host): no such host"))
     }
-    let isFailing = failing.contains(where: repository.contains)
+    let isFailing = repository.isMarkedAbsent
     if isFailing || OfficialImages.isMisspelt(official) {
       return .failure(
         CRIError(
@@ -120,7 +104,7 @@ public enum ImageCatalogue {
   }
 
   private static func isTag(_ tag: String, of official: String) -> Bool {
-    if failing.contains(where: tag.contains) { return false }
+    if tag.isMarkedAbsent { return false }
     return OfficialImages.isTag(tag, of: official)
   }
 

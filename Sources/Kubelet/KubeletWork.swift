@@ -7,6 +7,7 @@ import PersistentCollections
 public enum KubeletEvent: Sendable {
   case client(ClientEvent)
   indirect case host(HostReport)
+  indirect case call(KubeletCall)
   case runtime(CRIMessage)
   /// The runtime's socket is gone: every call under way is lost.
   case runtimeConnectionLost
@@ -30,6 +31,7 @@ struct KubeletWork: Sendable {
     case mirrorPod(String)
     case token(UInt64)
     case volumeObject(ObjectReference)
+    case refresh
     case event
   }
 
@@ -43,6 +45,8 @@ struct KubeletWork: Sendable {
     /// The containers of a pod that nobody knows.
     case orphanContainer(SandboxID)
     case orphanSandbox(SandboxID)
+    case hook(LifecycleHook.Kind, ContainerID)
+    indirect case serving(KubeletCall)
     case collect
   }
 
@@ -80,6 +84,7 @@ struct KubeletWork: Sendable {
     static let references: UInt8 = 22
     static let statusWake: UInt8 = 23
     static let podRelist: UInt8 = 24
+    static let refresh: UInt8 = 30
   }
 
   /// What its luck is about: each matter has its own, whatever else happens at that moment.
@@ -117,6 +122,9 @@ struct KubeletWork: Sendable {
   var relist: [(number: UInt64, cause: TraceID)] = []
   var isRelistArmed = false
   var isStatusBatchArmed = false
+  var isRefreshArmed: Bool = false
+  /// Answers to API servers that have not been sent yet.
+  var replies: [(KubeletCall, KubeletResponse)] = []
 
   var runtimeCalls = LookupTable<UInt64, PendingRuntimeCall>()
   var nextRuntimeCall: UInt64 = 1
@@ -164,6 +172,7 @@ struct KubeletWork: Sendable {
     case .host(let report): hostChanged(report, &step)
     case .runtime(.response(let response)): handle(response, &step)
     case .runtime(.event(let event)): handle(event, &step)
+    case .call(let incoming): serve(incoming, &step)
     case .runtimeConnectionLost: runtimeLost(&step)
     case .runtimeSilent: missRuntime(&step)
     }
@@ -247,7 +256,9 @@ struct KubeletWork: Sendable {
     case Timer.tokens: tokensDue(timer, &step)
     case Timer.runtimeCheck: checkRuntime(&step)
     case Timer.preStop: preStopDue(timer.payload, &step)
-    case Timer.postStart: postStartDue(timer.payload, &step)
+    case Timer.postStart:
+      hookAnswered(.postStart, ContainerID(rawValue: timer.payload), .done, &step)
+    case Timer.refresh: refreshDue(&step)
     case Timer.deadline: deadlineDue(timer.payload, &step)
     case Timer.eventRetry: send(events.retry(), &step)
     default: preconditionFailure("no such timer: \(timer.tag)")
@@ -291,6 +302,7 @@ struct KubeletWork: Sendable {
     case .podDelete(let number): podDeleteAnswered(number, response, &step)
     case .token(let number): tokenAnswered(number, response, &step)
     case .volumeObject(let reference): volumeObjectAnswered(reference, response, &step)
+    case .refresh: refreshAnswered(response, &step)
     case .event: eventAnswered(response, &step)
     }
   }

@@ -1,32 +1,65 @@
 import Basics
 import KubeAPI
 
-/// What comes of a container's lifecycle hook: known of sleeps and of commands that
-/// `ContainerCommand` can read. All others pass at once.
+/// A container's postStart or preStop hook. The kubelet sleeps by itself, and has the runtime run
+/// the other handlers.
 struct LifecycleHook {
   enum Kind: String { case postStart, preStop }
 
-  var duration = Span.zero
-  /// What it fails with; empty where it doesn't.
-  var problem = ""
+  let kind: Kind
+  let handler: JSONValue
 
   /// Nil for a container without one.
   init?(_ kind: Kind, of worker: PodWorker, _ at: Int) {
-    let spec = worker.spec(at)
-    guard let hook = spec.carried["lifecycle"]?[kind.rawValue] else { return nil }
-    if case .integer(let seconds)? = hook["sleep"]?["seconds"] {
-      duration = .seconds(Int(min(max(seconds, 0), 1 << 30)))
+    guard let handler: JSONValue = worker.spec(at).carried["lifecycle"]?[kind.rawValue] else {
+      return nil
     }
-    guard let words = hook["exec"]?["command"]?.strings, !words.isEmpty else { return }
-    let command = ContainerCommand(words, image: spec.image, isHook: true)
-    duration = command.duration ?? .zero
-    guard command.exitCode != 0 || command.startError != nil else { return }
-    // A program that isn't there ends as in a shell: the runtime's own words name its exec by a
-    // number that nobody else knows.
-    let code = command.startError == nil ? command.exitCode : 127
-    let line = words.joined(separator: " ")
-    problem =
-      "Exec lifecycle hook ([\(line)]) for Container \"\(spec.name)\" in Pod \"\(worker.text)\" "
-      + "failed - error: command '\(line)' exited with \(code): , message: \"\""
+    self.kind = kind
+    self.handler = handler
+  }
+
+  /// Nil for a handler that the runtime runs.
+  var sleep: Span? {
+    guard handler["exec"] == nil, handler["httpGet"] == nil else { return nil }
+    return .seconds(Int(min(max(handler["sleep"]?["seconds"]?.integerValue ?? 0, 0), 1 << 30)))
+  }
+
+  /// The kubelet's message for a hook that failed.
+  fileprivate func problem(_ result: CRIResponse.Result, _ worker: PodWorker, _ at: Int) -> String?
+  {
+    guard case .output(let output) = result, output.exitCode != 0 else { return nil }
+    let place: String =
+      "for Container \"\(worker.spec(at).name)\" in Pod \"\(worker.text)\" failed - error:"
+    if let request: JSONValue = handler["httpGet"] {
+      return "HTTP lifecycle hook (\(request.string("path"))) \(place) \(output.stderr.dropLast())"
+    }
+    let line: String = (handler["exec"]?["command"]?.strings ?? []).joined(separator: " ")
+    let message: String = JSONValue.string(String((output.stdout + output.stderr).prefix(1024)))
+      .text()
+    return "Exec lifecycle hook ([\(line)]) \(place) command '\(line)' exited with "
+      + "\(output.exitCode): \(output.stderr.prefix(1024)), message: \(message)"
+  }
+}
+
+extension KubeletWork {
+  mutating func run(_ hook: LifecycleHook, in id: ContainerID, _ step: inout Step) {
+    call(.inspect(.hook(id, hook.handler)), .hook(hook.kind, id), &step)
+  }
+
+  mutating func hookAnswered(
+    _ kind: LifecycleHook.Kind, _ id: ContainerID, _ result: CRIResponse.Result, _ step: inout Step
+  ) {
+    guard let number: UInt64 = containerOwners[id] else { return }
+    update(number, &step) { kubelet, worker, step in
+      guard let at: Int = worker.containers.firstIndex(where: { $0.id == id }) else { return }
+      let problem: String? = LifecycleHook(kind, of: worker, at)?.problem(result, worker, at)
+      if kind == .postStart { return kubelet.postStartEnded(&worker, at, problem, &step) }
+      guard worker.containers[at].hold == .hook else { return }
+      if problem != nil {
+        kubelet.record(
+          worker, at, "FailedPreStopHook", "PreStopHook failed", type: "Warning", &step)
+      }
+      kubelet.releaseHold(&worker, at, &step)
+    }
   }
 }

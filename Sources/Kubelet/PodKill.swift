@@ -105,7 +105,11 @@ extension KubeletWork {
       return false
     }
     worker.containers[at].hold = .hook
-    armHold(worker, at, min(hook.duration, .seconds(Int(worker.killGrace))), &step)
+    let grace: Span = .seconds(Int(worker.killGrace))
+    armHold(worker, at, min(hook.sleep ?? grace, grace), &step)
+    if hook.sleep == nil, let id: ContainerID = worker.containers[at].id {
+      run(hook, in: id, &step)
+    }
     return true
   }
 
@@ -119,17 +123,20 @@ extension KubeletWork {
     update(payload >> 8, &step) { kubelet, worker, step in
       let at = Int(payload & 0xFF)
       guard at < worker.containers.count, worker.containers[at].hold != .none else { return }
-      if worker.containers[at].hold == .hook,
-        let hook = LifecycleHook(.preStop, of: worker, at), !hook.problem.isEmpty
-      {
-        kubelet.record(
-          worker, at, "FailedPreStopHook", "PreStopHook failed", type: "Warning", &step)
-      }
-      switch worker.operation {
-      case .killing: kubelet.stopInTurn(&worker, at, &step)
-      case .restarting(at): kubelet.stopToRestart(&worker, at, &step)
-      default: worker.containers[at].hold = .none
-      }
+      // The timer may be left over from an earlier hook, which finished in time.
+      guard
+        LifecycleHook(.preStop, of: worker, at)?.sleep != nil
+          || kubelet.graceLeft(worker, step) <= 0
+      else { return }
+      kubelet.releaseHold(&worker, at, &step)
+    }
+  }
+
+  mutating func releaseHold(_ worker: inout PodWorker, _ at: Int, _ step: inout Step) {
+    switch worker.operation {
+    case .killing: stopInTurn(&worker, at, &step)
+    case .restarting(at): stopToRestart(&worker, at, &step)
+    default: worker.containers[at].hold = .none
     }
   }
 

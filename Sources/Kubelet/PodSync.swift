@@ -1,3 +1,4 @@
+import ContainerModel
 import Basics
 import ControllerRuntime
 import KubeAPI
@@ -212,20 +213,7 @@ extension KubeletWork {
     guard let sandbox = worker.sandbox else { return false }
     let container = worker.containers[at]
     let attempt = container.state == .exited ? container.attempt + 1 : container.attempt
-    var config = ContainerConfig(
-      name: spec.name, image: spec.image, command: spec.command, args: spec.args,
-      attempt: attempt,
-      gracePeriodSeconds: worker.pod.spec.terminationGracePeriodSeconds ?? 30)
-    config.memoryLimit = spec.resources.limits.memoryBytes
-    config.ports = spec.ports
-    config.carried = spec.carried
-    if container.isInit && !container.isSidecar {
-      config.isToEnd = true
-      for variable in spec.carried["env"]?.arrayValue ?? [] {
-        guard let name = variable["name"]?.stringValue else { continue }
-        config.environment[name] = variable["value"]?.stringValue
-      }
-    }
+    let config: ContainerConfig = ContainerConfig(setup: setup(of: worker, at), attempt: attempt)
     worker.operation = .creating(at)
     worker.awaited = call(.createContainer(sandbox, config), .worker(worker.number), &step)
     return true
@@ -438,6 +426,7 @@ extension ContainerRecord {
     killReason = nil
     isPurged = false
     faults = []
+    report = ContainerReport()
     probes = []
   }
 

@@ -1,3 +1,4 @@
+import ContainerModel
 import Basics
 import KubeAPI
 
@@ -197,6 +198,12 @@ struct ContainerRecord: Sendable {
   var pullError = ""
   var faults = ProbeFaults()
   var probes: [ProbeWorker] = []
+  /// What the runtime last said about its probes and usage.
+  var report: ContainerReport {
+    get { boxedReport?.wrappedValue ?? ContainerReport() }
+    set { boxedReport = newValue == ContainerReport() ? nil : Shared(wrappedValue: newValue) }
+  }
+  private var boxedReport: Shared<ContainerReport>?
   /// The last instance that was ended because it failed its liveness probe.
   var livenessKill: Shared<LivenessKill>?
   /// An instance that the runtime may forget.

@@ -40,6 +40,7 @@ extension KubeletWork {
     for sandbox in found.sandboxes where numbers[sandbox.uid] == nil {
       killOrphan(sandbox, found, &step)
     }
+    if found.containers.contains(where: { $0.report.usage != nil }) { usageChanged(&step) }
     reconcileComponents(&step)
   }
 
@@ -63,6 +64,7 @@ extension KubeletWork {
     worker.$status = pod.$status
     worker.component = component(of: pod)
     if let found, worker.component == nil { adopt(found, &worker, &step) }
+    armRefresh(for: worker, &step)
     workers[number] = Shared(wrappedValue: worker)
     let isDone = pod.status.phase == "Succeeded" || pod.status.phase == "Failed"
     update(number, &step) { kubelet, worker, step in
@@ -91,6 +93,7 @@ extension KubeletWork {
       if before.generation != after.generation || before.labels != after.labels
         || before.annotations != after.annotations || worker.gatesChanged(since: old)
       {
+        kubelet.metadataChanged(from: before, worker, &step)
         kubelet.requestSync(&worker, &step)
       }
     }
@@ -232,6 +235,7 @@ extension ContainerRecord {
     startedAt = newest.startedAt
     exit = newest.exit
     faults = newest.probeFaults
+    report = newest.report
     if case .success(let info) = ImageCatalogue.resolve(newest.image) { image = info }
     switch newest.state {
     case .created: state = .created

@@ -14,27 +14,26 @@ extension KubeletWork {
       let id = worker.containers[at].id, let hook = LifecycleHook(.postStart, of: worker, at)
     else { return false }
     worker.operation = .postStart(at)
-    step.effects.arm(TimerID(tag: Timer.postStart, payload: id.rawValue), after: hook.duration)
+    if let span: Span = hook.sleep {
+      step.effects.arm(TimerID(tag: Timer.postStart, payload: id.rawValue), after: span)
+    } else {
+      run(hook, in: id, &step)
+    }
     return true
   }
 
-  /// The hook has ended, well or not: then its container is killed, to be started again.
-  mutating func postStartDue(_ payload: UInt64, _ step: inout Step) {
-    let id = ContainerID(rawValue: payload)
-    guard let number = containerOwners[id] else { return }
-    update(number, &step) { kubelet, worker, step in
-      guard case .postStart(let at) = worker.operation, worker.containers[at].id == id else {
-        return
-      }
-      guard worker.containers[at].state == .running,
-        let hook = LifecycleHook(.postStart, of: worker, at), !hook.problem.isEmpty
-      else { return kubelet.continueSync(&worker, &step) }
-      kubelet.record(
-        worker, at, "FailedPostStartHook", "PostStartHook failed", type: "Warning", &step)
-      worker.containers[at].waiting = ("PostStartHookError", hook.problem)
-      worker.containers[at].killReason = .postStart
-      worker.fail()
-      kubelet.killToRestart(&worker, at, &step)
+  /// A container whose hook has failed is killed, to be started again.
+  mutating func postStartEnded(
+    _ worker: inout PodWorker, _ at: Int, _ problem: String?, _ step: inout Step
+  ) {
+    guard worker.operation == .postStart(at) else { return }
+    guard worker.containers[at].state == .running, let problem else {
+      return continueSync(&worker, &step)
     }
+    record(worker, at, "FailedPostStartHook", "PostStartHook failed", type: "Warning", &step)
+    worker.containers[at].waiting = ("PostStartHookError", problem)
+    worker.containers[at].killReason = .postStart
+    worker.fail()
+    killToRestart(&worker, at, &step)
   }
 }

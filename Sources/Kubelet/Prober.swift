@@ -1,11 +1,11 @@
+import ContainerModel
 import Basics
 import ControllerRuntime
 import KubeAPI
 
 /// One probe of one container instance (`prober/worker.go`).
 struct ProbeWorker: Sendable {
-  enum Kind: UInt8, Sendable { case liveness, readiness, startup }
-  let kind: Kind
+  let kind: ProbeKind
   /// The tick times are this plus whole periods.
   var phase: Tick
   /// How often in a row the last outcome came, as the thresholds count.
@@ -27,11 +27,9 @@ extension ContainerRecord {
   }
 }
 
-// Probes. The real prober probes each period for ever. Here what a probe would find is known: it
-// succeeds unless a fault was put on the container, its command says otherwise, or nobody serves
-// its port (`ProbedPorts`) or its page (`ServedPages`). So a probe that has succeeded often enough
-// rests, and costs nothing, until the runtime says that this changed; then it goes on at its next
-// tick, which is when the real one would notice.
+// The real prober probes every period, forever. Here the runtime reports what a probe would find. A
+// probe that has succeeded often enough rests, and costs nothing, until that report changes. It then
+// goes on at its next tick, which is when the real one would notice.
 extension KubeletWork {
   /// The container runs, as its status is about to say: its probes begin.
   mutating func beginProbes(_ worker: inout PodWorker, _ at: Int, _ step: Step) {
@@ -47,19 +45,11 @@ extension KubeletWork {
     if spec.startupProbe == nil { worker.containers[at].isStarted = true }
     let isStarted = worker.containers[at].isStarted
     if spec.readinessProbe == nil && isStarted { worker.containers[at].isReady = true }
-    for kind in [ProbeWorker.Kind.startup, .liveness, .readiness] where probe(spec, kind) != nil {
+    for kind in [ProbeKind.startup, .liveness, .readiness] where kind.probe(of: spec) != nil {
       worker.containers[at].probes.append(ProbeWorker(kind: kind, phase: worker.addedAt))
     }
     // The timers are armed by `armProbes`, which has the step's effects.
     worker.needsProbes = true
-  }
-
-  private func probe(_ spec: Container, _ kind: ProbeWorker.Kind) -> Probe? {
-    switch kind {
-    case .startup: spec.startupProbe
-    case .liveness: spec.livenessProbe
-    case .readiness: spec.readinessProbe
-    }
   }
 
   /// Arms what `beginProbes` made.
@@ -84,19 +74,16 @@ extension KubeletWork {
   ) {
     let record = worker.containers[at]
     var probeWorker = record.probes[index]
-    guard let spec = probe(worker.spec(at), probeWorker.kind), !probeWorker.isOnHold,
+    guard let spec = probeWorker.kind.probe(of: worker.spec(at)), !probeWorker.isOnHold,
       record.state == .running
     else { return }
     // Before a container has started only its startup probe is at work.
     guard probeWorker.kind == .startup || record.isStarted else { return }
     let age = record.startedAt.map { step.wall - $0 } ?? .zero
     let delay = Span.seconds(Int(spec.initialDelaySeconds)) - age
-    var earliest = step.now + max(delay, .zero)
-    let outcome = outcome(worker, at, probeWorker.kind, step.wall)
-    if outcome.isSuccess, isSettled(record, probeWorker, spec) {
-      // At rest; a script may change its mind by itself.
-      guard let change = outcome.changesAt else { return }
-      earliest = max(earliest, step.now + (change - step.wall))
+    let earliest: Tick = step.now + max(delay, .zero)
+    if outcome(worker, at, probeWorker.kind) == .success, isSettled(record, probeWorker, spec) {
+      return
     }
     let period = Int64(max(1, spec.periodSeconds)) * 1_000_000
     if isNow && delay <= .zero {
@@ -151,32 +138,38 @@ extension KubeletWork {
     _ worker: inout PodWorker, _ at: Int, _ index: Int, _ step: inout Step
   ) {
     let kind = worker.containers[at].probes[index].kind
-    guard let spec = probe(worker.spec(at), kind) else { return }
-    let outcome = outcome(worker, at, kind, step.wall)
+    guard let spec = kind.probe(of: worker.spec(at)) else { return }
     let name = ["Liveness", "Readiness", "Startup"][Int(kind.rawValue)]
-    worker.containers[at].probes[index].problem = outcome.isSuccess ? nil : outcome.message
-    if outcome.isUnknown {
+    var problem: String?
+    switch outcome(worker, at, kind) {
+    case .pending: return
+    case .success: break
+    case .failure(let text): problem = text
+    case .error(let text):
       // The result is thrown away: it counts towards no threshold.
-      let message = "\(name) probe errored and resulted in unknown state: \(outcome.message)"
+      worker.containers[at].probes[index].problem = text
+      let message = "\(name) probe errored and resulted in unknown state: \(text)"
       return record(worker, at, "Unhealthy", message, type: "Warning", &step)
     }
+    worker.containers[at].probes[index].problem = problem
+    let isSuccess: Bool = problem == nil
     var probeWorker = worker.containers[at].probes[index]
-    probeWorker.run = probeWorker.wasSuccess == outcome.isSuccess ? probeWorker.run + 1 : 1
-    probeWorker.wasSuccess = outcome.isSuccess
-    let threshold = outcome.isSuccess ? spec.successThreshold : spec.failureThreshold
+    probeWorker.run = probeWorker.wasSuccess == isSuccess ? probeWorker.run + 1 : 1
+    probeWorker.wasSuccess = isSuccess
+    let threshold = isSuccess ? spec.successThreshold : spec.failureThreshold
     let isDecided = probeWorker.run >= max(1, threshold)
     worker.containers[at].probes[index] = probeWorker
-    if !outcome.isSuccess {
+    if let problem {
       record(
-        worker, at, "Unhealthy", "\(name) probe failed: \(outcome.message)", type: "Warning", &step)
+        worker, at, "Unhealthy", "\(name) probe failed: \(problem)", type: "Warning", &step)
     }
     guard isDecided else { return }
-    decided(&worker, at, index, kind, outcome.isSuccess, &step)
+    decided(&worker, at, index, kind, isSuccess, &step)
   }
 
   /// A threshold was reached.
   private mutating func decided(
-    _ worker: inout PodWorker, _ at: Int, _ index: Int, _ kind: ProbeWorker.Kind,
+    _ worker: inout PodWorker, _ at: Int, _ index: Int, _ kind: ProbeKind,
     _ isSuccess: Bool, _ step: inout Step
   ) {
     switch (kind, isSuccess) {
@@ -220,6 +213,10 @@ extension KubeletWork {
   ) {
     guard let at = worker.containers.firstIndex(where: { $0.id == id }) else { return }
     worker.containers[at].faults = faults
+    wakeProbes(&worker, at, &step)
+  }
+
+  mutating func wakeProbes(_ worker: inout PodWorker, _ at: Int, _ step: inout Step) {
     for index in worker.containers[at].probes.indices
     where worker.containers[at].probes[index].due == nil {
       schedule(&worker, at, index, &step)
@@ -228,58 +225,14 @@ extension KubeletWork {
 
   // MARK: Outcomes
 
-  private struct Outcome {
-    var isSuccess: Bool
-    var message = ""
-    /// The probe itself went wrong, and says nothing of the container.
-    var isUnknown = false
-    /// When a script makes the outcome another one by itself.
-    var changesAt: Timestamp?
-  }
-
   /// What probing now would find.
-  private func outcome(
-    _ worker: PodWorker, _ at: Int, _ kind: ProbeWorker.Kind, _ wall: Timestamp
-  ) -> Outcome {
-    let record = worker.containers[at]
-    let container = worker.spec(at)
-    guard let spec = probe(container, kind) else { return Outcome(isSuccess: true) }
-    switch portProblem(spec, worker, at) {
-    case .unknown(let message)?:
-      return Outcome(isSuccess: false, message: message, isUnknown: true)
-    case .refused(let message)?: return Outcome(isSuccess: false, message: message)
-    case nil: break
-    }
+  private func outcome(_ worker: PodWorker, _ at: Int, _ kind: ProbeKind) -> ProbeResult {
+    let result: ProbeResult = worker.containers[at].report[kind]
     let fault: ProbeFaults = [.liveness, .readiness, .startup][Int(kind.rawValue)]
-    if record.faults.contains(fault) {
-      return Outcome(isSuccess: false, message: failureText(spec, worker, at))
-    }
-    if let action = spec.carried["httpGet"], container.lacksPage(of: action) {
-      return Outcome(isSuccess: false, message: "HTTP probe failed with statuscode: 404")
-    }
-    if let action = spec.carried["httpGet"], let span = container.healthySpan(of: action),
-      let startedAt = record.startedAt
-    {
-      let end = startedAt + span
-      return wall < end
-        ? Outcome(isSuccess: true, changesAt: end)
-        : Outcome(isSuccess: false, message: "HTTP probe failed with statuscode: 500")
-    }
-    guard let command = spec.carried["exec"]?["command"]?.strings, !command.isEmpty else {
-      return Outcome(isSuccess: true)
-    }
-    if command.count == 2, command[0].hasSuffix("cat"), let startedAt = record.startedAt {
-      let script = ContainerCommand(container.command + container.args, image: container.image)
-      let age = wall - startedAt
-      if let exists = script.file(command[1], after: age) {
-        let next = script.files.first { $0.path == command[1] && $0.after > age }
-        return Outcome(
-          isSuccess: exists,
-          message: exists ? "" : "cat: can't open '\(command[1])': No such file or directory\n",
-          changesAt: next.map { startedAt + $0.after })
-      }
-    }
-    return Outcome(isSuccess: ContainerCommand(command, image: "").exitCode == 0)
+    guard result == .success, worker.containers[at].faults.contains(fault),
+      let spec: Probe = kind.probe(of: worker.spec(at))
+    else { return result }
+    return .failure(failureText(spec, worker, at))
   }
 
   /// What the kubelet says of a failure, by handler.

@@ -1,3 +1,4 @@
+import ContainerModel
 import Basics
 import KubeAPI
 
@@ -21,20 +22,17 @@ extension ContainerRuntime {
     for at in pod.status.containerStatuses.indices {
       let status = pod.status.containerStatuses[at]
       guard case .running(let startedAt) = status.state,
-        let spec = pod.spec.containers.first(where: { $0.name == status.name })
+        let index: Int = pod.spec.containers.firstIndex(where: { $0.name == status.name })
       else { continue }
-      if case .success(let image) = ImageCatalogue.resolve(spec.image) {
+      if case .success(let image) = ImageCatalogue.resolve(pod.spec.containers[index].image) {
         images[image.reference] = image
       }
       let number = nextNumber()
+      let setup: ContainerSetup = ContainerSetup(
+        pod, container: pod.spec.initContainers.count + index, podIP: pod.status.podIP,
+        nodeIP: pod.status.hostIP)
       var container = Container(
-        config: ContainerConfig(
-          name: spec.name, image: spec.image, command: spec.command, args: spec.args,
-          attempt: status.restartCount,
-          gracePeriodSeconds: pod.spec.terminationGracePeriodSeconds ?? 30),
-        sandbox: sandbox)
-      container.config.ports = spec.ports
-      container.config.carried = spec.carried
+        config: ContainerConfig(setup: setup, attempt: status.restartCount), sandbox: sandbox)
       container.state = .running
       container.startedAt = startedAt ?? now
       containers[number] = container

@@ -1,3 +1,4 @@
+import ContainerModel
 import Basics
 import ControllerRuntime
 import KubeAPI
@@ -12,6 +13,7 @@ extension ContainerRuntime {
     switch request.call {
     case .status:
       effects.respond(request.id, .status(status))
+    case .inspect(let call): inspect(call, id: request.id, time, &effects)
     case .list:
       effects.respond(request.id, .list(snapshot))
     case .updateRuntimeConfig(let cidr):
@@ -50,7 +52,8 @@ extension ContainerRuntime {
       case .failure(let error):
         effects.respond(request.id, .failure(error))
       }
-    case .status, .list, .updateRuntimeConfig, .stopContainer, .removeContainer, .removePodSandbox:
+    case .status, .list, .updateRuntimeConfig, .stopContainer, .removeContainer, .removePodSandbox,
+      .inspect:
       preconditionFailure("answered at once, never delayed")
     }
   }
@@ -83,7 +86,8 @@ extension ContainerRuntime {
       var draws = draws(.start, config(of: id.rawValue), time)
       return draws.span(.milliseconds(50), .milliseconds(150))
     case .pullImage(let image): return pullTime(image, time)
-    case .status, .list, .updateRuntimeConfig, .stopContainer, .removeContainer, .removePodSandbox:
+    case .status, .list, .updateRuntimeConfig, .stopContainer, .removeContainer, .removePodSandbox,
+      .inspect:
       return .zero
     }
   }
@@ -165,8 +169,12 @@ extension ContainerRuntime {
       return .failure(
         CRIError("sandbox container \"\(SandboxID(rawValue: number).text)\" is not fully stopped"))
     }
-    for container in sandbox.containers { containers[container] = nil }
+    for container in sandbox.containers { forget(container) }
     sandboxes[number] = nil
+    let uid: UID = sandbox.config.uid
+    if pods.contains(uid.podNumber), !sandboxes.values.contains(where: { $0.config.uid == uid }) {
+      pods[uid.podNumber] = nil
+    }
     return .done
   }
 
@@ -196,9 +204,16 @@ extension ContainerRuntime {
         CRIError(
           code: "NotFound", "an error occurred when try to find container \"\(id)\": not found"))
     }
-    var command = ContainerCommand(
-      container.config.command + container.config.args, image: container.config.image)
-    if let problem = command.startError {
+    let setup: ContainerSetup = container.config.setup
+    let hasMachine: Bool = !setup.isPlainServer || pods.contains(container.podNumber)
+    if hasMachine,
+      let detail: String = withMachine(
+        of: number, { [disks] in $0.start(number, setup, disks: disks, at: time) })
+    {
+      let problem: String =
+        "failed to create containerd task: failed to create shim task: OCI runtime create failed: "
+        + "runc create failed: unable to start container process: error during container init: "
+        + detail
       containers.modify(number) {
         $0.state = .exited
         $0.exit = ContainerExit(
@@ -206,42 +221,14 @@ extension ContainerRuntime {
       }
       return .failure(CRIError(problem))
     }
-    if isPortTaken(for: container) {
-      // nginx gives up after five tries to bind, half a second apart.
-      command.duration = .milliseconds(2500)
-      command.exitCode = 1
-    }
-    var duration = command.duration
-    var isLooking = false
-    if duration == nil, container.config.isToEnd {
-      isLooking = container.config.wait(in: sandbox.config.pod.namespace) != nil
-      // A moment of our own choice: what the program would do is not known.
-      if !isLooking { duration = .seconds(1) }
-    }
-    let isTooBig =
-      container.config.memoryLimit > 0
-      && command.memoryBytes > container.config.memoryLimit
-    // The kernel acts as soon as the program has filled what it may have. How long that takes is
-    // nobody's figure: short, and long enough to be seen running.
-    if isTooBig { duration = .milliseconds(300) }
-    let exitAt = duration.map { time.monotonic + $0 }
     let cause = effects.cause
     containers.modify(number) {
       $0.state = .running
       $0.startedAt = time.wall
-      $0.exitAt = exitAt
-      $0.exitCode = isTooBig ? 137 : command.exitCode
-      $0.isTooBig = isTooBig
-      $0.ignoresTerm = command.ignoresTerm
-      $0.isLooking = isLooking
+      $0.hasMachine = hasMachine
       $0.cause = cause
     }
-    if isLooking {
-      effects.arm(TimerID(tag: Self.lookTimer, payload: number), after: .milliseconds(50))
-    }
-    if let exitAt {
-      effects.arm(TimerID(tag: Self.exitTimer, payload: number), after: exitAt - time.monotonic)
-    }
+    if hasMachine { runPod(container.podNumber, time, &effects) }
     return .started(at: time.wall)
   }
 
@@ -257,8 +244,11 @@ extension ContainerRuntime {
     }
     let killAt = time.monotonic + timeout
     var draws = draws(.goodbye, sandboxes[container.sandbox]?.config, time)
+    let isScript: Bool =
+      container.hasMachine
+      && withMachine(of: number) { $0.terminate(number, at: time.monotonic) } == false
     let goodbye =
-      container.ignoresTerm
+      isScript
       ? killAt : time.monotonic + draws.span(.milliseconds(100), .milliseconds(1000))
     let stopAt = min(goodbye, killAt)
     let code: Int32 = goodbye < killAt ? 0 : 137
@@ -271,16 +261,22 @@ extension ContainerRuntime {
       }
     }
     effects.arm(TimerID(tag: Self.exitTimer, payload: number), after: stopAt - time.monotonic)
+    if isScript { runPod(container.podNumber, time, &effects) }
   }
 
   /// The process has ended.
   mutating func exit(
-    _ number: UInt64, code: Int32, reason: String, message: String = "", _ time: HostTime,
+    _ number: UInt64, code: Int32, reason: String, finishedAt: Timestamp? = nil, _ time: HostTime,
     _ effects: inout RuntimeEffects
   ) {
     guard let container = containers[number] else { return }
+    var message: String = ""
+    if container.hasMachine {
+      withMachine(of: number) { $0.stop(number, at: time.wall) }
+      message = machine(of: number).terminationMessage(of: number, hasFailed: code != 0)
+    }
     let end = ContainerExit(
-      exitCode: code, reason: reason, message: message, finishedAt: time.wall)
+      exitCode: code, reason: reason, message: message, finishedAt: finishedAt ?? time.wall)
     containers.modify(number) {
       $0.state = .exited
       $0.exit = end
@@ -294,6 +290,7 @@ extension ContainerRuntime {
     }
     effects.event(.exited(ContainerID(rawValue: number), end))
     for id in container.stops { effects.respond(id, .done) }
+    if container.hasMachine { runPod(container.podNumber, time, &effects) }
   }
 
   private mutating func remove(_ number: UInt64) -> CRIResponse.Result {
@@ -301,9 +298,15 @@ extension ContainerRuntime {
     guard container.state != .running else {
       return .failure(CRIError("container \"\(ContainerID(rawValue: number).text)\" is running"))
     }
-    containers[number] = nil
+    forget(number)
     sandboxes.modify(container.sandbox) { $0.containers.removeAll { $0 == number } }
     return .done
+  }
+
+  private mutating func forget(_ number: UInt64) {
+    guard let container: Container = containers.removeValue(forKey: number), container.hasMachine
+    else { return }
+    pods.modify(container.podNumber) { $0.wrappedValue.machine.remove(number) }
   }
 
   // MARK: Faults
@@ -358,6 +361,7 @@ extension ContainerRuntime {
           name: container.config.name, attempt: container.config.attempt,
           image: container.config.image, state: container.state, startedAt: container.startedAt,
           exit: container.exit, probeFaults: container.probeFaults,
+          report: container.hasMachine ? machine(of: number).report(of: number) : ContainerReport(),
           gracePeriodSeconds: container.config.gracePeriodSeconds))
     }
     snapshot.images = images.map { $0.value }

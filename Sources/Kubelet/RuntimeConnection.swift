@@ -70,6 +70,8 @@ extension KubeletWork {
       listed(snapshot, &step)
     case .orphanContainer(let sandbox): orphanContainerStopped(sandbox, &step)
     case .orphanSandbox(let sandbox): call(.removePodSandbox(sandbox), .collect, &step)
+    case .hook(let kind, let id): hookAnswered(kind, id, response.result, &step)
+    case .serving(let incoming): reply(to: incoming, response.result)
     case .collect: break
     }
   }
@@ -96,6 +98,7 @@ extension KubeletWork {
         worker.isSandboxReady = false
         kubelet.noteChange(&worker, &step)
       }
+    case .changed(let id, let report): reported(report, by: id, &step)
     case .probesChanged(let id, let faults):
       guard let number = containerOwners[id] else { return }
       update(number, &step) { kubelet, worker, step in
@@ -151,7 +154,7 @@ extension KubeletWork {
     orphans.removeAll()
     for id in runtimeCalls.sortedKeys {
       switch runtimeCalls[id]?.purpose {
-      case .worker?, .kill?, .pull?:
+      case .worker?, .kill?, .pull?, .hook?, .serving?:
         handle(CRIResponse(id: id, result: .failure(problem)), &step)
       // All else is asked again on its return.
       default: runtimeCalls.removeValue(forKey: id)
@@ -203,6 +206,7 @@ extension KubeletWork {
       runtime.found = snapshot
       if pods.hasSynced { admitFirstPods(&step) }
     } else if isReturn {
+      for container in snapshot.containers { reported(container.report, by: container.id, &step) }
       compare(snapshot, &step)
       reconcileComponents(&step)
     }

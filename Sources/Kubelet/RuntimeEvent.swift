@@ -1,3 +1,4 @@
+import ContainerModel
 import Basics
 import ControllerRuntime
 import KubeAPI
@@ -8,10 +9,32 @@ public enum RuntimeEvent: Sendable {
   case started
   case timer(TimerID)
   case request(CRIRequest)
-  /// Whether a container's program reached the service that it asked for.
-  case looked(container: UInt64, isThere: Bool)
+  /// The answer to an `OutboundRequest`.
+  indirect case response(PodMachine.Caller, NetworkResponse)
+  indirect case inbound(InboundRequest)
   /// Something is done to a container from outside the world.
   case fault(ContainerFault)
+}
+
+/// A lookup or a connection by a program in a pod.
+public struct OutboundRequest: Sendable {
+  public let pod: ObjectKey
+  public let ip: String
+  public let caller: PodMachine.Caller
+  public let request: NetworkRequest
+}
+
+/// A connection that has been routed to a pod's address and port.
+public struct InboundRequest: Sendable {
+  let request: NetworkRequest
+  let pod: ObjectKey?
+  let client: String
+
+  public init(_ request: NetworkRequest, for pod: ObjectKey?, from client: String) {
+    self.request = request
+    self.pod = pod
+    self.client = client
+  }
 }
 
 /// Harm done to one container of a pod.
@@ -41,8 +64,9 @@ public enum RuntimeEffect: Sendable {
   /// To the kubelet, if it is connected; lost otherwise.
   case event(ContainerEvent)
   case arm(TimerID, Span)
-  /// A container's program looks for a service; the answer comes as `looked`.
-  case look(container: UInt64, ServiceWait)
+  indirect case outbound(OutboundRequest)
+  /// The answer to an `InboundRequest`.
+  case served(Page)
   case note(Note)
   /// What follows is caused by an earlier record, not by the event in hand.
   case because(TraceID)
@@ -70,9 +94,8 @@ public struct RuntimeEffects: Sendable {
   mutating func arm(_ timer: TimerID, after span: Span) {
     list.append(.arm(timer, max(span, .zero)))
   }
-  mutating func look(_ container: UInt64, _ wait: ServiceWait) {
-    list.append(.look(container: container, wait))
-  }
+  mutating func send(_ request: OutboundRequest) { list.append(.outbound(request)) }
+  mutating func served(_ page: Page) { list.append(.served(page)) }
   mutating func note(
     _ kind: Note.Kind, _ pod: ObjectKey, _ reason: Note.Reason, basis: Basis? = nil
   ) {

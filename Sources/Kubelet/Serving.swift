@@ -1,67 +1,53 @@
+import Basics
+import ContainerModel
 import KubeAPI
+import PersistentCollections
 
-/// What a connection to a pod's address meets.
+// What a connection to a pod's address meets.
 extension ContainerRuntime {
-  /// Whether a connection to this port of the pod with this address is accepted: the pod is up, and
-  /// one of its running containers serves the port.
   public func accepts(connectionsTo ip: String, port: Int32) -> Bool {
-    for (_, sandbox) in sandboxes where sandbox.isReady && sandbox.ip == ip {
-      return Self.isServed(Int64(port), by: runningContainers(in: sandbox))
-    }
-    return false
+    listener(at: ip, port: port) != nil
   }
 
-  /// Whether a connection to this port of the node itself is accepted: a pod of the host's network
-  /// listens there. A container of which no port is known may serve any, but is believed only in the
-  /// pod that is meant.
+  /// Whether a pod on the host's network listens on this port. A program whose ports are unknown
+  /// counts only in the pod that is meant.
   public func accepts(connectionsToNodeAt port: Int32, meaning pod: ObjectKey?) -> Bool {
-    for (_, sandbox) in sandboxes where sandbox.isReady && sandbox.config.hostNetwork {
-      let running = runningContainers(in: sandbox)
-      let isServed =
-        sandbox.config.pod == pod
-        ? Self.isServed(Int64(port), by: running)
-        : running.contains { $0.config.spec.serves(Int64(port)) }
-      if isServed { return true }
+    listener(onNodeAt: port, meaning: pod) != nil
+  }
+
+  mutating func serve(_ inbound: InboundRequest, _ time: HostTime, _ effects: inout RuntimeEffects)
+  {
+    let port: Int32 = inbound.request.port ?? 0
+    guard
+      let number: UInt64 = listener(at: inbound.request.host, port: port)
+        ?? listener(onNodeAt: port, meaning: inbound.pod)
+    else { return }
+    let page: Page? = drive(number, time, &effects) {
+      $0.serve(inbound.request, from: inbound.client, at: time)
     }
-    return false
+    if let page { effects.served(page) }
   }
 
-  private func runningContainers(in sandbox: Sandbox) -> [Container] {
-    sandbox.containers.compactMap { containers[$0] }.filter { $0.state == .running }
+  private func listener(at ip: String, port: Int32) -> UInt64? {
+    sandboxes.values.first { $0.isReady && $0.ip == ip }.flatMap {
+      listener(in: $0, port: port, isCertain: false)
+    }
   }
 
-  /// As `ProbedPorts` has it, but no container is the one that is meant: one of which no port is
-  /// known may serve any. Beside others that are known it has to look like a server for that, which
-  /// a `tail` of their logs doesn't.
-  private static func isServed(_ port: Int64, by running: [Container]) -> Bool {
-    if running.contains(where: { $0.config.spec.serves(port) }) { return true }
-    let unknown = running.filter { !$0.config.spec.hasKnownPorts }
-    if unknown.count == running.count { return !running.isEmpty }
-    return unknown.contains { !$0.ignoresTerm }
+  private func listener(onNodeAt port: Int32, meaning pod: ObjectKey?) -> UInt64? {
+    sandboxes.values.filter { $0.isReady && $0.config.hostNetwork }
+      .compactMap { listener(in: $0, port: port, isCertain: $0.config.pod != pod) }.first
   }
 
-  /// Whether another container of the pod has taken the port that this one binds: known of web
-  /// servers that run as they come.
-  func isPortTaken(for container: Container) -> Bool {
-    guard container.config.spec.isStockWebServer else { return false }
-    return (sandboxes[container.sandbox]?.containers ?? []).contains {
-      guard let other = containers[$0], other.state == .running, other.exitAt == nil else {
+  /// A running container of the pod, if the pod accepts the port.
+  private func listener(in sandbox: Sandbox, port: Int32, isCertain: Bool) -> UInt64? {
+    sandbox.containers.first { number in
+      guard let container: Container = containers[number], container.state == .running else {
         return false
       }
-      return other.config.spec.isStockWebServer
+      return container.hasMachine
+        ? machine(of: number).accepts(port: port, isCertain: isCertain)
+        : container.config.setup.plainPorts?.contains(port) ?? !isCertain
     }
-  }
-}
-
-extension ContainerConfig {
-  /// The container as far as the runtime was told of it.
-  fileprivate var spec: Container {
-    var spec = Container()
-    spec.image = image
-    spec.command = command
-    spec.args = args
-    spec.ports = ports
-    spec.carried = carried
-    return spec
   }
 }

@@ -1,3 +1,4 @@
+import ContainerModel
 import Basics
 import KubeAPI
 
@@ -6,14 +7,29 @@ import KubeAPI
 extension PodWorker {
   /// What a container uses; nothing unless it is running.
   func usage(_ at: Int) -> ResourceUsage {
-    guard containers[at].state == .running else { return ResourceUsage() }
-    return ResourceUsage(cpuMilli: 1, memoryBytes: 8 << 20)
+    // The first report arrives just before the news that the container has started.
+    guard [.created, .running].contains(containers[at].state) else { return ResourceUsage() }
+    return containers[at].report.usage ?? spec(at).idleUsage
   }
 
   var usage: ResourceUsage { containers.indices.reduce(ResourceUsage()) { $0 + usage($1) } }
 }
 
 extension KubeletWork {
+  mutating func reported(_ report: ContainerReport, by id: ContainerID, _ step: inout Step) {
+    guard let number: UInt64 = containerOwners[id] else { return }
+    var hasNewUsage: Bool = false
+    update(number, &step) { kubelet, worker, step in
+      guard let at: Int = worker.containers.firstIndex(where: { $0.id == id }),
+        worker.containers[at].report != report
+      else { return }
+      hasNewUsage = worker.containers[at].report.usage != report.usage
+      worker.containers[at].report = report
+      kubelet.wakeProbes(&worker, at, &step)
+    }
+    if hasNewUsage { usageChanged(&step) }
+  }
+
   /// Called after the runtime has reported a container's new usage.
   mutating func usageChanged(_ step: inout Step) {
     monitorPressure(&step)

@@ -93,7 +93,7 @@ extension KubeletWork {
         problem = "\(reference.kind.singular) \"\(reference.key.name)\" not found"
         objects.entries[reference] = ObjectCache.Entry(object: nil, fetchedAt: step.now)
       }
-    } else if case .object(let object) = response, reference.kind.isEssential {
+    } else if case .object(let object) = response {
       objects.entries[reference] = ObjectCache.Entry(object: object, fetchedAt: step.now)
     }
     let isAbsent = isFailure(response)?.isNotFound ?? false

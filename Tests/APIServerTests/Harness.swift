@@ -121,6 +121,7 @@ struct Harness {
     case .arm(let timer, let span): post(server, .timer(timer), after: span)
     case .note(let note): notes.append(note)
     case .because(let other): cause = other
+    case .kubelet: Issue.record("there are no kubelets")
     case .exit: Issue.record("the server ended itself")
     }
   }

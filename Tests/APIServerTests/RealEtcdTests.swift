@@ -64,7 +64,7 @@ private struct RealEtcd {
         post(
           .member(.client(token: 7, requestID: id, request)), after: .microseconds(50))
       case .arm(let timer, let span): post(.server(.timer(timer)), after: span)
-      case .watchClosed, .note, .because, .exit: break
+      case .watchClosed, .note, .because, .kubelet, .exit: break
       }
     }
   }

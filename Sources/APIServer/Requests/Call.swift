@@ -40,6 +40,8 @@ struct Call: Sendable {
     case committing
     /// A `deletecollection` waits for its deletions.
     case collecting
+    /// Logs, exec and metrics wait for kubelets.
+    case askingKubelets
     /// An eviction reads the disruption budgets, then updates the one that covers its pod.
     case readingBudgets, chargingBudget
   }

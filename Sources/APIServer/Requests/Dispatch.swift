@@ -96,6 +96,8 @@ extension APIServer {
     guard var call = calls[id] else { return }
     let kind: ResourceKind = call.request.kind
     if kind.isReview { return review(call, time, into: &effects) }
+    if kind.isMetrics, !call.isMutating { return startScrape(call, time, into: &effects) }
+    if kind == .pod, call.request.isForKubelet { return startGet(id, into: &effects) }
     var canStart: Bool = call.request.verb == .get || hasCaches(for: kind)
     if !kind.isEssential {
       do throws(APIStatus) { canStart = try resolve(&call.request, into: &effects) } catch {
@@ -209,7 +211,9 @@ extension APIServer {
     case .committing where call.deadline <= time.monotonic:
       finish(id, .status(Self.timedOut), into: &effects)
     case .committing: commit(id, into: &effects)
-    case .parked, .awaitingRevision, .awaitingQuota, .awaitingLease, .collecting, .chargingBudget: break
+    case .parked, .awaitingRevision, .awaitingQuota, .awaitingLease, .askingKubelets, .collecting,
+      .chargingBudget:
+      break
     }
   }
 
@@ -314,7 +318,7 @@ extension APIServer {
 
 extension APIRequest {
   /// A `deletecollection` writes many, and may take as long as a list.
-  var writesOneObject: Bool { isMutating && verb != .deletecollection }
+  var writesOneObject: Bool { isMutating && verb != .deletecollection && subresource != .exec }
 }
 
 extension APIRequest.Verb {

@@ -36,7 +36,9 @@ extension APIServer {
   private mutating func answerGet(
     _ call: Call, _ object: APIObject?, into effects: inout Effects
   ) {
-    if let object {
+    if call.request.isForKubelet, let pod: Pod = object?.pod {
+      forward(call, to: pod, into: &effects)
+    } else if let object {
       finish(call.id, .object(object), into: &effects)
     } else {
       finish(

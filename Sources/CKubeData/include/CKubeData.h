@@ -9,6 +9,7 @@ const char *_Nonnull kube_data_essential_types(void);
 const char *_Nonnull kube_data_other_types(void);
 const char *_Nonnull kube_data_packages(void);
 const char *_Nonnull kube_data_rbac(void);
+const char *_Nonnull kube_data_images(void);
 const char *_Nonnull kube_data_enums(void);
 
 #endif

@@ -1,3 +1,4 @@
+import ContainerModel
 import Basics
 import ControllerRuntime
 import Controllers
@@ -18,15 +19,22 @@ extension World {
     }
   }
 
-  mutating func stepRuntime(_ id: ProcessID, _ event: RuntimeEvent, cause: TraceID) {
+  /// - Returns: the answer to an inbound request.
+  @discardableResult
+  mutating func stepRuntime(_ id: ProcessID, _ event: RuntimeEvent, cause: TraceID) -> Page? {
     runtimeEffects.reset(cause: cause)
-    runtimes[processes[id].index].step(event, at: time(of: id), into: &runtimeEffects)
+    let index: Int = processes[id].index
+    swap(&runtimes[index].disks, &volumeFiles)
+    runtimes[index].step(event, at: time(of: id), into: &runtimeEffects)
+    swap(&runtimes[index].disks, &volumeFiles)
     var cause = cause
     let list = runtimeEffects.list
-    var looks: [(container: UInt64, wait: ServiceWait)] = []
+    var requests: [OutboundRequest] = []
+    var served: Page?
     for effect in list {
       switch effect {
-      case .look(let container, let wait): looks.append((container, wait))
+      case .outbound(let request): requests.append(request)
+      case .served(let page): served = page
       case .respond(let response): tellKubelet(id, .response(response), cause: cause)
       case .event(let event): tellKubelet(id, .event(event), cause: cause)
       case .arm(let timer, let span): arm(id, timer.rawValue, after: span, cause: cause)
@@ -35,10 +43,17 @@ extension World {
       }
     }
     if !activeFaults.isEmpty { keepProbesFailing(on: id, cause: cause) }
-    for (container, wait) in looks {
-      let isThere = isThere(wait, from: processes[id].host)
-      stepRuntime(id, .looked(container: container, isThere: isThere), cause: cause)
+    for request in requests {
+      let response: NetworkResponse = answer(request, from: processes[id].host, cause: cause)
+      stepRuntime(id, .response(request.caller, response), cause: cause)
     }
+    return served
+  }
+
+  /// Which part of the container model decides what a container does; nil before it has started.
+  public func behaviorSource(ofContainer name: String, in pod: Pod) -> String? {
+    host(named: pod.spec.nodeName).flatMap { process(.containerRuntime, on: $0.id) }
+      .flatMap { runtimes[$0.index].behaviorSource(ofContainer: name, inPod: pod.metadata.uid) }
   }
 
   private mutating func tellKubelet(_ id: ProcessID, _ message: CRIMessage, cause: TraceID) {

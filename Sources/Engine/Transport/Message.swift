@@ -44,6 +44,8 @@ extension World {
       case diskFailed
       indirect case cri(CRIRequest)
       case criMessage(CRIMessage)
+      indirect case kubeletCall(KubeletCall)
+      indirect case kubeletReply(UInt64, node: String, KubeletResponse)
       case runtimeGone
       case runtimeSilent
       case cloud(ProcessID, CloudRequest)

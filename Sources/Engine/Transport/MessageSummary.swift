@@ -87,6 +87,13 @@ extension World {
       return MessageSummary(
         topic: .runtime, words: words(message),
         from: process(.containerRuntime, on: processes[target].host)?.id)
+    case .kubeletCall(let call):
+      return MessageSummary(topic: .api, words: "asks for \(call.request.path)", from: call.server)
+    case .kubeletReply(_, _, .failure(let status)):
+      return MessageSummary(topic: .connection, words: status.message)
+    case .kubeletReply(_, let node, _):
+      return MessageSummary(
+        topic: .api, words: "the kubelet answers", from: process(named: "kubelet@" + node)?.id)
     case .runtimeGone:
       return MessageSummary(topic: .connection, words: "connection to the container runtime lost")
     case .runtimeSilent:
@@ -250,6 +257,7 @@ extension World {
     case .event(.exited(_, let exit)):
       return "container exited with code \(exit.exitCode) (\(exit.reason))"
     case .event(.sandboxStopped): return "sandbox stopped"
+    case .event(.changed): return "probe results or usage have changed"
     case .event(.probesChanged): return "probe results have changed"
     }
   }

@@ -52,6 +52,9 @@ extension World {
         stepKubelet(id, .runtimeConnectionLost, cause: cause)
       } else if case .message(let message) = payload, case .runtimeSilent = message.content {
         stepKubelet(id, .runtimeSilent, cause: cause)
+      } else if case .message(let message) = payload, case .kubeletCall(let call) = message.content
+      {
+        stepKubelet(id, .call(call), cause: cause)
       } else if let event = clientEvent(payload, to: id) {
         stepKubelet(id, .client(event), cause: cause)
       }
@@ -131,6 +134,7 @@ extension World {
     if hasWorked { noteTokens(of: index) }
     let cause = route(id, cause: cause)
     if hasWorked { carryOutComponentCommands(of: id, cause: cause) }
+    if hasWorked, kubelets[index].hasReplies { sendReplies(of: id, cause: cause) }
     guard !criRequests.isEmpty,
       let runtime = processes.find(.containerRuntime, among: hosts[processes[id].host].processes)
     else { return }
@@ -219,6 +223,8 @@ extension World {
       case .apiCancel(let connection, let request): event = .cancel(connection, request)
       case .turnedAway(let connection, let request, _):
         return turnAway(connection, request, cause: cause)
+      case .kubeletReply(let call, let node, let response):
+        event = .kubeletResponse(call, node: node, response)
       case .connectionClosed(let connection): event = .connectionClosed(connection)
       case .etcdEvent(let inner, let revision):
         event = inner
@@ -262,6 +268,8 @@ extension World {
       case .watchClosed(let connection, let request, let status):
         monitor.watchEnded(connection, request)
         sendToClient(connection, .watchClosed(connection, request, status), cause: cause)
+      case .kubelet(let call, let node, let request):
+        sendToKubelet(KubeletCall(server: id, id: call, request: request), node: node, cause: cause)
       case .etcd(let request, let body): sendToEtcd(id, request, body, cause: cause)
       case .arm(let timer, let span): arm(id, timer.rawValue, after: span, cause: cause)
       case .note(let note): cause = record(note, by: id, cause: cause)

@@ -1,3 +1,4 @@
+import ContainerModel
 import APIServer
 import Basics
 import ControllerRuntime
@@ -64,6 +65,8 @@ public struct World: Sendable {
   var etcdClients = EtcdClients()
   /// The objects that API servers were told of last, for one another.
   var recentObjects = RecentObjects()
+  /// The files on persistent volumes and host paths.
+  var volumeFiles: VolumeStore = VolumeStore()
 
   /// Deliveries so far, and a digest over all of them in order.
   public internal(set) var events: UInt64 = 0

@@ -81,6 +81,11 @@ extension Validator {
       if !problems.isEmpty {
         check(path, entry.key, NameRules.labelKey(entry.key.lowercased()))
       }
+      if Behavior.isAnnotation(entry.key) {
+        do throws(Behavior.Problem) { _ = try Behavior(entry.value) } catch {
+          check("\(path)[\(entry.key)]", entry.value, [error.message])
+        }
+      }
       size += entry.key.utf8.count + entry.value.utf8.count
     }
     if size > 256 << 10 { tooLong(path, bytes: 256 << 10) }

@@ -23,8 +23,8 @@ struct KubectlFlags {
     }
     guard verb != "run" || !Self.attaching.contains(name) else {
       return KubectlProblem(
-        message: "error: containers run no programs here, so there is nothing to attach to; "
-          + "without -i, -t and --rm the pod is made")
+        message: "error: attaching is not simulated; leave out -i, -t and --rm, "
+          + "then use kubectl logs or exec")
     }
     let words = verb.isEmpty ? "" : " " + verb
     return KubectlProblem(
@@ -45,6 +45,9 @@ struct KubectlFlags {
     // Where something is made, -l gives it labels; elsewhere it chooses by them.
     case "l": verb == "expose" || verb == "run" ? "labels" : "selector"
     case "i": verb == "delete" ? "interactive" : "stdin"
+    case "c" where verb == "logs" || verb == "exec": "container"
+    case "f" where verb == "logs": "follow"
+    case "p" where verb == "logs": "previous"
     case "e": command == "set env" ? "env" : nil
     // Only a new deployment's replicas have a letter.
     case "r" where verb != "create": nil
@@ -65,6 +68,7 @@ struct KubectlFlags {
   private func isSwitch(_ name: String) -> Bool {
     // `config view` shows secrets with it, others name a path.
     if name == "raw" { return verb == "config" }
+    if Self.ownSwitches[verb]?.contains(name) == true { return true }
     return Self.switches.contains(name) || Self.switchesOfAll.contains(name)
   }
 
@@ -102,6 +106,12 @@ struct KubectlFlags {
     "overwrite", "quiet",
     "raw", "record", "recursive", "server-side", "show-events", "show-kind", "show-labels",
     "show-managed-fields", "show-secrets", "wait", "watch", "watch-only",
+  ]
+
+  /// Flags that are switches only for one verb.
+  private static let ownSwitches: [String: [String]] = [
+    "exec": ["stdin", "tty"], "top": ["containers"],
+    "logs": ["all-containers", "all-pods", "follow", "prefix", "previous", "timestamps"],
   ]
 
   /// What `kubectl run` would have a terminal for.
@@ -258,9 +268,16 @@ struct KubectlFlags {
     ),
     ("taint", "all dry-run overwrite selector", "field-manager output validate"),
     (
-      "top", "all-namespaces no-headers selector sort-by",
-      "containers field-selector show-capacity show-swap sum use-protocol-buffers"
+      "top", "all-namespaces containers field-selector no-headers selector sort-by",
+      "show-capacity show-swap sum use-protocol-buffers"
     ),
+    (
+      "logs",
+      "all-containers all-pods container follow limit-bytes prefix previous selector since "
+        + "since-time tail timestamps",
+      "ignore-errors insecure-skip-tls-verify-backend max-log-requests pod-running-timeout"
+    ),
+    ("exec", "container quiet stdin tty", "filename pod-running-timeout"),
     ("uncordon", "dry-run", "selector"),
     ("version", "client output", ""),
     (

@@ -2,13 +2,13 @@
 /// not as something that nobody ever heard of.
 enum Unsimulated {
   private static let verbs: [String] = [
-    "alpha", "attach", "certificate", "completion", "cp", "debug", "exec",
-    "kuberc", "kustomize", "logs", "options", "plugin", "port-forward", "proxy",
+    "alpha", "attach", "certificate", "completion", "cp", "debug",
+    "kuberc", "kustomize", "options", "plugin", "port-forward", "proxy",
   ]
 
   /// What does nearly the same.
   private static let instead: [(verb: String, words: String)] = [
-    ("logs", "kubectl describe pod NAME"), ("options", "kubectl help"),
+    ("attach", "kubectl logs -f POD"), ("options", "kubectl help"),
   ]
 
   /// The refusal of a verb of the real kubectl; nil where it has none of that name either.

@@ -60,9 +60,7 @@ extension KubectlInvocation {
     Entry("cluster-info", "the address of the control plane") {
       (a) throws(KubectlProblem) in try DiscoveryVerb(a, .clusterInfo)
     },
-    Entry("top", "node or pod: needs metrics-server, which is not simulated") {
-      (a) throws(KubectlProblem) in try DiscoveryVerb(a, .top)
-    },
+    Entry("top", "node or pod: CPU and memory usage; --containers, --sort-by", TopVerb.init),
     Entry("cordon", "marks a node unschedulable") { (a) throws(KubectlProblem) in
       try CordonVerb(a, isCordon: true)
     },
@@ -72,6 +70,8 @@ extension KubectlInvocation {
     Entry("drain", "empties a node, for maintenance", DrainVerb.init),
     Entry("taint", "nodes NAME KEY=VALUE:EFFECT, or KEY:EFFECT-", TaintVerb.init),
     Entry("describe", "an object with its events, in detail", DescribeVerb.init),
+    Entry("logs", "POD, TYPE/NAME or -l SELECTOR; -c, -f, --previous, --tail", LogsVerb.init),
+    Entry("exec", "POD -- COMMAND: runs a command in a container", ExecVerb.init),
     Entry(
       "events", "events by time; --for TYPE/NAME, --types Warning; -w follows",
       EventsVerb.init),

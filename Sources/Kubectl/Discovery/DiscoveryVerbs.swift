@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// `kubectl cluster-info`, `api-resources`, `api-versions` and `top`: what is known of the cluster
+/// `kubectl cluster-info`, `api-resources` and `api-versions`: what is known of the cluster
 /// without looking at its objects.
 ///
 /// What the real ones read from `/apis` is the same on every API server of the simulation. Only
@@ -9,7 +9,7 @@ import KubeAPI
 struct DiscoveryVerb: KubectlVerb {
   static var isReading: Bool { true }
 
-  enum Topic { case clusterInfo, resources, versions, top }
+  enum Topic { case clusterInfo, resources, versions }
 
   private let topic: Topic
   private let arguments: KubectlArguments
@@ -29,11 +29,6 @@ struct DiscoveryVerb: KubectlVerb {
       guard words.isEmpty else {
         throw KubectlProblem(
           message: "error: unexpected arguments: [\(words.joined(separator: " "))]")
-      }
-    case .top:
-      let kinds = ["node", "nodes", "no", "pod", "pods", "po"]
-      guard let first = words.first, kinds.contains(first) else {
-        throw KubectlProblem(message: "error: top takes node or pod")
       }
     }
     isWide = arguments["output"] == "wide"
@@ -63,8 +58,6 @@ struct DiscoveryVerb: KubectlVerb {
       for version in Set(arguments.context.registry.versions.map(\.apiVersion)).sorted() {
         io.print(version)
       }
-    // What a cluster without metrics-server says.
-    case .top: io.fail("error: Metrics API not available")
     }
   }
 

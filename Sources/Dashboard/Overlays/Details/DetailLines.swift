@@ -160,7 +160,7 @@ extension AppState {
       lines.append(.field("Owner", "\(owner.kind) \(owner.name)"))
     }
     if let object {
-      lines += Self.containerLines(object.spec) + Self.conditionLines(object.status.conditions)
+      lines += containerLines(of: object) + Self.conditionLines(object.status.conditions)
     }
     return lines
   }

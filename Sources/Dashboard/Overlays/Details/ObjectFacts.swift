@@ -69,6 +69,19 @@ extension AppState {
     return lines + [.field("Endpoints", figures, row.ready == 0 ? .error : .text)]
   }
 
+  /// A pod's containers, each with the part of the model that decides what it does.
+  func containerLines(of pod: Pod) -> [SheetLine] {
+    var lines: [SheetLine] = []
+    for (index, container) in (pod.spec.initContainers + pod.spec.containers).enumerated() {
+      let label: String = index < pod.spec.initContainers.count ? "Init" : "Container"
+      lines.append(.field(label, "\(container.name): \(container.image)"))
+      if let source: String = timeline.world.behaviorSource(ofContainer: container.name, in: pod) {
+        lines.append(.field("Behavior", source))
+      }
+    }
+    return lines
+  }
+
   static func containerLines(_ spec: PodSpec) -> [SheetLine] {
     spec.containers.map { .field("Container", "\($0.name): \($0.image)") }
   }

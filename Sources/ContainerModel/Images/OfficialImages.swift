@@ -3,7 +3,7 @@
 ///
 /// Names and words are those of `docker-library/official-images`; of the 114,869 tags that these
 /// images ever had there, `isTag` refuses five (`amazonlinux:with-sources`, `node:docs`).
-enum OfficialImages {
+public enum OfficialImages {
   private static let names = [
     "adminer", "almalinux", "alpine", "amazonlinux", "archlinux", "bash", "busybox", "cassandra",
     "centos", "couchdb", "debian", "drupal", "elasticsearch", "fedora", "golang", "haproxy",
@@ -50,11 +50,11 @@ enum OfficialImages {
   ]
 
   /// Under whom the official image `name` starts; nil for images that are not known.
-  static func user(of name: String) -> String? { isKnown(name) ? users[name] ?? "0" : nil }
+  public static func user(of name: String) -> String? { isKnown(name) ? users[name] ?? "0" : nil }
 
   /// Whether `name` is an official image's with one typing error. Other names that are not known
   /// may be somebody's own.
-  static func isMisspelt(_ name: String) -> Bool {
+  public static func isMisspelt(_ name: String) -> Bool {
     if names.contains(name) || lookalikes.contains(name) { return false }
     return names.contains { isSlip(name, of: $0) }
   }
@@ -63,12 +63,14 @@ enum OfficialImages {
   static func isKnown(_ name: String) -> Bool { names.contains(name) }
 
   /// Whether the image `name` can have this tag; images that are not known can have any.
-  static func isTag(_ tag: String, of name: String) -> Bool {
+  public static func isTag(_ tag: String, of name: String) -> Bool {
     guard names.contains(name) else { return true }
     let parts = tag.split(separator: "-")
     let letters = parts.map { part in String(part.prefix { $0.isLetter }) }
     if letters.contains(where: isMisspeltWord) { return false }
-    if lowNumbered.contains(name), let version = parts.first, isAbsurd(version) { return false }
+    if lowNumbered.contains(name), let version = parts.first, isAbsurd(version, of: name) {
+      return false
+    }
     let number = tag.hasPrefix("v") ? tag.dropFirst() : tag[...]
     if let first = number.first, first.isNumber { return true }
     // traefik names its releases after cheeses.
@@ -79,9 +81,10 @@ enum OfficialImages {
     !words.contains(word) && words.contains { isSlip(word, of: $0) }
   }
 
-  private static func isAbsurd(_ version: Substring) -> Bool {
+  private static func isAbsurd(_ version: Substring, of name: String) -> Bool {
     let numbers = version.split(separator: ".").map { Int($0) ?? 0 }
-    return zip(numbers, [50, 100]).contains { $0 >= $1 }
+    // nginx gains two minor versions a year, so `1.91` is a mistyped `1.9.1`.
+    return zip(numbers, [50, name == "nginx" ? 60 : 100]).contains { $0 >= $1 }
   }
 
   /// Whether `typed` is `word` with two letters swapped, or with one letter more, less or other.

@@ -21,6 +21,6 @@ enum UsualPrograms {
       !names.contains(name), !lookalikes.contains(name),
       names.contains(where: { OfficialImages.isSlip(name, of: $0) })
     else { return false }
-    return OfficialImages.isKnown(ImageCatalogue.baseName(of: image))
+    return OfficialImages.isKnown(ImageLibrary.repository(of: image))
   }
 }

@@ -1,0 +1,69 @@
+import Basics
+import KubeAPI
+
+/// A command line, split into options and operands as `getopt_long` does.
+struct Arguments: Sendable {
+  let program: String
+  private(set) var operands: [String] = []
+  private var options: StringMap = StringMap()
+
+  /// - Parameter valued: the options that take a value, separated by spaces.
+  init(_ words: [String], valued: String = "") {
+    program = words.first?.baseName ?? ""
+    let valued: [Substring] = valued.split(separator: " ")
+    var rest: ArraySlice<String> = words.dropFirst()
+    while let word: String = rest.popFirst() {
+      var name: Substring = word.drop { $0 == "-" }
+      if word == "--" {
+        operands += rest
+        return
+      } else if word.first != "-" || name.isEmpty {
+        operands.append(word)
+      } else if name.allSatisfy(\.isDigit) {
+        // As in `tail -5`.
+        options["n"] = String(name)
+      } else if valued.contains(name) {
+        options[String(name)] = rest.popFirst() ?? ""
+      } else if word.hasPrefix("--") {
+        options[name.cut(at: "=")?.before ?? String(name)] = name.cut(at: "=")?.after ?? ""
+      } else {
+        while let letter: String = name.popFirst().map(String.init) {
+          options[letter] = ""
+          guard valued.contains(letter[...]) else { continue }
+          options[letter] = name.isEmpty ? rest.popFirst() ?? "" : String(name)
+          break
+        }
+      }
+    }
+  }
+
+  /// The value of an option, under any of its names.
+  subscript(names: String...) -> String? { names.compactMap { options[$0] }.first }
+
+  func has(_ names: String...) -> Bool { names.contains { options[$0] != nil } }
+
+  func hasOnly(_ letters: String) -> Bool {
+    options.entries.allSatisfy { $0.key.count == 1 && $0.key.allSatisfy(letters.contains) }
+  }
+
+  /// `5`, `0.5` or `2m`. Anything above a year is a year.
+  static func duration(_ text: String?) -> Span? {
+    guard let text, let last: Character = text.last else { return nil }
+    let unit: Double? = ["s": 1, "m": 60, "h": 3600, "d": 86_400][last]
+    guard let count: Double = Double(text.dropLast(unit == nil ? 0 : 1)), count >= 0 else {
+      return nil
+    }
+    let seconds: Double = min(count * (unit ?? 1), Span.longestInput.seconds)
+    return Span(microseconds: Int64((seconds * 1e6).rounded()))
+  }
+
+  /// `250M`, in powers of 1024, times `count`.
+  static func bytes(_ text: String, times count: String = "1") -> Int64? {
+    let digits: Substring = text.prefix { $0.isDigit || $0 == "." }
+    let unit: Character = text.dropFirst(digits.count).uppercased().first ?? "B"
+    guard let number: Double = Double(digits), let count: UInt32 = UInt32(count),
+      let power: Int = Array("BKMGT").firstIndex(of: unit)
+    else { return nil }
+    return Int64(min(min(number, 0x1p48) * Double(count) * Double(1 << (10 * power)), 0x1p48))
+  }
+}

@@ -1,0 +1,239 @@
+import Basics
+import KubeAPI
+
+/// A network command that is waiting for its response.
+struct Client: Sendable {
+  var arguments: Arguments
+  var request: NetworkRequest
+  var timeout: Span
+
+  /// The name under which the kubelet's own HTTP requests run.
+  static let kubelet: String = "kubelet"
+
+  /// How long the command takes, given the response.
+  func duration(of response: NetworkResponse) -> Span {
+    switch response.outcome {
+    case .timedOut: timeout
+    case .noNameServer: .seconds(5)
+    case .connected(let page): max(page.latency, Limits.shortestSleep)
+    default: Limits.shortestSleep
+    }
+  }
+}
+
+// wget, curl, nc, the resolvers and the database clients.
+extension Shell {
+  /// How long Linux retries a connection that gets no reply.
+  static let connectTimeout: Span = .seconds(127)
+
+  mutating func networkCommand(_ name: String, _ words: [String]) -> Int32? {
+    let arguments: Arguments
+    var request: NetworkRequest?
+    var timeout: String?
+    switch name {
+    case "wget", "curl":
+      arguments = Arguments(
+        words,
+        valued: name == "wget"
+          ? "O T t U P timeout tries header post-data output-document"
+          : "o m w H X d u A output max-time connect-timeout write-out header request data retry cacert"
+      )
+      timeout = arguments["T", "timeout", "m", "max-time", "connect-timeout"]
+      if arguments.operands.count == 1 { request = NetworkRequest(url: arguments.operands[0]) }
+      if arguments.has("retry") { assume("curl --retry") }
+      request?.agent = name == "wget" ? "Wget" : "curl"
+      if let (field, value) = arguments["H", "header"]?.cut(at: ":"), field.lowercased() == "host" {
+        request?.hostHeader = value.filter { $0 != " " }
+      }
+    case "nc", "ncat", "netcat", "telnet":
+      arguments = Arguments(words, valued: "w p q")
+      timeout = arguments["w"]
+      let address: [Substring] = arguments.operands.flatMap { $0.split(separator: ":") }
+      guard address.count == 2, let port: UInt16 = UInt16(address[1]), !arguments.has("u") else {
+        return nil
+      }
+      request = NetworkRequest(host: String(address[0]), port: Int32(port))
+    case "nslookup", "dig", "host", "getent":
+      arguments = Arguments(words)
+      let names: [String] = arguments.operands.dropFirst(name == "getent" ? 1 : 0).filter {
+        $0.first != "+"
+      }
+      guard names.count == 1, arguments.hasOnly(""), names[0].contains(where: \.isLetter),
+        name != "getent" || arguments.operands[0].hasSuffix("hosts")
+      else { return nil }
+      let isAbsolute: Bool = name == "dig" && !words.contains("+search") && names[0].last != "."
+      request = NetworkRequest(host: names[0] + (isAbsolute ? "." : ""))
+    default:
+      guard let database: JSONValue = ImageLibrary.shared.databaseClients[name] else { return nil }
+      let portFlag: String = database.string("portFlag")
+      arguments = Arguments(
+        words, valued: "h host port u U d e c a " + portFlag + (portFlag == "P" ? " p" : ""))
+      // Without a host it uses a local socket or a configuration file.
+      guard let host: String = arguments["h", "host"], !["", "localhost"].contains(host),
+        !host.contains("/"), !host.contains(":")
+      else {
+        return query(arguments)
+      }
+      let port: Int32? = Int32(arguments[portFlag, "port"] ?? "")
+      request = NetworkRequest(host: host, port: port ?? Int32(database["port"]?.integerValue ?? 0))
+    }
+    guard let request else { return nil }
+    let limit: Span? = Arguments.duration(timeout).flatMap {
+      $0 > .zero ? max($0, Limits.shortestSleep) : nil
+    }
+    push(
+      .request(
+        Client(arguments: arguments, request: request, timeout: limit ?? Self.connectTimeout)))
+    requests.append(request)
+    return 0
+  }
+
+  mutating func report(_ response: NetworkResponse, to client: Client) -> Int32 {
+    guard client.request.port != nil else { return reportLookup(response, client) }
+    guard case .connected(let page) = response.outcome else {
+      return reportFailure(response, client)
+    }
+    switch client.arguments.program {
+    case Client.kubelet: return 0
+    case "wget": return wget(page, client, response.address)
+    case "curl": return curl(page, client)
+    case "nc", "ncat", "netcat", "telnet":
+      if client.arguments.has("v") {
+        fail("\(client.request.host) (\(response.address):\(client.request.port ?? 0)) open")
+      }
+      return client.arguments.has("z") ? 0 : save(page, client, as: "-")
+    default: return query(client.arguments)
+    }
+  }
+
+  /// A database client is connected. Only its health check is simulated.
+  private mutating func query(_ arguments: Arguments) -> Int32 {
+    let isPing: Bool =
+      arguments.program == "pg_isready" || arguments.operands.contains { $0.lowercased() == "ping" }
+    if isPing,
+      let reply: String = ImageLibrary.shared.databaseClients[arguments.program]?["ping"]?
+        .stringValue
+    {
+      return print(reply + "\n")
+    }
+    assume("database queries")
+    return 0
+  }
+
+  private mutating func reportFailure(_ response: NetworkResponse, _ client: Client) -> Int32 {
+    let (program, host) = (client.arguments.program, client.request.host)
+    let port: Int32 = client.request.port ?? 0
+    let isResolved: Bool = !response.addresses.isEmpty
+    let isRefused: Bool = response.outcome == .refused
+    switch program {
+    case "curl":
+      let (status, problem): (Int32, String) =
+        !isResolved
+        ? (6, "Could not resolve host: \(host)")
+        : isRefused
+          ? (7, "Failed to connect to \(host) port \(port): Connection refused")
+          : (28, "Connection timed out after \(client.timeout.microseconds / 1000) milliseconds")
+      return endCurl(client, code: "000", status: status, problem)
+    case Client.kubelet:
+      let problem: String =
+        !isResolved ? "no such host" : isRefused ? "connect: connection refused" : "i/o timeout"
+      return fail(
+        "Get \"http://\(host):\(port)\(client.request.path ?? "")\": dial tcp \(host):\(port): \(problem)"
+      )
+    case "pg_isready":
+      print("\(host):\(port) - no response\n")
+      return 2
+    case _ where !isResolved: return fail("\(program): bad address '\(host)'")
+    case "wget" where !isRefused: return fail("wget: download timed out")
+    case _ where client.arguments.has("z") && !client.arguments.has("v"): return 1
+    default:
+      return fail(
+        "\(program): can't connect to remote host (\(response.address)): Connection "
+          + (isRefused ? "refused" : "timed out"))
+    }
+  }
+
+  private mutating func reportLookup(_ response: NetworkResponse, _ client: Client) -> Int32 {
+    let (program, name) = (client.arguments.program, response.name)
+    if program == "getent" {
+      print(String(lines: response.addresses.map { "\($0)      \(name)" }))
+      return response.addresses.isEmpty ? 2 : 0
+    }
+    if response.outcome == .noNameServer {
+      print(";; connection timed out; no servers could be reached\n")
+      return program == "dig" ? 9 : 1
+    }
+    if program == "dig" {
+      let record: String =
+        client.arguments.operands.contains("+short") ? "" : "\(name).\t30\tIN\tA\t"
+      return print(String(lines: response.addresses.map { record + $0 }))
+    }
+    if program == "nslookup" {
+      print("Server:\t\t\(ClusterDNS.address)\nAddress:\t\(ClusterDNS.address):53\n\n")
+    }
+    for address in response.addresses {
+      print(
+        program == "host"
+          ? "\(name) has address \(address)\n" : "Name:\t\(name)\nAddress: \(address)\n")
+    }
+    guard response.addresses.isEmpty else { return 0 }
+    print("** server can't find \(name): NXDOMAIN\n")
+    return 1
+  }
+
+  private mutating func wget(_ page: Page, _ client: Client, _ address: String) -> Int32 {
+    let arguments: Arguments = client.arguments
+    let isQuiet: Bool = arguments.has("q", "quiet")
+    if !isQuiet {
+      fail("Connecting to \(client.request.host) (\(address):\(client.request.port ?? 0))")
+    }
+    if arguments.has("S") { fail("  " + page.statusLine) }
+    guard page.status < 400 else { return fail("wget: server returned error: " + page.statusLine) }
+    if arguments.has("spider") { return isQuiet ? 0 : fail("remote file exists", status: 0) }
+    let name: String = (arguments["P"] ?? ".") + "/" + client.request.fileName
+    return save(page, client, as: arguments["O", "output-document"] ?? name)
+  }
+
+  private mutating func curl(_ page: Page, _ client: Client) -> Int32 {
+    let arguments: Arguments = client.arguments
+    let code: String = String(page.status)
+    if page.status >= 400, arguments.has("f", "fail") {
+      return endCurl(client, code: code, status: 22, "The requested URL returned error: \(code)")
+    }
+    let name: String =
+      arguments["o", "output"] ?? (arguments.has("O") ? client.request.fileName : "-")
+    var page: Page = page
+    if arguments.has("I", "head") { page.body = "" }
+    if arguments.has("I", "head", "i") {
+      page.body = page.body.map { page.statusLine + "\n\n" + $0 }
+    }
+    let status: Int32 = save(page, client, as: name) == 0 ? 0 : 23
+    return endCurl(client, code: code, status: status, "Failure writing output to destination")
+  }
+
+  private mutating func endCurl(_ client: Client, code: String, status: Int32, _ problem: String)
+    -> Int32
+  {
+    if let format: String = client.arguments["w", "write-out"] {
+      let text: String = format.unescaped.replacing("%{http_code}", with: code)
+      if text.contains("%{") { assume("curl -w \(format)") }
+      print(text)
+    }
+    let isSilent: Bool = client.arguments.has("s", "silent") && !client.arguments.has("S")
+    return status == 0 || isSilent ? status : fail("curl: (\(status)) \(problem)", status: status)
+  }
+
+  private mutating func save(_ page: Page, _ client: Client, as name: String) -> Int32 {
+    let context: String = "\(client.arguments.program): can't open '\(name)'"
+    guard
+      let stream: Stream = name == "-"
+        ? process.streams[1] : open(name, appends: false, context: context)
+    else { return 1 }
+    if let body: String = page.body {
+      write(body, to: stream)
+    } else {
+      writeUnknown("the content of the response from \(client.request.host)", to: stream)
+    }
+    return 0
+  }
+}

@@ -1,0 +1,136 @@
+import Basics
+import KubeAPI
+import PersistentCollections
+
+// Programs that keep running: an image's own, small servers and load generators.
+extension Shell {
+  @discardableResult
+  mutating func serve(_ server: Server) -> Int32 {
+    push(.serve(server))
+    container.version += 1
+    return 0
+  }
+
+  /// Runs a server in the background.
+  private mutating func daemonize(_ server: Server) -> Int32 {
+    _ = fork(.serve(server)) { $0.parent = 0 }
+    container.version += 1
+    return 0
+  }
+
+  /// Uses a whole core, forever.
+  mutating func spin() -> Int32 {
+    serve(Server(ports: [], usage: ResourceUsage(cpuMilli: 1000), isUsageStated: true))
+  }
+
+  mutating func serverCommand(_ name: String, _ words: [String]) -> Int32? {
+    switch name {
+    case "stress", "stress-ng": return stress(words)
+    case "yes": return process.streams[1] == .null ? spin() : nil
+    case "nc", "ncat", "netcat":
+      let arguments: Arguments = Arguments(Array(words.prefix { $0 != "-e" }), valued: "p w q s")
+      guard arguments.has("l") else { return nil }
+      var server: Server = Server(
+        ports: Int32(arguments["p"] ?? arguments.operands.last ?? "").map { [$0] })
+      server.servesOnce = !arguments.has("k") && !words.contains("-ll")
+      if input.isComplete, !words.contains("-e") { server.content = .raw(input.text) }
+      return serve(server)
+    case "httpd" where isBusyBox:
+      let arguments: Arguments = Arguments(words, valued: "p h c")
+      var server: Server = Server(ports: Int32(arguments["p"] ?? "80").map { [$0] })
+      server.content = .files(root: resolve(arguments["h"] ?? "."), isComplete: true)
+      return arguments.has("f") ? serve(server) : daemonize(server)
+    case "python", "python3", "node":
+      // An interpreter without a program reads its input to the end.
+      guard words.count == 1, input.text.isEmpty else { return nil }
+      push(.filter(Arguments(["cat"]), status: 0))
+      return 0
+    default: return nil
+    }
+  }
+
+  private mutating func stress(_ words: [String]) -> Int32? {
+    let arguments: Arguments = Arguments(
+      words,
+      valued: "c cpu cpus m vm vm-bytes vm-hang mem-total mem-alloc-size mem-alloc-sleep t timeout")
+    let size: String? = arguments["vm-bytes", "mem-total"]
+    let workers: String = arguments["m", "vm"] ?? (size == nil ? "0" : "1")
+    // stress-ng divides the size among its workers.
+    let count: String = arguments.program == "stress" || workers == "0" ? workers : "1"
+    guard let memory: Int64 = Arguments.bytes(size ?? "256M", times: count),
+      let cores: UInt16 = UInt16(arguments["c", "cpu", "cpus"] ?? "0")
+    else { return nil }
+    print(
+      "stress: info: [\(process.id)] dispatching hogs: \(cores) cpu, 0 io, \(workers) vm, 0 hdd\n")
+    let usage: ResourceUsage = ResourceUsage(cpuMilli: Int64(cores) * 1000, memoryBytes: memory)
+    var server: Server = Server(ports: [], usage: usage, isUsageStated: true)
+    server.end = Arguments.duration(arguments["t", "timeout"]).map { now + max($0, .seconds(1)) }
+    return serve(server)
+  }
+
+  /// Starts the program that an image's profile describes.
+  mutating func launch(_ program: ImageProgram, _ arguments: [String]) -> Int32 {
+    if arguments.first == "-s", program.foregroundArgument != nil {
+      return control(program, arguments)
+    }
+    guard session?.kind == .main,
+      !["-t", "-T", "-v", "-V", "--version"].contains(arguments.first ?? "")
+    else {
+      assume((program.names.prefix(1) + arguments).joined(separator: " "))
+      return 0
+    }
+    let server: Server = container.server(for: program, arguments, files, at: now)
+    if let problem: String = startProblem(of: program, isStock: server.ports != nil) {
+      return fail(container.render(problem, at: time.wall))
+    }
+    if let port: Int32 = server.ports?.first(where: takenPorts.contains) {
+      // nginx gives up after five tries, half a second apart.
+      push(.sleep(until: now + .milliseconds(2500)))
+      return fail(
+        "\(program.names[0]): bind() to 0.0.0.0:\(port) failed (98: Address already in use)")
+    }
+    for path in program.creates where files.mount(of: path) != nil && files[path].file == nil {
+      if files.writeProblem(path, needsParent: false) == nil { files[path] = .file(File("")) }
+    }
+    print(container.render(String(lines: program.logs), at: time.wall))
+    if !program.isOutputKnown {
+      writeUnknown("the output of \(program.names[0])", to: process.streams[1])
+    }
+    guard let flag: String = program.foregroundArgument, server.ports != nil,
+      !arguments.contains(flag)
+    else {
+      return serve(server)
+    }
+    return daemonize(server)
+  }
+
+  private func startProblem(of program: ImageProgram, isStock: Bool) -> String? {
+    if isStock, let (path, message) = program.mustWrite,
+      let problem: String = files.writeProblem(path, needsParent: false)
+    {
+      return message.replacing("{error}", with: problem)
+    }
+    // The check is in the entry point, and applies only to an empty data directory.
+    guard let (names, message) = program.requiredVariables, container.setup.spec.command.isEmpty,
+      !program.creates.contains(where: { files.mount(of: $0) != nil && files[$0] != .missing })
+    else { return nil }
+    let isSet: Bool = names.contains {
+      !(process.variables[$0] ?? process.variables[$0 + "_FILE"] ?? "").isEmpty
+    }
+    return isSet ? nil : message
+  }
+
+  /// `nginx -s SIGNAL`.
+  private mutating func control(_ program: ImageProgram, _ arguments: [String]) -> Int32 {
+    for (id, other) in container.processes {
+      guard var server: Server = other.server, server.program === program else { continue }
+      if arguments.last == "quit" || arguments.last == "stop" {
+        server.end = now + Limits.shortestSleep
+      } else if server.ports != nil {
+        server = container.server(for: program, [], files, at: now)
+      }
+      container.replaceServer(of: id, with: server)
+    }
+    return 0
+  }
+}

@@ -1,0 +1,25 @@
+import Basics
+
+/// The bounds that keep any script cheap to run. The manual page `containers.md` lists them.
+enum Limits {
+  /// Of a script, a variable, a pipe or a file.
+  static let textBytes: Int = 64 << 10
+  static let nesting: Int = 24
+  static let frames: Int = 200
+  static let processes: Int = 100
+  static let variables: Int = 500
+  static let files: Int = 500
+  static let pathBytes: Int = 1024
+  static let words: Int = 10_000
+  static let logLines: Int = 1000
+  static let logLineBytes: Int = 2048
+  /// The steps that a container takes at one instant. After that it counts as busy and pauses.
+  static let stepsPerSlice: Int = 1000
+  static let stepsPerTurn: Int = 50
+  static let longestPause: Span = .seconds(5)
+  static let shortestSleep: Span = .milliseconds(100)
+  /// A little less than the API server's request timeout.
+  static let execTime: Span = .seconds(55)
+  /// How often a loop repeats on assumed results in a command that is expected to finish.
+  static let assumedIterations: Int = 5
+}

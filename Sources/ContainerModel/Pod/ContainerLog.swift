@@ -1,0 +1,46 @@
+import Basics
+import KubeAPI
+import PersistentCollections
+
+/// The most recent lines that a container has written.
+public struct ContainerLog: Sendable {
+  public static let capacity: Int = Limits.logLines
+
+  private var lines: PersistentLog<(time: Timestamp, text: String)> = PersistentLog()
+  /// A line is logged when it ends.
+  private var partial: String = ""
+
+  public init() {}
+
+  var end: Int { lines.endIndex }
+
+  public mutating func append(_ text: String, at time: Timestamp) {
+    var added: [String] = (partial + text).lines
+    partial = text.utf8.last == 10 ? "" : added.popLast()?.prefix(bytes: Limits.logLineBytes) ?? ""
+    for line in added.suffix(Self.capacity) {
+      lines.append((time, line.prefix(bytes: Limits.logLineBytes)))
+    }
+    if lines.count > Self.capacity { lines.dropPrefix(before: end - Self.capacity) }
+  }
+
+  mutating func flush(at time: Timestamp) {
+    if !partial.isEmpty { append("\n", at: time) }
+  }
+
+  public func text(_ options: LogOptions, now: Timestamp) -> String {
+    let tail: Int = Int(min(max(options.tailLines ?? .max, 0), Int64(lines.count)))
+    let start: Int = min(max(options.cursor?.line ?? end - tail, lines.startIndex), end)
+    var text: String = ""
+    for index in start..<end {
+      let (time, line) = lines[index]
+      if let since: Timestamp = options.sinceTime, time < since { continue }
+      if options.cursor == nil, let age: Int64 = options.sinceSeconds,
+        (now - time).wholeSeconds >= age
+      {
+        continue
+      }
+      text += options.timestamps ? "\(time.rfc3339Micro.dropLast())000Z \(line)\n" : line + "\n"
+    }
+    return text.prefix(bytes: Int(max(options.limitBytes ?? .max, 0)))
+  }
+}

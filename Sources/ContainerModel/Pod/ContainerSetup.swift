@@ -1,0 +1,113 @@
+import Basics
+import KubeAPI
+
+/// Everything that a container is started with. It shares the pod's metadata and spec.
+public struct ContainerSetup: Sendable {
+  @Shared public private(set) var metadata: ObjectMeta
+  @Shared public private(set) var podSpec: PodSpec
+  /// Init containers come first.
+  private let index: Int
+  /// The ConfigMaps, Secrets, claims and PersistentVolumes that the pod refers to.
+  private(set) var objects: [APIObject]
+  public let podIP: String
+  let nodeIP: String
+
+  public init(
+    _ pod: Pod, container index: Int, objects: [APIObject] = [], podIP: String, nodeIP: String
+  ) {
+    _metadata = pod.$metadata
+    _podSpec = pod.$spec
+    self.index = index
+    self.objects = objects
+    self.podIP = pod.spec.hostNetwork ? nodeIP : podIP
+    self.nodeIP = nodeIP
+  }
+
+  mutating func update(_ metadata: ObjectMeta, objects: [APIObject]) {
+    self.metadata = metadata
+    self.objects = objects
+  }
+
+  private var isInit: Bool { index < podSpec.initContainers.count }
+
+  public var spec: Container {
+    isInit
+      ? podSpec.initContainers[index] : podSpec.containers[index - podSpec.initContainers.count]
+  }
+
+  var behavior: Behavior? {
+    let annotations: StringMap = metadata.annotations
+    guard !annotations.isEmpty else { return nil }
+    let own: String? = annotations[Behavior.annotation + "." + spec.name]
+    return (own ?? (isInit ? nil : annotations[Behavior.annotation])).flatMap { try? Behavior($0) }
+  }
+
+  /// How long an unknown program runs in a container that is meant to finish; nil in any other.
+  var expectedRunTime: Span? {
+    if isInit { return spec.isSidecar ? nil : .seconds(1) }
+    return metadata.controller?.kind == "Job" ? .seconds(5) : nil
+  }
+
+  /// A security setting of the container, or else of its pod.
+  public func security(_ name: String) -> JSONValue? {
+    spec.carried["securityContext"]?[name] ?? podSpec.carried["securityContext"]?[name]
+  }
+
+  var workingDirectory: String {
+    FileSystem.resolve(spec.carried["workingDir"]?.stringValue ?? "", in: "/")
+  }
+
+  var hostname: String {
+    podSpec.hostNetwork
+      ? podSpec.nodeName : podSpec.carried["hostname"]?.stringValue ?? metadata.name
+  }
+
+  var qualifiedHostname: String {
+    guard let subdomain: String = podSpec.carried["subdomain"]?.stringValue else { return hostname }
+    return "\(hostname).\(subdomain).\(metadata.namespace).svc.\(ClusterDNS.domain)"
+  }
+
+  /// The lines of `/etc/hosts`.
+  var hosts: [(ip: String, names: [String])] {
+    let own: [String] = qualifiedHostname == hostname ? [hostname] : [qualifiedHostname, hostname]
+    let aliases: [JSONValue] = podSpec.carried["hostAliases"]?.arrayValue ?? []
+    return [("127.0.0.1", ["localhost"]), (podIP, own)]
+      + aliases.map { ($0.string("ip"), $0.strings("hostnames")) }
+  }
+
+  func generatedFile(at path: String) -> String? {
+    switch path {
+    case "/dev/null": ""
+    case "/etc/hostname": hostname + "\n"
+    case "/etc/hosts": String(lines: hosts.map { ([$0.ip] + $0.names).joined(separator: "\t") })
+    case "/etc/resolv.conf":
+      "search \(ClusterDNS.searchDomains(in: metadata.namespace).joined(separator: " "))\n"
+        + "nameserver \(ClusterDNS.address)\noptions ndots:5\n"
+    default: nil
+    }
+  }
+
+  func object(_ kind: ResourceKind, _ name: String) -> APIObject? {
+    objects.first { $0.kind == kind && $0.key.name == name }
+  }
+
+  /// The decoded data of the ConfigMap or Secret that `reference` names.
+  func data(_ kind: ResourceKind, _ reference: JSONValue?) -> StringMap {
+    let found: APIObject? = object(
+      kind, (reference?["name"] ?? reference?["secretName"])?.stringValue ?? "")
+    var data: StringMap = found?.configMap?.data ?? StringMap()
+    for entry in (found?.secret?.data ?? found?.configMap?.binaryData)?.entries ?? [] {
+      data[entry.key] = String(decoding: Base64.decode(entry.value) ?? [], as: UTF8.self)
+    }
+    return data
+  }
+}
+
+extension Container {
+  /// The port that a probe or hook names; nil for a name that no port has.
+  public func number(of port: JSONValue) -> Int32? {
+    if case .integer(let number) = port { return Int32(clamping: number) }
+    let name: String = port.stringValue ?? ""
+    return ports.first { $0.name == name }?.containerPort ?? Int32(name)
+  }
+}

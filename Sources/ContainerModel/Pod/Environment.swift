@@ -1,0 +1,122 @@
+import KubeAPI
+
+// Environment variables, the downward API and the command line.
+extension ContainerSetup {
+  static let defaultPath: String = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+
+  /// What the manifest sets.
+  private var declaredVariables: StringMap {
+    var variables: StringMap = [
+      "KUBERNETES_SERVICE_HOST": "10.96.0.1", "KUBERNETES_SERVICE_PORT": "443",
+      "KUBERNETES_PORT": "tcp://10.96.0.1:443",
+    ]
+    for source in spec.carried["envFrom"]?.arrayValue ?? [] {
+      for entry in data(.configMap, source["configMapRef"]).entries
+        + data(.secret, source["secretRef"]).entries
+      {
+        variables[source.string("prefix") + entry.key] = entry.value
+      }
+    }
+    for variable in spec.carried["env"]?.arrayValue ?? [] {
+      let name: String = variable.string("name")
+      if let source: JSONValue = variable["valueFrom"] {
+        variables[name] = value(from: source) ?? variables[name]
+      } else {
+        variables[name] = Self.expand(variable.string("value"), variables)
+      }
+    }
+    return variables
+  }
+
+  var environment: StringMap {
+    var variables: StringMap = [
+      "PATH": Self.defaultPath, "HOSTNAME": hostname, "HOME": "/root",
+    ]
+    variables.merge(declaredVariables)
+    return variables
+  }
+
+  /// Empty if the container runs the entry point of an unknown image.
+  func commandLine(_ image: ImageProfile?) -> [String] {
+    let words: [String] = expanded(spec.command + spec.args)
+    guard spec.command.isEmpty else { return words }
+    guard let image else {
+      // An entry point that is handed a shell or `sleep` runs it, if there is one at all.
+      return ["sh", "bash", "sleep"].contains(words.first?.baseName) ? words : []
+    }
+    if words.isEmpty { return image.entrypoint + image.command }
+    // The entry points of official images pass options on to their server.
+    let isOptions: Bool = image.entrypoint.isEmpty && words[0].first == "-" && image.program != nil
+    return (isOptions ? Array(image.command.prefix(1)) : image.entrypoint) + words
+  }
+
+  func expanded(_ words: [String]) -> [String] {
+    guard words.contains(where: { $0.utf8.contains(UInt8(ascii: "$")) }) else { return words }
+    let variables: StringMap = declaredVariables
+    return words.prefix(Limits.words).map { Self.expand($0, variables) }
+  }
+
+  /// Replaces `$(NAME)` and `$$` as the kubelet does. Unknown names stay as they are.
+  private static func expand(_ text: String, _ variables: StringMap) -> String {
+    var result: String = ""
+    var rest: Substring = text[...]
+    while result.utf8.count <= Limits.textBytes, let character: Character = rest.popFirst() {
+      if character == "$", rest.first == "(",
+        let end: String.Index = rest.prefix(256).firstIndex(of: ")"),
+        let value: String = variables[String(rest[..<end].dropFirst())]
+      {
+        result += value
+        rest = rest[end...].dropFirst()
+      } else {
+        if character == "$", rest.first == "$" { rest.removeFirst() }
+        result.append(character)
+      }
+    }
+    return result
+  }
+
+  /// A `valueFrom`, or an item of a downward API volume.
+  func value(from source: JSONValue) -> String? {
+    if let key: JSONValue = source["configMapKeyRef"] {
+      return data(.configMap, key)[key.string("key")]
+    }
+    if let key: JSONValue = source["secretKeyRef"] { return data(.secret, key)[key.string("key")] }
+    if let reference: JSONValue = source["resourceFieldRef"] { return resource(reference) }
+    return source["fieldRef"].map { field($0.string("fieldPath")) }
+  }
+
+  private func field(_ path: String) -> String {
+    switch path {
+    case "metadata.name": return metadata.name
+    case "metadata.namespace": return metadata.namespace
+    case "metadata.uid": return metadata.uid.text
+    case "spec.nodeName": return podSpec.nodeName
+    case "spec.serviceAccountName": return podSpec.serviceAccountName
+    case "status.podIP", "status.podIPs": return podIP
+    case "status.hostIP", "status.hostIPs": return nodeIP
+    default:
+      let map: StringMap =
+        path.hasPrefix("metadata.labels") ? metadata.labels : metadata.annotations
+      if let key: Substring = path.split(separator: "'").dropFirst().first {
+        return map[String(key)] ?? ""
+      }
+      return map.entries.map { "\($0.key)=\(JSONValue.string($0.value).text())" }.joined(
+        separator: "\n")
+    }
+  }
+
+  private func resource(_ reference: JSONValue) -> String? {
+    guard let (list, name) = reference.string("resource").cut(at: ".") else { return nil }
+    let owner: Container =
+      (podSpec.initContainers + podSpec.containers).first {
+        $0.name == reference.string("containerName")
+      } ?? spec
+    let quantity: Quantity =
+      (list == "limits" ? owner.resources.limits : owner.resources.requests)[name] ?? Quantity(0)
+    let divisor: Quantity =
+      Quantity(reference.string("divisor")).flatMap { $0.isZero ? nil : $0 } ?? Quantity(1)
+    let amount: Int64 = name == "cpu" ? quantity.milliValue : quantity.value
+    let unit: Int64 = max(1, name == "cpu" ? divisor.milliValue : divisor.value)
+    return String(amount / unit + (amount % unit > 0 ? 1 : 0))
+  }
+}

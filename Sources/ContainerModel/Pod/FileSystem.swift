@@ -1,0 +1,195 @@
+import PersistentCollections
+
+struct File: Sendable, Equatable {
+  /// Nil if the contents are not simulated. A long file keeps only its end.
+  var text: String?
+  var size: Int64
+
+  init(_ text: String?, size: Int64? = nil) {
+    self.text = text
+    self.size = size ?? Int64(text?.utf8.count ?? 0)
+  }
+}
+
+enum FileEntry: Sendable, Equatable {
+  case file(File)
+  case directory
+  case missing
+  /// The model cannot tell whether it exists.
+  case unknown
+
+  var file: File? {
+    if case .file(let file) = self { file } else { nil }
+  }
+}
+
+/// The files of a volume or of a container's writable layer, by absolute path.
+struct FileTree: Sendable {
+  var entries: PersistentMap<String, FileEntry> = PersistentMap()
+  /// Whether a path without an entry is known not to exist.
+  var isComplete: Bool = true
+
+  var bytes: Int64 { entries.values.reduce(0) { $0 + ($1.file?.size ?? 0) } }
+
+  func descendants(of path: String) -> PersistentMap<String, FileEntry>.Slice {
+    let stem: String = path == "/" ? "" : path
+    // "0" is the character after "/".
+    return entries.range(from: stem + "/", to: stem + "0")
+  }
+
+  func entry(at path: String) -> FileEntry? {
+    descendants(of: path).contains { $0.value != .missing } ? .directory : entries[path]
+  }
+
+  mutating func set(_ entry: FileEntry, at path: String) {
+    guard entries.count < Limits.files || entries.contains(path),
+      path.utf8.count <= Limits.pathBytes
+    else {
+      isComplete = false
+      return
+    }
+    if entry == .missing {
+      for (descendant, _) in descendants(of: path) { entries[descendant] = .missing }
+    }
+    entries[path] = entry
+  }
+}
+
+/// The contents of volumes. A pod has its own, and the world keeps those that outlive pods.
+public struct VolumeStore: Sendable {
+  var trees: PersistentMap<String, FileTree> = PersistentMap()
+
+  public init() {}
+}
+
+struct Mount: Sendable {
+  var path: String
+  /// The key in a `VolumeStore`.
+  var volume: String
+  /// Empty, or a path with a leading slash.
+  var subPath: String
+  var isReadOnly: Bool
+  var isPersistent: Bool
+
+  func inner(_ absolute: String) -> String { subPath + absolute.dropFirst(path.count) }
+}
+
+/// What one container sees. It exists only in memory, so no path can reach the host.
+struct FileSystem {
+  static let notFound: String = "No such file or directory"
+
+  let setup: ContainerSetup
+  let image: ImageProfile?
+  /// Longest path first.
+  let mounts: [Mount]
+  var layer: FileTree
+  var volumes: VolumeStore
+
+  static func resolve(_ path: String, in directory: String) -> String {
+    let absolute: String =
+      path.first == "/"
+      ? path : path.first == "~" ? "/root" + path.dropFirst() : directory + "/" + path
+    var parts: [Substring] = []
+    for part in absolute.prefix(bytes: 2 * Limits.pathBytes).split(separator: "/") where part != "."
+    {
+      if part == ".." { _ = parts.popLast() } else { parts.append(part) }
+    }
+    return "/" + parts.joined(separator: "/")
+  }
+
+  func mount(of path: String) -> Mount? { mounts.first { path.isWithin($0.path) } }
+
+  subscript(path: String) -> FileEntry {
+    get {
+      let (tree, inner) = locate(path)
+      if let entry: FileEntry = tree.entry(at: inner) { return entry }
+      if mounts.contains(where: { $0.path.isWithin(path) }) { return .directory }
+      if mount(of: path) == nil {
+        if let text: String = setup.generatedFile(at: path) { return .file(File(text)) }
+        if let entry: FileEntry = imageFiles.entry(at: path) { return entry }
+        if setup.workingDirectory.isWithin(path) { return .directory }
+      }
+      return isComplete(path) ? .missing : .unknown
+    }
+    set {
+      guard let mount: Mount = mount(of: path) else { return layer.set(newValue, at: path) }
+      volumes.trees.modify(mount.volume) { $0.set(newValue, at: mount.inner(path)) }
+    }
+  }
+
+  private var imageFiles: FileTree { image?.files ?? ImageLibrary.shared.commonFiles }
+
+  private func locate(_ path: String) -> (tree: FileTree, path: String) {
+    guard let mount: Mount = mount(of: path) else { return (layer, path) }
+    return (volumes.trees[mount.volume] ?? FileTree(), mount.inner(path))
+  }
+
+  /// Whether every file at this path is known.
+  func isComplete(_ path: String) -> Bool {
+    guard locate(path).tree.isComplete, image?.unlisted.contains(where: path.hasPrefix) != true
+    else { return false }
+    if mount(of: path) != nil || path.isWithin("/tmp") { return true }
+    guard let image else { return false }
+    return image.program?.documentRoot.map(path.isWithin) == true
+      || !ImageLibrary.shared.unlisted.contains(where: path.isWithin)
+  }
+
+  /// Whether anything at or below this path was mounted or written.
+  func isModified(_ path: String) -> Bool {
+    !layer.isComplete || layer.entry(at: path) != nil
+      || mounts.contains { $0.path.isWithin(path) || path.isWithin($0.path) }
+  }
+
+  func children(of path: String) -> [String] {
+    func name(_ descendant: String, below folder: String) -> String? {
+      descendant.dropFirst(folder.count).split(separator: "/").first.map(String.init)
+    }
+    let (tree, inner) = locate(path)
+    let others: [String] =
+      mounts.map(\.path).filter { $0.isWithin(path) } + imageFiles.descendants(of: path).map(\.key)
+    let names: [String] =
+      tree.descendants(of: inner).compactMap { name($0.key, below: inner) }
+      + others.compactMap { name($0, below: path) }
+    return Set(names).sorted().filter {
+      ![.missing, .unknown].contains(self[Self.resolve("./" + $0, in: path)])
+    }
+  }
+
+  /// The error that writing to this path is certain to give.
+  func writeProblem(_ path: String, needsParent: Bool = true) -> String? {
+    if path.isWithin("/dev") { return nil }
+    let parent: String = Self.resolve("..", in: path)
+    if needsParent, self[parent] == .missing { return Self.notFound }
+    let mount: Mount? = mount(of: path)
+    if mount?.isReadOnly ?? (setup.security("readOnlyRootFilesystem") == .bool(true)) {
+      return "Read-only file system"
+    }
+    guard mount == nil, image?.isRoot == true, setup.security("runAsUser")?.integerValue ?? 0 != 0
+    else { return nil }
+    return parent == "/" || ImageLibrary.shared.ownedByRoot.contains(where: path.isWithin)
+      ? "Permission denied" : nil
+  }
+
+  mutating func append(_ text: String, to path: String) {
+    guard let file: File = self[path].file else { return }
+    // Dropping half at a time keeps appending cheap.
+    let kept: String? = file.text.map {
+      $0.utf8.count > Limits.textBytes ? $0.suffix(bytes: Limits.textBytes / 2) : $0
+    }
+    self[path] = .file(File(kept.map { $0 + text }, size: file.size + Int64(text.utf8.count)))
+  }
+
+  mutating func markIncomplete() {
+    layer.isComplete = false
+    for mount in mounts where !mount.isReadOnly {
+      volumes.trees.modify(mount.volume) { $0.isComplete = false }
+    }
+  }
+}
+
+extension String {
+  /// Whether this path is `folder` or lies below it.
+  func isWithin(_ folder: String) -> Bool {
+    folder == "/" || hasPrefix(folder) && utf8.dropFirst(folder.utf8.count).first ?? 47 == 47
+  }
+}

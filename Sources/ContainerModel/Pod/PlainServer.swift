@@ -1,0 +1,30 @@
+import KubeAPI
+
+// Most pods only run their image's server. They need no machine until someone looks inside.
+extension ContainerSetup {
+  /// Whether `PodMachine.restore` gives the same container as `start` would.
+  public var isPlainServer: Bool {
+    let spec: Container = spec
+    guard podSpec.containers.count == 1, podSpec.initContainers.isEmpty, spec.command.isEmpty,
+      spec.args.isEmpty,
+      behavior == nil, expectedRunTime == nil,
+      ProbeKind.allCases.allSatisfy({ $0.probe(of: spec) == nil }),
+      security("runAsUser") == nil, security("readOnlyRootFilesystem") == nil,
+      (spec.carried["volumeMounts"]?.arrayValue ?? []).allSatisfy({
+        $0.string("mountPath").hasPrefix("/var/run/secrets/")
+      })
+    else { return false }
+    guard let profile: ImageProfile = ImageLibrary.shared.profile(of: spec.image) else {
+      return true
+    }
+    guard let program: ImageProgram = profile.program else { return false }
+    return program.isSteady && program.requiredVariables == nil && program.portVariables.isEmpty
+  }
+
+  /// The ports of a container without a machine; nil for any.
+  public var plainPorts: [Int32]? {
+    isPlainServer ? ImageLibrary.shared.profile(of: spec.image)?.program?.ports : nil
+  }
+
+  var entryPointName: String { "the image \(spec.image)" }
+}

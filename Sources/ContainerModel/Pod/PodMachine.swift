@@ -1,0 +1,253 @@
+import Basics
+import KubeAPI
+import PersistentCollections
+
+/// What runs inside one pod: its containers' processes, files and logs.
+///
+/// After any change, the owner calls `run` and carries out the actions. It calls `run` again at
+/// `wakeTime`.
+public struct PodMachine: Sendable {
+  /// The process that waits for a network response.
+  public struct Caller: Sendable {
+    public let container: UInt64
+    let process: Int
+  }
+
+  public enum Action: Sendable {
+    case exited(container: UInt64, code: Int32)
+    case outOfMemory(container: UInt64)
+    case changed(container: UInt64, ContainerReport)
+    /// An exec or a hook has ended.
+    case finished(token: UInt64, ContainerOutput)
+    case request(Caller, NetworkRequest)
+  }
+
+  var containers: [ContainerInstance] = []
+  var volumes: VolumeStore = VolumeStore()
+  var actions: [Action] = []
+  var lastRun: Tick = .zero
+  /// The containers' versions when probes were last evaluated, and when that expires.
+  var probedVersion: Int = -1
+  var probesExpire: Tick?
+
+  public init() {}
+
+  func index(of id: UInt64) -> Int? { containers.firstIndex { $0.id == id } }
+
+  public var wakeTime: Tick? { containers.compactMap { $0.wakeTime(after: lastRun) }.min() }
+
+  /// Starts a container, or returns why it cannot start.
+  public mutating func start(
+    _ id: UInt64, _ setup: ContainerSetup, disks: VolumeStore, at time: HostTime
+  ) -> String? {
+    var container: ContainerInstance = ContainerInstance(
+      id: id, setup, mounts: setup.mountVolumes(in: &volumes))
+    load(container.mounts, from: disks)
+    let words: [String] = setup.commandLine(container.profile)
+    var frame: Frame = .invoke(words)
+    if let behavior: Behavior = container.behavior, behavior.replacesCommand {
+      var server: Server = container.imageServer(volumes, at: time.monotonic)
+      server.ports = behavior.ports ?? server.ports
+      server.readyAt = time.monotonic + (behavior.startup ?? .zero)
+      server.end = behavior.runFor.map { time.monotonic + $0 }
+      if server.end == nil,
+        let span: Span = behavior.exitCode == nil ? setup.expectedRunTime : .zero
+      {
+        server.end = server.readyAt + span
+      }
+      server.exitCode = behavior.exitCode ?? 0
+      frame = .serve(server)
+    } else if words.isEmpty {
+      frame = .entryPoint
+    } else {
+      if let problem: String = container.execProblem(words, volumes) { return problem }
+      if let profile: ImageProfile = container.profile,
+        words == profile.command || profile.program?.isRun(by: words) == true
+      {
+        container.source = .profile(profile.name)
+      }
+    }
+    container.log.append(String(lines: container.behavior?.logs ?? []), at: time.wall)
+    container.probes = ProbeKind.allCases.compactMap {
+      ProbeState($0, of: setup.spec, startedAt: time.monotonic)
+    }
+    add(container, running: frame)
+    return nil
+  }
+
+  /// Adds a healthy server that has been running without a machine.
+  public mutating func restore(_ id: UInt64, _ setup: ContainerSetup, startedAt: Timestamp) {
+    var container: ContainerInstance = ContainerInstance(
+      id: id, setup, mounts: setup.mountVolumes(in: &volumes))
+    var server: Server = container.imageServer(volumes, at: .zero)
+    server.end = nil
+    if let program: ImageProgram = server.program {
+      container.source = .profile(container.profile?.name ?? "")
+      container.log.append(
+        container.render(String(lines: program.logs), at: startedAt), at: startedAt)
+    } else {
+      container.hasUnknownProgram = true
+      container.layer.isComplete = false
+      container.remarks = [setup.entryPointName]
+      container.log.append(Shell.remarkLine(setup.entryPointName), at: startedAt)
+    }
+    add(container, running: .serve(server))
+  }
+
+  private mutating func add(_ container: ContainerInstance, running frame: Frame) {
+    containers.append(container)
+    containers[containers.count - 1].begin(.main, frame)
+    probedVersion = -1
+  }
+
+  /// Sends SIGTERM. True if the container is a server, which then shuts down by itself.
+  public mutating func terminate(_ id: UInt64, at now: Tick) -> Bool {
+    guard let index: Int = index(of: id),
+      let main: ShellProcess = containers[index].processes[ContainerInstance.mainProcess]
+    else { return true }
+    containers[index].isTerminating = true
+    guard main.traps["TERM"] != nil else {
+      return main.server != nil || containers[index].hasUnknownProgram
+    }
+    containers[index].signal(main.id, isKill: false, at: now)
+    return false
+  }
+
+  /// Ends all of a container's processes. Its log stays.
+  public mutating func stop(_ id: UInt64, at time: Timestamp) {
+    guard let index: Int = index(of: id), containers[index].isRunning else { return }
+    for var session in containers[index].sessions.values where session.kind != .main {
+      session.output.exitCode = 137
+      finish(session, in: index, hasTimedOut: false)
+    }
+    containers[index].isRunning = false
+    containers[index].processes.removeAll()
+    containers[index].sessions.removeAll()
+    containers[index].pipes.removeAll()
+    containers[index].probes = []
+    containers[index].pausedUntil = nil
+    containers[index].log.flush(at: time)
+    probedVersion = -1
+  }
+
+  /// Ends every container without telling anyone.
+  public mutating func losePower() {
+    for container in containers { stop(container.id, at: .powerOn + (lastRun - Tick.zero)) }
+    actions = []
+  }
+
+  public mutating func remove(_ id: UInt64) { containers.removeAll { $0.id == id } }
+
+  /// Starts a command, or returns why it cannot start. `Action.finished` brings the result.
+  public mutating func exec(_ options: ExecOptions, in id: UInt64, token: UInt64, at now: Tick)
+    -> String?
+  {
+    guard let index: Int = index(of: id), containers[index].isRunning else {
+      return "the container is not running"
+    }
+    guard containers[index].processes.count < Limits.processes else { return "too many processes" }
+    if let problem: String = containers[index].execProblem(options.command, volumes) {
+      return problem
+    }
+    containers[index].begin(
+      .exec(token: token), .invoke(options.command), deadline: now + Limits.execTime,
+      input: options.stdin)
+    return nil
+  }
+
+  /// Starts an `exec` or `httpGet` lifecycle hook. `Action.finished` brings the result.
+  public mutating func runHook(_ hook: JSONValue, in id: UInt64, token: UInt64, at time: HostTime) {
+    guard let index: Int = index(of: id), containers[index].isRunning else {
+      return actions.append(.finished(token: token, ContainerOutput()))
+    }
+    guard let action: JSONValue = hook["httpGet"] else {
+      containers[index].begin(.hook(token: token), .invoke(hook["exec"]?.strings("command") ?? []))
+      return
+    }
+    let setup: ContainerSetup = containers[index].setup
+    let request: NetworkRequest = NetworkRequest(
+      host: action["host"]?.stringValue ?? setup.podIP,
+      port: setup.spec.number(of: action["port"] ?? .null) ?? 0,
+      path: "/" + action.string("path").drop { $0 == "/" }, agent: "kube-lifecycle")
+    let client: Client = Client(
+      arguments: Arguments([Client.kubelet]), request: request, timeout: Shell.connectTimeout)
+    send(
+      request, from: containers[index].begin(.hook(token: token), .request(client)), in: index,
+      at: time)
+  }
+
+  /// Takes over new annotations, labels, ConfigMaps and Secrets. Environments do not change.
+  public mutating func update(_ metadata: ObjectMeta, objects: [APIObject]) {
+    for index in containers.indices where containers[index].isRunning {
+      containers[index].setup.update(metadata, objects: objects)
+      containers[index].behavior = containers[index].setup.behavior
+      _ = containers[index].setup.mountVolumes(in: &volumes, isUpdate: true)
+    }
+    probedVersion = -1
+  }
+
+  public func log(of id: UInt64, _ options: LogOptions, now: Timestamp) -> ContainerOutput {
+    guard let index: Int = index(of: id) else { return ContainerOutput() }
+    var output: ContainerOutput = ContainerOutput(
+      stdout: containers[index].log.text(options, now: now))
+    if containers[index].isRunning {
+      output.cursor = LogCursor(container: id, line: containers[index].log.end)
+    }
+    return output
+  }
+
+  public func terminationMessage(of id: UInt64, hasFailed: Bool) -> String {
+    guard let container: ContainerInstance = index(of: id).map({ containers[$0] }) else {
+      return ""
+    }
+    let settings: Carried = container.setup.spec.carried
+    let path: String = settings["terminationMessagePath"]?.stringValue ?? "/dev/termination-log"
+    if let text: String = container.fileSystem(volumes)[path].file?.text {
+      return text.suffix(bytes: 4096)
+    }
+    guard hasFailed, settings["terminationMessagePolicy"] == .string("FallbackToLogsOnError") else {
+      return ""
+    }
+    var options: LogOptions = LogOptions()
+    options.tailLines = 80
+    return container.log.text(options, now: .powerOn).suffix(bytes: 2048)
+  }
+
+  public func source(of id: UInt64) -> BehaviorSource? {
+    guard let container: ContainerInstance = index(of: id).map({ containers[$0] }) else {
+      return nil
+    }
+    if container.behavior != nil { return .annotation }
+    let hasAssumed: Bool =
+      container.hasUnknownProgram
+      || container.sessions[ContainerInstance.mainProcess]?.hasAssumed == true
+    return hasAssumed ? .assumed(container.remarks.last ?? "its command") : container.source
+  }
+
+  public func report(of id: UInt64) -> ContainerReport {
+    index(of: id).map { containers[$0].reported } ?? ContainerReport()
+  }
+}
+
+extension ContainerInstance {
+  /// The image's own server, or else one that accepts anything.
+  fileprivate func imageServer(_ volumes: VolumeStore, at now: Tick) -> Server {
+    guard let program: ImageProgram = profile?.program, program.isSteady else {
+      return Server(usage: Server.defaultUsage)
+    }
+    return server(
+      for: program, Array(setup.commandLine(profile).dropFirst()), fileSystem(volumes), at: now)
+  }
+}
+
+extension PodMachine: Digestible {
+  public func digest(into digest: inout Digest) {
+    for container in containers {
+      digest.combine(container.id)
+      for count in [
+        container.lastID, container.version, container.log.end, container.processes.count,
+      ] { digest.combine(count) }
+    }
+    digest.combine(wakeTime ?? .zero)
+  }
+}

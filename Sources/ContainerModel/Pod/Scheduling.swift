@@ -1,0 +1,179 @@
+import Basics
+import KubeAPI
+import PersistentCollections
+
+// Runs a pod's processes in turn until all of them wait.
+extension PodMachine {
+  /// - Parameter disks: the volumes that outlive pods.
+  public mutating func run(disks: inout VolumeStore, at time: HostTime) -> [Action] {
+    load(from: disks)
+    advance(to: time)
+    evaluateProbes(at: time)
+    for index in containers.indices where containers[index].isRunning { publish(index, at: time) }
+    save(to: &disks)
+    defer { actions = [] }
+    return actions
+  }
+
+  public mutating func load(from disks: VolumeStore) {
+    for container in containers { load(container.mounts, from: disks) }
+  }
+
+  mutating func load(_ mounts: [Mount], from disks: VolumeStore) {
+    for mount in mounts where mount.isPersistent {
+      if let tree: FileTree = disks.trees[mount.volume] { volumes.trees[mount.volume] = tree }
+    }
+  }
+
+  public func save(to disks: inout VolumeStore) {
+    for container in containers {
+      for mount in container.mounts where mount.isPersistent {
+        disks.trees[mount.volume] = volumes.trees[mount.volume]
+      }
+    }
+  }
+
+  mutating func advance(to time: HostTime) {
+    let now: Tick = time.monotonic
+    lastRun = now
+    for index in containers.indices { startDueProbes(index, at: now) }
+    let active: [Int] = containers.indices.filter { containers[$0].pausedUntil ?? now <= now }
+    for index in active { containers[index].steps = 0 }
+    var hasProgressed: Bool = true
+    while hasProgressed {
+      hasProgressed = false
+      for index in active {
+        for id in containers[index].processes.keys
+        where step(id, in: index, at: time) {
+          hasProgressed = true
+        }
+      }
+      for index in containers.indices { endSessions(index, at: time) }
+    }
+    for index in active {
+      let isBusy: Bool =
+        containers[index].isRunning && containers[index].steps >= Limits.stepsPerSlice
+      let pause: Span = min(
+        max(containers[index].pause * 3 / 2, .milliseconds(5)), Limits.longestPause)
+      containers[index].pause = isBusy ? pause : .zero
+      containers[index].pausedUntil = isBusy ? now + pause : nil
+    }
+  }
+
+  /// Gives a process one turn; false if it is blocked.
+  private mutating func step(_ id: Int, in index: Int, at time: HostTime) -> Bool {
+    guard let process: ShellProcess = containers[index].processes[id] else { return false }
+    let container: ContainerInstance = containers.remove(at: index)
+    let taken: [Int32] = containers.flatMap {
+      $0.processes.values.flatMap { $0.server?.ports ?? [] }
+    }
+    var shell: Shell = Shell(
+      container: consume container, volumes: volumes, process: process, time: time,
+      takenPorts: taken)
+    let hasProgressed: Bool = shell.run()
+    if shell.process.frames.isEmpty {
+      shell.container.reap(id, status: shell.process.status)
+    } else if hasProgressed {
+      shell.container.processes[id] = shell.process
+    }
+    containers.insert(shell.container, at: index)
+    volumes = shell.volumes
+    for request in shell.requests { send(request, from: id, in: index, at: time) }
+    return hasProgressed
+  }
+
+  /// Answers a connection to the pod itself, and passes any other request to the world.
+  mutating func send(_ request: NetworkRequest, from process: Int, in index: Int, at time: HostTime)
+  {
+    let setup: ContainerSetup = containers[index].setup
+    let caller: Caller = Caller(container: containers[index].id, process: process)
+    var request: NetworkRequest = request
+    guard request.port != nil else { return actions.append(.request(caller, request)) }
+    request.hostHeader = request.hostHeader ?? request.host
+    request.host = setup.hosts.first { $0.names.contains(request.host) }?.ip ?? request.host
+    guard ["127.0.0.1", "0.0.0.0", setup.podIP].contains(request.host) else {
+      return actions.append(.request(caller, request))
+    }
+    let page: Page? = serve(request, from: request.host, at: time)
+    let response: NetworkResponse = NetworkResponse(
+      page.map { .connected($0) } ?? .refused, name: request.host, addresses: [request.host])
+    deliver(response, to: caller, at: time.monotonic)
+  }
+
+  public mutating func deliver(_ response: NetworkResponse, to caller: Caller, at now: Tick) {
+    guard let index: Int = index(of: caller.container) else { return }
+    containers[index].processes.modify(caller.process) { process in
+      guard case .request(let client)? = process.frames.last else { return }
+      process.frames.removeLast()
+      process.frames += [
+        .response(client, response), .sleep(until: now + client.duration(of: response)),
+      ]
+    }
+  }
+
+  private mutating func endSessions(_ index: Int, at time: HostTime) {
+    // The main session comes last, because its end kills the others.
+    for (id, session) in containers[index].sessions.reversed() {
+      let isAlive: Bool = containers[index].processes.contains(id)
+      guard !isAlive || session.deadline ?? .distantFuture <= time.monotonic else { continue }
+      guard session.kind != .main else { return endMain(session, in: index, at: time) }
+      containers[index].kill(id, status: 137)
+      containers[index].sessions[id] = nil
+      finish(session, in: index, hasTimedOut: isAlive)
+    }
+  }
+
+  mutating func finish(_ session: Session, in index: Int, hasTimedOut: Bool) {
+    var output: ContainerOutput = session.output
+    switch session.kind {
+    case .main: break
+    case .exec(let token):
+      // The user must not take an assumed result for a real one.
+      if session.hasAssumed { output.exitCode = 126 }
+      if hasTimedOut {
+        output.stderr += "[orrery] exec is limited to \(Limits.execTime.brief)\n"
+        output.exitCode = 137
+      }
+      actions.append(.finished(token: token, output))
+    case .hook(let token):
+      actions.append(.finished(token: token, session.hasAssumed ? ContainerOutput() : output))
+    case .probe(let kind): record(session, of: kind, in: index, hasTimedOut: hasTimedOut)
+    }
+  }
+
+  /// An exit that rests on an assumption is not believed: the container stays up or succeeds.
+  private mutating func endMain(_ session: Session, in index: Int, at time: HostTime) {
+    let container: ContainerInstance = containers[index]
+    let mayBeServer: Bool =
+      container.hasUnknownProgram
+      || session.hasAssumed && container.setup.podSpec.restartPolicy == "Always"
+    if mayBeServer, container.setup.expectedRunTime == nil, !container.isTerminating {
+      let main: Int = ContainerInstance.mainProcess
+      containers[index].processes[main] = ShellProcess(
+        id: main, session: main, frames: [.serve(Server(usage: Server.defaultUsage))],
+        streams: [.null, .log, .log],
+        variables: container.environment, directory: "/")
+      containers[index].hasUnknownProgram = true
+      containers[index].version += 1
+      return
+    }
+    containers[index].hasUnknownProgram = container.hasUnknownProgram || session.hasAssumed
+    stop(container.id, at: time.wall)
+    actions.append(
+      .exited(container: container.id, code: session.hasAssumed ? 0 : session.output.exitCode))
+  }
+
+  /// What the pod will do when it next wakes, found by running a copy.
+  public func preview() -> Action? {
+    var copy: PodMachine = self
+    for container in containers {
+      for (id, process) in container.processes {
+        guard case .response(let client, _)? = process.frames.dropLast().last else { continue }
+        return .request(Caller(container: container.id, process: id), client.request)
+      }
+    }
+    guard let wakeTime, containers.allSatisfy({ $0.pausedUntil == nil }) else { return nil }
+    copy.advance(to: HostTime(monotonic: wakeTime, wall: .powerOn + (wakeTime - Tick.zero)))
+    return copy.actions.first
+  }
+}

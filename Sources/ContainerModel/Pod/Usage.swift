@@ -1,0 +1,124 @@
+import Basics
+import KubeAPI
+import PersistentCollections
+
+/// What a kubelet would find by probing and measuring a container. The default is a healthy, idle one.
+public struct ContainerReport: Sendable, Equatable {
+  /// By the raw value of `ProbeKind`; empty if all succeed.
+  fileprivate var results: [ProbeResult] = []
+  /// Nil for the idle usage of its image.
+  public fileprivate(set) var usage: ResourceUsage?
+
+  public init() {}
+
+  public subscript(kind: ProbeKind) -> ProbeResult {
+    results.isEmpty ? .success : results[Int(kind.rawValue)]
+  }
+}
+
+/// The CPU time spent on requests, averaged over metrics-server's last full window.
+struct CPUMeter: Sendable {
+  private static let windowSeconds: UInt64 = 15
+  private var window: UInt64 = 0
+  private var current: Span = .zero
+  private var previous: Span = .zero
+
+  mutating func add(_ time: Span, at now: Tick) {
+    let number: UInt64 = now.microseconds / 1_000_000 / Self.windowSeconds
+    if number != window {
+      previous = number == window + 1 ? current : .zero
+      current = .zero
+      window = number
+    }
+    current = current + time
+  }
+
+  func millicores(at now: Tick) -> Int64 {
+    var meter: CPUMeter = self
+    meter.add(.zero, at: now)
+    return meter.previous.microseconds / 1000 / Int64(Self.windowSeconds)
+  }
+}
+
+extension Container {
+  /// What the image's server uses without load.
+  public var idleUsage: ResourceUsage {
+    guard let profile: ImageProfile = ImageLibrary.shared.profile(of: image) else {
+      return fitted(Server.defaultUsage)
+    }
+    return fitted(profile.program?.usage ?? ResourceUsage())
+  }
+
+  /// Keeps an estimate below the memory limit, so that no container is killed on a guess.
+  fileprivate func fitted(_ estimate: ResourceUsage) -> ResourceUsage {
+    let limit: Int64 = resources.limits.memoryBytes
+    let memory: Int64 = max(estimate.memoryBytes, 512 << 10)
+    return ResourceUsage(
+      cpuMilli: estimate.cpuMilli, memoryBytes: limit > 0 ? min(memory, limit / 10 * 9) : memory)
+  }
+
+  /// The CPU that the container gets when it wants this much.
+  public func throttled(_ cpuMilli: Int64) -> Int64 {
+    resources.limits.cpuMilli > 0 ? min(cpuMilli, resources.limits.cpuMilli) : cpuMilli
+  }
+}
+
+extension PodMachine {
+  public func usage(of id: UInt64, at now: Tick) -> ResourceUsage {
+    guard let index: Int = index(of: id) else { return ResourceUsage() }
+    let container: ContainerInstance = containers[index]
+    var usage: ResourceUsage = steadyUsage(index).usage
+    let spinning: Int64 = container.pause >= .seconds(1) ? 1000 : 0
+    usage.cpuMilli = container.setup.spec.throttled(
+      usage.cpuMilli + spinning + container.meter.millicores(at: now))
+    return usage
+  }
+
+  private func steadyUsage(_ index: Int) -> (usage: ResourceUsage, isStated: Bool) {
+    let container: ContainerInstance = containers[index]
+    var estimate: ResourceUsage = ResourceUsage()
+    var stated: ResourceUsage = ResourceUsage(diskBytes: container.layer.bytes)
+    for server in container.processes.values.compactMap(\.server) {
+      if server.isUsageStated {
+        stated = stated + server.usage
+      } else {
+        estimate = estimate + server.usage
+      }
+    }
+    if index == containers.firstIndex(where: \.isRunning) {
+      for (key, tree) in volumes.trees where key.hasPrefix("emptyDir/") {
+        stated = stated + ResourceUsage(diskBytes: tree.bytes)
+      }
+    }
+    // In whole mebibytes, so that a growing log file is rarely reported.
+    stated.diskBytes &= ~0xF_FFFF
+    let sum: ResourceUsage = container.setup.spec.fitted(estimate) + stated
+    let behavior: Behavior? = container.behavior
+    let usage: ResourceUsage = ResourceUsage(
+      cpuMilli: behavior?.cpuMilli ?? sum.cpuMilli,
+      memoryBytes: behavior?.memoryBytes ?? sum.memoryBytes,
+      diskBytes: behavior?.diskBytes ?? sum.diskBytes)
+    return (usage, behavior != nil || stated != ResourceUsage())
+  }
+
+  /// Reports a container's probe results and usage if they have changed.
+  mutating func publish(_ index: Int, at time: HostTime) {
+    let container: ContainerInstance = containers[index]
+    let (usage, isStated) = steadyUsage(index)
+    let limit: Int64 = container.setup.spec.resources.limits.memoryBytes
+    guard limit <= 0 || usage.memoryBytes <= limit else {
+      stop(container.id, at: time.wall)
+      return actions.append(.outOfMemory(container: container.id))
+    }
+    var report: ContainerReport = ContainerReport()
+    report.usage = isStated ? usage : nil
+    if container.probes.contains(where: { $0.result != .success }) {
+      report.results = ProbeKind.allCases.map { kind in
+        container.probes.first { $0.kind == kind }?.result ?? .success
+      }
+    }
+    guard report != container.reported else { return }
+    containers[index].reported = report
+    actions.append(.changed(container: container.id, report))
+  }
+}

@@ -1,0 +1,79 @@
+import KubeAPI
+import PersistentCollections
+
+// What a container's volumes hold when they are mounted.
+extension ContainerSetup {
+  /// Adds missing volumes to `store` and rewrites those that are made from API objects.
+  ///
+  /// - Parameter isUpdate: the container is already running, so `subPath` mounts stay as they are.
+  func mountVolumes(in store: inout VolumeStore, isUpdate: Bool = false) -> [Mount] {
+    var mounts: [Mount] = []
+    for entry in spec.carried["volumeMounts"]?.arrayValue ?? [] {
+      let name: String = entry.string("name")
+      let source: JSONValue = .object(
+        podSpec.volumes.first { $0.name == name }?.carried.object ?? JSONObject())
+      let subPath: String = FileSystem.resolve(
+        entry.string("subPath") + expanded([entry.string("subPathExpr")])[0], in: "/")
+      var mount: Mount = Mount(
+        path: FileSystem.resolve(entry.string("mountPath"), in: "/"), volume: "emptyDir/" + name,
+        subPath: subPath == "/" ? "" : subPath,
+        isReadOnly: entry.isTrue("readOnly")
+          || source["persistentVolumeClaim"]?.isTrue("readOnly") == true, isPersistent: false)
+      var tree: FileTree = FileTree(isComplete: source["emptyDir"] != nil)
+      if ["configMap", "secret", "downwardAPI", "projected"].contains(where: { source[$0] != nil })
+      {
+        mount.volume = "projected/\(name)/" + (mount.subPath.isEmpty ? "" : spec.name)
+        mount.isReadOnly = true
+        if !isUpdate || mount.subPath.isEmpty { store.trees[mount.volume] = project(source) }
+      } else if let (key, isNew) = disk(source, name) {
+        mount.volume = key
+        mount.isPersistent = true
+        tree.isComplete = isNew
+      }
+      if !store.trees.contains(mount.volume) { store.trees[mount.volume] = tree }
+      mounts.append(mount)
+    }
+    return mounts.sorted { $0.path.utf8.count > $1.path.utf8.count }
+  }
+
+  /// Identifies storage that outlives the pod. Only a provisioned disk is known to start empty.
+  private func disk(_ source: JSONValue, _ name: String) -> (key: String, isNew: Bool)? {
+    let claim: String =
+      source["persistentVolumeClaim"]?.string("claimName") ?? "\(metadata.name)-\(name)"
+    let bound: JSONValue? = object(.persistentVolumeClaim, claim)?.unstructured?.fields["spec"]
+    let volume: APIObject? = object(.persistentVolume, bound?.string("volumeName") ?? "")
+    let backing: JSONValue = volume?.unstructured?.fields["spec"] ?? source
+    if let local: JSONValue = backing["hostPath"] ?? backing["local"] {
+      return ("node/" + podSpec.nodeName + FileSystem.resolve(local.string("path"), in: "/"), false)
+    }
+    if let nfs: JSONValue = backing["nfs"] {
+      return ("nfs/" + nfs.string("server") + nfs.string("path"), false)
+    }
+    guard let volume else { return nil }
+    return (
+      "disk/" + (backing["csi"]?.string("volumeHandle") ?? volume.key.name),
+      volume.metadata.annotations["pv.kubernetes.io/provisioned-by"] != nil
+    )
+  }
+
+  private func project(_ volume: JSONValue) -> FileTree {
+    var tree: FileTree = FileTree()
+    func add(_ path: String, _ text: String?) {
+      tree.set(.file(File(text)), at: FileSystem.resolve(path, in: "/"))
+    }
+    for source in volume["projected"]?.items("sources") ?? [volume] {
+      if let token: JSONValue = source["serviceAccountToken"] { add(token.string("path"), nil) }
+      for item in source["downwardAPI"]?.items("items") ?? [] {
+        add(item.string("path"), value(from: item))
+      }
+      guard let reference: JSONValue = source["configMap"] ?? source["secret"] else { continue }
+      let contents: StringMap = data(source["secret"] == nil ? .configMap : .secret, reference)
+      let items: [JSONValue] = reference.items("items")
+      for entry in contents.entries where items.isEmpty { add(entry.key, entry.value) }
+      for item in items where contents[item.string("key")] != nil || !reference.isTrue("optional") {
+        add(item.string("path"), contents[item.string("key")])
+      }
+    }
+    return tree
+  }
+}

@@ -1,0 +1,149 @@
+import Basics
+import KubeAPI
+import PersistentCollections
+
+/// Runs one process of a container. It borrows the state that the process can reach.
+struct Shell {
+  var container: ContainerInstance
+  var volumes: VolumeStore
+  var process: ShellProcess
+  let time: HostTime
+  /// The ports that the pod's other containers are known to have bound.
+  let takenPorts: [Int32]
+  var requests: [NetworkRequest] = []
+
+  var now: Tick { time.monotonic }
+  var image: ImageProfile? { container.profile }
+  var isBusyBox: Bool { container.isBusyBox }
+  var session: Session? { container.sessions[process.session] }
+
+  var isUserCommand: Bool {
+    if case .exec? = session?.kind { true } else { false }
+  }
+
+  /// Runs until the process blocks or exits, or its turn is over.
+  ///
+  /// - Returns: whether it took a step.
+  mutating func run() -> Bool {
+    var hasProgressed: Bool = false
+    let end: Int = min(container.steps + Limits.stepsPerTurn, Limits.stepsPerSlice)
+    while container.steps < end {
+      runTraps()
+      guard let frame: Frame = process.frames.popLast() else { break }
+      guard step(frame) else {
+        process.frames.append(frame)
+        break
+      }
+      hasProgressed = true
+      container.steps += 1
+      if process.frames.count > Limits.frames { giveUp("recursion this deep") }
+    }
+    if hasProgressed { runTraps() }
+    return hasProgressed
+  }
+
+  /// As in a real shell, a trap waits for the foreground command to finish.
+  private mutating func runTraps() {
+    if process.hasPendingTerm {
+      switch process.frames.last {
+      case .join(_, _, isInterruptible: true)?:
+        process.frames.removeLast()
+        process.status = 143
+      case .sleep?, .join?, .follow?, .filter?, .request?, .serve?, .collect?, .substitute?: return
+      default: break
+      }
+      process.hasPendingTerm = false
+      push(.setStatus(process.status))
+      push(script: process.traps["TERM"] ?? "")
+    } else if process.frames.isEmpty, let script: String = process.traps["EXIT"] {
+      process.traps["EXIT"] = nil
+      push(.setStatus(process.status))
+      push(script: script)
+    }
+  }
+
+  /// Schedules frames to run next, in the order given.
+  mutating func push(_ frames: Frame...) { process.frames += frames.reversed() }
+
+  mutating func push(script: String) {
+    charge(for: script)
+    guard let command: Command = try? Parser.parse(script) else {
+      return runUnknown("the syntax of this script")
+    }
+    push(.run(command))
+  }
+
+  /// Long texts count as several steps, so that a slice takes a bounded amount of real time.
+  mutating func charge(for text: String) { container.steps += text.utf8.count / 32 }
+
+  mutating func exit(_ status: Int32) {
+    process.frames = []
+    process.status = status
+  }
+
+  /// Ends a process that has reached a limit, without showing the container as broken.
+  mutating func giveUp(_ subject: String) {
+    exit(0)
+    runUnknown(subject)
+  }
+
+  /// Records that the script goes on with a result that the model does not know.
+  mutating func assume(_ subject: String) {
+    container.sessions.modify(process.session) { $0.hasAssumed = true }
+    remark(subject)
+  }
+
+  static func remarkLine(_ subject: String) -> String {
+    "[orrery] not simulated: \(subject.prefix(200))\n"
+  }
+
+  /// Tells whoever reads the output that something is not simulated.
+  mutating func remark(_ subject: String) {
+    let line: String = Self.remarkLine(subject)
+    if isUserCommand {
+      if session?.output.stderr.hasSuffix(line) == false { write(line, to: .stderr) }
+    } else if session?.kind == .main, container.remarks.count < 20,
+      !container.remarks.contains(subject)
+    {
+      container.remarks.append(subject)
+      write(line, to: .log)
+    }
+  }
+
+  /// Starts a child; nil at the process limit.
+  mutating func fork(_ frame: Frame, _ configure: (inout ShellProcess) -> Void = { _ in }) -> Int? {
+    guard container.processes.count < Limits.processes else {
+      giveUp("more than \(Limits.processes) processes")
+      return nil
+    }
+    var child: ShellProcess = process
+    child.id = container.newID()
+    child.parent = process.id
+    child.frames = [frame]
+    child.traps = StringMap()
+    child.hasPendingTerm = false
+    child.exitsOnError = process.exitsOnError && !process.isInCondition
+    configure(&child)
+    container.processes[child.id] = child
+    return child.id
+  }
+
+  /// Runs a child in the foreground.
+  mutating func spawn(
+    _ frame: Frame, deadline: Tick? = nil, _ configure: (inout ShellProcess) -> Void = { _ in }
+  ) {
+    guard let child: Int = fork(frame, configure) else { return }
+    push(.join([child], deadline: deadline, isInterruptible: false))
+  }
+
+  mutating func assign(_ name: String, _ value: String, isExported: Bool = false) {
+    if process.variables[name] == nil {
+      guard process.variables.count < Limits.variables else {
+        return assume("more than \(Limits.variables) variables")
+      }
+      process.locals.append(name)
+    }
+    if isExported { process.locals.removeAll { $0 == name } }
+    process.variables[name] = value
+  }
+}

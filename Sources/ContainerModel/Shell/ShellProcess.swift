@@ -1,0 +1,111 @@
+import Basics
+import KubeAPI
+
+/// A process in a container. Its stack is explicit, so it can be suspended and copied.
+struct ShellProcess: Sendable {
+  var id: Int
+  var parent: Int = 0
+  var session: Int
+  /// What remains to be done; the last frame is next.
+  var frames: [Frame]
+  /// Standard input, output and error.
+  var streams: [Stream]
+  var variables: StringMap
+  var directory: String
+  /// The variables that are not exported.
+  var locals: [String] = []
+  var functions: LookupTable<String, Command> = LookupTable()
+  /// `$0`, `$1` and so on.
+  var arguments: [String] = ["sh"]
+  /// The output of the current command's substitutions.
+  var substitutions: [String] = []
+  var status: Int32 = 0
+  var lastJob: Int = 0
+  /// Scripts by signal name.
+  var traps: StringMap = StringMap()
+  var hasPendingTerm: Bool = false
+  var exitsOnError: Bool = false
+  var isBash: Bool = false
+
+  var server: Server? {
+    if case .serve(let server)? = frames.last { server } else { nil }
+  }
+
+  var isInCondition: Bool { frames.contains { if case .condition = $0 { true } else { false } } }
+
+  /// When it next acts without being prompted.
+  func wakeTime(after now: Tick) -> Tick? {
+    switch frames.last {
+    case .sleep(let end)?, .join(_, let end, _)?, .follow(_, _, let end)?: end
+    case .serve(let server)?: server.nextChange(after: now)
+    default: nil
+    }
+  }
+}
+
+enum Frame: Sendable {
+  case run(Command)
+  case sequence([Command], next: Int)
+  /// Runs a program whose arguments have been expanded.
+  case invoke([String])
+  /// Runs the entry point of an unknown image.
+  case entryPoint
+  case condition
+  case negate
+  case exitOnError
+  case choose(then: Command, otherwise: Command)
+  case loop(test: Command, isUntil: Bool, body: Command, hasTested: Bool, count: Int)
+  case each(variable: String, values: ArraySlice<String>, body: Command)
+  case substitute(Command)
+  case collect(pipe: Int)
+  case restoreStreams([Stream], closing: [Int])
+  case restoreVariables([(name: String, value: String?)])
+  case endCall(arguments: [String])
+  case setStatus(Int32)
+  /// Nil is forever.
+  case sleep(until: Tick?)
+  /// Waits for child processes, and kills them at the deadline. A trap interrupts only `wait`.
+  case join([Int], deadline: Tick?, isInterruptible: Bool)
+  /// A text command that is reading a pipe.
+  indirect case filter(Arguments, status: Int32)
+  /// `tail -f`.
+  case follow(path: String, offset: Int64, poll: Tick?)
+  indirect case request(Client)
+  indirect case response(Client, NetworkResponse)
+  indirect case serve(Server)
+}
+
+enum Stream: Sendable, Equatable {
+  case null
+  /// Standard input that stays open and delivers nothing.
+  case terminal
+  case log
+  /// The output that a session returns.
+  case stdout, stderr
+  case pipe(Int)
+  case file(String)
+}
+
+struct Pipe: Sendable {
+  var text: String = ""
+  /// The input ends when this process has exited.
+  var writer: Int
+  var reader: Int
+}
+
+/// A command started from outside the container, with the processes that it forks. It has the ID of
+/// its first process.
+struct Session: Sendable {
+  enum Kind: Sendable, Equatable {
+    case main
+    case exec(token: UInt64)
+    case hook(token: UInt64)
+    case probe(ProbeKind)
+  }
+
+  var kind: Kind
+  var deadline: Tick?
+  var output: ContainerOutput = ContainerOutput()
+  /// It relied on something that is not simulated, so a failure would prove nothing.
+  var hasAssumed: Bool = false
+}

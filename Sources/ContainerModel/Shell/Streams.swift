@@ -1,0 +1,155 @@
+import Basics
+import KubeAPI
+import PersistentCollections
+
+// Redirection, and reading and writing streams and files.
+extension Shell {
+  var files: FileSystem {
+    get { container.fileSystem(volumes) }
+    set {
+      container.layer = newValue.layer
+      volumes = newValue.volumes
+      container.version += 1
+    }
+  }
+
+  func resolve(_ path: String) -> String { FileSystem.resolve(path, in: process.directory) }
+
+  @discardableResult
+  mutating func print(_ text: String) -> Int32 {
+    write(text, to: process.streams[1])
+    return 0
+  }
+
+  /// Writes a line to standard error.
+  @discardableResult
+  mutating func fail(_ line: String, status: Int32 = 1) -> Int32 {
+    write(line + "\n", to: process.streams[2])
+    return status
+  }
+
+  mutating func write(_ text: String, to stream: Stream) {
+    guard !text.isEmpty else { return }
+    charge(for: text)
+    switch stream {
+    case .null, .terminal: break
+    case .log: container.log.append(text, at: time.wall)
+    case .stdout, .stderr:
+      container.sessions.modify(process.session) {
+        guard $0.output.stdout.utf8.count + $0.output.stderr.utf8.count < Limits.textBytes else {
+          return
+        }
+        if stream == .stdout { $0.output.stdout += text } else { $0.output.stderr += text }
+      }
+    case .pipe(let id):
+      // SIGPIPE.
+      guard var pipe: Pipe = container.pipes[id] else { return exit(141) }
+      pipe.text = bounded(pipe.text + text)
+      container.pipes[id] = pipe
+    case .file(let path): files.append(text, to: path)
+    }
+  }
+
+  /// Writes output that the model does not know. That matters only if the script reads it.
+  mutating func writeUnknown(_ subject: String, to stream: Stream) {
+    switch stream {
+    case .null, .terminal: break
+    case .log, .stdout, .stderr: remark(subject)
+    case .pipe: assume(subject)
+    case .file(let path): files[path] = .file(File(nil))
+    }
+  }
+
+  /// Opens a file for writing, or reports why it cannot be, after `context`.
+  mutating func open(_ name: String, appends: Bool, context: String) -> Stream? {
+    let path: String = resolve(name)
+    switch path {
+    case "/dev/null": return .null
+    case "/dev/stdout": return process.streams[1]
+    case "/dev/stderr": return process.streams[2]
+    case "/proc/1/fd/1", "/proc/1/fd/2": return .log
+    default: break
+    }
+    if path.hasPrefix("/dev/tcp/") {
+      assume("/dev/tcp")
+      return .null
+    }
+    let entry: FileEntry = files[path]
+    if let problem: String = entry == .directory ? "Is a directory" : files.writeProblem(path) {
+      fail("\(context): \(problem)")
+      return nil
+    }
+    if !appends || entry.file == nil { files[path] = .file(File("")) }
+    return .file(path)
+  }
+
+  /// A file that `program` reads; nil after reporting that there is none.
+  mutating func read(_ name: String, for program: String) -> File? {
+    switch files[resolve(name)] {
+    case .file(let file): return file
+    case .unknown:
+      assume("the contents of \(name)")
+      return File(nil)
+    case .directory: fail("\(program): \(name): Is a directory")
+    case .missing:
+      fail("\(program): \(isBusyBox ? "can't open '\(name)'" : name): \(FileSystem.notFound)")
+    }
+    return nil
+  }
+
+  mutating func contents(of name: String, for program: String) -> String? {
+    guard let file: File = read(name, for: program) else { return nil }
+    if file.text == nil { assume("the contents of \(name)") }
+    charge(for: file.text ?? "")
+    return file.text ?? ""
+  }
+
+  /// Applies redirections until the next command has finished; false if one fails.
+  mutating func apply(_ redirects: [Redirect], isPermanent: Bool = false) -> Bool {
+    guard !redirects.isEmpty else { return true }
+    let saved: [Stream] = process.streams
+    var pipes: [Int] = []
+    defer { push(.restoreStreams(isPermanent ? process.streams : saved, closing: pipes)) }
+    for redirect in redirects {
+      let target: String = text(of: redirect.target)
+      var stream: Stream?
+      switch redirect.kind {
+      case .duplicate:
+        stream = ["1", "2"].firstIndex(of: target).map { process.streams[$0 + 1] } ?? .null
+      case .write, .append:
+        stream = open(
+          target, appends: redirect.kind == .append,
+          context: "sh: \(isBusyBox ? "can't" : "cannot") create \(target)")
+      case .read, .hereDocument:
+        if isPermanent { assume("exec with redirected input") }
+        guard let text: String = redirect.kind == .read ? contents(of: target, for: "sh") : target
+        else { break }
+        let pipe: Int = container.newID()
+        container.pipes[pipe] = Pipe(text: text, writer: 0, reader: process.id)
+        pipes.append(pipe)
+        stream = .pipe(pipe)
+      }
+      guard let stream else {
+        process.status = 1
+        return false
+      }
+      process.streams[redirect.descriptor] = stream
+    }
+    return true
+  }
+
+  /// What is waiting on standard input, and whether that is all.
+  var input: (text: String, isComplete: Bool) {
+    guard case .pipe(let id) = process.streams[0], let pipe: Pipe = container.pipes[id] else {
+      return ("", process.streams[0] != .terminal)
+    }
+    return (pipe.text, !container.processes.contains(pipe.writer))
+  }
+
+  mutating func consumeInput(bytes: Int) {
+    guard case .pipe(let id) = process.streams[0] else { return }
+    container.pipes.modify(id) {
+      $0.text = $0.text.suffix(bytes: max(0, $0.text.utf8.count - bytes))
+    }
+  }
+}

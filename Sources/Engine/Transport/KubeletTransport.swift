@@ -1,0 +1,110 @@
+import APIServer
+import Basics
+import ContainerModel
+import KubeAPI
+import Kubelet
+import SimulationKernel
+
+// Requests from API servers to kubelets: logs, exec and usage.
+extension World {
+  mutating func sendToKubelet(_ call: KubeletCall, node: String, cause: TraceID) {
+    let source: HostID = processes[call.server].host
+    let target: Host? = host(named: node)
+    let address: String = "\(target?.ip ?? node):10250"
+    var problem: String = "dial tcp \(address): i/o timeout"
+    var delay: Span = Connection.dialTimeout
+    if let target, target.isPowered, isOpen(source, target.id),
+      let kubelet: Process = process(.kubelet, on: target.id)
+    {
+      let transit: Span = network.transit(from: source, to: target.id, at: now)
+      if kubelet.isRunning {
+        return send(.kubeletCall(call), to: kubelet.id, after: transit, cause: cause)
+      }
+      problem =
+        kubelet.isAlive
+        ? "net/http: TLS handshake timeout" : "dial tcp \(address): connect: connection refused"
+      delay = kubelet.isAlive ? Connection.handshakeTimeout : transit * 2
+    }
+    switch call.request {
+    case .log: problem = "Get \"https://\(address)\(call.request.path)\": " + problem
+    case .exec: problem = "error dialing backend: " + problem
+    // The real metrics-server answers from its cache, so a dead node delays nobody.
+    case .usage: delay = loopback(on: source)
+    }
+    let failure: KubeletResponse = .failure(
+      APIStatus(code: 500, reason: .unknown, message: problem))
+    send(.kubeletReply(call.id, node: node, failure), to: call.server, after: delay, cause: cause)
+  }
+
+  mutating func sendReplies(of kubelet: ProcessID, cause: TraceID) {
+    let host: HostID = processes[kubelet].host
+    for (call, response) in kubelets[processes[kubelet].index].takeReplies() {
+      let server: HostID = processes[call.server].host
+      guard isOpen(host, server) else { continue }
+      send(
+        .kubeletReply(call.id, node: hosts[host].name, completed(response, to: call.request)),
+        to: call.server,
+        after: network.transit(from: host, to: server, at: now), cause: cause)
+    }
+  }
+
+  /// Adds what only the world knows: the user's load, and the logs of components.
+  private func completed(_ response: KubeletResponse, to request: KubeletRequest) -> KubeletResponse
+  {
+    switch (request, response) {
+    case (_, .usage(let pods)): return .usage(pods.map(loaded))
+    case (.log(let key, let options), .output):
+      guard let pod: Pod = object(.pod, key)?.pod, let process: Process = process(runBy: pod) else {
+        return response
+      }
+      return log(of: process, in: key, options)
+    default: return response
+    }
+  }
+
+  private func loaded(_ usage: PodUsage) -> PodUsage {
+    let load: Int64 = cpuLoad(on: usage.pod)
+    guard load > 0, let first: Container = object(.pod, usage.pod)?.pod?.spec.containers.first,
+      let index: Int = usage.containers.firstIndex(where: { $0.name == first.name })
+    else { return usage }
+    var usage: PodUsage = usage
+    usage.containers[index].usage.cpuMilli = first.throttled(
+      usage.containers[index].usage.cpuMilli + load)
+    return usage
+  }
+
+  /// A component's trace records in klog's format. The cursor counts records.
+  private func log(of process: Process, in pod: ObjectKey, _ options: LogOptions) -> KubeletResponse
+  {
+    guard !options.previous || process.endedAt != nil else {
+      return .failure(
+        .badRequest(
+          "previous terminated container \"\(options.container)\" in pod \"\(pod.name)\" not found")
+      )
+    }
+    let run: UInt64 = UInt64(process.incarnation)
+    guard options.cursor?.container ?? run == run else { return .output(ContainerOutput()) }
+    let isEarlier: Bool = options.previous && process.isAlive
+    let unseen: Int = Int(trace.total) - max(options.cursor?.line ?? 0, 0)
+    let entries: [Trace.Entry] = trace.newest(ContainerLog.capacity, scanning: max(unseen, 0)) {
+      $0.record.process == process.id && !$0.record.note.isHeartbeat
+        && ($0.at < process.startedAt) == isEarlier
+    }
+    var log: ContainerLog = ContainerLog()
+    for entry in entries.reversed() {
+      let note: Note = entry.record.note
+      let time: Timestamp = .powerOn + (entry.at - Tick.zero)
+      let header: String =
+        (note.kind == .failure ? "E" : "I") + (time.formatted("%m%d %T.%f") ?? "")
+      let subject: String = note.subject.map { " object=\"\($0.text)\"" } ?? ""
+      log.append("\(header) \(note.message)\(subject)\n", at: time)
+    }
+    var query: LogOptions = options
+    query.cursor?.line = 0
+    var output: ContainerOutput = ContainerOutput(stdout: log.text(query, now: wallClock))
+    if process.isAlive, !options.previous {
+      output.cursor = LogCursor(container: run, line: Int(trace.total))
+    }
+    return .output(output)
+  }
+}

@@ -1,0 +1,57 @@
+import Basics
+import KubeAPI
+
+/// `kubectl exec`, without a terminal.
+struct ExecVerb: KubectlVerb {
+  private let arguments: KubectlArguments
+  private let finder: PodFinder
+  private let command: [String]
+
+  init(_ arguments: KubectlArguments) throws(KubectlProblem) {
+    self.arguments = arguments
+    guard let target: String = arguments.words.first, arguments.wordsBeforeDashes != 0 else {
+      throw KubectlProblem(message: "error: pod, type/name or --filename must be specified")
+    }
+    command = Array(arguments.words.dropFirst(arguments.wordsBeforeDashes ?? 1))
+    guard !command.isEmpty else {
+      throw KubectlProblem(
+        message: "error: you must specify at least one command for the container")
+    }
+    guard arguments.wordsBeforeDashes != nil else {
+      throw .usage(
+        "exec", "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead"
+      )
+    }
+    if arguments.isSet("stdin"), command.count == 1, command[0].hasSuffix("sh") {
+      throw KubectlProblem(
+        message:
+          "error: interactive shells are not simulated; try: kubectl exec \(target) -- sh -c 'COMMAND'"
+      )
+    }
+    finder = try PodFinder(target, arguments)
+  }
+
+  mutating func begin(_ io: inout KubectlIO) { io.send(finder.request) }
+
+  mutating func receive(
+    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
+  ) {
+    if case .output(let output) = response {
+      io.write(output.stdout.printable)
+      for line in output.stderr.split(separator: "\n") { io.warn(String(line)) }
+      guard output.exitCode != 0 else { return }
+      io.failureCode = output.exitCode
+      return io.fail("command terminated with exit code \(output.exitCode)")
+    }
+    guard let pod: Pod = finder.pods(in: response, &io).first else { return }
+    guard !["Succeeded", "Failed"].contains(pod.status.phase) else {
+      return io.fail(
+        "error: cannot exec into a container in a completed pod; current phase is \(pod.status.phase)"
+      )
+    }
+    let container: String =
+      arguments.nonEmpty("container")
+      ?? PodFinder.defaultContainer(of: pod, isQuiet: arguments.isSet("quiet"), &io)
+    io.send(.exec(in: pod.key, ExecOptions(container: container, command: command)))
+  }
+}

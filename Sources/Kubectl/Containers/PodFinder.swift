@@ -1,0 +1,77 @@
+import KubeAPI
+
+/// Finds the pod that `NAME` or `TYPE/NAME` stands for, and the container to use in it.
+struct PodFinder: Sendable {
+  /// The first request to send.
+  let request: APIRequest
+
+  init(_ word: String, _ arguments: KubectlArguments) throws(KubectlProblem) {
+    let (kind, name) = try arguments.resources([word.contains("/") ? word : "pods/" + word]).named[
+      0]
+    request = APIRequest(.get, kind, namespace: arguments.namespace, name: name)
+  }
+
+  init(selecting arguments: KubectlArguments) throws(KubectlProblem) {
+    var list: APIRequest = APIRequest(.list, .pod, namespace: arguments.namespace)
+    try ListSelectors(arguments, of: [.pod]).narrow(&list)
+    request = list
+  }
+
+  /// The pods, with a workload's ready ones first. Empty after a failure or while it is still asking.
+  func pods(in response: APIResponse, _ io: inout KubectlIO) -> [Pod] {
+    switch response {
+    case .status(let status): io.fail(status)
+    case .list(let items, _, _) where request.verb == .list:
+      if items.isEmpty { io.warn("No resources found in \(request.namespace) namespace.") }
+      return items.compactMap(\.pod)
+    case .list(let items, _, _):
+      if items.isEmpty { io.fail("error: \(request.kind.printed(request.name)) has no pods") }
+      return items.compactMap(\.pod).sorted { Self.rank($0) < Self.rank($1) }
+    case .object(let object):
+      if let pod: Pod = object.pod { return [pod] }
+      let json: JSONValue = object.json()
+      var selector: LabelSelector = json.field("spec", "selector")
+      if object.kind.group.isEmpty {
+        selector = LabelSelector(matchLabels: json.field("spec", "selector"))
+      }
+      var list: APIRequest = APIRequest(.list, .pod, namespace: request.namespace)
+      list.options.labelSelector = selector
+      if selector.isEmpty {
+        io.fail("error: \(object.printedName) does not select pods")
+      } else {
+        io.send(list)
+      }
+    default: break
+    }
+    return []
+  }
+
+  private static func rank(_ pod: Pod) -> Int {
+    if pod.metadata.deletionTimestamp != nil { return 3 }
+    return pod.status.conditions.isTrue("Ready") ? 0 : pod.status.phase == "Pending" ? 2 : 1
+  }
+
+  static func defaultContainer(of pod: Pod, isQuiet: Bool = false, _ io: inout KubectlIO) -> String
+  {
+    let names: [String] =
+      pod.spec.containers.map(\.name) + pod.spec.initContainers.map { $0.name + " (init)" }
+    if let chosen: String = pod.metadata.annotations["kubectl.kubernetes.io/default-container"],
+      names.contains(chosen)
+    {
+      return chosen
+    }
+    if names.count > 1, !isQuiet {
+      io.warn("Defaulted container \"\(names[0])\" out of: \(names.joined(separator: ", "))")
+    }
+    return names.first ?? ""
+  }
+}
+
+extension String {
+  /// A container's output with its control characters escaped, apart from line feeds and tabs.
+  var printable: String {
+    replacing("\r\n", with: "\n").map {
+      $0 == "\n" || $0 == "\t" ? String($0) : String($0).escapingControls
+    }.joined()
+  }
+}

@@ -1,0 +1,121 @@
+import Basics
+import KubeAPI
+import PersistentCollections
+
+/// A request to the kubelet's own API, with what is needed to route the reply.
+public struct KubeletCall: Sendable {
+  public let server: Int
+  public let id: UInt64
+  public let request: KubeletRequest
+
+  public init(server: Int, id: UInt64, request: KubeletRequest) {
+    self.server = server
+    self.id = id
+    self.request = request
+  }
+}
+
+extension Kubelet {
+  public var hasReplies: Bool { heartbeat.workBox.withPointer { !$0.pointee.replies.isEmpty } }
+
+  public mutating func takeReplies() -> [(KubeletCall, KubeletResponse)] {
+    var work: Shared<KubeletWork> = heartbeat.takeWork()
+    defer {
+      work.wrappedValue.replies = []
+      heartbeat.putBack(work)
+    }
+    return work.wrappedValue.replies
+  }
+}
+
+// Logs, exec and usage.
+extension KubeletWork {
+  mutating func serve(_ incoming: KubeletCall, _ step: inout Step) {
+    do throws(APIStatus) {
+      guard let inspection: CRIRequest.Inspection = try inspection(for: incoming.request) else {
+        return replies.append((incoming, .output(ContainerOutput())))
+      }
+      call(.inspect(inspection), .serving(incoming), &step)
+    } catch {
+      replies.append((incoming, .failure(error)))
+    }
+  }
+
+  /// Nil for the log of a cluster component, which has no container in the runtime.
+  private func inspection(for request: KubeletRequest) throws(APIStatus) -> CRIRequest.Inspection? {
+    switch request {
+    case .usage: return .usage
+    case .exec(let pod, let options):
+      let (worker, record) = try find(options.container, in: pod)
+      guard worker.component == nil else {
+        throw .badRequest(
+          "exec into \(options.container) is not simulated"
+            + (options.container == "etcd" ? "; use Orrery's etcdctl" : ""))
+      }
+      guard record.state == .running, let id: ContainerID = record.id else {
+        throw .internalError(
+          "unable to upgrade connection: container not found (\"\(options.container)\")")
+      }
+      return .exec(id, options)
+    case .log(let pod, let options):
+      let (worker, record) = try find(options.container, in: pod)
+      guard worker.component == nil else { return nil }
+      return .log(try loggedContainer(record, worker, options), options)
+    }
+  }
+
+  private func find(_ name: String, in pod: ObjectKey) throws(APIStatus) -> (
+    PodWorker, ContainerRecord
+  ) {
+    guard
+      let worker: PodWorker = workers.values.first(where: {
+        $0.wrappedValue.key == pod && !$0.wrappedValue.isGone
+      })?.wrappedValue,
+      let at: Int = worker.containers.indices.first(where: { worker.spec($0).name == name })
+    else { throw .notFound(.pod, pod.name) }
+    return (worker, worker.containers[at])
+  }
+
+  /// During a back-off, both the current and the previous log are those of the last run.
+  private func loggedContainer(
+    _ record: ContainerRecord, _ worker: PodWorker, _ options: LogOptions
+  ) throws(APIStatus) -> ContainerID {
+    if let cursor: LogCursor = options.cursor {
+      let id: ContainerID = ContainerID(rawValue: cursor.container)
+      return id == record.id || id == record.previousID ? id : ContainerID(rawValue: 0)
+    }
+    let subject: String = "container \"\(options.container)\" in pod \"\(worker.key.name)\""
+    if options.previous {
+      guard
+        let id: ContainerID = record.state == .exited && record.waiting != nil
+          ? record.id : record.previousID
+      else {
+        throw .badRequest("previous terminated \(subject) not found")
+      }
+      return id
+    }
+    if let id: ContainerID = record.state == .created ? record.previousID : record.id { return id }
+    guard worker.state != .terminated else { throw .badRequest("\(subject) is terminated") }
+    let reason: String =
+      switch record.waiting?.reason {
+      case "ErrImagePull": "image can't be pulled"
+      case "ImagePullBackOff": "trying and failing to pull image"
+      case let other: other ?? (worker.initCount > 0 ? "PodInitializing" : "ContainerCreating")
+      }
+    throw .badRequest("\(subject) is waiting to start: \(reason)")
+  }
+
+  mutating func reply(to incoming: KubeletCall, _ result: CRIResponse.Result) {
+    switch result {
+    case .output(let output): replies.append((incoming, .output(output)))
+    case .usage(let pods):
+      let components: [PodUsage] = workers.values.map(\.wrappedValue).filter {
+        $0.component != nil && $0.hasRunning
+      }.map {
+        PodUsage(pod: $0.key, containers: [ContainerUsage(name: $0.spec(0).name, usage: $0.usage)])
+      }
+      replies.append((incoming, .usage(pods + components)))
+    default: replies.append((incoming, .failure(.internalError(result.statusMessage))))
+    }
+  }
+}

@@ -1,0 +1,98 @@
+import Basics
+import ContainerModel
+import ControllerRuntime
+import KubeAPI
+import PersistentCollections
+
+// Hands a pod's ConfigMaps, Secrets and metadata to its containers, and keeps the mounted ones fresh.
+extension KubeletWork {
+  /// The kubelet's `syncFrequency`.
+  private static let refreshPeriod: Span = .minutes(1)
+
+  func setup(of worker: PodWorker, _ at: Int) -> ContainerSetup {
+    let variables: [ObjectReference] = VolumeNeeds.references(of: worker.spec(at)).map {
+      reference($0, worker.key.namespace)
+    }
+    return ContainerSetup(
+      worker.pod, container: at, objects: referencedObjects(of: worker, and: variables),
+      podIP: worker.ip, nodeIP: config.nodeIP)
+  }
+
+  private func referencedObjects(of worker: PodWorker, and others: [ObjectReference] = [])
+    -> [APIObject]
+  {
+    let storage: [ObjectReference] = worker.volumes.claims.flatMap {
+      [
+        ObjectReference(.persistentVolumeClaim, $0.claim),
+        ObjectReference(.persistentVolume, ObjectKey(name: $0.persistentVolume)),
+      ]
+    }
+    return (mountedObjects(of: worker) + storage + others).compactMap {
+      objects.entries[$0]?.object
+    }
+  }
+
+  /// Leaves out the root certificate in the token's volume, which every pod has.
+  private func mountedObjects(of worker: PodWorker) -> [ObjectReference] {
+    guard worker.component == nil, worker.state != .terminated else { return [] }
+    return worker.volumes.mounts.filter {
+      !$0.volume.isEmpty && ($0.name != "kube-root-ca.crt" || $0.keys.isEmpty)
+    }
+    .map { reference($0, worker.key.namespace) }
+  }
+
+  /// CoreDNS is left out, so that an empty cluster makes no requests for it.
+  private func refreshedObjects(of worker: PodWorker) -> [ObjectReference] {
+    worker.volumes.mounts.isEmpty || worker.key.isSystemComponent ? [] : mountedObjects(of: worker)
+  }
+
+  mutating func armRefresh(for worker: PodWorker, _ step: inout Step) {
+    guard !isRefreshArmed, !refreshedObjects(of: worker).isEmpty else { return }
+    isRefreshArmed = true
+    step.effects.arm(TimerID(tag: Timer.refresh), after: Self.refreshPeriod)
+  }
+
+  mutating func refreshDue(_ step: inout Step) {
+    isRefreshArmed = false
+    var asked: LookupSet<ObjectReference> = LookupSet()
+    for box in workers.values {
+      armRefresh(for: box.wrappedValue, &step)
+      for object in refreshedObjects(of: box.wrappedValue) where asked.insert(object) {
+        var get: APIRequest = APIRequest(
+          .get, object.kind, namespace: object.key.namespace, name: object.key.name)
+        get.options.resourceVersion = 0
+        client.call(get, tag: .refresh, now: step.now, into: &step.effects)
+      }
+    }
+  }
+
+  mutating func refreshAnswered(_ response: APIResponse, _ step: inout Step) {
+    guard let object: APIObject = response.object else { return }
+    objects.entries[object.reference] = ObjectCache.Entry(object: object, fetchedAt: step.now)
+    for box in workers.values where mountedObjects(of: box.wrappedValue).contains(object.reference)
+    {
+      updateContainers(of: box.wrappedValue, &step)
+    }
+  }
+
+  /// Passes on new labels and annotations if a container can see them.
+  mutating func metadataChanged(from old: ObjectMeta, _ worker: PodWorker, _ step: inout Step) {
+    let annotations: [StringMap.Entry] =
+      old.annotations.entries + worker.pod.metadata.annotations.entries
+    guard
+      annotations.contains(where: { Behavior.isAnnotation($0.key) })
+        || worker.pod.spec.volumes.contains(where: {
+          $0.carried["downwardAPI"] != nil
+            || $0.carried["projected"] != nil && $0.name != worker.volumes.tokenVolume
+        })
+    else { return }
+    updateContainers(of: worker, &step)
+  }
+
+  private mutating func updateContainers(of worker: PodWorker, _ step: inout Step) {
+    guard worker.isMounted,
+      let id: ContainerID = worker.containers.first(where: { $0.state == .running })?.id
+    else { return }
+    call(.inspect(.update(id, worker.pod.metadata, referencedObjects(of: worker))), .collect, &step)
+  }
+}
