@@ -99,8 +99,7 @@ struct ContextTests {
     ),
     (
       "run a --rm -it --image=b -- sh",
-      "containers run no programs here, so there is nothing to attach to; without -i, -t and --rm "
-        + "the pod is made"
+      "attaching is not simulated; leave out -i, -t and --rm, then use kubectl logs or exec"
     ), ("get pods --context=other", "context \"other\" does not exist"),
     (
       "apply -f a.yaml --validate=x",

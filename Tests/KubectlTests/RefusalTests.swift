@@ -72,13 +72,13 @@ struct RefusalTests {
 
   @Test(arguments: [
     (
-      "logs web-1",
-      "error: kubectl logs is not supported in this simulation; `kubectl describe pod NAME` may do "
+      "attach web-1",
+      "error: kubectl attach is not supported in this simulation; `kubectl logs -f POD` may do "
         + "instead\n"
     ),
     (
       "exec -it web-1 -- sh",
-      "error: kubectl exec is not supported in this simulation; `kubectl help` lists what there is\n"
+      "error: interactive shells are not simulated; try: kubectl exec web-1 -- sh -c 'COMMAND'\n"
     ),
     ("frobnicate", "error: unknown command \"frobnicate\" for \"kubectl\"\n"),
     ("get jobs.apps", "error: the server doesn't have a resource type \"jobs\"\n"),

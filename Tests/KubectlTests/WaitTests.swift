@@ -75,7 +75,7 @@ struct WaitTests {
     ),
     ("events --for web", "error: --for must be in resource/name form"),
     ("events --types=Bad", "error: valid --types are Normal or Warning"),
-    ("top pods", "error: Metrics API not available"),
+    ("top services", "error: top takes node or pod"),
     ("version extra", "error: extra arguments: [extra]"),
   ])
   func badLines(_ line: String, _ text: String) throws {

@@ -37,25 +37,6 @@ import Testing
     #expect(digest.value == value)
   }
 
-  @Test func commandsAreUnderstood() {
-    func command(_ words: String...) -> ContainerCommand { ContainerCommand(words, image: "app") }
-    #expect(command("sleep", "5").duration == .seconds(5))
-    #expect(command("sleep", "5").ignoresTerm)
-    #expect(command("sleep", "infinity").duration == nil)
-    #expect(command("false").exitCode == 1)
-    #expect(command("sh", "-c", "exit 7").exitCode == 7)
-    #expect(command("sh", "-c", "sleep 5; exit 1").duration == .milliseconds(5010))
-    #expect(command("/bin/sh", "-c", "false && sleep 9; true").duration == .milliseconds(20))
-    #expect(command("sh", "-c", "while true; do date; sleep 1; done").duration == nil)
-    #expect(!command("sh", "-c", "trap 'exit 0' TERM; sleep 100").ignoresTerm)
-    #expect(command("nginx", "-g", "daemon off;").duration == nil)
-    #expect(!command("nginx").ignoresTerm)
-    #expect(ContainerCommand([], image: "busybox:1.37").duration != nil)
-    #expect(ContainerCommand([], image: "nginx").duration == nil)
-    #expect(ContainerCommand([], image: "hello-world:linux").duration != nil)
-    #expect(ContainerCommand([], image: "rancher/hello-world").duration == nil)
-  }
-
   @Test(arguments: [
     "nginx", "nginx:2", "nginx:1.14.2", "nginx:stable-alpine3.20-slim", "nginx:mainline",
     "redis:7.4-alpine", "postgres:18-trixie", "mysql:lts", "mongo:8", "wordpress:php8.3-fpm",

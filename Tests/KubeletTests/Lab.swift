@@ -1,4 +1,5 @@
 import Basics
+import ContainerModel
 import ControllerRuntime
 import KubeAPI
 import Testing
@@ -127,12 +128,17 @@ final class Lab {
           post(.kubelet(.runtime(.event(event)), epoch: kubeletEpoch), after: .microseconds(50))
         case .arm(let timer, let span):
           post(.runtime(.timer(timer), epoch: runtimeEpoch), after: span)
-        case .look(let container, let wait):
-          looked.append(wait.service)
-          post(
-            .runtime(
-              .looked(container: container, isThere: services.contains(wait.service)),
-              epoch: runtimeEpoch), after: .milliseconds(1))
+        case .outbound(let outbound):
+          let labels = outbound.request.host.split(separator: ".").map(String.init)
+          let service = ObjectKey(
+            namespace: labels.count > 1 ? labels[1] : "default", name: labels[0])
+          looked.append(service)
+          let response =
+            services.contains(service)
+            ? NetworkResponse(.connected(Page()), name: service.name, addresses: ["10.96.0.9"])
+            : NetworkResponse(.unknownName, name: service.name)
+          post(.runtime(.response(outbound.caller, response), epoch: runtimeEpoch), after: .zero)
+        case .served: break
         case .note(let note): notes.append(note.message)
         case .because: break
         }

@@ -182,7 +182,10 @@ import Testing
     ),
     ("until getent hosts cache; do echo waiting; sleep 1; done", "cache"),
     ("while ! nc -z -w 2 db.shop 5432; do sleep 1; done;", "shop/db"),
-    ("for i in $(seq 1 9); do wget -qO- http://${BACKEND}/ok && exit 0; done; exit 1", "back"),
+    (
+      "for i in $(seq 1 9); do wget -qO- http://${BACKEND}/ok && exit 0; sleep 5; done; exit 1",
+      "back"
+    ),
     ("until mysqladmin ping -h mysql --silent; do sleep 3; done", "mysql"),
     ("until curl -sf -o /dev/null https://api.shop.svc:8443/healthz; do sleep 3; done", "shop/api"),
   ])
@@ -194,7 +197,7 @@ import Testing
     lab.add("app") { pod in
       var container = Container()
       container.name = "wait"
-      container.image = "busybox"
+      container.image = "shop/tools:1"
       container.command = ["sh", "-c", script]
       container.carried["env"] = .array([
         .object(JSONObject([("name", .string("BACKEND")), ("value", .string("back:80"))]))

@@ -80,7 +80,7 @@ import Testing
     }
     var declared = ContainerPort()
     declared.name = "http"
-    declared.containerPort = 8080
+    declared.containerPort = 80
     add("http", probe(port: .integer(81)))
     add("tcp", probe("tcpSocket", port: .integer(81))) { $0.ports = [declared] }
     add("unnamed", probe(port: .string("web"))) {

@@ -52,7 +52,7 @@ struct ServiceWaitTests {
         - wait: 10s
         - kubectl: get pod app
           output: Init:1/2
-        - kubectl: run db --image=postgres --labels=app=db
+        - kubectl: run db --image=postgres --env=POSTGRES_PASSWORD=x --labels=app=db
         - wait: 20s
         - kubectl: get pod app
           output: 1/1

@@ -28,7 +28,7 @@ see 0:01:00.0
 see app | Init:0/1
 click app
 press w
-see looks for service default/db
+see looks up the name db
 press esc :
 type apply -f $DIR/db.yaml
 press enter
