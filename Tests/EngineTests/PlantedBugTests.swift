@@ -29,7 +29,7 @@ struct PlantedBugTests {
     Case(rule: .volumesOnOneNode, bug: .volumesSeemShared, provoke: shareAClaim),
     Case(rule: .evictionsWithinBudget, bug: .budgetsOverlooked, provoke: evictEveryPod),
     Case(rule: .onePodPerOrdinal, bug: .controllerForcesDeletion, provoke: isolateAStatefulPod),
-    Case(rule: .revisionsGrow, bug: .storeGoesBack(member: 1), provoke: goOn),
+    Case(rule: .revisionsGrow, bug: .storeGoesBack(member: 1), provoke: goOnUntilABreach),
     Case(rule: .watchesComplete, bug: .watchEventDropped, provoke: scaleUpAndDown),
     Case(rule: .watchesComplete, bug: .watchEventRepeated, provoke: scaleUpAndDown),
     Case(rule: .podsBoundOnce, bug: .boundPodMoves(to: "worker-1"), provoke: scaleUpAndDown),
@@ -159,6 +159,13 @@ struct PlantedBugTests {
       world.advance(to: world.now + .seconds(10))
       try world.apply(.heal(target))
       if !world.monitor.violations.isEmpty { return }
+    }
+  }
+
+  /// A member whose store went back would trap on its next new watch.
+  private static let goOnUntilABreach: @Sendable (inout World) throws -> Void = { world in
+    for _ in 0..<600 where world.monitor.violations.isEmpty {
+      world.advance(to: world.now + .milliseconds(100))
     }
   }
 
