@@ -64,7 +64,7 @@ struct DashboardCommand: ParsableCommand {
     _ = outputs.claim("--cast", cast, as: .cast)
     if !plain, !files.isEmpty { Console.attachKeyboard() }
     let options = options(user, input.scenario)
-    let served: OpenGateways? = serve ? gateway.open(for: options.spec) : nil
+    var served: OpenGateways? = serve ? gateway.open(for: options.spec) : nil
     if plain {
       var narration = PlainSession(
         options, for: plainSpan, record: recordFile, gateway: served?.dispatcher)
@@ -75,6 +75,7 @@ struct DashboardCommand: ParsableCommand {
     configuration.mouse = mouse ?? user.configuration.mouse ?? true
     let terminal = Terminal(configuration)
     do throws(TerminalError) { try terminal.open() } catch {
+      served?.dispatcher.shut()
       Failure.badInput("\(error); `orrery run` and --plain need none")
     }
     defer { terminal.close() }

@@ -11,7 +11,7 @@ import Platform
 
 /// The etcd and Kubernetes gateways, once their ports are open.
 struct OpenGateways {
-  let dispatcher: any ClientGateway
+  var dispatcher: any ClientGateway
   /// Nil if the cluster has no masters.
   let kubeconfig: String?
 }

@@ -29,14 +29,17 @@ extension AppState {
   }
 
   var clientLines: [SheetLine] {
-    session.clients.flatMap { client -> [SheetLine] in
+    let connectedFirst: [ExternalClient] = session.clients.sorted {
+      !$0.connections.isEmpty && $1.connections.isEmpty
+    }
+    return connectedFirst.flatMap { client -> [SheetLine] in
       let connections: [String] = client.connections.sorted { $0.key < $1.key }
         .map { "\($0.value) to \($0.key)" }
       return [
         SheetLine(""), .heading("External client: \(client.program)"),
         .field("User", client.user),
         .field("Connections", connections.isEmpty ? "none" : connections.joined(separator: ", ")),
-        .field("Requests", "\(client.requests), last: \(client.lastRequest)"),
+        .field("Requests", "\(client.requests)"), .field("Last request", client.lastRequest),
       ]
     }
   }

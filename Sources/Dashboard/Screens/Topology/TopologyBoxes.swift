@@ -144,7 +144,10 @@ extension TopologyMap {
       if box.role == .loadBalancer {
         spans = [Span("[")] + spans + [canvas.span(" " + status.text, status.role), Span("]")]
       }
-      label(box.id, spans, in: rect.centered(width: spans.width + 2, height: 1), &canvas)
+      // A client's name may be longer than "kubectl".
+      let width: Int = box.role == .laptop ? min(max(rect.width, spans.width + 2), 12) : rect.width
+      let room: Rect = Rect(x: rect.x, y: rect.y, width: width, height: 1)
+      label(box.id, spans, in: room.centered(width: spans.width + 2, height: 1), &canvas)
       return
     }
     canvas.frame.buffer.fill(rect, canvas.theme.base)
