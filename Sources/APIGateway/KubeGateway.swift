@@ -2,6 +2,7 @@
   import Engine
   import FileAccess
   import Gateway
+  import NIOCore
   import Platform
   import Synchronization
 
@@ -46,7 +47,10 @@
         if up?.accepts(on: master) == false { listener.setAccepting(false) }
         do { try await listener.bind() } catch {
           close()
-          throw ListenAddress.Problem(description: "\(address.hostText):\(listener.port): \(error)")
+          let reason: String =
+            (error as? IOError).map { String(cString: strerror($0.errnoCode)) } ?? "\(error)"
+          throw ListenAddress.Problem(
+            description: "\(address.hostText):\(listener.port): \(reason)")
         }
       }
     }
