@@ -24,7 +24,7 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
   private var delayed: [Delayed] = []
   /// When the first delayed key is due. Kept, as it is asked for at every event.
   public private(set) var nextDue: Tick?
-  private var delayedUntil = LookupTable<Key, Tick>()
+  private var delayedUntil = LookupTable<Key, (due: Tick, sequence: UInt64)>()
   private var sequence: UInt64 = 0
   private var backoff: ExponentialBackoff<Key>
   private var overall = TokenBucket(qps: 10, burst: 100)
@@ -42,7 +42,11 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
 
   /// The keys that wait for their time, the earliest first.
   public var delayedKeys: [(key: Key, due: Tick, cause: TraceID)] {
-    delayed.filter { delayedUntil[$0.key] == $0.due }.map { ($0.key, $0.due, $0.cause) }
+    delayed.filter(isCurrent).map { ($0.key, $0.due, $0.cause) }
+  }
+
+  private func isCurrent(_ item: Delayed) -> Bool {
+    delayedUntil[item.key]?.sequence == item.sequence
   }
 
   /// Adds `key` unless it already waits; `cause` is remembered for the worker.
@@ -74,9 +78,9 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
   public mutating func add(_ key: Key, at due: Tick, now: Tick, cause: TraceID) {
     if due <= now { return add(key, cause: cause) }
     // As delayingType: a key that waits already keeps the earlier of the two times.
-    if let until = delayedUntil[key], until <= due { return }
-    delayedUntil[key] = due
+    if let until = delayedUntil[key], until.due <= due { return }
     sequence += 1
+    delayedUntil[key] = (due, sequence)
     let item = Delayed(due: due, sequence: sequence, key: key, cause: cause)
     let at = delayed.partitioningIndex { ($0.due, $0.sequence) > (item.due, item.sequence) }
     delayed.insert(item, at: at)
@@ -101,7 +105,7 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
     while count < delayed.count, delayed[count].due <= now {
       let item = delayed[count]
       count += 1
-      guard delayedUntil[item.key] == item.due else { continue }
+      guard isCurrent(item) else { continue }
       delayedUntil.removeValue(forKey: item.key)
       add(item.key, cause: item.cause)
     }

@@ -12,7 +12,9 @@ extension World {
 
   private static func unsettledState(of object: APIObject) -> String? {
     if let job: Job = object.view() {
-      guard job.isInProgress, job.active == 0 else { return nil }
+      guard job.isInProgress, job.active == 0,
+        !["SuccessCriteriaMet", "FailureTarget"].contains(where: job.conditions.isTrue)
+      else { return nil }
       return "\(job.succeeded)/\(job.completions ?? 1) complete"
     }
     guard let progress: Workload.Progress = object.workload?.progress, !progress.isComplete else {

@@ -26,7 +26,7 @@ extension World {
     }
     if let leaving: Pod = pods.first(where: { $0.metadata.deletionTimestamp != nil }) {
       let gone: WhyNot = whyNotGone(leaving.reference)
-      chain.fail("it is waiting until pod \(leaving.key.name) is gone", because: gone)
+      chain.fail("its pod \(leaving.key.name) is still terminating", because: gone)
       return chain.answer(gone.waiter)
     }
     if let set: StatefulSet = workload.object.view(), set.isOrdered, set.isRollingUpdate,
