@@ -10,7 +10,10 @@ struct PodsPane {
   var counts: String {
     let system: Int = pods.count - pods.userCount
     guard pods.userCount > 0 else { return system == 0 ? "" : "\(system) system" }
-    return "\(pods.readyCount) of \(pods.userCount) ready"
+    let done: Int = pods.userTally.entries.filter { $0.status == "Completed" }
+      .reduce(0) { $0 + $1.count }
+    let ready: String = "\(pods.readyCount) of \(pods.userCount - done) ready"
+    return (done == pods.userCount ? "\(done) completed" : ready)
       + (system == 0 ? "" : " +\(system) system")
   }
 
