@@ -83,7 +83,8 @@ extension World {
           + "\(port) \(direction.peersField) \(other.name)")
       return chain.answer(
         WhyNot.Waiter(
-          nil, "Add an \(direction.rawValue) rule that allows it, or check the labels and the port")
+          nil,
+          "Allow it in the policy's \(direction.rawValue) rules, or check the labels and the port")
       )
     }
     return nil
@@ -120,10 +121,10 @@ extension World {
     }
     for route in routes {
       let rule: String = "\(route.text) of Ingress \(route.ingress.name)"
-      if let answer: WhyNot = obstacle(of: route, "requests for \(rule) fail", chain) {
+      if let answer: WhyNot = obstacle(of: route, "the requests for \(rule) fail", chain) {
         return answer
       }
-      chain.pass("\(rule) sends requests to \(route.backendText)")
+      chain.pass("the requests for \(rule) reach \(route.backendText)")
     }
     return chain.answer(nil)
   }

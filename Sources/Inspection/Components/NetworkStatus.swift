@@ -67,7 +67,7 @@ package struct NetworkStatus: Sendable {
   /// Services of which traffic is tried; more than fit on a screen only cost time.
   package static let trafficLimit = 60
 
-  package init(_ world: World, _ filter: RowFilter) {
+  package init(_ world: World, _ filter: RowFilter, withIngresses: Bool = false) {
     proxies = Proxies(world)
     for object in world.objects(.service) {
       guard let service = object.service else { continue }
@@ -82,6 +82,7 @@ package struct NetworkStatus: Sendable {
           address: spec.clusterIP, ports: ports.joined(separator: ",")))
     }
     readSlices(world)
+    guard withIngresses else { return }
     for ingress in world.ingresses where filter.admits(ingress.key.text, "Ingress") {
       services.append(
         Service(

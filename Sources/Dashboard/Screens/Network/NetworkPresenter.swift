@@ -2,7 +2,7 @@ import Inspection
 
 struct NetworkPresenter: ScreenPresenter {
   func read(_ state: inout AppState) -> any ViewModel {
-    NetworkStatus(state.timeline.world, RowFilter(state.filter))
+    NetworkStatus(state.timeline.world, RowFilter(state.filter), withIngresses: true)
   }
 
   func render(_ canvas: inout Canvas, layout: ScreenLayout) {
