@@ -31,7 +31,8 @@ struct InputCodingTests {
     var fields = Fields()
     _ = fields.describe(try Self.inputs())
     let constant = fields.values.filter { $0.value.count < 2 }.keys.sorted()
-    #expect(constant == [], "set these fields in a sample, and encode them")
+    // Only the API server sets `clientKind`.
+    #expect(constant == ["Options.clientKind"], "set these fields in a sample, and encode them")
     #expect(fields.values["APIRequest.dialsAnew"] == ["true", "false"])
     #expect(fields.values["Options.dryRun"] == ["true", "false"])
   }
@@ -95,6 +96,9 @@ struct InputCodingTests {
       .deliver(message), .hold(message), .drop(DeliveryID(due: .zero, order: 0, process: 0)),
       .etcdJoin(host: "a"), .etcdForceNewCluster(host: "a"), .removeMachine(name: "a"),
       .load(Load(ObjectReference(.deployment, ObjectKey(namespace: "a", name: "b")), rate: 7)),
+      .load(Load(ObjectReference(.service, ObjectKey(namespace: "c", name: "d")), rate: 0)),
+      .request(
+        APIRequest(.list, try #require(ResourceKind(commandLineName: "hpa.v1.autoscaling")))),
       .addMachine(ClusterSpec.Machine(name: "", role: .worker)), .addMachine(machine),
       .etcdRestore(EtcdRestore(host: "a", cluster: [], snapshot: [1, 2, 3])),
       .etcdRestore(
@@ -125,6 +129,7 @@ struct InputCodingTests {
     full.options.resourceVersion = 1
     full.options.labelSelector = try LabelSelector(text: "a=b,c notin (d,e),!f")
     full.options.fieldSelector = FieldSelector([.init("a", "b"), .init("c", isEqual: false, "d")])
+    full.options.sendInitialEvents = true
     full.options.allowWatchBookmarks = true
     full.options.limit = 2
     full.options.continueToken = "more"

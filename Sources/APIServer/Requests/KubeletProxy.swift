@@ -30,10 +30,7 @@ extension APIServer {
       options.container = try container(options.container, of: pod)
       guard !options.command.isEmpty else { throw .badRequest("you must specify a command") }
       return .exec(request.key, options)
-    default:
-      throw APIStatus(
-        code: 405, reason: .methodNotAllowed,
-        message: "the server does not allow this method on the requested resource")
+    default: throw .unsupportedMethod
     }
   }
 

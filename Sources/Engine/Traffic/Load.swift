@@ -61,7 +61,7 @@ extension World {
   }
 
   /// How many pods share the target's requests; nil if this pod is not one of them.
-  package func podCount(serving target: ObjectReference, including key: ObjectKey) -> Int? {
+  private func podCount(serving target: ObjectReference, including key: ObjectKey) -> Int? {
     guard let owner: APIObject = object(target.kind, target.key) else { return nil }
     if let service: Service = owner.service {
       let endpoints: [Backend] = backends(

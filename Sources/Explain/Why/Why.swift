@@ -141,7 +141,7 @@ struct Inquiry {
     return Explanation(question: question, steps: steps, gap: gap)
   }
 
-  /// What caused a record. Six cases need a second look: watch events come in batches, of which
+  /// What caused a record. Some cases need a second look: watch events come in batches, of which
   /// the one about the record's own object counts; a candidate's victory follows from its own
   /// campaign, not from the last vote; a leader is seen because it was elected; a node is ready again
   /// because its container runtime is back; a pod's status follows from what last became of its
@@ -150,6 +150,7 @@ struct Inquiry {
     let note = entry.record.note
     let seen =
       election(seenIn: entry) ?? runtimeReturn(seenIn: entry) ?? containerChange(seenIn: entry)
+      ?? loadChange(seenIn: entry)
     if let seen { return seen }
     if note.kind == .leadership, let id = entry.record.process, world.processes[id].role == .etcd {
       let before = evidence.newest(before: entry.id) {

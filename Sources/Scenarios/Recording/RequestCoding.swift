@@ -66,6 +66,7 @@ enum RequestCoding {
           .array([.string($0.field), .bool($0.isEqual), .string($0.value)])
         })
     }
+    fields["sendInitialEvents"] = options.sendInitialEvents.map(JSONValue.bool)
     if options.allowWatchBookmarks { fields["allowWatchBookmarks"] = .bool(true) }
     if options.limit != 0 { fields["limit"] = .integer(Int64(options.limit)) }
     if !options.continueToken.isEmpty { fields["continue"] = .string(options.continueToken) }
@@ -131,7 +132,9 @@ enum RequestCoding {
 
   private static func kind(_ json: JSONValue) -> ResourceKind? {
     guard let name: String = json["customKind"]?.stringValue else {
-      return ResourceKind(commandLineName: json.string("kind"))
+      let qualified: String = ["kind", "version", "group"].map(json.string).joined(separator: ".")
+      return ResourceKind(commandLineName: qualified)
+        ?? ResourceKind(commandLineName: json.string("kind"))
     }
     return ResourceKind(
       custom: name, apiVersion: json.string("group") + "/" + json.string("version"),
@@ -192,6 +195,7 @@ enum RequestCoding {
             parts.count > 2 ? parts[2].stringValue ?? "" : "")
         })
     }
+    options.sendInitialEvents = json["sendInitialEvents"]?.boolValue
     options.allowWatchBookmarks = json["allowWatchBookmarks"]?.boolValue ?? false
     options.limit = Int(json["limit"]?.integerValue ?? 0)
     options.continueToken = json["continue"]?.stringValue ?? ""

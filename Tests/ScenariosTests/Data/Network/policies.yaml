@@ -33,6 +33,8 @@ timeline:
   - expect: {traffic: web, atLeast: 100}
   - expect: {traffic: web, from: front, atLeast: 100}
   - expect: {traffic: web, from: other, atMost: 0}
+  - {kubectl: "exec front -- curl -m 2 web:8080", output: Welcome to nginx}
+  - {kubectl: "exec other -- curl -m 2 web:8080", exitCode: 28}
   - expect: {traffic: web, from: ops/front, atMost: 0}
 
   # Both selectors of one peer must match.
@@ -50,4 +52,6 @@ timeline:
   - expect: {traffic: web, from: ops/front, atMost: 0}
   - kubectl: patch netpol out -n ops --type json -p '[{"op":"remove","path":"/spec/egress/0/to/0/ipBlock/except"}]'
   - expect: {traffic: web, from: ops/front, atLeast: 100}
+  # That policy forgets DNS.
+  - {kubectl: "exec front -n ops -- curl web.default:8080", exitCode: 6}
   - {kubectl: describe netpol out -n ops, output: "To Port Range: 70-90/TCP"}
