@@ -10,8 +10,8 @@ import Testing
     return names.filter { $0.hasSuffix(".yaml") }.sorted().map { path + "/" + $0 }
   }
 
-  @Test(.enabled(if: !files("basics").isEmpty), arguments: files("basics"))
-  func aBasicScenarioPasses(path: String) throws {
+  @Test(.enabled(if: !files("basics").isEmpty), arguments: files("basics") + files("cluster"))
+  func aScenarioPasses(path: String) throws {
     let folder = try TemporaryFolder()
     let run = try OrreryCommand(["run", path], environment: ["TMPDIR": folder.url.path])
     withExtendedLifetime(folder) { #expect(run.exitCode == 0, "\(run.output)\(run.errors)") }

@@ -177,7 +177,7 @@ import Testing
   /// The scripts that people wait with, and the service that each waits for.
   @Test(arguments: [
     (
-      "until nslookup db.$(cat /var/run/secrets/namespace).svc.cluster.local; do sleep 2; done",
+      "until nslookup db.$(echo default).svc.cluster.local; do sleep 2; done",
       "db"
     ),
     ("until getent hosts cache; do echo waiting; sleep 1; done", "cache"),

@@ -20,6 +20,9 @@ struct ShippedScenarioTests {
   @Test(arguments: ["rbac", "validation", "priority", "quota", "pod-security", "node-authorizer"])
   func holdsForAccess(_ name: String) throws { try holdsForEtcd("Access/\(name).yaml") }
 
+  @Test(arguments: ["behavior", "files", "logs-and-exec"])
+  func holdsForContainers(_ name: String) throws { try holdsForEtcd("Containers/\(name).yaml") }
+
   @Test(arguments: ["etcd-disaster.yaml", "etcd-restore.yaml", "replace-a-member.yaml"])
   func holdsForEtcd(_ file: String) throws {
     var runner = ScenarioRunner(try ScenarioReader.read(path: DataFile.path(file)))

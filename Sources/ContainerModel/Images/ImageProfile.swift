@@ -81,6 +81,7 @@ final class ImageProfile: Sendable {
     for field in entry["files"]?.objectValue?.fields ?? [] {
       files.set(.file(File(field.value.stringValue)), at: field.key)
     }
+    for path in entry.words("directories") { files.set(.directory, at: path) }
     self.files = files
   }
 

@@ -95,6 +95,11 @@ extension PodMachine {
       return actions.append(.request(caller, request))
     }
     let page: Page? = serve(request, from: request.host, at: time)
+    if page == nil, setup.podSpec.hostNetwork {
+      // Something else on the node may be listening.
+      request.host = setup.nodeIP
+      return actions.append(.request(caller, request))
+    }
     let response: NetworkResponse = NetworkResponse(
       page.map { .connected($0) } ?? .refused, name: request.host, addresses: [request.host])
     deliver(response, to: caller, at: time.monotonic)

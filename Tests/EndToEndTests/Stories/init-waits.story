@@ -38,3 +38,7 @@ type goto 70s
 press enter
 see 0:01:10.0
 see app | Running | 1/1
+press :
+type logs app -c wait --tail 3
+press enter
+see db.default.svc.cluster.local
