@@ -107,6 +107,19 @@
       }
     }
 
+    @Test func aDeadNodeHasNoLogsOrMetrics() async throws {
+      try await ServedCluster.with(speed: 20) { cluster in
+        let client = try await HTTPSClient(cluster, master: "master-1")
+        let log = "/api/v1/namespaces/kube-system/pods/kube-scheduler-master-3/log"
+        #expect(try await client.get(log).code == 200)
+        try await cluster.powerOff("master-3")
+        #expect(try await client.get(log).json.string("message").contains(":10250"))
+        let nodes = try await client.get("/apis/metrics.k8s.io/v1beta1/nodes").json["items"]?
+          .arrayValue
+        #expect(nodes?.map(\.objectName) == ["master-1", "master-2", "worker-1", "worker-2"])
+      }
+    }
+
     @Test func withoutQuorumOnlyTheCacheAnswers() async throws {
       try await ServedCluster.with(speed: 200) { cluster in
         for master in ["master-2", "master-3"] { try await cluster.powerOff(master) }

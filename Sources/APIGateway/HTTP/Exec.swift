@@ -46,7 +46,10 @@
 
     /// Why the caller may not run the command, found without running it.
     private func precheck(_ request: APIRequest, for caller: Caller) async throws -> APIStatus? {
-      for await case .access(let refusal, _) in ask(.precheck(request), for: caller).replies {
+      guard case .exec(var options)? = request.body else { return nil }
+      if !options.command.isEmpty { options.command = ["true"] }
+      let probe: APIRequest = .exec(in: request.key, options)
+      for await case .access(let refusal, _) in ask(.precheck(probe), for: caller).replies {
         return refusal
       }
       throw Disconnected()
