@@ -148,7 +148,8 @@ everything = reachable(kinds + ["meta.DeleteOptions", "meta.Status"])
 write("essential-types.txt", {label(k): v for k, v in essential.items() if k in structs})
 write("other-types.txt",
       {label(k): v for k, v in everything.items() if k in structs and k not in essential})
-write("enums.txt", {go_name(k): [v or '""' for v in enums[k]] for k in everything if enums.get(k)})
+write("enums.txt", {go_name(k): [v.replace(" ", "~") or '""' for v in enums[k]]
+                    for k in everything if enums.get(k)})
 write("packages.txt", {
     "io.k8s." + path.replace("/", "."):
     sorted(label(k) for k in everything if k in structs and k.startswith(package + "."))

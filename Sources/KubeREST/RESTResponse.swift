@@ -20,6 +20,11 @@ public struct RESTResponse: Sendable {
   /// A `Status` object. A transport error, which has no code, becomes a 503.
   /// - Parameter kind: the resource that was requested, whose group the details name.
   public init(_ failure: APIStatus, about kind: ResourceKind? = nil) {
+    if failure == .unknownPage {
+      self.init(status: 404, type: MediaType.text, body: Array((failure.message + "\n").utf8))
+      self.failure = .unknownResource
+      return
+    }
     self.init(status: failure.httpCode, json: failure.document(about: kind))
     if status >= 300 { self.failure = failure }
     if failure.retryAfterSeconds > 0 {

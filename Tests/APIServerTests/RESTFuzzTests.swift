@@ -106,7 +106,8 @@ struct RESTFuzzTests {
       let json = response.json
       let input: Comment = "\(request.target) \(Base64.encode(request.body)): \(response.text)"
       if response.status >= 400 {
-        try #require(json["code"] == .integer(Int64(response.status)), input)
+        try #require(
+          response.status == 404 || json["code"] == .integer(Int64(response.status)), input)
         try #require(server.store.revision == ready.store.revision, input)
         continue
       }

@@ -116,8 +116,7 @@ extension APIServer {
       return .invalid(
         .service, name, field: "spec.clusterIPs",
         "Invalid value: [\"\(spec.clusterIP)\"]: failed to allocate IP \(spec.clusterIP): the "
-          + "provided IP (\(spec.clusterIP)) is not in the valid range. The range of valid IPs is "
-          + "\(IPv4Range.text(range.base))/\(range.prefixLength)")
+          + "provided network does not match the current range")
     }
     spec.clusterIPs = [spec.clusterIP]
     result.service.spec = spec

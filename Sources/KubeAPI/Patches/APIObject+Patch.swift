@@ -56,7 +56,8 @@ extension APIObject {
           code: 422, reason: .invalid,
           message: "the server rejected our request due to an error in our request")
       }
-      throw .badRequest(problem.message)
+      if problem.isBadRequest { throw .badRequest(problem.message) }
+      throw APIStatus(code: 500, reason: .unknown, message: problem.message)
     } catch let status as APIStatus {
       throw status
     } catch {

@@ -1,6 +1,8 @@
 /// Why a patch cannot be applied.
 public struct PatchProblem: Error, Sendable, Equatable {
   public var message: String
+  /// False for the errors that a real server passes on as a bare 500.
+  var isBadRequest: Bool = true
   public init(_ message: String) { self.message = message }
 }
 

@@ -158,7 +158,10 @@ public enum StrategicMerge {
   }
 
   private static func missing(_ key: String, _ item: JSONValue) -> PatchProblem {
-    PatchProblem("map: \(item.text()) does not contain declared merge key: \(key)")
+    var problem: PatchProblem = PatchProblem(
+      "map: \(APIStatus.goPrinted(item)) does not contain declared merge key: \(key)")
+    problem.isBadRequest = false
+    return problem
   }
 
   /// Items that the patch names in the patch's order, the others in the server's, woven together so

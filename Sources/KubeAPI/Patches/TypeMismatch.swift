@@ -87,7 +87,7 @@ extension APIStatus {
   }
 
   /// A value as Go's `%+v` prints it: `map[spec:map[replicas:x]]`.
-  private static func goPrinted(_ value: JSONValue) -> String {
+  static func goPrinted(_ value: JSONValue) -> String {
     switch value {
     case .null: return "<nil>"
     case .bool(let flag): return String(flag)

@@ -13,7 +13,7 @@ extension Schema {
   private static let enums: LookupTable<String, [String]> = {
     var table: LookupTable<String, [String]> = LookupTable()
     for words in paragraphs(kube_data_enums()) {
-      table[text(words[0])] = words.dropFirst().map(text)
+      table[text(words[0])] = words.dropFirst().map { text($0).replacing("~", with: " ") }
     }
     return table
   }()

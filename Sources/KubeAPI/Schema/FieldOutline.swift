@@ -31,8 +31,15 @@ public struct FieldOutline: Sendable {
 
   /// An item of this list or map.
   public var item: FieldOutline {
-    FieldOutline(field: Schema.Field(name, field.shape.items ?? .any))
+    let isAtomic: Bool = structName.map(Self.atomicItems.contains) ?? false
+    return FieldOutline(
+      field: Schema.Field(name, field.shape.items ?? .any, listType: isAtomic ? .atomic : nil))
   }
+
+  /// The atomic structs that keyed lists hold. The schema files mark only fields as atomic.
+  private static let atomicItems: [String] = [
+    "LocalObjectReference", "ObjectReference", "OwnerReference",
+  ]
 
   /// A field of this struct, or a value of this map. An undeclared field allows anything.
   public subscript(key: String) -> FieldOutline {

@@ -1,3 +1,4 @@
+import Basics
 import KubeAPI
 
 /// The resources of one version of an API group.
@@ -138,7 +139,13 @@ struct Discovery: Sendable {
         "kind": subresource.ownKind?.kind ?? kind.kind, "verbs": subresource.verbs,
       ])
     }
-    return [resource.adding(contentsOf: usage(kind))] + subresources
+    let digest: [UInt8] = SHA256.hash(Array("\(kind.group)/\(kind.version)/\(kind.kind)".utf8))
+    let isStored: Bool =
+      !kind.isCustom && kind.verbNames.contains("watch")
+      && kind.definition.entry["versionOf"] == nil
+    let hash: String? = isStored ? Base64.encode(digest.prefix(8)) : nil
+    return [resource.adding(contentsOf: usage(kind)).adding(["storageVersionHash": hash])]
+      + subresources
   }
 }
 

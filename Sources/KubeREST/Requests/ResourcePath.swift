@@ -20,6 +20,7 @@ struct ResourcePath {
       namespace = rest[1]
       rest.removeFirst(2)
     }
+    guard kinds.contains(where: { $0.apiVersion == apiVersion }) else { throw .unknownPage }
     let plural: String? = rest.first
     guard
       let found: ResourceKind = kinds.first(where: {
@@ -76,7 +77,11 @@ struct ResourcePath {
 }
 
 extension ResourceKind {
-  var verbNames: [String] { isMetrics ? ["get", "list"] : definition.verbs }
+  var verbNames: [String] {
+    guard isCustom else { return definition.verbs }
+    if isMetrics { return ["get", "list"] }
+    return ["delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"]
+  }
 }
 
 extension APIRequest.Subresource {

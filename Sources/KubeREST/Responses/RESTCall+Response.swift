@@ -47,7 +47,9 @@ extension RESTCall {
 
   private func document(_ object: APIObject, now: Timestamp) -> JSONValue {
     let kind: ResourceKind = request.kind
-    if request.subresource == .scale { return representation.document(scale: object.scaleDocument) }
+    if request.subresource == .scale {
+      return representation.document(scale: object.scaleDocument, now: now)
+    }
     if request.subresource == .binding || request.subresource == .eviction
       || kind.groupResource == "bindings"
     {

@@ -92,15 +92,19 @@ struct Representation: Sendable {
   }
 
   /// A Scale, which is not an `APIObject`.
-  func document(scale: JSONValue) -> JSONValue {
+  func document(scale: JSONValue, now: Timestamp) -> JSONValue {
     guard isTable else { return scale }
     let counts: [JSONValue] = ["spec", "status"].map { scale[$0]?["replicas"] ?? .integer(0) }
+    let created: Timestamp = scale.field("metadata", "creationTimestamp")
+    let age: JSONValue = (now - created).humanDuration.json
     let row: JSONValue = .fields([
-      "cells": [scale["metadata"]?["name"] ?? .null] + counts,
+      "cells": [scale["metadata"]?["name"] ?? .null] + counts + [age],
       "object": partial(scale["metadata"] ?? .null),
     ])
     let columns: [JSONValue] =
-      [Self.column("Name")] + ["Desired", "Available"].map { Self.column($0, type: "integer") }
+      [Self.column("Name")] + ["Desired", "Available"].map { Self.column($0, type: "integer") } + [
+        Self.column("Age")
+      ]
     return .fields([
       "kind": "Table", "apiVersion": metaVersion, "columnDefinitions": columns, "rows": [row],
     ])

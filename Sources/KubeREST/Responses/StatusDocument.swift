@@ -8,6 +8,10 @@ extension APIStatus {
       code: 413, reason: .requestEntityTooLarge, message: "Request entity too large: " + problem)
   }
 
+  /// A real server sends this as plain text, and clients then name the resource themselves.
+  static let unknownPage: APIStatus = APIStatus(
+    code: 404, reason: .notFound, message: "404 page not found")
+
   static let unsupportedMethod: APIStatus = APIStatus(
     code: 405, reason: .methodNotAllowed,
     message: "the server does not allow this method on the requested resource")

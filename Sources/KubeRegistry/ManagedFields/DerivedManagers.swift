@@ -67,6 +67,9 @@ extension ManagedFields {
 extension APIObject {
   /// The object as clients get it, with stored and derived managedFields.
   package func servedJSON() -> JSONObject {
+    if metadata.managedFields != nil, statusWriter == nil {
+      return storedJSON().objectValue ?? JSONObject()
+    }
     let document: JSONValue = json()
     var result: JSONObject = document.objectValue ?? JSONObject()
     // Bookmarks, reviews and metrics were never written.

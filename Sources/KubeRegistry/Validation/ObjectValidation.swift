@@ -54,7 +54,7 @@ extension Validator {
       check("\(root)binaryData[\(entry.key)]", entry.key, NameRules.configMapKey(entry.key))
       size += entry.value.utf8.count / 4 * 3
     }
-    if size > Self.maximumDataBytes { tooLong("", bytes: Self.maximumDataBytes) }
+    if size > Self.maximumDataBytes { tooLong("[]", bytes: Self.maximumDataBytes) }
   }
 
   mutating func configMapUpdate(_ new: ConfigMap, _ old: ConfigMap) {

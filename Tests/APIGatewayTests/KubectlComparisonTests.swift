@@ -1,0 +1,17 @@
+#if Doors
+  import Foundation
+  import Testing
+
+  struct KubectlComparisonTests {
+    /// The sections that wait for no controller, so a busy machine cannot change their output.
+    @Test(.needs("kubectl", "python3")) func kubectlPrintsWhatARealClusterDoes() async throws {
+      let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+        .deletingLastPathComponent()
+      let binary = Bundle.main.bundleURL.appendingPathComponent("orrery").path
+      let outcome = try await Tool.run(
+        tests.appendingPathComponent("Comparisons/kubectl/compare.py"),
+        [binary, "config", "pods", "access", "others"], patience: 600)
+      #expect(outcome.exitCode == 0, "\(outcome.output)\(outcome.errors)")
+    }
+  }
+#endif
