@@ -37,7 +37,7 @@ struct StoredStrategy: UnstructuredStrategy {
     }
     fields.visit(entry.string("podTemplate")) { path, value in
       guard let template: PodTemplateSpec = value.map(PodTemplateSpec.init(json:)) else { return }
-      validator.podTemplate(path, template, of: object)
+      validator.workloadTemplate(path, template)
       // That has checked the template's enumerations too.
       value = nil
     }
@@ -79,32 +79,6 @@ extension Validator {
     let choices: [String] = rule.strings("oneOf")
     if !choices.isEmpty, choices.count(where: { value[$0] != nil }) != 1 {
       required(path, "exactly one of \(choices.joined(separator: " or ")) is required")
-    }
-  }
-
-  fileprivate mutating func podTemplate(
-    _ path: Path, _ template: PodTemplateSpec, of owner: Unstructured
-  ) {
-    var spec: PodSpec = template.spec
-    // Containers may mount a StatefulSet's claims as if they were volumes.
-    for claim in owner.fields["spec"]?.items("volumeClaimTemplates") ?? [] {
-      var volume: Volume = Volume()
-      volume.name = claim["metadata"]?.string("name") ?? ""
-      volume.carried["persistentVolumeClaim"] = .object(
-        JSONObject([("claimName", .string(volume.name))]))
-      spec.volumes = spec.volumes.filter { $0.name != volume.name } + [volume]
-    }
-    if let selector: JSONValue = owner.fields[path: "spec.selector"],
-      !LabelSelector(json: selector).matches(template.metadata.labels)
-    {
-      invalid(
-        path + ".metadata.labels", template.metadata.labels.json,
-        "`selector` does not match template `labels`")
-    }
-    podSpec(path + ".spec", spec)
-    let policies: [String] = owner.kind.definition.entry.strings("restartPolicies")
-    if !policies.isEmpty, !policies.contains(spec.restartPolicy) {
-      notSupported(path + ".spec.restartPolicy", spec.restartPolicy.json, policies)
     }
   }
 
