@@ -185,7 +185,8 @@ struct HorizontalPodAutoscalerController: Controller {
         "the HPA controller was able to update the target scale to \(sync.desired)")
       sync.status["lastScaleTime"] = context.time.wall.json
       context.event(sync.autoscaler.object, reason: "SuccessfulRescale", message: message)
-      histories[sync.autoscaler.key]?.record(change: sync.desired - sync.current, now: context.now)
+      histories[sync.autoscaler.key]?.record(
+        change: sync.desired - sync.current, by: sync.autoscaler, now: context.now)
     }
     sync.writeStatus(&context)
   }

@@ -14,7 +14,8 @@ struct ScalingHistory: Sendable {
 
   init(replicas: Int, now: Tick) { recommendations = [(replicas, now)] }
 
-  mutating func record(change: Int, now: Tick) {
+  mutating func record(change: Int, by autoscaler: HorizontalPodAutoscaler, now: Tick) {
+    guard autoscaler.hasBehavior else { return }
     changes.removeAll { now - $0.at > Self.longestPeriod }
     changes.append((change, now))
   }

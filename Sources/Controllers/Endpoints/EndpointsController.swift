@@ -68,9 +68,12 @@ struct EndpointsController: Controller {
     fill(&new, for: service, pods)
     guard new != old else { return }
     new.metadata.annotations[EndpointTriggers.annotation] = trigger?.rfc3339
-    context.decide(
-      key,
-      EndpointsDecision.writes(ready: new.readyCount, of: new.count, before: old?.readyCount ?? 0))
+    let before: Int = old?.readyCount ?? 0
+    // Other updates would only repeat what the EndpointSlice controller reports.
+    if old == nil || (before == 0) != (new.readyCount == 0) {
+      context.decide(
+        key, EndpointsDecision.writes(ready: new.readyCount, of: new.count, before: before))
+    }
     context.call(old == nil ? .create(new) : .update(new))
   }
 

@@ -8,7 +8,8 @@ metadata:
 cluster: {masters: 1, workers: 2}
 scenes:
   - title: The load goes up
-    view: overview
+    view: pods
+    filter: web
     setup:
       - apply:
           apiVersion: apps/v1
@@ -91,5 +92,5 @@ scenes:
         that: {event: {reason: SuccessfulRescale, message: above target}}
         within: 2m
     explain: >
-      Utilization is a percentage of the request, so every container needs one. In your own cluster,
-      press u and U to turn the load up and down.
+      Utilization is a percentage of the request, so every container needs one. To experiment, press
+      u and U, which turn the load up and down.

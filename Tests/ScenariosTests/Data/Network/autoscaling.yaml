@@ -1,5 +1,5 @@
-# Up to "behavior", the readings, events and their times are those of kube-controller-manager 1.34
-# with a mock metrics API that shared the same load among the pods.
+# Up to "behavior", the sizes, events and their times are those of kube-controller-manager 1.34
+# with a mock metrics API that shared 350m among the pods, plus 1m each.
 apiVersion: orrery/v1
 kind: Scenario
 metadata: {name: autoscaling}
@@ -23,11 +23,11 @@ timeline:
   - expect: {event: {reason: FailedGetScale, name: old, message: deployments.apps "nope" not found}}
 
   - kubectl: autoscale deployment web --cpu 50% --max 10
-  - {load: web, rate: 350}
+  - {load: web, rate: 352}
   - wait: 14s
   - {kubectl: get hpa web, output: "cpu: <unknown>/50%   1         10        0"}
   - wait: 2s
-  - {kubectl: get hpa web, output: "cpu: 351%/50%   1         10        1"}
+  - {kubectl: get hpa web, output: "cpu: 352%/50%   1         10        1"}
   - expect: {event: {reason: SuccessfulRescale, message: "New size: 4; reason: cpu resource utilization (percentage of request) above target"}}
   - expect: {event: {reason: SuccessfulRescale, message: "New size: 8; reason: "}, within: 15s}
   - wait: 1m
