@@ -9,7 +9,7 @@ struct LoadTests {
     desk.command("load cache 150")
     desk.press("u u")
     #expect(desk.state.timeline.world.loads.map(\.rate) == [400])
-    #expect(desk.line(with: "load on cache:").contains("400 requests/s"))
+    #expect(desk.text.contains("load on cache: 400 requests/s"))
     desk.press("U U U")
     #expect(desk.state.timeline.world.loads.isEmpty)
   }
@@ -21,7 +21,7 @@ struct LoadTests {
   func aBadLoadIsRefused(line: String, message: String) {
     var desk = Desk(width: 120)
     desk.command(line)
-    #expect(desk.line(with: message).contains(message))
+    #expect(desk.text.contains(message))
     #expect(desk.state.timeline.world.loads.isEmpty)
   }
 }
