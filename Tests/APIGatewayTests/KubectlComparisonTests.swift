@@ -3,7 +3,7 @@
   import Testing
 
   struct KubectlComparisonTests {
-    /// The sections that wait for no controller, so a busy machine cannot change their output.
+    /// Only the sections that depend least on how fast controllers react.
     @Test(.needs("kubectl", "python3")) func kubectlPrintsWhatARealClusterDoes() async throws {
       let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent()

@@ -43,7 +43,7 @@ import Testing
     #expect(harness.create(service("b", clusterIP: "10.96.0.10"), to: 1).object != nil)
     #expect(
       harness.create(service("c", clusterIP: "10.1.2.3")).message.hasSuffix(
-        "The range of valid IPs is 10.96.0.0/12"))
+        "does not match the current range"))
   }
 
   @Test func aServiceHasTheClustersFamily() throws {
