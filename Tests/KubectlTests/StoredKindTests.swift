@@ -72,7 +72,7 @@ struct StoredKindTests {
   @Test func aClusterIPIsAnObject() throws {
     var shell = try Shell.withWeb()
     #expect(
-      shell.ok("get ipaddresses")
+      shell.ok("get ipaddresses 10.96.0.1")
         == "NAME        PARENTREF\n10.96.0.1   services/default/kubernetes\n")
   }
 

@@ -145,7 +145,7 @@ struct WaitTests {
       resources.contains { $0.split(separator: " ") == ["pods", "po", "v1", "true", "Pod"] })
     #expect(
       shell.ok("api-resources --namespaced=false --api-group= -o name")
-        == "namespaces\nnodes\npersistentvolumes\n")
+        == "componentstatuses\nnamespaces\nnodes\npersistentvolumes\n")
     #expect(
       shell.ok("cluster-info").hasPrefix(
         "Kubernetes control plane is running at https://10.0.0.10:6443\n\nTo further debug"))
