@@ -320,7 +320,7 @@ import Testing
   @Test("a pod's details lead to its owners and to what each write changed")
   func history() {
     var desk = Desk(width: 120, height: 40)
-    desk.press("4 G enter")
+    desk.press("4 g j j enter")
     #expect(desk.text.contains("owned by ReplicaSet"))
     func isRevision(_ desk: Desk) -> Bool {
       guard case .sheet(let sheet) = desk.state.overlays.last, case .diff? = sheet.selectedLink

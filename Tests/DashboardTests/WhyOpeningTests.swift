@@ -71,7 +71,7 @@ import Testing
     desk.press("y")
     desk.settle()
     wait(40, at: &desk)
-    desk.press("esc 7 G w")
+    desk.press("esc 7 G k w")
     #expect(
       prose(desk).contains("All requests to web fail (no endpoint) because caches still hold"))
   }

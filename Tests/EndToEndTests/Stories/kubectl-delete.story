@@ -17,4 +17,4 @@ see Context "kubernetes-admin@kubernetes" modified.
 press esc :
 type k get pods
 press enter
-see kube-scheduler-master-3
+see kube-scheduler-master-1

@@ -15,5 +15,5 @@ press y
 type :goto 100s
 press enter
 see PAUSE | 0:01:40
-press 7 G w
+press 7 G k w
 see All requests to web fail | caches still hold
