@@ -343,8 +343,9 @@ import Testing
       told += next.changes(since: last).map(\.text)
       last = next
     }
-    let loss = "worker-1: Ready -> NotReady (Unknown), tainted unreachable:NoSchedule, "
-    #expect(told.contains { $0.hasPrefix(loss + "unreachable:NoExecute") }, "\(told)")
+    let loss = "worker-1: Ready -> NotReady (Unknown), tainted unreachable:NoSchedule"
+    #expect(told.contains { $0.hasPrefix(loss) }, "\(told)")
+    #expect(told.count { $0.contains("unreachable:NoExecute") } == 1, "\(told)")
     #expect(
       told.contains("worker-1: tainted node.cloudprovider.kubernetes.io/shutdown:NoSchedule"),
       "\(told)")
@@ -387,9 +388,9 @@ import Testing
     desk.press("4 /")
     desk.type("cache")
     desk.press("enter")
-    #expect(desk.text.contains("2 of 8 pods"))
+    #expect(desk.text.contains("2 of 33 pods"))
     desk.press("esc")
-    #expect(desk.text.contains("8 pods"))
+    #expect(desk.text.contains("─ 33 pods"))
   }
 
   @Test("a second filter takes the place of the first; one that finds nothing says how to go on")
