@@ -104,16 +104,16 @@ import Testing
     desk.press("4")
     desk.loop.edit { $0.filter = "cache" }
     desk.frame()
-    #expect(desk.text.contains("2 of 8 pods"))
+    #expect(desk.text.contains("2 of 33 pods"))
     desk.loop.edit { $0.filter = "!cache worker-1" }
     desk.frame()
     let own = desk.state.observation.pods.count {
-      $0.node == "worker-1" && $0.key.name.hasPrefix("web-")
+      $0.node == "worker-1" && !$0.key.name.hasPrefix("cache-")
     }
-    #expect(own > 0 && desk.text.contains("\(own) of 8 pods"))
+    #expect(own > 0 && desk.text.contains("\(own) of 33 pods"))
     desk.loop.edit { $0.filter = "" }
     desk.frame()
-    #expect(desk.text.contains("8 pods"))
+    #expect(desk.text.contains("─ 33 pods"))
   }
 
   @Test("nodes show requests, conditions and taints of a dead machine, and its zone")
@@ -149,7 +149,9 @@ import Testing
   @Test("etcd's keys open as a tree; the newest writes stand before the compaction")
   func keys() {
     var desk = Desk(width: 120, height: 40)
-    desk.press("5 tab j j j enter")
+    desk.press("5 tab")
+    for _ in 0..<20 where !desk.line(with: "endpointslices/").contains("▌") { desk.press("j") }
+    desk.press("enter")
     #expect(desk.state.focus == .keys)
     #expect(desk.text.contains("▾ endpointslices/"))
     desk.press("v")
