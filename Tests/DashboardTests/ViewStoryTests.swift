@@ -150,7 +150,7 @@ import Testing
   func keys() {
     var desk = Desk(width: 120, height: 40)
     desk.press("5 tab")
-    for _ in 0..<20 where !desk.line(with: "endpointslices/").contains("▌") { desk.press("j") }
+    for _ in 0..<20 where !desk.text.contains("▌  ▸ endpointslices/") { desk.press("j") }
     desk.press("enter")
     #expect(desk.state.focus == .keys)
     #expect(desk.text.contains("▾ endpointslices/"))
