@@ -105,7 +105,9 @@ let package = Package(
     module("SimulationKernel", ["Basics", "PersistentCollections"]),
     module("Raft", ["Basics", "PersistentCollections"]),
     module("MVCC", ["Basics", "PersistentCollections"]),
-    .target(name: "CKubeData", exclude: ["README.md", "data", "extract-schema.py"]),
+    .target(
+      name: "CKubeData",
+      exclude: ["README.md", "data", "extract-schema.py", "extract-time-zones.py"]),
     module("KubeAPI", ["Basics", "CKubeData"]),
     module("Widgets", ["TerminalCore"]),
     module("Etcd", ["Basics", "Bolt", "MVCC", "PersistentCollections", "Raft"]),
@@ -116,13 +118,17 @@ let package = Package(
     module(
       "KubeScheduler", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
     module("Controllers", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
-    module("Kubelet", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
+    module("ContainerModel", ["Basics", "CKubeData", "KubeAPI", "PersistentCollections"]),
+    module(
+      "Kubelet",
+      ["Basics", "ContainerModel", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
     module("KubeProxy", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
     module(
       "Engine",
       [
-        "APIServer", "Basics", "ControllerRuntime", "Controllers", "Etcd", "KubeAPI", "KubeProxy",
-        "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections", "Raft", "SimulationKernel",
+        "APIServer", "Basics", "CKubeData", "ContainerModel", "ControllerRuntime", "Controllers",
+        "Etcd", "KubeAPI", "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections",
+        "Raft", "SimulationKernel",
       ]),
     module(
       "Inspection",
@@ -134,23 +140,31 @@ let package = Package(
     module(
       "Explain",
       [
-        "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Inspection", "KubeAPI",
-        "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "SimulationKernel",
+        "APIServer", "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Inspection",
+        "KubeAPI", "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "SimulationKernel",
       ]),
     module("Manifests", ["CLibYAML", "FileAccess", "KubeAPI", "Platform"]),
+    module("KubeREST", ["Basics", "KubeAPI", "KubeRegistry", "Manifests"]),
     module(
-      "Kubectl", ["Basics", "FileAccess", "KubeAPI", "KubeRegistry", "Manifests", "Platform"]),
+      "Kubectl",
+      ["Basics", "FileAccess", "KubeAPI", "KubeREST", "KubeRegistry", "Manifests", "Platform"]),
     module("Etcdctl", ["Basics", "Engine", "Etcd", "FileAccess", "KubeAPI", "MVCC"]),
     module(
       "Scenarios",
       [
-        "Basics", "CZlib", "Engine", "Etcd", "Etcdctl", "Explain", "FileAccess", "Inspection",
-        "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests",
+        "APIServer", "Basics", "CZlib", "Engine", "Etcd", "Etcdctl", "Explain", "FileAccess",
+        "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests",
       ]),
     .target(
       name: "Gateway",
       dependencies: ["Basics", "Engine", "Etcd", "MVCC", "Platform"] + gatewayPackages,
       exclude: ["Proto/kv.proto", "Proto/rpc.proto"], swiftSettings: strict),
+    module(
+      "APIGateway",
+      [
+        "APIServer", "Basics", "Engine", "FileAccess", "Gateway", "KubeAPI", "KubeREST", "MVCC",
+        "Platform",
+      ] + httpsPackages),
     .target(name: "LessonFiles", exclude: ["data"]),
     module(
       "Lessons",
@@ -191,7 +205,7 @@ let package = Package(
       dependencies: [
         "Basics", "Benchmarks", "Dashboard", "Engine", "FileAccess", "Inspection", "KubeAPI",
         "Lessons", "Manifests", "ManualFiles", "Ncurses", "Platform", "Scenarios", "Session",
-        "TerminalCore", "Themes", arguments, gateway("Gateway"),
+        "TerminalCore", "Themes", arguments, gateway("Gateway"), gateway("APIGateway"),
       ],
       swiftSettings: strict),
     // Tests
@@ -206,24 +220,28 @@ let package = Package(
     tests("Etcd", ["Basics", "Etcd", "MVCC", "Raft"]),
     tests("KubeAPI", ["Basics", "KubeAPI", "KubeRegistry", "Manifests"]),
     tests("ControllerRuntime", ["Basics", "ControllerRuntime", "KubeAPI"]),
-    tests("APIServer", ["APIServer", "Basics", "Etcd", "KubeAPI", "MVCC"]),
+    tests("APIServer", ["APIServer", "Basics", "Etcd", "KubeAPI", "KubeREST", "MVCC"]),
     tests(
       "KubeScheduler", ["Basics", "ControllerRuntime", "KubeAPI", "KubeScheduler"]),
     tests("Controllers", ["Basics", "ControllerRuntime", "Controllers", "KubeAPI"]),
-    tests("Kubelet", ["Basics", "ControllerRuntime", "KubeAPI", "KubeProxy", "Kubelet"]),
+    tests(
+      "Kubelet",
+      ["Basics", "ContainerModel", "ControllerRuntime", "KubeAPI", "KubeProxy", "Kubelet"],
+      exclude: ["Data"]),
     tests("Etcdctl", ["Basics", "Engine", "Etcdctl", "Inspection"]),
     tests("Kubectl", ["Basics", "Engine", "KubeAPI", "Kubectl", "Scenarios"]),
     tests(
       "Engine",
       [
-        "Basics", "Engine", "Etcd", "Explain", "Inspection", "KubeAPI", "MVCC", "Manifests",
-        "SimulationKernel",
+        "Basics", "Engine", "Etcd", "Explain", "Inspection", "KubeAPI", "KubeRegistry", "MVCC",
+        "Manifests", "SimulationKernel",
       ]),
     tests(
       "Scenarios",
       [
-        "Basics", "Engine", "Etcd", "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC",
-        "Manifests", "Scenarios",
+        "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Explain", "Inspection",
+        "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests", "Scenarios",
+        "SimulationKernel",
       ],
       exclude: ["Data"]),
     tests("Lessons", ["Engine", "Lessons", "Manifests"]),
@@ -242,6 +260,11 @@ let package = Package(
         "TerminalCore",
       ]
         + gatewayPackages + testClientPackages),
+    tests(
+      "APIGateway",
+      ["APIGateway", "Basics", "Engine", "FileAccess", "Gateway", "KubeAPI", "Scenarios"]
+        + testClientPackages,
+      exclude: ["Data"]),
     tests("EndToEnd", ["Ncurses", "TerminalCore"], exclude: ["Stories"]),
   ]
 )

@@ -15,7 +15,8 @@ struct PolicyState: Sendable {
 extension APIServer {
   static let policyKinds: [ResourceKind] =
     rbacKinds + [
-      .ingressClass, .limitRange, .persistentVolume, .volumeAttachment, .priorityClass, .resourceQuota,
+      .ingressClass, .limitRange, .persistentVolume, .volumeAttachment, .priorityClass,
+      .resourceQuota,
       .storageClass,
     ]
 
