@@ -14,12 +14,18 @@ func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target 
   .target(name: name, dependencies: dependencies, swiftSettings: strict)
 }
 
+/// These suites spend their time in the product's code, so optimising theirs only slows the build.
+let unoptimised: Set<String> = [
+  "Dashboard", "EndToEnd", "Engine", "Etcdctl", "Lessons", "Scenarios",
+]
+
 /// The tests of the target `name`.
 func tests(
   _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []
 ) -> Target {
   .testTarget(
-    name: name + "Tests", dependencies: dependencies, exclude: exclude, swiftSettings: strict)
+    name: name + "Tests", dependencies: dependencies, exclude: exclude,
+    swiftSettings: strict + (unoptimised.contains(name) ? [.unsafeFlags(["-Onone"])] : []))
 }
 
 /// A C library of the system. Linux finds it without pkg-config, whose flags SwiftPM warns about.

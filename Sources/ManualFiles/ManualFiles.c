@@ -8,17 +8,23 @@
   X(why_page, "why") \
   X(lessons_page, "lessons") \
   X(scenarios_page, "scenarios") \
-  X(access_page, "access") \
   X(recordings_page, "recordings") \
   X(files_page, "files") \
+  X(clients_page, "clients") \
   X(model_page, "model") \
   X(resources_page, "resources") \
-  X(nodes_page, "nodes") \
+  X(workloads_page, "workloads") \
+  X(containers_page, "containers") \
+  X(kube_system_page, "kube-system") \
+  X(storage_page, "storage") \
   X(network_page, "network") \
   X(scaling_page, "scaling") \
+  X(access_page, "access") \
+  X(nodes_page, "nodes") \
   X(etcd_page, "etcd") \
   X(configuration_page, "configuration") \
   X(limits_page, "limits") \
+  X(performance_page, "performance") \
   X(install_page, "install")
 
 #if defined(__has_embed)
@@ -42,14 +48,14 @@ static const unsigned char lessons_page[] = {
 static const unsigned char scenarios_page[] = {
 #embed "../Manual/scenarios.md" suffix(, 0)
 };
-static const unsigned char access_page[] = {
-#embed "../Manual/access.md" suffix(, 0)
-};
 static const unsigned char recordings_page[] = {
 #embed "../Manual/recordings.md" suffix(, 0)
 };
 static const unsigned char files_page[] = {
 #embed "../Manual/files.md" suffix(, 0)
+};
+static const unsigned char clients_page[] = {
+#embed "../Manual/clients.md" suffix(, 0)
 };
 static const unsigned char model_page[] = {
 #embed "../Manual/model.md" suffix(, 0)
@@ -57,14 +63,29 @@ static const unsigned char model_page[] = {
 static const unsigned char resources_page[] = {
 #embed "../Manual/resources.md" suffix(, 0)
 };
-static const unsigned char nodes_page[] = {
-#embed "../Manual/nodes.md" suffix(, 0)
+static const unsigned char workloads_page[] = {
+#embed "../Manual/workloads.md" suffix(, 0)
+};
+static const unsigned char containers_page[] = {
+#embed "../Manual/containers.md" suffix(, 0)
+};
+static const unsigned char kube_system_page[] = {
+#embed "../Manual/kube-system.md" suffix(, 0)
+};
+static const unsigned char storage_page[] = {
+#embed "../Manual/storage.md" suffix(, 0)
 };
 static const unsigned char network_page[] = {
 #embed "../Manual/network.md" suffix(, 0)
 };
 static const unsigned char scaling_page[] = {
 #embed "../Manual/scaling.md" suffix(, 0)
+};
+static const unsigned char access_page[] = {
+#embed "../Manual/access.md" suffix(, 0)
+};
+static const unsigned char nodes_page[] = {
+#embed "../Manual/nodes.md" suffix(, 0)
 };
 static const unsigned char etcd_page[] = {
 #embed "../Manual/etcd.md" suffix(, 0)
@@ -74,6 +95,9 @@ static const unsigned char configuration_page[] = {
 };
 static const unsigned char limits_page[] = {
 #embed "../Manual/limits.md" suffix(, 0)
+};
+static const unsigned char performance_page[] = {
+#embed "../Manual/performance.md" suffix(, 0)
 };
 static const unsigned char install_page[] = {
 #embed "../Manual/install.md" suffix(, 0)

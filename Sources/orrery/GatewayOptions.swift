@@ -1,7 +1,7 @@
 import ArgumentParser
 import Engine
-import Foundation
 import FileAccess
+import Platform
 
 #if Doors
   import APIGateway

@@ -2,7 +2,7 @@ import ArgumentParser
 import Dashboard
 import Dispatch
 import Engine
-import Foundation
+import Platform
 import Scenarios
 import Session
 
