@@ -200,7 +200,7 @@ extension LookupTable where Key: Comparable {
   /// The keys in ascending order: the one way to walk the table. Costs a sort.
   public var sortedKeys: [Key] {
     switch storage {
-    case .few(let entries): entries.map(\.key).sorted()
+    case .few(let entries): entries.map { $0.key }.sorted()
     case .many(let table): table.wrappedValue.keys.sorted()
     }
   }

@@ -42,7 +42,7 @@ extension Benchmark {
       let arrival: Double = stopwatch.wallSeconds
       screen.feed(bytes)
       // The header says so only once the cluster and its application are up.
-      if screen.buffer.plainText().prefix(width).contains("PAUSE") {
+      if screen.buffer.row(0).map(\.character).joined().contains("PAUSE") {
         return (arrival, Stopwatch.peakMemoryMiB(of: terminal.child))
       }
     }

@@ -23,10 +23,11 @@ extension KubeletWork {
   /// the container can't be started now.
   mutating func ensureImage(_ worker: inout PodWorker, _ at: Int, _ step: inout Step) -> Bool {
     let spec = worker.spec(at)
-    if let problem = ImageName.problem(spec.image) {
+    if spec.image != checkedImage, let problem = ImageName.problem(spec.image) {
       refuse(problem, &worker, at, &step)
       return false
     }
+    checkedImage = spec.image
     let present = images[ImageCatalogue.normalized(spec.image)]
     let isAlways = spec.imagePullPolicy == "Always"
     if let present, !isAlways {

@@ -132,6 +132,8 @@ struct KubeletWork: Sendable {
   var containerOwners = LookupTable<ContainerID, UInt64>()
   var orphans = LookupTable<SandboxID, Int>()
   var images = PersistentMap<String, ImageInfo>()
+  /// The last image name that was found valid.
+  var checkedImage: String?
   @Shared var pulls = PullQueue()
   @Shared var objects = ObjectCache()
   /// When the first of the pods' tokens is to be refreshed.

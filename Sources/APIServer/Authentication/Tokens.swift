@@ -111,10 +111,11 @@ extension APIServer {
 }
 
 extension TokenClaims {
+  private static let header: String = Base64.encodeURL(
+    Array(#"{"alg":"RS256","kid":"orrery"}"#.utf8))
+
   /// `header.claims.signature`, each base64url without padding.
   func token(key: UInt64) -> String {
-    let header = JSONValue.object(
-      JSONObject([("alg", .string("RS256")), ("kid", .string("orrery"))]))
     var bound = JSONObject([("namespace", .string(account.namespace))])
     if let pod {
       bound["pod"] = .object(
@@ -131,7 +132,7 @@ extension TokenClaims {
         ("nbf", .integer(issuedAt.microseconds / 1_000_000)),
         ("sub", .string(UserInfo(serviceAccount: account).name)),
       ]))
-    let signed = Base64.encodeURL(header.encoded()) + "." + Base64.encodeURL(claims.encoded())
+    let signed = Self.header + "." + Base64.encodeURL(claims.encoded())
     return signed + "." + Self.signature(of: signed, key: key)
   }
 

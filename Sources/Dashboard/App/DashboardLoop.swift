@@ -60,6 +60,8 @@ public struct DashboardLoop {
   private static let longestWait = ClusterSession.longestGap / 2
   /// Real microseconds between two frames: 30 a second, or fewer for a slow link.
   public var frameTime: UInt64 = 33_000
+  /// A boot only shows its progress, so it gets fewer frames.
+  private static let bootFrameTime: UInt64 = 250_000
 
   public init(
     _ state: AppState, depth: ColorDepth, isAscii: Bool, themes: [ThemeDefinition] = []
@@ -149,9 +151,13 @@ public struct DashboardLoop {
       }
       if state.effects.contains(.shell) { openShell(on: terminal, clock) }
       perform(on: terminal, now: clock())
+      let wasBooting: Bool = state.isBooting
       let hasClientWaiting: Bool = advance(clock)
       let mayWait = state.isBusy || hasClientWaiting || isStale
-      if !keys.isEmpty || !mayWait || clock() >= lastDraw + frameTime {
+      let interval: UInt64 = state.isBooting ? max(frameTime, Self.bootFrameTime) : frameTime
+      if !keys.isEmpty || !mayWait || wasBooting != state.isBooting
+        || clock() >= lastDraw + interval
+      {
         present(on: terminal, clock)
         isStale = false
       } else {

@@ -182,7 +182,7 @@ extension Array: FieldValue where Element: FieldValue {
     self = items.map(Element.init(json:))
   }
   /// An empty list is Go's nil one.
-  package var json: JSONValue { isEmpty ? .null : .array(map(\.json)) }
+  package var json: JSONValue { isEmpty ? .null : .array(map { $0.json }) }
   package var isOmitted: Bool { isEmpty }
   package func digest(into digest: inout Digest) {
     digest.combine(count)

@@ -58,6 +58,13 @@ public struct Condition: Sendable, Equatable {
     get { rest.observedGeneration }
     set { if newValue != rest.observedGeneration { rest.observedGeneration = newValue } }
   }
+
+  /// Uses `other`'s storage if it holds the same, and says whether it did.
+  public mutating func share(with other: Condition) -> Bool {
+    guard $rest == other.$rest else { return false }
+    $rest = other.$rest
+    return true
+  }
 }
 
 extension [Condition] {
