@@ -98,7 +98,7 @@ import Testing
     lab.api.deletePod("sleeper", grace: nil, at: lab.time.wall)
     let wait = try #require(lab.run { lab.pod("sleeper") == nil })
     #expect(wait > .seconds(10) && wait < .milliseconds(10_300))
-    #expect(lab.notes.contains("container web exited with code 137 (Error)"))
+    #expect(lab.notes.contains("container web of pod default/sleeper exited with code 137 (Error)"))
   }
 
   /// The worker is busy with the first (`SyncTerminatingPod` can't be cancelled).

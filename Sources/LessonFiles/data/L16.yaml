@@ -26,7 +26,6 @@ scenes:
       answer: c
     run:
       - {kubectl: drain $(node) --ignore-daemonsets --timeout=10s, exitCode: 1, output: disruption budget}
-      - {kubectl: get pdb web, show: true}
       - check: The pod is still on its node
         that: {value: {readyPods: app=web, node: $(node)}, atLeast: 1}
     explain: >
@@ -99,7 +98,6 @@ scenes:
       - kubectl: create configmap without-master-3
       - heal: node/master-3
       - {check: All members are back, that: {etcd: {healthy: 3}}, within: 1m}
-      - {kubectl: get configmaps, show: true}
     explain: >
       Each write succeeded, because two of three etcd members are a quorum. Requests can fail for a
       few seconds while etcd and the load balancer react. No budget guards the masters: waiting

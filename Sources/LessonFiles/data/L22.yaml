@@ -42,6 +42,8 @@ scenes:
       the metrics every 15s, and at most doubles the pods, or goes to 4, in one step.
 
   - title: The load goes away
+    view: pods
+    filter: web
     say: The clients leave, and all six pods are idle.
     predict:
       question: When is web back to one pod?
@@ -58,6 +60,8 @@ scenes:
       stabilization window keeps a short lull from removing pods that are needed again soon.
 
   - title: Who does the scaling?
+    view: pods
+    filter: web
     say: We stop the only kube-controller-manager, and the clients come back.
     predict:
       question: What happens to web?
@@ -68,7 +72,6 @@ scenes:
       - {load: web, rate: 580}
       - wait: 45s
       - {check: One pod takes all the load, that: {value: {readyPods: app=web}, is: 1}}
-      - {kubectl: top pods, show: true}
     explain: >
       A HorizontalPodAutoscaler is only an object. A loop in kube-controller-manager reads it and
       writes the Deployment's replica count. Without that loop, pods run but nothing scales.

@@ -79,8 +79,10 @@ struct ScreenLayout: Sendable, Hashable {
   }
 
   private mutating func split(_ rect: Rect, _ left: Pane, _ right: Pane) {
-    let parts: (left: Rect, rest: Rect) = rect.cut(left: min(max(rect.width * 45 / 100, 38), 90))
-    panes[left] = style == .boxes ? parts.left : parts.left.cut(right: 1).rest
+    // Without boxes, the right pane's selection marker is the gap between the two.
+    let width: Int = min(max(rect.width * 45 / 100, 38), 90) - (style == .boxes ? 0 : 1)
+    let parts: (left: Rect, rest: Rect) = rect.cut(left: width)
+    panes[left] = parts.left
     panes[right] = parts.rest
   }
 }

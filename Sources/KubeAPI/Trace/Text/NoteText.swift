@@ -77,7 +77,7 @@ extension Note {
     case .addressAssigned(let ip): "sandbox of pod \(key) has the address \(ip)"
     case .containerStarted(let container): "container \(container) of pod \(key) started"
     case .containerExited(let container, let code, let reason):
-      "container \(container) exited with code \(code) (\(reason))"
+      "container \(container) of pod \(key) exited with code \(code) (\(reason))"
     case .loadChanged(let rate): "set the load on \(objectText) to \(rate) requests/s"
     case .requestSent(let request, _): request
     case .requestRefused(let request, let code, let message, _):
