@@ -6,13 +6,13 @@ final class IdleTerminal: DashboardTerminal {
   private(set) var now: UInt64
   private(set) var pictures = 0
   private let end: UInt64
+  let size: (width: Int, height: Int)
 
-  init(from start: UInt64, seconds: UInt64) {
+  init(from start: UInt64, seconds: UInt64, size: (width: Int, height: Int) = (80, 24)) {
+    self.size = size
     now = start
     end = start + seconds * 1_000_000
   }
-
-  var size: (width: Int, height: Int) { (80, 24) }
 
   func nextEvent(timeoutMilliseconds: Int) -> Key? {
     guard now < end, timeoutMilliseconds >= 0 else { return .ctrl("c") }

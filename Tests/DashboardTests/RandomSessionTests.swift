@@ -296,7 +296,8 @@ struct Monkey {
     frame([.char("?")])
     #expect(desk.state.overlays.count == 1)
     frame([.escape])
-    if !desk.state.isBooting {
+    // A lesson's scene pauses by itself when it ends.
+    if !desk.state.isBooting, desk.state.lesson?.phase != .running {
       // Time passes and stands still again.
       let was = desk.state.isRunning
       frame([.char(" ")])

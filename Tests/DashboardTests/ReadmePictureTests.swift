@@ -1,6 +1,8 @@
 import Foundation
 import Testing
 
+@testable import Dashboard
+
 struct ReadmePictureTests {
   @Test func thePictureIsTheDashboardsOwnExport() throws {
     var desk = Desk(width: 132, height: 32)
@@ -16,6 +18,7 @@ struct ReadmePictureTests {
     let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).svg")
     defer { try? FileManager.default.removeItem(at: file) }
     desk.command("export \(file.path)")
+    desk.loop.perform(on: IdleTerminal(from: 0, seconds: 0, size: (132, 32)), now: desk.now)
     expectGolden(
       try String(contentsOf: file, encoding: .utf8), path: "../../Sources/Manual/overview.svg")
   }

@@ -29,7 +29,7 @@ struct RunTests {
       path.reduce(object as Any?) { ($0 as? [String: Any])?[$1] }
     }
 
-    let pods = all("Pod")
+    let pods = all("Pod").filter { field($0, "metadata", "namespace") as? String != "kube-system" }
     #expect(pods.count == 8)
     for pod in pods {
       #expect(field(pod, "status", "phase") as? String == "Running")

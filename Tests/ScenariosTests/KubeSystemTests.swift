@@ -10,6 +10,6 @@ struct KubeSystemTests {
     try runner.run()
     #expect(runner.failed.map { "\($0.source): found \($0.found)" } == [])
     #expect(runner.isFinished)
-    #expect(runner.world.invariantProblems() == [])
+    #expect(runner.world.monitor.violations.isEmpty)
   }
 }

@@ -131,6 +131,17 @@ struct ReplayTests {
     #expect(reports(old).contains { $0.hasPrefix("not applied") && $0.contains("/eviction") })
   }
 
+  @Test(arguments: 1..<Recording.engineRevision)
+  func aRecordingOfAnEarlierRevisionPlaysWhole(revision: Int) throws {
+    let path = DataFile.path("Recordings/revision-\(revision).yaml")
+    let replay = try Self.play(String(contentsOfFile: path, encoding: .utf8))
+    #expect(replay.scenario.replayNotice != nil)
+    #expect(!reports(replay).contains { $0.hasPrefix("not applied") })
+    let web = try #require(replay.world.userObjects(.deployment).first?.deployment)
+    #expect(web.spec.template.spec.containers[0].image == "nginx:1.28")
+    #expect(web.status.availableReplicas == 3)
+  }
+
   /// `RECORD=1` rewrites the sample.
   @Test func theEngineRevisionPinsTheDigest() throws {
     let path = DataFile.path("Recordings/revision-\(Recording.engineRevision).yaml")

@@ -8,7 +8,7 @@ import KubeAPI
 /// deliveries: at one tick there may be some before it and some after.
 public struct Recording: Sendable {
   /// Identifies the engine's behaviour. Raise it in any release that changes a digest.
-  public static let engineRevision: Int = 1
+  public static let engineRevision: Int = 2
 
   private let spec: ClusterSpec
   private var commands: CommandTable = CommandTable()
