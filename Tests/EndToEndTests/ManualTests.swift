@@ -1,0 +1,110 @@
+import Foundation
+import Testing
+
+/// Runs the examples in the README and the manual.
+struct ManualTests {
+  struct Example: CustomTestStringConvertible {
+    let page: String
+    let language: String
+    let text: String
+
+    var lines: [String] { text.split(separator: "\n").map(String.init) }
+    var testDescription: String { "\(page): \(text.prefix(40).prefix { $0 != "\n" })" }
+
+    /// What is typed in the dashboard, without its `:`. Commands that need a file are left out.
+    var commands: [String] {
+      lines.filter {
+        $0.hasPrefix(":") || $0.hasPrefix("kubectl ") && !$0.contains(/^[^#]*( -f |\|)/)
+      }
+      .map { String($0.trimmingPrefix(":")) }
+    }
+
+    /// The shell lines that need no terminal.
+    var headlessLines: [String] {
+      lines.filter { $0.contains(/^orrery (run|lessons|manual|lesson .*--(check|handout))\b/) }
+    }
+  }
+
+  static let root = URL(fileURLWithPath: #filePath + "/../../..").standardized
+  static let topics =
+    ((try? FileManager.default.contentsOfDirectory(atPath: root.path + "/Sources/Manual")) ?? [])
+    .filter { $0.hasSuffix(".md") }.map { String($0.dropLast(3)) }.sorted()
+
+  static func text(_ path: String) -> String {
+    (try? String(contentsOf: root.appending(path: path), encoding: .utf8)) ?? ""
+  }
+
+  static let examples: [Example] = (["README.md"] + topics.map { "Sources/Manual/\($0).md" })
+    .flatMap { page in
+      text(page).matches(of: /(?s)```(\w*)\n(.*?)```/).map {
+        Example(page: page, language: String($0.1), text: String($0.2))
+      }
+    }
+
+  /// Runs `script` in a folder that holds the example, and the files that examples refer to.
+  private func run(_ script: String, files: [String: String] = [:]) throws -> OrreryCommand {
+    let folder = try TemporaryFolder()
+    defer { withExtendedLifetime(folder) {} }
+    try FileManager.default.createDirectory(
+      at: folder.url.appending(path: "orrery/themes"), withIntermediateDirectories: true)
+    for name in ["shop.yaml", "lose-a-worker.yaml"] {
+      _ = try folder.write(name, Data(contentsOf: URL(fileURLWithPath: dataFile(name))))
+    }
+    for (name, text) in files { _ = try folder.write(name, Data(text.utf8)) }
+    let path = folder.url.path
+    let command = try OrreryCommand(
+      [], environment: ["TMPDIR": path, "XDG_CONFIG_HOME": path, "XDG_STATE_HOME": path],
+      after: "set -e; cd \"$TMPDIR\"; orrery() { \"$0\" \"$@\"; }\n\(script)\nexit")
+    #expect(command.exitCode == 0, "\(command.output)\(command.errors)")
+    return command
+  }
+
+  @Test(arguments: examples.filter { $0.language == "yaml" })
+  func aFileWorks(example: Example) throws {
+    let text = example.text
+    if text.contains("kind: Lesson") {
+      _ = try run("orrery lesson a.yaml --check", files: ["a.yaml": text])
+    } else if text.contains("kind: Scenario") {
+      _ = try run("orrery run a.yaml", files: ["a.yaml": text])
+    } else if text.hasPrefix("apiVersion:") {
+      _ = try run("orrery run a.yaml --until converged", files: ["a.yaml": text])
+    } else if text.hasPrefix("  - ") {
+      let opening = """
+        apiVersion: orrery/v1
+        kind: Scenario
+        metadata: {name: steps}
+        timeline:
+          - apply: shop.yaml
+          - until: converged
+
+        """
+      _ = try run("orrery run a.yaml", files: ["a.yaml": opening + text])
+    } else if let theme = text.prefixMatch(of: /name: (\w+)/)?.1 {
+      let command = try run(
+        "orrery --plain --paused --theme \(theme)", files: ["orrery/themes/\(theme).yaml": text])
+      #expect(command.errors == "")
+    } else {
+      #expect(try run("orrery --plain --paused", files: ["orrery/config.yaml": text]).errors == "")
+    }
+  }
+
+  @Test(arguments: examples.filter { !$0.commands.isEmpty })
+  func dashboardCommandsWork(example: Example) throws {
+    let command = try run(
+      "orrery --plain --paused < lines",
+      files: ["lines": (example.commands + ["get ns default"]).joined(separator: "\n") + "\n"])
+    #expect(!command.output.contains(/(?i)error|unknown|expected|usage:/), "\(command.output)")
+    #expect(command.output.contains(/default +Active/), "\(command.output)")
+  }
+
+  @Test(arguments: examples.filter { !$0.headlessLines.isEmpty })
+  func shellLinesWork(example: Example) throws {
+    _ = try run(example.headlessLines.joined(separator: "\n"))
+  }
+
+  @Test(arguments: topics) func aPageIsBuiltInAndListed(topic: String) throws {
+    let title = Self.text("Sources/Manual/\(topic).md").dropFirst(2).prefix { $0 != "\n" }
+    #expect(try run("orrery manual \(topic)").output.hasPrefix(title + "\n="))
+    #expect(Self.text("README.md").contains("(Sources/Manual/\(topic).md)"))
+  }
+}
