@@ -74,7 +74,8 @@ struct EtcdScreen {
     }
     canvas.line(Self.revisions(of: view, canvas, width: inner.width), in: inner)
     let quota = Int(world.etcdConfig(at: 0)?.quotaBackendBytes ?? 1)
-    renderSize("in use", view.dbSizeInUse, of: view.dbSize, &canvas, inner.row(1))
+    // A file without free pages is healthy, so this bar does not turn red as it fills.
+    renderSize("in use", view.dbSizeInUse, of: view.dbSize, &canvas, inner.row(1), role: .ok)
     renderSize("size", view.dbSize, of: quota, &canvas, inner.row(2))
     canvas.line(
       [
@@ -108,11 +109,13 @@ struct EtcdScreen {
   }
 
   private func renderSize(
-    _ label: String, _ bytes: Int, of total: Int, _ canvas: inout Canvas, _ rect: Rect
+    _ label: String, _ bytes: Int, of total: Int, _ canvas: inout Canvas, _ rect: Rect,
+    role: Role? = nil
   ) {
     Gauge(
       label, value: bytes, of: max(total, 1),
-      text: "\(bytesText(Int64(bytes))) of \(bytesText(Int64(total)))", labelWidth: 6, textWidth: 18
+      text: "\(bytesText(Int64(bytes))) of \(bytesText(Int64(total)))", labelWidth: 6,
+      textWidth: 18, style: role.map { canvas.theme[$0] }
     ).render(into: &canvas.frame.buffer, in: rect, theme: canvas.theme)
   }
 

@@ -77,20 +77,15 @@ struct NetworkScreen {
     func widest(_ text: (NetworkStatus.Service) -> String) -> Int {
       model.services.prefix(100).map { text($0).count }.max() ?? 0
     }
-    func name(_ service: NetworkStatus.Service) -> String {
-      (service.reference.kind == .ingress ? "ing/" : "")
-        + (service.key.namespace == "default" ? service.key.name : service.key.text)
-    }
     let loads: [Load] = canvas.state.timeline.world.loads.filter { $0.target.kind == .service }
     var columns = [
-      Column(
-        "SERVICE", width: min(max(widest(name), 12), 20), weight: 1, priority: 9, cutsMiddle: true),
+      Column("SERVICE", width: 12, weight: 1, priority: 9, cutsMiddle: true),
       Column("TYPE", width: 12, priority: 2),
       Column("ADDRESS", width: min(max(widest(\.address), 7), 15), priority: 4),
       Column("PORTS", width: min(max(widest(\.ports), 5), 20), priority: 3),
       Column("READY", width: 7, alignment: .right, priority: 8),
       Column("OK", width: 4, alignment: .right, priority: 8),
-      Column("SUCCESS", width: 10, weight: 2, priority: 7),
+      Column("SUCCESS", width: 14, weight: 2, priority: 7),
       Column("ERRORS", width: 10, weight: 1, priority: 5),
       Column("CAUSE", width: 11, priority: 6),
     ]
@@ -106,7 +101,10 @@ struct NetworkScreen {
           theme[role])
       }
       switch column {
-      case 0: return .text(name(service))
+      case 0 where service.key.isSystemComponent: return .text(service.key.name, theme[.dim])
+      case 0:
+        let name: String = service.key.namespace == "default" ? service.key.name : service.key.text
+        return .text(service.reference.kind == .ingress ? "ing/" + name : name)
       case 1: return .text(service.type, theme[.dim])
       case 2: return .text(service.address.isEmpty ? "-" : service.address, theme[.dim])
       case 3: return .text(service.ports, theme[.dim])

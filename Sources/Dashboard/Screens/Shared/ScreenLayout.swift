@@ -79,10 +79,12 @@ struct ScreenLayout: Sendable, Hashable {
   }
 
   private mutating func split(_ rect: Rect, _ left: Pane, _ right: Pane) {
-    // Without boxes, the right pane's selection marker is the gap between the two.
-    let width: Int = min(max(rect.width * 45 / 100, 38), 90) - (style == .boxes ? 0 : 1)
-    let parts: (left: Rect, rest: Rect) = rect.cut(left: width)
-    panes[left] = parts.left
+    // At 80 columns, the nodes and the pods' names both fit only without a gap between them.
+    let isTight: Bool = rect.width <= 80
+    let parts: (left: Rect, rest: Rect) = rect.cut(
+      left: isTight ? 37 : min(max(rect.width * 45 / 100, 38), 90))
+    let hasGap: Bool = style != .boxes && !(isTight && left == .nodes)
+    panes[left] = hasGap ? parts.left.cut(right: 1).rest : parts.left
     panes[right] = parts.rest
   }
 }
