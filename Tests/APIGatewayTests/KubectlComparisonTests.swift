@@ -3,8 +3,15 @@
   import Testing
 
   struct KubectlComparisonTests {
+    /// Other versions word some of their own messages differently.
+    static func hasRecordedVersion() async throws -> Bool {
+      guard let kubectl = Tool.find("kubectl") else { return false }
+      return try await Tool.run(kubectl, ["version", "--client"]).output.contains("v1.34.")
+    }
+
     /// Only the sections that depend least on how fast controllers react.
-    @Test(.needs("kubectl", "python3")) func kubectlPrintsWhatARealClusterDoes() async throws {
+    @Test(.needs("python3"), .enabled("needs kubectl 1.34") { try await hasRecordedVersion() })
+    func kubectlPrintsWhatARealClusterDoes() async throws {
       let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent()
       let binary = Bundle.main.bundleURL.appendingPathComponent("orrery").path
