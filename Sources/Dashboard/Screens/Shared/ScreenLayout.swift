@@ -80,11 +80,10 @@ struct ScreenLayout: Sendable, Hashable {
 
   private mutating func split(_ rect: Rect, _ left: Pane, _ right: Pane) {
     // At 80 columns, the nodes and the pods' names both fit only without a gap between them.
-    let isTight: Bool = rect.width <= 80
+    let isTight: Bool = rect.width <= 80 && left == .nodes
     let parts: (left: Rect, rest: Rect) = rect.cut(
       left: isTight ? 37 : min(max(rect.width * 45 / 100, 38), 90))
-    let hasGap: Bool = style != .boxes && !(isTight && left == .nodes)
-    panes[left] = hasGap ? parts.left.cut(right: 1).rest : parts.left
+    panes[left] = style == .boxes || isTight ? parts.left : parts.left.cut(right: 1).rest
     panes[right] = parts.rest
   }
 }
