@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import PersistentCollections
 
 /// Makes Event objects and correlates repeats (client-go's `tools/record`): the same event again
 /// raises `count` by a patch; ten similar ones within ten minutes become a combined one; a source
@@ -49,8 +50,9 @@ struct EventRecorder: Sendable {
   let host: String
   private let reporter: Shared<Event.Reporter>
   private var names = EventNames()
-  private var seen = LookupTable<Digest, Seen>()
-  private var similar = LookupTable<Digest, Similar>()
+  // Hash tables of a kubelet's few dozen entries would be less than half full.
+  private var seen: PersistentMap<UInt64, Seen> = PersistentMap()
+  private var similar: PersistentMap<UInt64, Similar> = PersistentMap()
   /// The event before: the next is often about the same object.
   private var previous: Event?
   /// The texts said last: a kubelet says the same of each of a hundred pods.
@@ -87,9 +89,9 @@ struct EventRecorder: Sendable {
     let wall = said.time.wall.truncatedToSeconds
 
     let correlated: Correlated
-    if var earlier = seen[key] {
+    if var earlier = seen[key.value] {
       earlier.count += 1
-      seen[key] = earlier
+      seen[key.value] = earlier
       let namespace = target.namespace.isEmpty ? "default" : target.namespace
       var request = APIRequest(.patch, .event, namespace: namespace, name: earlier.name)
       let document = JSONValue.object(
@@ -105,7 +107,7 @@ struct EventRecorder: Sendable {
     } else {
       let new = Seen(name: names.next(about: target, at: said.time.wall), count: 1, first: wall)
       if seen.count >= 4096 { seen.removeAll() }
-      seen[key] = new
+      seen[key.value] = new
       correlated = Correlated(request: creation(of: said, text, new, first: wall, last: wall))
     }
     let passes = spam[source, default: TokenBucketPerFiveMinutes(at: now)].take(at: now)
@@ -164,12 +166,12 @@ struct EventRecorder: Sendable {
   private mutating func isOneOfMany(_ key: Digest, _ message: String, _ now: Tick) -> Bool {
     var digest = Digest()
     digest.combine(message)
-    var record = similar[key] ?? Similar(message: digest, last: now)
+    var record = similar[key.value] ?? Similar(message: digest, last: now)
     if now - record.last > .seconds(600) { record = Similar(message: digest, last: now) }
     record.last = now
     let isOneOfMany = record.reachesLimit(adding: digest)
     if similar.count >= 4096 { similar.removeAll() }
-    similar[key] = record
+    similar[key.value] = record
     return isOneOfMany
   }
 }

@@ -27,9 +27,11 @@ extension KubeletWork {
       let before = old.conditions[status.conditions[at].type]
       status.conditions[at].lastTransitionTime =
         before?.status == status.conditions[at].status ? before?.lastTransitionTime : now
-      // Most conditions are unchanged, or changed together with the previous one.
+      // Most conditions are unchanged, or changed together with an earlier one.
       if let before, status.conditions[at].share(with: before) { continue }
-      if at > 0 { _ = status.conditions[at].share(with: status.conditions[at - 1]) }
+      for earlier in 0..<at {
+        if status.conditions[at].share(with: status.conditions[earlier]) { break }
+      }
     }
     status.startTime = old.startTime ?? now
     if old.startTime != nil, Self.isEqualByKubelet(old, status) { return }

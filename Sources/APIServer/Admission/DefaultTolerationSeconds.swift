@@ -7,19 +7,24 @@ struct DefaultTolerationSeconds: PodAdmissionPlugin {
   }
 
   func admit(pod: inout Pod, _ call: Call, _ server: APIServer) -> Outcome? {
-    let missing: [Toleration] = missingTolerations(pod, server.configuration)
-    if !missing.isEmpty { pod.spec.tolerations += missing }
+    let given: [Toleration] = pod.spec.tolerations
+    let missing: [Toleration] = Self.missing(
+      from: given, notReady: server.configuration.notReadyTolerationSeconds,
+      unreachable: server.configuration.unreachableTolerationSeconds)
+    guard !missing.isEmpty else { return nil }
+    pod.spec.tolerations = given.isEmpty && missing == Self.usual ? Self.usual : given + missing
     return nil
   }
 
-  private func missingTolerations(_ pod: Pod, _ configuration: APIServer.Configuration)
+  /// One array for most pods.
+  private static let usual: [Toleration] = missing(from: [], notReady: 300, unreachable: 300)
+
+  private static func missing(from given: [Toleration], notReady: Int64, unreachable: Int64)
     -> [Toleration]
   {
-    [
-      (Taint.notReady, configuration.notReadyTolerationSeconds),
-      (Taint.unreachable, configuration.unreachableTolerationSeconds),
-    ].compactMap { key, seconds -> Toleration? in
-      let isSaid: Bool = pod.spec.tolerations.contains {
+    [(Taint.notReady, notReady), (Taint.unreachable, unreachable)].compactMap {
+      key, seconds -> Toleration? in
+      let isSaid: Bool = given.contains {
         ($0.key == key || $0.key.isEmpty) && ($0.effect == "NoExecute" || $0.effect.isEmpty)
       }
       if isSaid { return nil }

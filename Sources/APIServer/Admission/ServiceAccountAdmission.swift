@@ -40,11 +40,9 @@ struct ServiceAccountAdmission: PodAdmissionPlugin {
       "kube-api-access-"
       + server.suffix(APIServer.subject(.serviceAccount, pod.metadata.namespace, pod.metadata.name))
     var isUsed = false
-    let mount = JSONValue.object(
-      JSONObject([
-        ("mountPath", .string(Self.mountPath)), ("name", .string(name)),
-        ("readOnly", .bool(true)),
-      ]))
+    var fields: JSONObject = Self.tokenMount
+    fields["name"] = .string(name)
+    let mount: JSONValue = .object(fields)
     func add(to containers: inout [Container]) {
       for at in containers.indices {
         var mounts: [JSONValue] = []
@@ -68,6 +66,11 @@ struct ServiceAccountAdmission: PodAdmissionPlugin {
     guard case .object(let object) = mount else { return false }
     return object["mountPath"] == .string(mountPath)
   }
+
+  /// All pods share its values, except the name.
+  private static let tokenMount: JSONObject = JSONObject([
+    ("mountPath", .string(mountPath)), ("name", .null), ("readOnly", .bool(true)),
+  ])
 
   /// One box for all pods; fields are sorted, as the codec writes and reads them.
   private static let tokenVolume: Carried = {

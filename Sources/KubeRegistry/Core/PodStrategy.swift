@@ -6,11 +6,22 @@ struct PodStrategy: TypedStrategy {
 
   func applyDefaults(_ pod: inout Pod) -> Bool { pod.applyDefaults() }
 
+  /// Shared by all new pods, whose first revisions stay in etcd until they are compacted.
+  private static let newStatuses: [Shared<PodStatus>] =
+    ["BestEffort", "Burstable", "Guaranteed"].map(newStatus)
+
+  private static func newStatus(_ qosClass: String) -> Shared<PodStatus> {
+    var status: PodStatus = PodStatus()
+    status.phase = "Pending"
+    status.qosClass = qosClass
+    return Shared(wrappedValue: status)
+  }
+
   func created(_ object: Pod, now: Timestamp) -> Pod? {
     var pod: Pod = object
-    pod.status = PodStatus()
-    pod.status.phase = "Pending"
-    pod.status.qosClass = pod.spec.computedQOSClass
+    let qosClass: String = pod.spec.computedQOSClass
+    pod.$status =
+      Self.newStatuses.first { $0.wrappedValue.qosClass == qosClass } ?? Self.newStatus(qosClass)
     if !pod.spec.schedulingGates.isEmpty {
       pod.status.conditions.set(
         Condition(

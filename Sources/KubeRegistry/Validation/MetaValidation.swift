@@ -46,6 +46,7 @@ extension Validator {
   }
 
   mutating func metadataUpdate(_ new: ObjectMeta, _ old: ObjectMeta) {
+    guard new != old else { return }
     if old.deletionTimestamp != nil {
       let added = new.finalizers.filter { !old.finalizers.contains($0) }
       if !added.isEmpty {
