@@ -83,10 +83,15 @@ extension World {
     guard case .message(let message) = payload,
       case .cloud(let client, let request) = message.content
     else { return }
-    let response = cloud.handle(request)
-    guard processes[client].isAlive, isOpen(processes[id].host, processes[client].host) else {
-      return
+    guard isOpen(processes[id].host, processes[client].host) else {
+      // Without an answer, the controller's worker would wait for ever.
+      let timeout: CloudResponse = CloudResponse(
+        id: request.id, result: .failed("dial tcp \(hosts[processes[id].host].ip):443: i/o timeout")
+      )
+      return send(.cloudResponse(timeout), to: client, after: Connection.dialTimeout, cause: cause)
     }
+    let response = cloud.handle(request)
+    guard processes[client].isAlive else { return }
     send(.cloudResponse(response), to: client, after: cloudLatency(client), cause: cause)
   }
 

@@ -1,0 +1,16 @@
+# The cloud controller manager asks about a stopped machine every five seconds. A call that is lost
+# while its master is cut off must time out, or the shutdown taint would never be removed.
+apiVersion: orrery/v1
+kind: Scenario
+metadata: {name: cloud-call-times-out}
+cluster: {masters: 1, workers: 1}
+timeline:
+  - until: converged
+  - fail: node/worker-1
+  - wait: 70s
+  - {kubectl: describe node worker-1, output: node.cloudprovider.kubernetes.io/shutdown}
+  - fault: node/master-1 cut
+  - wait: 20s
+  - heal: all
+  - kubectl: run web --image=nginx
+  - expect: {pods: {selector: run=web, ready: 1}, within: 2m}
