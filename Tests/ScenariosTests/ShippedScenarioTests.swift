@@ -23,6 +23,8 @@ struct ShippedScenarioTests {
   @Test(arguments: ["behavior", "files", "logs-and-exec"])
   func holdsForContainers(_ name: String) throws { try holdsForEtcd("Containers/\(name).yaml") }
 
+  @Test func aLostCloudCallTimesOut() throws { try holdsForEtcd("cloud-call-times-out.yaml") }
+
   @Test(arguments: ["etcd-disaster.yaml", "etcd-restore.yaml", "replace-a-member.yaml"])
   func holdsForEtcd(_ file: String) throws {
     var runner = ScenarioRunner(try ScenarioReader.read(path: DataFile.path(file)))

@@ -12,5 +12,6 @@ timeline:
   - fault: node/master-1 cut
   - wait: 20s
   - heal: all
+  - wait: 20s
   - kubectl: run web --image=nginx
   - expect: {pods: {selector: run=web, ready: 1}, within: 2m}
