@@ -84,15 +84,22 @@ extension World {
       case .cloud(let client, let request) = message.content
     else { return }
     guard isOpen(processes[id].host, processes[client].host) else {
-      // Without an answer, the controller's worker would wait for ever.
-      let timeout: CloudResponse = CloudResponse(
-        id: request.id, result: .failed("dial tcp \(hosts[processes[id].host].ip):443: i/o timeout")
-      )
-      return send(.cloudResponse(timeout), to: client, after: Connection.dialTimeout, cause: cause)
+      return timeOutCloudCall(payload, cause: cause)
     }
     let response = cloud.handle(request)
     guard processes[client].isAlive else { return }
     send(.cloudResponse(response), to: client, after: cloudLatency(client), cause: cause)
+  }
+
+  /// If an undeliverable payload is a call to the cloud, fails it, or its caller would wait for ever.
+  mutating func timeOutCloudCall(_ payload: Payload, cause: TraceID) {
+    guard case .message(let message) = payload,
+      case .cloud(let client, let request) = message.content
+    else { return }
+    let address: String = hosts[processes[processes.cloud].host].ip + ":443"
+    let response: CloudResponse = CloudResponse(
+      id: request.id, result: .failed("dial tcp \(address): i/o timeout"))
+    send(.cloudResponse(response), to: client, after: Connection.dialTimeout, cause: cause)
   }
 
   /// How long a call of a provider's API is under way, there and back each: some tens of

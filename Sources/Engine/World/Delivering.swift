@@ -26,13 +26,15 @@ extension World {
       perform(control, on: id, cause: delivery.cause)
       return
     }
-    guard delivery.isFor(processes[id].incarnation) else { return }
+    guard delivery.isFor(processes[id].incarnation) else {
+      return timeOutCloudCall(delivery.payload, cause: delivery.cause)
+    }
     switch processes[id].state {
     case .running: break
     case .paused:
       processes[id].backlog.append(delivery)
       return
-    case .stopped, .starting: return
+    case .stopped, .starting: return timeOutCloudCall(delivery.payload, cause: delivery.cause)
     }
     hand(delivery.payload, to: id, cause: delivery.cause)
   }

@@ -1,5 +1,5 @@
 # The cloud controller manager asks about a stopped machine every five seconds. A call that is lost
-# while its master is cut off must time out, or the shutdown taint would never be removed.
+# while either side is unreachable must time out, or the shutdown taint would never go.
 apiVersion: orrery/v1
 kind: Scenario
 metadata: {name: cloud-call-times-out}
@@ -15,3 +15,11 @@ timeline:
   - wait: 20s
   - kubectl: run web --image=nginx
   - expect: {pods: {selector: run=web, ready: 1}, within: 2m}
+  - kubectl: delete pod web
+  - fail: node/worker-1
+  - wait: 70s
+  - fail: node/cloud
+  - wait: 10s
+  - heal: all
+  - kubectl: run again --image=nginx
+  - expect: {pods: {selector: run=again, ready: 1}, within: 2m}
