@@ -57,6 +57,7 @@ let gatewayPackages: [Target.Dependency] = [
   gated("GRPCProtobuf", "grpc-swift-protobuf"),
   gated("SwiftProtobuf", "swift-protobuf"),
   gated("NIOCore", "swift-nio"),
+  gated("NIOPosix", "swift-nio"),
   gated("NIOHTTP2", "swift-nio-http2"),
 ]
 let httpsPackages: [Target.Dependency] = [
@@ -69,7 +70,6 @@ let httpsPackages: [Target.Dependency] = [
   gated("X509", "swift-certificates"),
 ]
 let testClientPackages: [Target.Dependency] = [
-  gated("NIOPosix", "swift-nio"),
   gated("NIOHPACK", "swift-nio-http2"),
   gated("NIOSSL", "swift-nio-ssl"),
 ]
@@ -269,7 +269,7 @@ let package = Package(
     tests(
       "APIGateway",
       ["APIGateway", "Basics", "Engine", "FileAccess", "Gateway", "KubeAPI", "Scenarios"]
-        + testClientPackages,
+        + httpsPackages,
       exclude: ["Data"]),
     tests("EndToEnd", ["Ncurses", "TerminalCore"], exclude: ["Stories"]),
   ]

@@ -14,16 +14,16 @@
   extension ServedCluster {
     /// Runs `body` while a program runs in a tmux server of its own.
     func inTerminal(_ command: String, _ body: () async throws -> Void) async throws {
-      // In the foreground, because Foundation would wait for a daemon as if it were the child itself.
-      let server = Task { try await shell("tmux -S tmux -f /dev/null -D || true") }
+      // Foundation sees a child end when a socket closes, so the daemon must inherit none.
       try await shell(
-        "until [ -S tmux ]; do sleep 0.1; done; tmux -S tmux new-session -d -x 160 -y 40 'exec env \(command)'"
-      )
+        """
+        bash -c 'for fd in $(ls /dev/fd); do [ $fd -le 2 ] || eval "exec $fd>&-"; done
+          exec tmux -S tmux -f /dev/null new-session -d -x 160 -y 40 "$0"' 'exec env \(command)'
+        """)
       var failure: (any Error)?
       do { try await body() } catch { failure = error }
       // tmux inherits this thread's blocked signals, so it would not obey kill-server.
       _ = try? await shell("kill -9 $(tmux -S tmux display -p '#{pid} #{pane_pid}')")
-      _ = await server.result
       if let failure { throw failure }
     }
 

@@ -1,6 +1,7 @@
 #if Doors
   import Dispatch
   import NIOCore
+  import NIOPosix
   import Synchronization
 
   /// A server on one port, which closes and reopens as a simulated process stops and starts.
@@ -50,7 +51,7 @@
         state.withLock { $0.socket = nil }
         reopenIfNeeded()
       }
-      if !isAccepting { try? await socket.close() }
+      if !isAccepting { try? await Self.close(socket).get() }
     }
 
     /// Reopens the port, or closes it and drops its connections.
@@ -60,10 +61,19 @@
         return state
       }
       guard !isAccepting else { return reopenIfNeeded() }
-      current.socket?.close(promise: nil)
+      if let socket: any Channel = current.socket { _ = Self.close(socket) }
       for connection in current.connections.values {
         connection.eventLoop.scheduleTask(in: Self.dropDelay) { connection.close(promise: nil) }
       }
+    }
+
+    /// Stops accepting, lets every event loop hand over the connections that it is setting up, and
+    /// then closes. SwiftNIO traps on a connection that arrives after its server has closed.
+    private static func close(_ socket: any Channel) -> EventLoopFuture<Void> {
+      socket.setOption(.autoRead, value: false).flatMap {
+        let loops: EventLoopIterator = MultiThreadedEventLoopGroup.singleton.makeIterator()
+        return EventLoopFuture.andAllComplete(loops.map { $0.submit {} }, on: socket.eventLoop)
+      }.flatMap { socket.close() }
     }
 
     private func reopenIfNeeded() {
