@@ -5,8 +5,8 @@ import Raft
 /// Single figures of a member, read in place: for whoever looks after every step.
 extension EtcdMember {
   /// 0 while the process is not running.
-  public var committedIndex: UInt64 { running?.wrappedValue.node.committed ?? 0 }
-  public var firstIndex: UInt64 { running?.wrappedValue.node.firstIndex ?? 0 }
+  public var committedIndex: UInt64 { running?.withPointer { $0.pointee.node.committed } ?? 0 }
+  public var firstIndex: UInt64 { running?.withPointer { $0.pointee.node.firstIndex } ?? 0 }
   public var lastIndex: UInt64 { running?.wrappedValue.node.lastIndex ?? 0 }
   public var appliedIndex: UInt64 { running?.wrappedValue.state.index ?? 0 }
   public var term: UInt64 { running?.wrappedValue.node.term ?? 0 }

@@ -9,7 +9,8 @@ import Raft
 /// timer armed last is due, and after a crash makes the member anew with `crash()` and a `start`
 /// that holds what the disk kept.
 public struct EtcdMember: Sendable {
-  public let config: EtcdConfig
+  /// Boxed, so that a member is two words to copy.
+  @Shared public private(set) var config: EtcdConfig
   /// The running process; nil before `start` and after a crash.
   ///
   /// In a box: its hundreds of words stay where they are while one is read or a step is taken.

@@ -53,10 +53,20 @@ public struct Message: Sendable {
   public var vote: UInt64
   /// On a rejected append: the last index at which the logs may still agree.
   public var rejectHint: UInt64
-  public var entries: [Entry]
   public var snapshot: Snapshot?
+  // Nil where empty: a write copies messages some 85 times, and even an empty array is retained.
+  private var storedEntries: [Entry]?
+  private var storedResponses: [Message]?
+
+  public var entries: [Entry] {
+    get { storedEntries ?? [] }
+    set { storedEntries = newValue.isEmpty ? nil : newValue }
+  }
   /// On `storageAppend` and `storageApply`: what to deliver once the work is done.
-  public var responses: [Message]
+  public var responses: [Message] {
+    get { storedResponses ?? [] }
+    set { storedResponses = newValue.isEmpty ? nil : newValue }
+  }
 
   public init(
     _ type: MessageType, to: UInt64 = 0, from: UInt64 = 0, term: UInt64 = 0, logTerm: UInt64 = 0,
@@ -75,9 +85,9 @@ public struct Message: Sendable {
     self.commit = commit
     self.vote = vote
     self.rejectHint = rejectHint
-    self.entries = entries
     self.snapshot = snapshot
-    self.responses = responses
+    storedEntries = entries.isEmpty ? nil : entries
+    storedResponses = responses.isEmpty ? nil : responses
   }
 
   /// No member: an unknown leader, an uncast vote.

@@ -125,10 +125,8 @@ extension World {
     guard etcd.launches[index].clusterID == etcd.clusterID else {
       return monitor.observeReplaced(revision: etcd.members[index].revision)
     }
-    // The figures first, and in place: a copy of a member is a hundred retains.
-    let (commit, revision) = etcd.members.withUnsafeBufferPointer {
-      ($0[index].committedIndex, $0[index].revision)
-    }
+    let commit: UInt64 = etcd.members[index].committedIndex
+    let revision: Int64 = etcd.members[index].revision
     if monitor.mustLook(
       at: index, incarnation: processes[id].incarnation, commit: commit, revision: revision)
     {
@@ -142,19 +140,16 @@ extension World {
   ) {
     let checked = monitor.checkedCommit(of: index, incarnation: incarnation)
     if commit > checked {
-      let first = etcd.members.withUnsafeBufferPointer { $0[index].firstIndex }
-      var entry = max(checked + 1, first)
+      var entry = max(checked + 1, etcd.members[index].firstIndex)
       while entry <= commit {
-        if let term = etcd.members.withUnsafeBufferPointer({ $0[index].entryTerm(at: entry) }) {
+        if let term = etcd.members[index].entryTerm(at: entry) {
           monitor.observe(entry, term: term, member: index, at: now)
         }
         entry += 1
       }
       monitor.checked(commit, of: index)
     }
-    if monitor.observe(revision, of: index, at: now),
-      let store = etcd.members.withUnsafeBufferPointer({ $0[index].store })
-    {
+    if monitor.observe(revision, of: index, at: now), let store = etcd.members[index].store {
       noteWrites(in: store, after: monitor.appliedRevision)
       checkOrdinals(in: store, after: monitor.appliedRevision)
       checkQuotas(in: store, after: monitor.appliedRevision)

@@ -69,8 +69,8 @@ public struct Process: Sendable {
     self.index = index
   }
 
-  public var isRunning: Bool { state == .running }
-  package var isAlive: Bool { state == .running || state == .paused }
+  @inline(__always) public var isRunning: Bool { state == .running }
+  @inline(__always) package var isAlive: Bool { state == .running || state == .paused }
 }
 
 extension Process {

@@ -60,8 +60,7 @@ extension World {
     guard let kubelet = processes.find(.kubelet, among: hosts[processes[id].host].processes),
       processes[kubelet].isAlive
     else { return }
-    send(
-      .criMessage(message), to: kubelet, after: loopback(on: processes[kubelet].host), cause: cause)
+    sendLocally(.criMessage(message), to: kubelet, cause: cause)
   }
 
   mutating func startRuntime(_ id: ProcessID, cause: TraceID) {

@@ -141,12 +141,9 @@ extension World {
       let runtime = processes.find(.containerRuntime, among: hosts[processes[id].host].processes)
     else { return }
     if processes[runtime].isAlive {
-      for request in criRequests {
-        send(
-          .cri(request), to: runtime, after: loopback(on: processes[runtime].host), cause: cause)
-      }
+      for request in criRequests { sendLocally(.cri(request), to: runtime, cause: cause) }
     } else {
-      send(.runtimeGone, to: id, after: loopback(on: processes[id].host), cause: cause)
+      sendLocally(.runtimeGone, to: id, cause: cause)
     }
   }
 
@@ -299,6 +296,13 @@ extension World {
     _ content: Message.Content, to id: ProcessID, after span: Span, cause: TraceID
   ) {
     schedule(.message(Message(content, at: now)), to: id, at: now + span, cause: cause)
+  }
+
+  /// Sends a message to a process on the sender's own host.
+  mutating func sendLocally(_ content: Message.Content, to id: ProcessID, cause: TraceID) {
+    let host: HostID = processes[id].host
+    let span: Span = network.transit(from: host, to: host, at: now)
+    send(content, to: id, after: span, cause: cause)
   }
 
   // Inlined, as a call in the midst of a step would be handed a copy of the world.
