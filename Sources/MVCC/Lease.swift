@@ -12,6 +12,11 @@ public struct Lease: Sendable, Equatable, Digestible {
   /// Seconds: server/lease/lessor.go, MaxLeaseTTL.
   public static let maximumTTL: Int64 = 9_000_000_000
 
+  /// Whether both are equal and keep their keys in the same storage.
+  func isIdentical(to other: Lease) -> Bool {
+    id == other.id && grantedTTL == other.grantedTTL && keys.isIdentical(to: other.keys)
+  }
+
   public func digest(into digest: inout Digest) {
     digest.combine(Int(id))
     digest.combine(Int(grantedTTL))

@@ -59,7 +59,11 @@ public struct Store: Sendable {
     live.share(with: other.live) { $0 === $1 }
     graves.share(with: other.graves) { $0 === $1 }
     history.share(with: other.history) { $0.kv === $1.kv && $0.before === $1.before }
-    leases.share(with: other.leases) { $0 == $1 }
+    // One lease holds all recent Events, so its keys are shared piece by piece.
+    for (id, theirs) in other.leases where leases[id]?.keys.isIdentical(to: theirs.keys) == false {
+      leases.modify(id) { $0.keys.share(with: theirs.keys) { _, _ in true } }
+    }
+    leases.share(with: other.leases) { $0.isIdentical(to: $1) }
   }
 
   // MARK: Writing

@@ -4,6 +4,9 @@
 // so that it costs no more than a look at what was written since the last time.
 
 extension PersistentMap {
+  /// Whether both have the same storage, and so certainly the same entries.
+  @inlinable public func isIdentical(to other: PersistentMap) -> Bool { root === other.root }
+
   /// Takes over the storage of `other` for the entries of which `isSame` says so.
   @inlinable
   public mutating func share(

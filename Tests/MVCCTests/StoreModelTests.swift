@@ -152,10 +152,12 @@ import Testing
       let key = randomKey(&random)
       let draw = random.below(40)
       let request: (inout Store) throws -> Void = { store in
+        if step == 0 { try store.leaseGrant(id: 1, ttl: 60, minimumTTL: 1) }
         switch draw {
         case 0 where store.revision > store.compactRevision + 30:
           try store.compact(store.revision - 20)
         case 1..<8: _ = store.deleteRange(DeleteRangeRequest(key: key))
+        case 8..<24: _ = try store.put(PutRequest(key: key, value: Blob("v\(step)"), lease: 1))
         default: _ = try store.put(PutRequest(key: key, value: Blob("v\(step)")))
         }
       }
