@@ -23,24 +23,31 @@ public enum ImageCatalogue {
     ("traefik", 53_411_902), ("grafana", 161_722_380), ("prometheus", 121_240_337),
   ]
 
+  private static let slash: UInt8 = UInt8(ascii: "/")
+  private static let colon: UInt8 = UInt8(ascii: ":")
+  private static let at: UInt8 = UInt8(ascii: "@")
+
   /// `nginx` becomes `docker.io/library/nginx:latest`: the reference the runtime works with.
   public static func normalized(_ image: String) -> String {
-    var name = image
-    let first = name.prefix { $0 != "/" }
-    let hasHost =
-      first.count < name.count
-      && (first.contains(".") || first.contains(":") || first == "localhost")
-    if !hasHost { name = hub + name }
-    let path = name.dropFirst(hub.count)
-    if name.hasPrefix(hub), !path.contains("/") { name = "\(hub)library/\(path)" }
-    return tag(of: name) == nil && !name.contains("@") ? name + ":latest" : name
+    let first: Substring.UTF8View = image.utf8.prefix { $0 != slash }
+    let hasHost: Bool =
+      first.endIndex < image.endIndex
+      && (first.contains(UInt8(ascii: ".")) || first.contains(colon)
+        || first.elementsEqual("localhost".utf8))
+    var name: String = hasHost ? image : hub + image
+    let path: Substring.UTF8View = name.utf8.dropFirst(hub.utf8.count)
+    if name.hasPrefix(hub), !path.contains(slash) { name = hub + "library/" + Substring(path) }
+    return tag(of: name) == nil && !name.utf8.contains(at) ? name + ":latest" : name
   }
 
   /// The tag as `latest` of `nginx:latest`; nil where none is written.
   static func tag(of image: String) -> String? {
-    let last = image.split(separator: "/", omittingEmptySubsequences: false).last ?? ""
-    guard let colon = last.lastIndex(of: ":"), !last.contains("@") else { return nil }
-    return String(last[last.index(after: colon)...])
+    let last: Substring.UTF8View = image.utf8[
+      (image.utf8.lastIndex(of: slash) ?? image.startIndex)...]
+    guard let start: String.Index = last.lastIndex(of: colon), !last.contains(at) else {
+      return nil
+    }
+    return String(last[start...].dropFirst())
   }
 
   /// The reference without tag and digest.

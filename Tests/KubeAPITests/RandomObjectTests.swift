@@ -59,6 +59,27 @@ import Testing
     }
   }
 
+  @Test(arguments: [
+    #"{"metadata":{"annotations":{"ttl":"0"},"labels":null}}"#,
+    #"{"spec":{"podCIDR":"10.0.1.0/24","taints":null}}"#,
+    #"{"metadata":{"resourceVersion":"7"},"spec":{"unschedulable":true}}"#,
+  ]) func patchingANodeKeepsItsStatus(text: String) throws {
+    var random = PRNG(seed: 14)
+    let patch = try JSONParser.parse(text)
+    for _ in 0..<20 {
+      let object = try APIObject(json: SchemaSampler.document(.node, &random))
+      let whole = try APIObject(json: object.storedJSON().mergePatched(with: patch))
+      #expect(try object.applying(Patch(.merge, patch)).body == whole.body)
+      #expect(try object.applying(Patch(.strategicMerge, patch)).body == whole.body)
+    }
+  }
+
+  @Test func uidsRoundTrip() {
+    let uid = UID(high: 0x0123_4567_89AB_CDEF, low: 0x000A_0000_0000_00F0)
+    #expect(uid.text == "01234567-89ab-cdef-000a-0000000000f0")
+    #expect(UID(text: uid.text) == uid)
+  }
+
   private func digest(_ object: APIObject) -> UInt64 {
     var digest = Digest()
     object.digest(into: &digest)

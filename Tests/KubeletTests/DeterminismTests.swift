@@ -67,6 +67,8 @@ import Testing
     #expect(ImageCatalogue.normalized("docker.io/nginx:1") == "docker.io/library/nginx:1")
     #expect(ImageCatalogue.normalized("shop/cart:v2") == "docker.io/shop/cart:v2")
     #expect(ImageCatalogue.normalized("registry.k8s.io/pause:3.10") == "registry.k8s.io/pause:3.10")
+    #expect(ImageCatalogue.normalized("localhost/a@sha256:0f") == "localhost/a@sha256:0f")
+    #expect(ImageCatalogue.normalized("") == "docker.io/library/:latest")
     #expect(ImageCatalogue.normalized("localhost:5000/a") == "localhost:5000/a:latest")
     let digest = "@sha256:fd8d9aa63ba2f0982b5304e1ee8d3b90a210bc1ffb5314d980eb6962f1a9715d"
     let pinned = try? ImageCatalogue.resolve("busybox:1.38.0" + digest).get()

@@ -22,8 +22,8 @@ extension APIStruct {
   package func digest(into digest: inout Digest) { Self.table.digest(self, into: &digest) }
 }
 
-/// One field of a struct.
-struct Field<Root>: Sendable {
+/// One field of a struct. A class, so that walking a table does not copy each field's closures.
+final class Field<Root>: Sendable {
   let name: String
   let read: @Sendable (JSONValue, inout Root) -> Void
   /// The value to write; nil where it is the empty one.
@@ -35,14 +35,15 @@ struct Field<Root>: Sendable {
   init<Value: FieldValue>(
     _ name: String, _ path: WritableKeyPath<Root, Value> & Sendable
   ) {
+    let get: @Sendable (Root) -> Value = Self.getter(path)
     self.name = name
     read = { $1[keyPath: path] = Value(json: $0) }
     write = {
-      let value = $0[keyPath: path]
+      let value = get($0)
       return value.isOmitted ? nil : value.json
     }
     empty = { Value.zero.json }
-    digest = { $0[keyPath: path].digest(into: &$1) }
+    digest = { get($0).digest(into: &$1) }
   }
 
   /// A field whose JSON is not that of its Swift type.
@@ -51,14 +52,15 @@ struct Field<Root>: Sendable {
     read: @escaping @Sendable (JSONValue) -> Value,
     write: @escaping @Sendable (Value) -> JSONValue
   ) {
+    let get: @Sendable (Root) -> Value = Self.getter(path)
     self.name = name
     self.read = { $1[keyPath: path] = read($0) }
     self.write = {
-      let value = $0[keyPath: path]
+      let value = get($0)
       return value.isOmitted ? nil : write(value)
     }
     empty = { write(Value.zero) }
-    digest = { $0[keyPath: path].digest(into: &$1) }
+    digest = { get($0).digest(into: &$1) }
   }
 
   /// A field that several stored ones make up; those that `digest` them are other fields or it.
@@ -73,6 +75,20 @@ struct Field<Root>: Sendable {
     self.write = write
     self.empty = { empty }
     self.digest = digest
+  }
+
+  /// Reads a stored property at its offset, because applying a key path takes some 600 instructions.
+  private static func getter<Value>(_ path: WritableKeyPath<Root, Value> & Sendable)
+    -> @Sendable (Root) -> Value
+  {
+    guard let offset: Int = MemoryLayout<Root>.offset(of: path) else {
+      return { $0[keyPath: path] }
+    }
+    return { root in
+      withUnsafePointer(to: root) {
+        UnsafeRawPointer($0).load(fromByteOffset: offset, as: Value.self)
+      }
+    }
   }
 
   /// A list of names that the API holds as structs with one field: `[{key: …}, …]`.

@@ -24,18 +24,19 @@ public enum Base64 {
       var count = 0
       var at = 0
       while at < bytes.count {
-        let held = min(3, bytes.count - at)
-        var group = UInt32(bytes[at]) << 16
-        if held > 1 { group |= UInt32(bytes[at + 1]) << 8 }
-        if held > 2 { group |= UInt32(bytes[at + 2]) }
-        for index in 0..<(isPadded ? 4 : held + 1) {
-          out[count] =
-            index <= held ? alphabet[Int(group >> UInt32(18 - 6 * index) & 63)] : UInt8(ascii: "=")
-          count += 1
-        }
+        var group: Int = Int(bytes[at]) << 16
+        if at + 1 < bytes.count { group |= Int(bytes[at + 1]) << 8 }
+        if at + 2 < bytes.count { group |= Int(bytes[at + 2]) }
+        out[count] = alphabet[group >> 18]
+        out[count + 1] = alphabet[group >> 12 & 63]
+        out[count + 2] = alphabet[group >> 6 & 63]
+        out[count + 3] = alphabet[group & 63]
+        count += 4
         at += 3
       }
-      return count
+      let padding: Int = at - bytes.count
+      for index in (count - padding)..<count { out[index] = UInt8(ascii: "=") }
+      return isPadded ? count : count - padding
     }
   }
 

@@ -89,6 +89,11 @@ struct JSONWriter {
 
   private mutating func write(string text: String) {
     bytes.append(0x22)
+    defer { bytes.append(0x22) }
+    let isPlain: Bool? = text.utf8.withContiguousStorageIfAvailable {
+      $0.allSatisfy { $0 >= 0x20 && $0 != 0x22 && $0 != 0x5C && $0 != 0x7F }
+    }
+    if isPlain == true { return put(text) }
     for byte in text.utf8 {
       switch byte {
       case 0x22: put("\\\"")
@@ -104,6 +109,5 @@ struct JSONWriter {
       default: bytes.append(byte)
       }
     }
-    bytes.append(0x22)
   }
 }

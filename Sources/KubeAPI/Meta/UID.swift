@@ -19,12 +19,19 @@ public struct UID: Hashable, Comparable, Sendable {
   /// `8-4-4-4-12` hexadecimal digits; empty for `none`.
   public var text: String {
     if isNone { return "" }
-    func hex(_ value: UInt64, _ digits: Int) -> String {
-      let text = String(value, radix: 16)
-      return String(repeating: "0", count: digits - text.count) + text
+    return String(unsafeUninitializedCapacity: 36) { bytes in
+      var count: Int = 0
+      for position in 0..<32 {
+        if position == 8 || position == 12 || position == 16 || position == 20 {
+          bytes[count] = UInt8(ascii: "-")
+          count += 1
+        }
+        let digit: UInt8 = UInt8((position < 16 ? high : low) >> (60 - 4 * (position % 16)) & 15)
+        bytes[count] = digit < 10 ? UInt8(ascii: "0") + digit : UInt8(ascii: "a") + digit - 10
+        count += 1
+      }
+      return count
     }
-    return hex(high >> 32, 8) + "-" + hex(high >> 16 & 0xFFFF, 4) + "-" + hex(high & 0xFFFF, 4)
-      + "-" + hex(low >> 48, 4) + "-" + hex(low & 0xFFFF_FFFF_FFFF, 12)
   }
 
   public init?(text: String) {

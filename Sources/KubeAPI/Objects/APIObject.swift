@@ -91,7 +91,11 @@ public final class APIObject: BlobContent, @unchecked Sendable {
   public var kind: ResourceKind { header.kind }
   public var resourceVersion: Int64 { header.resourceVersion }
   public var metadata: ObjectMeta { header.metadata.wrappedValue }
-  public var key: ObjectKey { header.metadata.wrappedValue.key }
+  public var key: ObjectKey {
+    header.metadata.withPointer {
+      ObjectKey(namespace: $0.pointee.namespace, name: $0.pointee.name)
+    }
+  }
   public var reference: ObjectReference { ObjectReference(kind, key) }
 
   /// A box with metadata changed by `change`; everything else is shared.

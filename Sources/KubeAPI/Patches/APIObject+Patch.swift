@@ -17,7 +17,7 @@ extension APIObject {
   }
 
   /// The same for any patch, and with the words for what is wrong with it.
-  private func applyingWhole(
+  func applyingWhole(
     _ patch: Patch, _ unknown: inout [String]?
   ) throws(APIStatus) -> APIObject {
     if patch.format != .json, patch.document.objectValue == nil {

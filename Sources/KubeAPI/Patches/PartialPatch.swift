@@ -1,20 +1,39 @@
+import Basics
+
 extension APIObject {
   /// This object with a patch that changes some of its top-level fields and touches no other: only
   /// those go through JSON. Nil where it takes the whole object, to apply the patch or to say what is
   /// wrong with it.
   ///
-  /// Components write statuses and repeated Events so: whole objects were 5 % of the time in which
-  /// 1,000 nodes converge (`orrery bench converge-1000`), their fields alone are 2 %.
+  /// Components write statuses and repeated Events this way, so it is on the hot path.
   func applyingPartly(_ patch: Patch) -> APIObject? {
     guard patch.format == .strategicMerge || patch.format == .merge,
       case .object(let changes) = patch.document
     else { return nil }
     return switch body {
     case .pod(let x): x.patchedPartly(with: changes, patch.format, besides: ["metadata", "spec"])
-    case .node(let x): x.patchedPartly(with: changes, patch.format)
+    case .node(let x): x.patchedPartly(with: changes, patch.format) ?? x.patchedBesideStatus(patch)
     case .event(let x): x.patchedPartly(with: changes, patch.format)
     default: nil
     }
+  }
+}
+
+extension Node {
+  /// Applies a patch of the metadata or spec. The status, which is most of a node, stays out of the
+  /// JSON. Nil for any other patch, and for one that fails.
+  fileprivate func patchedBesideStatus(_ patch: Patch) -> APIObject? {
+    guard case .object(let changes) = patch.document,
+      changes.fields.allSatisfy({ $0.key == "metadata" || $0.key == "spec" })
+    else { return nil }
+    var bare: Node = self
+    bare.$status = Shared(wrappedValue: NodeStatus())
+    var unknown: [String]?
+    guard var patched: Node = try? bare.boxed.applyingWhole(patch, &unknown).node else {
+      return nil
+    }
+    patched.$status = $status
+    return patched.boxed
   }
 }
 

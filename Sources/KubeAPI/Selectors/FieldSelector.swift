@@ -89,6 +89,11 @@ extension FieldSelector {
         if (pod.spec.nodeName == requirement.value) != requirement.isEqual { return false }
         continue
       }
+      // What schedulers watch with.
+      if case .pod(let pod) = object.body, requirement.field == "status.phase" {
+        if (pod.status.phase == requirement.value) != requirement.isEqual { return false }
+        continue
+      }
       guard let value = object.selectableField(requirement.field) else {
         throw object.kind.unknown(field: requirement.field)
       }
