@@ -61,6 +61,9 @@ public struct Store: Sendable {
     }
   }
 
+  /// The names in the `nodeName` index.
+  public var nodeNames: [String] { Array(byNode.keys) }
+
   public func onNode(_ name: String) -> PersistentMap<ObjectKey, APIObject> {
     byNode[name] ?? PersistentMap()
   }

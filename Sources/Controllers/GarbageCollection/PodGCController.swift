@@ -45,10 +45,14 @@ public struct PodGCController: Controller {
     let pods = context[.pod].objects
     var finished: [Pod] = []
     var absent: [String] = []
+    // Looking up each pod's node is most of a pass, so nodes are checked once each first.
+    let hasOrphans: Bool = context[.pod].nodeNames.contains {
+      !$0.isEmpty && context[.node][ObjectKey(name: $0)] == nil
+    }
     for (_, object) in pods {
       guard let pod = object.pod else { continue }
       if pod.isFinished { finished.append(pod) }
-      look(pod, &absent, &context)
+      if hasOrphans || pod.metadata.deletionTimestamp != nil { look(pod, &absent, &context) }
     }
     collectFinished(finished, &context)
     askForMissing(absent, &context)
