@@ -8,42 +8,24 @@ final class PodInfo: Sendable {
   let key: ObjectKey
   let uid: UID
   let priority: Int32
-  /// What it asks for, as counted on a node.
-  let requests: ResourceAmounts
-  /// The same with the defaults for containers without a request: what scoring counts.
-  let nonZeroMilliCPU: Int64
-  let nonZeroMemory: Int64
-  let hostPorts: [HostPort]
-  let terms: AffinityTerms
+  private let demand: Shared<Demand>
   /// True when the pod was marked for deletion.
   let isTerminating: Bool
 
-  init(_ pod: Pod) {
+  /// - Parameter sibling: another pod. If both ask for the same, as replicas do, they share it.
+  init(_ pod: Pod, sibling: PodInfo? = nil) {
     self.pod = pod
     let metadata = pod.metadata
-    let spec = pod.spec
     key = ObjectKey(namespace: metadata.namespace, name: metadata.name)
     uid = metadata.uid
-    priority = spec.priority ?? 0
+    priority = pod.spec.priority ?? 0
     isTerminating = metadata.deletionTimestamp != nil
-    hostPorts = HostPort.ports(of: spec)
-    terms =
-      spec.affinity.map { AffinityTerms($0, namespace: metadata.namespace) } ?? AffinityTerms()
-
-    let total = PodResources.requests(of: pod, PodResources.Options(usesStatus: true))
-    requests = ResourceAmounts(total)
-    let hasPodLevel = PodResources.hasPodLevelRequests(pod)
-    var defaults = ResourceList()
-    if !hasPodLevel || total["cpu"] == nil {
-      defaults["cpu"] = Quantity(milliValue: ScoredRequests.defaultMilliCPU)
+    let own: Demand = Demand(pod)
+    if let sibling, sibling.demand.wrappedValue == own {
+      demand = sibling.demand
+    } else {
+      demand = Shared(wrappedValue: own)
     }
-    if !hasPodLevel || total["memory"] == nil {
-      defaults["memory"] = Quantity(ScoredRequests.defaultMemory)
-    }
-    let nonZero = PodResources.requests(
-      of: pod, PodResources.Options(defaults: defaults, usesStatus: true))
-    nonZeroMilliCPU = ResourceAmounts.bounded(nonZero.cpuMilli)
-    nonZeroMemory = ResourceAmounts.bounded(nonZero.memoryBytes)
   }
 
   /// A newer state of the pod that `old` describes; what it asks for is taken over where nothing
@@ -61,11 +43,7 @@ final class PodInfo: Sendable {
     key = old.key
     uid = old.uid
     priority = pod.spec.priority ?? 0
-    requests = old.requests
-    nonZeroMilliCPU = old.nonZeroMilliCPU
-    nonZeroMemory = old.nonZeroMemory
-    hostPorts = old.hostPorts
-    terms = old.terms
+    demand = old.demand
     isTerminating = pod.metadata.deletionTimestamp != nil
   }
 
@@ -89,12 +67,15 @@ final class PodInfo: Sendable {
 
   /// Whether two states count the same on a node, and to every selector.
   func countsLike(_ other: PodInfo) -> Bool {
-    priority == other.priority && requests == other.requests
-      && nonZeroMilliCPU == other.nonZeroMilliCPU && nonZeroMemory == other.nonZeroMemory
-      && hostPorts == other.hostPorts
-      && isTerminating == other.isTerminating && labels == other.labels && terms == other.terms
+    priority == other.priority && demand == other.demand
+      && isTerminating == other.isTerminating && labels == other.labels
   }
 
+  var requests: ResourceAmounts { demand.wrappedValue.requests }
+  var nonZeroMilliCPU: Int64 { demand.wrappedValue.nonZeroMilliCPU }
+  var nonZeroMemory: Int64 { demand.wrappedValue.nonZeroMemory }
+  var hostPorts: [HostPort] { demand.wrappedValue.hostPorts }
+  var terms: AffinityTerms { demand.wrappedValue.terms }
   var namespace: String { key.namespace }
   var labels: StringMap { pod.metadata.labels }
   var nodeName: String { pod.spec.nodeName }
@@ -108,6 +89,39 @@ final class PodInfo: Sendable {
   func isMoreImportant(than other: PodInfo, at now: Timestamp) -> Bool {
     priority != other.priority
       ? priority > other.priority : startTime(at: now) < other.startTime(at: now)
+  }
+}
+
+/// What a pod asks of a node and of its neighbours.
+private struct Demand: Sendable, Equatable {
+  /// What it asks for, as counted on a node.
+  let requests: ResourceAmounts
+  /// The same with the defaults for containers without a request: what scoring counts.
+  let nonZeroMilliCPU: Int64
+  let nonZeroMemory: Int64
+  let hostPorts: [HostPort]
+  let terms: AffinityTerms
+
+  init(_ pod: Pod) {
+    let spec: PodSpec = pod.spec
+    hostPorts = HostPort.ports(of: spec)
+    terms =
+      spec.affinity.map { AffinityTerms($0, namespace: pod.metadata.namespace) } ?? AffinityTerms()
+
+    let total: ResourceList = PodResources.requests(of: pod, PodResources.Options(usesStatus: true))
+    requests = ResourceAmounts(total)
+    let hasPodLevel: Bool = PodResources.hasPodLevelRequests(pod)
+    var defaults: ResourceList = ResourceList()
+    if !hasPodLevel || total["cpu"] == nil {
+      defaults["cpu"] = Quantity(milliValue: ScoredRequests.defaultMilliCPU)
+    }
+    if !hasPodLevel || total["memory"] == nil {
+      defaults["memory"] = Quantity(ScoredRequests.defaultMemory)
+    }
+    let nonZero: ResourceList = PodResources.requests(
+      of: pod, PodResources.Options(defaults: defaults, usesStatus: true))
+    nonZeroMilliCPU = ResourceAmounts.bounded(nonZero.cpuMilli)
+    nonZeroMemory = ResourceAmounts.bounded(nonZero.memoryBytes)
   }
 }
 

@@ -139,7 +139,7 @@ extension SchedulerProcess {
       if !pod.spec.nodeName.isEmpty {
         addAssigned(pod, now: now, cause: cause)
       } else if Self.isOurs(pod) {
-        enqueue(PodInfo(pod), now: now, cause: cause)
+        enqueue(describe(pod), now: now, cause: cause)
       }
     case .updated(let old, let new):
       guard let old = old.pod, let new = new.pod else { return }
@@ -161,6 +161,12 @@ extension SchedulerProcess {
     }
   }
 
+  private mutating func describe(_ pod: Pod) -> PodInfo {
+    let info: PodInfo = PodInfo(pod, sibling: lastNewPod)
+    lastNewPod = info
+    return info
+  }
+
   private mutating func enqueue(_ info: PodInfo, now: Tick, cause: TraceID) {
     if !info.nominatedNodeName.isEmpty { nominator.add(info, node: info.nominatedNodeName) }
     queue.add(info, now: now, cause: cause)
@@ -168,7 +174,8 @@ extension SchedulerProcess {
 
   private mutating func addAssigned(_ pod: Pod, now: Tick, cause: TraceID) {
     let known = cache.pod(pod.metadata.uid)?.info
-    let info = known.map { PodInfo(pod, replacing: $0) } ?? PodInfo(pod)
+    let earlier: PodInfo? = known ?? queue[pod.metadata.uid]?.info
+    let info = earlier.map { PodInfo(pod, replacing: $0) } ?? describe(pod)
     if let state = cache.pod(info.uid), let known, known.countsLike(info),
       cache.details[Int(state.slot)].name == info.nodeName
     {

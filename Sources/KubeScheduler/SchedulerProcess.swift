@@ -91,6 +91,8 @@ public struct SchedulerProcess: Sendable {
   var cache = SchedulerCache()
   var queue = SchedulingQueue()
   var nominator = Nominator()
+  /// The next new pod is often a replica of this one, and shares storage with it.
+  var lastNewPod: PodInfo?
   var algorithm = SchedulingAlgorithm()
   var bindings = LookupTable<UID, Binding>()
   /// By the number of their timer.
