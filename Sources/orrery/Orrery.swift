@@ -26,6 +26,7 @@ struct Orrery: ParsableCommand {
   static func main() {
     // A file that may not grow any further is an error of its write, as a full disk is.
     signal(SIGXFSZ, SIG_IGN)
+    HugePages.enable()
     do {
       var command = try parseAsRoot()
       try command.run()
