@@ -54,7 +54,7 @@ public struct Message: Sendable {
   /// On a rejected append: the last index at which the logs may still agree.
   public var rejectHint: UInt64
   public var snapshot: Snapshot?
-  // Nil where empty: a write copies messages some 85 times, and even an empty array is retained.
+  // Nil where empty: messages are copied often, and copying retains even an empty array.
   private var storedEntries: [Entry]?
   private var storedResponses: [Message]?
 

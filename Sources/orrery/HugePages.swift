@@ -1,7 +1,7 @@
 import Platform
 
 /// Asks Linux to back a large heap with huge pages. A large cluster touches memory at random, and
-/// runs about a tenth faster with fewer TLB misses.
+/// runs faster with them: see the performance page of the manual.
 ///
 /// Where the system refuses any step, the heap simply keeps small pages.
 enum HugePages {

@@ -77,7 +77,7 @@ final class Field<Root>: Sendable {
     self.digest = digest
   }
 
-  /// Reads a stored property at its offset, because applying a key path takes some 600 instructions.
+  /// Reads a stored property at its offset, which is much faster than applying its key path.
   private static func getter<Value>(_ path: WritableKeyPath<Root, Value> & Sendable)
     -> @Sendable (Root) -> Value
   {
