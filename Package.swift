@@ -1,300 +1,350 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// `.ci/run` sets `ORRERY_STRICT`. Without it, a newer compiler's warning does not stop a build.
-let warnings: [SwiftSetting] =
-  Context.environment["ORRERY_STRICT"] == nil ? [] : [.treatAllWarnings(as: .error)]
+// MARK: Build variants (see "Builds" in Sources/README.md)
 
-/// Debug builds serve the edit-test loop, so they have the planted bugs without the trait.
-let strict: [SwiftSetting] =
-  [.swiftLanguageMode(.v6), .define("PlantedBugs", .when(configuration: .debug))] + warnings
+let environment: [String: String] = Context.environment
 
-/// A target of the engine or the display; `dependencies` are layers below it only.
-func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-  .target(name: name, dependencies: dependencies, swiftSettings: strict)
+/// The test targets to build, or nil for all.
+let selectedTests: [String]? = environment["ORRERY_TESTS"]?.split(separator: ",").map {
+  $0 + "Tests"
 }
 
-/// These suites spend their time in the product's code, so optimising theirs only slows the build.
-let unoptimised: Set<String> = [
-  "Dashboard", "EndToEnd", "Engine", "Etcdctl", "Lessons", "Scenarios",
+/// The gateways' libraries take as long to compile as all the rest, so scripts can leave them out.
+let hasGateways: Bool =
+  environment["ORRERY_GATEWAYS"].map { $0 != "0" }
+  ?? selectedTests?.contains { $0.hasSuffix("GatewayTests") } ?? true
+
+/// The simulation's inner loops: little code, and most of the run time.
+let core: Set<String> = [
+  "Basics", "PersistentCollections", "SimulationKernel", "Raft", "MVCC", "Etcd", "TerminalCore",
 ]
 
-/// The tests of the target `name`.
-func tests(
-  _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []
-) -> Target {
-  .testTarget(
-    name: name + "Tests", dependencies: dependencies, exclude: exclude,
-    swiftSettings: strict + (unoptimised.contains(name) ? [.unsafeFlags(["-Onone"])] : []))
+/// What the tests' long simulations run in.
+let engine: Set<String> = core.union([
+  "KubeAPI", "ControllerRuntime", "APIServer", "Controllers", "KubeScheduler", "Kubelet", "Engine",
+  "Linearizability",
+])
+
+/// `Sources/run` and `Tests/run` make debug builds in which some targets are optimised.
+func optimisation(of name: String) -> [SwiftSetting] {
+  let variant = environment["ORRERY_BUILD"]
+  let optimised = variant == "tests" ? engine : core
+  let flags = optimised.contains(name) ? ["-O", "-whole-module-optimization"] : []
+  return [.unsafeFlags(flags, .when(configuration: .debug))]
+}
+
+func settings(of name: String) -> [SwiftSetting] {
+  var settings: [SwiftSetting] = [.swiftLanguageMode(.v6)] + optimisation(of: name)
+  if environment["ORRERY_BUILD"] != "quick" {
+    settings.append(.define("PlantedBugs", .when(configuration: .debug)))
+  }
+  // Only these two, so that adding the gateways recompiles nothing else.
+  if hasGateways, name == "orrery" || name == "Benchmarks" { settings.append(.define("Gateways")) }
+  // Only in CI, so that a newer compiler's warning does not stop a user's build.
+  if environment["ORRERY_STRICT"] != nil { settings.append(.treatAllWarnings(as: .error)) }
+  return settings
+}
+
+// MARK: Kinds of target
+
+func name(of path: String) -> String { String(path.split(separator: "/")[1]) }
+
+/// A Swift target in `Sources/ROLE/NAME`.
+func module(_ path: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = [])
+  -> Target
+{
+  .target(
+    name: name(of: path), dependencies: dependencies, path: "Sources/" + path, exclude: exclude,
+    swiftSettings: settings(of: name(of: path)))
+}
+
+/// A C target that embeds data files.
+func data(_ path: String, exclude: [String] = []) -> Target {
+  .target(name: name(of: path), path: "Sources/" + path, exclude: exclude)
 }
 
 /// A C library of the system. Linux finds it without pkg-config, whose flags SwiftPM warns about.
-func library(_ name: String, pkgConfig: String, apt: String, brew: String) -> Target {
+func library(_ path: String, pkgConfig: String, apt: String, brew: String) -> Target {
   #if os(macOS)
-    .systemLibrary(name: name, pkgConfig: pkgConfig, providers: [.brew([brew])])
+    .systemLibrary(
+      name: name(of: path), path: "Sources/" + path, pkgConfig: pkgConfig,
+      providers: [.brew([brew])])
   #else
-    .systemLibrary(name: name, providers: [.apt([apt])])
+    .systemLibrary(name: name(of: path), path: "Sources/" + path, providers: [.apt([apt])])
   #endif
 }
 
-let arguments: Target.Dependency = .product(
-  name: "ArgumentParser", package: "swift-argument-parser")
-
-/// The gateway's packages take minutes to compile, so they are behind the trait `Doors`.
-func gated(_ product: String, _ package: String) -> Target.Dependency {
-  .product(name: product, package: package, condition: .when(traits: ["Doors"]))
+/// The tests in `Tests/ROLE/NAMETests`.
+func tests(_ path: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
+  let name = name(of: path) + "Tests"
+  return .testTarget(
+    name: name, dependencies: dependencies + ["TestSupport"], path: "Tests/\(path)Tests",
+    exclude: exclude, swiftSettings: settings(of: name))
 }
 
-func gateway(_ name: String) -> Target.Dependency {
-  .target(name: name, condition: .when(traits: ["Doors"]))
+func products(_ names: String..., of package: String) -> [Target.Dependency] {
+  names.map { .product(name: $0, package: package) }
 }
 
-let grpcCore: Target.Dependency = gated("GRPCCore", "grpc-swift-2")
-let grpcTransport: Target.Dependency = gated(
-  "GRPCNIOTransportHTTP2Posix", "grpc-swift-nio-transport")
-let gatewayPackages: [Target.Dependency] = [
-  grpcCore, grpcTransport,
-  gated("GRPCProtobuf", "grpc-swift-protobuf"),
-  gated("SwiftProtobuf", "swift-protobuf"),
-  gated("NIOCore", "swift-nio"),
-  gated("NIOPosix", "swift-nio"),
-  gated("NIOHTTP2", "swift-nio-http2"),
-]
-let httpsPackages: [Target.Dependency] = [
-  gated("HummingbirdCore", "hummingbird"),
-  gated("HummingbirdTLS", "hummingbird"),
-  gated("NIOCore", "swift-nio"),
-  gated("NIOPosix", "swift-nio"),
-  gated("NIOWebSocket", "swift-nio"),
-  gated("NIOSSL", "swift-nio-ssl"),
-  gated("X509", "swift-certificates"),
-]
-let testClientPackages: [Target.Dependency] = [
-  gated("NIOHPACK", "swift-nio-http2"),
-  gated("NIOSSL", "swift-nio-ssl"),
+// MARK: Gateways
+
+let nio: [Target.Dependency] = products("NIOCore", "NIOPosix", of: "swift-nio")
+let grpc: [Target.Dependency] =
+  products("GRPCCore", of: "grpc-swift-2")
+  + products("GRPCNIOTransportHTTP2Posix", of: "grpc-swift-nio-transport")
+  + products("GRPCProtobuf", of: "grpc-swift-protobuf")
+  + products("SwiftProtobuf", of: "swift-protobuf") + products("NIOHTTP2", of: "swift-nio-http2")
+let https: [Target.Dependency] =
+  products("HummingbirdCore", "HummingbirdTLS", of: "hummingbird")
+  + products("NIOWebSocket", of: "swift-nio") + products("NIOSSL", of: "swift-nio-ssl")
+  + products("X509", of: "swift-certificates")
+
+let gatewayPackages: [Package.Dependency] = [
+  .package(url: "https://github.com/grpc/grpc-swift-2", from: "2.4.3"),
+  .package(url: "https://github.com/grpc/grpc-swift-nio-transport", from: "2.9.2"),
+  .package(url: "https://github.com/grpc/grpc-swift-protobuf", from: "2.4.1"),
+  .package(url: "https://github.com/apple/swift-protobuf", from: "1.39.0", traits: []),
+  .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
+  .package(url: "https://github.com/apple/swift-nio-http2", from: "1.46.0"),
+  .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.37.6"),
+  .package(url: "https://github.com/apple/swift-certificates", from: "1.21.1"),
+  .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.1", traits: []),
 ]
 
-let package = Package(
+let gatewayTargets: [Target] = [
+  module("Gateways/GatewayCore", ["Basics", "Engine", "Platform"] + nio),
+  module(
+    "Gateways/EtcdGateway",
+    ["Basics", "Engine", "Etcd", "GatewayCore", "MVCC", "Platform"] + nio + grpc,
+    exclude: ["Proto/kv.proto", "Proto/rpc.proto"]),
+  module(
+    "Gateways/KubeGateway",
+    [
+      "APIServer", "Basics", "Engine", "FileAccess", "GatewayCore", "KubeAPI", "KubeREST", "MVCC",
+      "Platform",
+    ] + nio + https),
+  tests(
+    "Gateways/EtcdGateway",
+    [
+      "Basics", "Benchmarks", "Engine", "Etcd", "EtcdGateway", "Etcdctl", "GatewayCore", "MVCC",
+      "Ncurses", "TerminalCore",
+    ] + nio + grpc + products("NIOHPACK", of: "swift-nio-http2")
+      + products("NIOSSL", of: "swift-nio-ssl")),
+  tests(
+    "Gateways/KubeGateway",
+    ["Basics", "Engine", "FileAccess", "GatewayCore", "KubeAPI", "KubeGateway", "Scenarios"] + nio
+      + https,
+    exclude: ["Data"]),
+]
+
+// MARK: The package
+
+let package: Package = Package(
   name: "orrery",
   platforms: [.macOS(.v15)],
   products: [.executable(name: "orrery", targets: ["orrery"])],
   traits: [
-    .trait(name: "Doors", description: "Gateways for real clients: the Kubernetes and etcd APIs."),
+    .trait(name: "Doors", description: "No effect: the gateways are built by default."),
     .trait(name: "PlantedBugs", description: "For tests: bugs that prove the invariants."),
   ],
-  dependencies: [
-    .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
-    // Of the trait Doors alone: neither fetched nor compiled without it.
-    .package(url: "https://github.com/grpc/grpc-swift-2", from: "2.4.3"),
-    .package(url: "https://github.com/grpc/grpc-swift-nio-transport", from: "2.9.2"),
-    .package(url: "https://github.com/grpc/grpc-swift-protobuf", from: "2.4.1"),
-    .package(url: "https://github.com/apple/swift-protobuf", from: "1.39.0", traits: []),
-    .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
-    .package(url: "https://github.com/apple/swift-nio-http2", from: "1.46.0"),
-    .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.37.6"),
-    .package(url: "https://github.com/apple/swift-certificates", from: "1.21.1"),
-    .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.1", traits: []),
-  ],
+  dependencies: [.package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2")],
   targets: [
-    // Sources/README.md has the layers.
-    library("CLibYAML", pkgConfig: "yaml-0.1", apt: "libyaml-dev", brew: "libyaml"),
-    library("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev", brew: "zlib"),
-    library("SystemNcurses", pkgConfig: "ncursesw", apt: "libncurses-dev", brew: "ncurses"),
-    .target(name: "ManualFiles"),
-    module("Platform"),
-    module("Basics"),
-    module("PersistentCollections", ["Basics"]),
-    module("TerminalCore"),
-    module("FileAccess", ["Platform"]),
-    module("Linearizability", ["Basics"]),
-    module("Bolt"),
-    module("SimulationKernel", ["Basics", "PersistentCollections"]),
-    module("Raft", ["Basics", "PersistentCollections"]),
-    module("MVCC", ["Basics", "PersistentCollections"]),
-    .target(
-      name: "CKubeData",
-      exclude: ["README.md", "data", "extract-schema.py", "extract-time-zones.py"]),
-    module("KubeAPI", ["Basics", "CKubeData"]),
-    module("Widgets", ["TerminalCore"]),
-    module("Etcd", ["Basics", "Bolt", "MVCC", "PersistentCollections", "Raft"]),
-    module("ControllerRuntime", ["Basics", "KubeAPI", "PersistentCollections"]),
-    module("KubeRegistry", ["Basics", "KubeAPI"]),
+    module("Support/Basics"),
+    module("Support/PersistentCollections", ["Basics"]),
+    module("Support/Platform"),
+    module("Support/FileAccess", ["Platform"]),
+    library("Support/CZlib", pkgConfig: "zlib", apt: "zlib1g-dev", brew: "zlib"),
+    library("Support/CLibYAML", pkgConfig: "yaml-0.1", apt: "libyaml-dev", brew: "libyaml"),
+
+    module("Etcd/Raft", ["Basics", "PersistentCollections"]),
+    module("Etcd/MVCC", ["Basics", "PersistentCollections"]),
+    module("Etcd/Bolt"),
+    module("Etcd/Etcd", ["Basics", "Bolt", "MVCC", "PersistentCollections", "Raft"]),
+
+    module("API/KubeAPI", ["Basics", "CKubeData"]),
+    data(
+      "API/CKubeData", exclude: ["README.md", "data", "extract-schema.py", "extract-time-zones.py"]),
+    module("API/KubeRegistry", ["Basics", "KubeAPI"]),
+    module("API/KubeREST", ["Basics", "KubeAPI", "KubeRegistry", "Manifests"]),
+    module("API/Manifests", ["CLibYAML", "FileAccess", "KubeAPI", "Platform"]),
+
     module(
-      "APIServer", ["Basics", "Etcd", "KubeAPI", "KubeRegistry", "MVCC", "PersistentCollections"]),
+      "Components/APIServer",
+      ["Basics", "Etcd", "KubeAPI", "KubeRegistry", "MVCC", "PersistentCollections"]),
+    module("Components/ControllerRuntime", ["Basics", "KubeAPI", "PersistentCollections"]),
     module(
-      "KubeScheduler", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
-    module("Controllers", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
-    module("ContainerModel", ["Basics", "CKubeData", "KubeAPI", "PersistentCollections"]),
+      "Components/Controllers", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
     module(
-      "Kubelet",
+      "Components/KubeScheduler",
+      ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
+    module(
+      "Components/Kubelet",
       ["Basics", "ContainerModel", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
-    module("KubeProxy", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
     module(
-      "Engine",
+      "Components/ContainerModel", ["Basics", "CKubeData", "KubeAPI", "PersistentCollections"]),
+    module(
+      "Components/KubeProxy", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
+
+    module("Simulation/SimulationKernel", ["Basics", "PersistentCollections"]),
+    module(
+      "Simulation/Engine",
       [
         "APIServer", "Basics", "CKubeData", "ContainerModel", "ControllerRuntime", "Controllers",
         "Etcd", "KubeAPI", "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections",
         "Raft", "SimulationKernel",
       ]),
     module(
-      "Inspection",
+      "Simulation/Inspection",
       [
         "APIServer", "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "KubeAPI",
         "KubeProxy", "KubeRegistry", "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections",
         "Raft", "SimulationKernel",
       ]),
     module(
-      "Explain",
+      "Simulation/Explain",
       [
         "APIServer", "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Inspection",
         "KubeAPI", "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "SimulationKernel",
       ]),
-    module("Manifests", ["CLibYAML", "FileAccess", "KubeAPI", "Platform"]),
-    module("KubeREST", ["Basics", "KubeAPI", "KubeRegistry", "Manifests"]),
+
     module(
-      "Kubectl",
+      "Clients/Kubectl",
       ["Basics", "FileAccess", "KubeAPI", "KubeREST", "KubeRegistry", "Manifests", "Platform"]),
-    module("Etcdctl", ["Basics", "Engine", "Etcd", "FileAccess", "KubeAPI", "MVCC"]),
+    module("Clients/Etcdctl", ["Basics", "Engine", "Etcd", "FileAccess", "KubeAPI", "MVCC"]),
+
     module(
-      "Scenarios",
+      "Teaching/Scenarios",
       [
         "APIServer", "Basics", "CZlib", "Engine", "Etcd", "Etcdctl", "Explain", "FileAccess",
         "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests",
       ]),
-    .target(
-      name: "Gateway",
-      dependencies: ["Basics", "Engine", "Etcd", "MVCC", "Platform"] + gatewayPackages,
-      exclude: ["Proto/kv.proto", "Proto/rpc.proto"], swiftSettings: strict),
     module(
-      "APIGateway",
-      [
-        "APIServer", "Basics", "Engine", "FileAccess", "Gateway", "KubeAPI", "KubeREST", "MVCC",
-        "Platform",
-      ] + httpsPackages),
-    .target(name: "LessonFiles", exclude: ["data"]),
-    module(
-      "Lessons",
+      "Teaching/Lessons",
       [
         "Basics", "Engine", "Etcd", "Inspection", "KubeAPI", "LessonFiles", "Manifests", "Platform",
         "Scenarios",
       ]),
-    .target(
-      name: "Themes", dependencies: ["Manifests", "TerminalCore"], path: "themes",
-      resources: [.embedInCode("data")], swiftSettings: strict),
-    .target(
-      name: "CNcurses", dependencies: ["SystemNcurses"],
-      linkerSettings: [
-        .linkedLibrary("ncursesw"), .linkedLibrary("tinfo", .when(platforms: [.linux])),
-      ]),
-    module("Ncurses", ["CNcurses", "TerminalCore"]),
+    data("Teaching/LessonFiles", exclude: ["data"]),
     module(
-      "Session",
+      "Teaching/Session",
       [
         "Basics", "ControllerRuntime", "Engine", "Etcdctl", "Explain", "FileAccess", "Inspection",
         "KubeAPI", "Kubectl", "Lessons", "Manifests", "Platform", "Scenarios", "TerminalCore",
       ]),
+
+    module("Terminal/TerminalCore"),
+    module("Terminal/Widgets", ["TerminalCore"]),
+    module("Terminal/Ncurses", ["CNcurses", "TerminalCore"]),
+    .target(
+      name: "CNcurses", dependencies: ["SystemNcurses"], path: "Sources/Terminal/CNcurses",
+      linkerSettings: [
+        .linkedLibrary("ncursesw"), .linkedLibrary("tinfo", .when(platforms: [.linux])),
+      ]),
+    library(
+      "Terminal/SystemNcurses", pkgConfig: "ncursesw", apt: "libncurses-dev", brew: "ncurses"),
+    .target(
+      name: "Themes", dependencies: ["Manifests", "TerminalCore"], path: "themes",
+      resources: [.embedInCode("data")], swiftSettings: settings(of: "Themes")),
     module(
-      "Dashboard",
+      "Terminal/Dashboard",
       [
         "Basics", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI", "Lessons",
         "Manifests", "PersistentCollections", "Session", "TerminalCore", "Themes", "Widgets",
       ]),
+
     module(
-      "Benchmarks",
+      "Tools/Benchmarks",
       [
         "Basics", "Dashboard", "Engine", "Explain", "Inspection", "KubeAPI", "Kubectl", "Lessons",
         "MVCC", "Ncurses", "Platform", "Raft", "Scenarios", "Session", "SimulationKernel",
-        "TerminalCore", gateway("Gateway"), grpcCore, grpcTransport,
+        "TerminalCore",
       ]),
+    module("Tools/Linearizability", ["Basics"]),
+
     .executableTarget(
       name: "orrery",
       dependencies: [
         "Basics", "Benchmarks", "Dashboard", "Engine", "FileAccess", "Inspection", "KubeAPI",
         "Lessons", "Manifests", "ManualFiles", "Ncurses", "Platform", "Scenarios", "Session",
-        "TerminalCore", "Themes", arguments, gateway("Gateway"), gateway("APIGateway"),
-      ],
-      swiftSettings: strict),
-    // Tests
-    tests("Architecture", []),
-    tests("Basics", ["Basics", "PersistentCollections"]),
-    tests("FileAccess", ["FileAccess"]),
-    tests("Bolt", ["Basics", "Bolt"]),
-    tests("SimulationKernel", ["Basics", "SimulationKernel"]),
-    tests("Raft", ["Basics", "Raft"], exclude: ["Scripts"]),
-    tests("Linearizability", ["Basics", "Linearizability"]),
-    tests("MVCC", ["Basics", "MVCC"]),
-    tests("Etcd", ["Basics", "Etcd", "MVCC", "Raft"]),
-    tests("KubeAPI", ["Basics", "KubeAPI", "KubeRegistry", "Manifests"]),
-    tests("ControllerRuntime", ["Basics", "ControllerRuntime", "KubeAPI"]),
-    tests("APIServer", ["APIServer", "Basics", "Etcd", "KubeAPI", "KubeREST", "MVCC"]),
+        "TerminalCore", "Themes",
+      ] + products("ArgumentParser", of: "swift-argument-parser"),
+      path: "Sources/App/orrery", swiftSettings: settings(of: "orrery")),
+    data("App/ManualFiles"),
+
+    .target(
+      name: "TestSupport", path: "Tests/Support/TestSupport",
+      swiftSettings: settings(of: "TestSupport")),
+    tests("Support/Basics", ["Basics", "PersistentCollections"]),
+    tests("Support/FileAccess", ["FileAccess"]),
+    tests("Etcd/Raft", ["Basics", "Raft"], exclude: ["Scripts"]),
+    tests("Etcd/MVCC", ["Basics", "MVCC"]),
+    tests("Etcd/Bolt", ["Basics", "Bolt"]),
+    tests("Etcd/Etcd", ["Basics", "Etcd", "MVCC", "Raft"]),
+    tests("API/KubeAPI", ["Basics", "KubeAPI", "KubeRegistry", "Manifests"]),
+    tests("Components/APIServer", ["APIServer", "Basics", "Etcd", "KubeAPI", "KubeREST", "MVCC"]),
+    tests("Components/ControllerRuntime", ["Basics", "ControllerRuntime", "KubeAPI"]),
+    tests("Components/Controllers", ["Basics", "ControllerRuntime", "Controllers", "KubeAPI"]),
+    tests("Components/KubeScheduler", ["Basics", "ControllerRuntime", "KubeAPI", "KubeScheduler"]),
     tests(
-      "KubeScheduler", ["Basics", "ControllerRuntime", "KubeAPI", "KubeScheduler"]),
-    tests("Controllers", ["Basics", "ControllerRuntime", "Controllers", "KubeAPI"]),
-    tests(
-      "Kubelet",
+      "Components/Kubelet",
       ["Basics", "ContainerModel", "ControllerRuntime", "KubeAPI", "KubeProxy", "Kubelet"],
       exclude: ["Data"]),
-    tests("Etcdctl", ["Basics", "Engine", "Etcdctl", "Inspection"]),
-    tests("Kubectl", ["Basics", "Engine", "KubeAPI", "Kubectl", "Scenarios"]),
+    tests("Simulation/SimulationKernel", ["Basics", "SimulationKernel"]),
     tests(
-      "Engine",
+      "Simulation/Engine",
       [
         "Basics", "Engine", "Etcd", "Explain", "Inspection", "KubeAPI", "KubeRegistry", "MVCC",
         "Manifests", "SimulationKernel",
       ]),
+    tests("Clients/Kubectl", ["Basics", "Engine", "KubeAPI", "Kubectl", "Scenarios"]),
+    tests("Clients/Etcdctl", ["Basics", "Engine", "Etcdctl", "Inspection"]),
     tests(
-      "Scenarios",
+      "Teaching/Scenarios",
       [
         "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Explain", "Inspection",
         "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests", "Scenarios",
         "SimulationKernel",
-      ],
-      exclude: ["Data"]),
-    tests("Lessons", ["Engine", "Lessons", "Manifests"]),
-    tests("TerminalCore", ["Ncurses", "TerminalCore", "Themes", "Widgets"]),
+      ], exclude: ["Data"]),
+    tests("Teaching/Lessons", ["Engine", "Lessons", "Manifests"]),
+    tests("Terminal/TerminalCore", ["Ncurses", "TerminalCore", "Themes", "Widgets"]),
     tests(
-      "Dashboard",
+      "Terminal/Dashboard",
       [
         "Basics", "Dashboard", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI",
         "Kubectl", "Lessons", "Manifests", "Scenarios", "Session", "TerminalCore", "Themes",
-      ],
-      exclude: ["Golden"]),
-    tests(
-      "Gateway",
-      [
-        "Basics", "Benchmarks", "Engine", "Etcd", "Etcdctl", "Gateway", "MVCC", "Ncurses",
-        "TerminalCore",
-      ]
-        + gatewayPackages + testClientPackages),
-    tests(
-      "APIGateway",
-      ["APIGateway", "Basics", "Engine", "FileAccess", "Gateway", "KubeAPI", "Scenarios"]
-        + httpsPackages,
-      exclude: ["Data"]),
-    tests("EndToEnd", ["Ncurses", "TerminalCore"], exclude: ["Stories"]),
+      ], exclude: ["Golden"]),
+    tests("Tools/Linearizability", ["Basics", "Linearizability"]),
+    tests("App/Architecture", []),
+    tests("App/EndToEnd", ["Ncurses", "TerminalCore"], exclude: ["Stories"]),
   ]
 )
 
+if hasGateways {
+  package.dependencies += gatewayPackages
+  package.targets += gatewayTargets
+  for target in package.targets {
+    if target.name == "Benchmarks" { target.dependencies += ["EtcdGateway", "GatewayCore"] + grpc }
+    if target.name == "orrery" {
+      target.dependencies += ["EtcdGateway", "GatewayCore", "KubeGateway"]
+    }
+  }
+}
+
 // `swift test --filter` still builds every target. `ORRERY_TESTS=Controllers,Kubelet swift test`
 // keeps only those test targets and what they depend on.
-if let selection: String = Context.environment["ORRERY_TESTS"] {
+if var pending = selectedTests {
   var needed: Set<String> = []
-  var pending: [String] = selection.split(separator: ",").map { $0 + "Tests" }
   // These suites start the binary.
-  if pending.contains(where: ["EndToEndTests", "GatewayTests", "APIGatewayTests"].contains) {
+  if pending.contains(where: { $0 == "EndToEndTests" || $0.hasSuffix("GatewayTests") }) {
     pending.append("orrery")
   }
-  while let name: String = pending.popLast() {
+  while let name = pending.popLast() {
     guard needed.insert(name).inserted else { continue }
     for dependency in package.targets.first(where: { $0.name == name })?.dependencies ?? [] {
-      switch dependency {
-      case .byNameItem(let name, _), .targetItem(let name, _): pending.append(name)
-      default: break
-      }
+      if case .byNameItem(let name, _) = dependency { pending.append(name) }
     }
   }
   package.targets.removeAll { !needed.contains($0.name) }
   package.products.removeAll { !needed.contains($0.name) }
-  // SwiftPM fetches a package that no target mentions, so drop all but ArgumentParser.
-  if !needed.contains("Gateway") { package.dependencies.removeSubrange(1...) }
 }

@@ -31,83 +31,83 @@
 #pragma clang diagnostic ignored "-Wc23-extensions"
 
 static const unsigned char keys_page[] = {
-#embed "../Manual/keys.md" suffix(, 0)
+#embed "../../Manual/keys.md" suffix(, 0)
 };
 static const unsigned char overview_page[] = {
-#embed "../Manual/overview.md" suffix(, 0)
+#embed "../../Manual/overview.md" suffix(, 0)
 };
 static const unsigned char architecture_page[] = {
-#embed "../Manual/architecture.md" suffix(, 0)
+#embed "../../Manual/architecture.md" suffix(, 0)
 };
 static const unsigned char why_page[] = {
-#embed "../Manual/why.md" suffix(, 0)
+#embed "../../Manual/why.md" suffix(, 0)
 };
 static const unsigned char lessons_page[] = {
-#embed "../Manual/lessons.md" suffix(, 0)
+#embed "../../Manual/lessons.md" suffix(, 0)
 };
 static const unsigned char scenarios_page[] = {
-#embed "../Manual/scenarios.md" suffix(, 0)
+#embed "../../Manual/scenarios.md" suffix(, 0)
 };
 static const unsigned char recordings_page[] = {
-#embed "../Manual/recordings.md" suffix(, 0)
+#embed "../../Manual/recordings.md" suffix(, 0)
 };
 static const unsigned char files_page[] = {
-#embed "../Manual/files.md" suffix(, 0)
+#embed "../../Manual/files.md" suffix(, 0)
 };
 static const unsigned char clients_page[] = {
-#embed "../Manual/clients.md" suffix(, 0)
+#embed "../../Manual/clients.md" suffix(, 0)
 };
 static const unsigned char model_page[] = {
-#embed "../Manual/model.md" suffix(, 0)
+#embed "../../Manual/model.md" suffix(, 0)
 };
 static const unsigned char resources_page[] = {
-#embed "../Manual/resources.md" suffix(, 0)
+#embed "../../Manual/resources.md" suffix(, 0)
 };
 static const unsigned char workloads_page[] = {
-#embed "../Manual/workloads.md" suffix(, 0)
+#embed "../../Manual/workloads.md" suffix(, 0)
 };
 static const unsigned char containers_page[] = {
-#embed "../Manual/containers.md" suffix(, 0)
+#embed "../../Manual/containers.md" suffix(, 0)
 };
 static const unsigned char kube_system_page[] = {
-#embed "../Manual/kube-system.md" suffix(, 0)
+#embed "../../Manual/kube-system.md" suffix(, 0)
 };
 static const unsigned char storage_page[] = {
-#embed "../Manual/storage.md" suffix(, 0)
+#embed "../../Manual/storage.md" suffix(, 0)
 };
 static const unsigned char network_page[] = {
-#embed "../Manual/network.md" suffix(, 0)
+#embed "../../Manual/network.md" suffix(, 0)
 };
 static const unsigned char scaling_page[] = {
-#embed "../Manual/scaling.md" suffix(, 0)
+#embed "../../Manual/scaling.md" suffix(, 0)
 };
 static const unsigned char access_page[] = {
-#embed "../Manual/access.md" suffix(, 0)
+#embed "../../Manual/access.md" suffix(, 0)
 };
 static const unsigned char nodes_page[] = {
-#embed "../Manual/nodes.md" suffix(, 0)
+#embed "../../Manual/nodes.md" suffix(, 0)
 };
 static const unsigned char etcd_page[] = {
-#embed "../Manual/etcd.md" suffix(, 0)
+#embed "../../Manual/etcd.md" suffix(, 0)
 };
 static const unsigned char configuration_page[] = {
-#embed "../Manual/configuration.md" suffix(, 0)
+#embed "../../Manual/configuration.md" suffix(, 0)
 };
 static const unsigned char limits_page[] = {
-#embed "../Manual/limits.md" suffix(, 0)
+#embed "../../Manual/limits.md" suffix(, 0)
 };
 static const unsigned char performance_page[] = {
-#embed "../Manual/performance.md" suffix(, 0)
+#embed "../../Manual/performance.md" suffix(, 0)
 };
 static const unsigned char install_page[] = {
-#embed "../Manual/install.md" suffix(, 0)
+#embed "../../Manual/install.md" suffix(, 0)
 };
 
 #else
 
 // Compilers before Clang 19 have no #embed. The path is relative to the include folder.
 #define EMBED(name, topic)                                                               \
-  __asm__(".data\n" #name ":\n.incbin \"../../Manual/" topic ".md\"\n.byte 0\n.text"); \
+  __asm__(".data\n" #name ":\n.incbin \"../../../Manual/" topic ".md\"\n.byte 0\n.text"); \
   extern const unsigned char name[] __asm__(#name) __attribute__((visibility("hidden")));
 
 PAGES(EMBED)

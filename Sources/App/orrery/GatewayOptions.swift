@@ -3,9 +3,10 @@ import Engine
 import FileAccess
 import Platform
 
-#if Doors
-  import APIGateway
-  import Gateway
+#if Gateways
+  import KubeGateway
+  import EtcdGateway
+  import GatewayCore
 #endif
 
 /// The flags that say where the gateways listen.
@@ -33,7 +34,7 @@ struct GatewayOptions: ParsableArguments {
     help: "Who signs clients' certificates (PEM); required off loopback.")
   var trustedCAFile: String?
 
-  #if Doors
+  #if Gateways
     /// Exits with one line if the flags are invalid.
     var address: ListenAddress {
       for (name, file) in [

@@ -2,9 +2,10 @@ import Engine
 import FileAccess
 import Platform
 
-#if Doors
-  import APIGateway
-  import Gateway
+#if Gateways
+  import KubeGateway
+  import EtcdGateway
+  import GatewayCore
   import Ncurses
   import Session
 #endif
@@ -16,14 +17,13 @@ struct OpenGateways {
   let kubeconfig: String?
 }
 
-#if Doors
+#if Gateways
   extension GatewayOptions {
     /// Opens the gateways beside the dashboard, whose loop wakes for each request.
     func open(for spec: ClusterSpec) -> OpenGateways {
       check()
-      let mailbox: Mailbox = Mailbox()
-      mailbox.onPost { Terminal.wake() }
-      let etcd: EtcdGateway = openEtcd(spec.etcdMachines.map(\.name), stopped: [], mailbox)
+      let mailbox: Mailbox = Mailbox(wakeup: Wakeup { Terminal.wake() })
+      let etcd: EtcdListeners = openEtcd(spec.etcdMachines.map(\.name), stopped: [], mailbox)
       return announce(etcd, openAPI(spec.masters.map(\.name), up: nil, mailbox), mailbox)
     }
 
@@ -31,27 +31,30 @@ struct OpenGateways {
     func open(for timeline: Timeline, _ mailbox: Mailbox) -> OpenGateways {
       let world: World = timeline.world
       let stopped: [String] = world.etcdHosts.filter { !world.runningEtcdHosts.contains($0) }
-      let etcd: EtcdGateway = openEtcd(world.etcdHosts, stopped: stopped, mailbox)
+      let etcd: EtcdListeners = openEtcd(world.etcdHosts, stopped: stopped, mailbox)
       let masters: [String] = world.masterHosts.map { world.hosts[$0].name }
       return announce(etcd, openAPI(masters, up: timeline.apiEndpoints, mailbox), mailbox)
     }
 
-    private func openEtcd(_ members: [String], stopped: [String], _ mailbox: Mailbox) -> EtcdGateway
+    private func openEtcd(_ members: [String], stopped: [String], _ mailbox: Mailbox)
+      -> EtcdListeners
     {
       // A user who asks only for the Kubernetes API does not mind where etcd listens.
       let mayMove: Bool = etcdListen == nil && (listen != nil || kubeconfig != nil)
       return Self.bind("--etcd-listen", at: address, mayMove: mayMove) {
-        let gateway: EtcdGateway = EtcdGateway(at: $0, mailbox: mailbox)
+        let gateway: EtcdListeners = EtcdListeners(at: $0, mailbox: mailbox)
         try gateway.openBlocking(members: members, stopped: stopped)
         return gateway
       }
     }
 
-    private func openAPI(_ masters: [String], up: APIEndpoints?, _ mailbox: Mailbox) -> KubeGateway?
+    private func openAPI(_ masters: [String], up: APIEndpoints?, _ mailbox: Mailbox)
+      -> KubeListeners?
     {
       if masters.isEmpty { return nil }
       return Self.bind("--listen", at: apiAddress, mayMove: listen == nil) {
-        let gateway: KubeGateway = try KubeGateway(at: $0, users: certifiedUsers, mailbox: mailbox)
+        let gateway: KubeListeners = try KubeListeners(
+          at: $0, users: certifiedUsers, wakeup: mailbox.wakeup)
         try runBlocking { () async throws(ListenAddress.Problem) in
           try await gateway.open(masters: masters, up: up)
         }
@@ -73,7 +76,7 @@ struct OpenGateways {
     }
 
     /// Writes the kubeconfig and prints the addresses.
-    private func announce(_ etcd: EtcdGateway, _ api: KubeGateway?, _ mailbox: Mailbox)
+    private func announce(_ etcd: EtcdListeners, _ api: KubeListeners?, _ mailbox: Mailbox)
       -> OpenGateways
     {
       var dispatchers: [any ClientGateway] = [EtcdDispatcher(etcd, mailbox: mailbox)]

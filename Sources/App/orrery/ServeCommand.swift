@@ -6,8 +6,9 @@ import Platform
 import Scenarios
 import Session
 
-#if Doors
-  import Gateway
+#if Gateways
+  import EtcdGateway
+  import GatewayCore
   import Ncurses
   import Synchronization
 #endif
@@ -31,7 +32,7 @@ struct ServeCommand: ParsableCommand {
   var speed: String?
   @Flag(help: "Let time pass only as far as a request needs it.") var paused = false
 
-  #if Doors
+  #if Gateways
     mutating func run() throws {
       options.check()
       let pace: Speed = speed.map(Speed.option) ?? .real
@@ -40,7 +41,7 @@ struct ServeCommand: ParsableCommand {
       let ending = Ending(mailbox)
       let served: OpenGateways = options.open(for: timeline, mailbox)
       var loop = ServeLoop(
-        timeline, dispatcher: served.dispatcher, mailbox: mailbox, perMille: pace.perMille,
+        timeline, dispatcher: served.dispatcher, wakeup: mailbox.wakeup, perMille: pace.perMille,
         isPaused: paused)
       loop.run(clock: { DispatchTime.now().uptimeNanoseconds / 1000 }) { ending.isWanted }
       ending.follow()
@@ -83,7 +84,7 @@ struct ServeCommand: ParsableCommand {
           let source = DispatchSource.makeSignalSource(signal: number, queue: queue)
           source.setEventHandler {
             received.number.store(number, ordering: .relaxed)
-            mailbox.wake()
+            mailbox.wakeup.signal()
           }
           source.resume()
           return source

@@ -25,7 +25,7 @@ package struct Benchmark: Sendable {
   /// Run only when named.
   package static let onRequest = [converge1000Defaults, converge5000, views5000, history]
 
-  #if Doors
+  #if Gateways
     private static let gateway = [etcdGatewayPuts, etcdGatewayPuts3]
   #else
     private static let gateway: [Benchmark] = []

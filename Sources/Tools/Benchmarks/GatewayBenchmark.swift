@@ -1,4 +1,4 @@
-#if Doors
+#if Gateways
   import Engine
   import Platform
   import KubeAPI

@@ -1,10 +1,11 @@
-#if Doors
+#if Gateways
   import Basics
   import Dispatch
   import Engine
   import GRPCCore
   import GRPCNIOTransportHTTP2Posix
-  import Gateway
+  import EtcdGateway
+  import GatewayCore
   import Synchronization
 
   /// Clients in this process that put through the gateway of a paused world. Each waits for its
@@ -38,9 +39,9 @@
       world.powerOn()
       world.advance(to: world.now + .seconds(30))
       let mailbox: Mailbox = Mailbox()
-      let gateway: EtcdGateway = EtcdGateway(at: ListenAddress(port: 0), mailbox: mailbox)
+      let gateway: EtcdListeners = EtcdListeners(at: ListenAddress(port: 0), mailbox: mailbox)
       guard (try? gateway.openBlocking(members: world.etcdHosts)) != nil,
-        let leader: EtcdGateway.Endpoint = gateway.endpoints.first(where: {
+        let leader: EtcdListeners.Endpoint = gateway.endpoints.first(where: {
           world.etcdLeads($0.member)
         })
       else { return Result(puts: 0, failures: puts, putsPerSecond: 0, virtualSeconds: 0) }
@@ -52,10 +53,11 @@
           await drive(connection: $0, port: leader.port)
         }
         acknowledged.withLock { $0 = count }
-        mailbox.wake()
+        mailbox.wakeup.signal()
       }
       var loop: ServeLoop = ServeLoop(
-        Timeline(world), dispatcher: EtcdDispatcher(gateway, mailbox: mailbox), mailbox: mailbox,
+        Timeline(world), dispatcher: EtcdDispatcher(gateway, mailbox: mailbox),
+        wakeup: mailbox.wakeup,
         perMille: 1000, isPaused: true)
       loop.run(
         clock: { DispatchTime.now().uptimeNanoseconds / 1000 },

@@ -2,13 +2,12 @@ import Basics
 import Foundation
 import KubeAPI
 import KubeRegistry
+import TestSupport
 import Testing
 
 struct RegistryTests {
   private static let facts: JSONValue? = {
-    let path = URL(fileURLWithPath: #filePath).appendingPathComponent(
-      "../../../../shared/oracle/api/api-facts.json"
-    ).standardized.path
+    let path = Repository.shared("oracle/api/api-facts.json")
     return try? JSONParser.parse(String(contentsOfFile: path, encoding: .utf8))
   }()
 

@@ -1,10 +1,10 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Holds the sources to the table of targets and the import rules in `Sources/README.md`.
 struct ImportTests {
-  static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-    .deletingLastPathComponent().deletingLastPathComponent()
+  static let root = Repository.root
 
   /// What each target imports, system modules and packages included.
   let imports: [String: Set<String>]
@@ -13,9 +13,12 @@ struct ImportTests {
   init() throws {
     let sources = Self.root.appending(path: "Sources")
     var imports = ["Themes": try Self.imports(in: Self.root.appending(path: "themes"))]
-    for name in try FileManager.default.contentsOfDirectory(atPath: sources.path)
-    where name != "Manual" && name != "run" && !name.contains(".") {
-      imports[name] = try Self.imports(in: sources.appending(path: name))
+    for role in try FileManager.default.contentsOfDirectory(atPath: sources.path)
+    where role != "Manual" && role != "run" && !role.contains(".") {
+      let folder = sources.appending(path: role)
+      for name in try FileManager.default.contentsOfDirectory(atPath: folder.path) {
+        imports[name] = try Self.imports(in: folder.appending(path: name))
+      }
     }
     self.imports = imports
     let table = try String(contentsOf: sources.appending(path: "README.md"), encoding: .utf8)

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Bad input: one clear line on standard error, exit code 2, nothing on standard output, quickly.
@@ -10,7 +11,7 @@ struct BadInputTests {
     #expect(command.output == "")
     #expect(command.errorLines.count == 1, "\(command.errors)")
     for word in words { #expect(command.errors.contains(word), "\(command.errors)") }
-    #expect(command.seconds < seconds)
+    #expect(command.cpuSeconds < seconds)
   }
 
   @Test func kindWithoutAnythingElse() throws {
@@ -142,7 +143,7 @@ struct BadInputTests {
     #expect(command.output == "")
     #expect(command.errors.contains(name), "\(command.errors)")
     #expect(command.errorLines.count == 1, "\(command.errors)")
-    #expect(command.seconds < 5)
+    #expect(command.cpuSeconds < 5)
   }
 
   @Test func moreSeedsThanThereAre() throws {

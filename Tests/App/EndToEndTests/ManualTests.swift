@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Runs the examples in the README and the manual.
@@ -25,7 +26,7 @@ struct ManualTests {
     }
   }
 
-  static let root = URL(fileURLWithPath: #filePath + "/../../..").standardized
+  static let root = Repository.root
   static let topics =
     ((try? FileManager.default.contentsOfDirectory(atPath: root.path + "/Sources/Manual")) ?? [])
     .filter { $0.hasSuffix(".md") }.map { String($0.dropLast(3)) }.sorted()

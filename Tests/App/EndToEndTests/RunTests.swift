@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// `orrery run` on a real application: what it prints, how it exits, and that hash order, processes

@@ -1,11 +1,11 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The inputs in `../shared/cases`, whose headers give the right result.
 @Suite(.serialized) struct SharedCaseTests {
   static func files(_ folder: String) -> [String] {
-    let path = URL(fileURLWithPath: #filePath + "/../../../../shared/cases/" + folder).standardized
-      .path
+    let path = Repository.shared("cases/" + folder)
     let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
     return names.filter { $0.hasSuffix(".yaml") }.sorted().map { path + "/" + $0 }
   }

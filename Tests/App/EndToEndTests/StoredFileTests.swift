@@ -1,12 +1,11 @@
 import Foundation
 import TerminalCore
+import TestSupport
 import Testing
 
-private let stored = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-  .appendingPathComponent("../../../shared/stored/8df8354").standardized.path
+private let stored = Repository.path("Tests/Stored/8df8354")
 
 /// Files that the first release wrote still open, with the contents that their notes give.
-@Suite(.enabled(if: FileManager.default.fileExists(atPath: stored)))
 struct StoredFileTests {
   private func run(_ scenario: String) throws -> OrreryCommand {
     let command = try OrreryCommand(["run", "-"], input: Data(scenario.utf8))

@@ -2,6 +2,7 @@ import Foundation
 import Ncurses
 import Synchronization
 import TerminalCore
+import TestSupport
 
 /// The program on a pseudo terminal of its own, with an emulator that sees what a person would.
 final class StorySession {
@@ -36,7 +37,7 @@ final class StorySession {
     let settings = environment.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
     let path = folder.url.path
     let arguments = story.arguments.map { $0.replacingOccurrences(of: "$DIR", with: path) }
-    let command = [OrreryCommand.binary.path] + arguments
+    let command = [Repository.binary.path] + arguments
     let started = try Self.shell(story, command, folder.url)
     guard
       let pty = PseudoTerminal(

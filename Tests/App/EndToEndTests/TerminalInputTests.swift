@@ -1,6 +1,7 @@
 import Foundation
 import Ncurses
 import TerminalCore
+import TestSupport
 import Testing
 
 /// Pipes, prompts and progress: what needs both a shell and a terminal.
@@ -26,7 +27,7 @@ import Testing
       cd '\(folder.url.path)'; mkdir tmp lab
       export TERM=xterm-256color LANG=C.UTF-8 TMPDIR="$PWD/tmp"
       export XDG_CONFIG_HOME="$PWD" XDG_STATE_HOME="$PWD"
-      orrery() { '\(OrreryCommand.binary.path)' "$@" --masters 1 --workers 1; }
+      orrery() { '\(Repository.binary.path)' "$@" --masters 1 --workers 1; }
       \(line); echo "exit $?"; read end
       """
     terminal = PseudoTerminal(running: ["/bin/sh", "-c", script], width: 160, height: 40)

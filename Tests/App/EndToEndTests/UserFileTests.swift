@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Users' files on the command line: read as they come, and never lost.

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Etcdctl
 import Foundation
+import TestSupport
 import Testing
 
 /// Snapshots as files of the user's, and what becomes of them.
@@ -113,29 +114,21 @@ struct SnapshotTests {
     let etcdctl = "/usr/bin/etcdctl"
     let folder = try Folder()
     let port = 20_000 + Int(getpid()) % 20_000
-    let server = Process()
-    server.executableURL = URL(fileURLWithPath: etcd)
     let client = "http://127.0.0.1:\(port)"
     let peer = "http://127.0.0.1:\(port + 1)"
-    server.arguments = [
-      "--data-dir", folder.path + "/data", "--listen-client-urls", client,
-      "--advertise-client-urls", client, "--listen-peer-urls", peer,
-      "--initial-advertise-peer-urls", peer, "--initial-cluster", "default=" + peer,
-    ]
-    server.standardOutput = FileHandle.nullDevice
-    server.standardError = FileHandle.nullDevice
-    try server.run()
-    defer { server.terminate() }
+    let server = try ChildProcess(
+      URL(fileURLWithPath: etcd),
+      [
+        "--data-dir", folder.path + "/data", "--listen-client-urls", client,
+        "--advertise-client-urls", client, "--listen-peer-urls", peer,
+        "--initial-advertise-peer-urls", peer, "--initial-cluster", "default=" + peer,
+      ])
+    defer { server.send(SIGTERM) }
     func tool(_ arguments: [String]) throws -> Int32 {
-      let process = Process()
-      process.executableURL = URL(fileURLWithPath: etcdctl)
-      process.arguments = ["--endpoints", client] + arguments
-      process.environment = ["ETCDCTL_API": "3"]
-      process.standardOutput = FileHandle.nullDevice
-      process.standardError = FileHandle.nullDevice
-      try process.run()
-      process.waitUntilExit()
-      return process.terminationStatus
+      try ChildProcess(
+        URL(fileURLWithPath: etcdctl), ["--endpoints", client] + arguments,
+        environment: ["ETCDCTL_API": "3"]
+      ).wait()
     }
     var tries = 0
     while try tool(["put", "/real", "0"]) != 0, tries < 20 {

@@ -1,6 +1,7 @@
 import Foundation
 import KubeAPI
 import KubeScheduler
+import TestSupport
 import Testing
 
 /// One decision of the real scheduler: a cluster, a pod, and what Kubernetes 1.36.2 decides.
@@ -14,15 +15,8 @@ struct OracleCase {
   /// The folder of recorded decisions beside the package, or under `ORRERY_SHARED`; nil where they
   /// are not at hand.
   static let folder: URL? = {
-    let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-      .deletingLastPathComponent().deletingLastPathComponent()
-    var places = [root.appendingPathComponent("../shared").standardizedFileURL]
-    places.append(root.appendingPathComponent("../../shared").standardizedFileURL)
-    if let path = ProcessInfo.processInfo.environment["ORRERY_SHARED"] {
-      places.insert(URL(fileURLWithPath: path), at: 0)
-    }
-    return places.map { $0.appendingPathComponent("oracle/scheduler") }
-      .first { FileManager.default.fileExists(atPath: $0.path) }
+    let path = Repository.shared("oracle/scheduler")
+    return FileManager.default.fileExists(atPath: path) ? URL(fileURLWithPath: path) : nil
   }()
 
   static func load(_ family: String) throws -> [OracleCase] {

@@ -2,6 +2,7 @@ import Basics
 import Etcd
 import Foundation
 import MVCC
+import TestSupport
 import Testing
 
 /// A member's state as a snapshot file, and back.
@@ -117,26 +118,18 @@ struct BackendFileTests {
       .appendingPathComponent("orrery-\(UUID().uuidString).db").path
     defer { try? FileManager.default.removeItem(atPath: path) }
     try Data(bytes).write(to: URL(fileURLWithPath: path))
-    let process = Process()
-    process.executableURL = URL(fileURLWithPath: tool)
-    process.arguments = ["snapshot", "status", path, "--write-out=json"]
-    process.environment = ["ETCDCTL_API": "3"]
-    let pipe = Pipe()
-    let errors = Pipe()
-    process.standardOutput = pipe
-    process.standardError = errors
-    try process.run()
-    let output = pipe.fileHandleForReading.readDataToEndOfFile()
-    let words = errors.fileHandleForReading.readDataToEndOfFile()
-    process.waitUntilExit()
+    let process = try ChildProcess(
+      URL(fileURLWithPath: tool), ["snapshot", "status", path, "--write-out=json"],
+      environment: ["ETCDCTL_API": "3"])
+    process.wait()
     struct Status: Decodable {
       let hash: UInt32
       let revision: Int64
       let totalKey: Int
       let totalSize: Int
     }
-    #expect(process.terminationStatus == 0, "\(String(decoding: words, as: UTF8.self))")
-    let theirs = try JSONDecoder().decode(Status.self, from: output)
+    #expect(process.exitCode == 0, "\(process.errors)")
+    let theirs = try JSONDecoder().decode(Status.self, from: Data(process.output.utf8))
     let ours = try BackendFile.status(of: bytes)
     #expect(theirs.hash == ours.hash)
     #expect(theirs.revision == ours.revision)

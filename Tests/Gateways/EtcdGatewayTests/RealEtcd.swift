@@ -1,71 +1,69 @@
-#if Doors
-  import Foundation
-  import Testing
+import Foundation
+import TestSupport
+import Testing
 
-  @testable import Gateway
+@testable import EtcdGateway
+@testable import GatewayCore
 
-  /// The etcd of the system's packages, started on loopback with a data folder of its own.
-  final class RealEtcd {
-    let port: Int
-    /// `3.4`, `3.5`, …
-    let version: String
-    private let process = Process()
-    private let folder: URL
+/// The etcd of the system's packages, started on loopback with a data folder of its own.
+final class RealEtcd {
+  let port: Int
+  /// `3.4`, `3.5`, …
+  let version: String
+  private let process: ChildProcess
+  private let folder: URL
 
-    static let binary = Tool.find("etcd")
+  static let binary = Tool.find("etcd")
 
-    /// Nil where the system has none.
-    init?() async throws {
-      guard let binary = Self.binary else { return nil }
-      port = try Tool.freePort()
-      let peerPort = try Tool.freePort()
-      folder = FileManager.default.temporaryDirectory
-        .appendingPathComponent("orrery-etcd-" + UUID().uuidString)
-      try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-      let words =
-        try await Tool.run(binary, ["--version"]).output.split(separator: "\n").first ?? ""
-      version =
-        words.split(separator: " ").last.map {
-          $0.split(separator: ".").prefix(2).joined(separator: ".")
-        } ?? ""
-      let client = "http://127.0.0.1:\(port)"
-      let peer = "http://127.0.0.1:\(peerPort)"
-      process.executableURL = binary
-      process.arguments = [
+  /// Nil where the system has none.
+  init?() async throws {
+    guard let binary = Self.binary else { return nil }
+    port = try Tool.freePort()
+    let peerPort = try Tool.freePort()
+    folder = FileManager.default.temporaryDirectory
+      .appendingPathComponent("orrery-etcd-" + UUID().uuidString)
+    try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+    let words =
+      try await Tool.run(binary, ["--version"]).output.split(separator: "\n").first ?? ""
+    version =
+      words.split(separator: " ").last.map {
+        $0.split(separator: ".").prefix(2).joined(separator: ".")
+      } ?? ""
+    let client = "http://127.0.0.1:\(port)"
+    let peer = "http://127.0.0.1:\(peerPort)"
+    process = try ChildProcess(
+      binary,
+      [
         "--name", "real", "--data-dir", folder.path, "--listen-client-urls", client,
         "--advertise-client-urls", client, "--listen-peer-urls", peer,
         "--initial-advertise-peer-urls", peer, "--initial-cluster", "real=\(peer)",
         "--max-txn-ops", "128",
-      ]
-      process.standardOutput = FileHandle.nullDevice
-      process.standardError = FileHandle.nullDevice
-      try process.run()
-    }
+      ])
+  }
 
-    /// Returns once a read is answered; until it listens at all, connections are refused.
-    ///
-    /// - Throws: the last failure, after 30 seconds of them.
-    func waitUntilServing() async throws {
-      var range = WireRangeRequest()
-      range.key = Data("health".utf8)
-      let deadline = ContinuousClock.now + .seconds(30)
-      while true {
-        do {
-          _ = try await WireClient.with(port: port) { [range] client in
-            try await client.call("etcdserverpb.KV", "Range", range, WireRangeResponse.self)
-          }
-          return
-        } catch {
-          guard ContinuousClock.now < deadline else { throw error }
-          try await Task.sleep(for: .milliseconds(100))
+  /// Returns once a read is answered; until it listens at all, connections are refused.
+  ///
+  /// - Throws: the last failure, after 30 seconds of them.
+  func waitUntilServing() async throws {
+    var range = WireRangeRequest()
+    range.key = Data("health".utf8)
+    let deadline = ContinuousClock.now + .seconds(30)
+    while true {
+      do {
+        _ = try await WireClient.with(port: port) { [range] client in
+          try await client.call("etcdserverpb.KV", "Range", range, WireRangeResponse.self)
         }
+        return
+      } catch {
+        guard ContinuousClock.now < deadline else { throw error }
+        try await Task.sleep(for: .milliseconds(100))
       }
     }
-
-    /// Ends it and forgets its data.
-    func stop() {
-      process.terminate()
-      try? FileManager.default.removeItem(at: folder)
-    }
   }
-#endif
+
+  /// Ends it and forgets its data.
+  func stop() {
+    process.send(SIGTERM)
+    try? FileManager.default.removeItem(at: folder)
+  }
+}

@@ -1,119 +1,118 @@
-#if Doors
-  import Basics
-  import Engine
-  import FileAccess
-  import Foundation
-  import Gateway
-  import Testing
+import Basics
+import Engine
+import FileAccess
+import Foundation
+import GatewayCore
+import TestSupport
+import Testing
 
-  @testable import APIGateway
+@testable import KubeGateway
 
-  /// A cluster that serves the Kubernetes API on free ports, from a thread of its own.
-  final class ServedCluster: Sendable {
-    let gateway: KubeGateway
-    let folder = NSTemporaryDirectory() + "/orrery-api-" + UUID().uuidString
-    private let mailbox = Mailbox()
-    private let actions = Locked<[@Sendable (inout Timeline) -> Void]>([])
-    private let isOver = Locked(false)
+/// A cluster that serves the Kubernetes API on free ports, from a thread of its own.
+final class ServedCluster: Sendable {
+  let gateway: KubeListeners
+  let folder = NSTemporaryDirectory() + "/orrery-api-" + UUID().uuidString
+  private let wakeup = Wakeup()
+  private let actions = Locked<[@Sendable (inout Timeline) -> Void]>([])
+  private let isOver = Locked(false)
 
-    private static let booted: Timeline = {
-      var world = World(ClusterSpec(masters: 3, workers: 2))
-      world.powerOn()
-      var timeline = Timeline(world)
-      timeline.advance(to: .zero + .seconds(60))
-      return timeline
-    }()
+  private static let booted: Timeline = {
+    var world = World(ClusterSpec(masters: 3, workers: 2))
+    world.powerOn()
+    var timeline = Timeline(world)
+    timeline.advance(to: .zero + .seconds(60))
+    return timeline
+  }()
 
-    /// - Parameter speed: a multiple of real time; 0 is paused.
-    static func with(
-      speed: Int = 0, limits: ConnectionLimits = ConnectionLimits(),
-      _ body: (ServedCluster) async throws -> Void
-    ) async throws {
-      let cluster = try await ServedCluster(speed: speed, limits: limits)
-      defer {
-        cluster.isOver.change { $0 = true }
-        cluster.mailbox.wake()
-        try? FileManager.default.removeItem(atPath: cluster.folder)
+  /// - Parameter speed: a multiple of real time; 0 is paused.
+  static func with(
+    speed: Int = 0, limits: ConnectionLimits = ConnectionLimits(),
+    _ body: (ServedCluster) async throws -> Void
+  ) async throws {
+    let cluster = try await ServedCluster(speed: speed, limits: limits)
+    defer {
+      cluster.isOver.change { $0 = true }
+      cluster.wakeup.signal()
+      try? FileManager.default.removeItem(atPath: cluster.folder)
+    }
+    try await body(cluster)
+  }
+
+  private init(speed: Int, limits: ConnectionLimits) async throws {
+    gateway = try KubeListeners(
+      at: ListenAddress(port: 0), users: [.admin, #require(CertifiedUser("jane=dev"))],
+      wakeup: wakeup, limits: limits)
+    try await gateway.open(masters: ["master-1", "master-2", "master-3"], up: nil)
+    try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+    _ = try gateway.writeKubeconfig(to: OutputFile(folder + "/kubeconfig", as: .kubeconfig))
+    let thread = Thread { [self] in
+      var loop = ServeLoop(
+        Self.booted, dispatcher: APIDispatcher(gateway), wakeup: wakeup, perMille: speed * 1000,
+        isPaused: speed == 0)
+      loop.run(
+        clock: { DispatchTime.now().uptimeNanoseconds / 1000 }, until: { isOver.value },
+        eachTurn: { timeline in
+          actions.change { queue in
+            for action in queue { action(&timeline) }
+            queue = []
+          }
+        })
+    }
+    thread.stackSize = 8 << 20
+    thread.start()
+  }
+
+  /// Runs `action` on the thread that owns the timeline.
+  @discardableResult
+  func timeline<Value: Sendable>(
+    _ action: @escaping @Sendable (inout Timeline) throws -> Value
+  ) async throws -> Value {
+    try await withCheckedThrowingContinuation { continuation in
+      actions.change {
+        $0.append { timeline in continuation.resume(with: Result { try action(&timeline) }) }
       }
-      try await body(cluster)
-    }
-
-    private init(speed: Int, limits: ConnectionLimits) async throws {
-      gateway = try KubeGateway(
-        at: ListenAddress(port: 0), users: [.admin, #require(CertifiedUser("jane=dev"))],
-        mailbox: mailbox, limits: limits)
-      try await gateway.open(masters: ["master-1", "master-2", "master-3"], up: nil)
-      try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
-      _ = try gateway.writeKubeconfig(to: OutputFile(folder + "/kubeconfig", as: .kubeconfig))
-      let thread = Thread { [self] in
-        var loop = ServeLoop(
-          Self.booted, dispatcher: APIDispatcher(gateway), mailbox: mailbox, perMille: speed * 1000,
-          isPaused: speed == 0)
-        loop.run(
-          clock: { DispatchTime.now().uptimeNanoseconds / 1000 }, until: { isOver.value },
-          eachTurn: { timeline in
-            actions.change { queue in
-              for action in queue { action(&timeline) }
-              queue = []
-            }
-          })
-      }
-      thread.stackSize = 8 << 20
-      thread.start()
-    }
-
-    /// Runs `action` on the thread that owns the timeline.
-    @discardableResult
-    func timeline<Value: Sendable>(
-      _ action: @escaping @Sendable (inout Timeline) throws -> Value
-    ) async throws -> Value {
-      try await withCheckedThrowingContinuation { continuation in
-        actions.change {
-          $0.append { timeline in continuation.resume(with: Result { try action(&timeline) }) }
-        }
-        mailbox.wake()
-      }
-    }
-
-    func pass(seconds: Int) async throws {
-      try await timeline { $0.advance(to: $0.now + .seconds(seconds)) }
-    }
-
-    func powerOff(_ host: String) async throws {
-      try await timeline { try $0.apply(.fail(Fault(.host(host), .powerOff))) }
-    }
-
-    func port(of master: String? = nil) throws -> Int {
-      try #require(
-        gateway.endpoints.first { $0.master == master }.flatMap { URL(string: $0.url)?.port })
-    }
-
-    /// Runs a script that must succeed, with this cluster's kubeconfig and an empty home folder.
-    @discardableResult
-    func shell(_ script: String, sourceLocation: SourceLocation = #_sourceLocation) async throws
-      -> String
-    {
-      let path = ProcessInfo.processInfo.environment["PATH"] ?? ""
-      let outcome = try await Tool.run(
-        URL(fileURLWithPath: "/usr/bin/env"),
-        [
-          "-i", "PATH=\(path)", "HOME=\(folder)", "TMPDIR=\(folder)",
-          "KUBECONFIG=\(folder)/kubeconfig",
-          "LANG=C.UTF-8", "sh", "-ec", "cd; " + script,
-        ], patience: 180)
-      try #require(
-        outcome.exitCode == 0, "\(outcome.output)\(outcome.errors)", sourceLocation: sourceLocation)
-      return outcome.output
+      wakeup.signal()
     }
   }
 
-  /// Polls until the condition holds. The limit only keeps a failing test from hanging.
-  func eventually(_ condition: () async throws -> Bool) async throws -> Bool {
-    let deadline = ContinuousClock.now + .seconds(90)
-    while .now < deadline {
-      if try await condition() { return true }
-      try await Task.sleep(for: .milliseconds(100))
-    }
-    return false
+  func pass(seconds: Int) async throws {
+    try await timeline { $0.advance(to: $0.now + .seconds(seconds)) }
   }
-#endif
+
+  func powerOff(_ host: String) async throws {
+    try await timeline { try $0.apply(.fail(Fault(.host(host), .powerOff))) }
+  }
+
+  func port(of master: String? = nil) throws -> Int {
+    try #require(
+      gateway.endpoints.first { $0.master == master }.flatMap { URL(string: $0.url)?.port })
+  }
+
+  /// Runs a script that must succeed, with this cluster's kubeconfig and an empty home folder.
+  @discardableResult
+  func shell(_ script: String, sourceLocation: SourceLocation = #_sourceLocation) async throws
+    -> String
+  {
+    let path = ProcessInfo.processInfo.environment["PATH"] ?? ""
+    let outcome = try await Tool.run(
+      URL(fileURLWithPath: "/usr/bin/env"),
+      [
+        "-i", "PATH=\(path)", "HOME=\(folder)", "TMPDIR=\(folder)",
+        "KUBECONFIG=\(folder)/kubeconfig",
+        "LANG=C.UTF-8", "sh", "-ec", "cd; " + script,
+      ], patience: 180)
+    try #require(
+      outcome.exitCode == 0, "\(outcome.output)\(outcome.errors)", sourceLocation: sourceLocation)
+    return outcome.output
+  }
+}
+
+/// Polls until the condition holds. The limit only keeps a failing test from hanging.
+func eventually(_ condition: () async throws -> Bool) async throws -> Bool {
+  let deadline = ContinuousClock.now + .seconds(90)
+  while .now < deadline {
+    if try await condition() { return true }
+    try await Task.sleep(for: .milliseconds(100))
+  }
+  return false
+}

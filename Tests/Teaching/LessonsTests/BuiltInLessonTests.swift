@@ -1,20 +1,16 @@
 import Foundation
 import Lessons
+import TestSupport
 import Testing
 
-/// Debug builds are too slow for more than one seed, unless `ORRERY_ALL_LESSON_TESTS` is set.
-private var isThorough: Bool {
-  #if DEBUG
-    ProcessInfo.processInfo.environment["ORRERY_ALL_LESSON_TESTS"] != nil
-  #else
-    true
-  #endif
-}
+/// An unoptimised engine is too slow for more than one seed, unless `ORRERY_ALL_LESSON_TESTS` is set.
+private let isThorough =
+  Repository.isEngineOptimised
+  || ProcessInfo.processInfo.environment["ORRERY_ALL_LESSON_TESTS"] != nil
 
 @Suite struct BuiltInLessonTests {
   @Test func everyFileIsEmbeddedUnderItsOwnName() throws {
-    let folder = URL(fileURLWithPath: #filePath)
-      .appendingPathComponent("../../../Sources/LessonFiles/data").standardized.path
+    let folder = Repository.path("Sources/Teaching/LessonFiles/data")
     let files = try FileManager.default.contentsOfDirectory(atPath: folder)
     #expect(files.sorted() == LessonLibrary.ids.map { $0 + ".yaml" }.sorted())
     for id in LessonLibrary.ids { #expect(try LessonLibrary.load(id.uppercased()).id == id) }

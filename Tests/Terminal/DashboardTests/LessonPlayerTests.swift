@@ -1,6 +1,7 @@
 import Engine
 import Lessons
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -31,11 +32,7 @@ extension Desk {
 }
 
 @Suite struct LessonPlayerTests {
-  #if DEBUG
-    static let lessons = ["L06"]
-  #else
-    static let lessons = LessonLibrary.ids
-  #endif
+  static let lessons = Repository.isEngineOptimised ? LessonLibrary.ids : ["L06"]
 
   @Test(arguments: lessons, [false, true])
   func everySceneFitsOnOnePage(id: String, isBig: Bool) throws {

@@ -4,6 +4,7 @@ import Foundation
 import Inspection
 import Scenarios
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -21,11 +22,7 @@ import Testing
 
   private static var keyCount: Int {
     if let count = number("ORRERY_RANDOM_KEYS") { return max(count / 4, 1) }
-    #if DEBUG
-      return 1_000
-    #else
-      return 6_000
-    #endif
+    return Repository.isEngineOptimised ? 6_000 : 1_000
   }
 
   private static var seeds: [UInt64] {

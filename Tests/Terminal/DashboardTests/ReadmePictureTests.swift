@@ -20,6 +20,6 @@ struct ReadmePictureTests {
     desk.command("export \(file.path)")
     desk.loop.perform(on: IdleTerminal(from: 0, seconds: 0, size: (132, 32)), now: desk.now)
     expectGolden(
-      try String(contentsOf: file, encoding: .utf8), path: "../../Sources/Manual/overview.svg")
+      try String(contentsOf: file, encoding: .utf8), path: "../../../Sources/Manual/overview.svg")
   }
 }

@@ -267,9 +267,12 @@ import Testing
     let screen = try #require(Screen(width: 80, height: 24))
     try screen.terminal.open()
     Terminal.wake()
-    let start = ContinuousClock.now
-    #expect(screen.terminal.nextEvent(timeoutMilliseconds: 5000) == nil)
-    #expect(ContinuousClock.now - start < .seconds(4))
+    // Without the wake, this key would end the wait.
+    let master = screen.pty.master
+    let fallback = DispatchWorkItem { _ = write(master, "x", 1) }
+    DispatchQueue.global().asyncAfter(deadline: .now() + 60, execute: fallback)
+    #expect(screen.terminal.nextEvent(timeoutMilliseconds: 600_000) == nil)
+    fallback.cancel()
     screen.finish()
   }
 

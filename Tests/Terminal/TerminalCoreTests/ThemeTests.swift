@@ -1,5 +1,6 @@
 import Foundation
 import TerminalCore
+import TestSupport
 import Testing
 import Themes
 
@@ -15,8 +16,7 @@ struct ThemeTests {
   }
 
   @Test func theListOfThemesIsTheFolder() throws {
-    let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-      .deletingLastPathComponent().deletingLastPathComponent().appending(path: "themes/data")
+    let folder = Repository.root.appending(path: "themes/data")
     let files = try FileManager.default.contentsOfDirectory(atPath: folder.path)
     #expect(
       files.map { $0.replacingOccurrences(of: ".yaml", with: "") }.sorted()

@@ -1,187 +1,185 @@
-#if Doors
-  import Basics
-  import Engine
-  import Etcd
-  import MVCC
+import Basics
+import Engine
+import Etcd
+import MVCC
 
-  /// The main loop's side of the gateway. It turns queued calls into inputs of the timeline, returns
-  /// the members' responses, and keeps each port open only while its member runs.
-  public struct EtcdDispatcher: ClientGateway {
-    /// The simulated connection that all unary calls to one member share.
-    private struct Connection {
-      let member: String
-      let client: UInt64
-      var open: [UInt64: (call: UnaryCall, since: Tick)] = [:]
+/// The main loop's side of the gateway. It turns queued calls into inputs of the timeline, returns
+/// the members' responses, and keeps each port open only while its member runs.
+public struct EtcdDispatcher: ClientGateway {
+  /// The simulated connection that all unary calls to one member share.
+  private struct Connection {
+    let member: String
+    let client: UInt64
+    var open: [UInt64: (call: UnaryCall, since: Tick)] = [:]
+  }
+
+  private let mailbox: Mailbox
+  private let gateway: EtcdListeners?
+  private var connections: [Connection] = []
+  /// In the order they were opened: hash order must not reach the world.
+  private var streams: [(id: UInt64, stream: WatchStream)] = []
+  private var runningMembers: [String]?
+  private var lastNow: Tick = .zero
+  private var lastResponseAt: Tick = .zero
+
+  /// The longest that one request drives a paused world. A member's own timeout is 7 s.
+  static let responseTimeout: Span = .seconds(10)
+
+  public init(_ gateway: EtcdListeners?, mailbox: Mailbox) {
+    self.gateway = gateway
+    self.mailbox = mailbox
+  }
+
+  public var clients: [ExternalClient] { [] }
+
+  /// Whether a client is waiting for something that needs virtual time.
+  public func isWaiting(at now: Tick) -> Bool {
+    for connection in connections {
+      for entry in connection.open.values
+      where now < entry.since + Self.responseTimeout && entry.call.isOpen { return true }
     }
-
-    private let mailbox: Mailbox
-    private let gateway: EtcdGateway?
-    private var connections: [Connection] = []
-    /// In the order they were opened: hash order must not reach the world.
-    private var streams: [(id: UInt64, stream: WatchStream)] = []
-    private var runningMembers: [String]?
-    private var lastNow: Tick = .zero
-    private var lastResponseAt: Tick = .zero
-
-    /// The longest that one request drives a paused world. A member's own timeout is 7 s.
-    static let responseTimeout: Span = .seconds(10)
-
-    public init(_ gateway: EtcdGateway?, mailbox: Mailbox) {
-      self.gateway = gateway
-      self.mailbox = mailbox
+    return streams.contains {
+      now < lastResponseAt + WatchStream.deliveryTime || $0.stream.isWaiting(at: now)
     }
+  }
 
-    public var clients: [ExternalClient] { [] }
+  // MARK: Requests
 
-    /// Whether a client is waiting for something that needs virtual time.
-    public func isWaiting(at now: Tick) -> Bool {
-      for connection in connections {
-        for entry in connection.open.values
-        where now < entry.since + Self.responseTimeout && entry.call.isOpen { return true }
+  /// Gives queued requests to the world. Returns whether there were any.
+  @discardableResult
+  public mutating func takeIn(_ timeline: inout Timeline) -> Bool {
+    if timeline.now < lastNow { failAll(EtcdError(.unavailable, "the cluster was rewound")) }
+    lastNow = timeline.now
+    followMembers(&timeline)
+    let posts: [Post] = mailbox.take()
+    for post in posts { take(post, &timeline) }
+    return !posts.isEmpty
+  }
+
+  private mutating func followMembers(_ timeline: inout Timeline) {
+    let running: [String] = timeline.runningEtcdHosts
+    guard running != runningMembers else { return }
+    // A client that dials a restarted member must not inherit the broken connection to it.
+    for member in running where runningMembers?.contains(member) == false {
+      guard let index: Int = connections.firstIndex(where: { $0.member == member }) else {
+        continue
       }
-      return streams.contains {
-        now < lastResponseAt + WatchStream.deliveryTime || $0.stream.isWaiting(at: now)
+      resolve(.disconnected(EtcdError.stopped.message), nil, on: index)
+      _ = try? timeline.apply(.etcdClose(client: connections.remove(at: index).client))
+    }
+    runningMembers = running
+    gateway?.accept(only: running)
+  }
+
+  private mutating func take(_ post: Post, _ timeline: inout Timeline) {
+    switch post {
+    case .call(let call): submit(call, &timeline)
+    case .openStream(let id, let stream): streams.append((id, stream))
+    case .watch(let id, let command):
+      guard let index: Int = streams.firstIndex(where: { $0.id == id }) else { return }
+      streams[index].stream.submit(command, to: &timeline)
+    case .closeStream(let id):
+      guard let index: Int = streams.firstIndex(where: { $0.id == id }) else { return }
+      closeStream(at: index, &timeline)
+    }
+  }
+
+  private mutating func submit(_ call: UnaryCall, _ timeline: inout Timeline) {
+    guard call.isOpen else { return }
+    if call.requiresLeader, !timeline.etcdKnowsLeader(call.member) {
+      return call.resolve(.failure(.noLeader))
+    }
+    guard let index: Int = connect(to: call.member, &timeline),
+      let number: UInt64 = try? timeline.apply(
+        .etcdRequest(client: connections[index].client, call.request))
+    else { return call.resolve(.failure(.noSuchMember)) }
+    connections[index].open[number] = (call, timeline.now)
+  }
+
+  private mutating func connect(to member: String, _ timeline: inout Timeline) -> Int? {
+    if let index: Int = connections.firstIndex(where: { $0.member == member }) {
+      return index
+    }
+    guard let client: UInt64 = try? timeline.apply(.etcdOpen(member: member)) else { return nil }
+    connections.append(Connection(member: member, client: client))
+    return connections.count - 1
+  }
+
+  private mutating func closeStream(at index: Int, _ timeline: inout Timeline) {
+    guard let client: UInt64 = streams.remove(at: index).stream.client else { return }
+    _ = try? timeline.apply(.etcdClose(client: client))
+  }
+
+  // MARK: Responses
+
+  /// Passes the members' responses to their clients. Returns whether there were any.
+  @discardableResult
+  public mutating func handOut(_ timeline: inout Timeline) -> Bool {
+    var hasResponded: Bool = false
+    for index in connections.indices where timeline.hasEtcdEvents(connections[index].client) {
+      hasResponded = true
+      lastResponseAt = timeline.now
+      let header: EtcdHeader? = timeline.etcdHeader(connections[index].client)
+      for event in timeline.takeEtcdEvents(connections[index].client) {
+        resolve(event, header, on: index)
       }
     }
-
-    // MARK: Requests
-
-    /// Gives queued requests to the world. Returns whether there were any.
-    @discardableResult
-    public mutating func takeIn(_ timeline: inout Timeline) -> Bool {
-      if timeline.now < lastNow { failAll(EtcdError(.unavailable, "the cluster was rewound")) }
-      lastNow = timeline.now
-      followMembers(&timeline)
-      let posts: [Post] = mailbox.take()
-      for post in posts { take(post, &timeline) }
-      return !posts.isEmpty
-    }
-
-    private mutating func followMembers(_ timeline: inout Timeline) {
-      let running: [String] = timeline.runningEtcdHosts
-      guard running != runningMembers else { return }
-      // A client that dials a restarted member must not inherit the broken connection to it.
-      for member in running where runningMembers?.contains(member) == false {
-        guard let index: Int = connections.firstIndex(where: { $0.member == member }) else {
-          continue
-        }
-        resolve(.disconnected(EtcdError.stopped.message), nil, on: index)
-        _ = try? timeline.apply(.etcdClose(client: connections.remove(at: index).client))
-      }
-      runningMembers = running
-      gateway?.accept(only: running)
-    }
-
-    private mutating func take(_ post: Post, _ timeline: inout Timeline) {
-      switch post {
-      case .call(let call): submit(call, &timeline)
-      case .openStream(let id, let stream): streams.append((id, stream))
-      case .watch(let id, let command):
-        guard let index: Int = streams.firstIndex(where: { $0.id == id }) else { return }
-        streams[index].stream.submit(command, to: &timeline)
-      case .closeStream(let id):
-        guard let index: Int = streams.firstIndex(where: { $0.id == id }) else { return }
+    for index in streams.indices.reversed() {
+      guard let client: UInt64 = streams[index].stream.client, timeline.hasEtcdEvents(client)
+      else { continue }
+      hasResponded = true
+      let header: EtcdHeader? = timeline.etcdHeader(client)
+      for event in timeline.takeEtcdEvents(client) {
+        if streams[index].stream.receive(event, header, at: timeline.now) { continue }
         closeStream(at: index, &timeline)
+        break
       }
     }
+    return hasResponded
+  }
 
-    private mutating func submit(_ call: UnaryCall, _ timeline: inout Timeline) {
-      guard call.isOpen else { return }
-      if call.requiresLeader, !timeline.etcdKnowsLeader(call.member) {
-        return call.resolve(.failure(.noLeader))
+  private mutating func resolve(_ event: EtcdClientEvent, _ header: EtcdHeader?, on index: Int) {
+    switch event {
+    case .response(let number, let response):
+      guard let call: UnaryCall = connections[index].open.removeValue(forKey: number)?.call else {
+        return
       }
-      guard let index: Int = connect(to: call.member, &timeline),
-        let number: UInt64 = try? timeline.apply(
-          .etcdRequest(client: connections[index].client, call.request))
-      else { return call.resolve(.failure(.noSuchMember)) }
-      connections[index].open[number] = (call, timeline.now)
-    }
-
-    private mutating func connect(to member: String, _ timeline: inout Timeline) -> Int? {
-      if let index: Int = connections.firstIndex(where: { $0.member == member }) {
-        return index
+      if case .failure(let error) = response { return call.resolve(.failure(error)) }
+      call.resolve(.success(Answer(response: response, header: header)))
+    case .disconnected(let reason):
+      for entry in connections[index].open.values {
+        entry.call.resolve(.failure(EtcdError(.unavailable, reason)))
       }
-      guard let client: UInt64 = try? timeline.apply(.etcdOpen(member: member)) else { return nil }
-      connections.append(Connection(member: member, client: client))
-      return connections.count - 1
-    }
-
-    private mutating func closeStream(at index: Int, _ timeline: inout Timeline) {
-      guard let client: UInt64 = streams.remove(at: index).stream.client else { return }
-      _ = try? timeline.apply(.etcdClose(client: client))
-    }
-
-    // MARK: Responses
-
-    /// Passes the members' responses to their clients. Returns whether there were any.
-    @discardableResult
-    public mutating func handOut(_ timeline: inout Timeline) -> Bool {
-      var hasResponded: Bool = false
-      for index in connections.indices where timeline.hasEtcdEvents(connections[index].client) {
-        hasResponded = true
-        lastResponseAt = timeline.now
-        let header: EtcdHeader? = timeline.etcdHeader(connections[index].client)
-        for event in timeline.takeEtcdEvents(connections[index].client) {
-          resolve(event, header, on: index)
-        }
-      }
-      for index in streams.indices.reversed() {
-        guard let client: UInt64 = streams[index].stream.client, timeline.hasEtcdEvents(client)
-        else { continue }
-        hasResponded = true
-        let header: EtcdHeader? = timeline.etcdHeader(client)
-        for event in timeline.takeEtcdEvents(client) {
-          if streams[index].stream.receive(event, header, at: timeline.now) { continue }
-          closeStream(at: index, &timeline)
-          break
-        }
-      }
-      return hasResponded
-    }
-
-    private mutating func resolve(_ event: EtcdClientEvent, _ header: EtcdHeader?, on index: Int) {
-      switch event {
-      case .response(let number, let response):
-        guard let call: UnaryCall = connections[index].open.removeValue(forKey: number)?.call else {
-          return
-        }
-        if case .failure(let error) = response { return call.resolve(.failure(error)) }
-        call.resolve(.success(Answer(response: response, header: header)))
-      case .disconnected(let reason):
-        for entry in connections[index].open.values {
-          entry.call.resolve(.failure(EtcdError(.unavailable, reason)))
-        }
-        connections[index].open = [:]
-      case .watch, .watchCanceled: break
-      }
-    }
-
-    private mutating func failAll(_ error: EtcdError) {
-      for connection in connections {
-        for entry in connection.open.values { entry.call.resolve(.failure(error)) }
-      }
-      for (_, stream) in streams { stream.fail(error) }
-      connections = []
-      streams = []
-      lastResponseAt = .zero
-    }
-
-    /// Fails every call and closes the ports.
-    public mutating func shut() {
-      mailbox.close()
-      for post in mailbox.take() {
-        switch post {
-        case .call(let call): call.resolve(.failure(.stopped))
-        case .openStream(_, let stream): stream.fail(.stopped)
-        case .watch, .closeStream: break
-        }
-      }
-      failAll(.stopped)
-      gateway?.close()
+      connections[index].open = [:]
+    case .watch, .watchCanceled: break
     }
   }
 
-  extension EtcdError {
-    static let noSuchMember: EtcdError = EtcdError(.unavailable, "connection error: no such member")
+  private mutating func failAll(_ error: EtcdError) {
+    for connection in connections {
+      for entry in connection.open.values { entry.call.resolve(.failure(error)) }
+    }
+    for (_, stream) in streams { stream.fail(error) }
+    connections = []
+    streams = []
+    lastResponseAt = .zero
   }
-#endif
+
+  /// Fails every call and closes the ports.
+  public mutating func shut() {
+    mailbox.close()
+    for post in mailbox.take() {
+      switch post {
+      case .call(let call): call.resolve(.failure(.stopped))
+      case .openStream(_, let stream): stream.fail(.stopped)
+      case .watch, .closeStream: break
+      }
+    }
+    failAll(.stopped)
+    gateway?.close()
+  }
+}
+
+extension EtcdError {
+  static let noSuchMember: EtcdError = EtcdError(.unavailable, "connection error: no such member")
+}

@@ -1,5 +1,4 @@
 // swift-format-ignore-file
-#if Doors
 // DO NOT EDIT.
 // swift-format-ignore-file
 // swiftlint:disable all
@@ -225,4 +224,3 @@ nonisolated extension WireEvent: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
 nonisolated extension WireEvent.EventType: SwiftProtobuf._ProtoNameProviding {
   static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0PUT\0\u{1}DELETE\0")
 }
-#endif

@@ -1,5 +1,4 @@
 // swift-format-ignore-file
-#if Doors
 // DO NOT EDIT.
 // swift-format-ignore-file
 // swiftlint:disable all
@@ -19,7 +18,7 @@
 ///
 ///   protoc --swift_out=. --swift_opt=Visibility=Internal kv.proto rpc.proto
 ///
-/// and then set between `#if Doors` and `#endif`.
+/// and then put under a line `// swift-format-ignore-file`.
 
 #if canImport(FoundationEssentials)
 import FoundationEssentials
@@ -4292,4 +4291,3 @@ nonisolated extension WireAuthStatusResponse: SwiftProtobuf.Message, SwiftProtob
     return true
   }
 }
-#endif

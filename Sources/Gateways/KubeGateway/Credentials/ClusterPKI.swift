@@ -1,142 +1,140 @@
-#if Doors
-  import Crypto
-  import KubeAPI
-  import NIOCore
-  import NIOSSL
-  import Platform
-  import SwiftASN1
-  import X509
+import Crypto
+import KubeAPI
+import NIOCore
+import NIOSSL
+import Platform
+import SwiftASN1
+import X509
 
-  /// A user who gets a client certificate.
-  public struct CertifiedUser: Sendable {
-    public let name: String
-    let groups: [String]
+/// A user who gets a client certificate.
+public struct CertifiedUser: Sendable {
+  public let name: String
+  let groups: [String]
 
-    public static let admin: CertifiedUser = CertifiedUser(
-      name: UserInfo.administrator.name, groups: UserInfo.administrator.groups)
-  }
+  public static let admin: CertifiedUser = CertifiedUser(
+    name: UserInfo.administrator.name, groups: UserInfo.administrator.groups)
+}
 
-  extension CertifiedUser {
-    /// Reads `jane` or `jane=dev,ops`.
-    public init?(_ text: String) {
-      let parts: [Substring] = text.split(
-        separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-      name = String(parts[0])
-      groups = parts.dropFirst().flatMap {
-        $0.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
-      }
-      for word in [name] + groups {
-        guard (1...64).contains(word.count),
-          word.allSatisfy({ $0.isLetter || $0.isNumber || ":@._-".contains($0) })
-        else { return nil }
-      }
+extension CertifiedUser {
+  /// Reads `jane` or `jane=dev,ops`.
+  public init?(_ text: String) {
+    let parts: [Substring] = text.split(
+      separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+    name = String(parts[0])
+    groups = parts.dropFirst().flatMap {
+      $0.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
+    }
+    for word in [name] + groups {
+      guard (1...64).contains(word.count),
+        word.allSatisfy({ $0.isLetter || $0.isNumber || ":@._-".contains($0) })
+      else { return nil }
     }
   }
+}
 
-  /// The cluster's certificates. The keys come from system randomness, and the CA's key is discarded
-  /// once it has signed them.
-  struct ClusterPKI: Sendable {
-    struct KeyPair: Sendable {
-      let certificate: PEMDocument
-      let key: String
-    }
+/// The cluster's certificates. The keys come from system randomness, and the CA's key is discarded
+/// once it has signed them.
+struct ClusterPKI: Sendable {
+  struct KeyPair: Sendable {
+    let certificate: PEMDocument
+    let key: String
+  }
 
-    let authority: PEMDocument
-    let clients: [(user: CertifiedUser, keys: KeyPair)]
-    private let server: KeyPair
+  let authority: PEMDocument
+  let clients: [(user: CertifiedUser, keys: KeyPair)]
+  private let server: KeyPair
 
-    /// - Parameter host: the IP address that the server listens on.
-    init(host: String, users: [CertifiedUser]) throws {
-      let signer: Signer = try Signer()
-      authority = try signer.sign(
-        signer.key.publicKey, subject: signer.name,
-        Certificate.Extensions {
-          Critical(BasicConstraints.isCertificateAuthority(maxPathLength: 0))
-          Critical(KeyUsage(digitalSignature: true, keyCertSign: true))
-          SubjectKeyIdentifier(hash: signer.key.publicKey)
-        })
-      let addresses: [GeneralName] = try Set([host, "127.0.0.1", "::1"]).map(Self.name(ofAddress:))
-      server = try signer.issue(
-        CertifiedUser(name: "kube-apiserver", groups: []), for: .serverAuth,
-        names: [.dnsName("kubernetes"), .dnsName("localhost")] + addresses)
-      clients = try users.map { ($0, try signer.issue($0, for: .clientAuth, names: [])) }
-    }
+  /// - Parameter host: the IP address that the server listens on.
+  init(host: String, users: [CertifiedUser]) throws {
+    let signer: Signer = try Signer()
+    authority = try signer.sign(
+      signer.key.publicKey, subject: signer.name,
+      Certificate.Extensions {
+        Critical(BasicConstraints.isCertificateAuthority(maxPathLength: 0))
+        Critical(KeyUsage(digitalSignature: true, keyCertSign: true))
+        SubjectKeyIdentifier(hash: signer.key.publicKey)
+      })
+    let addresses: [GeneralName] = try Set([host, "127.0.0.1", "::1"]).map(Self.name(ofAddress:))
+    server = try signer.issue(
+      CertifiedUser(name: "kube-apiserver", groups: []), for: .serverAuth,
+      names: [.dnsName("kubernetes"), .dnsName("localhost")] + addresses)
+    clients = try users.map { ($0, try signer.issue($0, for: .clientAuth, names: [])) }
+  }
 
-    /// Asks for a client certificate without requiring one.
-    var serverConfiguration: TLSConfiguration {
-      get throws {
-        var tls: TLSConfiguration = .makeServerConfiguration(
-          certificateChain: [
-            .certificate(try NIOSSLCertificate(bytes: server.certificate.derBytes, format: .der))
-          ],
-          privateKey: .privateKey(try NIOSSLPrivateKey(bytes: Array(server.key.utf8), format: .pem))
-        )
-        tls.minimumTLSVersion = .tlsv12
-        tls.certificateVerification = .optionalVerification
-        tls.trustRoots = .certificates([
-          try NIOSSLCertificate(bytes: authority.derBytes, format: .der)
-        ])
-        tls.shutdownTimeout = .milliseconds(200)
-        return tls
-      }
-    }
-
-    /// Nil unless this CA issued the certificate. TLS has proven that the peer holds its key.
-    func user(of certificate: NIOSSLCertificate) -> CertifiedUser? {
-      let bytes: [UInt8]? = try? certificate.toDERBytes()
-      return clients.first { $0.keys.certificate.derBytes == bytes }?.user
-    }
-
-    private static func name(ofAddress text: String) throws -> GeneralName {
-      let bytes: [UInt8] =
-        switch try SocketAddress(ipAddress: text, port: 0) {
-        case .v4(let ip): withUnsafeBytes(of: ip.address.sin_addr) { Array($0) }
-        case .v6(let ip): withUnsafeBytes(of: ip.address.sin6_addr) { Array($0) }
-        case .unixDomainSocket: []
-        }
-      return .ipAddress(ASN1OctetString(contentBytes: bytes[...]))
+  /// Asks for a client certificate without requiring one.
+  var serverConfiguration: TLSConfiguration {
+    get throws {
+      var tls: TLSConfiguration = .makeServerConfiguration(
+        certificateChain: [
+          .certificate(try NIOSSLCertificate(bytes: server.certificate.derBytes, format: .der))
+        ],
+        privateKey: .privateKey(try NIOSSLPrivateKey(bytes: Array(server.key.utf8), format: .pem))
+      )
+      tls.minimumTLSVersion = .tlsv12
+      tls.certificateVerification = .optionalVerification
+      tls.trustRoots = .certificates([
+        try NIOSSLCertificate(bytes: authority.derBytes, format: .der)
+      ])
+      tls.shutdownTimeout = .milliseconds(200)
+      return tls
     }
   }
 
-  private struct Signer {
-    let key: Certificate.PrivateKey = Certificate.PrivateKey(P256.Signing.PrivateKey())
-    let name: DistinguishedName
-
-    private static let day: TimeInterval = 86_400
-
-    init() throws { name = try DistinguishedName { CommonName("kubernetes") } }
-
-    func issue(
-      _ user: CertifiedUser, for usage: ExtendedKeyUsage.Usage, names: [GeneralName]
-    ) throws -> ClusterPKI.KeyPair {
-      let own: P256.Signing.PrivateKey = P256.Signing.PrivateKey()
-      let subject: DistinguishedName = try DistinguishedName {
-        for group in user.groups { OrganizationName(group) }
-        CommonName(user.name)
-      }
-      let extensions: Certificate.Extensions = try Certificate.Extensions {
-        Critical(BasicConstraints.notCertificateAuthority)
-        Critical(KeyUsage(digitalSignature: true))
-        try ExtendedKeyUsage([usage])
-        AuthorityKeyIdentifier(
-          keyIdentifier: SubjectKeyIdentifier(hash: key.publicKey).keyIdentifier)
-        if !names.isEmpty { SubjectAlternativeNames(names) }
-      }
-      return ClusterPKI.KeyPair(
-        certificate: try sign(Certificate.PublicKey(own.publicKey), subject: subject, extensions),
-        key: own.pemRepresentation)
-    }
-
-    func sign(
-      _ publicKey: Certificate.PublicKey, subject: DistinguishedName,
-      _ extensions: Certificate.Extensions
-    ) throws -> PEMDocument {
-      try Certificate(
-        version: .v3, serialNumber: Certificate.SerialNumber(), publicKey: publicKey,
-        notValidBefore: Date() - Self.day, notValidAfter: Date() + 365 * Self.day, issuer: name,
-        subject: subject, signatureAlgorithm: .ecdsaWithSHA256, extensions: extensions,
-        issuerPrivateKey: key
-      ).serializeAsPEM()
-    }
+  /// Nil unless this CA issued the certificate. TLS has proven that the peer holds its key.
+  func user(of certificate: NIOSSLCertificate) -> CertifiedUser? {
+    let bytes: [UInt8]? = try? certificate.toDERBytes()
+    return clients.first { $0.keys.certificate.derBytes == bytes }?.user
   }
-#endif
+
+  private static func name(ofAddress text: String) throws -> GeneralName {
+    let bytes: [UInt8] =
+      switch try SocketAddress(ipAddress: text, port: 0) {
+      case .v4(let ip): withUnsafeBytes(of: ip.address.sin_addr) { Array($0) }
+      case .v6(let ip): withUnsafeBytes(of: ip.address.sin6_addr) { Array($0) }
+      case .unixDomainSocket: []
+      }
+    return .ipAddress(ASN1OctetString(contentBytes: bytes[...]))
+  }
+}
+
+private struct Signer {
+  let key: Certificate.PrivateKey = Certificate.PrivateKey(P256.Signing.PrivateKey())
+  let name: DistinguishedName
+
+  private static let day: TimeInterval = 86_400
+
+  init() throws { name = try DistinguishedName { CommonName("kubernetes") } }
+
+  func issue(
+    _ user: CertifiedUser, for usage: ExtendedKeyUsage.Usage, names: [GeneralName]
+  ) throws -> ClusterPKI.KeyPair {
+    let own: P256.Signing.PrivateKey = P256.Signing.PrivateKey()
+    let subject: DistinguishedName = try DistinguishedName {
+      for group in user.groups { OrganizationName(group) }
+      CommonName(user.name)
+    }
+    let extensions: Certificate.Extensions = try Certificate.Extensions {
+      Critical(BasicConstraints.notCertificateAuthority)
+      Critical(KeyUsage(digitalSignature: true))
+      try ExtendedKeyUsage([usage])
+      AuthorityKeyIdentifier(
+        keyIdentifier: SubjectKeyIdentifier(hash: key.publicKey).keyIdentifier)
+      if !names.isEmpty { SubjectAlternativeNames(names) }
+    }
+    return ClusterPKI.KeyPair(
+      certificate: try sign(Certificate.PublicKey(own.publicKey), subject: subject, extensions),
+      key: own.pemRepresentation)
+  }
+
+  func sign(
+    _ publicKey: Certificate.PublicKey, subject: DistinguishedName,
+    _ extensions: Certificate.Extensions
+  ) throws -> PEMDocument {
+    try Certificate(
+      version: .v3, serialNumber: Certificate.SerialNumber(), publicKey: publicKey,
+      notValidBefore: Date() - Self.day, notValidAfter: Date() + 365 * Self.day, issuer: name,
+      subject: subject, signatureAlgorithm: .ecdsaWithSHA256, extensions: extensions,
+      issuerPrivateKey: key
+    ).serializeAsPEM()
+  }
+}

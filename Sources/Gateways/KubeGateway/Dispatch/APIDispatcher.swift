@@ -1,262 +1,260 @@
-#if Doors
-  import APIServer
-  import Basics
-  import Engine
-  import KubeAPI
-  import MVCC
+import APIServer
+import Basics
+import Engine
+import KubeAPI
+import MVCC
 
-  /// The main loop's side of the Kubernetes API. Writes become inputs of the timeline. Reads and
-  /// watches only look at it, so they neither start a branch nor grow its history.
-  public struct APIDispatcher: ClientGateway {
-    private struct Call {
-      let exchange: Exchange
-      let request: APIRequest
-      let origin: RequestOrigin
-      let deadline: Tick
+/// The main loop's side of the Kubernetes API. Writes become inputs of the timeline. Reads and
+/// watches only look at it, so they neither start a branch nor grow its history.
+public struct APIDispatcher: ClientGateway {
+  private struct Call {
+    let exchange: Exchange
+    let request: APIRequest
+    let origin: RequestOrigin
+    let deadline: Tick
+  }
+
+  /// A read that is blocked, or whose response is slow.
+  private struct WaitingRead {
+    let call: Call
+    let due: Tick
+    var response: APIResponse?
+    /// It waits for an etcd election, which is worth advancing a paused world for.
+    var needsTime: Bool = false
+  }
+
+  private let gateway: KubeListeners
+  private var table: ClientTable = ClientTable()
+  private var continuity: Continuity = Continuity()
+  private var writes: [(id: UInt64, call: Call)] = []
+  private var reads: [WaitingRead] = []
+  private var watches: [(call: Call, watch: DetachedWatch)] = []
+  /// The revision that the watches and the registry were last updated to.
+  private var revision: Int64?
+  private var highestRevision: Int64 = 0
+  private var restores: Int = 0
+  private var definitions: [APIObject]?
+
+  private static let retryInterval: Basics.Span = .milliseconds(100)
+  /// A read that takes less virtual time than this is answered at once.
+  private static let slowRead: Basics.Span = .milliseconds(100)
+  /// Lets the API server's own timeout arrive first.
+  private static let writeGrace: Basics.Span = .seconds(5)
+
+  public init(_ gateway: KubeListeners) { self.gateway = gateway }
+
+  public var clients: [ExternalClient] { table.clients }
+
+  public func isWaiting(at _: Tick) -> Bool {
+    writes.contains { $0.call.exchange.isOpen }
+      || reads.contains { $0.needsTime && $0.call.exchange.isOpen }
+  }
+
+  public mutating func shut() { gateway.close() }
+
+  // MARK: Requests
+
+  public mutating func takeIn(_ timeline: inout Timeline) -> Bool {
+    follow(timeline)
+    let up: APIEndpoints = timeline.apiEndpoints
+    if up != table.endpoints {
+      table.follow(up)
+      gateway.follow(up)
     }
-
-    /// A read that is blocked, or whose response is slow.
-    private struct WaitingRead {
-      let call: Call
-      let due: Tick
-      var response: APIResponse?
-      /// It waits for an etcd election, which is worth advancing a paused world for.
-      var needsTime: Bool = false
-    }
-
-    private let gateway: KubeGateway
-    private var table: ClientTable = ClientTable()
-    private var continuity: Continuity = Continuity()
-    private var writes: [(id: UInt64, call: Call)] = []
-    private var reads: [WaitingRead] = []
-    private var watches: [(call: Call, watch: DetachedWatch)] = []
-    /// The revision that the watches and the registry were last updated to.
-    private var revision: Int64?
-    private var highestRevision: Int64 = 0
-    private var restores: Int = 0
-    private var definitions: [APIObject]?
-
-    private static let retryInterval: Basics.Span = .milliseconds(100)
-    /// A read that takes less virtual time than this is answered at once.
-    private static let slowRead: Basics.Span = .milliseconds(100)
-    /// Lets the API server's own timeout arrive first.
-    private static let writeGrace: Basics.Span = .seconds(5)
-
-    public init(_ gateway: KubeGateway) { self.gateway = gateway }
-
-    public var clients: [ExternalClient] { table.clients }
-
-    public func isWaiting(at _: Tick) -> Bool {
-      writes.contains { $0.call.exchange.isOpen }
-        || reads.contains { $0.needsTime && $0.call.exchange.isOpen }
-    }
-
-    public mutating func shut() { gateway.close() }
-
-    // MARK: Requests
-
-    public mutating func takeIn(_ timeline: inout Timeline) -> Bool {
-      follow(timeline)
-      let up: APIEndpoints = timeline.apiEndpoints
-      if up != table.endpoints {
-        table.follow(up)
-        gateway.follow(up)
-      }
-      let hasPosts: Bool = gateway.inbox.drain { post in
-        switch post {
-        case .exchange(let exchange): if exchange.isOpen { begin(exchange, &timeline) }
-        case .closed(let connection): table.remove(connection)
-        }
-      }
-      if hasPosts {
-        watches.removeAll { !$0.call.exchange.isOpen }
-        reads.removeAll { !$0.call.exchange.isOpen }
-      }
-      return hasPosts
-    }
-
-    private mutating func begin(_ exchange: Exchange, _ timeline: inout Timeline) {
-      guard let origin: RequestOrigin = table.route(exchange),
-        let timeout: Basics.Span = timeline.apiServer(on: origin.master)?.configuration
-          .requestTimeout
-      else { return exchange.connection.close() }
-      let caller: Caller = exchange.caller
-      switch exchange.question {
-      case .access(let verb, let path):
-        let refusal: APIStatus? = timeline.apiServer(on: origin.master)?.refusal(
-          of: AccessAttributes(verb: verb, path: path), user: caller.user,
-          credentials: caller.credentials, at: timeline.wallClock(on: origin.master))
-        let isHealthy: Bool = timeline.linearizableStore(through: origin.master) != nil
-        exchange.finish(.access(refusal: refusal, isEtcdHealthy: isHealthy))
-      case .precheck(let request):
-        var refusal: APIStatus?
-        if case .response(.status(let status), _) = timeline.read(
-          caller.signed(request), from: origin),
-          (400..<500).contains(status.code)
-        {
-          refusal = status
-        }
-        exchange.finish(.access(refusal: refusal, isEtcdHealthy: true))
-      case .request(let unsigned):
-        var request: APIRequest = caller.signed(unsigned)
-        request.options.origin = origin
-        let call: Call = Call(
-          exchange: exchange, request: request, origin: origin, deadline: timeline.now + timeout)
-        if request.changesWorld { return write(call, &timeline) }
-        read(call, timeline)
-        // A paused world never reaches the deadline.
-        if exchange.isOpen, request.verb != .watch {
-          exchange.finish(.response(.status(.timedOut), now: timeline.wallClock), after: timeout)
-        }
+    let hasPosts: Bool = gateway.inbox.drain { post in
+      switch post {
+      case .exchange(let exchange): if exchange.isOpen { begin(exchange, &timeline) }
+      case .closed(let connection): table.remove(connection)
       }
     }
-
-    private mutating func write(_ call: Call, _ timeline: inout Timeline) {
-      // Callers without credentials must not be able to fill the history.
-      if call.exchange.caller.isAnonymous {
-        guard case .response(let response, _) = timeline.read(call.request, from: call.origin)
-        else {
-          return finish(call, .status(.timedOut), timeline)
-        }
-        if response.refusal != nil { return finish(call, response, timeline) }
-      }
-      guard let id: UInt64 = try? timeline.apply(.request(call.request)) else { return }
-      writes.append((id, call))
+    if hasPosts {
+      watches.removeAll { !$0.call.exchange.isOpen }
+      reads.removeAll { !$0.call.exchange.isOpen }
     }
+    return hasPosts
+  }
 
-    private mutating func read(_ call: Call, _ timeline: Timeline) {
-      let outcome: ExternalRead = timeline.read(call.request, from: call.origin)
-      let wanted: Int64 = call.request.options.resourceVersion ?? 0
-      let isUndone: Bool = wanted <= highestRevision && wanted > timeline.etcdRevision
-      switch outcome {
-      case .response(let response, _) where isUndone && response.refusal?.code == 504:
-        finish(call, .status(.rewound), timeline)
-      case .response(let response, let latency):
-        guard latency >= Self.slowRead else { return finish(call, response, timeline) }
-        reads.append(WaitingRead(call: call, due: timeline.now + latency, response: response))
-        call.exchange.finish(.response(response, now: timeline.wallClock), after: latency)
-      case .watch where isUndone: call.exchange.finish(.watchEnded(.rewound))
-      case .watch(var watch, let initial):
-        call.exchange.send(.events(initial, now: timeline.wallClock))
-        let store: Store? = timeline.linearizableStore(through: call.origin.master)
-        Self.update(&watch, of: call.exchange, from: store, timeline)
-        watches.append((call, watch))
-      case .watchEnded(let status): call.exchange.finish(.watchEnded(status))
-      case .blocked:
-        guard timeline.now < call.deadline else {
-          return finish(call, .status(.timedOut), timeline)
-        }
-        reads.append(
-          WaitingRead(
-            call: call, due: timeline.now + Self.retryInterval,
-            needsTime: call.request.verb != .watch && timeline.isElectingEtcdLeader))
+  private mutating func begin(_ exchange: Exchange, _ timeline: inout Timeline) {
+    guard let origin: RequestOrigin = table.route(exchange),
+      let timeout: Basics.Span = timeline.apiServer(on: origin.master)?.configuration
+        .requestTimeout
+    else { return exchange.connection.close() }
+    let caller: Caller = exchange.caller
+    switch exchange.question {
+    case .access(let verb, let path):
+      let refusal: APIStatus? = timeline.apiServer(on: origin.master)?.refusal(
+        of: AccessAttributes(verb: verb, path: path), user: caller.user,
+        credentials: caller.credentials, at: timeline.wallClock(on: origin.master))
+      let isHealthy: Bool = timeline.linearizableStore(through: origin.master) != nil
+      exchange.finish(.access(refusal: refusal, isEtcdHealthy: isHealthy))
+    case .precheck(let request):
+      var refusal: APIStatus?
+      if case .response(.status(let status), _) = timeline.read(
+        caller.signed(request), from: origin),
+        (400..<500).contains(status.code)
+      {
+        refusal = status
       }
-    }
-
-    private func finish(_ call: Call, _ response: APIResponse, _ timeline: Timeline) {
-      if response.refusal?.isTransport == true { return call.exchange.connection.close() }
-      call.exchange.finish(.response(response, now: timeline.wallClock))
-    }
-
-    // MARK: Responses
-
-    public mutating func handOut(_ timeline: inout Timeline) -> Bool {
-      if writes.isEmpty, reads.isEmpty, watches.isEmpty { return false }
-      follow(timeline)
-      let now: Tick = timeline.now
-      let before: Int = writes.count + reads.count
-      for index in writes.indices.reversed() {
-        let isLate: Bool = now >= writes[index].call.deadline + Self.writeGrace
-        guard
-          let response: APIResponse = timeline.takeAnswer(writes[index].id)
-            ?? (isLate ? .status(.timedOut) : nil)
-        else { continue }
-        finish(writes.remove(at: index).call, response, timeline)
-      }
-      let due: [WaitingRead] = reads.filter { $0.due <= now }
-      reads.removeAll { $0.due <= now }
-      for waiting in due where waiting.call.exchange.isOpen {
-        if let response: APIResponse = waiting.response {
-          finish(waiting.call, response, timeline)
-        } else {
-          read(waiting.call, timeline)
-        }
-      }
-      return writes.count + reads.count < before
-    }
-
-    /// Brings the watches and the registry up to the present.
-    private mutating func follow(_ timeline: Timeline) {
-      if continuity.isBroken(in: timeline) {
-        for call in writes.map(\.call) + reads.map(\.call) {
-          finish(call, .status(.interrupted), timeline)
-        }
-        (writes, reads) = ([], [])
-        expireWatches()
-      }
-      if restores != timeline.restoreCount { expireWatches() }
-      restores = timeline.restoreCount
-      let newest: Int64 = timeline.etcdRevision
-      guard newest != revision else { return }
-      revision = newest
-      highestRevision = max(highestRevision, newest)
-      var stores: [String: Store?] = [:]
-      for index in watches.indices {
-        let master: String = watches[index].call.origin.master
-        let store: Store? = stores[master] ?? timeline.linearizableStore(through: master)
-        stores[master] = .some(store)
-        let exchange: Exchange = watches[index].call.exchange
-        Self.update(&watches[index].watch, of: exchange, from: store, timeline)
-      }
-      updateRegistry(timeline.world.objects(.customResourceDefinition))
-    }
-
-    private mutating func expireWatches() {
-      for (call, _) in watches { call.exchange.finish(.watchEnded(.rewound)) }
-      watches = []
-      revision = nil
-    }
-
-    private static func update(
-      _ watch: inout DetachedWatch, of exchange: Exchange, from store: Store?, _ timeline: Timeline
-    ) {
-      guard let store, exchange.isOpen else { return }
-      do throws(APIStatus) {
-        let events: [WatchEvent] = try watch.events(in: store, at: timeline.now)
-        if !events.isEmpty { exchange.send(.events(events, now: timeline.wallClock)) }
-      } catch {
-        exchange.finish(.watchEnded(error))
-      }
-    }
-
-    private mutating func updateRegistry(_ stored: [APIObject]) {
-      guard definitions?.elementsEqual(stored, by: ===) != true else { return }
-      definitions = stored
-      let registry: ResourceRegistry = ResourceRegistry(definitions: stored)
-      gateway.inbox.registry.withLock { $0 = registry }
-      for (call, watch) in watches
-      where watch.kind.isCustom && !registry.customKinds.contains(watch.kind) {
-        call.exchange.finish(.watchEnded(nil))
+      exchange.finish(.access(refusal: refusal, isEtcdHealthy: true))
+    case .request(let unsigned):
+      var request: APIRequest = caller.signed(unsigned)
+      request.options.origin = origin
+      let call: Call = Call(
+        exchange: exchange, request: request, origin: origin, deadline: timeline.now + timeout)
+      if request.changesWorld { return write(call, &timeline) }
+      read(call, timeline)
+      // A paused world never reaches the deadline.
+      if exchange.isOpen, request.verb != .watch {
+        exchange.finish(.response(.status(.timedOut), now: timeline.wallClock), after: timeout)
       }
     }
   }
 
-  extension APIRequest {
-    /// Even the dry run of an Event takes an etcd lease.
-    fileprivate var changesWorld: Bool {
-      if subresource == .exec { return true }
-      return isMutating && subresource != .token && (!options.dryRun || kind.plural == "events")
+  private mutating func write(_ call: Call, _ timeline: inout Timeline) {
+    // Callers without credentials must not be able to fill the history.
+    if call.exchange.caller.isAnonymous {
+      guard case .response(let response, _) = timeline.read(call.request, from: call.origin)
+      else {
+        return finish(call, .status(.timedOut), timeline)
+      }
+      if response.refusal != nil { return finish(call, response, timeline) }
+    }
+    guard let id: UInt64 = try? timeline.apply(.request(call.request)) else { return }
+    writes.append((id, call))
+  }
+
+  private mutating func read(_ call: Call, _ timeline: Timeline) {
+    let outcome: ExternalRead = timeline.read(call.request, from: call.origin)
+    let wanted: Int64 = call.request.options.resourceVersion ?? 0
+    let isUndone: Bool = wanted <= highestRevision && wanted > timeline.etcdRevision
+    switch outcome {
+    case .response(let response, _) where isUndone && response.refusal?.code == 504:
+      finish(call, .status(.rewound), timeline)
+    case .response(let response, let latency):
+      guard latency >= Self.slowRead else { return finish(call, response, timeline) }
+      reads.append(WaitingRead(call: call, due: timeline.now + latency, response: response))
+      call.exchange.finish(.response(response, now: timeline.wallClock), after: latency)
+    case .watch where isUndone: call.exchange.finish(.watchEnded(.rewound))
+    case .watch(var watch, let initial):
+      call.exchange.send(.events(initial, now: timeline.wallClock))
+      let store: Store? = timeline.linearizableStore(through: call.origin.master)
+      Self.update(&watch, of: call.exchange, from: store, timeline)
+      watches.append((call, watch))
+    case .watchEnded(let status): call.exchange.finish(.watchEnded(status))
+    case .blocked:
+      guard timeline.now < call.deadline else {
+        return finish(call, .status(.timedOut), timeline)
+      }
+      reads.append(
+        WaitingRead(
+          call: call, due: timeline.now + Self.retryInterval,
+          needsTime: call.request.verb != .watch && timeline.isElectingEtcdLeader))
     }
   }
 
-  extension APIStatus {
-    fileprivate static let timedOut: APIStatus = APIStatus(
-      code: 504, reason: .timeout,
-      message: "Timeout: request did not complete within the allotted timeout")
-    fileprivate static let rewound: APIStatus = APIStatus(
-      code: 410, reason: .expired,
-      message: "too old resource version: the cluster went back to an earlier state")
-    fileprivate static let interrupted: APIStatus = APIStatus(
-      code: 503, reason: .serviceUnavailable, message: "the cluster was rewound during the request")
+  private func finish(_ call: Call, _ response: APIResponse, _ timeline: Timeline) {
+    if response.refusal?.isTransport == true { return call.exchange.connection.close() }
+    call.exchange.finish(.response(response, now: timeline.wallClock))
   }
-#endif
+
+  // MARK: Responses
+
+  public mutating func handOut(_ timeline: inout Timeline) -> Bool {
+    if writes.isEmpty, reads.isEmpty, watches.isEmpty { return false }
+    follow(timeline)
+    let now: Tick = timeline.now
+    let before: Int = writes.count + reads.count
+    for index in writes.indices.reversed() {
+      let isLate: Bool = now >= writes[index].call.deadline + Self.writeGrace
+      guard
+        let response: APIResponse = timeline.takeAnswer(writes[index].id)
+          ?? (isLate ? .status(.timedOut) : nil)
+      else { continue }
+      finish(writes.remove(at: index).call, response, timeline)
+    }
+    let due: [WaitingRead] = reads.filter { $0.due <= now }
+    reads.removeAll { $0.due <= now }
+    for waiting in due where waiting.call.exchange.isOpen {
+      if let response: APIResponse = waiting.response {
+        finish(waiting.call, response, timeline)
+      } else {
+        read(waiting.call, timeline)
+      }
+    }
+    return writes.count + reads.count < before
+  }
+
+  /// Brings the watches and the registry up to the present.
+  private mutating func follow(_ timeline: Timeline) {
+    if continuity.isBroken(in: timeline) {
+      for call in writes.map(\.call) + reads.map(\.call) {
+        finish(call, .status(.interrupted), timeline)
+      }
+      (writes, reads) = ([], [])
+      expireWatches()
+    }
+    if restores != timeline.restoreCount { expireWatches() }
+    restores = timeline.restoreCount
+    let newest: Int64 = timeline.etcdRevision
+    guard newest != revision else { return }
+    revision = newest
+    highestRevision = max(highestRevision, newest)
+    var stores: [String: Store?] = [:]
+    for index in watches.indices {
+      let master: String = watches[index].call.origin.master
+      let store: Store? = stores[master] ?? timeline.linearizableStore(through: master)
+      stores[master] = .some(store)
+      let exchange: Exchange = watches[index].call.exchange
+      Self.update(&watches[index].watch, of: exchange, from: store, timeline)
+    }
+    updateRegistry(timeline.world.objects(.customResourceDefinition))
+  }
+
+  private mutating func expireWatches() {
+    for (call, _) in watches { call.exchange.finish(.watchEnded(.rewound)) }
+    watches = []
+    revision = nil
+  }
+
+  private static func update(
+    _ watch: inout DetachedWatch, of exchange: Exchange, from store: Store?, _ timeline: Timeline
+  ) {
+    guard let store, exchange.isOpen else { return }
+    do throws(APIStatus) {
+      let events: [WatchEvent] = try watch.events(in: store, at: timeline.now)
+      if !events.isEmpty { exchange.send(.events(events, now: timeline.wallClock)) }
+    } catch {
+      exchange.finish(.watchEnded(error))
+    }
+  }
+
+  private mutating func updateRegistry(_ stored: [APIObject]) {
+    guard definitions?.elementsEqual(stored, by: ===) != true else { return }
+    definitions = stored
+    let registry: ResourceRegistry = ResourceRegistry(definitions: stored)
+    gateway.inbox.registry.withLock { $0 = registry }
+    for (call, watch) in watches
+    where watch.kind.isCustom && !registry.customKinds.contains(watch.kind) {
+      call.exchange.finish(.watchEnded(nil))
+    }
+  }
+}
+
+extension APIRequest {
+  /// Even the dry run of an Event takes an etcd lease.
+  fileprivate var changesWorld: Bool {
+    if subresource == .exec { return true }
+    return isMutating && subresource != .token && (!options.dryRun || kind.plural == "events")
+  }
+}
+
+extension APIStatus {
+  fileprivate static let timedOut: APIStatus = APIStatus(
+    code: 504, reason: .timeout,
+    message: "Timeout: request did not complete within the allotted timeout")
+  fileprivate static let rewound: APIStatus = APIStatus(
+    code: 410, reason: .expired,
+    message: "too old resource version: the cluster went back to an earlier state")
+  fileprivate static let interrupted: APIStatus = APIStatus(
+    code: 503, reason: .serviceUnavailable, message: "the cluster was rewound during the request")
+}

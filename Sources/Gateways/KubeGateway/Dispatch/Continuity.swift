@@ -1,28 +1,26 @@
-#if Doors
-  import Basics
-  import Engine
+import Basics
+import Engine
 
-  /// Notices when the world stops being the future of the one that clients have seen.
-  struct Continuity: Sendable {
-    private var now: Tick = .zero
-    private var events: UInt64 = 0
-    private var inputs: Int = 0
-    private var branch: BranchID = 0
-    private var newestBranch: BranchID = 0
+/// Notices when the world stops being the future of the one that clients have seen.
+struct Continuity: Sendable {
+  private var now: Tick = .zero
+  private var events: UInt64 = 0
+  private var inputs: Int = 0
+  private var branch: BranchID = 0
+  private var newestBranch: BranchID = 0
 
-    /// Whether the timeline was rewound, or switched to another branch, since the last call.
-    mutating func isBroken(in timeline: Timeline) -> Bool {
-      var isBroken: Bool =
-        timeline.now < now || timeline.eventCount < events || timeline.seen < inputs
-      if timeline.branchID != branch {
-        // A write in the past starts a branch, which continues what was shown.
-        let new: Branch = timeline.branch
-        if new.id <= newestBranch || new.parent != branch || new.forkedAt < now { isBroken = true }
-        branch = new.id
-        newestBranch = max(newestBranch, branch)
-      }
-      (now, events, inputs) = (timeline.now, timeline.eventCount, timeline.seen)
-      return isBroken
+  /// Whether the timeline was rewound, or switched to another branch, since the last call.
+  mutating func isBroken(in timeline: Timeline) -> Bool {
+    var isBroken: Bool =
+      timeline.now < now || timeline.eventCount < events || timeline.seen < inputs
+    if timeline.branchID != branch {
+      // A write in the past starts a branch, which continues what was shown.
+      let new: Branch = timeline.branch
+      if new.id <= newestBranch || new.parent != branch || new.forkedAt < now { isBroken = true }
+      branch = new.id
+      newestBranch = max(newestBranch, branch)
     }
+    (now, events, inputs) = (timeline.now, timeline.eventCount, timeline.seen)
+    return isBroken
   }
-#endif
+}

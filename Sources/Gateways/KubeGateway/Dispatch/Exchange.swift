@@ -1,71 +1,69 @@
-#if Doors
-  import Basics
-  import KubeAPI
-  import NIOCore
-  import Synchronization
+import Basics
+import KubeAPI
+import NIOCore
+import Synchronization
 
-  /// A question to the main loop, and the way back for its replies.
-  final class Exchange: Sendable {
-    enum Question: Sendable {
-      case request(APIRequest)
-      /// Would this request be refused as the client's fault?
-      case precheck(APIRequest)
-      /// May the caller use this non-resource URL?
-      case access(verb: String, path: String)
-    }
-
-    enum Reply: Sendable {
-      case response(APIResponse, now: Timestamp)
-      case access(refusal: APIStatus?, isEtcdHealthy: Bool)
-      case events([WatchEvent], now: Timestamp)
-      case watchEnded(APIStatus?)
-    }
-
-    typealias Replies = AsyncStream<Reply>
-
-    let question: Question
-    let caller: Caller
-    let connection: ClientConnection
-    private let replies: Replies.Continuation
-    private let isFinished: Atomic<Bool> = Atomic(false)
-    private let timers: Mutex<[Scheduled<Void>]> = Mutex([])
-
-    init(
-      _ question: Question, from caller: Caller, on connection: ClientConnection,
-      replies: Replies.Continuation
-    ) {
-      self.question = question
-      self.caller = caller
-      self.connection = connection
-      self.replies = replies
-      replies.onTermination = { [self] _ in
-        isFinished.store(true, ordering: .relaxed)
-        for timer in timers.withLock({ exchange(&$0, with: []) }) { timer.cancel() }
-      }
-      connection.attach(replies)
-    }
-
-    var isOpen: Bool { !isFinished.load(ordering: .relaxed) }
-
-    /// A reader that has fallen too far behind gets what is queued and then the end of its watch. It
-    /// can resume from the last revision that it saw.
-    func send(_ reply: Reply) {
-      if case .dropped = replies.yield(reply) { replies.finish() }
-    }
-
-    func finish(_ reply: Reply) {
-      replies.yield(reply)
-      replies.finish()
-    }
-
-    /// Finishes after this much real time, unless that has happened by then.
-    func finish(_ reply: Reply, after delay: Basics.Span) {
-      let timer: Scheduled<Void> = connection.channel.eventLoop.scheduleTask(
-        in: .microseconds(delay.microseconds)
-      ) { [weak self] in
-        if let self { finish(reply) }
-      }
-      timers.withLock { $0.append(timer) }
-    }
+/// A question to the main loop, and the way back for its replies.
+final class Exchange: Sendable {
+  enum Question: Sendable {
+    case request(APIRequest)
+    /// Would this request be refused as the client's fault?
+    case precheck(APIRequest)
+    /// May the caller use this non-resource URL?
+    case access(verb: String, path: String)
   }
-#endif
+
+  enum Reply: Sendable {
+    case response(APIResponse, now: Timestamp)
+    case access(refusal: APIStatus?, isEtcdHealthy: Bool)
+    case events([WatchEvent], now: Timestamp)
+    case watchEnded(APIStatus?)
+  }
+
+  typealias Replies = AsyncStream<Reply>
+
+  let question: Question
+  let caller: Caller
+  let connection: ClientConnection
+  private let replies: Replies.Continuation
+  private let isFinished: Atomic<Bool> = Atomic(false)
+  private let timers: Mutex<[Scheduled<Void>]> = Mutex([])
+
+  init(
+    _ question: Question, from caller: Caller, on connection: ClientConnection,
+    replies: Replies.Continuation
+  ) {
+    self.question = question
+    self.caller = caller
+    self.connection = connection
+    self.replies = replies
+    replies.onTermination = { [self] _ in
+      isFinished.store(true, ordering: .relaxed)
+      for timer in timers.withLock({ exchange(&$0, with: []) }) { timer.cancel() }
+    }
+    connection.attach(replies)
+  }
+
+  var isOpen: Bool { !isFinished.load(ordering: .relaxed) }
+
+  /// A reader that has fallen too far behind gets what is queued and then the end of its watch. It
+  /// can resume from the last revision that it saw.
+  func send(_ reply: Reply) {
+    if case .dropped = replies.yield(reply) { replies.finish() }
+  }
+
+  func finish(_ reply: Reply) {
+    replies.yield(reply)
+    replies.finish()
+  }
+
+  /// Finishes after this much real time, unless that has happened by then.
+  func finish(_ reply: Reply, after delay: Basics.Span) {
+    let timer: Scheduled<Void> = connection.channel.eventLoop.scheduleTask(
+      in: .microseconds(delay.microseconds)
+    ) { [weak self] in
+      if let self { finish(reply) }
+    }
+    timers.withLock { $0.append(timer) }
+  }
+}

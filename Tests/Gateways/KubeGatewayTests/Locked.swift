@@ -1,1 +1,0 @@
-../GatewayTests/Locked.swift

@@ -1,1 +1,0 @@
-../GatewayTests/Tool.swift

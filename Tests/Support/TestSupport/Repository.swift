@@ -1,0 +1,34 @@
+import Foundation
+
+/// Where the tests find their files.
+package enum Repository {
+  package static let root: URL = URL(fileURLWithPath: #filePath + "/../../../..").standardized
+
+  /// The absolute form of a path that is relative to the repository.
+  package static func path(_ relative: String) -> String { root.path + "/" + relative }
+
+  /// A path in the folder of shared inputs, which a plain clone does not have.
+  package static func shared(_ relative: String) -> String {
+    let folder =
+      ProcessInfo.processInfo.environment["ORRERY_SHARED"]
+      ?? root.deletingLastPathComponent().path + "/shared"
+    return folder + "/" + relative
+  }
+
+  /// The `orrery` that was built with these tests.
+  package static var binary: URL {
+    let own =
+      (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe"))
+      ?? CommandLine.arguments[0]
+    return URL(fileURLWithPath: own).deletingLastPathComponent().appendingPathComponent("orrery")
+  }
+
+  /// `Tests/run` optimises the engine. In a plain debug build the longest simulations are shortened.
+  package static var isEngineOptimised: Bool {
+    #if DEBUG
+      ProcessInfo.processInfo.environment["ORRERY_BUILD"] == "tests"
+    #else
+      true
+    #endif
+  }
+}
