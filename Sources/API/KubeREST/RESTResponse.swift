@@ -34,14 +34,14 @@ public struct RESTResponse: Sendable {
 
   /// Adds `Warning` headers, up to the real server's 4,096 characters in all.
   mutating func warn(_ warnings: [String]) {
-    var room: Int = 4_096
-    let isTooLong: Bool = warnings.reduce(0) { $0 + $1.unicodeScalars.count } > room
-    for warning in warnings where room > 0 {
+    var remaining: Int = 4_096
+    let isTooLong: Bool = warnings.reduce(0) { $0 + $1.unicodeScalars.count } > remaining
+    for warning in warnings where remaining > 0 {
       var text: String = ""
-      for scalar in warning.unicodeScalars.prefix(isTooLong ? 256 : room) {
+      for scalar in warning.unicodeScalars.prefix(isTooLong ? 256 : remaining) {
         if scalar == "\"" || scalar == "\\" { text += "\\" }
         text.unicodeScalars.append(scalar.value < 0x20 || scalar.value == 0x7F ? " " : scalar)
-        room -= 1
+        remaining -= 1
       }
       headers.append(RESTHeader("Warning", "299 - \"\(text)\""))
     }

@@ -31,7 +31,7 @@ struct EtcdctlCommand: Sendable {
     EtcdctlCommand("alarm list", "", "Lists the alarms"),
     EtcdctlCommand(
       "compaction", "<revision>", "Forgets the history before a revision", "physical"),
-    EtcdctlCommand("defrag", "", "Gives back the room that deleted data has left", "cluster"),
+    EtcdctlCommand("defrag", "", "Frees the space that deleted data has left", "cluster"),
     EtcdctlCommand(
       "del", "<key> [range_end]", "Deletes a key, or the keys of a range", "from-key", "prefix",
       "prev-kv", "range"),

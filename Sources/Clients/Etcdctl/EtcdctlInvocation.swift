@@ -4,7 +4,7 @@ import Etcd
 import MVCC
 
 /// What an invocation works on: a world, or a timeline that records what it does.
-public protocol EtcdDoor {
+public protocol EtcdAccess {
   var now: Tick { get }
   /// Hosts with a member, those whose process runs, and the machines as `--initial-cluster`.
   var etcdHosts: [String] { get }
@@ -21,13 +21,13 @@ public protocol EtcdDoor {
   mutating func step(through deadline: Tick) -> Bool
 }
 
-extension World: EtcdDoor {
+extension World: EtcdAccess {
   public func machine(at address: String) -> (name: String, ip: String)? {
     (host(named: address) ?? hosts.first { $0.ip == address }).map { ($0.name, $0.ip) }
   }
 }
 
-extension Timeline: EtcdDoor {
+extension Timeline: EtcdAccess {
   public var etcdInitialCluster: [(name: String, peerURLs: [String])] { world.etcdInitialCluster }
   public func machine(at address: String) -> (name: String, ip: String)? {
     world.machine(at: address)
@@ -35,7 +35,7 @@ extension Timeline: EtcdDoor {
 }
 
 /// A door that only notes which members would be restored.
-private struct DryDoor: EtcdDoor {
+private struct DryRunAccess: EtcdAccess {
   let now: Tick
   let etcdHosts: [String]
   let runningEtcdHosts: [String]
@@ -43,12 +43,12 @@ private struct DryDoor: EtcdDoor {
   private let machines: [(name: String, ip: String)]
   private(set) var restored: [String] = []
 
-  init(_ door: some EtcdDoor) {
-    now = door.now
-    etcdHosts = door.etcdHosts
-    runningEtcdHosts = door.runningEtcdHosts
-    etcdInitialCluster = door.etcdInitialCluster
-    machines = door.etcdHosts.compactMap(door.machine)
+  init(_ cluster: some EtcdAccess) {
+    now = cluster.now
+    etcdHosts = cluster.etcdHosts
+    runningEtcdHosts = cluster.runningEtcdHosts
+    etcdInitialCluster = cluster.etcdInitialCluster
+    machines = cluster.etcdHosts.compactMap(cluster.machine)
   }
 
   func machine(at address: String) -> (name: String, ip: String)? {
@@ -145,13 +145,13 @@ public struct EtcdctlInvocation: Sendable {
 
   /// What a restore is about to do: the hosts whose members get new data, and the revision of the
   /// snapshot. Nil for another command, and where the restore would be refused.
-  public func restorePlan(_ door: some EtcdDoor) -> (hosts: [String], revision: Int64)? {
+  public func restorePlan(_ cluster: some EtcdAccess) -> (hosts: [String], revision: Int64)? {
     guard !isFinished, verb is SnapshotRestoreVerb, let flags, let path = flags.words.first,
       let bytes = try? SnapshotFiles.bytes(of: path),
       let status = try? BackendFile.status(of: bytes)
     else { return nil }
     var attempt = self
-    var scratch = DryDoor(door)
+    var scratch = DryRunAccess(cluster)
     attempt.pump(&scratch)
     guard attempt.exitCode == 0 else { return nil }
     return (scratch.restored, status.revision)
@@ -168,39 +168,40 @@ public struct EtcdctlInvocation: Sendable {
   public var isEndless: Bool { isStreaming && hasHeard && !isFinished }
 
   /// ^C.
-  public mutating func interrupt(_ door: inout some EtcdDoor) {
+  public mutating func interrupt(_ cluster: inout some EtcdAccess) {
     guard !isFinished else { return }
     exitCode = 130
-    hangUp(&door)
+    hangUp(&cluster)
   }
 
   // MARK: The pump
 
   /// Sends, hears, and prints what there is now.
-  public mutating func pump(_ door: inout some EtcdDoor) {
+  public mutating func pump(_ cluster: inout some EtcdAccess) {
     guard !isFinished else { return }
     if !hasBegun {
       hasBegun = true
-      step(&door) { (verb, io) throws(EtcdctlProblem) in try verb.begin(&io) }
+      step(&cluster) { (verb, io) throws(EtcdctlProblem) in try verb.begin(&io) }
     }
     var hasMoved = true
     while hasMoved, !isFinished {
-      hasMoved = send(&door)
-      hasMoved = hear(&door) || hasMoved
-      hasMoved = expire(&door) || hasMoved
+      hasMoved = send(&cluster)
+      hasMoved = hear(&cluster) || hasMoved
+      hasMoved = expire(&cluster) || hasMoved
     }
-    if isFinished { hangUp(&door) }
+    if isFinished { hangUp(&cluster) }
   }
 
   private mutating func step(
-    _ door: inout some EtcdDoor,
+    _ cluster: inout some EtcdAccess,
     _ body: (inout any EtcdctlVerb, inout EtcdctlIO) throws(EtcdctlProblem) -> Void
   ) {
     guard var verb, let flags, !isFinished else { return }
     var io = EtcdctlIO(
-      now: door.now, arguments: flags, members: door.etcdHosts, running: door.runningEtcdHosts,
-      initialCluster: door.etcdInitialCluster,
-      addresses: door.etcdHosts.map { door.machine(at: $0)?.ip }, printer: printer)
+      now: cluster.now, arguments: flags, members: cluster.etcdHosts,
+      running: cluster.runningEtcdHosts,
+      initialCluster: cluster.etcdInitialCluster,
+      addresses: cluster.etcdHosts.map { cluster.machine(at: $0)?.ip }, printer: printer)
     io.isStreaming = isStreaming
     io.wakeAt = wakeAt
     var problem: EtcdctlProblem?
@@ -213,7 +214,7 @@ public struct EtcdctlInvocation: Sendable {
     wakeAt = io.wakeAt
     if let problem { return fail(problem) }
     for input in io.inputs {
-      do throws(FaultProblem) { try door.apply(input) } catch {
+      do throws(FaultProblem) { try cluster.apply(input) } catch {
         // The verb has already announced success.
         output = earlierOutput ?? output
         return fail(EtcdctlProblem(error.message, code: 1))
@@ -221,7 +222,7 @@ public struct EtcdctlInvocation: Sendable {
     }
     for call in io.calls {
       var flight = Flight(call: call, deadline: call.timeout.map { io.now + $0 })
-      flight.call.hosts = call.hosts.map { door.machine(at: $0)?.name ?? $0 }
+      flight.call.hosts = call.hosts.map { cluster.machine(at: $0)?.name ?? $0 }
       flight.sendAt = io.now
       if case .watchCreate = call.request { flight.isStream = true }
       flights.append(flight)
@@ -233,24 +234,24 @@ public struct EtcdctlInvocation: Sendable {
     }
   }
 
-  private mutating func send(_ door: inout some EtcdDoor) -> Bool {
+  private mutating func send(_ cluster: inout some EtcdAccess) -> Bool {
     var hasMoved = false
     for i in flights.indices {
-      guard let at = flights[i].sendAt, at <= door.now else { continue }
+      guard let at = flights[i].sendAt, at <= cluster.now else { continue }
       flights[i].sendAt = nil
       hasMoved = true
-      let host = self.host(for: flights[i], door)
+      let host = self.host(for: flights[i], cluster)
       do throws(FaultProblem) {
-        let client = try self.client(of: host, &door)
-        let number = try door.apply(.etcdRequest(client: client, flights[i].call.request))
+        let client = try self.client(of: host, &cluster)
+        let number = try cluster.apply(.etcdRequest(client: client, flights[i].call.request))
         flights[i].client = client
         flights[i].number = number ?? 0
       } catch {
         let flight = flights.remove(at: i)
         let port: String? = flags?.endpoints?.map(EtcdURL.init).first { $0.host == host }?.port
         let words: String = Self.words(
-          ofDialing: host, door.machine(at: host)?.ip, port: port ?? "2379")
-        step(&door) { (verb, io) throws(EtcdctlProblem) in
+          ofDialing: host, cluster.machine(at: host)?.ip, port: port ?? "2379")
+        step(&cluster) { (verb, io) throws(EtcdctlProblem) in
           try verb.receive(.failure(words), flight.call, &io)
         }
         return true
@@ -271,32 +272,32 @@ public struct EtcdctlInvocation: Sendable {
 
   /// Its turn's host, or the next that takes connections: clientv3 dials all and uses those it got
   /// through to.
-  private func host(for flight: Flight, _ door: some EtcdDoor) -> String {
+  private func host(for flight: Flight, _ cluster: some EtcdAccess) -> String {
     let hosts = flight.call.hosts
     guard !hosts.isEmpty else { return "" }
-    let running = door.runningEtcdHosts
+    let running = cluster.runningEtcdHosts
     let turns = hosts.indices.map { hosts[(flight.at + $0) % hosts.count] }
     return turns.first { running.contains($0) } ?? turns[0]
   }
 
   private mutating func client(
-    of host: String, _ door: inout some EtcdDoor
+    of host: String, _ cluster: inout some EtcdAccess
   ) throws(FaultProblem) -> UInt64 {
     if let known = clients.first(where: { $0.host == host }) { return known.client }
-    let client = try door.apply(.etcdOpen(member: host)) ?? 0
+    let client = try cluster.apply(.etcdOpen(member: host)) ?? 0
     clients.append((host, client))
     return client
   }
 
-  private mutating func hear(_ door: inout some EtcdDoor) -> Bool {
+  private mutating func hear(_ cluster: inout some EtcdAccess) -> Bool {
     var hasMoved = false
     for (_, client) in clients {
-      for event in door.takeEtcdEvents(client) {
+      for event in cluster.takeEtcdEvents(client) {
         hasMoved = true
         let header =
-          door.etcdHeader(client)
+          cluster.etcdHeader(client)
           ?? EtcdHeader(clusterID: 0, memberID: 0, revision: 0, raftTerm: 0)
-        take(event, client, header, &door)
+        take(event, client, header, &cluster)
         if isFinished { return true }
       }
     }
@@ -304,7 +305,8 @@ public struct EtcdctlInvocation: Sendable {
   }
 
   private mutating func take(
-    _ event: EtcdClientEvent, _ client: UInt64, _ header: EtcdHeader, _ door: inout some EtcdDoor
+    _ event: EtcdClientEvent, _ client: UInt64, _ header: EtcdHeader,
+    _ cluster: inout some EtcdAccess
   ) {
     switch event {
     case .response(let number, let response):
@@ -317,45 +319,45 @@ public struct EtcdctlInvocation: Sendable {
         if error.code == .deadlineExceeded
           || error.code == .unavailable && flights[i].call.request.isRepeatable
         {
-          return retry(i, door.now)
+          return retry(i, cluster.now)
         }
-        return deliver(.failure(error.message), i, &door)
+        return deliver(.failure(error.message), i, &cluster)
       }
       if flights[i].isStream {
         let call = flights[i].call
-        return step(&door) { (verb, io) throws(EtcdctlProblem) in
+        return step(&cluster) { (verb, io) throws(EtcdctlProblem) in
           try verb.receive(.response(response, header), call, &io)
         }
       }
-      deliver(.response(response, header), i, &door)
+      deliver(.response(response, header), i, &cluster)
     case .watch(let response):
       guard let i = flights.firstIndex(where: { $0.client == client && $0.isStream }) else {
         return
       }
       let call = flights[i].call
-      step(&door) { (verb, io) throws(EtcdctlProblem) in
+      step(&cluster) { (verb, io) throws(EtcdctlProblem) in
         try verb.receive(.watch(response, header), call, &io)
       }
     case .watchCanceled(_, let error, let compacted):
       guard let i = flights.firstIndex(where: { $0.client == client && $0.isStream }) else {
         return
       }
-      deliver(.watchCanceled(error, compactRevision: compacted), i, &door)
-    case .disconnected(let words): disconnected(client, words, &door)
+      deliver(.watchCanceled(error, compactRevision: compacted), i, &cluster)
+    case .disconnected(let words): disconnected(client, words, &cluster)
     }
   }
 
   private mutating func disconnected(
-    _ client: UInt64, _ words: String, _ door: inout some EtcdDoor
+    _ client: UInt64, _ words: String, _ cluster: inout some EtcdAccess
   ) {
     let isRefusal = words.hasPrefix("connection error")
     for i in flights.indices.reversed()
     where flights[i].client == client && flights[i].sendAt == nil {
       // What never left is safe to send again, and so are reads and watches.
       if isRefusal || flights[i].call.request.isRepeatable {
-        retry(i, door.now)
+        retry(i, cluster.now)
       } else {
-        deliver(.failure("rpc error: code = Unavailable desc = \(words)"), i, &door)
+        deliver(.failure("rpc error: code = Unavailable desc = \(words)"), i, &cluster)
       }
     }
   }
@@ -376,28 +378,29 @@ public struct EtcdctlInvocation: Sendable {
   }
 
   private mutating func deliver(
-    _ answer: EtcdctlAnswer, _ i: Int, _ door: inout some EtcdDoor
+    _ answer: EtcdctlAnswer, _ i: Int, _ cluster: inout some EtcdAccess
   ) {
     let flight = flights.remove(at: i)
-    step(&door) { (verb, io) throws(EtcdctlProblem) in try verb.receive(answer, flight.call, &io) }
+    step(&cluster) { (verb, io) throws(EtcdctlProblem) in try verb.receive(answer, flight.call, &io)
+    }
   }
 
-  private mutating func expire(_ door: inout some EtcdDoor) -> Bool {
-    if let at = wakeAt, at <= door.now {
+  private mutating func expire(_ cluster: inout some EtcdAccess) -> Bool {
+    if let at = wakeAt, at <= cluster.now {
       wakeAt = nil
-      step(&door) { (verb, io) throws(EtcdctlProblem) in try verb.wake(&io) }
+      step(&cluster) { (verb, io) throws(EtcdctlProblem) in try verb.wake(&io) }
       return true
     }
-    let now = door.now
+    let now = cluster.now
     guard let i = flights.firstIndex(where: { $0.deadline.map { $0 <= now } ?? false }) else {
       return false
     }
-    deliver(.failure("context deadline exceeded"), i, &door)
+    deliver(.failure("context deadline exceeded"), i, &cluster)
     return true
   }
 
-  private mutating func hangUp(_ door: inout some EtcdDoor) {
-    for (_, client) in clients { _ = try? door.apply(.etcdClose(client: client)) }
+  private mutating func hangUp(_ cluster: inout some EtcdAccess) {
+    for (_, client) in clients { _ = try? cluster.apply(.etcdClose(client: client)) }
     clients = []
     flights = []
     wakeAt = nil

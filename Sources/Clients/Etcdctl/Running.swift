@@ -1,7 +1,7 @@
 import Basics
 import Engine
 
-extension EtcdDoor {
+extension EtcdAccess {
   /// Runs a command to its end, letting only as much virtual time pass as it takes, at most `span`;
   /// what has not ended by then is interrupted.
   public mutating func run(_ invocation: inout EtcdctlInvocation, for span: Span) {

@@ -192,18 +192,18 @@ public struct KubectlInvocation: Sendable {
 
   /// What its watch brought; kubectl ends with the watch, and says nothing of it unless the watch
   /// was refused.
-  public mutating func follow(_ news: WatchEvents, now: Timestamp) {
+  public mutating func follow(_ batch: WatchEvents, now: Timestamp) {
     guard var verb, let watch else { return }
     var io = KubectlIO()
-    verb.follow(news.events, now: now, &io)
+    verb.follow(batch.events, now: now, &io)
     self.verb = verb
-    if news.isOver {
+    if batch.isOver {
       open.removeValue(forKey: watch)
       self.watch = nil
-      if let status = news.status, !status.isTransport { io.fail(status) }
+      if let status = batch.status, !status.isTransport { io.fail(status) }
     }
     take(io)
-    if news.isOver { finish() }
+    if batch.isOver { finish() }
   }
 
   private mutating func take(_ io: KubectlIO) {

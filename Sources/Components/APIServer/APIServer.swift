@@ -107,7 +107,7 @@ public struct APIServer: Sendable {
   public internal(set) var writesInFlight = 0
   /// Requests answered, and those refused with 429, since the start.
   public internal(set) var answered = 0
-  public internal(set) var turnedAway = 0
+  public internal(set) var rejected = 0
   /// True once the system namespaces are there: `/readyz`.
   public internal(set) var isReady = false
 
@@ -179,9 +179,9 @@ public struct APIServer: Sendable {
   public func objects(_ kind: ResourceKind) -> PersistentMap<Key, APIObject> { cache(kind).objects }
 
   /// Gives back the room of tables that hold nothing, before a copy is made that is to last.
-  public mutating func releaseRoom() {
-    calls.releaseRoom()
-    asked.releaseRoom()
+  public mutating func releaseCapacity() {
+    calls.releaseCapacity()
+    asked.releaseCapacity()
   }
 
   /// The one door.

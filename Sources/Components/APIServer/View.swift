@@ -9,7 +9,7 @@ extension APIServer {
     public var readsInFlight: Int
     public var writesInFlight: Int
     public var answered: Int
-    public var turnedAway: Int
+    public var rejected: Int
     public var watches: Int
     public var etcdRequestsOpen: Int
     public var caches: [CacheView]
@@ -27,7 +27,7 @@ extension APIServer {
   public var view: View {
     View(
       name: configuration.name, isReady: isReady, readsInFlight: readsInFlight,
-      writesInFlight: writesInFlight, answered: answered, turnedAway: turnedAway,
+      writesInFlight: writesInFlight, answered: answered, rejected: rejected,
       watches: watches.count, etcdRequestsOpen: asked.count + feeds.count,
       caches: caches.indices.compactMap(cachedKind).map { kind in
         let cache = cache(kind)

@@ -148,7 +148,7 @@ public struct APIClient<Tag: Sendable>: Sendable {
 
   /// What the request was for; nil where nobody waits for it any more. A watch stays pending.
   @inlinable public mutating func answered(_ id: RequestID) -> Pending? {
-    defer { pending.releaseRoom() }
+    defer { pending.releaseCapacity() }
     return pending.removeValue(forKey: id)
   }
 

@@ -240,7 +240,7 @@ public struct ControllerHost: Sendable {
 
   private mutating func driveElection() {
     if elector.hasLost(at: context.now) { return exit("leaderelection lost") }
-    if let (request, call) = elector.tick(context.time, luck: config.seed) {
+    if let (request, call) = elector.tick(context.time, seed: config.seed) {
       sendElection(request, call)
     }
     // While a call is out `nextDue` may be past: then look again in a second.
@@ -336,7 +336,7 @@ public struct ControllerHost: Sendable {
     }
     let wasSynced = context.informers[at].hasSynced
     let (deltas, next) = context.informers[at].answered(
-      informerCall, response, now: context.now, luck: config.seed)
+      informerCall, response, now: context.now, seed: config.seed)
     follow(at, next)
     let cause: TraceID = context.effects.cause
     let kind: ResourceKind = context.informers[at].kind
@@ -427,7 +427,7 @@ public struct ControllerHost: Sendable {
 
   private mutating func closed(_ id: RequestID, _ status: APIStatus?) {
     guard let pending = base.answered(id), case .informer(let at, _) = pending.tag else { return }
-    follow(at, context.informers[at].closed(status, now: context.now, luck: config.seed))
+    follow(at, context.informers[at].closed(status, now: context.now, seed: config.seed))
   }
 
   private mutating func disconnected(_ reason: String) {
@@ -438,7 +438,7 @@ public struct ControllerHost: Sendable {
         baseAnswered(pending.tag, .status(.transport(reason)))
         continue
       }
-      follow(at, context.informers[at].disconnected(now: context.now, luck: config.seed))
+      follow(at, context.informers[at].disconnected(now: context.now, seed: config.seed))
     }
     for lane in context.lanes.indices {
       for (_, pending) in context.lanes[lane].client.takeLost() {

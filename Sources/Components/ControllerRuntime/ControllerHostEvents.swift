@@ -14,7 +14,7 @@ extension ControllerHost {
   }
 
   mutating func ownEventAnswered(_ response: APIResponse) {
-    switch events.answered(response, at: context.now, luck: config.seed) {
+    switch events.answered(response, at: context.now, seed: config.seed) {
     case .nothing: break
     case .send(let turn): send(turn)
     case .wait(let span): armRetry(Self.ownEvents, after: span)
@@ -22,8 +22,8 @@ extension ControllerHost {
   }
 
   mutating func eventAnswered(_ lane: Int, _ response: APIResponse) {
-    let luck = config.seed ^ UInt64(lane)
-    switch context.lanes[lane].events.answered(response, at: context.now, luck: luck) {
+    let seed = config.seed ^ UInt64(lane)
+    switch context.lanes[lane].events.answered(response, at: context.now, seed: seed) {
     case .nothing: break
     case .send(let turn): context.send(turn, of: lane)
     case .wait(let span): armRetry(UInt64(lane), after: span)

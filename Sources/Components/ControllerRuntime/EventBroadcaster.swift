@@ -70,7 +70,7 @@ public struct EventBroadcaster: Sendable {
   ///
   /// - Parameter luck: what the first wait is drawn from, so that not all come back at once.
   public mutating func answered(
-    _ response: APIResponse, at now: Tick, luck: UInt64
+    _ response: APIResponse, at now: Tick, seed: UInt64
   ) -> EventTurn.Next {
     guard var current = attempt else { return .nothing }
     guard case .status(let status) = response, status.code != 200 else { return next(at: now) }
@@ -84,7 +84,7 @@ public struct EventBroadcaster: Sendable {
     guard current.failures < Self.maxTries else { return next(at: now) }
     attempt = current
     guard current.failures == 1 else { return .wait(Self.sleep) }
-    var draws = Draws(luck, 0x6576_656E_7473, now.microseconds)
+    var draws = Draws(seed, 0x6576_656E_7473, now.microseconds)
     return .wait(draws.span(.zero, Self.sleep))
   }
 

@@ -88,7 +88,7 @@ public struct EventSeriesBroadcaster: Sendable {
   ///
   /// - Parameter luck: what the waits are drawn from, so that not all come back at once.
   public mutating func answered(
-    _ number: UInt64, _ response: APIResponse, at now: Tick, luck: UInt64
+    _ number: UInt64, _ response: APIResponse, at now: Tick, seed: UInt64
   ) -> EventTurn.Next {
     guard var attempt = attempts[number] else { return .nothing }
     guard case .status(let status) = response, status.code != 200 else {
@@ -109,7 +109,7 @@ public struct EventSeriesBroadcaster: Sendable {
       return .nothing
     }
     attempts[number] = attempt
-    var draws = Draws(luck, 0x6576_656E_7473 ^ number, now.microseconds)
+    var draws = Draws(seed, 0x6576_656E_7473 ^ number, now.microseconds)
     return .wait(draws.jitter(EventBroadcaster.sleep, by: Ratio(1, 4)))
   }
 

@@ -88,7 +88,7 @@ public struct Informer: Sendable {
   ///
   /// - Parameter luck: what the owner's chance is drawn from.
   public mutating func answered(
-    _ call: Call, _ response: APIResponse, now: Tick, luck: UInt64
+    _ call: Call, _ response: APIResponse, now: Tick, seed: UInt64
   ) -> (deltas: [Delta], next: Next) {
     switch (call, response) {
     case (.list, .list(let items, let revision, _)):
@@ -101,9 +101,9 @@ public struct Informer: Sendable {
       backoff.forget(0)
       return (deltas, .send(watchRequest(), .watch))
     case (_, .status(let status)):
-      return ([], failed(status, now, luck))
+      return ([], failed(status, now, seed))
     default:
-      return ([], failed(nil, now, luck))
+      return ([], failed(nil, now, seed))
     }
   }
 
@@ -139,19 +139,19 @@ public struct Informer: Sendable {
   }
 
   /// The watch ended. Without an error it goes on from where it was; 410 means a new list.
-  public mutating func closed(_ status: APIStatus?, now: Tick, luck: UInt64) -> Next {
+  public mutating func closed(_ status: APIStatus?, now: Tick, seed: UInt64) -> Next {
     guard let status else {
       phase = .watching
       return .send(watchRequest(), .watch)
     }
-    return failed(status, now, luck)
+    return failed(status, now, seed)
   }
 
   /// The connection is gone: a lost watch resumes, a lost list is made again, after a back-off.
-  public mutating func disconnected(now: Tick, luck: UInt64) -> Next {
+  public mutating func disconnected(now: Tick, seed: UInt64) -> Next {
     switch phase {
     case .idle, .waiting: return .nothing
-    case .listing, .watching: return failed(nil, now, luck)
+    case .listing, .watching: return failed(nil, now, seed)
     }
   }
 
@@ -170,14 +170,14 @@ public struct Informer: Sendable {
 
   private var mustList = false
 
-  private mutating func failed(_ status: APIStatus?, _ now: Tick, _ luck: UInt64) -> Next {
+  private mutating func failed(_ status: APIStatus?, _ now: Tick, _ seed: UInt64) -> Next {
     if let status, status.reason == .expired || status.reason == .gone || status.code == 410 {
       mustList = true
       // As reflector.relistResourceVersion: after "too old" the most recent is asked for.
       listFrom = nil
     }
     phase = .waiting
-    var draws = Draws(luck, 0x696E_666F << 8 | kind.seed, now.microseconds)
+    var draws = Draws(seed, 0x696E_666F << 8 | kind.seed, now.microseconds)
     return .retry(after: draws.jitter(backoff.next(0), by: Ratio(1, 1)))
   }
 }

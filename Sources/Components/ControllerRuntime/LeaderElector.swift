@@ -64,10 +64,10 @@ public struct LeaderElector: Sendable {
   /// The time is up for another try: `LeaderElector.tryAcquireOrRenew`. Returns the request to
   /// send, its tag and whether leadership was lost meanwhile.
   public mutating func tick(
-    _ time: HostTime, luck: UInt64
+    _ time: HostTime, seed: UInt64
   ) -> (request: APIRequest, call: Call)? {
     guard !isCalling, time.monotonic >= retryAt else { return nil }
-    schedule(time, luck)
+    schedule(time, seed)
     if isLeader, renewingSince == nil { renewingSince = time.monotonic }
     // The fast path of a leader: update at once on the record it wrote itself, while that holds.
     if isLeader, let lease = observed, lease.spec.holderIdentity == config.identity,
@@ -219,8 +219,8 @@ public struct LeaderElector: Sendable {
 
   /// While leading, a renewal every retry period; while waiting, a try every retry period with up
   /// to 1.2 times jitter added (`JitterFactor`).
-  private mutating func schedule(_ time: HostTime, _ luck: UInt64) {
-    var draws = Draws(luck, 0x656C_6563, time.monotonic.microseconds)
+  private mutating func schedule(_ time: HostTime, _ seed: UInt64) {
+    var draws = Draws(seed, 0x656C_6563, time.monotonic.microseconds)
     let wait =
       isLeader
       ? config.timing.retryPeriod : draws.jitter(config.timing.retryPeriod, by: Ratio(12, 10))

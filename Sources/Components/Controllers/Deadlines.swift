@@ -72,12 +72,12 @@ extension NodeLifecycleController {
       let key = ObjectKey(name: node)
       // A node that the cloud gave its zone while it waited stays in line where it was.
       let isReady = context.get(key, as: Node.self)?.status.conditions["Ready"]?.status == "True"
-      let deed = isReady ? "spares \(node), which is Ready again" : "may taint \(node) NoExecute"
+      let action = isReady ? "spares \(node), which is Ready again" : "may taint \(node) NoExecute"
       let place = zone.name.isEmpty ? "" : " of zone \(zone.name)"
       list.add(
         Deadline(
           .taint, due: due, ObjectReference(.node, key),
-          "\(self.name) \(deed) (node-eviction-rate\(place))"))
+          "\(self.name) \(action) (node-eviction-rate\(place))"))
     }
   }
 

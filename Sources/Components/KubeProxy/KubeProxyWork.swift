@@ -72,14 +72,14 @@ struct KubeProxyWork: Sendable {
       switch pending.tag {
       case .services(let call):
         let (deltas, next) = _services.wrappedValue.answered(
-          call, response, now: now, luck: config.seed)
+          call, response, now: now, seed: config.seed)
         servicesChanged(deltas, now, &effects)
         follow(next, isServices: true, now, &effects)
         // The first sync needs both lists, even where they are empty.
         scheduleSync(now, &effects)
       case .slices(let call):
         let (deltas, next) = _slices.wrappedValue.answered(
-          call, response, now: now, luck: config.seed)
+          call, response, now: now, seed: config.seed)
         slicesChanged(deltas, now, &effects)
         follow(next, isServices: false, now, &effects)
         scheduleSync(now, &effects)
@@ -95,11 +95,11 @@ struct KubeProxyWork: Sendable {
       switch client.answered(id)?.tag {
       case .services?:
         follow(
-          _services.wrappedValue.closed(status, now: now, luck: config.seed), isServices: true, now,
+          _services.wrappedValue.closed(status, now: now, seed: config.seed), isServices: true, now,
           &effects)
       case .slices?:
         follow(
-          _slices.wrappedValue.closed(status, now: now, luck: config.seed), isServices: false, now,
+          _slices.wrappedValue.closed(status, now: now, seed: config.seed), isServices: false, now,
           &effects)
       case .event?, nil: break
       }
@@ -108,11 +108,11 @@ struct KubeProxyWork: Sendable {
         switch pending.tag {
         case .services:
           follow(
-            _services.wrappedValue.disconnected(now: now, luck: config.seed), isServices: true, now,
+            _services.wrappedValue.disconnected(now: now, seed: config.seed), isServices: true, now,
             &effects)
         case .slices:
           follow(
-            _slices.wrappedValue.disconnected(now: now, luck: config.seed), isServices: false, now,
+            _slices.wrappedValue.disconnected(now: now, seed: config.seed), isServices: false, now,
             &effects)
         case .event(let number):
           eventAnswered(number, .status(.transport(reason)), now, &effects)
@@ -172,7 +172,7 @@ struct KubeProxyWork: Sendable {
   private mutating func eventAnswered(
     _ number: UInt64, _ response: APIResponse, _ now: Tick, _ effects: inout Effects
   ) {
-    switch events.answered(number, response, at: now, luck: config.seed) {
+    switch events.answered(number, response, at: now, seed: config.seed) {
     case .nothing: break
     case .send(let turn): send(turn, now, &effects)
     case .wait(let span):

@@ -172,7 +172,7 @@ public struct SchedulerProcess: Sendable {
     case .watchClosed(let id, let status):
       guard let pending = client.answered(id) else { return }
       if case .inform(let index, _) = pending.tag {
-        let next = informers[index].closed(status, now: time.monotonic, luck: seed)
+        let next = informers[index].closed(status, now: time.monotonic, seed: seed)
         follow(next, index, at: time, into: &effects)
       }
     case .disconnected(let reason): disconnected(reason, at: time, into: &effects)
@@ -245,7 +245,7 @@ public struct SchedulerProcess: Sendable {
     switch call {
     case .inform(let index, let call):
       let (deltas, next) = informers[index].answered(
-        call, response, now: time.monotonic, luck: seed)
+        call, response, now: time.monotonic, seed: seed)
       follow(next, index, at: time, into: &effects)
       apply(deltas, of: index, at: time, into: &effects)
       beginElectionIfSynced(at: time, into: &effects)
@@ -267,7 +267,7 @@ public struct SchedulerProcess: Sendable {
     let status = APIStatus.transport(reason)
     for (_, pending) in lost {
       if case .inform(let index, _) = pending.tag {
-        let next = informers[index].disconnected(now: time.monotonic, luck: seed)
+        let next = informers[index].disconnected(now: time.monotonic, seed: seed)
         follow(next, index, at: time, into: &effects)
       } else {
         handle(pending.tag, .status(status), because: pending.cause, at: time, into: &effects)

@@ -88,7 +88,7 @@ struct KubeletWork: Sendable {
   }
 
   /// What its luck is about: each matter has its own, whatever else happens at that moment.
-  enum Matter: UInt64 {
+  enum Purpose: UInt64 {
     case leaseRenewal = 1
     case nodeStatus, statusDelay, podSync, tokenRefresh
   }
@@ -157,15 +157,15 @@ struct KubeletWork: Sendable {
     nodes = Informer(.node, fieldSelector: .name(config.nodeName))
   }
 
-  func draws(_ matter: Matter, _ now: Tick) -> Draws { Self.draws($config, matter, now) }
+  func draws(_ purpose: Purpose, _ now: Tick) -> Draws { Self.draws($config, purpose, now) }
 
-  static func draws(_ config: Shared<KubeletConfig>, _ matter: Matter, _ now: Tick) -> Draws {
-    Draws(config.wrappedValue.seed, matter.rawValue, now.microseconds)
+  static func draws(_ config: Shared<KubeletConfig>, _ purpose: Purpose, _ now: Tick) -> Draws {
+    Draws(config.wrappedValue.seed, purpose.rawValue, now.microseconds)
   }
 
   /// The luck of one pod in such a matter.
-  func draws(_ matter: Matter, _ pod: UID, _ now: Tick) -> Draws {
-    Draws(config.seed ^ pod.low, matter.rawValue, now.microseconds)
+  func draws(_ purpose: Purpose, _ pod: UID, _ now: Tick) -> Draws {
+    Draws(config.seed ^ pod.low, purpose.rawValue, now.microseconds)
   }
 
   mutating func handle(_ event: KubeletEvent, _ step: inout Step) {
@@ -196,9 +196,9 @@ struct KubeletWork: Sendable {
     case .watchClosed(let id, let status):
       switch client.answered(id)?.tag {
       case .pods?:
-        follow(_pods.wrappedValue.closed(status, now: step.now, luck: config.seed), .pods, &step)
+        follow(_pods.wrappedValue.closed(status, now: step.now, seed: config.seed), .pods, &step)
       case .node?:
-        follow(_nodes.wrappedValue.closed(status, now: step.now, luck: config.seed), .node, &step)
+        follow(_nodes.wrappedValue.closed(status, now: step.now, seed: config.seed), .node, &step)
       default: break
       }
     case .disconnected(let reason): disconnected(reason, &step)
@@ -284,12 +284,12 @@ struct KubeletWork: Sendable {
     switch call {
     case .pods(let call):
       let (deltas, next) = _pods.wrappedValue.answered(
-        call, response, now: step.now, luck: config.seed)
+        call, response, now: step.now, seed: config.seed)
       podsChanged(deltas, &step)
       follow(next, .pods, &step)
     case .node(let call):
       let (deltas, next) = _nodes.wrappedValue.answered(
-        call, response, now: step.now, luck: config.seed)
+        call, response, now: step.now, seed: config.seed)
       nodeChanged(deltas, &step)
       follow(next, .node, &step)
       startPodsInformer(&step)
@@ -337,9 +337,9 @@ struct KubeletWork: Sendable {
     for (_, pending) in lost {
       switch pending.tag {
       case .pods:
-        follow(_pods.wrappedValue.disconnected(now: step.now, luck: config.seed), .pods, &step)
+        follow(_pods.wrappedValue.disconnected(now: step.now, seed: config.seed), .pods, &step)
       case .node:
-        follow(_nodes.wrappedValue.disconnected(now: step.now, luck: config.seed), .node, &step)
+        follow(_nodes.wrappedValue.disconnected(now: step.now, seed: config.seed), .node, &step)
       default: handle(pending.tag, .status(.transport(reason)), &step)
       }
     }

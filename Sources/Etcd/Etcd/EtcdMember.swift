@@ -85,7 +85,7 @@ public struct EtcdMember: Sendable {
   }
 
   /// Gives back the room of buffers that hold nothing, before a copy is made that is to last.
-  public mutating func releaseRoom() { running?.wrappedValue.releaseRoom() }
+  public mutating func releaseCapacity() { running?.wrappedValue.releaseCapacity() }
 
   /// Makes one value on this member, in memory and on disk, another than the cluster wrote; answers
   /// with its key. For faults: no working member does so.

@@ -182,8 +182,8 @@ struct EtcdServer: Sendable {
     pump(now, &effects)
   }
 
-  mutating func releaseRoom() {
-    node.releaseRoom()
+  mutating func releaseCapacity() {
+    node.releaseCapacity()
     if writing.isEmpty { writing = [] }
     if waiting.isEmpty { waiting = [] }
   }

@@ -24,7 +24,7 @@ extension TxnRequest {
   public static let maximumOperations = 128
 
   public func validate(maximumOperations: Int = maximumOperations) throws(EtcdError) {
-    try validate(room: maximumOperations)
+    try validate(remaining: maximumOperations)
     // One put that is alone overlaps nothing.
     if success.count > 1 || failure.count > 1 || !success.isFlat || !failure.isFlat {
       _ = try TxnIntervals(success)
@@ -32,9 +32,9 @@ extension TxnRequest {
     }
   }
 
-  private func validate(room: Int) throws(EtcdError) {
+  private func validate(remaining: Int) throws(EtcdError) {
     let most = max(compare.count, success.count, failure.count)
-    guard most <= room else { throw .tooManyOps }
+    guard most <= remaining else { throw .tooManyOps }
     for compare in compare where compare.key.isEmpty { throw .emptyKey }
     for ops in [success, failure] {
       for op in ops {
@@ -42,7 +42,7 @@ extension TxnRequest {
         case .range(let range): try range.validate()
         case .put(let put): try put.validate()
         case .deleteRange(let delete): try delete.validate()
-        case .txn(let inner): try inner.validate(room: room - most)
+        case .txn(let inner): try inner.validate(remaining: remaining - most)
         }
       }
     }

@@ -78,12 +78,12 @@ extension RaftNode {
   }
 
   /// Gives back the room of buffers that hold nothing, before a copy is made that is to last.
-  public mutating func releaseRoom() {
+  public mutating func releaseCapacity() {
     if messages.isEmpty { messages = [] }
     if messagesAfterAppend.isEmpty { messagesAfterAppend = [] }
     if stepsOnAdvance.isEmpty { stepsOnAdvance = [] }
     for position in 0..<tracker.progress.count {
-      tracker.progress[at: position].inflights.releaseRoom()
+      tracker.progress[at: position].inflights.releaseCapacity()
     }
   }
 

@@ -56,13 +56,15 @@ public struct ServeLoop: Sendable {
 
   /// While paused, each request gets as much virtual time as its response needs.
   private mutating func answer(_ isOver: () -> Bool) {
-    dispatcher.takeIn(&timeline)
-    dispatcher.handOut(&timeline)
+    dispatcher.receiveRequests(&timeline)
+    dispatcher.sendResponses(&timeline)
     var steps: Int = 0
     while dispatcher.isWaiting(at: timeline.now), !isOver() {
       timeline.step(through: timeline.now + .milliseconds(20))
       steps += 1
-      if dispatcher.handOut(&timeline) || steps % 16 == 0 { dispatcher.takeIn(&timeline) }
+      if dispatcher.sendResponses(&timeline) || steps % 16 == 0 {
+        dispatcher.receiveRequests(&timeline)
+      }
     }
   }
 
@@ -80,12 +82,12 @@ public struct ServeLoop: Sendable {
       let slice: Span =
         dispatcher.isWaiting(at: timeline.now) ? Span(microseconds: 500) : .milliseconds(10)
       timeline.advance(to: min(deadline, timeline.now + slice))
-      dispatcher.handOut(&timeline)
-      dispatcher.takeIn(&timeline)
+      dispatcher.sendResponses(&timeline)
+      dispatcher.receiveRequests(&timeline)
       if isOver() || clock() > start + Self.mostBehind { break }
     }
     // What came meanwhile enters at the present.
-    dispatcher.takeIn(&timeline)
+    dispatcher.receiveRequests(&timeline)
   }
 
   /// Real microseconds until it is worth looking again.

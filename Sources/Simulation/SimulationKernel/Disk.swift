@@ -44,8 +44,8 @@ public struct Disk<Record: Sendable>: Sendable {
   @inlinable public mutating func write(
     _ records: [Record], id: UInt64, now: Tick, seed: UInt64
   ) -> Tick {
-    let hasRoom = pending.push(Write(id: id, records: records))
-    precondition(hasRoom, "write \(id) while \(pending.count) others wait for their fsync")
+    let hasCapacity = pending.push(Write(id: id, records: records))
+    precondition(hasCapacity, "write \(id) while \(pending.count) others wait for their fsync")
     let start = max(now, busyUntil)
     var draws = Draws(seed, start.microseconds)
     busyUntil = start + draws.span(fsync.low, fsync.high) + delay

@@ -87,14 +87,14 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
     }
 
     /// - Parameter occupied: a bit for each slot in which something lies.
-    @usableFromInline mutating func releaseRoom(_ occupied: [UInt64]) {
+    @usableFromInline mutating func releaseCapacity(_ occupied: [UInt64]) {
       for leaf in leaves.indices {
         guard (occupied[leaf >> 2] >> (UInt64(leaf & 3) * 16)) & 0xFFFF != 0 else {
           leaves[leaf] = empty
           continue
         }
-        for place in leaves[leaf].indices where leaves[leaf][place].tail.hasRoomToSpare {
-          leaves[leaf][place].tail = leaves[leaf][place].tail[...].inExactRoom
+        for place in leaves[leaf].indices where leaves[leaf][place].tail.hasSpareCapacity {
+          leaves[leaf][place].tail = leaves[leaf][place].tail[...].withExactCapacity
         }
       }
     }
@@ -190,10 +190,10 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
 
   /// Gives back the room that is kept for more than lies there, before a copy is made that is to
   /// last.
-  public mutating func releaseRoom() {
-    due = due[cursor...].inExactRoom
+  public mutating func releaseCapacity() {
+    due = due[cursor...].withExactCapacity
     cursor = 0
-    slots.releaseRoom(occupied)
+    slots.releaseCapacity(occupied)
   }
 
   @inlinable mutating func emptyDue() {
@@ -280,11 +280,11 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
 
 extension ContiguousArray {
   /// Whether a quarter and more of its room is empty.
-  fileprivate var hasRoomToSpare: Bool { capacity > count + count / 4 }
+  fileprivate var hasSpareCapacity: Bool { capacity > count + count / 4 }
 }
 
 extension ArraySlice {
-  fileprivate var inExactRoom: ContiguousArray<Element> {
+  fileprivate var withExactCapacity: ContiguousArray<Element> {
     var exact: ContiguousArray<Element> = []
     exact.reserveCapacity(count)
     exact.append(contentsOf: self)

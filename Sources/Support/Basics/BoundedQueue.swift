@@ -6,7 +6,7 @@ public struct BoundedQueue<Element: Sendable>: Sendable {
   public let capacity: Int
 
   @inlinable public init(capacity: Int) {
-    precondition(capacity > 0, "a queue without room")
+    precondition(capacity > 0, "a queue without capacity")
     self.capacity = capacity
   }
 

@@ -35,7 +35,7 @@ public struct LookupTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
   @inlinable public var isEmpty: Bool { count == 0 }
 
   /// Gives back the room of a table that holds nothing: copies of the world would keep it.
-  @inlinable public mutating func releaseRoom() {
+  @inlinable public mutating func releaseCapacity() {
     if isEmpty { storage = .few([]) }
   }
 

@@ -25,8 +25,8 @@ extension RandomSource {
   /// `span` stretched by a factor drawn from 1 to 1 + `ratio`, as `wait.Jitter` of Kubernetes does.
   @inlinable
   public mutating func jitter(_ span: Span, by ratio: Ratio) -> Span {
-    let room = UInt64(span.microseconds) * ratio.numerator / ratio.denominator
-    return Span(microseconds: span.microseconds + Int64(room == 0 ? 0 : below(room)))
+    let maxJitter = UInt64(span.microseconds) * ratio.numerator / ratio.denominator
+    return Span(microseconds: span.microseconds + Int64(maxJitter == 0 ? 0 : below(maxJitter)))
   }
 
   /// True with probability `ratio`.

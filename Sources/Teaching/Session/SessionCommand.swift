@@ -64,7 +64,7 @@ extension ClusterSession {
     case .rewind(let span): rewind(span)
     case .forward(let span): startSeek(.time(destination + span))
     case .jump(let tick): jump(to: tick)
-    case .previousChange(let entersSetup): jumpToChange(isForward: false, insists: entersSetup)
+    case .previousChange(let entersSetup): jumpToChange(isForward: false, entersSetup: entersSetup)
     case .nextChange: jumpToChange(isForward: true)
     case .mark(let name): mark(name)
     case .jumpInBranch(let branch, let tick): jump(to: tick, in: branch)

@@ -162,7 +162,7 @@ public final class Terminal {
           cell.background = cell.background.reduced(to: depth)
         }
         // A change of colour is some 20 bytes over a slow link, for a space as for anything.
-        if index > 0 { cell.takeInk(of: row[index - 1]) }
+        if index > 0 { cell.copyStyle(of: row[index - 1]) }
         row.initializeElement(at: index, to: cell)
       }
       // Cell and orrery_cell have one layout, which a test compares.

@@ -42,7 +42,7 @@
 
   /// Gives a space the ink of the cell before it, which nobody sees: no change of colour has to be
   /// sent for it. Its background stays.
-  public mutating func takeInk(of left: Cell) {
+  public mutating func copyStyle(of left: Cell) {
     guard scalar == 0x20, mark == 0, width == 1, attributes.isDisjoint(with: .seenOnSpaces) else {
       return
     }

@@ -53,9 +53,9 @@ extension CellBuffer {
     _ text: String, _ style: Style, x: Int, y: Int, width: Int, height: Int,
     foreground: UInt32, background: UInt32
   ) -> String {
-    var ink = rgb(style.foreground, otherwise: foreground)
+    var runs = rgb(style.foreground, otherwise: foreground)
     var ground = rgb(style.background, otherwise: background)
-    if style.attributes.contains(.reverse) { swap(&ink, &ground) }
+    if style.attributes.contains(.reverse) { swap(&runs, &ground) }
     var out = ""
     if ground != background {
       out +=
@@ -69,7 +69,7 @@ extension CellBuffer {
     if style.attributes.contains(.underline) { more += " text-decoration=\"underline\"" }
     if style.attributes.contains(.dim) { more += " opacity=\"0.6\"" }
     return out
-      + "<text x=\"\(x)\" y=\"\(y + 14)\" textLength=\"\(width)\" fill=\"\(hex(ink))\"\(more)>"
+      + "<text x=\"\(x)\" y=\"\(y + 14)\" textLength=\"\(width)\" fill=\"\(hex(runs))\"\(more)>"
       + escaped(text) + "</text>\n"
   }
 

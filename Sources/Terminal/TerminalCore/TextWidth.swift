@@ -52,18 +52,18 @@ public enum TextWidth {
     _ text: String, columns: Int, ellipsis: String = "…"
   ) -> String {
     if text.utf8.count <= columns || of(text) <= columns { return text }
-    let room = columns - of(ellipsis)
-    guard room >= 4 else { return truncated(text, columns: columns, ellipsis: ellipsis) }
+    let space = columns - of(ellipsis)
+    guard space >= 4 else { return truncated(text, columns: columns, ellipsis: ellipsis) }
     var tail = text.unicodeScalars.endIndex
     var used = 0
     while tail > text.unicodeScalars.startIndex {
       let before = text.unicodeScalars.index(before: tail)
       let width = max(of(text.unicodeScalars[before].value), 0)
-      if used + width > room / 2 { break }
+      if used + width > space / 2 { break }
       used += width
       tail = before
     }
-    return prefix(text, columns: room - used).text + ellipsis + text[tail...]
+    return prefix(text, columns: space - used).text + ellipsis + text[tail...]
   }
 
   /// Breaks `text` at spaces into lines of at most `columns`; a longer word is cut.

@@ -45,15 +45,15 @@ extension ThemeDefinition {
   /// Only the terminal's own palette; right on light and dark ground alike.
   public static let terminalColors: ThemeDefinition = {
     var theme = ThemeDefinition(name: "terminal")
-    func ink(_ slot: UInt8, _ more: Attributes = []) -> RoleDefinition {
+    func runs(_ slot: UInt8, _ more: Attributes = []) -> RoleDefinition {
       RoleDefinition(foreground: .slot(slot), ansiForeground: .slot(slot), attributes: more)
     }
     theme.roles = [
-      .dim: ink(8), .title: RoleDefinition(attributes: .bold), .border: ink(8),
-      .borderFocused: ink(4), .header: RoleDefinition(attributes: .bold), .hintKey: ink(6, .bold),
+      .dim: runs(8), .title: RoleDefinition(attributes: .bold), .border: runs(8),
+      .borderFocused: runs(4), .header: RoleDefinition(attributes: .bold), .hintKey: runs(6, .bold),
       .selection: RoleDefinition(attributes: .reverse),
       .selectionInactive: RoleDefinition(attributes: .underline),
-      .ok: ink(2), .warn: ink(3), .error: ink(1, .bold), .info: ink(4), .leader: ink(5),
+      .ok: runs(2), .warn: runs(3), .error: runs(1, .bold), .info: runs(4), .leader: runs(5),
     ]
     theme.heat = RampDefinition(
       stops: [.slot(4), .slot(6), .slot(3), .slot(1)], steps: 4,
@@ -112,23 +112,23 @@ struct RoleResolver {
 
   private func poor(_ role: Role) -> Style {
     var attributes = attributes(role)
-    var ink = first(role) { $0.ansiForeground } ?? .inherit
+    var runs = first(role) { $0.ansiForeground } ?? .inherit
     var ground = own(role) { $0.ansiBackground } ?? .inherit
     if depth == .ansi8 {
-      if let slot = ink.slotIndex, slot >= 8 {
+      if let slot = runs.slotIndex, slot >= 8 {
         // Bright black would be black on black; the others turn into bold.
-        ink = slot == 8 ? .inherit : .slot(slot - 8)
+        runs = slot == 8 ? .inherit : .slot(slot - 8)
         attributes.insert(slot == 8 ? .dim : .bold)
       }
       if let slot = ground.slotIndex, slot >= 8 { ground = .slot(slot - 8) }
     }
-    if ground != .inherit, ground == ink { ink = .terminal }
+    if ground != .inherit, ground == runs { runs = .terminal }
     // A selection has to show, whatever the theme left out.
     if ground == .inherit, role == .selection || role == .inputCursor {
       attributes.insert(.reverse)
     }
     if ground == .inherit, role == .selectionInactive { attributes.insert(.underline) }
-    return Style(foreground: ink, background: ground, attributes: attributes)
+    return Style(foreground: runs, background: ground, attributes: attributes)
   }
 
   /// Grounds are inherited only by roles that are another's ground by nature.

@@ -49,8 +49,8 @@ public struct Panel: Sendable {
     if !key.isEmpty && top.width > 12 {
       spans.append(Span(key + " ", theme[focused ? .hintKey : .dim]))
     }
-    let room = top.width - 1 - spans.width
-    let shown = TextWidth.truncated(title, columns: room, ellipsis: theme.glyphs.ellipsis)
+    let space = top.width - 1 - spans.width
+    let shown = TextWidth.truncated(title, columns: space, ellipsis: theme.glyphs.ellipsis)
     let style = focused ? theme[.title].over(Style(attributes: .bold)) : theme[.title]
     spans.append(Span(shown, focused ? style : theme[.text].adding(style.attributes)))
     spans.append(Span(" "))

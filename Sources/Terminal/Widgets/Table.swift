@@ -126,10 +126,10 @@ public struct Table: Sendable {
   /// Chooses the columns that fit, by priority, and shares what is left by weight. One column is
   /// kept free at the left for the mark of the selected row.
   func placements(in rect: Rect, scrollBar: Bool) -> [Geometry.Placement] {
-    let room = max(rect.width - 1 - (scrollBar ? 1 : 0), 1)
+    let space = max(rect.width - 1 - (scrollBar ? 1 : 0), 1)
     var kept = Array(columns.indices)
     func needed() -> Int { kept.reduce(0) { $0 + columns[$1].width + 1 } - 1 }
-    while kept.count > 1, needed() > room {
+    while kept.count > 1, needed() > space {
       // Of equals the rightmost goes.
       var victim = kept.count - 1
       for position in kept.indices.reversed()
@@ -138,7 +138,7 @@ public struct Table: Sendable {
       }
       kept.remove(at: victim)
     }
-    var left = max(room - needed(), 0)
+    var left = max(space - needed(), 0)
     var weights = kept.reduce(0) { $0 + columns[$1].weight }
     var x = rect.x + 1
     return kept.map { index in

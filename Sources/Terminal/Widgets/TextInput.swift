@@ -52,8 +52,8 @@ public struct TextInput: Hashable, Sendable {
 
   /// Puts text in at the cursor: what can be printed of it, as far as there is room.
   public mutating func insert(_ text: String) {
-    let room = max(Self.lengthLimit - characters.count, 0)
-    let new = Array(Self.printable(text).prefix(room))
+    let remaining = max(Self.lengthLimit - characters.count, 0)
+    let new = Array(Self.printable(text).prefix(remaining))
     characters.insert(contentsOf: new, at: cursor)
     cursor += new.count
   }

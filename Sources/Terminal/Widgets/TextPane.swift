@@ -55,9 +55,9 @@ public struct TextPane: Sendable {
           if rest.allSatisfy({ $0 == " " }) { continue }
         }
         while used + wordWidth > columns {
-          let room = TextWidth.prefix(rest, columns: columns - used).text
-          if room.isEmpty { break }
-          let piece = Self.breaking(room)
+          let fitting = TextWidth.prefix(rest, columns: columns - used).text
+          if fitting.isEmpty { break }
+          let piece = Self.breaking(fitting)
           line.append(Span(String(piece), span.style))
           rest = String(rest[piece.endIndex...])
           wordWidth = TextWidth.of(rest)
@@ -75,11 +75,11 @@ public struct TextPane: Sendable {
 
   /// What of a word that is longer than a line goes before the break: up to a mark between its
   /// parts, as of a path or a field, if one is not far from the end.
-  private static func breaking(_ room: Substring) -> Substring {
-    guard let mark = room.lastIndex(where: { "./,:=]}&?".contains($0) }),
-      room.distance(from: room.startIndex, to: mark) >= room.count / 2
-    else { return room }
-    return room[...mark]
+  private static func breaking(_ fitting: Substring) -> Substring {
+    guard let mark = fitting.lastIndex(where: { "./,:=]}&?".contains($0) }),
+      fitting.distance(from: fitting.startIndex, to: mark) >= fitting.count / 2
+    else { return fitting }
+    return fitting[...mark]
   }
 
   /// Runs of spaces and runs of other characters, by turns.

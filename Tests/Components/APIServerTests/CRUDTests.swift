@@ -149,7 +149,7 @@ import Testing
     #expect(harness.store.revision == before)
   }
 
-  @Test func specAndStatusHaveTheirOwnDoors() throws {
+  @Test func specAndStatusHaveTheirOwnEndpoints() throws {
     var harness = Harness.ready()
     var deployment = deployment("web")
     deployment.status.replicas = 9

@@ -45,10 +45,10 @@ import Testing
     #expect(say("one", 1) == "create one x1")
     #expect(say("two", 1) == nil && say("three", 2) == nil && say("one", 2) == nil)
     #expect(events.count == 4)
-    #expect(text(events.answered(stored, at: .zero, luck: 1)) == "create two x1")
-    #expect(text(events.answered(stored, at: .zero, luck: 1)) == "create three x1")
-    #expect(text(events.answered(stored, at: .zero, luck: 1)) == "patch x2")
-    #expect(text(events.answered(stored, at: .zero, luck: 1)) == "nothing")
+    #expect(text(events.answered(stored, at: .zero, seed: 1)) == "create two x1")
+    #expect(text(events.answered(stored, at: .zero, seed: 1)) == "create three x1")
+    #expect(text(events.answered(stored, at: .zero, seed: 1)) == "patch x2")
+    #expect(text(events.answered(stored, at: .zero, seed: 1)) == "nothing")
     #expect(events.count == 0)
   }
 
@@ -56,13 +56,13 @@ import Testing
     var events = EventBroadcaster(component: "kubelet")
     _ = events.record(pod, reason: "R", message: "one", at: time(1), because: .none)
     _ = events.record(pod, reason: "R", message: "two", at: time(1), because: .none)
-    #expect(text(events.answered(lost, at: .zero, luck: 1)) == "wait less")
+    #expect(text(events.answered(lost, at: .zero, seed: 1)) == "wait less")
     for _ in 2...11 {
       #expect(text(events.retry()?.request) == "create one x1")
-      #expect(text(events.answered(lost, at: .zero, luck: 1)) == "wait 10s")
+      #expect(text(events.answered(lost, at: .zero, seed: 1)) == "wait 10s")
     }
     #expect(events.failures == 11)
-    #expect(text(events.answered(lost, at: .zero, luck: 1)) == "create two x1")
+    #expect(text(events.answered(lost, at: .zero, seed: 1)) == "create two x1")
     #expect(events.failures == 0 && events.count == 1)
   }
 
@@ -74,18 +74,18 @@ import Testing
     }
     #expect(events.count == 1001)
     let refusal = APIResponse.status(.internalError("etcdserver: request timed out"))
-    #expect(text(events.answered(refusal, at: .zero, luck: 1)) == "create 1 x1")
+    #expect(text(events.answered(refusal, at: .zero, seed: 1)) == "create 1 x1")
   }
 
   @Test func aRepeatOfAnEventThatIsGoneIsCreatedAnew() {
     var events = EventBroadcaster(component: "kubelet")
     _ = events.record(pod, reason: "R", message: "one", at: time(1), because: .none)
-    _ = events.answered(stored, at: .zero, luck: 1)
+    _ = events.answered(stored, at: .zero, seed: 1)
     let turn = events.record(pod, reason: "R", message: "one", at: time(4000), because: .none)
     #expect(text(turn?.request) == "patch x2")
     let gone = APIResponse.status(.notFound(.event, "web-1.1"))
-    #expect(text(events.answered(gone, at: .zero, luck: 1)) == "create one x2")
-    #expect(text(events.answered(stored, at: .zero, luck: 1)) == "nothing")
+    #expect(text(events.answered(gone, at: .zero, seed: 1)) == "create one x2")
+    #expect(text(events.answered(stored, at: .zero, seed: 1)) == "nothing")
   }
 
   @Test func aSeriesIsWrittenAtItsSecondObservationAndAtItsEnd() {

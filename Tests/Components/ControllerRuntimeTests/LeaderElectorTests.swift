@@ -26,7 +26,7 @@ import Testing
     var tookOverAt: Int?
     for second in 0..<40 {
       let now = time(second, wallOffset: skew)
-      guard let (_, call) = elector.tick(now, luck: 1) else { continue }
+      guard let (_, call) = elector.tick(now, seed: 1) else { continue }
       #expect(call == .get)
       let (next, _) = elector.answered(.get, .object(held(by: "a", revision: 5)), now)
       if next != nil {
@@ -41,7 +41,7 @@ import Testing
   /// An elector that took a free lease at once.
   private func leader() -> LeaderElector {
     var elector = LeaderElector(.init(leaseName: "kube-scheduler", identity: "b"))
-    #expect(elector.tick(time(0), luck: 1)?.call == .get)
+    #expect(elector.tick(time(0), seed: 1)?.call == .get)
     let missing = APIStatus.notFound(.lease, "kube-scheduler")
     let (create, _) = elector.answered(.get, .status(missing), time(0))
     #expect(create?.call == .create)
@@ -53,7 +53,7 @@ import Testing
   /// The renew deadline counts from the renewal that fails, not from the last that succeeded.
   @Test func aLeaderThatTriesToRenewForTenSecondsHasLost() {
     var elector = leader()
-    #expect(elector.tick(time(5), luck: 1)?.call == .update)
+    #expect(elector.tick(time(5), seed: 1)?.call == .update)
     #expect(!elector.hasLost(at: time(14).monotonic))
     #expect(elector.hasLost(at: time(15).monotonic))
   }
@@ -62,7 +62,7 @@ import Testing
   @Test func aLeaderThatWasStoppedForAMinuteGoesOnForTenSeconds() {
     var elector = leader()
     #expect(!elector.hasLost(at: time(60).monotonic))
-    #expect(elector.tick(time(60), luck: 1)?.call == .get)
+    #expect(elector.tick(time(60), seed: 1)?.call == .get)
     let (next, outcome) = elector.answered(.get, .object(held(by: "a", revision: 9)), time(60))
     #expect(next == nil)
     #expect(outcome == .newLeader("a"))

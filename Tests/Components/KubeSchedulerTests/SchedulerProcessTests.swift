@@ -32,7 +32,7 @@ import Testing
     #expect(event?.eventTime != nil && event?.firstTimestamp == nil && event?.count == 0)
   }
 
-  @Test func spreadsByRoomLeft() {
+  @Test func spreadsByFreeCapacity() {
     var cluster = cluster(nodes: 4)
     for number in 1...8 {
       cluster.put(makePod("web-\(number)", milliCPU: 500))

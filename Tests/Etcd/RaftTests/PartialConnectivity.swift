@@ -35,7 +35,7 @@ struct PartialConnectivity {
   private static let writeInterval = 1_000
   /// Writes don't come at the very moment a link does.
   private static let writePhase = 470
-  private static let patience = 1_000
+  private static let timeout = 1_000
 
   private struct Write {
     let member: Int
@@ -102,7 +102,7 @@ struct PartialConnectivity {
     outcome.terms = Int(highestTerm - terms)
     for results in asked {
       // Writes of the last second have not had their time.
-      let judged = results.dropLast(Self.patience / Self.writeInterval)
+      let judged = results.dropLast(Self.timeout / Self.writeInterval)
       outcome.success.append(Self.percent(judged))
       outcome.lateSuccess.append(Self.percent(judged.suffix(judged.count / 2)))
     }
@@ -181,7 +181,7 @@ struct PartialConnectivity {
     let name = String(decoding: entry.data.encoded(), as: UTF8.self)
     guard let write = waiting[name], write.member == position else { return }
     waiting[name] = nil
-    guard now - write.at <= Self.patience, let dot = name.firstIndex(of: "."),
+    guard now - write.at <= Self.timeout, let dot = name.firstIndex(of: "."),
       let number = Int(name[name.index(after: dot)...])
     else { return }
     asked[position][number] = true

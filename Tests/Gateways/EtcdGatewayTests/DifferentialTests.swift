@@ -57,10 +57,10 @@ struct DifferentialTests {
     // for an attack: a new connection before that.
     for chunk in 0..<14 {
       run = try await WireClient.with(port: real.port) { realClient in
-        try await WireClient.with(port: gateway.port(0)) { doorClient in
+        try await WireClient.with(port: gateway.port(0)) { gatewayClient in
           var run = run
-          try await run.operations(150, real: realClient, gateway: doorClient)
-          if chunk % 2 == 1 { try await run.watches(4, real: realClient, gateway: doorClient) }
+          try await run.operations(150, real: realClient, gateway: gatewayClient)
+          if chunk % 2 == 1 { try await run.watches(4, real: realClient, gateway: gatewayClient) }
           return run
         }
       }

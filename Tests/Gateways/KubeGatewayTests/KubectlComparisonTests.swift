@@ -16,7 +16,7 @@ struct KubectlComparisonTests {
     let binary = Repository.binary.path
     let outcome = try await Tool.run(
       tests.appendingPathComponent("Comparisons/kubectl/compare.py"),
-      [binary, "config", "pods", "access", "others"], patience: 600)
+      [binary, "config", "pods", "access", "others"], timeout: 600)
     #expect(outcome.exitCode == 0, "\(outcome.output)\(outcome.errors)")
   }
 }

@@ -100,7 +100,7 @@ final class ServedCluster: Sendable {
         "-i", "PATH=\(path)", "HOME=\(folder)", "TMPDIR=\(folder)",
         "KUBECONFIG=\(folder)/kubeconfig",
         "LANG=C.UTF-8", "sh", "-ec", "cd; " + script,
-      ], patience: 180)
+      ], timeout: 180)
     try #require(
       outcome.exitCode == 0, "\(outcome.output)\(outcome.errors)", sourceLocation: sourceLocation)
     return outcome.output

@@ -99,9 +99,9 @@ struct QuestionListTests {
       #expect(whyNot.lines().count <= 6, comment)
       #expect(!whyNot.requirements.isEmpty, comment)
       guard let waiter = whyNot.waiter else { return }
-      if let deed = waiter.suppressor {
-        #expect(world.trace[deed.record]?.record.note.kind == .input, comment)
-        #expect(world.recordedInput(of: deed.record) != nil, comment)
+      if let action = waiter.suppressor {
+        #expect(world.trace[action.record]?.record.note.kind == .input, comment)
+        #expect(world.recordedInput(of: action.record) != nil, comment)
       }
       if let due = waiter.earliest { #expect(due >= world.now, comment) }
       if let item = waiter.item {

@@ -41,8 +41,8 @@ struct WhyNotTests {
     #expect(answer.summary == "The pod cannot be scheduled because no kube-scheduler is running.")
     let waiter = try #require(answer.waiter)
     #expect(waiter.who == nil)
-    let deed = try #require(waiter.suppressor)
-    #expect(deed.text(in: world) == "FAULT kube-scheduler on master-1 is stopped")
+    let action = try #require(waiter.suppressor)
+    #expect(action.text(in: world) == "FAULT kube-scheduler on master-1 is stopped")
     #expect(answer.lines().count <= 6)
   }
 
@@ -127,11 +127,11 @@ struct WhyNotTests {
   func withoutTheLoadBalancerOnlyMastersWrite(_ fault: Fault) throws {
     var world = try World.booted(seed: 31)
     try world.apply(.fail(fault))
-    let deed = try #require(world.recordedInputs.last).record
+    let action = try #require(world.recordedInputs.last).record
     let writes = world.whyNot(.committed)
     #expect(
       writes.unmet?.words == "the load balancer is down, so clients cannot reach an API server")
-    #expect(writes.waiter?.suppressor?.record == deed)
+    #expect(writes.waiter?.suppressor?.record == action)
     #expect(world.whyNot(.leader("kube-controller-manager")).unmet == nil)
   }
 
@@ -154,7 +154,7 @@ struct WhyNotTests {
   func aNodeIsSilentWhereverTheCauseIs(_ fault: Fault) throws {
     var world = try World.booted(seed: 31)
     try world.apply(.fail(fault))
-    let deed = try #require(world.recordedInputs.last).text(in: world)
+    let action = try #require(world.recordedInputs.last).text(in: world)
     let isSilent = world.advance(to: world.now + .seconds(45), every: .seconds(1)) {
       $0.silentProcess(ofNode: "worker-1") != nil
     }
@@ -164,7 +164,7 @@ struct WhyNotTests {
       answer.unmet?.words
         == "worker-1 is missing heartbeats, but the node stays Ready until its grace period ends",
       "\(answer.lines())")
-    #expect(answer.requirements.first?.words.hasSuffix(": " + deed) == true)
+    #expect(answer.requirements.first?.words.hasSuffix(": " + action) == true)
     #expect(answer.waiter?.item?.topic == .grace)
   }
 

@@ -454,12 +454,12 @@ struct WhyTests {
     let answer = timeline.why(subject)
     try Self.check(answer, in: timeline.world)
     let root = try #require(answer.steps.last)
-    let deeds = Array(timeline.world.recordedInputs)
-    #expect([root.record] + root.also == deeds.map(\.record), "the first had silenced it")
-    for deed in deeds {
-      #expect(timeline.butFor(deed.record, of: subject)?.verdict == .no)
+    let actions = Array(timeline.world.recordedInputs)
+    #expect([root.record] + root.also == actions.map(\.record), "the first had silenced it")
+    for action in actions {
+      #expect(timeline.butFor(action.record, of: subject)?.verdict == .no)
     }
-    let both = try #require(timeline.butFor(deeds.map(\.record), of: subject))
+    let both = try #require(timeline.butFor(actions.map(\.record), of: subject))
     #expect(both.verdict == .yes && both.without == "True")
     #expect(both.text == "Yes: without these 2 actions worker-2 would be Ready")
   }

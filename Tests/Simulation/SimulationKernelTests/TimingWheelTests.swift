@@ -58,7 +58,7 @@ import Testing
         number += 1
       }
       model.sort { ($0.tick, $0.number) < ($1.tick, $1.number) }
-      if round % 2 == 0 { wheel.releaseRoom() }
+      if round % 2 == 0 { wheel.releaseCapacity() }
       kept.append((wheel, model.map(\.number)))
       for _ in 0..<200 {
         #expect(wheel.next(through: .distantFuture)?.payload == model.removeFirst().number)

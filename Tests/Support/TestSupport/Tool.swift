@@ -15,14 +15,14 @@ package enum Tool {
       .first { FileManager.default.isExecutableFile(atPath: $0.path) }
   }
 
-  /// Runs a program to its end; after `patience` seconds it is killed.
+  /// Runs a program to its end; after `timeout` seconds it is killed.
   package static func run(
     _ binary: URL, _ arguments: [String], input: String = "",
-    environment: [String: String] = [:], patience: Double = 30
+    environment: [String: String] = [:], timeout: Double = 30
   ) async throws -> Outcome {
     let process = try ChildProcess(
       binary, arguments, input: Data(input.utf8), environment: environment)
-    if try await process.exitCode(within: patience) == nil { process.send(SIGKILL) }
+    if try await process.exitCode(within: timeout) == nil { process.send(SIGKILL) }
     return Outcome(exitCode: process.wait(), output: process.output, errors: process.errors)
   }
 

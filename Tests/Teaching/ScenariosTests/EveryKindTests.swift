@@ -132,7 +132,7 @@ struct EveryKindTests {
         .patch, kind, key(kind), .patch(Patch(kind.mergeFormat, adoption)), &world)
       #expect(patched.metadata.ownerReferences.map(\.name) == ["owner"], "\(kind)")
       world.advance(to: world.now + .milliseconds(20))
-      let events = world.takeNews(watch)?.events ?? []
+      let events = world.takeWatchEvents(watch)?.events ?? []
       #expect(events.first?.kind == .added, "\(kind)")
       #expect(
         events.contains { $0.kind == .modified && $0.object.json() == patched.json() }, "\(kind)")

@@ -91,15 +91,15 @@ struct LabProblem: Error, CustomStringConvertible {
 }
 
 /// A running pod's identity and what must not change while only the control plane suffers.
-struct Life: Equatable {
+struct Incarnation: Equatable {
   let uid: UID
   let node: String
   let ip: String
   let restarts: Int
 
-  static func all(_ pods: [Pod]) -> [Life] {
+  static func all(_ pods: [Pod]) -> [Incarnation] {
     pods.map {
-      Life(
+      Incarnation(
         uid: $0.metadata.uid, node: $0.spec.nodeName, ip: $0.status.podIP,
         restarts: PodSummary($0).restarts)
     }

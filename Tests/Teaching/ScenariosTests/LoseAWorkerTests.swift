@@ -113,7 +113,7 @@ struct LoseAWorkerTests {
     let stranded = world.pods(app: "shop").filter { $0.metadata.deletionTimestamp != nil }
     check(
       Set(stranded.map(\.metadata.uid)) == Set(lost), "not Terminating until the node returns")
-    let before = Life.all(staying(world))
+    let before = Incarnation.all(staying(world))
 
     try world.apply(.heal(.host(worker)))
     _ = try world.wait(atMost: .minutes(1), every: .milliseconds(100), for: "Ready again") {
@@ -124,7 +124,7 @@ struct LoseAWorkerTests {
     }
     check(world.converge(deadline: world.now + .minutes(5)), "\(world.convergence().missing)")
     world.advance(to: world.now + .minutes(1))
-    check(Life.all(world.pods(app: "shop")) == before, "something moved back or restarted")
+    check(Incarnation.all(world.pods(app: "shop")) == before, "something moved back or restarted")
     check(world.readyEndpoints("shop") == 6, "endpoints after the return")
     outcome.problems += world.invariantProblems()
     outcome.checks = world.monitor.checks

@@ -60,7 +60,7 @@ struct LoseTheLeaderTests {
     }
     let first = world.spec.masters[Int(seed % 3)].name
     try crown(first, &world)
-    let before = lives(world)
+    let before = incarnations(world)
 
     // Writes from just before the loss until all have new leaders, each acknowledged or not.
     let witness = world.kubectl("create deployment witness --image=nginx:1.27 --replicas=1")
@@ -97,7 +97,7 @@ struct LoseTheLeaderTests {
       check(
         span >= .seconds(13) && span <= .seconds(23), "\(name)'s leader after \(span.seconds) s")
     }
-    check(lives(world) == before, "running pods were touched")
+    check(incarnations(world) == before, "running pods were touched")
 
     let scaled = world.kubectl("scale deployment shop --replicas=7")
     check(scaled.exitCode == 0, "scale: \(scaled.text)")
@@ -110,7 +110,7 @@ struct LoseTheLeaderTests {
     outcome.refused = writes.sent - writes.acknowledged.count
 
     // The second master: one member of three is no quorum.
-    let full = lives(world)
+    let full = incarnations(world)
     let second = world.spec.masters[Int((seed + 1 + seed / 3 % 2) % 3)].name
     try world.apply(.fail(Fault(.host(second))))
     // Until the load balancer has taken it out too (three failed checks, 2 s apart).
@@ -128,7 +128,7 @@ struct LoseTheLeaderTests {
       "a write without quorum: \(refused.text)")
     world.advance(to: world.now + .minutes(2))
     check(world.etcdHealth.revision == revision, "written without a quorum")
-    check(lives(world) == full, "pods were touched while there was no quorum")
+    check(incarnations(world) == full, "pods were touched while there was no quorum")
     for worker in world.spec.workers {
       let endpoints = world.proxyEndpoints(
         on: worker.name, of: ObjectKey(namespace: "default", name: "shop"))
@@ -141,7 +141,7 @@ struct LoseTheLeaderTests {
     }
     check(world.converge(deadline: world.now + .minutes(10)), "\(world.convergence().missing)")
     world.advance(to: world.now + .minutes(1))
-    check(lives(world) == full, "running pods were touched by the healing")
+    check(incarnations(world) == full, "running pods were touched by the healing")
     check(world.readyEndpoints("shop") == 7, "endpoints after the healing")
     for name in writes.acknowledged {
       let key = ObjectKey(namespace: "default", name: name)
@@ -154,8 +154,8 @@ struct LoseTheLeaderTests {
     outcome.events = world.events
   }
 
-  private static func lives(_ world: World) -> [Life] {
-    Life.all(world.pods(app: "shop") + world.pods(app: "cart", namespace: "backend"))
+  private static func incarnations(_ world: World) -> [Incarnation] {
+    Incarnation.all(world.pods(app: "shop") + world.pods(app: "cart", namespace: "backend"))
   }
 
   /// Makes `master` lead etcd and all three components, by stopping the others for a while.

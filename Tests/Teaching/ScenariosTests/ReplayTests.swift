@@ -93,7 +93,7 @@ struct ReplayTests {
     watch.credentials = Credentials(bearerToken: "invalid")
     let id = try #require(try timeline.apply(.request(watch)))
     timeline.advance(to: timeline.now + .seconds(1))
-    let events = timeline.takeNews(id)
+    let events = timeline.takeWatchEvents(id)
     #expect(events?.isOver == true)
     var list = APIRequest(.list, .node)
     list.dialsAnew = true

@@ -141,7 +141,7 @@ import Testing
     let pod = try #require(desk.state.observation.pods.first)
     let story = ["Scheduled", "Pulling", "Pulled", "Created", "Started"]
     let lines = desk.state.eventLines(of: .pod(pod.uid))
-    let told = lines.flatMap { $0.ink.map(\.text) }.filter { story.contains($0) }
+    let told = lines.flatMap { $0.runs.map(\.text) }.filter { story.contains($0) }
     #expect(told == story, "\(told)")
   }
 }

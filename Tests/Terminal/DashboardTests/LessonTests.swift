@@ -94,7 +94,7 @@ import Testing
     #expect(desk.microseconds == now && !desk.state.timeline.isInPast)
     desk.press("j f")
     #expect(desk.state.observation.faults.count == 1)
-    #expect(desk.state.timeline.branches.count == 1, "what is done there is no other future")
+    #expect(desk.state.timeline.branches.count == 1, "what is done there is no other branch")
   }
 
   @Test("n tells which write it found, and how much time it passed over")

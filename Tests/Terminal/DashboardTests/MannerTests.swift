@@ -54,7 +54,7 @@ import Testing
     #expect(desk.microseconds - before <= 300_000)
   }
 
-  @Test("a bookmark belongs to its future and to what comes of it")
+  @Test("a bookmark belongs to its branch and to what comes of it")
   func bookmarks() {
     var desk = Desk()
     desk.command("mark shared")
@@ -273,7 +273,7 @@ import Testing
       .mouse(MouseEvent(.press, at: Point(x: 5, y: 5))), .mouse(MouseEvent(.drag, at: at(3))),
     ])
     #expect(desk.microseconds > first)
-    #expect(desk.state.timeline.branches.count == 1, "looking about is no other future")
+    #expect(desk.state.timeline.branches.count == 1, "looking about is no other branch")
   }
 
   @Test("f in the details of a member stops that member, not the pane's first row")
@@ -351,7 +351,7 @@ import Testing
       "\(told)")
   }
 
-  @Test("a look into the past makes no other future")
+  @Test("a look into the past makes no other branch")
   func readingInThePast() {
     var desk = Desk(width: 120, height: 40)
     desk.press(">")

@@ -34,7 +34,7 @@ import Testing
     #expect(outage(desk) == Array(61...80))
   }
 
-  @Test("each future has its own requests")
+  @Test("each branch has its own requests")
   func ownTraffic() {
     var desk = afterALoss()
     let seconds = outage(desk)
@@ -74,7 +74,7 @@ import Testing
     #expect(band.contains("etcd-") && !band.contains("m"), "\(band)")
   }
 
-  @Test("the trace that is open shows the future that was gone to")
+  @Test("the trace that is open shows the branch that was gone to")
   func trace() {
     var desk = Desk(width: 120, height: 40)
     for line in ["goto 1m", "scale deployment web --replicas 9", "goto 2m"] { desk.command(line) }

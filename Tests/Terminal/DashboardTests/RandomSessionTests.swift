@@ -103,7 +103,7 @@ struct Monkey {
     var pressed: [Key] = []
     switch dice.roll(14) {
     case 0: pressed = [.char(":"), .paste(line()), .enter]
-    case 1: pressed = harm()
+    case 1: pressed = fault()
     case 2: pressed = travel()
     case 3: return forward()
     default: for _ in 0..<(1 + dice.roll(8)) { pressed.append(key()) }
@@ -178,7 +178,7 @@ struct Monkey {
   }
 
   /// Something out of the harm menu, of whatever is selected.
-  private mutating func harm() -> [Key] {
+  private mutating func fault() -> [Key] {
     var keys: [Key] = [.escape, .char("F")]
     for _ in 0..<dice.roll(8) { keys.append(.down) }
     keys += [.enter, dice.roll(3) == 0 ? .char("y") : .enter]

@@ -22,7 +22,7 @@ import Testing
     return desk
   }
 
-  @Test("a future that catches up is compared where it arrives")
+  @Test("a branch that catches up is compared where it arrives")
   func compared() {
     var (hasty, patient) = (catchingUp(), catchingUp())
     patient.settle()
@@ -43,14 +43,14 @@ import Testing
     #expect(desk.state.overlays.isEmpty)
   }
 
-  @Test("the first future is returned to where it was left")
+  @Test("the first branch is returned to where it was left")
   func returned() {
     var desk = catchingUp()
     desk.press("B enter")
     #expect(desk.state.timeline.branch.name == "main" && !desk.state.timeline.isInPast)
   }
 
-  @Test("a third future repeats all that the second was to repeat")
+  @Test("a third branch repeats all that the second was to repeat")
   func thereAndBack() {
     var desk = catchingUp()
     desk.command("topology stacked")

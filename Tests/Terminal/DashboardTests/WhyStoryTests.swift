@@ -9,18 +9,18 @@ import Testing
 /// Questions as a person asks them: by words, and by `w` on what is selected.
 @Suite struct WhyStoryTests {
   @Test("w names the harm that was just done, and what it does")
-  func harm() throws {
+  func fault() throws {
     var desk = Desk(width: 120, height: 40)
     let leader = try #require(desk.state.observation.members.first { $0.role == .leader }).name
     desk.command("fail disk/\(leader) slow 500ms")
     let text = desk.state.whyAnswer(about: .member(leader))
-      .map { $0.ink.map(\.text).joined() }.joined(separator: "\n")
+      .map { $0.runs.map(\.text).joined() }.joined(separator: "\n")
     #expect(text.contains("FAULT the disk of \(leader): fsync takes 500ms more"))
     #expect(text.contains("so every etcd write waits for its disk, 500ms or more"))
     #expect(text.contains("why is etcd@\(leader) up?"))
     desk.command("heal disk/\(leader)")
     let healed = desk.state.whyAnswer(about: .member(leader))
-    #expect(!healed.contains { line in line.ink.contains { $0.text.contains("FAULT") } })
+    #expect(!healed.contains { line in line.runs.contains { $0.text.contains("FAULT") } })
   }
 
   @Test("`:why` asks any question by words, each is answered in a sheet")
@@ -87,11 +87,11 @@ import Testing
 
   /// The text of a sheet.
   private func text(_ lines: [SheetLine]) -> String {
-    lines.map { $0.ink.map(\.text).joined() }.joined(separator: "\n")
+    lines.map { $0.runs.map(\.text).joined() }.joined(separator: "\n")
   }
 
   @Test("the load balancer, the cloud and controllers have details of their own")
-  func outsiders() throws {
+  func externalHosts() throws {
     var desk = Desk(width: 120, height: 40)
     let balancer = text(desk.state.detailLines(of: .host("lb-1")))
     #expect(balancer.contains("In rotation   3 of 3"))

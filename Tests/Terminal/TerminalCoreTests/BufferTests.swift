@@ -25,15 +25,15 @@ struct BufferTests {
     let left = Cell(
       scalar: 0x61, foreground: red, background: red, attributes: [.bold, .underline])
     var space = Cell(foreground: blue, background: blue)
-    space.takeInk(of: left)
+    space.copyStyle(of: left)
     #expect(space == Cell(foreground: red, background: blue, attributes: .bold))
     for seen in [Attributes.reverse, .underline, .strike] {
       var marked = Cell(foreground: blue, attributes: seen)
-      marked.takeInk(of: left)
+      marked.copyStyle(of: left)
       #expect(marked == Cell(foreground: blue, attributes: seen))
     }
     var letter = Cell(scalar: 0x62, foreground: blue)
-    letter.takeInk(of: left)
+    letter.copyStyle(of: left)
     #expect(letter.foreground == blue && letter.attributes.isEmpty)
   }
 

@@ -14,8 +14,8 @@ extension JSONValue {
         "json: cannot unmarshal \(patch.goKind) into Go value of type []handlers.jsonPatchOp")
     }
     var result = self
-    var room: Int = JSONPatchOperation.sizeLimit
-    for operation in operations { try JSONPatchOperation(operation).apply(to: &result, &room) }
+    var remaining: Int = JSONPatchOperation.sizeLimit
+    for operation in operations { try JSONPatchOperation(operation).apply(to: &result, &remaining) }
     return result
   }
 }
@@ -52,20 +52,20 @@ private struct JSONPatchOperation {
       .map { String($0).replacing("~1", with: "/").replacing("~0", with: "~") }
   }
 
-  func apply(to document: inout JSONValue, _ room: inout Int) throws(PatchProblem) {
+  func apply(to document: inout JSONValue, _ remaining: inout Int) throws(PatchProblem) {
     switch name {
-    case "add": try add(value ?? .null, &document, &room)
+    case "add": try add(value ?? .null, &document, &remaining)
     case "remove": _ = try document.remove(at: path[...]).orFail(failure("remove"))
     case "replace":
       guard document.value(at: path) != nil else { throw failure("replace") }
       if !path.isEmpty { _ = try document.remove(at: path[...]).orFail(failure("replace")) }
-      try add(value ?? .null, &document, &room)
+      try add(value ?? .null, &document, &remaining)
     case "move":
       let moved = try document.remove(at: from[...]).orFail(failure("move"))
-      try add(moved, &document, &room)
+      try add(moved, &document, &remaining)
     case "copy":
       guard let copied = document.value(at: from) else { throw failure("copy") }
-      try add(copied, &document, &room)
+      try add(copied, &document, &remaining)
     case "test":
       guard document.value(at: path) ?? .null == value ?? .null else {
         throw PatchProblem("testing path \(pathText) failed: test failed")
@@ -74,11 +74,13 @@ private struct JSONPatchOperation {
     }
   }
 
-  private func add(_ value: JSONValue, _ document: inout JSONValue, _ room: inout Int)
+  private func add(_ value: JSONValue, _ document: inout JSONValue, _ remaining: inout Int)
     throws(PatchProblem)
   {
-    room -= value.encoded().count
-    guard room >= 0 else { throw PatchProblem("the patch inserts more than the limit of 3 MiB") }
+    remaining -= value.encoded().count
+    guard remaining >= 0 else {
+      throw PatchProblem("the patch inserts more than the limit of 3 MiB")
+    }
     guard path.count + value.depth <= JSONParser.maximumDepth else {
       throw PatchProblem("exceeded max depth")
     }

@@ -9,8 +9,8 @@ extension Validator {
     "metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace",
     "metadata.uid",
   ]
-  private static let shortestTokenLife: Int64 = 600
-  private static let longestTokenLife: Int64 = 1 << 32
+  private static let shortestTokenLifetime: Int64 = 600
+  private static let longestTokenLifetime: Int64 = 1 << 32
 
   /// The files of a downward API volume. Their numbers are in no path of the API's.
   mutating func podFiles(_ path: Path, _ source: JSONValue) {
@@ -51,7 +51,7 @@ extension Validator {
         conflicts(path, files, nil, &taken)
       }
       if let token = source["serviceAccountToken"] {
-        tokenLife(place + ".serviceAccountToken.expirationSeconds", token)
+        tokenLifetime(place + ".serviceAccountToken.expirationSeconds", token)
         // The API has this path without the source.
         needsText(path, token, "path")
         filePath(path + ".path", token["path"]?.stringValue ?? "")
@@ -81,12 +81,12 @@ extension Validator {
     }
   }
 
-  private mutating func tokenLife(_ path: Path, _ token: JSONValue) {
+  private mutating func tokenLifetime(_ path: Path, _ token: JSONValue) {
     let seconds = token["expirationSeconds"]?.integerValue ?? 0
-    if seconds < Self.shortestTokenLife {
+    if seconds < Self.shortestTokenLifetime {
       invalid(path, seconds.json, "may not specify a duration less than 10 minutes")
     }
-    if seconds > Self.longestTokenLife {
+    if seconds > Self.longestTokenLifetime {
       invalid(path, seconds.json, "may not specify a duration larger than 2^32 seconds")
     }
   }

@@ -5,7 +5,7 @@ import MVCC
 /// A request being worked on: a small state machine that goes on with each answer of etcd.
 struct Call: Sendable {
   /// Who gets the answer.
-  enum Asker: Sendable {
+  enum Requester: Sendable {
     case client(APIServer.Client)
     /// The server itself, over its loopback client.
     case own(OwnTask)
@@ -47,7 +47,7 @@ struct Call: Sendable {
   }
 
   let id: UInt64
-  var asker: Asker
+  var requester: Requester
   /// Boxed: a call is handed about at each step of its way, and this is most of it.
   @Shared var request: APIRequest
   let cause: TraceID
@@ -85,7 +85,7 @@ struct Call: Sendable {
   var isMutating: Bool { request.isMutating }
   /// Nobody waits for it any more.
   var isOrphan: Bool {
-    if case .nobody = asker { return true }
+    if case .nobody = requester { return true }
     return false
   }
   /// What admission plugins call a new object: a name that the server is to draw is not drawn yet

@@ -28,8 +28,8 @@ extension APIServer {
       openWatch(client, request, time, into: &effects)
       return
     }
-    guard hasRoom(for: request) else {
-      turnedAway += 1
+    guard hasCapacity(for: request) else {
+      rejected += 1
       effects.respond(
         client,
         .status(
@@ -44,7 +44,7 @@ extension APIServer {
     route(id, time, into: &effects)
   }
 
-  private func hasRoom(for request: APIRequest) -> Bool {
+  private func hasCapacity(for request: APIRequest) -> Bool {
     request.isMutating
       ? writesInFlight < configuration.maxMutatingRequestsInflight
       : readsInFlight < configuration.maxRequestsInflight
@@ -70,15 +70,16 @@ extension APIServer {
 
   /// Enters a call in the books.
   mutating func begin(
-    _ asker: Call.Asker, _ request: APIRequest, _ time: HostTime, into effects: inout Effects
+    _ requester: Call.Requester, _ request: APIRequest, _ time: HostTime,
+    into effects: inout Effects
   ) -> UInt64 {
     let id = nextCall
     nextCall += 1
     let timeout = self.timeout(of: request)
     let deadline = time.monotonic + timeout
     calls[id] = Call(
-      id: id, asker: asker, request: request, cause: effects.cause, deadline: deadline)
-    if case .client = asker {
+      id: id, requester: requester, request: request, cause: effects.cause, deadline: deadline)
+    if case .client = requester {
       if request.isMutating { writesInFlight += 1 } else { readsInFlight += 1 }
       mostCalls = max(mostCalls, calls.count)
       let queue = request.writesOneObject ? 1 : 0
@@ -226,7 +227,7 @@ extension APIServer {
       calls = LookupTable()
       mostCalls = 0
     }
-    switch call.asker {
+    switch call.requester {
     case .client(let client):
       release(call, client)
       answered += 1
@@ -303,7 +304,7 @@ extension APIServer {
   private mutating func outlive(_ call: Call) {
     guard call.stage == .committing else { return }
     var orphan = call
-    orphan.asker = .nobody
+    orphan.requester = .nobody
     calls[call.id] = orphan
   }
 

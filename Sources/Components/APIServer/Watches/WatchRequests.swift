@@ -61,11 +61,11 @@ extension APIServer {
     var draws = Draws(
       seed, kind.seed << 48 | watch.client.connection & 0xFFFF_FFFF,
       watch.client.request)
-    let life = draws.span(configuration.minRequestTimeout, configuration.minRequestTimeout * 2)
+    let lifetime = draws.span(configuration.minRequestTimeout, configuration.minRequestTimeout * 2)
     let watcher = Watcher(
       client: watch.client, kind: options.clientKind ?? kind, selection: selection,
       from: max(wanted, caches[index].revision), wantsBookmarks: options.allowWatchBookmarks,
-      deadline: time.monotonic + life)
+      deadline: time.monotonic + lifetime)
     let slot = watchers[index].add(watcher, kind: kind)
     watches[watch.client] = WatchPlace(kind: kind, slot: slot)
     if !missed.isEmpty { effects.watchEvents(watch.client, watcher.converted(missed)) }

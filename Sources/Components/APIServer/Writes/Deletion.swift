@@ -214,7 +214,7 @@ extension APIServer {
     let child = nextCall
     nextCall += 1
     calls[child] = Call(
-      id: child, asker: .collection(id), request: request, cause: call.cause,
+      id: child, requester: .collection(id), request: request, cause: call.cause,
       deadline: call.deadline)
     readCurrent(child, into: &effects)
   }

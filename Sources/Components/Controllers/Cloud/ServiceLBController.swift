@@ -195,10 +195,10 @@ public struct ServiceLBController: Controller {
       context.enqueue(service.reference)
       return .ok
     }
-    let deed = call.step == Step.remove ? "delete" : "ensure"
+    let action = call.step == Step.remove ? "delete" : "ensure"
     context.event(
       service.boxed, type: "Warning", reason: "SyncLoadBalancerFailed",
-      message: "Error syncing load balancer: failed to \(deed) load balancer: \(message)")
+      message: "Error syncing load balancer: failed to \(action) load balancer: \(message)")
     return .retry(message)
   }
 

@@ -95,8 +95,8 @@ struct DaemonRoster: Sendable {
     guard create.isEmpty, delete.isEmpty, !awaitingUpdate.isEmpty else { return (create, delete) }
     let share: IntOrString = template.surges ? set.maxSurge : set.maxUnavailable
     let limit: Int = max(1, share.scaled(of: Int(self[.desired]), roundUp: true) ?? 1)
-    let room: Int = min(Self.burst, max(0, limit - Int(self[.inTransition])))
-    for name in awaitingUpdate.keys.prefix(room) {
+    let remaining: Int = min(Self.burst, max(0, limit - Int(self[.inTransition])))
+    for name in awaitingUpdate.keys.prefix(remaining) {
       if template.surges {
         create.append(template.pod(for: name))
       } else if let old: Pod = evaluate(name, context).outdated {

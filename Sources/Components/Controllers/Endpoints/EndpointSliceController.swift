@@ -51,13 +51,13 @@ public struct EndpointSliceController: Controller {
       let service = slice.metadata.labels[Label.serviceName]
     else { return }
     let key = ObjectKey(namespace: slice.metadata.namespace, name: service)
-    let isNews: Bool
+    let shouldSync: Bool
     if case .deleted = delta {
-      isNews = tracker.isUnexpected(deletionOf: slice.metadata.name, of: key)
+      shouldSync = tracker.isUnexpected(deletionOf: slice.metadata.name, of: key)
     } else {
-      isNews = tracker.isNews(slice, of: key)
+      shouldSync = tracker.shouldSync(slice, of: key)
     }
-    if isNews { context.enqueue(ObjectReference(.service, key), after: Self.sliceChangeDelay) }
+    if shouldSync { context.enqueue(ObjectReference(.service, key), after: Self.sliceChangeDelay) }
   }
 
   // MARK: Sync

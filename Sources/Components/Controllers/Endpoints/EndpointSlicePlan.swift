@@ -65,7 +65,7 @@ struct EndpointSlicePlan {
   private var left: Int
 
   init(desired: [Endpoint], existing: [EndpointSlice], limit: Int = 100) {
-    precondition(limit > 0, "a slice without room")
+    precondition(limit > 0, "a slice without capacity")
     self.limit = limit
     self.desired = desired
     isPlaced = [Bool](repeating: false, count: desired.count)
@@ -132,8 +132,8 @@ struct EndpointSlicePlan {
       return x == y ? a < b : x > y
     }
     for at in fullestFirst where left > 0 {
-      let room = limit - updated[at].endpoints.count
-      if room > 0 { updated[at].endpoints.append(contentsOf: take(room)) }
+      let remaining = limit - updated[at].endpoints.count
+      if remaining > 0 { updated[at].endpoints.append(contentsOf: take(remaining)) }
     }
   }
 

@@ -23,7 +23,7 @@ struct EndpointSliceTracker: Sendable {
   }
 
   /// Whether somebody else wrote this slice of the service.
-  func isNews(_ slice: EndpointSlice, of service: ObjectKey) -> Bool {
+  func shouldSync(_ slice: EndpointSlice, of service: ObjectKey) -> Bool {
     guard let ours = record(slice.metadata.name, of: service) else { return true }
     return slice.resourceVersion > ours.resourceVersion
   }

@@ -162,11 +162,11 @@ extension NodeLifecycleController {
     if let known = health[name] {
       counted = known.renewTime
       // Where it appeared or went away, count from now; where it never was, leave the first reading.
-      let isNews =
+      let isNewHeartbeat =
         observed == nil || known.ready == nil
         ? observed != nil || known.ready != nil
         : observed?.lastHeartbeatTime != known.ready?.lastHeartbeatTime
-      if isNews { health.beat(name, at: context.now) }
+      if isNewHeartbeat { health.beat(name, at: context.now) }
       if known.ready != observed { health.set(name, ready: observed) }
     } else {
       // A node that never posted counts from its creation; any other from now.

@@ -50,9 +50,9 @@ struct Rollout {
   func newSize(_ have: Int32) -> Int32 {
     guard deployment.isRollingUpdate else { return deployment.wanted }
     let most = deployment.wanted + deployment.maxSurge
-    let room = most - specTotal
-    guard room > 0 else { return have }
-    return have + min(room, deployment.wanted - have)
+    let remaining = most - specTotal
+    guard remaining > 0 else { return have }
+    return have + min(remaining, deployment.wanted - have)
   }
 
   // MARK: Changing

@@ -89,7 +89,7 @@ struct VolumeBinding {
     else { return .noVolume }
     let driver: APIObject? = storage[.csiDriver, ObjectKey(name: storageClass.provisioner)]
     guard driver?.fields["spec"]?.isTrue("storageCapacity") == true else { return nil }
-    let hasRoom: Bool = storage.all(.csiStorageCapacity).map(\.fields).contains { pool in
+    let hasCapacity: Bool = storage.all(.csiStorageCapacity).map(\.fields).contains { pool in
       guard pool["storageClassName"] == .string(claim.className),
         let limit: JSONValue = pool["maximumVolumeSize"] ?? pool["capacity"],
         let topology: JSONValue = pool["nodeTopology"]
@@ -97,6 +97,6 @@ struct VolumeBinding {
       return Quantity(json: limit) >= claim.request
         && LabelSelector(json: topology).matches(node.labels)
     }
-    return hasRoom ? nil : .noCapacity
+    return hasCapacity ? nil : .noCapacity
   }
 }

@@ -17,7 +17,7 @@ extension SchedulerProcess {
   }
 
   mutating func elect(at time: HostTime, into effects: inout Effects) {
-    if let (request, call) = elector.tick(time, luck: seed) {
+    if let (request, call) = elector.tick(time, seed: seed) {
       send(request, call, at: time, into: &effects)
     }
     var wait = elector.nextDue - time.monotonic

@@ -54,7 +54,7 @@ extension SchedulerProcess {
   mutating func eventAnswered(
     _ number: UInt64, _ response: APIResponse, at time: HostTime, into effects: inout Effects
   ) {
-    switch events.answered(number, response, at: time.monotonic, luck: seed) {
+    switch events.answered(number, response, at: time.monotonic, seed: seed) {
     case .nothing: break
     case .send(let turn): send(turn, at: time, into: &effects)
     case .wait(let span):
@@ -65,7 +65,7 @@ extension SchedulerProcess {
   mutating func leadershipAnswered(
     _ response: APIResponse, at time: HostTime, into effects: inout Effects
   ) {
-    switch leadershipEvents.answered(response, at: time.monotonic, luck: seed) {
+    switch leadershipEvents.answered(response, at: time.monotonic, seed: seed) {
     case .nothing: break
     case .send(let turn): sendLeadership(turn, at: time, into: &effects)
     case .wait(let span): effects.arm(TimerID(tag: TimerTag.leadershipRetry), after: span)

@@ -57,8 +57,8 @@ extension SchedulerProcess {
 
     cache.refresh()
     var state = CycleState(info, &cache)
-    var luck = luck(of: queued)
-    let outcome = algorithm.run(&state, &cache, nominator, prng: &luck)
+    var prng = randomSource(of: queued)
+    let outcome = algorithm.run(&state, &cache, nominator, prng: &prng)
     lastCycle = LastCycle(pod: info, node: nil, message: "", at: time.monotonic)
     switch outcome {
     case .fits(let slot, let total):
@@ -79,7 +79,7 @@ extension SchedulerProcess {
   }
 
   /// Each try of each pod has its own: that another pod was there does not shift it.
-  private func luck(of queued: QueuedPod) -> PRNG {
+  private func randomSource(of queued: QueuedPod) -> PRNG {
     var digest = Digest()
     digest.combine(queued.info.key.namespace)
     digest.combine(queued.info.key.name)
@@ -94,9 +94,9 @@ extension SchedulerProcess {
     var queued = queued
     queued.mainRejector = main
     let basis = refusalBasis(state)
-    var luck = luck(of: queued)
+    var prng = randomSource(of: queued)
     let result = DefaultPreemption(budgets: disruptionBudgets, now: time.wall).run(
-      &state, algorithm, &cache, nominator, prng: &luck)
+      &state, algorithm, &cache, nominator, prng: &prng)
     let message = FitError(algorithm.table, state, cache).message(postFilter: result.message)
     lastCycle?.preemption = Decision.Preemption(result, cache)
     if let best = result.best.first {

@@ -83,11 +83,11 @@ extension KubeletWork {
   /// What a change of readiness rests on where the runtime is down, or was until now; nil where
   /// it has no part in it.
   private func runtimeBasis(_ now: Tick) -> Basis? {
-    let patience = Basis.Parameter("maxWaitForContainerRuntime", RuntimeState.longestWait.brief)
+    let longestWait = Basis.Parameter("maxWaitForContainerRuntime", RuntimeState.longestWait.brief)
     if let lostAt = runtime.lostAt {
       guard runtime.isDown(at: now) else { return nil }
       return Basis(
-        "runtimeErrors", parameters: [patience],
+        "runtimeErrors", parameters: [longestWait],
         absence: Basis.Absence(
           "an answer", from: "containerd@\(config.nodeName)", silence: now - lostAt))
     }
@@ -96,7 +96,7 @@ extension KubeletWork {
         "runtimeErrors",
         inputs: [
           Basis.Input("container runtime", "answers again, after \(downtime.brief)", .memory)
-        ], parameters: [patience])
+        ], parameters: [longestWait])
     }
   }
 

@@ -96,7 +96,7 @@ extension ContainerRuntime {
   /// wire's speed; an image that is there needs the lookup only.
   private func pullTime(_ image: String, _ time: HostTime) -> Span {
     var draws = Draws(
-      config.seed ^ Hexadecimal.hash(image), Matter.pull.rawValue, time.monotonic.microseconds)
+      config.seed ^ Hexadecimal.hash(image), Purpose.pull.rawValue, time.monotonic.microseconds)
     let lookup = draws.span(.milliseconds(300), .milliseconds(800))
     guard case .success(let info) = ImageCatalogue.resolve(image), images[info.reference] == nil
     else { return lookup }
@@ -105,11 +105,11 @@ extension ContainerRuntime {
     return lookup + draws.span(transfer * 9 / 10, transfer * 12 / 10)
   }
 
-  private enum Matter: UInt64 { case run = 1, stop, create, start, pull, goodbye }
+  private enum Purpose: UInt64 { case run = 1, stop, create, start, pull, goodbye }
 
-  private func draws(_ matter: Matter, _ sandbox: SandboxConfig?, _ time: HostTime) -> Draws {
+  private func draws(_ purpose: Purpose, _ sandbox: SandboxConfig?, _ time: HostTime) -> Draws {
     Draws(
-      config.seed ^ (sandbox?.uid.low ?? 0), matter.rawValue, time.monotonic.microseconds)
+      config.seed ^ (sandbox?.uid.low ?? 0), purpose.rawValue, time.monotonic.microseconds)
   }
 
   private func config(of container: UInt64) -> SandboxConfig? {

@@ -182,10 +182,10 @@ extension ContainerRuntime {
       return nil
     }
     let subject: ObjectReference = ObjectReference(.pod, pod.key)
-    func deadline(_ container: UInt64, _ deed: String) -> Deadline {
+    func deadline(_ container: UInt64, _ action: String) -> Deadline {
       Deadline(
         .container, subject,
-        "container \(containers[container]?.config.name ?? "") of \(pod.key.text) \(deed)")
+        "container \(containers[container]?.config.name ?? "") of \(pod.key.text) \(action)")
     }
     switch pod.machine.preview() {
     case .exited(let container, let code)?: return deadline(container, "exits with code \(code)")

@@ -231,9 +231,9 @@ extension KubeletWork {
     update(number, &step) { kubelet, worker, step in
       if case .token = response {
         // Refreshed when 80 % of its life is over, with up to 10 s of jitter (`token_manager.go`).
-        let life = Span.seconds(Int(worker.volumes.tokenSeconds)) * 8 / 10
+        let lifetime = Span.seconds(Int(worker.volumes.tokenSeconds)) * 8 / 10
         var draws = kubelet.draws(.tokenRefresh, worker.uid, step.now)
-        let wait = life - draws.span(.zero, .seconds(10))
+        let wait = lifetime - draws.span(.zero, .seconds(10))
         if worker.state != .terminated { worker.tokenDue = step.now + wait }
         worker.hasToken = true
         if worker.operation == .mounting { kubelet.resumeMount(&worker, &step) }

@@ -9,7 +9,7 @@ struct OutgoingSnapshot: Sendable {
   let bytes: Int
 
   /// How long to wait for a sign of its arrival: a slow link carries 10 MB a second.
-  var patience: Span { .seconds(10) + .microseconds(bytes / 10) }
+  var timeout: Span { .seconds(10) + .microseconds(bytes / 10) }
 }
 
 // One write at a time is under way; what Raft wants written meanwhile goes together into the next,
@@ -57,9 +57,9 @@ extension EtcdServer {
   mutating func startWrite(_ now: Tick, _ effects: inout [EtcdEffect]) {
     guard !isWriting, !waiting.isEmpty || !ownRecords.isEmpty else { return }
     var records = ownRecords
-    var room = records.count + 1
-    for message in waiting { room += message.entries.count + 1 }
-    records.reserveCapacity(room)
+    var capacity = records.count + 1
+    for message in waiting { capacity += message.entries.count + 1 }
+    records.reserveCapacity(capacity)
     var hard = lazyHardState
     snapshotInWrite = nil
     for (i, record) in records.enumerated() {
@@ -169,7 +169,7 @@ extension EtcdServer {
     for snapshot in outgoingSnapshots {
       guard node.progress(of: snapshot.to)?.state == .snapshot else { continue }
       let waited = now - snapshot.sentAt
-      if waited < snapshot.patience {
+      if waited < snapshot.timeout {
         kept.append(snapshot)
       } else {
         node.reportSnapshot(snapshot.to, failed: true)

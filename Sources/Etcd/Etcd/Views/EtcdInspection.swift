@@ -18,12 +18,12 @@ extension EtcdMember {
   /// The store's revision; 0 while the process is not running.
   public var revision: Int64 { running?.wrappedValue.state.store.revision ?? 0 }
 
-  /// Whether the member knows who leads, or did so less than `patience` ago: a read of that age may
+  /// Whether the member knows who leads, or did so less than `timeout` ago: a read of that age may
   /// still be answered, by the next leader.
-  public func hasLeader(at now: Tick, patience: Span) -> Bool {
+  public func hasLeader(at now: Tick, timeout: Span) -> Bool {
     guard let server = running else { return false }
     if server.wrappedValue.leader != Message.nobody { return true }
-    return server.wrappedValue.leaderLostAt.map { now - $0 < patience } ?? false
+    return server.wrappedValue.leaderLostAt.map { now - $0 < timeout } ?? false
   }
 
   /// Raft's log as the process holds it; nil while it is not running.

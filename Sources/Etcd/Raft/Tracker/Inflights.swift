@@ -49,7 +49,7 @@ public struct Inflights: Sendable {
   }
 
   /// Gives back the room of what is acknowledged.
-  mutating func releaseRoom() {
+  mutating func releaseCapacity() {
     appends = Array(appends[head...])
     head = 0
   }

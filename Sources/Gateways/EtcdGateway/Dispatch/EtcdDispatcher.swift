@@ -47,7 +47,7 @@ public struct EtcdDispatcher: ClientGateway {
 
   /// Gives queued requests to the world. Returns whether there were any.
   @discardableResult
-  public mutating func takeIn(_ timeline: inout Timeline) -> Bool {
+  public mutating func receiveRequests(_ timeline: inout Timeline) -> Bool {
     if timeline.now < lastNow { failAll(EtcdError(.unavailable, "the cluster was rewound")) }
     lastNow = timeline.now
     followMembers(&timeline)
@@ -114,7 +114,7 @@ public struct EtcdDispatcher: ClientGateway {
 
   /// Passes the members' responses to their clients. Returns whether there were any.
   @discardableResult
-  public mutating func handOut(_ timeline: inout Timeline) -> Bool {
+  public mutating func sendResponses(_ timeline: inout Timeline) -> Bool {
     var hasResponded: Bool = false
     for index in connections.indices where timeline.hasEtcdEvents(connections[index].client) {
       hasResponded = true

@@ -54,7 +54,7 @@ public struct APIDispatcher: ClientGateway {
 
   // MARK: Requests
 
-  public mutating func takeIn(_ timeline: inout Timeline) -> Bool {
+  public mutating func receiveRequests(_ timeline: inout Timeline) -> Bool {
     follow(timeline)
     let up: APIEndpoints = timeline.apiEndpoints
     if up != table.endpoints {
@@ -159,7 +159,7 @@ public struct APIDispatcher: ClientGateway {
 
   // MARK: Responses
 
-  public mutating func handOut(_ timeline: inout Timeline) -> Bool {
+  public mutating func sendResponses(_ timeline: inout Timeline) -> Bool {
     if writes.isEmpty, reads.isEmpty, watches.isEmpty { return false }
     follow(timeline)
     let now: Tick = timeline.now

@@ -42,7 +42,7 @@ struct EtcdClients: Sendable {
     var epoch: UInt32 = 0
     var isConnected = false
     /// The life of the member's process that the connection is to.
-    var life: UInt32 = 0
+    var incarnation: UInt32 = 0
     /// The connection carries nothing any more, and the client does not know yet.
     var isBroken = false
     /// Last arrivals: a stream stays in order.

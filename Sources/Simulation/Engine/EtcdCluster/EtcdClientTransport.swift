@@ -94,15 +94,15 @@ extension World {
         after: transit * 2, cause: cause)
       return number
     }
-    guard !client.isConnected || client.life == processes[client.process].incarnation else {
+    guard !client.isConnected || client.incarnation == processes[client.process].incarnation else {
       tell(id, client.epoch, .disconnected(Self.reset), after: transit * 2, cause: cause)
       return number
     }
-    let life = processes[client.process].incarnation
+    let incarnation = processes[client.process].incarnation
     let at = max(now + transit, client.arrivals.toMember)
     etcdClients.modify(id) {
       $0.connection.isConnected = true
-      $0.connection.life = life
+      $0.connection.incarnation = incarnation
       $0.connection.arrivals.toMember = at
     }
     schedule(
@@ -239,7 +239,7 @@ extension World {
     }
     let connection = client.connection
     let member = processes[connection.process]
-    if connection.isConnected, member.isRunning, member.incarnation != connection.life,
+    if connection.isConnected, member.isRunning, member.incarnation != connection.incarnation,
       isReachableFromOutside(member.host)
     {
       return hearEtcd(id, connection.epoch, .disconnected(Self.reset), nil)

@@ -107,7 +107,7 @@ extension World {
       let member = processes[processes.etcd[index]]
       return member.isRunning && hosts[member.host].isPowered && isOpen(host.id, member.host)
         && etcd.members[index].hasLeader(
-          at: time(of: member.id).monotonic, patience: Self.readinessTimeout)
+          at: time(of: member.id).monotonic, timeout: Self.readinessTimeout)
     }
   }
 
@@ -190,7 +190,7 @@ extension World {
   mutating func forgetCauses(after restored: RestoredCluster) {
     let newest = restored.state.store.revisions.map(\.modRevision).max() ?? 0
     revisionCauses.forget(after: newest)
-    forerunners = []
+    earlyRecords = []
   }
 
   /// Whether another member was given the same snapshot, and this one was not yet.
@@ -234,7 +234,7 @@ extension World {
   mutating func stopForMaintenance(_ process: ProcessID, cause: TraceID) {
     let wasHeldDown = processes[process].isHeldDown
     processes[process].isHeldDown = true
-    if processes[process].state == .starting { endLife(of: process) }
+    if processes[process].state == .starting { endIncarnation(of: process) }
     kill(process, cause: cause)
     setState(of: process, to: .stopped)
     processes[process].isHeldDown = wasHeldDown

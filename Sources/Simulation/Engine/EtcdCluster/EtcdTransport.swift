@@ -29,11 +29,11 @@ extension World {
       switch message.content {
       case .peer(let message): stepMember(id, .peerMessage(message), cause: cause)
       case .peerGone(let peer): stepMember(id, .peerUnreachable(peer), cause: cause)
-      case .etcd(let server, let life, let number, let request):
-        guard processes[server].incarnation == life else { return }
+      case .etcd(let server, let incarnation, let number, let request):
+        guard processes[server].incarnation == incarnation else { return }
         monitor.observeWrite(from: processes[server].role, at: now)
         stepMember(
-          id, .client(token: token(server, life), requestID: number, request), cause: cause)
+          id, .client(token: token(server, incarnation), requestID: number, request), cause: cause)
       case .etcdOutside(let token, let number, let request):
         stepMember(id, .client(token: token, requestID: number, request), cause: cause)
       case .etcdClientGone(let token): stepMember(id, .disconnected(token: token), cause: cause)
@@ -63,8 +63,8 @@ extension World {
   }
 
   /// A client's connection to a member: which API server, in which of its lives.
-  private func token(_ server: ProcessID, _ life: UInt32) -> UInt64 {
-    UInt64(life) << 32 | UInt64(server)
+  private func token(_ server: ProcessID, _ incarnation: UInt32) -> UInt64 {
+    UInt64(incarnation) << 32 | UInt64(server)
   }
 
   mutating func stepMember(_ id: ProcessID, _ event: EtcdEvent, cause: TraceID) {
@@ -120,7 +120,7 @@ extension World {
     }
     list.removeAll(keepingCapacity: true)
     swap(&list, &memberEffects)
-    if sabotage != nil { sabotageMember(index) }
+    if planted != nil { applyPlantedMemberBug(index) }
     // What members of a cluster that was left behind do is no concern of the rules.
     guard etcd.launches[index].clusterID == etcd.clusterID else {
       return monitor.observeReplaced(revision: etcd.members[index].revision)
@@ -221,7 +221,7 @@ extension World {
     // a packet that was lost many times.
     guard at - now <= Self.peerReadTimeout else { return }
     etcd.raftArrivals[pair] = at
-    let message = sabotage == nil ? message : sabotaged(message)
+    let message = planted == nil ? message : withPlantedBug(message)
     schedule(.message(Message(.peer(message), at: now)), to: receiver, at: at, cause: cause)
   }
 
@@ -231,7 +231,7 @@ extension World {
     _ server: ProcessID, _ number: UInt64, _ request: EtcdRequest, cause: TraceID
   ) {
     let serverIndex = processes[server].index
-    let life = processes[server].incarnation
+    let incarnation = processes[server].incarnation
     let member = etcdProcess(etcd.endpoints[serverIndex])
     let here = processes[server].host
     let there = processes[member].host
@@ -251,9 +251,10 @@ extension World {
       now + network.transit(from: here, to: there, at: now), etcd.serverArrivals[serverIndex].toEtcd
     )
     etcd.serverArrivals[serverIndex].toEtcd = at
-    let request = sabotage == nil ? request : sabotaged(request)
+    let request = planted == nil ? request : withPlantedBug(request)
     schedule(
-      .message(Message(.etcd(from: server, life, number, request), at: now)), to: member, at: at,
+      .message(Message(.etcd(from: server, incarnation, number, request), at: now)), to: member,
+      at: at,
       cause: cause)
   }
 

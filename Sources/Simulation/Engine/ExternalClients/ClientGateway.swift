@@ -5,10 +5,10 @@ import Basics
 public protocol ClientGateway: Sendable {
   /// Handles the requests that arrived since the last call. Returns whether there were any.
   @discardableResult
-  mutating func takeIn(_ timeline: inout Timeline) -> Bool
+  mutating func receiveRequests(_ timeline: inout Timeline) -> Bool
   /// Sends the responses that are ready. Returns whether there were any.
   @discardableResult
-  mutating func handOut(_ timeline: inout Timeline) -> Bool
+  mutating func sendResponses(_ timeline: inout Timeline) -> Bool
   /// Whether a client is waiting for something that needs virtual time.
   func isWaiting(at now: Tick) -> Bool
   /// The connected and recent API clients.
@@ -38,12 +38,12 @@ public struct GatewayGroup: ClientGateway {
 
   public init(_ members: [any ClientGateway]) { self.members = members }
 
-  public mutating func takeIn(_ timeline: inout Timeline) -> Bool {
-    members.indices.count { members[$0].takeIn(&timeline) } > 0
+  public mutating func receiveRequests(_ timeline: inout Timeline) -> Bool {
+    members.indices.count { members[$0].receiveRequests(&timeline) } > 0
   }
 
-  public mutating func handOut(_ timeline: inout Timeline) -> Bool {
-    members.indices.count { members[$0].handOut(&timeline) } > 0
+  public mutating func sendResponses(_ timeline: inout Timeline) -> Bool {
+    members.indices.count { members[$0].sendResponses(&timeline) } > 0
   }
 
   public func isWaiting(at now: Tick) -> Bool { members.contains { $0.isWaiting(at: now) } }

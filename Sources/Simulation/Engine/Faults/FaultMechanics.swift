@@ -33,10 +33,10 @@ struct ServerLoad: Sendable {
     guard Int((start - now).microseconds / cost.microseconds) + refusals.count < Self.limit else {
       return .refused(now)
     }
-    let patience = min(timeout / 4, Self.longestWait)
-    guard start - now <= patience else {
-      refusals.append(now + patience)
-      return .refused(now + patience)
+    let waitLimit = min(timeout / 4, Self.longestWait)
+    guard start - now <= waitLimit else {
+      refusals.append(now + waitLimit)
+      return .refused(now + waitLimit)
     }
     freeAt = start + cost
     return .read(freeAt)
@@ -85,7 +85,7 @@ extension World {
     guard processes[id].state != .stopped else { return }
     guard processes[id].isRunning else {
       // What has not begun, or is stopped by SIGSTOP, has no handler that could run.
-      if processes[id].state == .starting { endLife(of: id) }
+      if processes[id].state == .starting { endIncarnation(of: id) }
       kill(id, cause: cause)
       setState(of: id, to: .stopped)
       return

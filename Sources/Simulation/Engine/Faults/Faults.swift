@@ -59,7 +59,7 @@ extension World {
   /// The answer to a request of `apply`, once it is there.
   public mutating func takeAnswer(_ id: UInt64) -> APIResponse? { user.take(id) }
   /// What a watch of `apply` brought since the last time; nil once its end was told.
-  public mutating func takeNews(_ id: UInt64) -> WatchEvents? { user.takeNews(id) }
+  public mutating func takeWatchEvents(_ id: UInt64) -> WatchEvents? { user.takeWatchEvents(id) }
   public func hasAnswer(_ id: UInt64) -> Bool { user.hasAnswer(id) }
 
   /// True when this target suffers from a fault now.
@@ -118,7 +118,7 @@ extension World {
     case (.process(let host, let name), .stop):
       let id = try process(name, on: host)
       processes[id].isHeldDown = true
-      if processes[id].state == .starting { endLife(of: id) }
+      if processes[id].state == .starting { endIncarnation(of: id) }
       kill(id, cause: cause)
       setState(of: id, to: .stopped)
     case (.process(let host, let name), .terminate):

@@ -44,7 +44,7 @@ extension World {
       if processes[id].role == .etcd {
         var draws = draws(.power, id)
         etcd.disks[processes[id].index].losePower(draws: &draws) { $0.parts }
-        if sabotage != nil { sabotageDisk(processes[id].index) }
+        if planted != nil { applyPlantedDiskBug(processes[id].index) }
       }
       if processes[id].role == .kubeProxy {
         // The rules were the kernel's: they outlive the process and not the machine.
@@ -67,7 +67,7 @@ extension World {
   }
 
   /// What was meant for this life of a process is not delivered any more.
-  mutating func endLife(of id: ProcessID) {
+  mutating func endIncarnation(of id: ProcessID) {
     processes[id].incarnation += 1
     processes.incarnations[id].number += 1
   }
@@ -92,7 +92,7 @@ extension World {
       etcd.members[processes[id].index].crash()
     }
     setState(of: id, to: .stopped)
-    endLife(of: id)
+    endIncarnation(of: id)
     processes[id].connection = 0
     processes[id].isDialing = false
     processes[id].backlog = []
@@ -153,33 +153,33 @@ extension World {
     processes[id].container?.starts += 1
     containerChanged(id, cause: cause)
     let host = process.host
-    let life = process.incarnation
+    let incarnation = process.incarnation
     switch process.role {
     case .etcd: startEtcd(id, cause: cause)
     case .apiServer:
       etcd.isSilent[process.index] = false
-      apiServers[process.index] = makeAPIServer(host: host, incarnation: life)
+      apiServers[process.index] = makeAPIServer(host: host, incarnation: incarnation)
       stepAPIServer(id, .started, cause: cause)
     case .scheduler:
-      schedulers[process.index] = makeScheduler(host: host, process: id, incarnation: life)
+      schedulers[process.index] = makeScheduler(host: host, process: id, incarnation: incarnation)
       stepClient(id, .started, cause: cause)
     case .controllerManager:
       controllerManagers[process.index] = makeControllerManager(
-        host: host, process: id, incarnation: life)
+        host: host, process: id, incarnation: incarnation)
       stepClient(id, .started, cause: cause)
     case .cloudControllerManager:
       cloudControllerManagers[process.index] = makeCloudControllerManager(
-        host: host, process: id, incarnation: life)
+        host: host, process: id, incarnation: incarnation)
       stepCloudControllerManager(id, .started, cause: cause)
     case .containerRuntime: startRuntime(id, cause: cause)
     case .kubelet:
-      kubelets[process.index] = makeKubelet(host: host, process: id, incarnation: life)
+      kubelets[process.index] = makeKubelet(host: host, process: id, incarnation: incarnation)
       tokenTimers[process.index] = 0
       stepKubelet(id, .client(.started), cause: cause)
       if self.process(.containerRuntime, on: host)?.state == .paused { runtimePaused(on: host) }
     case .kubeProxy:
       proxies[process.index] = makeProxy(
-        host: host, process: id, incarnation: life, rules: proxies[process.index].rules)
+        host: host, process: id, incarnation: incarnation, rules: proxies[process.index].rules)
       stepClient(id, .started, cause: cause)
     case .loadBalancer:
       loadBalancer.restart()

@@ -45,7 +45,7 @@ public enum PlantedBug: Sendable, Equatable {
 }
 
 /// A planted bug at work.
-struct Sabotage: Sendable {
+struct PlantedBugState: Sendable {
   let bug: PlantedBug
   /// The member as it was, for `storeGoesBack`.
   var remembered: EtcdMember?
@@ -56,13 +56,13 @@ struct Sabotage: Sendable {
   extension World {
     /// Plants a bug; it stays for as long as the world does. For tests of the monitor.
     public mutating func plant(_ bug: PlantedBug) {
-      var sabotage = Sabotage(bug: bug)
+      var planted = PlantedBugState(bug: bug)
       switch bug {
-      case .storeGoesBack(let member): sabotage.remembered = etcd.members[member]
+      case .storeGoesBack(let member): planted.remembered = etcd.members[member]
       case .writePastAPIServer: forgeWrite()
       default: break
       }
-      self.sabotage = sabotage
+      self.planted = planted
     }
 
     private mutating func forgeWrite() {
@@ -73,37 +73,37 @@ struct Sabotage: Sendable {
       let put = PutRequest(
         key: Key(ResourceKind.configMap.registryPrefix + "default/forged"),
         value: .boxed(map.boxed))
-      let life = processes[scheduler].incarnation
+      let incarnation = processes[scheduler].incarnation
       send(
-        .etcd(from: scheduler, life, 1, .put(put)), to: processes.etcd[0],
+        .etcd(from: scheduler, incarnation, 1, .put(put)), to: processes.etcd[0],
         after: loopback(on: processes[scheduler].host),
         cause: .none)
     }
 
     /// What a peer's message becomes on its way.
-    func sabotaged(_ message: PeerMessage) -> PeerMessage {
-      guard case .refusedVotesCount? = sabotage?.bug, case .raft(var inner) = message.content,
+    func withPlantedBug(_ message: PeerMessage) -> PeerMessage {
+      guard case .refusedVotesCount? = planted?.bug, case .raft(var inner) = message.content,
         inner.type == .voteResp, inner.reject
       else { return message }
       inner.reject = false
       return PeerMessage(from: message.from, .raft(inner))
     }
 
-    mutating func sabotageDisk(_ index: Int) {
-      guard case .diskForgets(let records)? = sabotage?.bug else { return }
+    mutating func applyPlantedDiskBug(_ index: Int) {
+      guard case .diskForgets(let records)? = planted?.bug else { return }
       etcd.disks[index].loseTail(records)
     }
 
-    mutating func sabotageMember(_ index: Int) {
-      guard case .storeGoesBack(index)? = sabotage?.bug, let old = sabotage?.remembered,
+    mutating func applyPlantedMemberBug(_ index: Int) {
+      guard case .storeGoesBack(index)? = planted?.bug, let old = planted?.remembered,
         etcd.members[index].revision > old.revision + 3
       else { return }
       etcd.members[index].takeStore(of: old)
     }
 
     /// What a batch of watch events becomes as its API server sends it.
-    mutating func sabotaged(_ events: [WatchEvent]) -> [WatchEvent] {
-      if sabotage?.bug == .volumesSeemShared {
+    mutating func withPlantedBug(_ events: [WatchEvent]) -> [WatchEvent] {
+      if planted?.bug == .volumesSeemShared {
         return events.map { event in
           guard event.object.view(as: PersistentVolume.self)?.phase == "Bound" else { return event }
           return WatchEvent(
@@ -111,11 +111,11 @@ struct Sabotage: Sendable {
             event.object.withFields { $0[path: "spec.accessModes"] = ["ReadWriteMany"].json })
         }
       }
-      guard let bug = sabotage?.bug, bug == .watchEventDropped || bug == .watchEventRepeated,
+      guard let bug = planted?.bug, bug == .watchEventDropped || bug == .watchEventRepeated,
         let first = events.firstIndex(where: { $0.kind != .bookmark })
       else { return events }
-      sabotage?.batches += 1
-      guard let batches = sabotage?.batches, batches % 10 == 0 else { return events }
+      planted?.batches += 1
+      guard let batches = planted?.batches, batches % 10 == 0 else { return events }
       var events = events
       if bug == .watchEventDropped {
         events.remove(at: first)
@@ -126,11 +126,11 @@ struct Sabotage: Sendable {
     }
 
     /// What an API server's request to etcd becomes on its way.
-    func sabotaged(_ request: EtcdRequest) -> EtcdRequest {
-      if case .trap(let tick)? = sabotage?.bug {
+    func withPlantedBug(_ request: EtcdRequest) -> EtcdRequest {
+      if case .trap(let tick)? = planted?.bug {
         precondition(now < tick, "a planted trap at \(now)")
       }
-      if case .quotaNotCharged? = sabotage?.bug, case .txn(var txn) = request,
+      if case .quotaNotCharged? = planted?.bug, case .txn(var txn) = request,
         case .put(var put)? = txn.success.first, let old: Blob = store?.get(put.key)?.value,
         old.storedObject?.view(as: ResourceQuota.self)?.used.isEmpty == false
       {
@@ -138,12 +138,12 @@ struct Sabotage: Sendable {
         txn.success[0] = .put(put)
         return .txn(txn)
       }
-      if sabotage?.bug == .budgetsOverlooked, case .range(let range) = request,
+      if planted?.bug == .budgetsOverlooked, case .range(let range) = request,
         range.key == Key(ResourceKind.podDisruptionBudget.registryPrefix + "default/")
       {
         return .range(RangeRequest(prefix: Key("/registry/budgets/")))
       }
-      guard case .boundPodMoves(let node)? = sabotage?.bug, case .txn(var txn) = request else {
+      guard case .boundPodMoves(let node)? = planted?.bug, case .txn(var txn) = request else {
         return request
       }
       for index in txn.success.indices {
@@ -160,15 +160,15 @@ struct Sabotage: Sendable {
     }
 
     /// What a client's request becomes on its way.
-    func sabotaged(_ request: APIRequest) -> APIRequest {
-      if sabotage?.bug == .controllerForcesDeletion, request.verb == .delete, request.kind == .pod,
+    func withPlantedBug(_ request: APIRequest) -> APIRequest {
+      if planted?.bug == .controllerForcesDeletion, request.verb == .delete, request.kind == .pod,
         request.user == "system:kube-controller-manager"
       {
         var forced: APIRequest = request
         forced.options.gracePeriodSeconds = 0
         return forced
       }
-      guard case .everyBindingTo(let node)? = sabotage?.bug,
+      guard case .everyBindingTo(let node)? = planted?.bug,
         case .binding(_, let uid)? = request.body
       else { return request }
       var request = request
@@ -182,8 +182,8 @@ struct Sabotage: Sendable {
     public mutating func plant(_ bug: PlantedBug) {
       preconditionFailure("planting \(bug) needs a debug build or the PlantedBugs trait")
     }
-    func sabotaged<Value>(_ value: Value) -> Value { value }
-    func sabotageDisk(_ index: Int) {}
-    func sabotageMember(_ index: Int) {}
+    func withPlantedBug<Value>(_ value: Value) -> Value { value }
+    func applyPlantedDiskBug(_ index: Int) {}
+    func applyPlantedMemberBug(_ index: Int) {}
   }
 #endif

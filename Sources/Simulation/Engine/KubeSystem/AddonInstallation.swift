@@ -8,12 +8,12 @@ import SimulationKernel
 /// The progress of the last phases of `kubeadm init`.
 struct AddonInstallation: Sendable {
   /// After this many attempts, kubeadm slows down and stops waiting for the masters.
-  static let patience: Int = 240
+  static let attemptLimit: Int = 240
 
   var attempts: Int = 0
   var isActive: Bool = false
 
-  var isExpectedSoon: Bool { isActive && attempts < Self.patience }
+  var isExpectedSoon: Bool { isActive && attempts < Self.attemptLimit }
 }
 
 // kubeadm creates whatever is missing, so a lost or refused request is sent again.

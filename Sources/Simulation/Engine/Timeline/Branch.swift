@@ -21,14 +21,14 @@ public struct Branch: Sendable, Identifiable {
     parent == nil ? allInputs : allInputs.filter { $0.at >= forkedAt }
   }
 
-  fileprivate init(_ future: Future, isCurrent: Bool) {
-    id = future.id
-    name = future.name
-    parent = future.parent
-    forkedAt = future.forkedAt
-    end = future.end
+  fileprivate init(_ branchLog: BranchLog, isCurrent: Bool) {
+    id = branchLog.id
+    name = branchLog.name
+    parent = branchLog.parent
+    forkedAt = branchLog.forkedAt
+    end = branchLog.end
     self.isCurrent = isCurrent
-    allInputs = future.inputs
+    allInputs = branchLog.inputs
   }
 }
 
@@ -47,7 +47,7 @@ package final class Keyframe: Sendable {
 }
 
 /// A branch as the timeline keeps it.
-package struct Future: Sendable {
+package struct BranchLog: Sendable {
   package let id: BranchID
   var name: String
   package let parent: BranchID?
@@ -97,23 +97,24 @@ package struct Future: Sendable {
 extension Timeline {
   /// All futures, in the order in which they began.
   public var branches: [Branch] {
-    futures.enumerated().map { Branch($1, isCurrent: $0 == current) }
+    branchLogs.enumerated().map { Branch($1, isCurrent: $0 == current) }
   }
 
   /// How many futures there are.
-  public var branchCount: Int { futures.count }
+  public var branchCount: Int { branchLogs.count }
 
   /// Which branch is shown; cheap enough to be asked at every delivery.
-  public var branchID: BranchID { future.id }
+  public var branchID: BranchID { branchLog.id }
 
   /// The branch that is shown.
-  public var branch: Branch { Branch(futures[current], isCurrent: true) }
+  public var branch: Branch { Branch(branchLogs[current], isCurrent: true) }
 
   /// The world of a branch as it was at `tick`, or at the branch's end if that comes first; nil
   /// where there is no such branch. Costs a replay from the nearest keyframe.
   public func world(of id: BranchID, at tick: Tick) -> World? {
-    guard let future = futures.first(where: { $0.id == id }) else { return nil }
-    return future.state(at: min(max(tick, future.keyframes[0].world.now), future.end)).world
+    guard let branchLog = branchLogs.first(where: { $0.id == id }) else { return nil }
+    return branchLog.state(at: min(max(tick, branchLog.keyframes[0].world.now), branchLog.end))
+      .world
   }
 }
 
@@ -121,7 +122,7 @@ extension Timeline {
   /// Moments of this branch that cost most to go back to: those just before a keyframe, spread
   /// evenly over the branch, at most `limit`.
   public func worstMoments(_ limit: Int) -> [Tick] {
-    let keyframes = futures[current].keyframes
+    let keyframes = branchLogs[current].keyframes
     let stride = max(1, keyframes.count / max(1, limit))
     return (0..<keyframes.count).filter { $0 % stride == 0 }.map { place in
       let next = place + 1 < keyframes.count ? keyframes[place + 1].world.now : end

@@ -77,20 +77,21 @@ extension Timeline {
   /// share with it. The rest is left for the present and the program.
   mutating func limitMemory() {
     let eighth: Int = budget.bytes / 8
-    HistoryBudget.thin(&future.keyframes, to: 5 * eighth)
-    let others: [Int] = futures.indices.filter { $0 != current }
+    HistoryBudget.thin(&branchLog.keyframes, to: 5 * eighth)
+    let others: [Int] = branchLogs.indices.filter { $0 != current }
     // Each starts at the last keyframe in common.
     let starts: [Int] = others.map { other in
-      max(0, zip(futures[other].keyframes, future.keyframes).prefix { $0.0 === $0.1 }.count - 1)
+      max(
+        0, zip(branchLogs[other].keyframes, branchLog.keyframes).prefix { $0.0 === $0.1 }.count - 1)
     }
     let total: Int = zip(others, starts).reduce(0) {
-      $0 + HistoryBudget.size(of: futures[$1.0].keyframes[$1.1...])
+      $0 + HistoryBudget.size(of: branchLogs[$1.0].keyframes[$1.1...])
     }
     guard total > eighth else { return }
     for (other, start) in zip(others, starts) {
-      var own: [Keyframe] = Array(futures[other].keyframes[start...])
+      var own: [Keyframe] = Array(branchLogs[other].keyframes[start...])
       HistoryBudget.thin(&own, to: eighth / others.count)
-      futures[other].keyframes.replaceSubrange(start..., with: own)
+      branchLogs[other].keyframes.replaceSubrange(start..., with: own)
     }
   }
 
@@ -98,14 +99,14 @@ extension Timeline {
   /// there takes long.
   mutating func restoreKeyframe(before tick: Tick) {
     guard tick <= end,
-      let nearest: Keyframe = future.keyframes.last(where: { $0.world.now <= tick }),
+      let nearest: Keyframe = branchLog.keyframes.last(where: { $0.world.now <= tick }),
       tick - nearest.world.now > interval * 10
     else { return }
-    var (world, seen): (World, Int) = future.state(from: nearest, at: tick - interval * 5)
-    world.releaseRoom()
+    var (world, seen): (World, Int) = branchLog.state(from: nearest, at: tick - interval * 5)
+    world.releaseCapacity()
     world.shareReplicas()
     limitMemory()
-    let index: Int = future.keyframes.partitioningIndex { $0.world.now > world.now }
-    future.keyframes.insert(Keyframe(world: world, inputs: seen), at: index)
+    let index: Int = branchLog.keyframes.partitioningIndex { $0.world.now > world.now }
+    branchLog.keyframes.insert(Keyframe(world: world, inputs: seen), at: index)
   }
 }

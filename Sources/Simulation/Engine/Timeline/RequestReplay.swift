@@ -50,7 +50,7 @@ package struct RequestReplay: Sendable {
     let inputs: [Timeline.Recorded] = timeline.inputs
     guard let index: Int = inputs[..<timeline.seen].lastIndex(where: { $0.record == record }),
       case .request(let request) = inputs[index].input,
-      let keyframe: Keyframe = timeline.future.keyframes.last(where: { $0.inputs <= index })
+      let keyframe: Keyframe = timeline.branchLog.keyframes.last(where: { $0.inputs <= index })
     else { return nil }
     var world: World = keyframe.world
     var id: UInt64?

@@ -22,7 +22,7 @@ public struct Timeline: Sendable {
   public private(set) var world: World
   /// The command that new inputs are attributed to. Set it only while that command sends.
   public var command: RecordedCommand?
-  package var futures: [Future]
+  package var branchLogs: [BranchLog]
   /// The place of the branch shown.
   private(set) var current = 0
   /// How many of the branch's inputs the shown world has seen.
@@ -45,28 +45,30 @@ public struct Timeline: Sendable {
     self.eventLimit = eventLimit
     self.budget = budget ?? HistoryBudget(machines: world.hosts.count)
     self.world.shareReplicas()
-    futures = [Future(id: 0, name: "main", parent: nil, forkedAt: world.now, from: self.world)]
+    branchLogs = [
+      BranchLog(id: 0, name: "main", parent: nil, forkedAt: world.now, from: self.world)
+    ]
   }
 
   public var now: Tick { world.now }
   /// The first moment that can be gone back to.
-  public var start: Tick { future.keyframes[0].world.now }
+  public var start: Tick { branchLog.keyframes[0].world.now }
   /// How far this branch has ever come.
-  public var end: Tick { future.end }
+  public var end: Tick { branchLog.end }
   /// All inputs of this branch, in order; those after the present are the future that `advance`
   /// replays.
-  public var inputs: [Recorded] { future.inputs }
+  public var inputs: [Recorded] { branchLog.inputs }
   /// True while what is shown is not the newest that happened.
-  public var isInPast: Bool { world.now < future.end || seen < future.inputs.count }
+  public var isInPast: Bool { world.now < branchLog.end || seen < branchLog.inputs.count }
   /// The cluster that this branch started with.
-  public var initialSpec: ClusterSpec { future.keyframes[0].world.spec }
+  public var initialSpec: ClusterSpec { branchLog.keyframes[0].world.spec }
   /// The world at the end of this branch, even while the past is shown.
   public var latestWorld: World { isInPast ? world(of: branchID, at: end) ?? world : world }
-  public var keyframeCount: Int { future.keyframes.count }
+  public var keyframeCount: Int { branchLog.keyframes.count }
 
-  package var future: Future {
-    _read { yield futures[current] }
-    _modify { yield &futures[current] }
+  package var branchLog: BranchLog {
+    _read { yield branchLogs[current] }
+    _modify { yield &branchLogs[current] }
   }
 
   /// Applies an input at the present. In the past that begins a branch.
@@ -76,17 +78,17 @@ public struct Timeline: Sendable {
     let answer = try world.applyAtomically(input)
     if isInPast { fork() }
     let record = world.recordedInputs[done...].first?.record ?? TraceID.none
-    future.inputs.append(
+    branchLog.inputs.append(
       Recorded(at: world.now, events: world.events, input: input, command: command, record: record))
-    seen = future.inputs.count
-    future.end = world.now
+    seen = branchLog.inputs.count
+    branchLog.end = world.now
     return answer
   }
 
   /// The present becomes the end of a new branch; what came after it stays on the old one.
   private mutating func fork() {
-    let old = future
-    var branch = Future(
+    let old = branchLog
+    var branch = BranchLog(
       id: nextID, name: "branch \(nextID)", parent: old.id, forkedAt: world.now,
       inputs: Array(old.inputs[..<seen]),
       keyframes: old.keyframes.filter {
@@ -94,8 +96,8 @@ public struct Timeline: Sendable {
       })
     branch.end = world.now
     nextID += 1
-    futures.append(branch)
-    current = futures.count - 1
+    branchLogs.append(branch)
+    current = branchLogs.count - 1
     limitMemory()
   }
 
@@ -103,13 +105,13 @@ public struct Timeline: Sendable {
   mutating func add(
     _ start: World, _ inputs: [Recorded], name: String, until end: Tick
   ) -> BranchID {
-    var branch = Future(
-      id: nextID, name: name, parent: future.id, forkedAt: start.now, inputs: inputs,
+    var branch = BranchLog(
+      id: nextID, name: name, parent: branchLog.id, forkedAt: start.now, inputs: inputs,
       keyframes: [Keyframe(world: start, inputs: 0)])
     branch.end = end
     nextID += 1
-    futures.append(branch)
-    current = futures.count - 1
+    branchLogs.append(branch)
+    current = branchLogs.count - 1
     world = start
     seen = 0
     limitMemory()
@@ -120,7 +122,7 @@ public struct Timeline: Sendable {
   public mutating func takeAnswer(_ id: UInt64) -> APIResponse? { world.takeAnswer(id) }
 
   /// Takes what a watch brought since the last time; nil once its end was told.
-  public mutating func takeNews(_ id: UInt64) -> WatchEvents? { world.takeNews(id) }
+  public mutating func takeWatchEvents(_ id: UInt64) -> WatchEvents? { world.takeWatchEvents(id) }
 
   /// Takes what came for a client outside the cluster.
   public mutating func takeEtcdEvents(_ client: UInt64) -> [EtcdClientEvent] {
@@ -132,30 +134,30 @@ public struct Timeline: Sendable {
   /// Lets time pass up to `deadline`, replaying recorded inputs at their moments.
   public mutating func advance(to deadline: Tick) {
     while true {
-      if seen < future.inputs.count, future.inputs[seen].at <= deadline {
-        world.advance(to: future.inputs[seen])
+      if seen < branchLog.inputs.count, branchLog.inputs[seen].at <= deadline {
+        world.advance(to: branchLog.inputs[seen])
         replay()
         continue
       }
-      let last = future.keyframes[future.keyframes.count - 1].world
+      let last = branchLog.keyframes[branchLog.keyframes.count - 1].world
       let dueAt = last.now + interval
       let dueAfter = last.events + eventLimit
       let stop = min(deadline, max(dueAt, world.now))
-      let room = dueAfter > world.events ? dueAfter - world.events : 1
+      let remaining = dueAfter > world.events ? dueAfter - world.events : 1
       // Where the future is known, it has its keyframes.
       let isReplay = world.now < last.now || world.events < last.events
-      _ = world.advance(to: stop, atMost: isReplay ? .max : room)
+      _ = world.advance(to: stop, atMost: isReplay ? .max : remaining)
       takeKeyframe()
       if world.now >= deadline, (world.nextTick ?? .distantFuture) > deadline { break }
     }
-    future.end = max(future.end, world.now)
+    branchLog.end = max(branchLog.end, world.now)
   }
 
   /// Lets the next delivery happen, if it is due by `deadline`.
   @discardableResult
   public mutating func step(through deadline: Tick = .distantFuture) -> Bool {
-    if seen < future.inputs.count {
-      let input = future.inputs[seen]
+    if seen < branchLog.inputs.count {
+      let input = branchLog.inputs[seen]
       if world.events >= input.events || (world.nextTick ?? .distantFuture) > input.at {
         guard input.at <= deadline else { return false }
         world.advance(to: input)
@@ -165,7 +167,7 @@ public struct Timeline: Sendable {
     }
     let happened = world.step(through: deadline)
     takeKeyframe()
-    future.end = max(future.end, world.now)
+    branchLog.end = max(branchLog.end, world.now)
     return happened
   }
 
@@ -173,18 +175,18 @@ public struct Timeline: Sendable {
   public mutating func rewind(to tick: Tick) {
     let tick = max(tick, start)
     restoreKeyframe(before: tick)
-    (world, seen) = future.state(at: tick)
+    (world, seen) = branchLog.state(at: tick)
   }
 
   private mutating func replay() {
     // It was accepted once; in the same state it is accepted again.
-    let recorded = future.inputs[seen]
+    let recorded = branchLog.inputs[seen]
     let done = world.recordedInputs.endIndex
     _ = try? world.applyAtomically(recorded.input)
     if recorded.events == .max {
       // Its place at its tick was not known before.
       let record = world.recordedInputs[done...].first?.record ?? TraceID.none
-      future.inputs[seen] = Recorded(
+      branchLog.inputs[seen] = Recorded(
         at: world.now, events: world.events, input: recorded.input, command: recorded.command,
         record: record)
     }
@@ -192,15 +194,15 @@ public struct Timeline: Sendable {
   }
 
   private mutating func takeKeyframe() {
-    let last = future.keyframes[future.keyframes.count - 1].world
+    let last = branchLog.keyframes[branchLog.keyframes.count - 1].world
     guard
       world.now >= last.now + interval
         || world.events >= last.events + eventLimit
           && world.now >= last.now
     else { return }
-    world.releaseRoom()
+    world.releaseCapacity()
     world.shareReplicas()
-    future.keyframes.append(Keyframe(world: world, inputs: seen))
+    branchLog.keyframes.append(Keyframe(world: world, inputs: seen))
     limitMemory()
   }
 
@@ -208,31 +210,32 @@ public struct Timeline: Sendable {
 
   /// Shows another branch, at the present moment or as near to it as that branch comes.
   public mutating func `switch`(to id: BranchID, at tick: Tick? = nil) -> Bool {
-    guard let place = futures.firstIndex(where: { $0.id == id }) else { return false }
+    guard let place = branchLogs.firstIndex(where: { $0.id == id }) else { return false }
     let wanted = tick ?? now
     current = place
-    let end = future.end
-    (world, seen) = future.state(at: min(max(wanted, start), end))
+    let end = branchLog.end
+    (world, seen) = branchLog.state(at: min(max(wanted, start), end))
     return true
   }
 
   /// Names a branch; an empty name is refused.
   @discardableResult
   public mutating func rename(_ id: BranchID, to name: String) -> Bool {
-    guard !name.isEmpty, let place = futures.firstIndex(where: { $0.id == id }) else {
+    guard !name.isEmpty, let place = branchLogs.firstIndex(where: { $0.id == id }) else {
       return false
     }
-    futures[place].name = name
+    branchLogs[place].name = name
     return true
   }
 
   /// Forgets a branch that is not shown. What began on it stays.
   @discardableResult
   public mutating func forget(_ id: BranchID) -> Bool {
-    guard futures[current].id != id, let place = futures.firstIndex(where: { $0.id == id }) else {
+    guard branchLogs[current].id != id, let place = branchLogs.firstIndex(where: { $0.id == id })
+    else {
       return false
     }
-    futures.remove(at: place)
+    branchLogs.remove(at: place)
     if place < current { current -= 1 }
     return true
   }

@@ -25,7 +25,7 @@ extension World {
     let addressed: Message.Content
     switch content {
     case .apiRequest(_, let request, let original):
-      let body = sabotage == nil ? original : sabotaged(original)
+      let body = planted == nil ? original : withPlantedBug(original)
       addressed = .apiRequest(id, request, body)
       if body.verb == .watch {
         monitor.watchOpened(id, request, body, by: watcher(client, through: id))
@@ -195,8 +195,8 @@ extension World {
       return
     }
     let receiver = toServer ? connection.server : connection.client
-    let life = toServer ? connection.serverIncarnation : connection.clientIncarnation
-    guard processes[receiver].incarnation == life else {
+    let incarnation = toServer ? connection.serverIncarnation : connection.clientIncarnation
+    guard processes[receiver].incarnation == incarnation else {
       // The other end's host is there and knows nothing of this connection: it resets it.
       reset(id, reason: "read: connection reset by peer")
       return
@@ -224,7 +224,7 @@ extension World {
       case .read(let turn): at = max(turn, last)
       case .refused(let refusal):
         return schedule(
-          .message(Message(.turnedAway(id, number, request))), to: connection.server, at: refusal,
+          .message(Message(.rejected(id, number, request))), to: connection.server, at: refusal,
           cause: cause)
       }
     }

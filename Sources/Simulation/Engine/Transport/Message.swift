@@ -21,7 +21,7 @@ extension World {
       case apiRequest(ConnectionID, RequestID, APIRequest)
       case apiCancel(ConnectionID, RequestID)
       /// An overloaded API server has no turn for a request: too many wait, or it has waited too long.
-      case turnedAway(ConnectionID, RequestID, APIRequest)
+      case rejected(ConnectionID, RequestID, APIRequest)
       case connectionClosed(ConnectionID)
       case apiResponse(ConnectionID, RequestID, APIResponse)
       case watchEvents(ConnectionID, RequestID, [WatchEvent])

@@ -33,7 +33,7 @@ extension World {
       return MessageSummary(
         topic: .api, words: "closes a watch or cancels a request",
         from: api.connections[Int(connection)]?.client)
-    case .turnedAway(let connection, _, let request):
+    case .rejected(let connection, _, let request):
       var view = words(request)
       view.words = "rejects with 429 (overloaded): " + view.words
       view.from = api.connections[Int(connection)]?.client

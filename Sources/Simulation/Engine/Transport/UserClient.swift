@@ -112,10 +112,10 @@ package struct UserClient: Sendable {
 
   /// What a watch brought since the last time; nil where there is none of that number, or its end
   /// was told.
-  mutating func takeNews(_ id: RequestID) -> WatchEvents? {
-    guard let news = watches[id] else { return nil }
-    if news.isOver { watches.removeValue(forKey: id) } else { watches[id] = WatchEvents() }
-    return news
+  mutating func takeWatchEvents(_ id: RequestID) -> WatchEvents? {
+    guard let batch = watches[id] else { return nil }
+    if batch.isOver { watches.removeValue(forKey: id) } else { watches[id] = WatchEvents() }
+    return batch
   }
 
   /// The answer to a request, once.

@@ -220,7 +220,7 @@ extension World {
         }
         event = .request(connection, request, body)
       case .apiCancel(let connection, let request): event = .cancel(connection, request)
-      case .turnedAway(let connection, let request, _):
+      case .rejected(let connection, let request, _):
         return turnAway(connection, request, cause: cause)
       case .kubeletReply(let call, let node, let response):
         event = .kubeletResponse(call, node: node, response)
@@ -261,7 +261,7 @@ extension World {
       case .respond(let connection, let request, let response):
         sendToClient(connection, .apiResponse(connection, request, response), cause: cause)
       case .watchEvents(let connection, let request, let events):
-        let events = sabotage == nil ? events : sabotaged(events)
+        let events = planted == nil ? events : withPlantedBug(events)
         monitor.watchSent(connection, request, events, at: now)
         sendToClient(connection, .watchEvents(connection, request, events), cause: cause)
       case .watchClosed(let connection, let request, let status):
@@ -311,8 +311,8 @@ extension World {
   }
 
   /// The luck of a process in a matter, at this moment.
-  func draws(_ matter: Matter, _ id: ProcessID) -> Draws {
-    Draws(hardwareSeed, matter.rawValue << 32 | UInt64(id), now.microseconds)
+  func draws(_ purpose: Purpose, _ id: ProcessID) -> Draws {
+    Draws(hardwareSeed, purpose.rawValue << 32 | UInt64(id), now.microseconds)
   }
 
   /// Adds a note to the trace, and what follows from it to the engine's books.
@@ -353,13 +353,13 @@ extension World {
     // What is older than all that is known has had its record.
     if awaited.revision >= revisionCauses.first {
       // Of an API server that died before it had its answer none ever comes.
-      if forerunners.count == Self.forerunnerLimit { forerunners.removeFirst() }
-      forerunners.append((awaited.revision, id))
+      if earlyRecords.count == Self.earlyRecordLimit { earlyRecords.removeFirst() }
+      earlyRecords.append((awaited.revision, id))
     }
     return id
   }
 
-  private static let forerunnerLimit = 256
+  private static let earlyRecordLimit = 256
 
   /// The record that a cause means, as far as it is there.
   package func settled(_ cause: TraceID) -> TraceID {
@@ -379,11 +379,11 @@ extension World {
 
   mutating func remember(_ cause: TraceID, revision: Int64) {
     revisionCauses.insert(cause, revision: revision)
-    if !forerunners.isEmpty, cause != .none {
-      for early in forerunners where early.revision == revision && early.record != cause {
+    if !earlyRecords.isEmpty, cause != .none {
+      for early in earlyRecords where early.revision == revision && early.record != cause {
         trace.link(early.record, to: cause)
       }
-      forerunners.removeAll { $0.revision == revision }
+      earlyRecords.removeAll { $0.revision == revision }
     }
   }
 

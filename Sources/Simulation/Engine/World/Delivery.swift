@@ -13,20 +13,20 @@ import Kubelet
 package struct Delivery: Sendable {
   package let payload: Payload
   /// The lower half of the incarnation: nothing waits for so many lives.
-  private let life: UInt16
+  private let shortIncarnation: UInt16
   package let target: Int32
   package let cause: TraceID
 
   init(target: Int32, incarnation: UInt32, cause: TraceID, payload: Payload) {
     self.payload = payload
-    life = UInt16(truncatingIfNeeded: incarnation)
+    shortIncarnation = UInt16(truncatingIfNeeded: incarnation)
     self.target = target
     self.cause = cause
   }
 
   /// Whether it is meant for this life of its process.
   package func isFor(_ incarnation: UInt32) -> Bool {
-    life == UInt16(truncatingIfNeeded: incarnation)
+    shortIncarnation == UInt16(truncatingIfNeeded: incarnation)
   }
 }
 

@@ -12,8 +12,8 @@ import SimulationKernel
 /// Makes the components, as their command lines would.
 extension World {
   /// The seed of one life of one process.
-  private func seed(_ process: ProcessID, _ life: UInt32) -> UInt64 {
-    var prng = stream(process, life)
+  private func seed(_ process: ProcessID, _ incarnation: UInt32) -> UInt64 {
+    var prng = stream(process, incarnation)
     return prng.next()
   }
 
@@ -36,7 +36,7 @@ extension World {
     if let count = spec.flag("etcd", "snapshot-catchup-entries").flatMap(UInt64.init) {
       config.snapshotCatchUpEntries = count
     }
-    if case .etcd(let bug)? = sabotage?.bug { config.plantedBug = bug }
+    if case .etcd(let bug)? = planted?.bug { config.plantedBug = bug }
     for name in ["corrupt-check-time", "experimental-corrupt-check-time"] {
       if let span = spec.duration("etcd", name), span > .zero { config.corruptCheckTime = span }
     }
@@ -67,13 +67,13 @@ extension World {
         configuration[keyPath: key] = seconds
       }
     }
-    var lives = PRNG(seed: spec.seed, stream: 100 + UInt64(index) << 32 + UInt64(incarnation))
-    return APIServer(configuration, seed: lives.next())
+    var seeds = PRNG(seed: spec.seed, stream: 100 + UInt64(index) << 32 + UInt64(incarnation))
+    return APIServer(configuration, seed: seeds.next())
   }
 
   /// A leader-election identity: host name and a UUID of the process.
-  private func identity(_ host: HostID, _ process: ProcessID, _ life: UInt32) -> String {
-    var prng = PRNG(seed: seed(process, life), stream: 7)
+  private func identity(_ host: HostID, _ process: ProcessID, _ incarnation: UInt32) -> String {
+    var prng = PRNG(seed: seed(process, incarnation), stream: 7)
     return hosts[host].name + "_" + UID(high: prng.next(), low: prng.next()).text
   }
 

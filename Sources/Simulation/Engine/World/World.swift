@@ -74,10 +74,10 @@ public struct World: Sendable {
   /// Seeds the random delays of machines, disks and the cloud.
   var hardwareSeed: UInt64
   /// A bug planted by a test of the monitor; see `plant`.
-  var sabotage: Sabotage?
+  var planted: PlantedBugState?
   var revisionCauses: RevisionCauses
   /// Records that follow from a write which has none yet, the newest last; see `TraceID.awaited`.
-  var forerunners: [(revision: Int64, record: TraceID)] = []
+  var earlyRecords: [(revision: Int64, record: TraceID)] = []
   /// The time of the last write that was no heartbeat, lease or event.
   public internal(set) var lastWorkAt = Tick.zero
 
@@ -90,7 +90,7 @@ public struct World: Sendable {
   var cloudRequests: [CloudRequest] = []
 
   /// What the world itself draws lots about.
-  enum Matter: UInt64 {
+  enum Purpose: UInt64 {
     case boot = 1
     case power, cloud
   }
@@ -110,11 +110,11 @@ public struct World: Sendable {
 
   /// Gives back the room of buffers that hold nothing, before a copy that is to be kept: it would
   /// keep them too.
-  mutating func releaseRoom() {
-    wheel.releaseRoom()
+  mutating func releaseCapacity() {
+    wheel.releaseCapacity()
     api.arrivals.forget(before: now)
-    for member in etcd.members.indices { etcd.members[member].releaseRoom() }
-    for server in apiServers.indices { apiServers[server].releaseRoom() }
+    for member in etcd.members.indices { etcd.members[member].releaseCapacity() }
+    for server in apiServers.indices { apiServers[server].releaseCapacity() }
     effects = Effects()
     serverEffects = APIServer.Effects()
     memberEffects = []

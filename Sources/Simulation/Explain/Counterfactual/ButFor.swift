@@ -73,7 +73,7 @@ extension Timeline {
     }
     // A keyframe of the very tick may be before or after the input: its trace knows.
     guard
-      let start = future.keyframes.last(where: {
+      let start = branchLog.keyframes.last(where: {
         $0.world.trace.total < first.record.rawValue && $0.world.now <= first.at
       })
     else { return answer(.inconclusive("the timeline begins after it")) }
@@ -154,7 +154,7 @@ extension Timeline {
     // first that is left out on, and with other luck, the deliveries are others and inputs come at
     // their times.
     var isExact = salt == nil
-    for recorded in future.inputs[min(keyframe.inputs, seen)..<seen] {
+    for recorded in branchLog.inputs[min(keyframe.inputs, seen)..<seen] {
       if isExact { world.advance(to: recorded) } else { world.advance(to: recorded.at) }
       if recordedInputs.contains(where: { $0.record == recorded.record }) {
         isExact = false

@@ -15,7 +15,7 @@ extension Timeline {
   /// Why something is as it is. Where the trace or etcd's history no longer reach, the keyframes
   /// before do.
   public func why(_ subject: WhySubject) -> Explanation {
-    let before = future.keyframes.filter {
+    let before = branchLog.keyframes.filter {
       $0.world.now <= now && $0.world.trace.total <= world.trace.total
     }
     return Inquiry(Evidence(world, older: before)).answer(subject)

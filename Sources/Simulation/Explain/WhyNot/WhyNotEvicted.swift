@@ -93,9 +93,9 @@ extension World {
   ) -> WhyNot {
     var chain = chain
     // pkg/kubelet/kubelet.go, maxWaitForContainerRuntime
-    let patience = Span.seconds(30)
+    let timeout = Span.seconds(30)
     chain.fail(
-      "\(problem(with: runtime)), but the kubelet waits \(patience.brief) before reporting it")
+      "\(problem(with: runtime)), but the kubelet waits \(timeout.brief) before reporting it")
     if let start = restart(of: runtime) { return chain.answer(start) }
     let kubelet = process(.kubelet, on: runtime.host)
     let look = next { $0.process == kubelet?.id && $0.topic == .status && $0.subject == node }
@@ -104,7 +104,7 @@ extension World {
     return chain.answer(
       WhyNot.Waiter(
         name(of: kubelet?.id), "posts Ready=False: container runtime is down",
-        earliest: silentSince.map { max($0 + patience, look?.due ?? now) }))
+        earliest: silentSince.map { max($0 + timeout, look?.due ?? now) }))
   }
 
   // MARK: Its pods

@@ -53,8 +53,8 @@ extension Timeline {
   public func compare(
     _ first: BranchID, _ second: BranchID, at tick: Tick? = nil
   ) -> BranchComparison? {
-    guard let a = futures.first(where: { $0.id == first }),
-      let b = futures.first(where: { $0.id == second }), first != second
+    guard let a = branchLogs.first(where: { $0.id == first }),
+      let b = branchLogs.first(where: { $0.id == second }), first != second
     else { return nil }
     let at = min(tick ?? .distantFuture, a.end, b.end)
     let fork = forkPoint(a, b)
@@ -77,12 +77,12 @@ extension Timeline {
   }
 
   /// The last moment at which the two were one.
-  private func forkPoint(_ a: Future, _ b: Future) -> Tick {
-    func ancestry(_ future: Future) -> [(id: BranchID, until: Tick)] {
-      var line: [(BranchID, Tick)] = [(future.id, future.end)]
-      var here = future
+  private func forkPoint(_ a: BranchLog, _ b: BranchLog) -> Tick {
+    func ancestry(_ branchLog: BranchLog) -> [(id: BranchID, until: Tick)] {
+      var line: [(BranchID, Tick)] = [(branchLog.id, branchLog.end)]
+      var here = branchLog
       var until = Tick.distantFuture
-      while let parent = here.parent, let next = futures.first(where: { $0.id == parent }) {
+      while let parent = here.parent, let next = branchLogs.first(where: { $0.id == parent }) {
         until = min(until, here.forkedAt)
         line.append((parent, until))
         here = next

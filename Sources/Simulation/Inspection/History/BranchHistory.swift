@@ -27,9 +27,9 @@ struct BranchHistory {
   let isWhole: Bool
 
   /// The history of a future from one moment of it to another.
-  init(of future: Future, from start: World, to world: World) {
+  init(of branchLog: BranchLog, from start: World, to world: World) {
     let copies =
-      future.keyframes.filter {
+      branchLog.keyframes.filter {
         $0.world.now >= start.now && $0.world.now <= world.now
           && $0.world.events <= world.events
           && $0.world.etcd.restoreCount == world.etcd.restoreCount

@@ -64,7 +64,7 @@ extension World {
     _ load: inout Observation.Load, touching nodes: inout LookupSet<String>
   ) {
     guard !changes.isEmpty else { return }
-    var news: [(key: ObjectKey, pod: Observation.Pod?)] = []
+    var updates: [(key: ObjectKey, pod: Observation.Pod?)] = []
     for path in changes.sortedKeys {
       guard let kv = changes[path],
         let slash = path.dropFirst(Self.podPrefix.count).firstIndex(of: "/")
@@ -75,9 +75,9 @@ extension World {
       let pod =
         kv.isTombstone
         ? nil : StoredObject.object(in: kv.value)?.at(resourceVersion: kv.modRevision).pod
-      news.append((key, pod.map { observe($0) }))
+      updates.append((key, pod.map { observe($0) }))
     }
-    for change in table.update(news) {
+    for change in table.update(updates) {
       for (pod, sign) in [(change.old, -1), (change.new, 1)] {
         guard let pod else { continue }
         load.take(pod, sign: sign)

@@ -87,11 +87,11 @@ public struct PodTable: Sendable {
   ///
   /// - Returns: what that changed. Without news it is nothing, and `changes` stays what the last
   ///   news brought.
-  mutating func update(_ news: [(key: ObjectKey, pod: Pod?)]) -> [Change] {
-    guard !news.isEmpty else { return [] }
+  mutating func update(_ updates: [(key: ObjectKey, pod: Pod?)]) -> [Change] {
+    guard !updates.isEmpty else { return [] }
     version += 1
     changes = []
-    for (key, pod) in news {
+    for (key, pod) in updates {
       let old = remove(Place(key: key))
       if let pod { put(pod) }
       if old != nil || pod != nil { changes.append(Change(old: old, new: pod)) }

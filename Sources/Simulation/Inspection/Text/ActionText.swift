@@ -10,8 +10,8 @@ package struct ActionText: Sendable {
 
   package init(_ action: Observation.Action) {
     who = action.who
-    if let deed = Self.deed(of: action.note) {
-      text = deed
+    if let predicate = Self.predicate(of: action.note) {
+      text = predicate
       tail = "rev \(action.note.revision)"
       return
     }
@@ -53,7 +53,7 @@ package struct ActionText: Sendable {
 
   /// A write, without its revision: that stands beside it. Who asked for it is its author, the API
   /// server only carried it out.
-  package static func deed(of note: Note) -> String? {
+  package static func predicate(of note: Note) -> String? {
     note.writer.map { author($0) + " " + withoutIdentities(note.summary) }
   }
 

@@ -206,8 +206,8 @@ public struct EtcdWorkload: Sendable {
     guard let connection = clients[number].connection,
       let id = try? log.apply(.etcdRequest(client: connection, request), to: &world)
     else { return }
-    let patience = prng.span(.seconds(2), .seconds(9))
-    clients[number].request = (id, asked, world.now + patience)
+    let timeout = prng.span(.seconds(2), .seconds(9))
+    clients[number].request = (id, asked, world.now + timeout)
   }
 
   private mutating func askAsWriter(_ number: Int, _ world: inout World) {

@@ -219,11 +219,11 @@ public struct ScenarioRunner: Sendable {
   ) -> Bool {
     let begun = world.now
     var invocation = invocation
-    var door = RecordedDoor(
+    var cluster = RecordedAccess(
       world: world, log: InputLog(command: RecordedCommand(invocation.arguments)))
-    door.run(&invocation, for: step.timeout ?? .minutes(10))
-    world = door.world
-    log.append(contentsOf: door.log)
+    cluster.run(&invocation, for: step.timeout ?? .minutes(10))
+    world = cluster.world
+    log.append(contentsOf: cluster.log)
     return judge(
       Act(
         source: step.source, text: invocation.arguments.joined(separator: " "), at: begun,
@@ -259,7 +259,7 @@ public struct ScenarioProblem: Error, Sendable, Equatable {
 }
 
 /// A world whose etcd clients' inputs are put down as they come.
-private struct RecordedDoor: EtcdDoor {
+private struct RecordedAccess: EtcdAccess {
   var world: World
   var log: InputLog
 

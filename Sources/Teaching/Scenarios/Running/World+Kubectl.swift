@@ -36,8 +36,8 @@ extension World {
         invocation.receive(entry.token, answer, now: wallClock)
         return true
       }
-      if let number = invocation.watchNumber, let news = takeNews(number) {
-        invocation.follow(news, now: wallClock)
+      if let number = invocation.watchNumber, let batch = takeWatchEvents(number) {
+        invocation.follow(batch, now: wallClock)
       }
     }
   }

@@ -32,7 +32,7 @@ package struct CommandRun: Sendable {
 
   /// After so much virtual time without an answer nobody waits any longer; as long as kubectl's own
   /// patience with a dead API server.
-  package static let patience = Basics.Span.seconds(90)
+  package static let responseTimeout = Basics.Span.seconds(90)
 
   package init(_ invocation: KubectlInvocation, line: String, at now: Tick) {
     program = .kubectl(invocation)
@@ -115,7 +115,7 @@ package struct CommandRun: Sendable {
   /// Lets time pass until it is answered.
   package mutating func answer(_ timeline: inout Timeline) {
     pump(&timeline)
-    while isAwaited, timeline.now < heardAt + Self.patience {
+    while isAwaited, timeline.now < heardAt + Self.responseTimeout {
       timeline.step(through: horizon(timeline.now))
       pump(&timeline)
     }
@@ -143,7 +143,7 @@ package struct CommandRun: Sendable {
 
   /// How far time may pass before it wants to be pumped again.
   package func horizon(_ now: Tick) -> Tick {
-    let limit = heardAt + Self.patience
+    let limit = heardAt + Self.responseTimeout
     guard case .etcd(let invocation) = program, let wake = invocation.nextWake else { return limit }
     return min(limit, max(now, wake))
   }
@@ -192,10 +192,12 @@ package struct CommandRun: Sendable {
       }
     }
     send(&invocation, &timeline)
-    guard let number = invocation.watchNumber, let news = timeline.takeNews(number) else { return }
-    invocation.follow(news, now: timeline.world.wallClock)
-    if news.isOver {
-      ending = "the watch has ended" + (news.status.map { ": " + $0.message } ?? "")
+    guard let number = invocation.watchNumber, let batch = timeline.takeWatchEvents(number) else {
+      return
+    }
+    invocation.follow(batch, now: timeline.world.wallClock)
+    if batch.isOver {
+      ending = "the watch has ended" + (batch.status.map { ": " + $0.message } ?? "")
     }
   }
 

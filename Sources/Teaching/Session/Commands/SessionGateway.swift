@@ -7,7 +7,8 @@ extension ClusterSession {
   package mutating func admit(_ gateway: inout (any ClientGateway)?) -> Bool {
     hasGateway = gateway != nil
     guard !isBooting else { return false }
-    return gateway?.takeIn(&timeline) == true || gateway?.isWaiting(at: timeline.now) == true
+    return gateway?.receiveRequests(&timeline) == true
+      || gateway?.isWaiting(at: timeline.now) == true
   }
 
   /// Hands out answers. While nothing runs, a question takes only as much virtual time as its answer
@@ -16,12 +17,12 @@ extension ClusterSession {
     guard !isBooting, var taken = gateway else { return }
     gateway = nil
     let before = timeline.now
-    taken.takeIn(&timeline)
-    taken.handOut(&timeline)
+    taken.receiveRequests(&timeline)
+    taken.sendResponses(&timeline)
     while !isBusy, taken.isWaiting(at: timeline.now), hasTime() {
       timeline.step(through: timeline.now + .seconds(1))
       noteSecond()
-      if taken.handOut(&timeline) { taken.takeIn(&timeline) }
+      if taken.sendResponses(&timeline) { taken.receiveRequests(&timeline) }
     }
     clients = taken.clients
     gateway = taken

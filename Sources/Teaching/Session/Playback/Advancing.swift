@@ -107,8 +107,9 @@ extension ClusterSession {
   private mutating func answer(_ elapsed: UInt64, _ hasTime: () -> Bool) {
     repeat {
       guard let run = command, run.isAwaited else { return }
-      guard timeline.now < run.heardAt + CommandRun.patience else {
-        say("no response within \(CommandRun.patience.humanDuration) of virtual time", .error)
+      guard timeline.now < run.heardAt + CommandRun.responseTimeout else {
+        say(
+          "no response within \(CommandRun.responseTimeout.humanDuration) of virtual time", .error)
         dropCommand()
         return
       }

@@ -94,7 +94,7 @@ package struct Moments: Sendable {
     var isStarting: Bool { PodHealth(status: status, isReady: isReady) == .starting }
 
     /// Whether it runs or fails now, other than before.
-    func hasTurned(since old: PodState?) -> Bool {
+    func hasChanged(since old: PodState?) -> Bool {
       isReady != (old?.isReady ?? false)
         || status != old?.status && PodHealth(status: status, isReady: isReady) == .failing
     }
@@ -251,7 +251,7 @@ package struct Moments: Sendable {
     let old = states.count > 1 ? states.first?.object : nil
     if let pod = new.pod.map({ PodState($0) }) {
       let before = old?.pod.map { PodState($0) }
-      return before != nil && pod.hasTurned(since: before) ? pod.change(since: before) : nil
+      return before != nil && pod.hasChanged(since: before) ? pod.change(since: before) : nil
     }
     guard let rollout = new.deployment.map({ Rollout($0) }), rollout != .underWay,
       rollout != old?.deployment.map({ Rollout($0) })

@@ -58,7 +58,7 @@ package struct SlowMotion: Sendable {
     }
     for entry in world.trace.after(seen) {
       let note = entry.record.note
-      if note.isNews {
+      if note.isNotable {
         let action = world.action(entry)
         // Every node's proxy follows each change of an endpoint.
         if action.role == .kubeProxy, note.kind == .decision { continue }
@@ -96,7 +96,7 @@ package struct SlowMotion: Sendable {
 
 extension Note {
   /// Worth a sentence: a decision, a leader, a life, a failure, an action.
-  fileprivate var isNews: Bool {
+  fileprivate var isNotable: Bool {
     switch kind {
     case .decision: !isCompaction
     case .leadership, .lifecycle, .failure, .input: true

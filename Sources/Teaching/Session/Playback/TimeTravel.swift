@@ -81,13 +81,13 @@ extension ClusterSession {
 extension ClusterSession {
   /// To just before the last change of a leader or of what people did, or to the next. Back into
   /// the program's own set-up only for who insists: another branch from there lacks part of it.
-  mutating func jumpToChange(isForward: Bool, insists: Bool = false) {
+  mutating func jumpToChange(isForward: Bool, entersSetup: Bool = false) {
     let found = track.turn(from: timeline.now, isForward: isForward)
     if isForward, timeline.isInPast, found.map({ $0 > timeline.end }) ?? true {
       jump(to: timeline.end)
       return say("advancing to the end of this branch")
     }
-    if !isForward, !insists, !isInSetup, let opened = openedAt,
+    if !isForward, !entersSetup, !isInSetup, let opened = openedAt,
       found.map({ $0 < opened }) ?? true
     {
       if timeline.now > opened { jump(to: opened) }

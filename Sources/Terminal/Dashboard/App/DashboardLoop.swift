@@ -144,7 +144,7 @@ public struct DashboardLoop {
     // Something has changed since the last picture.
     var isStale = false
     while true {
-      let keys = Self.keys(from: terminal, within: patience(at: clock(), isStale: isStale))
+      let keys = Self.keys(from: terminal, within: keyTimeout(at: clock(), isStale: isStale))
       guard handle(keys) else {
         keepUp(nil, now: clock())
         return
@@ -186,13 +186,13 @@ public struct DashboardLoop {
     let code: Int32? = terminal.run(command) {
       _ = advance(clock)
       lastDraw = clock()
-      return patience(at: lastDraw, isStale: false)
+      return keyTimeout(at: lastDraw, isStale: false)
     }
     if code == nil { state.report("the shell could not be started", isProblem: true) }
   }
 
   /// Real milliseconds that the loop may wait for a key; -1 is for ever.
-  private func patience(at now: UInt64, isStale: Bool) -> Int {
+  private func keyTimeout(at now: UInt64, isStale: Bool) -> Int {
     if state.isHurried || state.command?.draft != nil { return 0 }
     if let gateway, gateway.isWaiting(at: state.timeline.now) {
       return state.isRunning ? Self.gatewayPollMilliseconds : 0

@@ -70,7 +70,7 @@ extension AppState {
   mutating func copy() {
     if let sheet = topSheet {
       guard sheet.content != .help else { return say("nothing to copy here") }
-      let text = sheet.lines.map { $0.ink.map(\.text).joined() }.joined(separator: "\n") + "\n"
+      let text = sheet.lines.map { $0.runs.map(\.text).joined() }.joined(separator: "\n") + "\n"
       effects.append(.copy(text))
       return say("\(counted(sheet.lines.count, "line")) copied")
     }

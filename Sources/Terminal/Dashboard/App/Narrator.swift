@@ -206,8 +206,8 @@ extension Sheet {
   fileprivate var narrated: [String] {
     if content == .help { return ["Plain mode has no keys. Type help to list the commands."] }
     let told = lines.filter { if case .butFor? = $0.opens { false } else { true } }
-    let texts = told.map { $0.ink.map(\.text).joined() }.filter { !$0.isEmpty }
-    return (told.first?.ink.first?.role == .title ? [] : [title]) + texts.map { "  " + $0 }
+    let texts = told.map { $0.runs.map(\.text).joined() }.filter { !$0.isEmpty }
+    return (told.first?.runs.first?.role == .title ? [] : [title]) + texts.map { "  " + $0 }
   }
 }
 

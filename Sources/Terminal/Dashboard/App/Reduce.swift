@@ -92,7 +92,7 @@ extension AppState {
   /// Does what a person wants.
   mutating func apply(_ intent: Intent) {
     guard !isHidden(intent) else { return say(BlindScreen.refusal, .warn) }
-    let insists = wasToldOfSetup
+    let entersSetup = wasToldOfSetup
     // A click on a hint is the key it stands for, and comes back here as that.
     if case .click = intent {} else { wasToldOfSetup = false }
     if overlays.isEmpty, screen.presenter.handle(intent, &self) { return settleCursors() }
@@ -115,7 +115,7 @@ extension AppState {
     case .arrange:
       if overlays.isEmpty { say("this view has only one layout") } else { markRevision() }
     case .fold: break
-    case .changeBefore: send(.previousChange(entersSetup: insists))
+    case .changeBefore: send(.previousChange(entersSetup: entersSetup))
     case .changeAfter: send(.nextChange)
     case .message: say("select a message in view 9, then d delivers, b holds and D drops it")
     case .focusNext: moveFocus(1)

@@ -19,10 +19,10 @@ struct BlindScreen {
       horizontal: 1)
     let log: [SheetLine] = canvas.state.commandLog.entries.suffix(20).flatMap(\.lines)
     let lines: [SheetLine] = tips.map { SheetLine($0, .dim) } + log
-    let rows: [Ink] = CommandLogView(state: canvas.state).wrapped(
+    let rows: [TextRun] = CommandLogView(state: canvas.state).wrapped(
       lines.suffix(max(0, inner.height)))
-    for (row, ink) in rows.suffix(max(0, inner.height)).enumerated() {
-      canvas.frame.buffer.line(ink.text, in: inner, row: row, style: theme[ink.role])
+    for (row, runs) in rows.suffix(max(0, inner.height)).enumerated() {
+      canvas.frame.buffer.line(runs.text, in: inner, row: row, style: theme[runs.role])
     }
   }
 }

@@ -40,7 +40,7 @@ extension Note {
   }
 
   /// A write's summary and user.
-  public var write: (deed: String, user: String)? { writer.map { (summary, $0) } }
+  public var write: (action: String, user: String)? { writer.map { (summary, $0) } }
 
   private var key: String { subject?.key.text ?? "" }
   private var objectText: String { subject.map { "\($0.kind.singular) \(key)" } ?? "an object" }

@@ -9,7 +9,7 @@ struct CommandLogView {
 
   private var rowLimit: Int { state.screenSize.height < 34 ? 3 : 6 }
 
-  private var rows: [Ink] {
+  private var rows: [TextRun] {
     guard state.commandLog.isVisible, !state.isBlind, state.topSheet?.content != .log else {
       return []
     }
@@ -20,10 +20,12 @@ struct CommandLogView {
 
   func fits(_ lines: [SheetLine]) -> Bool { wrapped(lines.prefix(rowLimit + 1)).count <= rowLimit }
 
-  func wrapped(_ lines: ArraySlice<SheetLine>) -> [Ink] {
+  func wrapped(_ lines: ArraySlice<SheetLine>) -> [TextRun] {
     var printed: PrintedLines = PrintedLines(
       columns: max(state.screenSize.width, ScreenLayout.minimum.width) - 2)
-    return lines.flatMap(\.ink).flatMap { ink in printed.wrap(ink.text).map { Ink($0, ink.role) } }
+    return lines.flatMap(\.runs).flatMap { runs in
+      printed.wrap(runs.text).map { TextRun($0, runs.role) }
+    }
   }
 
   func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) {
@@ -38,9 +40,9 @@ struct CommandLogView {
       title: "Command log", key: "", isFocused: false, style: .rules, subtitle: hints
     )
     .render(into: &buffer, in: rect, theme: theme).inset(horizontal: 1)
-    for (row, ink) in rows.enumerated() {
+    for (row, runs) in rows.enumerated() {
       buffer.line(
-        ink.text, in: inner, row: row, style: theme[ink.role], ellipsis: theme.glyphs.ellipsis)
+        runs.text, in: inner, row: row, style: theme[runs.role], ellipsis: theme.glyphs.ellipsis)
     }
   }
 }

@@ -39,7 +39,7 @@ extension AppState {
     case .action(let id): whyLines(from: id)
     case .object(let kind, let key): objectLines(kind, key)
     case .key(let key): keyLines(key)
-    case .host(let name): outsiderLines(name)
+    case .host(let name): externalHostLines(name)
     case .controller(let process, let name): controllerLines(process, name)
     case .group, .pending: []
     }
@@ -87,9 +87,9 @@ extension AppState {
     for condition in node.status.conditions {
       lines.append(
         SheetLine([
-          Ink("  " + padded(condition.type + " ", 20), .dim),
-          Ink(condition.status, condition.nodeRole),
-          Ink("  \(condition.reason)  "), Ink(condition.message, .dim),
+          TextRun("  " + padded(condition.type + " ", 20), .dim),
+          TextRun(condition.status, condition.nodeRole),
+          TextRun("  \(condition.reason)  "), TextRun(condition.message, .dim),
         ]))
     }
     lines += [SheetLine(""), .heading("Taints")]
@@ -105,7 +105,7 @@ extension AppState {
     for pod in pods {
       lines.append(
         SheetLine(
-          [Ink("  \(pod.key.text)  "), Ink(pod.summary.status, pod.role)],
+          [TextRun("  \(pod.key.text)  "), TextRun(pod.summary.status, pod.role)],
           opens: .row(.pod(pod.uid))))
     }
     return lines
@@ -121,16 +121,16 @@ extension AppState {
       let name = process.role.name
       let target = Fault.Target.process(host: machine.name, name: name)
       let isLeader = process.isRunning && timeline.world.believesToLead(process)
-      var ink = [
-        Ink("  " + padded(name + " ", 26)),
-        Ink(process.state.word, process.state == .running ? .ok : .error),
+      var runs = [
+        TextRun("  " + padded(name + " ", 26)),
+        TextRun(process.state.word, process.state == .running ? .ok : .error),
       ]
-      if isLeader { ink.append(Ink("  leader", .leader)) }
+      if isLeader { runs.append(TextRun("  leader", .leader)) }
       if process.restarts > 0 {
-        ink.append(Ink("  " + counted(process.restarts, "restart"), .dim))
+        runs.append(TextRun("  " + counted(process.restarts, "restart"), .dim))
       }
-      if process.isHeldDown { ink.append(Ink("  stopped by you", .warn)) }
-      return SheetLine(ink, target: target)
+      if process.isHeldDown { runs.append(TextRun("  stopped by you", .warn)) }
+      return SheetLine(runs, target: target)
     }
     return [SheetLine(""), heading] + table
   }
@@ -233,8 +233,8 @@ extension AppState {
   static func line(of action: Observation.Action) -> SheetLine {
     let text = ActionText(action)
     return SheetLine([
-      Ink("  \(preciseClockText(action.at))  ", .dim), Ink(text.text, action.note.role),
-      Ink(text.tail.isEmpty ? "" : "  \(text.tail)", .dim),
+      TextRun("  \(preciseClockText(action.at))  ", .dim), TextRun(text.text, action.note.role),
+      TextRun(text.tail.isEmpty ? "" : "  \(text.tail)", .dim),
     ])
   }
 
@@ -253,8 +253,9 @@ extension AppState {
       let age = event.lastSeen.map { (timeline.world.wallClock - $0).humanDuration } ?? "?"
       lines.append(
         SheetLine([
-          Ink("  \(age) ago  ", .dim), Ink(event.reason, event.type == "Warning" ? .warn : .text),
-          Ink("  \(event.message)", .dim),
+          TextRun("  \(age) ago  ", .dim),
+          TextRun(event.reason, event.type == "Warning" ? .warn : .text),
+          TextRun("  \(event.message)", .dim),
         ]))
     }
     return lines

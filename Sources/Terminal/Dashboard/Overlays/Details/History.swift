@@ -32,8 +32,8 @@ extension AppState {
       lines.append(
         SheetLine(
           [
-            Ink(indent + "owned by ", .dim), Ink("\(owner.kind) \(owner.name)"),
-            Ink(isThere ? "" : "  gone", .error),
+            TextRun(indent + "owned by ", .dim), TextRun("\(owner.kind) \(owner.name)"),
+            TextRun(isThere ? "" : "  gone", .error),
           ], opens: kind.map { .row(.object($0, key)) }))
       current = isThere ? found : nil
     }
@@ -55,14 +55,14 @@ extension AppState {
       let before = index > 0 ? all[index - 1].revision : 0
       let isBase = diffBase == DiffBase(reference: reference, revision: revision.revision)
       let from = diffBase.flatMap { $0.reference == reference ? $0.revision : nil } ?? before
-      let words = revision.note.flatMap(ActionText.deed) ?? ""
+      let words = revision.note.flatMap(ActionText.predicate) ?? ""
       lines.append(
         SheetLine(
           [
-            Ink(isBase ? "  * " : "    ", .changed),
-            Ink(padded("rev \(revision.revision)", 10), isBase ? .changed : .text),
-            Ink(padded(revision.at.map(preciseClockText) ?? "", 13), .dim),
-            Ink(
+            TextRun(isBase ? "  * " : "    ", .changed),
+            TextRun(padded("rev \(revision.revision)", 10), isBase ? .changed : .text),
+            TextRun(padded(revision.at.map(preciseClockText) ?? "", 13), .dim),
+            TextRun(
               revision.isDeletion ? "deleted" : words.isEmpty ? "write \(revision.version)" : words,
               revision.isDeletion ? .terminating : .dim),
           ], opens: .diff(reference, from: from, to: revision.revision)))
@@ -79,15 +79,15 @@ extension AppState {
     }
     let old = all.first { $0.revision == from }
     var lines: [SheetLine] = []
-    if let words = new.note.flatMap(ActionText.deed) {
+    if let words = new.note.flatMap(ActionText.predicate) {
       lines += [SheetLine(words, .title), SheetLine("")]
     }
     let changes = FieldDiff.between(old?.object, new.object)
     if changes.isEmpty { lines.append(SheetLine("Nothing but the revision changed.", .dim)) }
     for change in changes.prefix(400) {
       lines.append(SheetLine("  " + change.path, .dim))
-      if let before = change.old { lines.append(SheetLine([Ink("    - \(before)", .error)])) }
-      if let after = change.new { lines.append(SheetLine([Ink("    + \(after)", .ok)])) }
+      if let before = change.old { lines.append(SheetLine([TextRun("    - \(before)", .error)])) }
+      if let after = change.new { lines.append(SheetLine([TextRun("    + \(after)", .ok)])) }
     }
     return lines
   }

@@ -39,11 +39,11 @@ extension KeyHistory {
     var lines: [SheetLine] = (0..<shown).map { index in
       let isTombstone: Bool = revisions[index].isTombstone
       return SheetLine([
-        Ink("  rev " + padded("\(revisions[index].modRevision)", digits + 2), .title),
-        Ink(
+        TextRun("  rev " + padded("\(revisions[index].modRevision)", digits + 2), .title),
+        TextRun(
           padded(isTombstone ? "tombstone" : "version \(revisions[index].version) ", 12),
           isTombstone ? .error : .ok),
-        Ink(summary(at: index)),
+        TextRun(summary(at: index)),
       ])
     }
     if shown < revisions.count {

@@ -93,9 +93,9 @@ extension AppState {
     for condition in conditions {
       lines.append(
         SheetLine([
-          Ink("  " + padded(condition.type, 26), .dim),
-          Ink("  \(condition.status)", condition.status == "True" ? .ok : .warn),
-          Ink("  \(condition.reason)  \(condition.message)", .dim),
+          TextRun("  " + padded(condition.type, 26), .dim),
+          TextRun("  \(condition.status)", condition.status == "True" ? .ok : .warn),
+          TextRun("  \(condition.reason)  \(condition.message)", .dim),
         ]))
     }
     return lines

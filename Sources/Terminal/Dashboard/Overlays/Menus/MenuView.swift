@@ -36,8 +36,8 @@ struct MenuView {
     let (below, list) = (inner.cut(bottom: 2).bottom, inner.cut(bottom: 2).rest)
     let column = Self.detailColumn(titles: titles, details: details, in: list)
     renderList(into: &frame, in: list, titles: column, theme)
-    let room = menu.current.map { Self.detailPlace($0, in: list, menu, column).width } ?? 0
-    renderMarked(into: &frame.buffer, in: below, room: room, theme)
+    let space = menu.current.map { Self.detailPlace($0, in: list, menu, column).width } ?? 0
+    renderMarked(into: &frame.buffer, in: below, space: space, theme)
   }
 
   private func renderList(
@@ -100,16 +100,16 @@ struct MenuView {
   /// Where the details begin, behind the titles. The longest titles do not leave the others'
   /// details without room: they push their own aside.
   private static func detailColumn(titles: Int, details: Int, in list: Rect) -> Int {
-    let room = list.width - 7
-    return min(titles, max(room - min(details, 40), room * 2 / 5))
+    let space = list.width - 7
+    return min(titles, max(space - min(details, 40), space * 2 / 5))
   }
 
   /// What doing the marked one costs, where its own line has no room for it, and how it is typed.
   private func renderMarked(
-    into buffer: inout CellBuffer, in rect: Rect, room: Int, _ theme: Theme
+    into buffer: inout CellBuffer, in rect: Rect, space: Int, _ theme: Theme
   ) {
     guard let item = menu.current else { return }
-    if TextWidth.of(item.detail) > room {
+    if TextWidth.of(item.detail) > space {
       let lines = TextWidth.wrapped(item.detail, columns: max(rect.width - 3, 1))
       let isAlone = item.warning.isEmpty && lines.count > 1
       for (row, line) in (isAlone ? Array(lines.prefix(2)) : [item.detail]).enumerated() {

@@ -4,7 +4,7 @@ extension AppState {
   /// `:help`.
   mutating func openCommandHelp() {
     func line(_ name: String, _ summary: String) -> SheetLine {
-      SheetLine([Ink("  " + padded(name + " ", 10), .hintKey), Ink(summary)])
+      SheetLine([TextRun("  " + padded(name + " ", 10), .hintKey), TextRun(summary)])
     }
     var lines: [SheetLine] = [
       .heading("Cluster commands"),

@@ -43,13 +43,13 @@ struct ComparisonLines {
       let (x, y) = (value(seen.first), value(seen.second))
       let role: Role = x == y ? .text : .changed
       return SheetLine([
-        Ink("  " + padded(label, 20), .dim), Ink(padded(x, width), role), Ink(y, role),
+        TextRun("  " + padded(label, 20), .dim), TextRun(padded(x, width), role), TextRun(y, role),
       ])
     }
     return [
       SheetLine([
-        Ink("  " + padded("", 20)), Ink(padded(names.first, width), .title),
-        Ink(names.second, .title),
+        TextRun("  " + padded("", 20)), TextRun(padded(names.first, width), .title),
+        TextRun(names.second, .title),
       ]),
       row("etcd quorum") {
         "\($0.hasQuorum ? "yes" : "LOST"), \($0.healthyMembers) of \($0.voters) healthy"
@@ -99,9 +99,9 @@ struct ComparisonLines {
     }
     var lines: [SheetLine] = [
       SheetLine([
-        Ink("Differences, with first time seen: ", .title), Ink(names.first, .title),
-        Ink(" | ", .dim),
-        Ink(names.second, .title),
+        TextRun("Differences, with first time seen: ", .title), TextRun(names.first, .title),
+        TextRun(" | ", .dim),
+        TextRun(names.second, .title),
       ])
     ]
     var left = Self.limit
@@ -142,21 +142,21 @@ struct ComparisonLines {
     let part = Part(difference)
     let name = object.key.namespace == "default" ? object.key.name : object.key.text
     let kind = part == .pods || part == .nodes ? "" : object.kind.singular + " "
-    var ink = [Ink("  \(Self.text(difference.since))  ", .dim), Ink(kind + name + "  ")]
+    var runs = [TextRun("  \(Self.text(difference.since))  ", .dim), TextRun(kind + name + "  ")]
     let x = words(object, in: seen.first, found.worlds.first)
     let y = words(object, in: seen.second, found.worlds.second)
     var fields = difference.fields
     if x != y {
-      ink += [Ink(x, .changed), Ink(" | ", .dim), Ink(y, .changed)]
+      runs += [TextRun(x, .changed), TextRun(" | ", .dim), TextRun(y, .changed)]
       fields.removeAll { part == .pods || Self.isToldByWords($0) }
     } else if fields.count == 1 {
-      ink.append(Ink(Self.text(fields[0]), .changed))
+      runs.append(TextRun(Self.text(fields[0]), .changed))
       fields = []
     } else {
-      ink.append(Ink("\(fields.count) fields", .changed))
+      runs.append(TextRun("\(fields.count) fields", .changed))
     }
     let shown = part == .minor ? 1 : 6
-    return [SheetLine(ink)]
+    return [SheetLine(runs)]
       + fields.prefix(shown).map { SheetLine("      " + Self.text($0), .dim) }
       + (fields.count > shown ? [SheetLine("      and \(fields.count - shown) more", .dim)] : [])
   }

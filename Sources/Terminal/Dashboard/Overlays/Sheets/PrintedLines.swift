@@ -4,7 +4,7 @@ import TerminalCore
 /// values and event messages of `kubectl describe` continue under their column.
 struct PrintedLines {
   /// A last column that is narrower goes on over the whole width instead.
-  static let leastRoom = 30
+  static let minimumColumns = 30
 
   private let columns: Int
   /// Where the columns begin of the table that is being printed.
@@ -26,7 +26,7 @@ struct PrintedLines {
     let at =
       text.utf8.index(text.startIndex, offsetBy: cut, limitedBy: text.endIndex) ?? text.endIndex
     let (head, tail) = (text[..<at], text[at...])
-    if isLast, columns - cut >= Self.leastRoom {
+    if isLast, columns - cut >= Self.minimumColumns {
       let indent = String(repeating: " ", count: cut)
       return Self.broken(tail, columns: columns - cut).enumerated().map { number, piece in
         (number == 0 ? String(head) : indent) + piece

@@ -4,7 +4,7 @@ import Session
 import TerminalCore
 
 /// A piece of text and what it is for; a theme gives it its colours when it is drawn.
-struct Ink: Sendable, Hashable {
+struct TextRun: Sendable, Hashable {
   var text: String
   var role: Role
 
@@ -16,13 +16,13 @@ struct Ink: Sendable, Hashable {
 
 /// A line of a popup, and what `f` fails or heals on it.
 struct SheetLine: Sendable, Hashable {
-  var ink: [Ink]
+  var runs: [TextRun]
   var target: Fault.Target?
   /// What Enter opens.
   var opens: SheetLink?
 
-  init(_ ink: [Ink], target: Fault.Target? = nil, opens: SheetLink? = nil) {
-    self.ink = ink
+  init(_ runs: [TextRun], target: Fault.Target? = nil, opens: SheetLink? = nil) {
+    self.runs = runs
     self.target = target
     self.opens = opens
   }
@@ -30,13 +30,13 @@ struct SheetLine: Sendable, Hashable {
   /// Whether the keys stop at it.
   var isSelectable: Bool { target != nil || opens != nil }
 
-  init(_ text: String, _ role: Role = .text) { self.init([Ink(text, role)]) }
+  init(_ text: String, _ role: Role = .text) { self.init([TextRun(text, role)]) }
 
   static func heading(_ text: String) -> SheetLine { SheetLine(text, .title) }
 
   /// `Label   value`, with the values of a block under each other.
   static func field(_ label: String, _ value: String, _ role: Role = .text) -> SheetLine {
-    SheetLine([Ink("  " + padded(label + " ", 14), .dim), Ink(value, role)])
+    SheetLine([TextRun("  " + padded(label + " ", 14), .dim), TextRun(value, role)])
   }
 
   /// A text of many lines, as it stands.

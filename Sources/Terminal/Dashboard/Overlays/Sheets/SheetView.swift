@@ -88,13 +88,13 @@ struct SheetView {
     var wrapped: [Wrapped] = []
     for (index, line) in sheet.lines.enumerated() {
       // What is printed has one ink a line; refusals among it are sentences.
-      if sheet.isOutput, let ink = line.ink.first, ink.role != .error {
-        for piece in printed.wrap(ink.text) {
-          wrapped.append(Wrapped(source: index, spans: [Span(piece, theme[ink.role])]))
+      if sheet.isOutput, let runs = line.runs.first, runs.role != .error {
+        for piece in printed.wrap(runs.text) {
+          wrapped.append(Wrapped(source: index, spans: [Span(piece, theme[runs.role])]))
         }
         continue
       }
-      let spans = line.ink.map { Span($0.text, theme[$0.role]) }
+      let spans = line.runs.map { Span($0.text, theme[$0.role]) }
       for piece in TextPane.wrapped(spans, columns: max(columns, 1)) {
         wrapped.append(Wrapped(source: index, spans: piece))
       }

@@ -26,9 +26,9 @@ extension AppState {
       last = action.at
       lines.append(
         SheetLine([
-          Ink(preciseClockText(action.at), .dim),
-          Ink("  " + since + String(repeating: " ", count: max(9 - since.count, 0)), .accent3),
-          Ink(text.text, depth == chain.count - 1 ? .title : action.note.role),
+          TextRun(preciseClockText(action.at), .dim),
+          TextRun("  " + since + String(repeating: " ", count: max(9 - since.count, 0)), .accent3),
+          TextRun(text.text, depth == chain.count - 1 ? .title : action.note.role),
         ]))
       lines.append(
         SheetLine(

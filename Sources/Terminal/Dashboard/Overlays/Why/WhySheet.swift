@@ -186,8 +186,9 @@ extension AppState {
     for one in faults {
       lines.append(
         SheetLine([
-          Ink("  \(padded(one.recordedInput?.at.clock ?? "", 10)) ", .dim), Ink("you: ", .changed),
-          Ink("FAULT " + one.fault.text, .changed),
+          TextRun("  \(padded(one.recordedInput?.at.clock ?? "", 10)) ", .dim),
+          TextRun("you: ", .changed),
+          TextRun("FAULT " + one.fault.text, .changed),
         ]))
       if !one.effect.isEmpty {
         lines.append(SheetLine("  \(padded("", 10)) " + one.effect, .warn))
@@ -204,7 +205,7 @@ extension AppState {
     let faults: [FaultImpact] = activeFaults(on: row, besides: lines)
     lines = openingLines(questions, faults: faults) + faultLines(faults) + lines
     if lines.isEmpty, case .action(let id) = row { return whyLines(from: id) }
-    if lines.last?.ink.first?.text.isEmpty ?? false { lines.removeLast() }
+    if lines.last?.runs.first?.text.isEmpty ?? false { lines.removeLast() }
     return lines
   }
 
@@ -239,9 +240,9 @@ extension AppState {
       lines.append(
         SheetLine(
           [
-            Ink("  \(padded(step.clock, 10)) ", .dim),
-            Ink(step.who + ": ", step.isRoot ? .changed : .info),
-            Ink(step.words, step.isRoot ? .changed : .text),
+            TextRun("  \(padded(step.clock, 10)) ", .dim),
+            TextRun(step.who + ": ", step.isRoot ? .changed : .info),
+            TextRun(step.words, step.isRoot ? .changed : .text),
           ], opens: .step(subject, step.record)))
     }
     if let gap = answer.gap { lines.append(SheetLine("  " + gap, .dim)) }
@@ -249,8 +250,8 @@ extension AppState {
       lines.append(
         SheetLine(
           [
-            Ink("  Did that cause it? ", .dim),
-            Ink("\(rehearsalKey) replays without it", .hintKey),
+            TextRun("  Did that cause it? ", .dim),
+            TextRun("\(rehearsalKey) replays without it", .hintKey),
           ], opens: .butFor(subject, root.record)))
     }
     return lines + [SheetLine("")]
@@ -263,7 +264,7 @@ extension AppState {
       return say("that step is no longer known")
     }
     var lines = [
-      SheetLine([Ink("\(step.who): ", .info), Ink(step.words)]),
+      SheetLine([TextRun("\(step.who): ", .info), TextRun(step.words)]),
       SheetLine("at \(step.clock)", .dim),
     ]
     if let basis = step.basis {

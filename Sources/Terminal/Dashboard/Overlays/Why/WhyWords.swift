@@ -95,7 +95,7 @@ extension AppState {
       return questions(about: object)
     default:
       let forms = Self.whyForms.map { form in
-        SheetLine([Ink("  why " + padded(form.words, 20)), Ink(form.summary, .dim)])
+        SheetLine([TextRun("  why " + padded(form.words, 20)), TextRun(form.summary, .dim)])
       }
       openSheet(.why(.group("why")), "Questions you can ask", forms)
       return nil
@@ -216,7 +216,7 @@ extension AppState {
     guard let questions = whyQuestions(words) else { return }
     var lines: [SheetLine] = openingLines(questions)
     for question in questions { lines += answerLines(question) }
-    while lines.last?.ink.allSatisfy({ $0.text.isEmpty }) ?? false { lines.removeLast() }
+    while lines.last?.runs.allSatisfy({ $0.text.isEmpty }) ?? false { lines.removeLast() }
     guard !lines.isEmpty else { return say("nothing is recorded about it") }
     openSheet(.why(.group("why")), "Why \(words.joined(separator: " "))?", lines)
   }

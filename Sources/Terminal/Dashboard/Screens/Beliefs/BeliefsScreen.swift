@@ -106,8 +106,8 @@ struct BeliefsScreen {
     canvas.lines(
       belief.differences.map { change in
         SheetLine([
-          Ink(" \(change.path): ", .dim), Ink(change.old ?? "unset", .text),
-          Ink(" in etcd, but ", .dim), Ink(change.new ?? "unset", .warn),
+          TextRun(" \(change.path): ", .dim), TextRun(change.old ?? "unset", .text),
+          TextRun(" in etcd, but ", .dim), TextRun(change.new ?? "unset", .warn),
         ])
       }, in: rest, wraps: false)
   }

@@ -16,8 +16,8 @@ struct EtcdLogs {
     }
     let commit = views.compactMap { $0?.committed }.max() ?? 0
     let wide = model.members.map(\.count).max() ?? 8
-    let room = rect.width / 2 - 8
-    let isShort = (wide + 1) * model.members.count > room
+    let space = rect.width / 2 - 8
+    let isShort = (wide + 1) * model.members.count > space
     let column = isShort ? 4 : max(wide, 5) + 1
     var head = [canvas.span(" " + padded("INDEX", 8), .header)]
     for name in model.members {

@@ -217,8 +217,8 @@ struct NetworkScreen {
       let isReached = service.isReached(slice)
       lines.append(
         SheetLine([
-          Ink(" \(object.metadata.name)", .title),
-          Ink("  revision \(object.resourceVersion)", .dim),
+          TextRun(" \(object.metadata.name)", .title),
+          TextRun("  revision \(object.resourceVersion)", .dim),
         ]))
       for endpoint in slice.endpoints.prefix(max(inner.height - lines.count, 0)) {
         let ready = endpoint.ready ?? true
@@ -228,9 +228,9 @@ struct NetworkScreen {
           : endpoint.terminating ?? false ? "terminating" : "not ready"
         lines.append(
           SheetLine([
-            Ink("   " + padded(endpoint.addresses.first ?? "", 16)),
-            Ink(padded(word, 12), ready && isReached ? .ok : .warn),
-            Ink(padded(endpoint.nodeName ?? "", 12) + (endpoint.targetRef?.name ?? ""), .dim),
+            TextRun("   " + padded(endpoint.addresses.first ?? "", 16)),
+            TextRun(padded(word, 12), ready && isReached ? .ok : .warn),
+            TextRun(padded(endpoint.nodeName ?? "", 12) + (endpoint.targetRef?.name ?? ""), .dim),
           ]))
       }
     }

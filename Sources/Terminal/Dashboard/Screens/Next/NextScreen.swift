@@ -103,7 +103,7 @@ struct NextScreen {
       rule.top, canvas.glyphs.box.horizontal, style: canvas.theme[.barTrack])
     guard let item = model.item(canvas.state.selectedRow(in: .next)) else { return }
     let world = canvas.state.timeline.world
-    var lines = [SheetLine([Ink(" " + item.words, item.isRoutine ? .text : .title)])]
+    var lines = [SheetLine([TextRun(" " + item.words, item.isRoutine ? .text : .title)])]
     var about = " \(item.owner) at \(preciseClockText(item.due))"
     if let from = item.from { about += ", sent by \(world.name(of: from))" }
     if let sent = item.sentAt { about += " at \(preciseClockText(sent))" }
@@ -116,7 +116,8 @@ struct NextScreen {
     lines.append(SheetLine(about, .dim))
     if let cause = world.trace[item.cause] {
       let text = ActionText(world.action(cause))
-      lines.append(SheetLine([Ink(" because ", .dim), Ink(text.text, cause.record.note.role)]))
+      lines.append(
+        SheetLine([TextRun(" because ", .dim), TextRun(text.text, cause.record.note.role)]))
     }
     canvas.lines(lines, in: rule.rest, wraps: rect.height > 4)
   }

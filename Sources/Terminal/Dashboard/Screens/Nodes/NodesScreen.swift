@@ -145,7 +145,7 @@ struct NodesScreen {
     let builtIn: String = Self.labels(of: node, canvas.state, builtIn: true)
     let separator: String = custom.isEmpty ? "" : ","
     lines.append(
-      SheetLine([Ink(" labels ", .dim), Ink(custom), Ink(separator + builtIn, .dim)]))
+      SheetLine([TextRun(" labels ", .dim), TextRun(custom), TextRun(separator + builtIn, .dim)]))
     if !wide { lines = resourceLines(node, isShort: inner.height < 10) + lines }
     canvas.lines(lines, in: parts.left, wraps: false)
     if wide { canvas.lines(resourceLines(node, isShort: false), in: parts.rest, wraps: false) }
@@ -164,8 +164,9 @@ struct NodesScreen {
     let (status, address) = (widest(\.summary.status), widest(\.ip))
     return pods.map { pod in
       SheetLine([
-        Ink(" " + padded(pod.key.text, name)), Ink(padded(pod.summary.status, status), pod.role),
-        Ink(padded(pod.ip, address) + pod.age.humanDuration, .dim),
+        TextRun(" " + padded(pod.key.text, name)),
+        TextRun(padded(pod.summary.status, status), pod.role),
+        TextRun(padded(pod.ip, address) + pod.age.humanDuration, .dim),
       ])
     }
   }
@@ -178,9 +179,9 @@ struct NodesScreen {
       let heard =
         condition.lastHeartbeatTime.map { ", updated \((wall - $0).humanDuration) ago" } ?? ""
       return SheetLine([
-        Ink(" " + padded(condition.type, 19), .dim),
-        Ink(padded(condition.status, 8), condition.nodeRole),
-        Ink(padded(since + heard, 22), .dim), Ink(" " + condition.reason, .dim),
+        TextRun(" " + padded(condition.type, 19), .dim),
+        TextRun(padded(condition.status, 8), condition.nodeRole),
+        TextRun(padded(since + heard, 22), .dim), TextRun(" " + condition.reason, .dim),
       ])
     }
   }
@@ -193,28 +194,29 @@ struct NodesScreen {
       ? "none" : node.taints.map { "\($0.shortKey):\($0.effect)" }.joined(separator: ", ")
     // Whose clock or disk it is stands above.
     let faults = node.faults.map { $0.text.replacing(" of \(node.name)", with: "") }
-    let machine: Ink =
+    let machine: TextRun =
       node.isPowered
-      ? Ink(
+      ? TextRun(
         faults.isEmpty ? "on" : faults.joined(separator: "; "), faults.isEmpty ? .ok : .warn)
-      : Ink("off", .error)
+      : TextRun("off", .error)
     if isShort {
       // The list has what is asked for too: a fault needs the room.
-      let asked = faults.isEmpty ? [Ink(" requested ", .dim), Ink("\(cpu), \(memory)  ")] : []
+      let asked =
+        faults.isEmpty ? [TextRun(" requested ", .dim), TextRun("\(cpu), \(memory)  ")] : []
       return [
         SheetLine(
           asked + [
-            Ink(" taints ", .dim), Ink(taints, node.taints.isEmpty ? .dim : .warn),
-            Ink("  machine ", .dim), machine,
+            TextRun(" taints ", .dim), TextRun(taints, node.taints.isEmpty ? .dim : .warn),
+            TextRun("  machine ", .dim), machine,
           ])
       ]
     }
     return [
-      SheetLine([Ink(" cpu      ", .dim), Ink(cpu + " requested")]),
-      SheetLine([Ink(" memory   ", .dim), Ink(memory + " requested")]),
-      SheetLine([Ink(" pods     ", .dim), Ink("\(node.pods)")]),
-      SheetLine([Ink(" taints   ", .dim), Ink(taints, node.taints.isEmpty ? .dim : .warn)]),
-      SheetLine([Ink(" machine  ", .dim), machine]),
+      SheetLine([TextRun(" cpu      ", .dim), TextRun(cpu + " requested")]),
+      SheetLine([TextRun(" memory   ", .dim), TextRun(memory + " requested")]),
+      SheetLine([TextRun(" pods     ", .dim), TextRun("\(node.pods)")]),
+      SheetLine([TextRun(" taints   ", .dim), TextRun(taints, node.taints.isEmpty ? .dim : .warn)]),
+      SheetLine([TextRun(" machine  ", .dim), machine]),
     ]
   }
 }

@@ -36,13 +36,13 @@ struct ActionsPane {
     let actor: String = hasColumns ? "" : Self.actor(row.action) + ": "
     let repeats: String = row.more == 0 ? "" : " (and \(row.more) more)"
     // The cursor and the scroll bar take a column each.
-    let room: Int = leadingColumns.reduce(width - 2) { $0 - $1.width - 1 } - actor.count
+    let space: Int = leadingColumns.reduce(width - 2) { $0 - $1.width - 1 } - actor.count
     let text: String =
-      Self.fitted(Self.summary(row.action), columns: room - repeats.count) + repeats
+      Self.fitted(Self.summary(row.action), columns: space - repeats.count) + repeats
     return .spans([
       Span(actor, theme[.accent2]),
       Span(
-        TextWidth.truncated(text, columns: room, ellipsis: theme.glyphs.ellipsis),
+        TextWidth.truncated(text, columns: space, ellipsis: theme.glyphs.ellipsis),
         theme[note.kind == .write ? .changed : note.role]),
     ])
   }

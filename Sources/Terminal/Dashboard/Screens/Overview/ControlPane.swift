@@ -62,7 +62,7 @@ struct ControlPane {
     let process = state.observation.control.first { $0.role == role && $0.host == host }
     guard let process else { return .text("-", theme[.dim]) }
     let glyphs = theme.glyphs
-    let (glyph, ink): (String, Role) =
+    let (glyph, runs): (String, Role) =
       switch process.state {
       case .running where process.isLeader: (glyphs.leader, .leader)
       case .running where !process.isReady: (glyphs.warn, .warn)
@@ -72,8 +72,8 @@ struct ControlPane {
       case .stopped: (glyphs.error, .error)
       }
     let isSelected = state.selectedRow(in: .control) == .control(role, host: host)
-    guard isSelected, isFocused else { return .spans([Span(" " + glyph, theme[ink])]) }
+    guard isSelected, isFocused else { return .spans([Span(" " + glyph, theme[runs])]) }
     let bracket = theme[.hintKey]
-    return .spans([Span("[", bracket), Span(glyph, theme[ink]), Span("]", bracket)])
+    return .spans([Span("[", bracket), Span(glyph, theme[runs]), Span("]", bracket)])
   }
 }

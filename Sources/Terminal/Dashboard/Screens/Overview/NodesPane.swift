@@ -16,14 +16,14 @@ struct NodesPane {
   func columns(width: Int) -> [Column] {
     let widest = max(nodes.widestStatus, 8)
     // The mark, NAME, POWER, PODS and LEASE need 23 and the gaps between the six 5.
-    let room = max(width - 28, 8)
+    let space = max(width - 28, 8)
     let name: Int = min(max(nodes.prefix(100).map(\.name.count).max() ?? 0, 8), width / 2)
     // A node's heartbeat is the renewal of its Lease.
     let heartbeat: String = width >= 25 + name + widest ? "HEARTBEAT" : "LEASE"
     return [
       Column(" ", width: 1, priority: 10),
       Column("NAME", width: name, weight: 2, priority: 9),
-      Column("STATUS", width: min(widest, 24, room), weight: 2, priority: 8),
+      Column("STATUS", width: min(widest, 24, space), weight: 2, priority: 8),
       Column("POWER", width: 5, priority: 7),
       Column("PODS", width: 4, alignment: .right, priority: 6),
       Column(heartbeat, width: heartbeat.count, alignment: .right, priority: 5),

@@ -28,8 +28,8 @@ struct PodsPane {
   func columns(width: Int) -> [Column] {
     let longest = pods.tally.entries.map(\.status.count).max() ?? 0
     // The mark, NAME, the gaps and a scroll bar need 18.
-    let room = max(width - 18 - pods.nodeWidth, 9)
-    let status = min(max(longest, width < 100 ? 7 : 17), room)
+    let space = max(width - 18 - pods.nodeWidth, 9)
+    let status = min(max(longest, width < 100 ? 7 : 17), space)
     // Names are cut only once every optional column is gone.
     let longestName: Int = pods.sample.map(\.key.name.count).max() ?? 0
     let name: Int = max(min(longestName, width - 6 - status - pods.nodeWidth), 12)

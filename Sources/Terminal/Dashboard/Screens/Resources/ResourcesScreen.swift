@@ -18,13 +18,13 @@ struct ResourcesScreen {
     let cells: [[String]] = cells(
       of: Array(list.objects[window]), now: canvas.state.timeline.world.wallClock)
     var columns: [Column] = []
-    var room: Int = rect.width - 5
+    var space: Int = rect.width - 5
     for (index, title) in cells[0].enumerated() {
       let width: Int = cells.map { TextWidth.of($0[index]) }.max() ?? 0
-      if room >= min(width, 12) { columns.append(Column(title, width: min(width + 1, room))) }
-      room -= width + 2
+      if space >= min(width, 12) { columns.append(Column(title, width: min(width + 1, space))) }
+      space -= width + 2
     }
-    if room < -2 || settings.skippedColumns > 0 {
+    if space < -2 || settings.skippedColumns > 0 {
       subtitle.insert(canvas.span("h l Scroll  ", .hintKey), at: 0)
     }
     let inner: Rect = canvas.framed(.resources, in: rect, title: settings.title, subtitle: subtitle)

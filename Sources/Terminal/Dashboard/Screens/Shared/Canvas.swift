@@ -102,7 +102,7 @@ struct Canvas: ~Copyable {
   mutating func lines(_ lines: [SheetLine], in rect: Rect, wraps: Bool = true) {
     var row = 0
     for line in lines where row < rect.height {
-      let spans = line.ink.map { Span($0.text, theme[$0.role]) }
+      let spans = line.runs.map { Span($0.text, theme[$0.role]) }
       let pieces = wraps ? TextPane.wrapped(spans, columns: max(rect.width - 1, 1)) : [spans]
       for piece in pieces where row < rect.height {
         self.line(piece, in: rect, row: row)

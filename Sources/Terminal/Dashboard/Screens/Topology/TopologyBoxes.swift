@@ -69,8 +69,8 @@ extension TopologyMap {
     }
     let edge: Rect = rect.row(rect.height - 1).inset(horizontal: 1)
     var footer: [Span] = problem.map { [canvas.span(" " + $0, .error)] } ?? []
-    let room: Int = (box.role == .master ? edge.width / 2 - 1 : edge.width) - footer.width - 1
-    footer += pods(on: box.name, columns: room, isStale: problem != nil, canvas)
+    let space: Int = (box.role == .master ? edge.width / 2 - 1 : edge.width) - footer.width - 1
+    footer += pods(on: box.name, columns: space, isStale: problem != nil, canvas)
     guard !footer.isEmpty else { return }
     canvas.frame.buffer.spans(footer + [Span(" ")], in: edge.cut(right: footer.width + 1).right)
   }
@@ -119,9 +119,9 @@ extension TopologyMap {
     let isTight: Bool =
       entry.role.runsOnEveryNode && rect.width == entry.role.label(columns: 7).count + 2
     // The line to etcd needs the end of the API server's row.
-    let room: Int = rect.width - (isTight ? 2 : 3) - (entry.role == .apiServer ? 2 : 0)
-    var name: String = entry.role.label(columns: room)
-    if let problem, name.count + problem.count + 4 <= room { name += " " + problem }
+    let space: Int = rect.width - (isTight ? 2 : 3) - (entry.role == .apiServer ? 2 : 0)
+    var name: String = entry.role.label(columns: space)
+    if let problem, name.count + problem.count + 4 <= space { name += " " + problem }
     let used: Rect = label(
       entry.id,
       [
@@ -129,15 +129,15 @@ extension TopologyMap {
         canvas.span(name, role == .ok ? .text : role),
       ],
       in: rect, &canvas)
-    if name.count < room {
+    if name.count < space {
       labelEnds[entry.process] = Point(x: min(used.right, rect.right - 1), y: rect.y)
     }
   }
 
   /// kubectl, the load balancer or the cloud.
-  mutating func drawOutsider(_ box: TopologyModel.Box, _ canvas: inout Canvas) {
+  mutating func drawExternalHost(_ box: TopologyModel.Box, _ canvas: inout Canvas) {
     guard let rect: Rect = layout.machines[box.host] else { return }
-    let status: Ink = status(of: box, isShort: rect.width < 28)
+    let status: TextRun = status(of: box, isShort: rect.width < 28)
     let titleRole: Role = status.role == .error ? .error : .title
     guard rect.height > 1 else {
       var spans: [Span] = [canvas.span(box.role == .laptop ? status.text : box.name, titleRole)]
@@ -146,8 +146,8 @@ extension TopologyMap {
       }
       // A client's name may be longer than "kubectl".
       let width: Int = box.role == .laptop ? min(max(rect.width, spans.width + 2), 12) : rect.width
-      let room: Rect = Rect(x: rect.x, y: rect.y, width: width, height: 1)
-      label(box.id, spans, in: room.centered(width: spans.width + 2, height: 1), &canvas)
+      let space: Rect = Rect(x: rect.x, y: rect.y, width: width, height: 1)
+      label(box.id, spans, in: space.centered(width: spans.width + 2, height: 1), &canvas)
       return
     }
     canvas.frame.buffer.fill(rect, canvas.theme.base)
@@ -159,20 +159,21 @@ extension TopologyMap {
     canvas.line(status.text, status.role, in: rect.inset(horizontal: 2, vertical: 1))
   }
 
-  private func status(of box: TopologyModel.Box, isShort: Bool) -> Ink {
+  private func status(of box: TopologyModel.Box, isShort: Bool) -> TextRun {
     let world: World = state.timeline.world
-    if let problem: String = problem(of: box) { return Ink(problem, .error) }
+    if let problem: String = problem(of: box) { return TextRun(problem, .error) }
     switch box.role {
     case .loadBalancer:
       if let process: Process = world.process(.loadBalancer, on: box.host), !process.isRunning {
-        return Ink(process.state.word, .error)
+        return TextRun(process.state.word, .error)
       }
       let (ready, all): (Int, Int) = state.observation.apiServerCounts
-      return Ink(
+      return TextRun(
         isShort ? "\(ready)/\(all) ready" : "\(ready) of \(all) API servers ready",
         ready == all ? .ok : ready > 0 ? .warn : .error)
-    case .cloud: return world.cloud.outage == nil ? Ink("provider API") : Ink("outage", .error)
-    default: return Ink(state.clientLabel)
+    case .cloud:
+      return world.cloud.outage == nil ? TextRun("provider API") : TextRun("outage", .error)
+    default: return TextRun(state.clientLabel)
     }
   }
 

@@ -26,7 +26,7 @@ struct TopologyMap {
     drawAPILines(&canvas)
     drawRaftLine(&canvas)
     for box in boxes { drawContents(of: box, &canvas) }
-    for box in model.middle { drawOutsider(box, &canvas) }
+    for box in model.middle { drawExternalHost(box, &canvas) }
     for flight in Flight.all(in: state.timeline.world, limit: 400) { draw(flight, &canvas) }
     drawLinkFaults(&canvas)
   }

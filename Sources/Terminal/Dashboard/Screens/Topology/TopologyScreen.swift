@@ -79,9 +79,9 @@ struct TopologyScreen {
       items.append([kind.badge(canvas.theme), canvas.span(" " + kind.rawValue, .dim)])
     }
     var spans: [Span] = items.removeFirst()
-    let room: Int = rect.width - (canvas.style == .boxes ? 17 : 14)
+    let space: Int = rect.width - (canvas.style == .boxes ? 17 : 14)
     for item in items {
-      guard spans.width + item.width + 2 <= room else { break }
+      guard spans.width + item.width + 2 <= space else { break }
       spans += [Span("  ")] + item
     }
     return spans

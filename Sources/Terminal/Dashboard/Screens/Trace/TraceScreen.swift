@@ -94,8 +94,8 @@ struct TraceScreen {
     canvas.frame.buffer.rule(
       rule.top, canvas.glyphs.box.horizontal, style: canvas.theme[.barTrack])
     let text = ActionText(action)
-    let ink = [Ink(" " + text.text, action.note.role), Ink("  " + text.tail, .dim)]
-    canvas.lines([SheetLine(ink)], in: rule.rest)
+    let runs = [TextRun(" " + text.text, action.note.role), TextRun("  " + text.tail, .dim)]
+    canvas.lines([SheetLine(runs)], in: rule.rest)
   }
 
   private func render(
@@ -123,10 +123,10 @@ struct TraceScreen {
     let action = world.action(entry)
     let full = ActionText(action).text
     let text = clock >= 12 ? full : lanes.withoutAuthor(full, action)
-    let room = Rect(x: textX, y: rect.y, width: rect.right - textX - 1, height: 1)
+    let space = Rect(x: textX, y: rect.y, width: rect.right - textX - 1, height: 1)
     let role: Role = isInChain ? .changed : entry.record.note.role
     canvas.frame.buffer.line(
-      more > 0 ? "\(text) (and \(more) more)" : text, in: room, style: drawn(theme[role]),
+      more > 0 ? "\(text) (and \(more) more)" : text, in: space, style: drawn(theme[role]),
       ellipsis: theme.glyphs.ellipsis)
   }
 

@@ -9,7 +9,7 @@ import TerminalCore
 /// own machine, and a controller inside its manager.
 extension AppState {
   /// A machine that is no node.
-  func outsiderLines(_ name: String) -> [SheetLine] {
+  func externalHostLines(_ name: String) -> [SheetLine] {
     guard let host = timeline.world.host(named: name) else {
       return [SheetLine("no such machine", .dim)]
     }
@@ -65,10 +65,10 @@ extension AppState {
       : (backend.successes > 0 ? "\(backend.successes) of \(LoadBalancer.rise) passed" : "fails")
     return SheetLine(
       [
-        Ink("  " + padded(name, 12)),
-        Ink(backend.isUp ? "UP    " : "DOWN  ", backend.isUp ? .ok : .error),
-        Ink("\(padded(count, 14))  \(padded(checked, 18))", .dim),
-        Ink("  \(world.connectionCount(to: backend.server)) connections"),
+        TextRun("  " + padded(name, 12)),
+        TextRun(backend.isUp ? "UP    " : "DOWN  ", backend.isUp ? .ok : .error),
+        TextRun("\(padded(count, 14))  \(padded(checked, 18))", .dim),
+        TextRun("  \(world.connectionCount(to: backend.server)) connections"),
       ], opens: .row(.control(.apiServer, host: name)))
   }
 
@@ -97,10 +97,10 @@ extension AppState {
       lines.append(
         SheetLine(
           [
-            Ink("  " + padded(name, 14)),
-            Ink(padded("\(instance.state)", 10), instance.state == .running ? .ok : .error),
-            Ink(padded(address, 12)), Ink(padded(instance.zone, 10), .dim),
-            Ink(instance.instanceType, .dim),
+            TextRun("  " + padded(name, 14)),
+            TextRun(padded("\(instance.state)", 10), instance.state == .running ? .ok : .error),
+            TextRun(padded(address, 12)), TextRun(padded(instance.zone, 10), .dim),
+            TextRun(instance.instanceType, .dim),
           ], opens: .row(.node(name))))
     }
     if cloud.instances.count > 60 {
@@ -122,9 +122,9 @@ extension AppState {
       lines.append(
         SheetLine(
           [
-            Ink("  " + padded(balancer.service.text, 22)),
-            Ink(padded("\(balancer.ip):\(ports)", 24)),
-            Ink("to \(balancer.nodes.joined(separator: ", "))", .dim),
+            TextRun("  " + padded(balancer.service.text, 22)),
+            TextRun(padded("\(balancer.ip):\(ports)", 24)),
+            TextRun("to \(balancer.nodes.joined(separator: ", "))", .dim),
           ], opens: .row(.object(.service, balancer.service))))
     }
     return lines
@@ -139,7 +139,8 @@ extension AppState {
     for (name, block) in cloud.routes.prefix(60) {
       lines.append(
         SheetLine(
-          [Ink("  " + padded(block, 18)), Ink("to \(name)", .dim)], opens: .row(.node(name))))
+          [TextRun("  " + padded(block, 18)), TextRun("to \(name)", .dim)], opens: .row(.node(name))
+        ))
     }
     return lines
   }
@@ -207,16 +208,16 @@ extension AppState {
   /// A key in line.
   private static func nextLine(_ reference: ObjectReference) -> SheetLine {
     SheetLine(
-      [Ink("  next  ", .dim), Ink(reference.text)],
+      [TextRun("  next  ", .dim), TextRun(reference.text)],
       opens: reference.kind == .node
         ? .row(.node(reference.key.name)) : .row(.object(reference.kind, reference.key)))
   }
 
   private static func cacheLine(_ cache: ControlPlaneStatus.ManagerView.Cache) -> SheetLine {
     SheetLine([
-      Ink("  " + padded(cache.kind.plural, 18)),
-      Ink(padded("\(cache.resourceVersion)", 10), cache.hasSynced ? .text : .warn),
-      Ink("\(cache.count)", .dim), Ink(cache.hasSynced ? "" : "  \(cache.phase)", .warn),
+      TextRun("  " + padded(cache.kind.plural, 18)),
+      TextRun(padded("\(cache.resourceVersion)", 10), cache.hasSynced ? .text : .warn),
+      TextRun("\(cache.count)", .dim), TextRun(cache.hasSynced ? "" : "  \(cache.phase)", .warn),
     ])
   }
 }

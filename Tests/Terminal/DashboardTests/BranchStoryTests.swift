@@ -4,8 +4,8 @@ import Testing
 @testable import Dashboard
 
 /// A worker that loses its power in one future and is drained in another, side by side.
-@Suite struct FutureStoryTests {
-  @Test("two futures are compared at the moment shown, with what people look for first")
+@Suite struct BranchStoryTests {
+  @Test("two branchs are compared at the moment shown, with what people look for first")
   func compared() throws {
     var desk = Desk(width: 120, height: 40)
     for line in ["goto 1m", "fail node/worker-5", "goto 12m", "goto 59s"] { desk.command(line) }
@@ -34,7 +34,7 @@ import Testing
     #expect(desk.text.contains("none: the branches have not diverged yet"))
   }
 
-  @Test("a future that has just begun is compared where the other one has come to")
+  @Test("a branch that has just begun is compared where the other one has come to")
   func young() throws {
     var desk = Desk(width: 120, height: 40)
     for line in ["goto 1m", "fail node/worker-5", "goto 8m", "goto 59s"] { desk.command(line) }
