@@ -30,7 +30,7 @@ let engine: Set<String> = core.union([
 func optimisation(of name: String) -> [SwiftSetting] {
   let variant = environment["ORRERY_BUILD"]
   let optimised = variant == "tests" ? engine : core
-  let flags = optimised.contains(name) ? ["-O", "-whole-module-optimization"] : []
+  let flags = optimised.contains(name) ? ["-O", "-whole-module-optimization", "-num-threads", "2"] : []
   return [.unsafeFlags(flags, .when(configuration: .debug))]
 }
 
