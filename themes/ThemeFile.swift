@@ -1,9 +1,8 @@
 import TerminalCore
 
-/// Something in a theme file that could not be used. Unless it is a syntax error, the rest of the
-/// file still counts.
+/// An error in a theme file. Unless it is a syntax error, the rest of the file is still used.
 public struct ThemeProblem: Error, Hashable, Sendable, CustomStringConvertible {
-  /// From 1.
+  /// Counted from 1.
   public var line: Int
   public var column: Int
   public var message: String
@@ -14,7 +13,7 @@ public struct ThemeProblem: Error, Hashable, Sendable, CustomStringConvertible {
 public struct ThemeFile {
   /// The theme, with whatever could be read.
   public private(set) var theme: ThemeDefinition
-  /// What could not, in the order of the file.
+  /// The errors, in file order.
   public private(set) var problems: [ThemeProblem] = []
   private var palette: [String: Color] = [:]
   private var position: (line: Int, column: Int) = (1, 1)
@@ -31,7 +30,7 @@ public struct ThemeFile {
     theme = ThemeDefinition(name: name)
     do {
       let entries: [ThemeEntry] = try ThemeEntry.read(yaml)
-      // The palette first: roles may stand before it in the file.
+      // Read the palette first, because roles that refer to it may come earlier in the file.
       for entry in entries where entry.key == "palette" { apply(entry) }
       for entry in entries where entry.key != "palette" { apply(entry) }
       problems.sort { $0.line < $1.line }

@@ -1,6 +1,6 @@
 import TerminalCore
 
-/// The themes that come with the program.
+/// The built-in themes.
 public enum ThemeLibrary {
   /// Every theme file of `data`; a test compares this list with the folder.
   static var files: [(name: String, bytes: [UInt8])] {
@@ -33,13 +33,13 @@ public enum ThemeLibrary {
     file(named: name)?.theme
   }
 
-  /// A built-in theme's file as read, with its problems (there are none).
+  /// Parses a built-in theme's file. Its `problems` should be empty.
   public static func file(named name: String) -> ThemeFile? {
     files.first { $0.name == name }.map {
       ThemeFile(String(decoding: $0.bytes, as: UTF8.self), name: name)
     }
   }
 
-  /// The theme used where nobody chose one.
+  /// The default theme.
   public static let standard: ThemeDefinition = theme(named: "dark") ?? .terminalColors
 }

@@ -1,5 +1,5 @@
-/// The first release read themes line by line and accepted some text that is not YAML: tabs, uneven
-/// indentation, repeated keys, `key:value`, and unquoted glyphs such as `*`. Those files still open.
+/// Converts theme files that are not valid YAML, so that they still load. It accepts tabs, uneven
+/// indentation, repeated keys, `key:value`, and unquoted glyphs such as `*`.
 enum ThemeMigration {
   /// One YAML document for each entry, with every scalar quoted; nil if `text` is not of that form.
   static func yaml(from text: String) -> String? {

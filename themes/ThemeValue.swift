@@ -5,7 +5,7 @@ enum ThemeValue {
   case scalar(String)
   case list([ThemeValue])
   case map([ThemeEntry])
-  /// Nothing follows the key. An unquoted `#rrggbb` reads so, because it is a comment.
+  /// The key has no value. This includes an unquoted `#rrggbb`, which YAML treats as a comment.
   case missing
 
   init(_ node: YAMLNode) {
@@ -48,7 +48,7 @@ struct ThemeEntry {
 
   private static func documents(in text: String) throws(ThemeProblem) -> [YAMLNode] {
     do {
-      // This refuses repeated keys.
+      // Parse only to reject repeated keys.
       _ = try YAMLTree.documents(text, file: "")
       return try YAMLParser.documents(String(text.trimmingPrefix("\u{FEFF}")), file: "")
     } catch {

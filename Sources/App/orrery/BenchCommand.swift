@@ -2,7 +2,7 @@ import ArgumentParser
 import Benchmarks
 import Platform
 
-/// `orrery bench`: one JSON line a benchmark.
+/// `orrery bench`: prints one JSON line per benchmark.
 struct BenchCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "bench", abstract: "Measure this build; one JSON line a benchmark.")

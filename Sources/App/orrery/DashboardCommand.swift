@@ -100,8 +100,7 @@ struct DashboardCommand: ParsableCommand {
     Terminal.obeySignal()
   }
 
-  /// For developers, to see what a bug leaves behind: `ORRERY_TRAP_AT=7m` makes the engine trap at
-  /// that virtual time.
+  /// For testing crash handling: `ORRERY_TRAP_AT=7m` makes the engine trap at that virtual time.
   private static var trap: PlantedBug? {
     guard PlantedBug.isCompiled,
       let text = ProcessInfo.processInfo.environment["ORRERY_TRAP_AT"],
@@ -152,7 +151,7 @@ struct DashboardCommand: ParsableCommand {
 }
 
 extension Speed {
-  /// What `--speed` says. Ends the process with one line where that is none.
+  /// Parses `--speed`. Exits with a one-line error if it is invalid.
   static func option(_ text: String) -> Speed {
     guard let speed = Speed(text) else {
       Failure.badInput("--speed \(text): expected 1/1000 to 1000, or max")

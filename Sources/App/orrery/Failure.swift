@@ -1,7 +1,7 @@
 import Basics
 import Platform
 
-/// The ways a command ends that is not well.
+/// Reports errors and warnings on the command line.
 enum Failure {
   /// Bad input: one line on standard error, exit code 2.
   static func badInput(_ message: String) -> Never {

@@ -5,8 +5,8 @@ import Engine
 import Platform
 import Scenarios
 
-/// `orrery fuzz`: random clusters, loads and faults against the invariants, then healing and the
-/// demand that everything converges; and clients of etcd alone, whose history must be linearizable.
+/// `orrery fuzz`: checks invariants and convergence under random clusters, workloads and faults,
+/// and checks that standalone etcd is linearizable.
 struct FuzzCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "fuzz", abstract: "Random faults against the invariants, over seeds.",
@@ -88,6 +88,6 @@ struct FuzzCommand: ParsableCommand {
     }
   }
 
-  /// Written at once, so that what was found is seen when the rest is cut short.
+  /// Unbuffered, so that findings are visible even if the run is interrupted.
   private func say(_ text: String) { StandardStream.output.print(text + "\n") }
 }

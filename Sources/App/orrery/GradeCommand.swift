@@ -16,7 +16,8 @@ struct GradeCommand: ParsableCommand {
   @Option(help: "Your copy of the lesson file. Default: the lesson that each file names.")
   var lesson: String?
 
-  /// A lesson that only a learner's file names may not use files outside its folder.
+  /// Loads a lesson. It may use files outside its folder only if it was given with `--lesson`, not
+  /// merely named in a learner's file.
   private func load(_ name: String) throws(ManifestProblem) -> Lesson {
     guard lesson != nil else { return try LessonLibrary.load(name) }
     return try LessonLibrary.load(name) { Console.disclose($0, asksFirst: false) }

@@ -5,7 +5,7 @@ import Platform
 ///
 /// Where the system refuses any step, the heap simply keeps small pages.
 enum HugePages {
-  /// Address space only: memory is used as it is touched.
+  /// Reserves address space only; pages are allocated when first touched.
   private static let heapBytes: Int = 1 << 30
   /// A small cluster fits below this offset, and keeps small pages.
   private static let smallBytes: Int = 16 << 20
@@ -20,7 +20,7 @@ enum HugePages {
       typealias Mallopt = @convention(c) (Int32, Int32) -> Int32
       let mallopt: Mallopt = unsafeBitCast(symbol, to: Mallopt.self)
 
-      // The advice covers only what is mapped, so grow the heap once and keep it from shrinking.
+      // `madvise` covers only mapped memory, so grow the heap once and keep it from shrinking.
       _ = mallopt(mmapLimit, 0)
       let block: UnsafeMutableRawPointer? = malloc(heapBytes)
       _ = mallopt(mmapLimit, defaultMmapLimit)

@@ -51,7 +51,7 @@ struct InputFiles {
           scenario = try ScenarioReader.read(trees, file: path)
         }
       }
-      // Objects of unknown kinds do not stop the others, if there are any.
+      // Objects of unknown kinds are fatal only if there are no other objects.
       let refusals: [ManifestProblem] = files.joined().compactMap(\.refusal)
       if let first = refusals.first, refusals.count == files.joined().count { throw first }
       paths += Set(files.joined().map(\.location.file))

@@ -44,7 +44,7 @@ struct LessonCommand: ParsableCommand {
   @Option(help: "The most frames per second, 1 to 60. Default: 30.") var fps: Int?
   @Option(help: "Write the session as an asciicast.") var cast: String?
   @Option(help: "The configuration file.") var config: String?
-  /// Accepted as the dashboard accepts it; a scene always opens paused.
+  /// Accepted for consistency with the dashboard, and ignored: a scene always opens paused.
   @Flag(help: .hidden) var paused: Bool = false
 
   func validate() throws {

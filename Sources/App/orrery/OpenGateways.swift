@@ -39,7 +39,7 @@ struct OpenGateways {
     private func openEtcd(_ members: [String], stopped: [String], _ mailbox: Mailbox)
       -> EtcdListeners
     {
-      // A user who asks only for the Kubernetes API does not mind where etcd listens.
+      // If only the Kubernetes API was requested, etcd may fall back to any free port.
       let mayMove: Bool = etcdListen == nil && (listen != nil || kubeconfig != nil)
       return Self.bind("--etcd-listen", at: address, mayMove: mayMove) {
         let gateway: EtcdListeners = EtcdListeners(at: $0, mailbox: mailbox)
@@ -95,7 +95,7 @@ struct OpenGateways {
         }
       }
       if let path { text += ExternalShell.exportLine(kubeconfig: path) + "\n" }
-      // Written at once, because scripts read the addresses while the server runs.
+      // Unbuffered, because scripts read the addresses while the server runs.
       StandardStream.output.print(text)
       return OpenGateways(dispatcher: GatewayGroup(dispatchers), kubeconfig: path)
     }

@@ -3,7 +3,7 @@ import Engine
 import Platform
 import Scenarios
 
-/// The `orrery` command: reads arguments and hands over.
+/// The `orrery` command, which dispatches to its subcommands.
 @main
 struct Orrery: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -21,10 +21,9 @@ struct Orrery: ParsableCommand {
     ],
     defaultSubcommand: DashboardCommand.self)
 
-  /// As ArgumentParser's own, except that what is wrong with the arguments is bad input like any
-  /// other: one line and exit code 2.
+  /// Like ArgumentParser's `main`, but reports invalid arguments as one line with exit code 2.
   static func main() {
-    // A file that may not grow any further is an error of its write, as a full disk is.
+    // Make exceeding the file size limit a write error instead of a fatal signal.
     signal(SIGXFSZ, SIG_IGN)
     HugePages.enable()
     do {
@@ -74,8 +73,8 @@ struct ClusterOptions: ParsableArguments {
     }
   }
 
-  /// `spec` with what was said on the command line in place of what it says. Ends the program
-  /// where the flags of both don't go together.
+  /// `spec` with the command-line options applied on top. Exits if the resulting etcd flags are
+  /// inconsistent.
   func applied(to spec: ClusterSpec) -> ClusterSpec {
     var result = spec
     let topology = etcd.flatMap(ClusterSpec.EtcdTopology.init(rawValue:)) ?? spec.etcd

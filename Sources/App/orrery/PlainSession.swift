@@ -6,13 +6,14 @@ import Platform
 import Ncurses
 import Session
 
-/// `orrery --plain`: no screen. What happens comes as sentences, one a line; what is typed is done.
+/// `orrery --plain`: a line-based mode that prints one sentence per event and reads commands from
+/// standard input.
 struct PlainSession {
   private var narrator: Narrator
   private let span: Span?
   private var pending: [UInt8] = []
   private var isInputOpen = true
-  /// Somebody takes what is said.
+  /// False once a write to standard output has failed.
   private var isHeard = true
   private let record: OutputFile?
 
@@ -26,7 +27,7 @@ struct PlainSession {
   }
 
   mutating func run() {
-    // Whoever reads may go away, whoever typed may press Ctrl-C: the recording is written first.
+    // Handle a closed pipe and Ctrl-C in the loop, so that the recording is saved before exit.
     signal(SIGPIPE, SIG_IGN)
     Terminal.listenForEnd()
     while !narrator.isOver(after: span), isHeard, !Terminal.isAskedToEnd {
@@ -35,11 +36,11 @@ struct PlainSession {
         DispatchTime.now().uptimeNanoseconds / 1000 < now + 30_000
       }
       for sentence in narrator.takeSentences() { say(sentence) }
-      // Between two looks at the world there is time to hear what is typed.
+      // Poll standard input between simulation slices.
       for line in lines(waiting: narrator.isHurried ? 0 : narrator.gateway == nil ? 50 : 5) {
         narrator.submit(line)
       }
-      // Time stands, and nobody is left to let it go on.
+      // Exit if the clock is paused and no more input can arrive to resume it.
       if !isInputOpen, narrator.isStill { break }
     }
     for sentence in narrator.takeSentences() { say(sentence) }
@@ -54,7 +55,7 @@ struct PlainSession {
     }
   }
 
-  /// Whole lines that came on standard input within the time.
+  /// Waits up to `milliseconds` for standard input, and returns the complete lines.
   private mutating func lines(waiting milliseconds: Int32) -> [String] {
     guard isInputOpen else {
       if milliseconds > 0 { usleep(UInt32(milliseconds) * 1000) }

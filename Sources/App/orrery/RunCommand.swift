@@ -8,7 +8,7 @@ import KubeAPI
 import Manifests
 import Scenarios
 
-/// `orrery run`: the dashboard's world without the dashboard.
+/// `orrery run`: runs a simulation without the dashboard.
 struct RunCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "run",

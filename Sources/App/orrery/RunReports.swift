@@ -3,14 +3,14 @@ import Engine
 import KubeAPI
 import Scenarios
 
-/// What `--output text` prints: what was done and what came of it, in the order of time.
+/// The `--output text` report: actions and expectation results in chronological order.
 struct TextReport {
   let text: String
 
   init(_ runner: ScenarioRunner) {
     let world = runner.world
     var lines: [String] = []
-    // What the last command printed need not be said again by an expectation of it.
+    // The last command's output, which a failed expectation need not repeat.
     var printed = ""
     for entry in runner.entries {
       switch entry {
@@ -33,7 +33,7 @@ struct TextReport {
     text = lines.joined(separator: "\n").escapingControls + "\n"
   }
 
-  /// What stands below a line with a time.
+  /// The indent for actions and detail lines.
   private static let indent = "     "
 
   private static func lines(_ act: ScenarioRunner.Act) -> [String] {
@@ -47,7 +47,7 @@ struct TextReport {
     {
       lines.append(line.isEmpty ? "" : "\(indent)\(line)")
     }
-    // The end of the last line begins no other.
+    // Drop the empty element after a trailing newline.
     if act.output.isEmpty || act.output.utf8.last == UInt8(ascii: "\n") { lines.removeLast() }
     return lines
   }

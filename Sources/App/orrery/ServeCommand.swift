@@ -47,7 +47,7 @@ struct ServeCommand: ParsableCommand {
       ending.follow()
     }
 
-    /// The world at the moment the ports open: booted, at rest, and gone through its scenario.
+    /// Boots the cluster, waits for convergence, and runs the input files or the demo.
     private func world() -> World {
       var scenario = Scenario(name: "serve")
       if files.isEmpty {
@@ -66,8 +66,8 @@ struct ServeCommand: ParsableCommand {
       return runner.world
     }
 
-    /// SIGINT and SIGTERM ask the loop to end. Once all is closed the process ends by the signal, as
-    /// etcd does: whoever sent it sees that it was followed (130 and 143 in a shell).
+    /// Stops the server loop on SIGINT or SIGTERM. After cleanup, the process re-raises the signal
+    /// as etcd does, so a shell sees exit status 130 or 143.
     private struct Ending {
       private final class Received: Sendable {
         let number = Atomic<Int32>(0)

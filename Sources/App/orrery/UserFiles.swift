@@ -5,13 +5,13 @@ import Manifests
 import TerminalCore
 import Themes
 
-/// The user's own files: configuration, themes, history, the last copy.
+/// The user's files: configuration, themes, command history and the last copied text.
 struct UserFiles {
   let configuration: Configuration
   let themes: [ThemeDefinition]
 
-  /// Reads `config.yaml` and the themes beside it. Ends the process with one line and exit code 2
-  /// where something in them is wrong.
+  /// Reads `config.yaml` and the themes next to it. Exits with a one-line error and code 2 if any
+  /// is invalid.
   init(configurationPath: String?) {
     let folder: String = Paths.userFolder("XDG_CONFIG_HOME", fallback: ".config")
     let path = configurationPath ?? Paths.join(folder, "config.yaml")
@@ -56,18 +56,18 @@ struct UserFiles {
 
   // MARK: State
 
-  /// Lines typed before, the oldest first.
+  /// The command history, oldest first.
   static var history: [String] {
     (PrivateFolder.state.read("history") ?? "").split(separator: "\n").suffix(500).map(String.init)
   }
 
-  /// Keeps them; what can't be kept is no reason to complain.
+  /// Saves the command history, ignoring write errors.
   static func keep(history: [String]) {
     guard !history.isEmpty else { return }
     write(history.suffix(500).joined(separator: "\n") + "\n", as: "history")
   }
 
-  /// The last copy, for terminals that take none.
+  /// Saves the last copied text to a file, for terminals without clipboard support.
   static func keep(clip: String) { write(clip, as: "clip") }
 
   private static func write(_ text: String, as name: String) {

@@ -9,7 +9,7 @@ public enum LessonLibrary {
     String(cString: orrery_lesson_id($0))
   }
 
-  /// The built-in ID that `name` means, in either case.
+  /// The built-in ID that matches `name`, ignoring case.
   public static func id(matching name: String) -> String? {
     ids.first { $0.lowercased() == name.lowercased() }
   }

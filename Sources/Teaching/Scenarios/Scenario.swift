@@ -4,13 +4,14 @@ import Engine
 import KubeAPI
 import Manifests
 
-/// A scenario: a cluster, and what is done to it and expected of it, in order.
+/// A cluster specification and a sequence of actions and expectations.
 public struct Scenario: Sendable {
   public var name: String
   public var title: String
   public var cluster: ClusterSpec
   public var steps: [ScenarioStep]
-  /// The timeline begins at power-on and not on a cluster at rest, as that of a recording.
+  /// Whether the steps start at power-on, as in a recording, rather than after the cluster
+  /// converges.
   public var startsAtPowerOn = false
   /// The revision of the engine that recorded it.
   public var engineRevision: Int?
@@ -28,13 +29,13 @@ public struct Scenario: Sendable {
 
 /// One line of a scenario's timeline.
 public struct ScenarioStep: Sendable {
-  /// What a step does, or asks of the world.
+  /// The action or check that a step performs.
   public enum Action: Sendable {
     case apply([ManifestDocument])
     /// kubectl's arguments, and the exit code expected of it (nil: any).
     case kubectl([String], exitCode: Int32?)
-    /// The words of etcdctl, etcdutl or etcd, the program first; what it reads from standard input;
-    /// and the exit code expected of it.
+    /// The arguments of etcdctl, etcdutl or etcd (program name first), its standard input, and the
+    /// expected exit code.
     case etcdctl([String], input: String?, exitCode: Int32?)
     case fail(Fault)
     case heal(Fault.Target)
@@ -44,19 +45,17 @@ public struct ScenarioStep: Sendable {
     case request(APIRequest)
     /// Any other input as it was recorded.
     case input(Input)
-    /// Nothing but the moment of the step; where a digest is given, the world must have it.
+    /// Only advances to the step's time. If a digest is given, the world's digest must match it.
     case reach(digest: String?)
     case wait(Span)
-    /// Outside etcd clients begin to read and write, as chance from the seed has it; stop asking; or
-    /// what they saw is judged.
+    /// Starts or stops the external etcd clients, or checks their history.
     case etcdClients(EtcdClientsStep)
-    /// Goes on until it holds; gives up after `timeout`.
+    /// Advances time until the predicate holds, and fails after `timeout`.
     case until(Predicate, timeout: Span)
     /// Must hold now, or become true within the span.
     case expect(Predicate, within: Span)
   }
 
-  /// The life of the outside etcd clients.
   public enum EtcdClientsStep: Sendable, Equatable {
     case start(seed: UInt64)
     case stop
@@ -68,16 +67,17 @@ public struct ScenarioStep: Sendable {
   public var source: String
   /// Where a command looks for the files that it names.
   public var files: FileScope = FileScope()
-  /// The moment at which it is done: virtual time since power-on, after so many deliveries.
+  /// When the step runs: the virtual time since power-on, and the number of events delivered by
+  /// then.
   public var at: Tick?
   public var events: UInt64?
   /// The command that sent a recorded input.
   public var command: RecordedCommand?
   /// What a `kubectl` or `etcdctl` step must print somewhere, on either stream.
   public var expectedOutput: String?
-  /// How long the step may take, where it says so: a command is interrupted then.
+  /// The step's time limit, if specified. A command that exceeds it is interrupted.
   public var timeout: Span?
-  /// At most so many of the pods that a fault chooses by their labels suffer.
+  /// The maximum number of pods affected by a fault with a label selector.
   public var count: Int?
 
   public init(_ action: Action, source: String = "") {
@@ -85,7 +85,7 @@ public struct ScenarioStep: Sendable {
     self.source = source
   }
 
-  /// How long `until` and `kubectl` may take where nothing is said. A stuck rollout is given up
-  /// after ten minutes, and `kubectl rollout status` is to say so.
+  /// The default time limit for `until` and `kubectl`. It exceeds the ten-minute progress deadline,
+  /// so that `kubectl rollout status` can report a stuck rollout.
   public static let defaultTimeout = Span.minutes(30)
 }

@@ -5,7 +5,7 @@ import Kubectl
 import Manifests
 import Scenarios
 
-/// A length of virtual time. The standard library has a `Span` too.
+/// A length of virtual time. The alias avoids a clash with the standard library's `Span`.
 typealias TimeSpan = Basics.Span
 
 /// One interactive run of a cluster: its timeline, how time passes, and the running commands.
@@ -14,17 +14,17 @@ typealias TimeSpan = Basics.Span
 public struct ClusterSession: Sendable {
   public struct Options: Sendable {
     public var spec = ClusterSpec()
-    /// A cluster that is there already, to be opened instead of a new one.
+    /// An existing cluster to open instead of booting a new one.
     public var world: World?
-    /// What is applied once the cluster is up.
+    /// The manifests to apply once the cluster is up.
     public var manifests: [ManifestDocument] = []
-    /// The namespace of commands that name none; empty for `default`.
+    /// The namespace for commands that do not specify one; empty means `default`.
     public var namespace: String = ""
     public var speed = Speed.real
     public var isPaused = false
-    /// Opens at power-on instead of on a cluster at rest.
+    /// Opens at power-on instead of after the cluster has converged.
     public var isCold = false
-    /// Steps of a scenario, to be proposed one by one.
+    /// Scenario steps to offer to the user one at a time.
     public var steps: [ScenarioStep] = []
     /// A bug put into the world on purpose, for tests.
     public var plantedBug: PlantedBug?
@@ -38,9 +38,9 @@ public struct ClusterSession: Sendable {
   package internal(set) var meter: SpeedMeter = SpeedMeter()
   package internal(set) var seek: Seek?
   package internal(set) var slowMotion: SlowMotion?
-  /// The last frame ended before all the virtual time it owed had passed.
+  /// Whether the last frame simulated less virtual time than the speed required.
   var fellShort: Bool = false
-  /// Virtual time owed, in thousandths of a microsecond.
+  /// The fraction of virtual time carried to the next frame, in thousandths of a microsecond.
   var remainder: UInt64 = 0
   /// Real microseconds at the last `advance`.
   var realNow: UInt64 = 0
@@ -51,13 +51,14 @@ public struct ClusterSession: Sendable {
   var startsPaused: Bool
   package internal(set) var guide: Guide?
   var lessonPlayback: LessonPlayback?
-  /// The timeline starts at a scene, without the inputs since power-on.
+  /// Whether the timeline starts at a lesson scene, and so lacks the inputs since power-on.
   package internal(set) var isLessonCluster: Bool = false
-  /// Outside clients may have seen the present, so a search must not be undone.
+  /// Whether a gateway is open. If so, a search must not be undone, because external clients may
+  /// have seen the later state.
   var hasGateway: Bool = false
   package internal(set) var clients: [ExternalClient] = []
 
-  /// Per-second figures of the current branch.
+  /// Per-second statistics of the current branch.
   package internal(set) var track: TimeTrack = TimeTrack()
   var otherTracks: [BranchID: TimeTrack] = [:]
   var trackBranch: BranchID = 0
@@ -94,21 +95,22 @@ public struct ClusterSession: Sendable {
 
   public var isBooting: Bool { setup.map { $0.isFast && $0.stage != .done } ?? false }
 
-  /// Whether something goes on without a key: else the program may sleep until the next one.
+  /// Whether the session has work to do without user input. If not, the program may sleep until the
+  /// next key.
   public var isBusy: Bool {
     isRunning || isBooting || seek != nil || (command?.isAwaited ?? false)
   }
 
-  /// Whether time stands or is slowed, so that the eye can follow what takes milliseconds.
+  /// Whether time is paused or slower than real time, so that millisecond-scale events are visible.
   public var isSlow: Bool { !isRunning || slowMotion != nil || speed.step < Speed.real.step }
 
-  /// Whether it wants all the time it can get.
+  /// Whether the simulation needs all available CPU time.
   public var isHurried: Bool { isBooting || seek != nil || (isRunning && fellShort) }
 
-  /// The namespace of commands that name none.
+  /// The namespace for commands that do not specify one.
   package var defaultNamespace: String { kubectlContext.defaultNamespace }
 
-  /// What has happened since the last call.
+  /// Returns and clears the pending events.
   package mutating func takeEvents() -> [SessionEvent] {
     defer { events = [] }
     return events

@@ -1,11 +1,11 @@
-/* Gives the terminal back in every way out, and saves what was said on stderr.
+/* Restores the terminal on every exit path, and preserves the output on stderr.
  *
- * Two kinds of signal: those of a bug end the process where it stands, those that ask it to end
- * are handed to the loop, which then has its say on files; one that gets no answer ends it too.
+ * Crash signals end the process immediately. Termination signals are passed to the main loop, so
+ * that it can save its files; if it does not exit in time, an alarm ends the process.
  *
- * A handler may only use async-signal-safe calls: it writes a fixed string that turns every mode
- * off, restores the line settings, shows the end of what stderr got while the screen was up, and
- * lets the signal take its course. */
+ * A handler may use only async-signal-safe calls. It writes a fixed string that turns every mode
+ * off, restores the termios settings, prints the tail of the captured stderr, and re-raises the
+ * signal. */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <poll.h>
@@ -23,7 +23,7 @@ static const char reset_modes[] =
   "\033[?2026l\033[?1006l\033[?1002l\033[?1000l\033[?1004l\033[?2004l"
   "\033[0m\033(B\033[?7h\033[?1l\033>\033[?25h\033[?1049l\r\033[0m";
 
-/* Bugs first, then those that ask, then the one that says that nobody answered. */
+/* Crash signals first (BUG_COUNT of them), then termination signals, then the timeout alarm. */
 static const int fatal_signals[] = {
   SIGSEGV, SIGBUS, SIGILL, SIGTRAP, SIGABRT, SIGFPE, SIGSYS,
   SIGQUIT, SIGTERM, SIGHUP, SIGINT, SIGALRM,
@@ -32,19 +32,19 @@ enum {
   SIGNAL_COUNT = sizeof fatal_signals / sizeof fatal_signals[0],
   BUG_COUNT = 7,
   TAIL = 8192,
-  PATIENCE_SECONDS = 3, /* of one who asks the process to end */
+  PATIENCE_SECONDS = 3, /* grace period after a termination signal */
 };
 
 static struct sigaction old_actions[SIGNAL_COUNT];
-static volatile sig_atomic_t asked; /* the signal that asks for the end, or 0 */
-static volatile sig_atomic_t listening; /* somebody looks at it */
-static char note[1024];             /* what is said besides when a bug ends the process */
+static volatile sig_atomic_t asked; /* the pending termination signal, or 0 */
+static volatile sig_atomic_t listening; /* a main loop is polling `asked` */
+static char note[1024];             /* extra text to print on a crash */
 static struct termios saved_settings;
 static volatile sig_atomic_t armed;
 static bool has_handlers;
 static int tty = -1;
-static int captured = -1;    /* the file that stands for stderr */
-static int real_stderr = -1; /* what stderr was */
+static int captured = -1;    /* the temporary file that replaces stderr */
+static int real_stderr = -1; /* the original stderr */
 static char tail[TAIL];
 
 void orrery_write_all(int descriptor, const char *bytes, size_t count) {
@@ -62,7 +62,7 @@ void orrery_write_all(int descriptor, const char *bytes, size_t count) {
   }
 }
 
-/* Copies the end of the captured stderr to where stderr goes. */
+/* Copies the tail of the captured output to the original stderr. */
 static void show_captured(void) {
   if (captured < 0) return;
   off_t end = lseek(captured, 0, SEEK_END);
@@ -97,11 +97,11 @@ static void on_fatal(int number) {
     for (int i = 0; i < BUG_COUNT; i++)
       if (fatal_signals[i] == number) say_bug(number);
   }
-  /* The alarm rang for one who asked: it is their signal that ends the process. */
+  /* The grace period expired, so exit with the original termination signal. */
   if (number == SIGALRM && asked != 0) number = asked;
   for (int i = 0; i < SIGNAL_COUNT; i++)
     if (fatal_signals[i] == number) sigaction(number, &old_actions[i], NULL);
-  /* ncurses' own handler of these would end with exit(1): who asked must see that it was heard. */
+  /* ncurses' handler would call exit(1), hiding from the parent which signal ended the process. */
   if (number == SIGTERM || number == SIGINT || number == SIGALRM) signal(number, SIG_DFL);
   sigset_t mine;
   sigemptyset(&mine);
@@ -111,7 +111,7 @@ static void on_fatal(int number) {
   sigprocmask(SIG_UNBLOCK, &mine, NULL);
 }
 
-/* The loop is told, and given a while; who asks twice will not wait. */
+/* Wakes the main loop and starts the grace period. A second signal ends the process at once. */
 static void on_asked(int number) {
   if (asked != 0 || !listening) return on_fatal(number);
   asked = number;
@@ -136,7 +136,8 @@ void orrery_end_listen(void) {
 }
 
 void orrery_crash_note(const char *text) {
-  /* Read by a handler of this very thread: never seen half written but as a shorter text. */
+  /* Write the first byte last, so that a signal handler on this thread never sees a partial
+   * note. */
   note[0] = 0;
   atomic_signal_fence(memory_order_seq_cst);
   strncpy(note + 1, text + (text[0] != 0), sizeof note - 2);
@@ -148,7 +149,7 @@ void orrery_end_by(int number) {
   if (number == 0) return;
   alarm(0);
   signal(number, SIG_DFL);
-  /* Whoever started this may have had it blocked. */
+  /* The signal may be blocked in the mask inherited from the parent. */
   sigset_t mine;
   sigemptyset(&mine);
   sigaddset(&mine, number);
@@ -188,7 +189,7 @@ void orrery_crash_arm(int output, const struct termios *settings, bool handlers)
       atexit(on_exit_restore);
     }
     capture_stderr();
-    /* A stack overflow has no stack left to handle it on. */
+    /* Use an alternate stack, so that the handler can run after a stack overflow. */
     static char stack[65536];
     stack_t alternate = {.ss_sp = stack, .ss_size = sizeof stack};
     sigaltstack(&alternate, NULL);
@@ -201,7 +202,7 @@ void orrery_crash_arm(int output, const struct termios *settings, bool handlers)
       bool asks = number == SIGTERM || number == SIGHUP || number == SIGINT;
       action.sa_handler = asks ? on_asked : on_fatal;
       sigaction(fatal_signals[i], NULL, &old_actions[i]);
-      /* What the caller ignores (nohup) stays ignored. */
+      /* Signals that the parent ignored (as nohup does) stay ignored. */
       if (old_actions[i].sa_handler != SIG_IGN) sigaction(fatal_signals[i], &action, NULL);
     }
   }
@@ -213,7 +214,7 @@ void orrery_crash_disarm(void) {
   armed = 0;
   listening = 0;
   if (has_handlers) {
-    /* The handler that the alarm is for goes. */
+    /* Cancel the alarm before removing its handler. */
     alarm(0);
     for (int i = 0; i < SIGNAL_COUNT; i++) sigaction(fatal_signals[i], &old_actions[i], NULL);
     has_handlers = false;

@@ -14,7 +14,7 @@
 #include "input.h"
 #include "internal.h"
 
-/* Codes of our own for define_key: above everything that ncurses gives out itself. */
+/* Custom codes for define_key, above the range that ncurses uses. */
 enum {
   CODE_BASE = 8192, /* + key * 8 + modifiers */
   CODE_PASTE_START = CODE_BASE + 1024,
@@ -36,7 +36,7 @@ static size_t paste_count, paste_room;
 static int held; /* mouse button that is down */
 static wint_t pushed;
 static bool has_pushed;
-static WINDOW *keys; /* a pad: reading from any other window draws first, and a stale picture */
+static WINDOW *keys; /* a pad, because reading from a window would redraw a stale frame */
 
 void orrery_term_wake(void) {
   int saved = errno;
@@ -86,7 +86,7 @@ static void listen(int number, void (*handler)(int), struct sigaction *old) {
   action.sa_handler = handler;
   sigemptyset(&action.sa_mask);
   sigaction(number, NULL, old);
-  /* A shell without job control has it ignored: then there is nothing to come back from. */
+  /* Keep an ignored signal ignored: a shell without job control could not resume us. */
   if (old->sa_handler != SIG_IGN) sigaction(number, &action, NULL);
 }
 
@@ -102,7 +102,7 @@ void orrery_input_signals(bool on) {
   listen(SIGCONT, on_continue, &old_continue);
 }
 
-/* The pipe lives as long as the process: a thread may wake while the screen closes. */
+/* The pipe is never closed, because a thread may write to it while the screen closes. */
 static void open_pipe(void) {
   if (wake_read >= 0) return;
   int ends[2];
@@ -324,7 +324,7 @@ static bool decode_code(wint_t code, orrery_event *event) {
   default:
     if (code >= KEY_F(1) && code <= KEY_F(24))
       return set_key(event, ORRERY_KEY_FUNCTION + (int)(code - KEY_F0), 0);
-    return false; /* KEY_RESIZE too: the size is looked at elsewhere */
+    return false; /* includes KEY_RESIZE, which take_resize handles */
   }
 }
 
@@ -340,7 +340,7 @@ static int read_code(wint_t *code) {
 static bool decode_character(wint_t c, orrery_event *event) {
   switch (c) {
   case 27: {
-    /* Esc with something right behind it, in the same batch, is alt. */
+    /* Esc followed by another key in the same read means Alt. */
     wint_t next = 0;
     int status = read_code(&next);
     if (status == ERR || next == 27) {
@@ -375,10 +375,10 @@ static bool decode_character(wint_t c, orrery_event *event) {
   return true;
 }
 
-/* Takes the next event out of what ncurses has read; false when there is none.
+/* Decodes the next event from ncurses' input; returns false if there is none.
  *
- * Known limit: once ncurses has seen the beginning of a mouse report it reads the rest of it with
- * a blocking read, so a report that was cut short waits for the next byte. */
+ * Known limit: ncurses reads the rest of a mouse report with a blocking read, so a truncated report
+ * blocks until the next byte. */
 static bool decode_next(orrery_event *event) {
   for (;;) {
     wint_t code = 0;
@@ -407,7 +407,7 @@ static bool take_resize(orrery_event *event) {
     return false;
   if (size.ws_row == LINES && size.ws_col == COLS) return false;
   resizeterm(size.ws_row, size.ws_col);
-  /* What the terminal shows after a change of size is its own affair. */
+  /* The terminal's contents are undefined after a resize, so force a full redraw. */
   clearok(curscr, TRUE);
   event->kind = ORRERY_EVENT_RESIZE;
   event->x = size.ws_col;
@@ -415,7 +415,7 @@ static bool take_resize(orrery_event *event) {
   return true;
 }
 
-/* What a signal asked for. Being stopped ends with an event of its own: all is drawn anew. */
+/* Handles pending signals. Resuming after a stop emits a resize event to force a redraw. */
 static bool take_signal(orrery_event *event) {
   if (orrery_crash_asked() != 0) {
     event->kind = ORRERY_EVENT_HANGUP;
@@ -426,7 +426,7 @@ static bool take_signal(orrery_event *event) {
     stop_asked = 0;
     orrery_screen_stop(false);
   } else {
-    /* Stopped without having been asked (SIGSTOP): the shell has set the terminal its own way. */
+    /* Resumed after SIGSTOP: the shell may have changed the terminal modes. */
     was_continued = 0;
     orrery_screen_return();
   }
@@ -444,7 +444,7 @@ void orrery_term_next_event(int timeout_ms, orrery_event *event) {
     return;
   }
   if (take_signal(event)) return;
-  /* ncurses keeps a queue of its own that poll cannot see, so it is emptied first. */
+  /* Drain ncurses' internal queue first, because poll cannot see it. */
   if (take_resize(event) || decode_next(event)) return;
   struct pollfd sources[2] = {
     {.fd = in_descriptor, .events = POLLIN}, {.fd = wake_read, .events = POLLIN},
@@ -462,7 +462,7 @@ void orrery_term_next_event(int timeout_ms, orrery_event *event) {
   if (ready <= 0) return;
   if (sources[0].revents & POLLIN) {
     int waiting = 0;
-    /* Readable with nothing in it: the terminal is gone, poll would return at once for ever. */
+    /* Readable but empty means a hangup; poll would otherwise spin. */
     if (ioctl(in_descriptor, FIONREAD, &waiting) != 0 || waiting == 0) {
       event->kind = ORRERY_EVENT_HANGUP;
       return;

@@ -4,14 +4,14 @@
 
 void orrery_input_open(int input, int output);
 void orrery_input_close(void);
-/* The handlers for a changed window size, for being stopped and continued. */
+/* Installs or removes the handlers for SIGWINCH, SIGTSTP and SIGCONT. */
 void orrery_input_signals(bool on);
-/* Looks for a changed size at the next event; whoever calls has come back from being stopped. */
+/* Rechecks the window size at the next event. Call after resuming. */
 void orrery_input_check_size(void);
-/* Sleeps until a wake or the timeout, without reading the terminal. */
+/* Sleeps until orrery_term_wake or the timeout, without reading the terminal. */
 void orrery_input_sleep(int timeout_ms);
-/* screen.c: stops this process, or all of its job, with the terminal given back. */
+/* In screen.c. Restores the terminal and suspends this process or its whole job. */
 void orrery_screen_stop(bool whole_job);
-/* Takes the terminal again after something else had it. */
+/* Reclaims the terminal after a suspend or after another program used it. */
 void orrery_screen_return(void);
 #endif

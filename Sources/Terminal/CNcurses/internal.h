@@ -1,4 +1,4 @@
-/* What the .c files share. */
+/* Declarations shared by the .c files. */
 #ifndef ORRERY_INTERNAL_H
 #define ORRERY_INTERNAL_H
 
@@ -7,11 +7,11 @@
 extern const char orrery_terminfo_direct[];
 extern const char orrery_terminfo_256[];
 
-/* crash.c: gives the terminal back when the process dies. Call with the settings to restore. */
+/* In crash.c. Restores the terminal to the given settings if the process dies. */
 struct termios;
 void orrery_crash_arm(int output, const struct termios *settings, bool handlers);
 void orrery_crash_disarm(void);
-/* Writes all of it, however slow the terminal; may be called in a signal handler. */
+/* Writes all bytes, waiting up to a second at a time for a slow terminal. Async-signal-safe. */
 void orrery_write_all(int descriptor, const char *bytes, size_t count);
 
 #endif

@@ -1,4 +1,4 @@
-/* Apart from the others: term.h makes macros of common words. */
+/* A separate file, because term.h defines common words as macros. */
 #include "last_line.h"
 
 #include <curses.h>

@@ -1,7 +1,7 @@
-/* Colour pairs: our own table over init_extended_pair.
+/* A hash table of colour pairs on top of init_extended_pair.
  *
- * alloc_pair searches a tree on every call and gives up for good when its pairs are spent; this
- * is one hash look-up a run of cells, and it can start anew. */
+ * alloc_pair searches a tree on every call and fails permanently when it runs out of pairs. This
+ * table needs one lookup per run of cells, and can be reset. */
 #include "internal.h"
 #include "pairs.h"
 
@@ -29,7 +29,7 @@ void orrery_pairs_reset(bool is_direct) {
 
 int orrery_pairs_colors(void) { return colors; }
 
-/* Our colour as the terminfo entry in use counts it; -1 is the terminal's own. */
+/* Converts a cell colour to the terminfo entry's colour number; -1 is the default colour. */
 static int convert(uint32_t color) {
   int value = (int)(color & 0xFFFFFF);
   switch (color >> 24) {

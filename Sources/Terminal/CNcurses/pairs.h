@@ -3,10 +3,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Forgets every pair; after start_color, and whenever the table is full. A new screen may stand
- * at the address of an old one, so this must be called on each open. */
+/* Clears the table. Call after start_color and whenever the table is full. It must be called on
+ * every open, because a new screen may reuse the address of an old one. */
 void orrery_pairs_reset(bool is_direct);
 int orrery_pairs_colors(void);
-/* The pair for two colours of cells; -1 when the table is full. */
+/* The pair number for a cell's colours; -1 if the table is full. */
 int orrery_pairs_find(uint32_t foreground, uint32_t background);
 #endif

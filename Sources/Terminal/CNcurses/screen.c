@@ -27,7 +27,7 @@ static FILE *in_stream, *out_stream;
 static int out_descriptor = -1;
 static bool is_direct;
 static bool wants_mouse;
-static bool can_own_modes; /* the terminal takes private modes it may not know */
+static bool can_own_modes; /* the terminal safely ignores unknown private modes */
 static struct termios settings;
 
 bool orrery_locale_utf8(void) {
@@ -59,7 +59,7 @@ static void close_streams(void) {
   in_stream = out_stream = NULL;
 }
 
-/* Sets a variable for the time of newterm only, and gives the old value back. */
+/* Calls newterm with TERMINFO temporarily set to `entry`. */
 static SCREEN *new_screen(const char *type, const char *entry) {
   char *old = getenv("TERMINFO") != NULL ? strdup(getenv("TERMINFO")) : NULL;
   if (entry != NULL) setenv("TERMINFO", entry, 1);
@@ -73,7 +73,7 @@ static SCREEN *new_screen(const char *type, const char *entry) {
 }
 
 static orrery_open_status open_screen(const orrery_open_options *options) {
-  /* Set by some shells, they would freeze the size. */
+  /* Some shells export these, which makes ncurses ignore resizes. */
   unsetenv("LINES");
   unsetenv("COLUMNS");
   is_direct = false;
@@ -121,7 +121,7 @@ orrery_open_status orrery_term_open(const orrery_open_options *options) {
     return ORRERY_OPEN_UNKNOWN;
   }
   out_descriptor = fileno(out_stream);
-  /* Ours first: ncurses sets its own handlers only where none is. */
+  /* Install our handlers first: ncurses installs its own only for unhandled signals. */
   orrery_input_signals(true);
   orrery_open_status status = open_screen(options);
   if (status != ORRERY_OPEN_OK) {
@@ -153,7 +153,7 @@ static void end_screen(void) {
 void orrery_term_close(void) {
   if (screen == NULL) return;
   own_modes(false);
-  /* Else mode 1006 stays on: ncurses forgets it when nothing was read. */
+  /* Disable mouse mode 1006 explicitly: ncurses leaves it on if no input was read. */
   report_mouse(false);
   curs_set(1);
   orrery_input_close();
@@ -169,16 +169,16 @@ void orrery_term_close(void) {
 void orrery_screen_return(void) {
   bool mouse = wants_mouse;
   reset_prog_mode();
-  /* What the terminal shows is another's: the next flush draws everything. */
+  /* Another program has drawn on the terminal, so the next flush must redraw everything. */
   clearok(curscr, TRUE);
-  /* Off first: the other one may have turned off what ncurses believes to be on. */
+  /* Toggle the mouse mode, because the other program may have disabled it behind ncurses' back. */
   report_mouse(false);
   report_mouse(mouse);
   own_modes(true);
   orrery_input_check_size();
 }
 
-/* Gives the terminal back for a while; orrery_screen_return takes it again. */
+/* Releases the terminal until orrery_screen_return. */
 static void leave_screen(void) {
   bool mouse = wants_mouse;
   own_modes(false);
@@ -201,7 +201,7 @@ void orrery_screen_stop(bool whole_job) {
   handle_signal(SIGTSTP, SIG_DFL, &old);
   if (whole_job) kill(0, SIGTSTP);
   else raise(SIGTSTP);
-  /* Here again after SIGCONT. */
+  /* Execution resumes here after SIGCONT. */
   sigaction(SIGTSTP, &old, NULL);
   orrery_screen_return();
 }
@@ -210,7 +210,7 @@ void orrery_term_suspend(void) {
   if (screen != NULL) orrery_screen_stop(true);
 }
 
-/* Starts a program on the terminal, with signals as a shell would leave them; 0 when it can't. */
+/* Starts a program on the terminal with default signal handling. Returns 0 on failure. */
 static pid_t start_program(const char *const argv[]) {
   posix_spawn_file_actions_t files;
   posix_spawn_file_actions_init(&files);
@@ -260,7 +260,7 @@ static void return_from_program(void) {
 bool orrery_term_spawn(const char *const argv[]) {
   if (screen == NULL) return false;
   leave_screen();
-  /* What is typed at the other program is meant for it; a stop is meant for the whole job. */
+  /* Ctrl-C and Ctrl-\ should affect only the child; Ctrl-Z should stop the whole job. */
   handle_signal(SIGINT, SIG_IGN, &old_interrupt);
   handle_signal(SIGQUIT, SIG_IGN, &old_quit);
   handle_signal(SIGTSTP, SIG_DFL, &old_stop);
@@ -311,7 +311,7 @@ bool orrery_term_put_row(int y, const orrery_cell *cells, int count) {
   for (int x = 0; x < count; x++) {
     const orrery_cell *cell = &cells[x];
     if (cell->width == 0) continue;
-    /* Most of a picture is runs of blanks and of lines. */
+    /* Fast path for repeated cells: most of a frame is runs of blanks and lines. */
     if (cell->width == 1 && x > 0 && length < MAX_COLUMNS &&
         memcmp(cell, cell - 1, sizeof *cell) == 0) {
       row[length] = row[length - 1];
@@ -332,7 +332,7 @@ bool orrery_term_put_row(int y, const orrery_cell *cells, int count) {
     wchar_t text[3] = {(wchar_t)cell->scalar, (wchar_t)cell->mark, 0};
     int repeat = 1;
     if (cell->scalar >= 0x7F && wcwidth((wchar_t)cell->scalar) != cell->width) {
-      /* This libc knows another width: keep the grid, lose the character. */
+      /* libc disagrees about the width. Draw '?' instead, to keep the columns aligned. */
       text[0] = L'?';
       text[1] = 0;
       repeat = cell->width;

@@ -5,7 +5,7 @@
  * bce, rep and palette changes, with mouse reports 1006 and 1002. In the direct entry a colour
  * below 2^24 is RGB and 2^24 + n is slot n of the palette. Made with tic and infocmp -xQ2.
  *
- * They lack csr, too: with it ncurses scrolls whenever it can, without it only where idlok allows. */
+ * They also omit csr, so that ncurses scrolls only when idlok allows it. */
 #include "internal.h"
 
 const char orrery_terminfo_direct[] =

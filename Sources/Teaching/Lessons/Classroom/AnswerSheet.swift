@@ -6,7 +6,8 @@ import Scenarios
 
 /// One learner's predictions and actions (`kind: Answers`). It holds no results: grading replays it.
 public struct AnswerSheet: Sendable {
-  /// What the learner did before running a scene. Times and event counts start at its opening.
+  /// The learner's actions before running a scene. Times and event counts are relative to the start
+  /// of the scene.
   final class Attempt: Sendable {
     let actions: [(input: Input, at: Span, events: UInt64)]
     let duration: Span
@@ -21,7 +22,7 @@ public struct AnswerSheet: Sendable {
     var prediction: Int?
     var attempt: Attempt?
     var sawSolution: Bool = false
-    /// Where it was read from.
+    /// The position in the answers file, for error messages.
     var location: SourceLocation?
   }
 
@@ -34,7 +35,7 @@ public struct AnswerSheet: Sendable {
   public let lessonFile: String
   public let seed: UInt64?
   private(set) var engineRevision: Int = Recording.engineRevision
-  /// By scene index.
+  /// Keyed by scene index.
   var scenes: [Int: Entry] = [:]
 
   public init(_ lesson: Lesson) {
@@ -54,7 +55,7 @@ public struct AnswerSheet: Sendable {
     var entry: Entry = scenes[scene] ?? Entry(prediction: prediction)
     if let work {
       let end: Tick = min(work.now, start.now + Self.longestAttempt)
-      // A branch with another etcd topology counts its events from elsewhere.
+      // A branch with another etcd topology has unrelated event counts, so avoid an underflow.
       let actions: [(input: Input, at: Span, events: UInt64)] = work.inputs
         .filter { $0.at >= start.now && $0.at <= end && $0.events <= work.world.events }
         .map { ($0.input, $0.at - start.now, $0.events - min($0.events, start.events)) }
@@ -64,7 +65,7 @@ public struct AnswerSheet: Sendable {
 
   }
 
-  /// Takes what is new in a later sheet of the same lesson and seed. Returns whether anything was.
+  /// Merges in a later sheet of the same lesson and seed. Returns whether this sheet changed.
   public mutating func merge(_ later: AnswerSheet) -> Bool {
     guard later.lessonID == lessonID, later.seed == seed else { return false }
     var isChanged: Bool = false

@@ -7,7 +7,7 @@ import Scenarios
 public struct Gradebook: Sendable {
   public let lesson: Lesson
   private var sheets: [AnswerSheet] = []
-  /// By seed, so that a class on one seed opens each scene once.
+  /// Keyed by seed, so that sheets with the same seed share the work of opening each scene.
   private var loaders: [UInt64?: SceneLoader] = [:]
 
   public init(_ lesson: Lesson) { self.lesson = lesson }

@@ -2,7 +2,7 @@ import Engine
 import Manifests
 
 extension Lesson {
-  /// A Markdown worksheet without the answers. The lesson is played to fill in its figures.
+  /// A Markdown worksheet without the answers. Plays the lesson to fill in its measured values.
   public func handout() throws(ManifestProblem) -> String {
     var loader: SceneLoader = SceneLoader(self)
     var blocks: [String] = ["# \(id): \(title)"]

@@ -79,7 +79,7 @@ enum Condition: Sendable {
     self = .comparison(measure, bounds)
   }
 
-  /// What is wanted, in words.
+  /// A description of the condition.
   var text: String {
     switch self {
     case .predicate(let predicate): predicate.text

@@ -19,7 +19,7 @@ enum Figure: Sendable, Equatable {
     }
   }
 
-  /// What figures of one unit are ordered by; nil for text.
+  /// The number used to compare figures of the same unit; nil for text.
   var magnitude: Int? {
     switch self {
     case .number(let number), .bytes(let number): number
@@ -28,7 +28,7 @@ enum Figure: Sendable, Equatable {
     }
   }
 
-  /// Another amount of the same unit.
+  /// A figure with the same unit and the given magnitude.
   func with(magnitude: Int) -> Figure {
     switch self {
     case .number, .text: .number(magnitude)
@@ -58,7 +58,7 @@ public struct Figures: Sendable {
   /// `tree` with its references filled in. A value that is just one reference keeps its type.
   func fill(_ tree: YAMLTree, _ syntax: ScenarioSyntax) throws(ManifestProblem) -> YAMLTree {
     var filled: YAMLTree = tree
-    // Manifests use the same syntax for environment variables.
+    // Skip `apply`, because manifests use `$(name)` for environment variables.
     for (index, field) in tree.fields.enumerated() where field.key != "apply" {
       filled.fields[index].tree = try fill(field.tree, syntax)
     }

@@ -10,7 +10,7 @@ enum Instruction: Sendable {
   case wait(Span)
   /// `until`, `expect` or, with a name, `check`.
   case require(Condition, within: Span, checkpoint: String?)
-  /// `let`
+  /// A `let` step, which stores measurements under names.
   case measure([(name: String, measure: Measure)])
   case track([Tracker])
 

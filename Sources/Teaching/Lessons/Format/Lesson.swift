@@ -9,7 +9,7 @@ public struct Lesson: Sendable {
   public let title: String
   /// What the learner will be able to do afterwards.
   public let objective: String
-  /// Class time; nil if the file does not say.
+  /// The estimated class time; nil if the file does not give one.
   public let minutes: Int?
   /// The path of its file, or the ID of a built-in lesson.
   public let file: String
@@ -19,12 +19,12 @@ public struct Lesson: Sendable {
   public var scenes: [Scene]
 }
 
-/// One idea: what is said, what the learner predicts or does, what runs, and what it shows.
+/// One part of a lesson: narration, a prediction or task, the steps to run, and an explanation.
 public struct Scene: Sendable {
   /// The dashboard's views.
   public enum View: String, Sendable, CaseIterable {
     case overview, topology, nodes, pods, etcd, control, network, trace, next, beliefs
-    /// The trace, and after the run the steps of its last kubectl write.
+    /// Shows the trace, and after the run the steps of the scene's last kubectl write.
     case request
   }
 
@@ -32,7 +32,7 @@ public struct Scene: Sendable {
   public var view: View = .overview
   /// Narrows the view, as the `/` key does.
   public var filter: String = ""
-  /// The learner has only commands to go by until the scene has run.
+  /// Hides the cluster until the scene has run, so the learner must investigate with commands.
   public var isBlind: Bool = false
   /// A new cluster to boot; nil continues where the previous scene ended.
   public var cluster: ClusterSpec?
@@ -41,7 +41,7 @@ public struct Scene: Sendable {
   public var narration: String = ""
   public var prediction: Prediction?
   public var task: String?
-  /// Stands in for the learner's actions.
+  /// The model solution, which runs if the learner does not attempt the task.
   public var solution: [LessonStep] = []
   public var steps: [LessonStep] = []
   /// Shown only if every checkpoint holds.

@@ -6,13 +6,14 @@ import Scenarios
 /// Reads lesson files (`apiVersion: orrery/v1`, `kind: Lesson`).
 public struct LessonReader {
   private let syntax: ScenarioSyntax
-  /// Stand-ins for the figures defined so far, so that the steps that use them can be validated.
+  /// Placeholder values for the figures defined so far, used to validate the steps that refer to
+  /// them.
   private var figures: Figures = Figures()
 
-  /// The lesson in `bytes`; errors name `file`.
+  /// Parses the lesson in `bytes`. `file` is the name used in errors.
   ///
-  /// - Parameter disclose: hears which files the steps use, before any is opened. Without it, files
-  ///   outside the lesson's folder and the working directory are refused.
+  /// - Parameter disclose: called with the files that the steps use, before any is opened. If nil,
+  ///   files outside the lesson's folder and the working directory are refused.
   public static func read(bytes: [UInt8], file: String, disclose: (([FileUse]) -> Void)? = nil)
     throws(ManifestProblem) -> Lesson
   {
@@ -76,7 +77,7 @@ public struct LessonReader {
     if let field: YAMLTree = tree["predict"] { scene.prediction = try prediction(field) }
     if tree["task"] != nil || tree["solution"] != nil {
       scene.task = try prose(syntax.required("task", in: tree))
-      // What the solution measures is not there when a learner solves the task.
+      // Discard the solution's figures: they do not exist when a learner solves the task.
       let shared: Figures = figures
       scene.solution = try steps(syntax.required("solution", in: tree))
       figures = shared
@@ -132,7 +133,7 @@ public struct LessonReader {
 }
 
 extension ScenarioSyntax {
-  /// The single document of a file of this kind.
+  /// Parses a file that must contain exactly one document, of the given `kind`.
   func document(_ bytes: [UInt8], kind: String) throws(ManifestProblem) -> YAMLTree {
     let trees: [YAMLTree] = try YAMLTree.documents(bytes, file: file)
     guard let tree: YAMLTree = trees.first, tree["apiVersion"]?.json == .string("orrery/v1") else {

@@ -158,7 +158,7 @@ extension Measure {
     }
   }
 
-  /// The running member on `host`, or without a host the one that has applied the most.
+  /// The running member on `host`. If `host` is nil, the member that has applied the most entries.
   private static func member(_ host: String?, _ world: World) -> EtcdView? {
     world.etcdMemberNames.indices.compactMap { world.etcdView(at: $0) }
       .filter { host == nil || $0.name == host }.max { $0.applied < $1.applied }

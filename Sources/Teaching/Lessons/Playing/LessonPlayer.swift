@@ -2,8 +2,8 @@ import Basics
 import Engine
 import Manifests
 
-/// A learner's way through a lesson. The front end owns the timeline; a method that returns one
-/// asks the front end to show it instead.
+/// A learner's progress through a lesson. The front end owns the timeline; when a method returns a
+/// timeline, the front end must switch to it.
 public struct LessonPlayer: Sendable {
   public enum Phase: Sendable { case intro, running, result, summary }
 
@@ -19,9 +19,10 @@ public struct LessonPlayer: Sendable {
   public private(set) var solved: Set<Int> = []
   public private(set) var start: SceneLoader.Position
   private var loader: SceneLoader
-  /// The learner's work on a task, to return to if it does not pass.
+  /// The learner's submitted attempt, restored for a retry if it does not pass.
   private var submitted: Timeline?
-  /// Where the script left the timeline; nil once the learner has moved or changed it.
+  /// The timeline's position after the script's last step; nil once the learner has moved or
+  /// changed the timeline.
   private var undisturbed: Mark?
 
   private struct Mark: Equatable {
@@ -67,7 +68,7 @@ public struct LessonPlayer: Sendable {
     return true
   }
 
-  /// Opens a scene afresh.
+  /// Opens a scene in its initial state.
   public mutating func open(_ scene: Int) throws(ManifestProblem) -> Timeline {
     start = try loader.open(scene)
     (index, phase, choice, run, submitted) = (scene, .intro, nil, nil, nil)
@@ -106,7 +107,7 @@ public struct LessonPlayer: Sendable {
   public mutating func step(on timeline: inout Timeline) {
     guard phase == .running else { return }
     if undisturbed != Mark(timeline) { undisturbed = nil }
-    // After a rewind, the script continues from where it was.
+    // After a rewind, replay to the end of the timeline before continuing the script.
     guard !timeline.isInPast else {
       return timeline.advance(to: min(timeline.end, timeline.now + .seconds(1)))
     }

@@ -17,7 +17,8 @@ public struct SceneLoader: Sendable {
 
   public init(_ lesson: Lesson) { self.lesson = lesson }
 
-  /// Plays as much of the earlier scenes as this one builds on. Throws if a setup step fails.
+  /// Opens a scene, first playing the earlier scenes that it depends on. Throws if a setup step
+  /// fails.
   public mutating func open(_ index: Int) throws(ManifestProblem) -> Position {
     if let known: Position = starts[index] { return known }
     let scene: Scene = lesson.scenes[index]
@@ -74,7 +75,8 @@ public struct SceneLoader: Sendable {
     return (run, world)
   }
 
-  /// Keeps the end of an undisturbed run, so that the next scene need not play it again.
+  /// Caches the end state of a run that the learner did not alter, so that opening the next scene
+  /// need not replay it.
   public mutating func keepModel(_ run: ScriptRun, world: World, of index: Int) {
     if run.problem == nil { ends[index] = Position(world: world, state: run.state) }
   }

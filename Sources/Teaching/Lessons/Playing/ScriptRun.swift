@@ -26,7 +26,7 @@ public struct ScriptRun: Sendable {
   public struct Checkpoint: Sendable {
     public let name: String
     public internal(set) var holds: Bool = false
-    /// What was found; if it does not hold, also what was expected.
+    /// The observed value, plus the expected value if the checkpoint failed.
     public internal(set) var detail: String = "not reached"
   }
 
@@ -37,7 +37,7 @@ public struct ScriptRun: Sendable {
   public private(set) var problem: ManifestProblem?
   /// The step that stopped it names something that the cluster does not have.
   public private(set) var isInvalid: Bool = false
-  /// False samples each tracker only once, for a run whose checkpoints nobody reads.
+  /// If false, each tracker is sampled only once. For runs whose checkpoints are not read.
   var isTracking: Bool = true
 
   private let syntax: ScenarioSyntax

@@ -7,7 +7,7 @@ public protocol ScriptTarget {
   var world: World { get }
   var now: Tick { get }
   mutating func advance(to deadline: Tick)
-  /// Catches up with a runner that began with this target's world.
+  /// Brings this target to the state of a runner that started from this target's world.
   mutating func follow(_ runner: ScenarioRunner)
 }
 

@@ -40,8 +40,8 @@ struct Tracker: Sendable {
 }
 
 extension Lesson {
-  /// Whether a figure that this scene tracks can change how it ends, or what the scenes that continue
-  /// it say or do.
+  /// Whether a value tracked in this scene can affect its end state, or the text or steps of the
+  /// scenes that continue from it.
   func dependsOnTrackers(of index: Int) -> Bool {
     let own: [LessonStep] = scenes[index].solution + scenes[index].steps
     let names: [String] = own.flatMap { $0.tree["track"]?.fields.map(\.key) ?? [] }

@@ -3,20 +3,19 @@ import Engine
 import KubeAPI
 import Linearizability
 
-/// One seed of fuzzing etcd alone: a cluster of nothing but members, outside clients that read and
-/// write through random faults, and afterwards the question whether what they saw is possible.
+/// Fuzzes a standalone etcd cluster with one seed: external clients read and write while random
+/// faults are injected.
 ///
-/// Every answer goes into a history that must be linearizable; past reads and watches are held
-/// against what was applied; the invariants are watched throughout; and once everything is healed
-/// etcd must answer again.
+/// The client history must be linearizable, historical reads and watches must match the applied
+/// revisions, the invariants must hold throughout, and etcd must respond again once all faults are
+/// healed.
 public struct EtcdFuzzer: Sendable {
-  /// What came of one seed.
   public struct Result: Sendable {
     public let seed: UInt64
     public let breaches: [EtcdWorkload.Breach]
     public let violations: [InvariantMonitor.Violation]
     public let history: [Operation]
-    /// The search for an order was given up on some key.
+    /// The linearizability check ran out of budget on at least one key.
     public let isUndecided: Bool
     public let faults: Int
     public let pastReads: Int
@@ -24,17 +23,17 @@ public struct EtcdFuzzer: Sendable {
     public let events: UInt64
     public let virtualTime: Span
     public let digest: String
-    /// A scenario that does the same again.
+    /// A scenario that reproduces the run.
     public let scenario: FuzzScenario
 
     public var isGood: Bool { breaches.isEmpty && violations.isEmpty }
 
-    /// The names of the checks that found something, each once.
+    /// The names of the failed checks, without duplicates.
     public var findings: [String] {
       breaches.map(\.check.rawValue) + violations.map(\.rule.rawValue)
     }
 
-    /// One line where all is well; the evidence too where it is not.
+    /// A one-line summary, followed by the evidence for any failure.
     public var text: String {
       let answered = history.count { $0.isAnswered }
       let open = history.count { $0.outcome == .unknown }
@@ -63,7 +62,7 @@ public struct EtcdFuzzer: Sendable {
   private var faults = 0
   private var names: [String] { spec.machines.map(\.name) }
 
-  /// With a `bug` planted the run has something to find.
+  /// - Parameter bug: a bug to plant, for testing that the fuzzer detects it.
   public init(seed: UInt64, span: Span = .seconds(40), bug: PlantedBug? = nil) {
     self.seed = seed
     self.span = span
@@ -72,7 +71,7 @@ public struct EtcdFuzzer: Sendable {
     var spec = ClusterSpec(
       masters: 0, workers: 0, etcd: .external, etcdMembers: members, seed: seed)
     if prng.index(below: 2) == 0 {
-      // Small enough that followers that were away for a while are sent snapshots.
+      // Low thresholds, so that a follower that was down for a while needs a snapshot.
       spec.flags = [
         ClusterSpec.ComponentFlag(component: "etcd", name: "snapshot-count", value: "300"),
         ClusterSpec.ComponentFlag(
@@ -89,10 +88,10 @@ public struct EtcdFuzzer: Sendable {
     script.require("etcdClients: start\n    seed: \(seed)")
   }
 
-  /// Time for machines to start and members to elect.
+  /// Time allowed for the machines to boot and the members to elect a leader.
   static let boot = Span.seconds(15)
 
-  /// Goes through all of it; the same seed gives the same result.
+  /// Runs the whole test. The same seed gives the same result.
   public func run() -> Result {
     var copy = self
     return copy.go()
@@ -124,10 +123,11 @@ public struct EtcdFuzzer: Sendable {
     script.wait(span)
   }
 
-  /// All members run again, and clients are answered; then they stop, and watches catch up.
+  /// Waits for all members to run and checks that writes succeed. Then stops the clients and checks
+  /// that the watches catch up.
   private mutating func recover() {
     guard isClean else { return }
-    // A process that was killed often waits for minutes before it is started again.
+    // Restart backoff can delay a repeatedly killed process by minutes.
     let deadline = world.now + .minutes(6)
     while world.now < deadline, isClean, !allRun { advance(.seconds(1)) }
     advance(.seconds(10))
@@ -154,7 +154,7 @@ public struct EtcdFuzzer: Sendable {
   // MARK: Faults
 
   private mutating func act() {
-    // Never so many that nothing happens any more.
+    // Limit the number of active faults, so that the cluster still makes progress.
     let active = world.activeFaults
     if active.count > 3 || !active.isEmpty && prng.index(below: 3) == 0 {
       return give(.heal(active[prng.index(below: active.count)].target))
@@ -168,7 +168,8 @@ public struct EtcdFuzzer: Sendable {
     case 3: fail(Fault(.host(host), .cut))
     case 4: isolate(host)
     case 5:
-      // A leader that does not know yet that it leads no more, the longer the slower its clock.
+      // Create a stale leader. With a slow clock, it takes longer to notice that it lost
+      // leadership.
       let leader = world.leaders(of: "etcd").first ?? host
       if prng.index(below: 2) == 0 {
         fail(Fault(.clock(leader), .rate(perMillion: 300_000 + prng.index(below: 700_000))))
@@ -183,7 +184,7 @@ public struct EtcdFuzzer: Sendable {
     case 10: fail(Fault(.disk(host), .slow(prng.span(.milliseconds(10), .seconds(2)))))
     case 11: fail(Fault(.clock(host), .rate(perMillion: 700_000 + prng.index(below: 600_000))))
     case 12:
-      // All at once: whatever was acknowledged is on a disk.
+      // Power off all members at once. Every acknowledged write must survive on disk.
       for name in names { fail(Fault(.host(name))) }
       advance(prng.span(.milliseconds(10), .seconds(1)))
       give(.healAll)
@@ -191,13 +192,13 @@ public struct EtcdFuzzer: Sendable {
       let up = prng.span(.milliseconds(200), .seconds(2))
       fail(Fault(link, .flap(up: up, down: prng.span(.milliseconds(200), .seconds(3)))))
     case 14:
-      // Asked to end: a leader hands over first.
+      // Graceful shutdown: a leader transfers leadership first.
       fail(Fault(.process(host: host, name: "etcd"), .terminate))
     default: break
     }
   }
 
-  /// The others don't reach it, the clients do.
+  /// Partitions a member from its peers. Clients can still reach it.
   private mutating func isolate(_ host: String) {
     for other in names where other != host {
       fail(Fault(.link(from: host, to: other, isOneWay: false)))

@@ -2,21 +2,21 @@ import Basics
 import Engine
 import MVCC
 
-/// What the store held at every revision, read off the world as members apply: what past reads and
-/// watches are held against. It sees each revision once, as the first member to apply it has it.
+/// The store's contents at every revision, used as the reference for checking historical reads and
+/// watches. Each revision is copied once, from the first member that applies it.
 struct EtcdLedger: Sendable {
   struct Line: Sendable, Equatable {
     let revision: Int64
     let key: String
-    /// Nil where the key was deleted.
+    /// Nil if the key was deleted.
     let value: String?
   }
 
-  /// In the order of revisions.
+  /// Sorted by revision.
   private(set) var lines: [Line] = []
   private(set) var revision: Int64 = 1
 
-  /// Reads what was applied since the last time.
+  /// Appends the revisions applied since the last call.
   mutating func read(_ world: World) {
     guard world.monitor.appliedRevision > revision, let store = world.store else { return }
     var position = store.firstPosition(atOrAfter: revision + 1)
@@ -29,7 +29,7 @@ struct EtcdLedger: Sendable {
     revision = store.revision
   }
 
-  /// The place of the first line at or after `revision`.
+  /// The index of the first line at or after `revision`.
   func position(atOrAfter revision: Int64) -> Int {
     lines.partitioningIndex { $0.revision >= revision }
   }

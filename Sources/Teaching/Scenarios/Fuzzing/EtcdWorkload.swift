@@ -4,22 +4,22 @@ import Etcd
 import Linearizability
 import MVCC
 
-/// Outside clients of etcd, each on some member's endpoint: writers and readers of a few keys, whose
-/// answers make a history; a reader of past revisions, one that compacts, and watchers, whose
-/// answers are held against the ledger at once.
+/// External etcd clients, each connected to one member. Writers read and write a few keys and
+/// record their operations in a history. Other clients read old revisions, compact and watch; their
+/// responses are checked against the ledger on arrival.
 ///
-/// None of them asks twice: an error is a failure or leaves the outcome open, exactly as etcd's
-/// errors imply. After an open outcome the client goes on under another name, for the operation may
-/// still be under way.
+/// Clients never retry. Depending on the etcd error, an operation has either failed or has an
+/// unknown outcome. After an unknown outcome the client takes a new ID, because the operation may
+/// still be in flight.
 public struct EtcdWorkload: Sendable {
-  /// Something that must not be, with the name of the check that found it.
+  /// A failed check and its evidence.
   public struct Breach: Sendable, Equatable {
     public let check: Check
     public let at: Tick
     public let evidence: String
   }
 
-  /// What is checked, in the words of a report.
+  /// The checks. Reports print the raw values.
   public enum Check: String, Sendable, CaseIterable {
     case linearizable = "etcd is linearizable"
     case revisionOrder = "revisions grow in real time"
@@ -32,24 +32,23 @@ public struct EtcdWorkload: Sendable {
 
   struct Client: Sendable {
     let role: Role
-    /// Its name in the history.
+    /// The client's ID in the history.
     var name: Int
     var connection: UInt64?
     var member = ""
-    /// The request under way, and when the client gives it up.
+    /// The request in flight and its deadline.
     var request: (number: UInt64, asked: Asked, deadline: Tick)?
-    /// When it asks next.
+    /// When the client sends its next request.
     var nextAt: Tick
-    /// A writer's knowledge of each key: what its last read found.
+    /// The last value and revision that a writer saw for each key.
     var known: [Known?]
-    /// A watcher's place in the ledger: the next line it must be told of. Nil while it does not
-    /// watch.
+    /// The index of the next ledger line that a watcher must receive; nil if it has no watch.
     var watchPosition: Int?
     var watchStart: Int64 = 0
-    /// When it was asked for.
+    /// When the watch was requested.
     var watchAskedAt = Tick.zero
 
-    /// When something is to be done for it.
+    /// When the client next acts: its request times out, or it sends a new one.
     var due: Tick { request.map(\.deadline) ?? nextAt }
   }
 
@@ -59,7 +58,7 @@ public struct EtcdWorkload: Sendable {
   }
 
   enum Asked: Sendable {
-    /// A line of the history.
+    /// An operation, identified by its index in `history`.
     case operation(Int, key: Int)
     case past(Int64, isSerializable: Bool)
     case compaction
@@ -68,14 +67,14 @@ public struct EtcdWorkload: Sendable {
 
   public private(set) var history: [Operation] = []
   public internal(set) var breaches: [Breach] = []
-  /// Past reads and watch events that were held against the ledger.
+  /// The numbers of historical reads and watch events checked against the ledger.
   public internal(set) var pastReads = 0
   public internal(set) var watchEvents = 0
   var clients: [Client]
   /// What the clients sent during the latest `advance`.
   private(set) var log: InputLog = InputLog()
   var ledger = EtcdLedger()
-  /// No compaction beyond this was asked for.
+  /// The highest revision for which compaction was requested.
   var compacted: Int64 = 0
   var prng: PRNG
   let members: [String]
@@ -102,7 +101,7 @@ public struct EtcdWorkload: Sendable {
 
   // MARK: Time
 
-  /// Lets the world go on to `deadline` with the clients at work.
+  /// Advances the world to `deadline` while running the clients.
   public mutating func advance(_ world: inout World, to deadline: Tick) {
     log = InputLog()
     while true {
@@ -118,10 +117,10 @@ public struct EtcdWorkload: Sendable {
     }
   }
 
-  /// Nobody asks for anything new; watches go on.
+  /// Stops new requests. Watches continue.
   public mutating func stop() { isStopping = true }
 
-  /// Takes what came for any client; true where something did.
+  /// Handles the pending events of all clients. Returns whether there were any.
   private mutating func collect(_ world: inout World) -> Bool {
     var any = false
     for number in clients.indices {
@@ -130,7 +129,7 @@ public struct EtcdWorkload: Sendable {
       }
       any = true
       for event in world.takeEtcdEvents(connection) {
-        // A client that gave up its connection hears nothing more of it.
+        // Ignore the remaining events if the client has closed this connection.
         guard clients[number].connection == connection else { break }
         take(event, number, &world)
       }
@@ -166,7 +165,7 @@ public struct EtcdWorkload: Sendable {
 
   private mutating func act(_ number: Int, _ world: inout World) {
     if clients[number].request != nil {
-      // It has waited long enough, as a client with a deadline does.
+      // The request timed out.
       hangUp(number, &world)
       return
     }
@@ -229,7 +228,8 @@ public struct EtcdWorkload: Sendable {
       action = .delete
       request = .deleteRange(DeleteRangeRequest(key: key))
     default:
-      // As Kubernetes writes: only over what was read, and the answer tells what was there instead.
+      // Compare and swap on the last seen revision, as Kubernetes does. A conflict returns the
+      // current value.
       let known = clients[number].known[which] ?? Known(value: nil, modRevision: 0)
       action = .compareAndSwap(expected: known.value, value: value)
       request = .txn(
@@ -261,7 +261,7 @@ public struct EtcdWorkload: Sendable {
     case .past(let revision, let isSerializable):
       answeredPast(revision, isSerializable, response, number, world)
     case .watch:
-      // A member that is being stopped refuses it.
+      // A member that is shutting down rejects the watch.
       if case .failure = response { clients[number].watchPosition = nil }
     case .compaction: break
     }
@@ -298,8 +298,8 @@ public struct EtcdWorkload: Sendable {
     }
   }
 
-  /// Whether an error says that the request had no effect and will have none. A time-out does not,
-  /// nor does a server that stops: what was proposed may be in the log.
+  /// Whether the error guarantees that the request never takes effect. A timeout or a server
+  /// shutdown does not, because the proposal may already be in the log.
   private static func isCertain(_ error: EtcdError) -> Bool {
     switch error.code {
     case .invalidArgument, .resourceExhausted, .failedPrecondition, .notFound, .outOfRange: true
@@ -322,7 +322,7 @@ public struct EtcdWorkload: Sendable {
     _ = try? log.apply(.etcdClose(client: connection), to: &world)
   }
 
-  /// The connection is over; what was under way stays open.
+  /// Closes the connection. The outcome of any request in flight stays unknown.
   private mutating func hangUp(_ number: Int, _ world: inout World) {
     if clients[number].request != nil { rename(number) }
     clients[number].request = nil
@@ -332,7 +332,8 @@ public struct EtcdWorkload: Sendable {
 
   // MARK: Verdict
 
-  /// Judges the history; call it at the end.
+  /// Checks the history at the end of a run. Returns false if the linearizability check ran out of
+  /// budget.
   public mutating func judge(_ world: World, budget: Int = 3_000_000) -> Bool {
     if let text = RevisionOrder.breach(in: history) { breach(.revisionOrder, world, text) }
     switch LinearizabilityChecker(budget: budget).check(history) {

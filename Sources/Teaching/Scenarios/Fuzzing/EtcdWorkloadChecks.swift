@@ -3,7 +3,7 @@ import Engine
 import Etcd
 import MVCC
 
-// The clients whose answers are held against the ledger: past reads, compactions and watches.
+// The clients that are checked against the ledger: historical reads, compactions and watches.
 
 extension EtcdWorkload {
   private static let prefix = Key("k")
@@ -23,7 +23,7 @@ extension EtcdWorkload {
     ledger.read(world)
     let oldest = max(compacted, 1)
     guard ledger.revision > oldest else { return }
-    // The compacted revision itself must still be readable: it is asked for more often.
+    // Favour the compaction revision itself, an edge case that must still be readable.
     let revision =
       prng.index(below: 4) == 0
       ? oldest : oldest + Int64(prng.below(UInt64(ledger.revision - oldest + 1)))
@@ -59,7 +59,7 @@ extension EtcdWorkload {
         .pastReads, world,
         "\(member) refused a read at revision \(revision) as compacted; "
           + "\(compacted) is all that was asked for")
-    // A member that lags may not have it yet, but not after it has asked the leader.
+    // A lagging member may lack the revision in a serializable read, but not in a linearizable one.
     case .failure(.futureRevision) where !isSerializable:
       breach(
         .pastReads, world, "\(member) has no revision \(revision), which was applied before")
@@ -77,7 +77,7 @@ extension EtcdWorkload {
 
   // MARK: Watches
 
-  /// Opens a watch from somewhere in the past; once it has caught up it is opened anew now and then.
+  /// Starts a watch at a random uncompacted revision, unless the client already has one.
   mutating func watch(_ number: Int, _ world: inout World) {
     guard clients[number].watchPosition == nil else { return }
     ledger.read(world)
@@ -114,11 +114,12 @@ extension EtcdWorkload {
     clients[number].watchPosition = position
   }
 
-  /// At the end, with everything healed and nobody writing: watches that are open have told all.
+  /// Checks that every open watch has delivered all its events. Call after faults are healed and
+  /// writes have stopped.
   public mutating func judgeWatches(_ world: World) {
     ledger.read(world)
     for client in clients where client.role == .watcher && client.request == nil {
-      // A member looks after watches that begin in the past ten times a second.
+      // A member syncs lagging watchers only every 100 ms, so skip new watches.
       guard world.now - client.watchAskedAt >= .seconds(1) else { continue }
       guard let position = client.watchPosition, position < ledger.lines.count else { continue }
       breach(

@@ -34,7 +34,7 @@ public struct FuzzScenario: Sendable {
   mutating func add(_ input: Input) {
     var recording: Recording = Recording(spec)
     let step: String = recording.action(input)
-    // Without the repair, any fault would keep the cluster from recovering.
+    // Keep the final repair: without it, any fault would keep the cluster from recovering.
     if case .healAll = input { require(step) } else { steps.append(.optional(step)) }
   }
 

@@ -2,7 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 
-/// The workloads that a fuzzer's seed runs beside its Deployments, and what a user does to them.
+/// The workloads that a fuzz run adds to its Deployments, and random user actions on them.
 struct FuzzWorkloads: Sendable {
   enum Action: Sendable {
     /// One object, as a line of YAML.
@@ -36,7 +36,7 @@ struct FuzzWorkloads: Sendable {
 
   mutating func setUp() -> [Action] { kinds.flatMap { create($0) } }
 
-  /// Something to do between two faults, or nothing.
+  /// The next action to perform between two faults, if any.
   mutating func next() -> Action? {
     guard !kinds.isEmpty, prng.chance(Ratio(2, 3)) else { return nil }
     let count: Int = prng.index(below: 5)

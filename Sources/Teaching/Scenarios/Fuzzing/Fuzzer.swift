@@ -4,14 +4,13 @@ import KubeAPI
 import Kubectl
 import Manifests
 
-/// One seed of fuzzing: a random cluster and load, random faults for a while, then everything is
-/// healed and has to converge. The invariants are watched throughout.
+/// Fuzzes a cluster with one seed: builds a random cluster and workload, injects random faults,
+/// then heals them all and requires convergence. The invariants are checked throughout.
 public struct Fuzzer: Sendable {
-  /// What came of one seed.
   public struct Result: Sendable {
     public let seed: UInt64
     public let violations: [InvariantMonitor.Violation]
-    /// What was still missing at the end; empty when it converged.
+    /// The convergence conditions still unmet at the end; empty if the cluster converged.
     public let missing: [String]
     public let faults: Int
     public let events: UInt64
@@ -22,7 +21,7 @@ public struct Fuzzer: Sendable {
 
     public var isGood: Bool { violations.isEmpty && missing.isEmpty }
 
-    /// One line where all is well; the evidence too where it is not.
+    /// A one-line summary, followed by the evidence for any failure.
     public var text: String {
       var line =
         "seed \(seed): \(isGood ? "ok" : "FAILED"), \(faults) faults, \(events) events, "
@@ -64,7 +63,7 @@ public struct Fuzzer: Sendable {
     world.powerOn()
   }
 
-  /// Goes through all of it; the same seed gives the same result.
+  /// Runs the whole test. The same seed gives the same result.
   public func run() -> Result {
     var copy = self
     return copy.go()
@@ -83,7 +82,7 @@ public struct Fuzzer: Sendable {
     }
     give(.healAll)
     repair()
-    // A cluster that could not write looks quiet at first.
+    // Wait first: a cluster that could not write has no recent writes, so it would look converged.
     wait(Convergence.quietSpan)
     scenario.require("until: converged\n    timeout: \(recovery.text)")
     world.advance(to: world.now + recovery, every: .seconds(1)) { world in

@@ -2,16 +2,19 @@ import Basics
 import KubeAPI
 import Linearizability
 
-/// Histories as text, for checkers of others: one operation a line, as JSON, in the order of calls.
+/// Exports a history for external checkers: one JSON operation per line, in call order.
 ///
 ///     {"client":3,"op":"put","key":"k1","value":"v17","call":12.034117,"return":12.035200,
 ///      "result":"ok","revision":40,"seed":7}
 ///
-/// `op` is put, get, delete or cas. `value` is what was written, or for a get what was read (null:
-/// no such key). A cas has `expected` (null: no such key), and where it did not hold `found`; a
-/// delete says in `existed` whether there was anything. `result` is ok, mismatch (of a cas), failed
-/// (without effect for certain) or unknown (it may take effect at any time after `call`, or never;
-/// `return` is null). Times are virtual seconds. Keys are independent; each begins as absent.
+/// - `op` is put, get, delete or cas.
+/// - `value` is the value written, or for a get the value read (null if the key is absent).
+/// - A cas has `expected` (null if the key must be absent), and `found` after a mismatch.
+/// - A delete has `existed`, which says whether the key was present.
+/// - `result` is ok, mismatch (cas only), failed (certainly had no effect) or unknown (may take
+///   effect at any time after `call`, or never; `return` is null).
+///
+/// Times are in virtual seconds. Keys are independent, and each is initially absent.
 public enum HistoryLines {
   public static func text(_ history: [Operation], seed: UInt64) -> String {
     let inOrder = history.enumerated().sorted {
@@ -57,7 +60,7 @@ public enum HistoryLines {
     return JSONValue.object(fields).text()
   }
 
-  /// Seconds to the microsecond.
+  /// Formats a time as seconds with microsecond precision.
   private static func number(_ tick: Tick) -> JSONValue {
     let fraction = String(tick.microseconds % 1_000_000)
     let zeros = String(repeating: "0", count: 6 - fraction.count)

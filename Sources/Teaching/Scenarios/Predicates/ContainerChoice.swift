@@ -1,16 +1,16 @@
 import Engine
 import KubeAPI
 
-/// Containers of pods whose names are drawn: `container/default/app=shop/web`. The selector stands
-/// in the place of the pod's name, which can hold no `=`.
+/// Targets that select containers by pod label, because pod names are generated:
+/// `container/default/app=shop/web`. The selector replaces the pod name, which cannot contain `=`.
 extension Fault.Target {
-  /// Reads such a target; nil where the text has no selector in it.
+  /// Parses a target with a label selector; nil if the text has no selector.
   static func choosing(_ text: String) throws(SelectorProblem) -> Fault.Target? {
     let parts = text.split(separator: "/", maxSplits: 2, omittingEmptySubsequences: false)
     guard parts.count == 3, parts[0] == "container", !parts[1].isEmpty,
       let equals = parts[2].lastIndex(of: "=")
     else { return nil }
-    // A label's key may have a slash in it, its value has none.
+    // A label key may contain a slash, but a label value cannot.
     let end = parts[2][equals...].firstIndex(of: "/") ?? parts[2].endIndex
     let selector = String(parts[2][..<end])
     _ = try LabelSelector(text: selector)
@@ -19,7 +19,7 @@ extension Fault.Target {
       name: String(parts[2][end...].dropFirst()))
   }
 
-  /// The pods it chooses by their labels; nil where it names what it means.
+  /// The predicate for the selected pods; nil if the target has no label selector.
   var choice: PodsPredicate? {
     guard case .container(let pod, _) = self, pod.name.contains("="),
       let selector = try? LabelSelector(text: pod.name)
@@ -30,8 +30,9 @@ extension Fault.Target {
     return pods
   }
 
-  /// What is to fail now: itself, or the container of every pod it chooses where one runs. Where
-  /// none does, the world refuses the fault and says why.
+  /// Expands a label selector to the matching running containers; other targets are returned as is.
+  /// If none is running, it still returns targets, so that the world rejects the fault with a
+  /// reason.
   func failing(in world: World) -> [Fault.Target] {
     let pods = choice?.matching(world) ?? []
     guard !pods.isEmpty else { return [self] }
@@ -39,13 +40,14 @@ extension Fault.Target {
     return (running.isEmpty ? pods : running).map { target(in: $0) }
   }
 
-  /// What is to be healed now: itself, or of the containers it chooses those that suffer.
+  /// Expands a label selector to the matching containers that have a fault; other targets are
+  /// returned as is.
   public func healing(in world: World) -> [Fault.Target] {
     guard let pods = choice?.matching(world) else { return [self] }
     return pods.map { target(in: $0) }.filter { world.isFailed($0) }
   }
 
-  /// The same container of one pod.
+  /// This target with its selector replaced by the name of `pod`.
   private func target(in pod: Pod) -> Fault.Target {
     guard case .container(_, let name) = self else { return self }
     return .container(pod: pod.key, name: name)
@@ -63,7 +65,7 @@ extension Fault.Target {
 }
 
 extension ScenarioStep {
-  /// The faults that `fault` of this step is now: one for each pod where it chooses them by labels.
+  /// Expands a fault with a label selector into one fault per pod, up to `count`.
   public func faults(_ fault: Fault, in world: World) -> [Fault] {
     fault.target.failing(in: world).prefix(count ?? .max).map { Fault($0, fault.effect) }
   }

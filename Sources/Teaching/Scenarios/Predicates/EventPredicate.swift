@@ -2,20 +2,20 @@ import Basics
 import Engine
 import KubeAPI
 
-/// Which Events are meant, and how often they were seen; what is nil is not asked.
+/// Selects Events and checks how often they occurred. Nil fields are ignored.
 public struct EventPredicate: Sendable {
   public var namespace = "default"
   public var reason: String?
   /// `Normal` or `Warning`.
   public var type: String?
-  /// The kind and the name of what they are about.
+  /// The kind and name of the involved object.
   public var kind: ResourceKind?
   public var name: String?
-  /// A part of their message.
+  /// A substring of the message.
   public var message: String?
-  /// Only those seen within this time are meant: an Event lives for an hour.
+  /// Matches only Events last seen within this span. Events are retained for an hour.
   public var since: Span?
-  /// Repeats are counted.
+  /// The minimum number of occurrences, including repeats of one Event.
   public var atLeast = 1
   public var isPresent = true
   public init() {}

@@ -3,34 +3,34 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// What a scenario waits for or expects: a question to a world that is true or false now.
+/// A condition on the current world, which a scenario waits for or expects.
 public indirect enum Predicate: Sendable {
   case pods(PodsPredicate)
   /// A node's condition.
   case node(String, condition: String, status: String)
-  /// A node's taint is there, or is not.
+  /// A node has, or does not have, a taint.
   case taint(node: String, key: String, effect: String?, isPresent: Bool)
   case deployment(ObjectKey, available: Int)
-  /// Ready endpoints of a service, over its slices.
+  /// The number of ready endpoints across a Service's EndpointSlices.
   case endpoints(ObjectKey, ready: Int)
   case leader(LeaderPredicate)
   case etcd(EtcdPredicate)
   /// A field of an object by kind, name and path.
   case field(ResourceKind, ObjectKey, path: String, Expected)
-  /// An object is there, or is not.
+  /// An object exists, or does not exist.
   case object(ResourceKind, ObjectKey, isPresent: Bool)
-  /// Rules of one node's kube-proxy for a service: how many endpoints it sends to.
+  /// The number of endpoints that one node's kube-proxy routes a Service to.
   case proxy(node: String, service: ObjectKey, endpoints: Int)
   /// `/readyz` of a host's API server.
   case apiServer(host: String, isReady: Bool)
-  /// Containers that run for pods etcd knows nothing of.
+  /// The number of running containers whose pods do not exist in etcd.
   case phantoms(Int)
   case access(AccessPredicate)
   case event(EventPredicate)
   case traffic(TrafficPredicate)
   case converged
 
-  /// What a field must be.
+  /// The expectation for a field's value.
   public enum Expected: Sendable {
     case equals(JSONValue)
     case exists(Bool)
@@ -38,38 +38,38 @@ public indirect enum Predicate: Sendable {
   }
 }
 
-/// Which pods are meant, and what must be true of them; what is nil is not asked.
+/// Selects pods and checks their state. Nil fields are ignored.
 public struct PodsPredicate: Sendable {
   public var selector = LabelSelector()
   public var namespace = "default"
-  /// A pod's own name, or nothing.
+  /// Selects only the pod with this name.
   public var name: String?
   public var count: Int?
   public var ready: Int?
   public var terminating: Int?
-  /// All that match are in this phase.
+  /// All selected pods must be in this phase.
   public var phase: String?
-  /// Only pods on this node are meant.
+  /// Selects only pods on this node.
   public var node: String?
-  /// Only pods on other nodes are meant.
+  /// Selects only pods that are not on this node.
   public var notOnNode: String?
   public init() {}
 }
 
-/// Who must lead a component.
+/// Checks which host is a component's leader.
 public struct LeaderPredicate: Sendable {
   /// `etcd`, `kube-scheduler`, `kube-controller-manager`, `cloud-controller-manager`.
   public var of: String
   /// The host that leads; nil means any.
   public var host: String?
-  /// A host that does not.
+  /// A host that must not be the leader.
   public var notHost: String?
-  /// Whether there is one at all.
+  /// Whether a leader must exist.
   public var exists = true
   public init(of component: String) { of = component }
 }
 
-/// What must be true of etcd; what is nil is not asked.
+/// Checks the health of etcd. Nil fields are ignored.
 public struct EtcdPredicate: Sendable {
   public var quorum: Bool?
   public var healthy: Int?
@@ -77,7 +77,7 @@ public struct EtcdPredicate: Sendable {
   public init() {}
 }
 
-/// The answer to a predicate: whether it holds, and what was found.
+/// The result of evaluating a predicate: whether it holds, and the observed state.
 public struct Finding: Sendable, Equatable {
   public let holds: Bool
   public let found: String
@@ -88,7 +88,7 @@ public struct Finding: Sendable, Equatable {
 }
 
 extension Predicate {
-  /// The question in words, as a failed expectation prints it.
+  /// A description of the predicate, as printed for a failed expectation.
   public var text: String {
     switch self {
     case .pods(let pods): return pods.text
@@ -119,7 +119,6 @@ extension Predicate {
     }
   }
 
-  /// Asks the world.
   public func evaluate(_ world: World) -> Finding {
     switch self {
     case .pods(let pods): return pods.evaluate(world)
@@ -182,7 +181,7 @@ extension Predicate {
     }
   }
 
-  /// What is found of a node, if there is one of that name.
+  /// Evaluates `look` on the named node. The finding is false if the node does not exist.
   private static func ask(_ name: String, _ world: World, _ look: (Node) -> Finding) -> Finding {
     let node = world.object(.node, ObjectKey(name: name))?.node
     return node.map(look) ?? Finding(false, "there is no node \(name)")
@@ -213,7 +212,6 @@ extension PodsPredicate {
     return who + ": " + (words.isEmpty ? "some exist" : words.joined(separator: ", "))
   }
 
-  /// The pods that are meant.
   func matching(_ world: World) -> [Pod] {
     world.objects(.pod).compactMap(\.pod).filter { pod in
       pod.metadata.namespace == namespace && (name == nil || pod.metadata.name == name)
@@ -224,7 +222,7 @@ extension PodsPredicate {
 
   func evaluate(_ world: World) -> Finding {
     let pods = matching(world)
-    // A pod that is going away is no longer counted as one of those wanted.
+    // Terminating pods do not count towards `count` or `ready`.
     let going = pods.count { $0.metadata.deletionTimestamp != nil }
     let staying = pods.filter { $0.metadata.deletionTimestamp == nil }
     let readyCount = staying.count { $0.status.conditions.isTrue("Ready") }
@@ -238,7 +236,7 @@ extension PodsPredicate {
       holds, "\(staying.count) pods, \(readyCount) ready, \(going) terminating\(states)")
   }
 
-  /// ` (1 Pending, 2 Running)`: how often each word is there, in their order; nothing where none is.
+  /// Counts each distinct word, in sorted order: ` (1 Pending, 2 Running)`. Empty for no words.
   private static func tally(_ words: [String]) -> String {
     let sorted = words.sorted()
     var parts: [String] = []

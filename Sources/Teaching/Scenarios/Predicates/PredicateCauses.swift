@@ -4,10 +4,10 @@ import Explain
 import Inspection
 import KubeAPI
 
-/// Why a predicate does not hold: the answer that the dashboard's `w` gives about what it asks for.
+/// Explains why a predicate does not hold, using the same queries as the dashboard's `w` key.
 extension Predicate {
-  /// The causes of what was found instead, the nearest first; empty where nothing is known of them.
-  /// What else happened lately is none.
+  /// The causes of the observed state, most direct first; empty if none is known. Unrelated recent
+  /// events are not included.
   func causes(in world: World) -> [String] {
     for question in questions(world) {
       let lines =
@@ -25,7 +25,8 @@ extension Predicate {
     case whyNot(WhyNotGoal)
   }
 
-  /// What is missing, what keeps it away and who acts next; empty where nothing is missing.
+  /// Describes the unmet condition, its blocker and the component that acts next; empty if all
+  /// conditions are met.
   private static func lines(of answer: WhyNot) -> [String] {
     answer.unmet == nil
       ? []
@@ -33,7 +34,7 @@ extension Predicate {
         + answer.answer().filter { $0.part != .met && $0.part != .missing }.map(\.text)
   }
 
-  /// What to ask, the most telling first: the next is asked where there is no answer.
+  /// The queries to try, most informative first. The first with a result is used.
   private func questions(_ world: World) -> [Question] {
     switch self {
     case .pods(let pods): return Self.questions(about: pods, world)
@@ -54,7 +55,8 @@ extension Predicate {
         ? [.whyNot(.leader(leader.of))] : [.why(.leader(leader.of))]
     case .etcd: return world.etcdHealth.hasQuorum ? [] : [.whyNot(.committed)]
     case .field(let kind, let key, let path, _):
-      // The last write of an object need not be about the field.
+      // Query the field if the object exists, because the object's last write may be unrelated to
+      // it.
       guard let object = world.object(kind, key) else {
         return [.why(.object(ObjectReference(kind, key)))]
       }
@@ -62,7 +64,7 @@ extension Predicate {
         ? [] : [.why(.field(ObjectReference(kind, key), path))]
     case .object(let kind, let key, let isPresent):
       let object = ObjectReference(kind, key)
-      // Who made it, or who took it away.
+      // Find out who deleted the missing object, or who created the unexpected one.
       return [.why(isPresent ? .object(object) : .field(object, "metadata.name"))]
     case .apiServer(let host, _):
       let server = world.host(named: host).flatMap { world.process(.apiServer, on: $0.id) }
@@ -81,7 +83,7 @@ extension Predicate {
     ObjectReference(.node, ObjectKey(name: name))
   }
 
-  /// Of the pods meant, the first that is not as wanted.
+  /// The queries about the first selected pod that is stuck terminating or is not ready.
   private static func questions(about wanted: PodsPredicate, _ world: World) -> [Question] {
     let pods = wanted.matching(world)
     let isStuck = (wanted.terminating ?? .max) < pods.count { $0.metadata.deletionTimestamp != nil }

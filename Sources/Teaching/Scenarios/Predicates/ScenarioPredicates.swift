@@ -4,9 +4,9 @@ import Inspection
 import KubeAPI
 import Manifests
 
-/// What `until` and `expect` of a scenario wait for and look at.
+/// Parses the predicates of `until` and `expect` steps.
 extension ScenarioReading {
-  /// How long something may take, by either word.
+  /// The two equivalent keys for a time limit.
   static let timeWords = ["within", "timeout"]
 
   func predicate(_ tree: YAMLTree) throws(ManifestProblem) -> Predicate {

@@ -3,7 +3,8 @@ import Engine
 import KubeAPI
 import Manifests
 
-/// `cluster:` of a scenario: how many machines of which kind, or a list of them.
+/// Parses a scenario's `cluster:` section, which gives machine counts by role or a list of
+/// machines.
 extension ScenarioReading {
   func cluster(_ tree: YAMLTree) throws(ManifestProblem) -> ClusterSpec {
     try check(

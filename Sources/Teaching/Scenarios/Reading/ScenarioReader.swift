@@ -3,9 +3,9 @@ import Engine
 import KubeAPI
 import Manifests
 
-/// Reads scenario files (`apiVersion: orrery/v1`, `kind: Scenario`), with the place of every error.
+/// Reads scenario files (`apiVersion: orrery/v1`, `kind: Scenario`). Errors include their location.
 public enum ScenarioReader {
-  /// True where the text is a scenario and no Kubernetes manifest.
+  /// Whether the documents are a scenario rather than Kubernetes manifests.
   private static func isScenario(_ trees: [YAMLTree]) -> Bool {
     trees.contains { $0["apiVersion"]?.json == .string("orrery/v1") }
   }
@@ -15,7 +15,7 @@ public enum ScenarioReader {
     try read(bytes: try ManifestReader.bytes(path: path), file: path)
   }
 
-  /// The scenario in `bytes`; `file` is what errors call them.
+  /// Parses the scenario in `bytes`. `file` is the name used in errors.
   public static func read(bytes: [UInt8], file: String) throws(ManifestProblem) -> Scenario {
     try read(try YAMLTree.documents(bytes, file: file), file: file)
   }
@@ -24,7 +24,7 @@ public enum ScenarioReader {
   public static func documents(
     ifScenario bytes: [UInt8], file: String
   ) throws(ManifestProblem) -> [YAMLTree]? {
-    // This spares most manifests a second parse.
+    // A cheap text search first, so that most manifests are not parsed twice.
     guard TextDecoding.text(bytes).utf8.firstRange(of: "orrery".utf8) != nil else { return nil }
     do throws(ManifestProblem) {
       let trees: [YAMLTree] = try YAMLTree.documents(bytes, file: file)
@@ -54,7 +54,7 @@ public enum ScenarioReader {
   }
 }
 
-/// One reading of one file.
+/// The state for parsing one scenario file.
 struct ScenarioReading {
   let file: String
   let tables: RecordingTables = RecordingTables()
@@ -109,7 +109,7 @@ struct ScenarioReading {
     return value
   }
 
-  /// Any number that 64 bits hold: half of them are too large for JSON's integers here.
+  /// Parses any `UInt64`. Values above `Int64.max` arrive as `.number` text, not as `.integer`.
   func seed(_ tree: YAMLTree) throws(ManifestProblem) -> UInt64 {
     let found: UInt64? =
       switch tree.json {

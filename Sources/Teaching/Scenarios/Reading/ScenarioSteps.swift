@@ -5,19 +5,19 @@ import KubeAPI
 import Kubectl
 import Manifests
 
-/// `timeline:` of a scenario: its steps, each a verb and what stands beside it.
+/// Parses a scenario's `timeline:` section. Each step is a verb with optional sibling fields.
 extension ScenarioReading {
-  /// What a step begins with.
+  /// The key that identifies a step's type.
   private enum Verb: String, CaseIterable {
     case apply, kubectl, fail, heal, kill, wait, until, expect
-    /// Steps of recordings.
+    /// These verbs are used by recordings.
     case reach, fault, request, message, client
     case etcdClients, etcdctl, etcdutl, etcd
     case addNode, removeNode, load
 
     static var names: String { allCases.map(\.rawValue).joined(separator: ", ") }
 
-    /// The fields that may stand beside it; `at` and `events` always may.
+    /// The sibling fields allowed with this verb, in addition to `at` and `events`.
     var companions: [String] {
       switch self {
       case .kubectl: ["exitCode", "output"] + ScenarioReading.timeWords
@@ -68,9 +68,8 @@ extension ScenarioReading {
     }
   }
 
-  /// - Parameters:
-  ///   - value: what the verb is said of.
-  ///   - step: the whole step, with what stands beside the verb.
+  /// - Parameter value: the value under the verb's key.
+  /// - Parameter step: the whole step, including the verb's sibling fields.
   private func action(
     _ verb: Verb, _ value: YAMLTree, beside step: YAMLTree
   ) throws(ManifestProblem) -> ScenarioStep.Action {
@@ -123,7 +122,7 @@ extension ScenarioReading {
     return Int32(try integer(field, 0...255))
   }
 
-  /// How long a step may take: as said beside its verb, or else in its predicate.
+  /// A step's time limit, read from the step itself or else from its predicate.
   private func limit(_ step: YAMLTree, _ value: YAMLTree) throws(ManifestProblem) -> Span? {
     for tree in [step, value] {
       for word in Self.timeWords {
@@ -155,7 +154,7 @@ extension ScenarioReading {
     }
   }
 
-  /// What a recording has as JSON.
+  /// Decodes a value that a recording stores as JSON.
   private func recorded<T>(
     _ tree: YAMLTree, _ decode: (JSONValue) throws(RecordingProblem) -> T
   ) throws(ManifestProblem) -> T {
@@ -164,7 +163,7 @@ extension ScenarioReading {
     }
   }
 
-  /// A fault by its words, as `fail` on the dashboard's command line has them.
+  /// Parses a fault in the syntax of the dashboard's `fail` command.
   private func recordedFault(_ tree: YAMLTree) throws(ManifestProblem) -> Fault {
     let words: [String] = ShellWords.split(try text(tree))
     do throws(FaultProblem) { return try Fault(words: words) } catch {
@@ -189,7 +188,7 @@ extension ScenarioReading {
     }
   }
 
-  /// A path beside this file, an object, or a list of objects.
+  /// Reads a path relative to this file, an inline object, or a list of objects.
   private func manifests(_ tree: YAMLTree) throws(ManifestProblem) -> [ManifestDocument] {
     var documents: [ManifestDocument] = []
     switch tree.json {
@@ -239,7 +238,7 @@ extension ScenarioReading {
     return fault
   }
 
-  /// Effects that have a figure.
+  /// The fault effects that take a value.
   private static let figures = [
     "delay", "loss", "slow", "offset", "rate", "flap", "jump", "overload", "crash", "probes",
   ]

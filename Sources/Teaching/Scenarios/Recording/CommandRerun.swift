@@ -6,7 +6,8 @@ import Kubectl
 
 /// A recorded kubectl command that runs again, while the recording's later inputs keep arriving.
 struct CommandRerun: Sendable {
-  /// How much longer than in the recording it may run. The user may have interrupted it.
+  /// How much longer than recorded the command may run. A limit is needed because the user may have
+  /// interrupted the original.
   private static let grace: Span = .seconds(10)
 
   /// The time of its last recorded request.
@@ -18,7 +19,8 @@ struct CommandRerun: Sendable {
   private var delayed: [(at: Tick, outgoing: KubectlInvocation.Outgoing)] = []
   private var open: [(id: UInt64, token: Int)] = []
 
-  /// False for a command that may need a file or an editor: only its requests hold what it read.
+  /// False for a command that may need a file or an editor, because that content is recorded only
+  /// in its requests.
   static func canRun(_ command: RecordedCommand) -> Bool {
     command.words.first == "kubectl"
       && KubectlInvocation.inputPaths(of: command.words, in: FileScope()).isEmpty

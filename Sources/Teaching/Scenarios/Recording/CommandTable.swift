@@ -3,7 +3,8 @@ import Engine
 import KubeAPI
 import Kubectl
 
-/// The command lines of one recording. A command's first input has its text; the others, its ID.
+/// The command lines of one recording. A command's first input stores the text, and later inputs
+/// refer to it by ID.
 struct CommandTable: Sendable {
   private var commands: [Int64: RecordedCommand] = [:]
   private var ids: [ObjectIdentifier: Int64] = [:]

@@ -3,14 +3,14 @@ import Etcd
 import KubeAPI
 import MVCC
 
-/// What etcd's clients and restores put into a world, as JSON in a recording: a list of a word and
-/// what belongs to it. Keys and values are base64, for they may be any bytes.
+/// Encodes etcd client inputs and restores for a recording, as a JSON array of a tag and its
+/// arguments. Keys and values are base64, because they may contain any bytes.
 enum EtcdCoding {
   typealias Problem = RecordingProblem
 
   // MARK: Inputs
 
-  /// Nil for an input that is none of etcd's.
+  /// Returns nil for an input that is not an etcd input.
   static func encode(_ input: Input, snapshots: inout SnapshotTable) -> JSONValue? {
     switch input {
     case .etcdOpen(let member): .array([.string("open"), .string(member)])
@@ -338,7 +338,7 @@ enum EtcdCoding {
     return number
   }
 
-  /// An ID of a member, which may be larger than a signed number.
+  /// Decodes a member ID, which may exceed `Int64.max`.
   private static func identity(_ parts: [JSONValue], _ index: Int) throws(Problem) -> UInt64 {
     switch try part(parts, index) {
     case .integer(let number): return UInt64(bitPattern: number)

@@ -2,10 +2,10 @@ import Basics
 import Engine
 import KubeAPI
 
-/// What was done to a world, as the text of a scenario file that replays it bit for bit.
+/// Writes a world's inputs as a scenario file that replays them bit for bit.
 ///
-/// A recording begins at power-on and says of every input at which tick it came and after how many
-/// deliveries: at one tick there may be some before it and some after.
+/// A recording starts at power-on. Each input has a tick and the number of events delivered before
+/// it, which orders the input among the events of the same tick.
 public struct Recording: Sendable {
   /// Identifies the engine's behaviour. Raise it in any release that changes a digest.
   public static let engineRevision: Int = 2
@@ -112,7 +112,7 @@ public struct Recording: Sendable {
       text += "    command: \(Self.yaml(commands.encode(command)))\n"
     }
     text += "    at: \(recorded.at.microseconds)us\n"
-    // An input carried over from another topology has no count until it has been played.
+    // An input copied from a branch with another topology has no event count until it is replayed.
     return recorded.events == .max ? text : text + "    events: \(recorded.events)\n"
   }
 
@@ -139,7 +139,7 @@ public struct Recording: Sendable {
     "\(id.due.microseconds), \(id.order), \(id.process)"
   }
 
-  /// The last lines: how far it went, and what the world was then.
+  /// The final step, with the end time and the world's digest.
   public func end(_ world: World) -> String {
     "  - reach: \(world.now.microseconds)us\n    events: \(world.events)\n"
       + "    digest: \"\(world.digest().hexadecimal)\"\n"
@@ -173,13 +173,13 @@ public struct Recording: Sendable {
   }
 }
 
-/// Something in a recording that can't be read back.
+/// An error in decoding a recording.
 struct RecordingProblem: Error {
   let message: String
 }
 
 extension JSONValue {
-  /// A number that may be too large for `integer`, as half of all seeds are.
+  /// Encodes a number that may exceed `Int64.max`, as seeds often do.
   public static func unsigned(_ number: UInt64) -> JSONValue {
     Int64(exactly: number).map { .integer($0) } ?? .number(String(number))
   }

@@ -5,9 +5,10 @@ import Kubectl
 
 /// Plays the recorded steps of a scenario.
 ///
-/// On the engine revision that recorded it, each input falls between the same two events as it did
-/// then. On any other, event counts, resource versions and generated names mean nothing: inputs go
-/// by their times, and kubectl commands that changed something run again from their command lines.
+/// On the engine revision that made the recording, each input falls between the same two events as
+/// it did originally. On other revisions, event counts, resource versions and generated names do
+/// not match, so inputs are applied by time, and mutating kubectl commands are rerun from their
+/// command lines.
 struct Replay: Sendable {
   typealias Act = ScenarioRunner.Act
 
@@ -157,7 +158,8 @@ struct Replay: Sendable {
 }
 
 extension Scenario {
-  /// Whether it was recorded. The oldest recordings have no revision, only event counts and a digest.
+  /// Whether the scenario is a recording. One without an engine revision is recognized by its event
+  /// counts.
   public var isRecording: Bool {
     engineRevision != nil || startsAtPowerOn && steps.contains { $0.events != nil }
   }
@@ -172,7 +174,7 @@ extension Scenario {
 }
 
 extension ScenarioStep {
-  /// The one input that this step stands for, if it does not depend on the world.
+  /// The step's input; nil if the step is not a single input or depends on the world's state.
   public var recordedInput: Input? {
     switch action {
     case .request(let request): .request(request)

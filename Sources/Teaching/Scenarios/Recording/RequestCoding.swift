@@ -1,7 +1,7 @@
 import Engine
 import KubeAPI
 
-/// Requests of people as JSON, for recordings: everything that an API server can see of one.
+/// Encodes users' API requests as JSON for recordings, with every field that an API server can see.
 enum RequestCoding {
   static func encode(_ request: APIRequest) -> JSONValue {
     var fields = JSONObject([

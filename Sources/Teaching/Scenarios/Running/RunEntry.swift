@@ -1,43 +1,43 @@
 import Basics
 import KubeAPI
 
-/// What a run leaves behind, a step after the other.
+/// The log entries that a scenario run produces.
 extension ScenarioRunner {
   public enum Entry: Sendable {
     case act(Act)
     case outcome(Outcome)
   }
 
-  /// Something that was done: a command, or what changed the cluster from outside.
+  /// A command that ran, or an external input that changed the cluster.
   public struct Act: Sendable {
     /// The exit code of a command that was interrupted, as by Ctrl-C.
     public static let interrupted: Int32 = 130
 
     public let source: String
     public let text: String
-    /// When it began, and when it was over.
+    /// The start and end times.
     public let at: Tick
     public let end: Tick
-    /// What a command printed on either stream.
+    /// A command's standard output and standard error.
     public internal(set) var output = ""
-    /// Nil for what is no command.
+    /// Nil if this is not a command.
     public internal(set) var exitCode: Int32?
 
-    /// How a command ended, to those who expected another end.
+    /// Describes how a command ended, for reporting an unexpected exit code.
     var ending: String {
       if exitCode == Self.interrupted { return "still running after \((end - at).brief)" }
       return output.isEmpty ? "exit code \(exitCode ?? 0), and nothing printed" : output
     }
   }
 
-  /// What came of an expectation.
+  /// The result of an expectation.
   public struct Outcome: Sendable {
     public let source: String
     public let text: String
     public let holds: Bool
     public let found: String
     public let at: Tick
-    /// The nearest causes of what was found instead, newest first.
+    /// The most direct causes of a failure, newest first.
     public let causes: [String]
   }
 

@@ -4,31 +4,32 @@ import Etcdctl
 import KubeAPI
 import Kubectl
 
-/// Runs a scenario on a world, step by step, and keeps what came of each expectation.
+/// Runs a scenario on a world, step by step, and records the result of each expectation.
 public struct ScenarioRunner: Sendable {
   public let scenario: Scenario
   public private(set) var world: World
-  /// What was done and what came of it, in the order of time.
+  /// The actions and expectation results, in chronological order.
   public private(set) var entries: [Entry] = []
   /// Every input the world was given.
   public var inputs: [Timeline.Recorded] { log.inputs }
   private var log: InputLog = InputLog()
   private var replay: Replay?
-  /// Told the current step, counted from 1, and the virtual time.
+  /// Called with the current step number (from 1) and the virtual time.
   public var onProgress: (@Sendable (Int, Tick) -> Void)?
   private var next = 0
-  /// Outside etcd clients at work.
+  /// The external etcd clients, once a step has started them.
   private var clients: EtcdWorkload?
-  /// As one kubectl leaves it to the next.
+  /// The context carried from one kubectl command to the next.
   private var context = KubectlContext()
 
-  /// The world of the scenario's cluster, booted and at rest: that is when a timeline begins.
+  /// Boots the scenario's cluster and waits for it to converge, unless the scenario starts at
+  /// power-on.
   public init(_ scenario: Scenario) {
     self.init(scenario, world: World(scenario.cluster))
     world.powerOn()
     if scenario.startsAtPowerOn { return }
     if scenario.cluster.masters.isEmpty {
-      // Etcd alone has nothing to converge on.
+      // Convergence does not apply to a standalone etcd cluster, so wait a fixed time.
       world.advance(to: .zero + EtcdFuzzer.boot)
     } else {
       world.converge(deadline: world.now + .minutes(5))
@@ -44,16 +45,15 @@ public struct ScenarioRunner: Sendable {
 
   public var isFinished: Bool { next >= scenario.steps.count }
 
-  /// Runs everything that is left. Stops at the first broken invariant, at an `until` that did not
-  /// come true and at a command that ended otherwise than expected, for what follows would mean
-  /// nothing.
+  /// Runs the remaining steps. Stops at a broken invariant, an `until` that times out or an
+  /// unexpected exit code, because later steps would be meaningless.
   public mutating func run() throws(ScenarioProblem) {
     while !isFinished, world.monitor.violations.isEmpty {
       guard try runNext() else { return }
     }
   }
 
-  /// Runs the next step; false when the scenario can't go on after it.
+  /// Runs the next step. Returns false if the scenario cannot continue.
   @discardableResult
   public mutating func runNext() throws(ScenarioProblem) -> Bool {
     let step = scenario.steps[next]
@@ -140,8 +140,8 @@ public struct ScenarioRunner: Sendable {
     entries.append(.act(Act(source: step.source, text: text, at: world.now, end: world.now)))
   }
 
-  /// What an input does; nil for what only looks, or meddles with messages: of those a recording
-  /// may have thousands.
+  /// Describes an input for the report. Returns nil for reads and low-level inputs such as message
+  /// delivery, because a recording may have thousands of them.
   static func words(_ input: Input) -> String? {
     switch input {
     case .fail(let fault): fault.text
@@ -154,7 +154,7 @@ public struct ScenarioRunner: Sendable {
     }
   }
 
-  /// A recording of this run, whole: what it was given, and what came of it.
+  /// A complete recording of this run: its inputs and final digest.
   public var recordingText: String {
     Recording(scenario.cluster).text(
       of: inputs, endingIn: world, name: scenario.name.isEmpty ? "recording" : scenario.name)
@@ -165,7 +165,7 @@ public struct ScenarioRunner: Sendable {
     keep("the world has digest \(digest)", holds: found == digest, found: "digest \(found)", step)
   }
 
-  /// Keeps what came of an expectation.
+  /// Records the result of an expectation.
   private mutating func keep(
     _ text: String, holds: Bool, found: String, causes: [String] = [], _ step: ScenarioStep
   ) {
@@ -232,7 +232,7 @@ public struct ScenarioRunner: Sendable {
       exitCode, step)
   }
 
-  /// Keeps a command; false where it did not end as expected.
+  /// Records a command and checks its result. Returns false if the exit code is unexpected.
   private mutating func judge(_ command: Act, _ exitCode: Int32?, _ step: ScenarioStep) -> Bool {
     entries.append(.act(command))
     if let exitCode, command.exitCode != exitCode {
@@ -248,7 +248,7 @@ public struct ScenarioRunner: Sendable {
   }
 }
 
-/// Something in a scenario that this world can't do, with the line it stands in.
+/// A scenario step that this world cannot perform, with its source location.
 public struct ScenarioProblem: Error, Sendable, Equatable {
   public let source: String
   public let message: String
@@ -258,7 +258,7 @@ public struct ScenarioProblem: Error, Sendable, Equatable {
   }
 }
 
-/// A world whose etcd clients' inputs are put down as they come.
+/// Gives etcd clients access to a world and logs their inputs.
 private struct RecordedAccess: EtcdAccess {
   var world: World
   var log: InputLog

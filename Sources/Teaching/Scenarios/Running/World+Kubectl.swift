@@ -4,9 +4,9 @@ import Engine
 import KubeAPI
 
 extension World {
-  /// Runs a command to its end, letting only as much virtual time pass as it takes, at most `span`.
+  /// Runs a command, advancing virtual time until it finishes or `span` has passed.
   ///
-  /// - Parameter willSend: hears of each request just before the world gets it.
+  /// - Parameter willSend: called just before each request is applied to the world.
   public mutating func run(
     _ invocation: inout KubectlInvocation, for span: Span,
     willSend: (APIRequest, World) -> Void = { _, _ in }
@@ -19,7 +19,7 @@ extension World {
       waiting.removeAll { entry in
         guard entry.at <= now else { return false }
         willSend(entry.outgoing.request, self)
-        // A request is never refused as an input, only answered.
+        // Applying a request never throws; errors arrive in the response.
         if case .some(.some(let id)) = try? apply(.request(entry.outgoing.request)) {
           if entry.outgoing.request.verb == .watch {
             invocation.watchNumber = id

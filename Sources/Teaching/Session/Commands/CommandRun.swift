@@ -5,8 +5,8 @@ import KubeAPI
 import Kubectl
 import Scenarios
 
-/// A command under way on a timeline: what it asks is sent, what is answered is handed to it, and
-/// nothing waits.
+/// A command running on a timeline. `pump` sends its requests and delivers its responses without
+/// blocking.
 package struct CommandRun: Sendable {
   private enum Program: Sendable {
     case kubectl(KubectlInvocation)
@@ -17,21 +17,22 @@ package struct CommandRun: Sendable {
   private let recorded: RecordedCommand
   /// The arguments, filters and redirection.
   package private(set) var line: String
-  /// Counts the session's commands.
+  /// The command's sequence number in the session.
   package internal(set) var number: Int = 0
   private var pipeline: OutputPipeline?
   package private(set) var isInterrupted: Bool = false
   package let startedAt: Tick
-  /// When the last answer came, or it began: `rollout status` asks again and again.
+  /// The time of the last response, or else the start time. The timeout counts from here, because
+  /// commands such as `rollout status` poll.
   package private(set) var heardAt: Tick
   private var open: [(request: UInt64, token: Int)] = []
-  /// How the watch ended that it went on with.
+  /// Why the command or its watch ended, if it was interrupted or the watch closed.
   package private(set) var ending: String?
-  /// What is to be sent later.
+  /// Requests scheduled to be sent later.
   private var waiting: [(at: Tick, outgoing: KubectlInvocation.Outgoing)] = []
 
-  /// After so much virtual time without an answer nobody waits any longer; as long as kubectl's own
-  /// patience with a dead API server.
+  /// How much virtual time to wait for a response. Matches how long kubectl waits for a dead API
+  /// server.
   package static let responseTimeout = Basics.Span.seconds(90)
 
   package init(_ invocation: KubectlInvocation, line: String, at now: Tick) {
@@ -58,7 +59,7 @@ package struct CommandRun: Sendable {
     }
   }
 
-  /// Whom it waits for; nil where all is answered and it looks again later, as `kubectl wait` does.
+  /// The server that the command is waiting for; nil between polls, as in `kubectl wait`.
   package var server: String? {
     guard case .kubectl = program else { return "etcd" }
     return open.isEmpty && !waiting.isEmpty ? nil : "the API server"
@@ -95,7 +96,7 @@ package struct CommandRun: Sendable {
 
   package var isFinished: Bool { exitCode != nil }
 
-  /// It shows what happens until it is closed: nobody waits for its end.
+  /// Whether the command streams output until it is interrupted, like a watch.
   package var isEndless: Bool {
     if isInterrupted { return false }
     return switch program {
@@ -104,7 +105,7 @@ package struct CommandRun: Sendable {
     }
   }
 
-  /// Whether it only looks: what it asks changes no object and no key.
+  /// Whether the command is read-only.
   package var isReading: Bool {
     switch program {
     case .kubectl(let invocation): invocation.isReading
@@ -112,7 +113,7 @@ package struct CommandRun: Sendable {
     }
   }
 
-  /// Lets time pass until it is answered.
+  /// Advances time until the command stops waiting or times out.
   package mutating func answer(_ timeline: inout Timeline) {
     pump(&timeline)
     while isAwaited, timeline.now < heardAt + Self.responseTimeout {
@@ -121,10 +122,10 @@ package struct CommandRun: Sendable {
     }
   }
 
-  /// Whether time has to pass for it.
+  /// Whether the command needs virtual time to pass in order to finish.
   package var isAwaited: Bool { !isFinished && !isEndless && draft == nil }
 
-  /// A text that it wants edited, and waits for.
+  /// The text that the command is waiting for the user to edit.
   package var draft: String? {
     if case .kubectl(let invocation) = program { invocation.draft } else { nil }
   }
@@ -141,14 +142,13 @@ package struct CommandRun: Sendable {
     program = .kubectl(invocation)
   }
 
-  /// How far time may pass before it wants to be pumped again.
+  /// The latest time at which `pump` must be called again.
   package func horizon(_ now: Tick) -> Tick {
     let limit = heardAt + Self.responseTimeout
     guard case .etcd(let invocation) = program, let wake = invocation.nextWake else { return limit }
     return min(limit, max(now, wake))
   }
 
-  /// It is closed before its end.
   package mutating func interrupt(_ timeline: inout Timeline) {
     guard !isInterrupted else { return }
     if !isFinished {
@@ -161,7 +161,7 @@ package struct CommandRun: Sendable {
     program = .etcd(invocation)
   }
 
-  /// Sends and hears what there is now.
+  /// Sends the requests that are due and delivers the responses that have arrived.
   package mutating func pump(_ timeline: inout Timeline) {
     guard !isInterrupted else { return }
     defer { feedPipeline() }
@@ -214,7 +214,7 @@ package struct CommandRun: Sendable {
         waiting.append((at, outgoing))
         continue
       }
-      // A request is never refused as an input, only answered.
+      // Applying a request never throws; errors arrive in the response.
       if let id = try? timeline.apply(.request(outgoing.request)) {
         if outgoing.request.verb == .watch {
           invocation.watchNumber = id
@@ -231,7 +231,8 @@ package struct CommandRun: Sendable {
   package var title: String { name + " " + line }
   package var isRedirected: Bool { pipeline?.isRedirected ?? false }
 
-  /// Known from the start, unlike `isEndless`.
+  /// Whether this is an etcdctl `watch` or `keep-alive`. Unlike `isEndless`, this is known before
+  /// the command starts.
   package var isEtcdStream: Bool {
     guard case .etcd(let invocation) = program else { return false }
     return invocation.arguments.contains { $0 == "watch" || $0 == "keep-alive" }

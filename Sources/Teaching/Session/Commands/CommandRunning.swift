@@ -43,7 +43,7 @@ extension ClusterSession {
     emit(.commandUpdated)
   }
 
-  /// Starts a command; its answer goes into a sheet as it comes.
+  /// Starts a command. Its output is shown as it arrives.
   mutating func start(_ invocation: KubectlInvocation, words: String) {
     launch(CommandRun(invocation, line: words, at: timeline.now))
   }
@@ -53,7 +53,7 @@ extension ClusterSession {
     launch(CommandRun(invocation, line: words, at: timeline.now))
   }
 
-  /// Closes the command under way.
+  /// Interrupts and discards the foreground command.
   mutating func dropCommand() {
     command?.interrupt(&timeline)
     command = nil
@@ -64,7 +64,8 @@ extension ClusterSession {
     stream = nil
   }
 
-  /// What prints until it is closed goes on behind the next command: a watch shows a put.
+  /// Moves a streaming command to the background, so that a watch can show the effect of the next
+  /// command.
   private mutating func keepStream() {
     guard let run = command, run.isEndless, !run.isFinished else { return }
     dropStream()
@@ -79,7 +80,7 @@ extension ClusterSession {
     commandCount += 1
     run.number = commandCount
     if timeline.isInPast, run.isReading {
-      // A look into the past is no other branch: it is asked of a copy, which is thrown away.
+      // Run a read in the past on a temporary copy, so that it does not start a branch.
       var aside = timeline
       run.answer(&aside)
       say("read from the past; no branch was started")
@@ -101,8 +102,8 @@ extension ClusterSession {
     emit(.commandUpdated)
   }
 
-  /// What a restore takes away: the members that stop, and what was written since the snapshot.
-  /// Nil where the line restores nothing, or is refused anyway.
+  /// The confirmation prompt for a restore, listing the members that stop and the revisions lost.
+  /// Nil if the command is not a restore or would be refused.
   func question(before invocation: EtcdctlInvocation, _ line: String) -> Question? {
     guard let plan = invocation.restorePlan(timeline) else { return nil }
     let lost = timeline.world.observe().revision - plan.revision

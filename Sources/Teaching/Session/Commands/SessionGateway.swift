@@ -2,7 +2,7 @@ import Basics
 import Engine
 
 extension ClusterSession {
-  /// Gives the world what was asked from outside; true while clients are active.
+  /// Applies external clients' requests to the world, and returns true while clients are active.
   /// During the boot, requests stay queued.
   package mutating func admit(_ gateway: inout (any ClientGateway)?) -> Bool {
     hasGateway = gateway != nil
@@ -11,8 +11,8 @@ extension ClusterSession {
       || gateway?.isWaiting(at: timeline.now) == true
   }
 
-  /// Hands out answers. While nothing runs, a question takes only as much virtual time as its answer
-  /// needs.
+  /// Sends responses to external clients. While paused, advances virtual time only as far as the
+  /// pending requests need.
   package mutating func answer(_ gateway: inout (any ClientGateway)?, _ hasTime: () -> Bool) {
     guard !isBooting, var taken = gateway else { return }
     gateway = nil

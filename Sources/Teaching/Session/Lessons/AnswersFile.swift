@@ -4,7 +4,7 @@ import Manifests
 
 /// Saves a learner's answers as they are given.
 public struct AnswersFile: Sendable {
-  /// What the file holds, or will once it can be written.
+  /// The current answers, including any that could not be saved yet.
   public private(set) var sheet: AnswerSheet
   private let file: OutputFile
   private var isSaved: Bool = true

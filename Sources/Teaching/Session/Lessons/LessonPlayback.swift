@@ -21,7 +21,7 @@ struct LessonPlayback: Sendable {
 
   var player: LessonPlayer
   var suspended: Suspended?
-  /// How much virtual time the running scene may have taken by now.
+  /// The total virtual time that the running scene is allowed to have used so far.
   var allowance: TimeSpan = .zero
   var skipsAhead: Bool = false
 }
@@ -33,7 +33,7 @@ extension ClusterSession {
   /// The timeline that a recording follows. A lesson does not interrupt the recording.
   package var recordedTimeline: Timeline { lessonPlayback?.suspended?.session.timeline ?? timeline }
 
-  /// Shows the player's scene in a session that has nothing to return to.
+  /// Shows the player's scene without suspending the current session.
   package mutating func play(_ player: LessonPlayer) {
     lessonPlayback = LessonPlayback(player: player)
     load(Timeline(player.start.world))

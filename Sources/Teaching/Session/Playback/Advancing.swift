@@ -1,14 +1,16 @@
 import Basics
 import Engine
 
-/// Time: how the world moves on between two frames.
+/// Advances virtual time between frames.
 extension ClusterSession {
-  /// Real microseconds between two turns that count at most: more is a stop of the program.
+  /// The most real time counted between two frames, in microseconds. A longer gap means that the
+  /// process was suspended.
   package static let longestGap: UInt64 = 250_000
 
-  /// Lets virtual time pass for what of real time has passed, as long as `hasTime` says so.
+  /// Advances virtual time according to the elapsed real time, for as long as `hasTime` returns
+  /// true.
   ///
-  /// - Parameter now: real microseconds.
+  /// - Parameter now: the real time in microseconds.
   public mutating func advance(now: UInt64, hasTime: () -> Bool) {
     let elapsed = realNow == 0 ? 0 : min(now - min(realNow, now), Self.longestGap)
     realNow = max(now, 1)
@@ -29,8 +31,7 @@ extension ClusterSession {
     if timeline.now != before || timeline.world.events != deliveries { pump() }
   }
 
-  /// Keeps up with time that has passed: notes it, and sends and hears for the command under way and
-  /// for the setup.
+  /// Updates the statistics, the running commands and the setup after time has advanced.
   mutating func pump() {
     noteSecond()
     if let run = command, !run.isFinished {
@@ -85,14 +86,14 @@ extension ClusterSession {
     fellShort = speed.perMille == nil
   }
 
-  /// A tick, or the end of a scenario's wait where that comes sooner: what is checked behind it is
-  /// checked at that moment.
+  /// Clamps `tick` to the end of the guide's current wait, so that a following check runs at
+  /// exactly that time.
   func upToGuide(_ tick: Tick) -> Tick {
     guard setup == nil, let end = guide?.waitEnd, end > timeline.now else { return tick }
     return min(tick, end)
   }
 
-  /// Goes on in a scenario whose wait is over; time stands where a check does not hold.
+  /// Advances the guide when its wait has ended. If the next check fails, pauses and returns true.
   mutating func pausesForGuide() -> Bool {
     guard setup == nil, let end = guide?.waitEnd, timeline.now >= end else { return false }
     guide?.poll(timeline.world)
@@ -103,7 +104,7 @@ extension ClusterSession {
     return true
   }
 
-  /// While paused, an answer takes only as much virtual time as it needs.
+  /// While paused, advances virtual time only as far as the foreground command needs.
   private mutating func answer(_ elapsed: UInt64, _ hasTime: () -> Bool) {
     repeat {
       guard let run = command, run.isAwaited else { return }
@@ -114,7 +115,7 @@ extension ClusterSession {
         return
       }
       if slowMotion != nil {
-        // What comes of it is told as it happens, not when it is over.
+        // Narrate the command's effects as they happen, rather than at the end.
         runWithSlowMotion(elapsed, hasTime)
         if !(command?.isAwaited ?? false) { answered(run) }
         return
@@ -128,10 +129,11 @@ extension ClusterSession {
     } while hasTime()
   }
 
-  /// Time stood still: who sees the clock elsewhere is told why.
+  /// Reports that a command finished while paused, and tells the user if the clock advanced by a
+  /// second or more.
   private mutating func answered(_ run: CommandRun) {
     if stream != nil {
-      // What it prints comes with the answer or just after.
+      // A background watch may receive its event just after the response.
       timeline.advance(to: timeline.now + .milliseconds(20))
       pump()
     }

@@ -2,23 +2,23 @@ import Basics
 import Engine
 import Inspection
 
-/// A branch that is run on aside, with nothing more done in it, to where another one has come: one
-/// that is a second old has nothing to show for the action it began with.
+/// Advances a copy of the shorter of two branches, without new inputs, so that both can be compared
+/// at the same time. Otherwise a new branch would not yet show the effects of its first input.
 package struct BranchCatchUp: Sendable {
   let first: BranchID
   let second: BranchID
-  /// What the one that is run on is called, and how far it has really come.
+  /// The name and the original end time of the branch being advanced.
   package let name: String
   package let from: Tick
-  /// Where both are compared.
+  /// The time at which the branches are compared.
   let moment: Tick
-  /// The branches as they are, but for this one: what is shown stays where it is.
+  /// A copy of the timeline, so that the displayed one does not move.
   @Shared private var timeline: Timeline
 
-  /// How far a branch is run on at most.
+  /// The maximum time by which a branch is advanced.
   private static let limit = TimeSpan.minutes(30)
 
-  /// - Parameter moment: where the two are to be compared; the later one's end, or before it.
+  /// - Parameter moment: the time to compare at, no later than the end of the longer branch.
   init(
     _ timeline: Timeline, comparing first: BranchID, _ second: BranchID,
     runningOn branch: Branch, to moment: Tick
@@ -33,7 +33,7 @@ package struct BranchCatchUp: Sendable {
     _timeline = Shared(wrappedValue: aside)
   }
 
-  /// Lets a little time pass; false once it has come far enough.
+  /// Advances by one slice. Returns false once `moment` is reached.
   mutating func goOn() -> Bool {
     timeline.advance(to: min(moment, timeline.now + .milliseconds(100)))
     return timeline.now < moment
@@ -42,10 +42,10 @@ package struct BranchCatchUp: Sendable {
   var comparison: BranchComparison? { timeline.compare(first, second, at: moment) }
 }
 
-/// Two branches side by side.
+/// Branch comparison.
 extension ClusterSession {
-  /// Compares two branches at the moment shown where that lies in the past; at the end of what is
-  /// shown, where the longer one ends. The shorter one is run on to there first.
+  /// Compares two branches at the displayed time if it is in the past, or else at the end of the
+  /// longer branch. Advances the shorter branch to that time first.
   mutating func compareBranches(_ a: BranchID, _ b: BranchID) {
     if putOff(.compareBranches(a, b)) { return }
     let branches = timeline.branches
@@ -62,10 +62,10 @@ extension ClusterSession {
     say("advancing \(shorter.name) to \(clockText(catchUp.moment)) for the comparison")
   }
 
-  /// Goes on with the branch that is run on for a comparison.
+  /// Continues advancing the shorter branch of a comparison.
   mutating func continueCatchUp(_ hasTime: () -> Bool) {
     guard case .comparison(var catchUp) = seek else { return }
-    // Held by nobody else, it goes on in place.
+    // Drop the other reference, so that mutation does not copy the timeline.
     seek = nil
     repeat {
       guard catchUp.goOn() else {

@@ -3,7 +3,7 @@ import Inspection
 
 /// Inputs, and the branches that they start.
 extension ClusterSession {
-  /// Does something to the cluster, and says what; in the past it begins another branch.
+  /// Applies an input and shows `said` as a notice. An input in the past starts a new branch.
   mutating func give(_ input: Input, said: String) {
     let before = timeline.branchID
     do throws(FaultProblem) {
@@ -31,7 +31,7 @@ extension ClusterSession {
     say("branch renamed to \(name)")
   }
 
-  /// The same scenario with etcd in the other place, as a branch beside this one.
+  /// Replays the inputs on a new branch with the other etcd topology (stacked or external).
   mutating func changeTopology(_ name: String) {
     guard let topology = ClusterSpec.EtcdTopology(rawValue: name) else {
       return say("topology stacked or topology external", .warn)
@@ -51,7 +51,8 @@ extension ClusterSession {
     say("replaying with \(name) etcd\(missed); B compares", .changed)
   }
 
-  /// Whether an input is about a pod by its name, as an eviction is: a name that a controller drew.
+  /// Whether an input refers to a pod by name, as an eviction does. Generated names may differ in
+  /// another branch.
   private static func namesAPod(_ input: Input) -> Bool {
     switch input {
     case .request(let request):

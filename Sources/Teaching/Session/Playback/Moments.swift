@@ -3,11 +3,11 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// What makes a moment interesting: a condition, a phase, a leader, a membership, the quorum, who
-/// answers, how a rollout stands, a fault has changed. Heartbeats, leases and counters are left out on
-/// purpose.
+/// A snapshot of the state whose changes are worth stopping for: conditions, phases, leaders,
+/// membership, quorum, readiness, rollouts and faults. It deliberately omits heartbeats, lease
+/// renewals and counters.
 package struct Moments: Sendable {
-  /// Something that changed, in words, and the object that it is about.
+  /// A description of a change, and the affected object.
   struct Change: Sendable {
     let text: String
     var subject: ObjectReference?
@@ -28,14 +28,14 @@ package struct Moments: Sendable {
   private var faults: Set<Fault.Target>
   let milestones: StartupMilestones?
   private let hasQuorum: Bool
-  /// Something was written already, so that there was a quorum once.
+  /// Whether etcd has committed a write, which means that it has had a quorum.
   private let isWritten: Bool
-  /// API servers, and how many of them answer, by their `/readyz`.
+  /// The numbers of ready (per `/readyz`) and total API servers.
   private let servers: (ready: Int, all: Int)
 
   private struct NodeState: Hashable, Sendable {
     let status: String
-    /// `unreachable:NoExecute`.
+    /// Formatted like `unreachable:NoExecute`.
     let taints: [String]
 
     init(_ node: Observation.Node) {
@@ -45,7 +45,7 @@ package struct Moments: Sendable {
       }
     }
 
-    /// What has changed, in few words: there is one line for it.
+    /// A short description of the change that fits on one line.
     func change(since old: NodeState?) -> String {
       guard let old else { return status == "-" ? "added" : status }
       if old.status == "-" { return "registered" }
@@ -61,7 +61,7 @@ package struct Moments: Sendable {
     }
   }
 
-  /// So many pods that start are followed step by step; of more only how each ends up is a moment.
+  /// If more pods than this are starting, only their final states are reported, not each step.
   private static let few = 3
 
   private struct PodState: Hashable, Sendable {
@@ -84,22 +84,22 @@ package struct Moments: Sendable {
 
     private init(_ key: ObjectKey, _ summary: PodSummary, isReady: Bool, node: String) {
       self.key = key
-      // An image that can't be had is either at each try, turn about.
+      // A failing image pull alternates between these two statuses, so treat them as one.
       status = summary.status.replacing("ImagePullBackOff", with: "ErrImagePull")
       self.isReady = isReady
       self.node = node
     }
 
-    /// Created, bound, or its containers are being made.
+    /// Whether the pod is waiting to be scheduled or its containers are being created.
     var isStarting: Bool { PodHealth(status: status, isReady: isReady) == .starting }
 
-    /// Whether it runs or fails now, other than before.
+    /// Whether readiness changed, or the pod entered a different failing status.
     func hasChanged(since old: PodState?) -> Bool {
       isReady != (old?.isReady ?? false)
         || status != old?.status && PodHealth(status: status, isReady: isReady) == .failing
     }
 
-    /// What has changed, in few words: there is one line for it.
+    /// A short description of the change that fits on one line.
     func change(since old: PodState?) -> String {
       guard let old else {
         let verb = status == "Running" ? "runs" : "is created"
@@ -113,7 +113,8 @@ package struct Moments: Sendable {
     }
   }
 
-  /// How a Deployment gets on, by its condition Progressing: what lies between the ends is one.
+  /// A Deployment's rollout state, derived from its Progressing condition. All intermediate reasons
+  /// map to `underWay`.
   private enum Rollout: Hashable, Sendable {
     case underWay, complete, late
 
@@ -169,15 +170,14 @@ package struct Moments: Sendable {
     self.servers = (servers.count { $0.isReady }, servers.count)
   }
 
-  /// Whether as many API servers are ready as then, for one that waits for its etcd gives up without
-  /// a record.
+  /// Whether the number of ready API servers is unchanged. This must be polled, because a server
+  /// that times out on etcd becomes unready without a trace record.
   func hasAsManyServers(as world: World) -> Bool {
     let ready = world.masterHosts.count { world.isAPIServerReady(on: world.hosts[$0].name) }
     return ready == servers.ready
   }
 
-  /// What is other than at an earlier moment, the weightiest first; empty where nothing of interest
-  /// changed.
+  /// The changes since an earlier snapshot, most important first.
   func changes(since old: Moments) -> [Change] {
     var found: [Change] = []
     if hasQuorum != old.hasQuorum {
@@ -239,7 +239,8 @@ package struct Moments: Sendable {
     }
   }
 
-  /// What a write has turned of a pod or a rollout: the component that did it says no word of it.
+  /// Describes how a write changed a pod's or a rollout's state, which the writing component does
+  /// not report itself.
   static func turn(by write: Note, in world: World) -> String? {
     guard let subject = write.subject, !subject.key.isSystemComponent,
       subject.kind == .pod || subject.kind == .deployment
@@ -261,6 +262,6 @@ package struct Moments: Sendable {
 }
 
 extension ObjectKey {
-  /// Without the namespace that is meant where none is said.
+  /// The key, without the namespace if that is `default`.
   fileprivate var shown: String { namespace == "default" ? name : text }
 }

@@ -5,33 +5,33 @@ import Inspection
 import KubeAPI
 
 extension ClusterSession {
-  /// What is looked for, or where time goes on to: done in slices between frames.
+  /// A search or a forward jump, which runs in slices between frames.
   package enum Seek: Sendable {
     case write(Search)
     case reconcile(Search)
     case moment(Moments, Search)
-    /// On to a moment; `then` was asked for on the way, and is done there.
+    /// Advances to a time. `then` is a command that was deferred until arrival.
     case time(Tick, then: SessionCommand? = nil)
     case comparison(BranchCatchUp)
   }
 }
 
-/// A search for something that happens: where it began, and how far it has looked.
+/// The start and the progress of a forward search for an event.
 package struct Search: Sendable {
   let since: Tick
-  /// The newest record that was looked at.
+  /// The newest trace record examined.
   var seen: TraceID
   /// It began during a cold start.
   let isColdStart: Bool
   private let start: Start
-  /// When it last looked at what changes without a record.
+  /// When the search last polled the state that changes without a trace record.
   private var lookedAt: Tick
 
-  /// After so much virtual time a search is given up. No component waits longer by itself: the
-  /// longest wait is a Deployment's for progress, ten minutes and the second after them.
+  /// A search gives up after this much virtual time. It exceeds the longest component timer, a
+  /// Deployment's progress deadline of ten minutes plus one second.
   static let horizon = TimeSpan.minutes(11)
 
-  /// What passing time changes, as it was when the search began.
+  /// The session state at the start of the search, saved for `undo`.
   private final class Start: Sendable {
     let timeline: Timeline
     let command: CommandRun?
@@ -54,15 +54,15 @@ package struct Search: Sendable {
     lookedAt = since
   }
 
-  /// True once in each tenth of a virtual second.
+  /// Returns true at most once every 100 ms of virtual time.
   mutating func isDue(_ now: Tick) -> Bool {
     guard now >= lookedAt + .milliseconds(100) else { return false }
     lookedAt = now
     return true
   }
 
-  /// Takes the state back to where the search began, as if it had never been. False where something
-  /// was done on the way, or somebody outside may have heard of it.
+  /// Restores the state from the start of the search. Returns false if an input was applied since,
+  /// or if external clients may have seen the later state.
   func undo(_ state: inout ClusterSession) -> Bool {
     guard !state.hasGateway, state.timeline.inputs.count == start.timeline.inputs.count else {
       return false
@@ -77,7 +77,7 @@ package struct Search: Sendable {
 }
 
 extension ClusterSession {
-  /// Something is looked for. Begun anew in its midst, a search would pass by what lies before.
+  /// Whether a search is in progress. Restarting one midway could skip a match.
   var isSearching: Bool {
     switch seek {
     case .write?, .reconcile?, .moment?: true
@@ -85,13 +85,13 @@ extension ClusterSession {
     }
   }
 
-  /// The moment that time is on its way to; else the present. How far it has come on that way depends
-  /// on the machine, and is no moment that anybody means.
+  /// The target of the current forward jump, or else the current time. Use this during a jump, when
+  /// `timeline.now` depends on the speed of the machine.
   var destination: Tick {
     if case .time(let tick, _)? = seek { max(tick, timeline.now) } else { timeline.now }
   }
 
-  /// Puts something off until time has come to its destination; false where it is on no way.
+  /// Defers a command until the current forward jump ends. Returns false if there is no such jump.
   mutating func putOff(_ request: SessionCommand) -> Bool {
     guard case .time(let tick, _)? = seek else { return false }
     seek = .time(tick, then: request)
@@ -99,7 +99,6 @@ extension ClusterSession {
     return true
   }
 
-  /// Goes on with the seek.
   mutating func continueSeek(_ hasTime: () -> Bool) {
     switch seek {
     case .time(let tick, let request): goOn(to: tick, then: request, hasTime)
@@ -156,8 +155,8 @@ extension ClusterSession {
         {
           return end(search, with: "the cluster has converged")
         }
-        // Hardly anything but a record that is no heartbeat makes a moment: looking costs a walk over
-        // all.
+        // A snapshot scans the whole cluster, so take one only after a non-routine record or a
+        // change in API server readiness.
         let isTold = records.contains { !$0.record.note.isRoutine }
         let isUntold = search.isDue(timeline.now) && !baseline.hasAsManyServers(as: timeline.world)
         guard isTold || isUntold else { continue }
@@ -171,20 +170,21 @@ extension ClusterSession {
         if let first = changes.first {
           return end(search, with: words(first, more: changes.count - 1))
         }
-        // In a big cluster a look takes as long as a frame.
+        // In a large cluster, one snapshot can take a whole frame.
         guard hasTime() else { break }
       }
     } while hasTime()
     seek = .moment(baseline, search)
   }
 
-  /// A change, and before it who brought it about, where an object was written.
+  /// Describes a change, prefixed with the component that caused it if known.
   private func words(_ change: Moments.Change, more: Int) -> String {
     let head = change.subject.flatMap { author(of: $0) }.map { $0 + ": " } ?? ""
     return head + change.text + (more > 0 ? " (and \(more) more)" : "")
   }
 
-  /// Who has just written an object, or decided about it: `node-lifecycle-controller`.
+  /// The component that just wrote an object or made a decision about it, such as
+  /// `node-lifecycle-controller`.
   private func author(of object: ObjectReference) -> String? {
     let world = timeline.world
     let record = world.trace.newest(1) { entry in
@@ -192,8 +192,8 @@ extension ClusterSession {
         && entry.at + .seconds(1) > world.now
     }
     guard let newest = record.first else { return nil }
-    // A write is recorded only once the API server has its answer: until then the newest one that is
-    // recorded is not the one that is seen.
+    // A write is traced only when the API server receives etcd's response, so the newest traced
+    // write may be older than the visible change.
     let note = newest.record.note
     if note.kind == .write, note.revision != world.revisions(of: object).last?.revision {
       return nil
@@ -202,8 +202,8 @@ extension ClusterSession {
     return String(step.who.prefix { $0 != "@" })
   }
 
-  /// Lets the next delivery happen. Its records, mostly none; nil once the search has come far
-  /// enough.
+  /// Delivers the next event and returns its trace records, usually none. Returns nil at the search
+  /// horizon or if no event is pending.
   mutating func nextRecords(_ search: inout Search) -> [Trace.Entry]? {
     guard timeline.now < search.since + Search.horizon, timeline.step() else { return nil }
     noteSecond()
@@ -215,7 +215,7 @@ extension ClusterSession {
     return records
   }
 
-  /// Tells what was found, and how much time was passed over.
+  /// Ends the search, and reports the match and the time skipped.
   mutating func end(_ search: Search, with what: String) {
     seek = nil
     let waited = timeline.now - search.since
@@ -223,7 +223,8 @@ extension ClusterSession {
     say("\(span): \(what)", .changed)
   }
 
-  /// A search that finds nothing leaves time where it was: what lies there may still be looked at.
+  /// Ends a search that found nothing. Restores the clock if possible, so that the user can still
+  /// inspect the starting state.
   mutating func giveUp(
     _ search: Search, _ what: String, advice: String = "the clock has not moved"
   ) {

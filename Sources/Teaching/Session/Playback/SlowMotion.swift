@@ -3,40 +3,40 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// The way time passes by itself: as fast as it goes while nothing of interest happens, a tenth of
-/// real time while something does. What happened is told one sentence after the other, each for as
-/// long as it takes to read; time stands while more than one is to be told.
+/// Automatic pacing: runs at full speed while nothing notable happens, and at a tenth of real time
+/// otherwise. Events are narrated one sentence at a time, each shown long enough to read. The clock
+/// pauses while more sentences are queued.
 package struct SlowMotion: Sendable {
-  /// Something that happened, and how many real microseconds it is shown.
+  /// The description of an event, and its display time in real microseconds.
   struct Sentence: Sendable {
     var text: String
     let length: UInt64
   }
 
-  /// Real microseconds for which the last sentence is still shown.
+  /// The remaining display time of the current sentence, in real microseconds.
   var left: UInt64 = 0
-  /// What is not told yet, the oldest first.
+  /// The queued sentences, oldest first.
   var untold: [Sentence] = []
-  /// When the wait began that is being skipped.
+  /// The start of the idle period being skipped.
   var waitingSince: Tick
-  /// Where that wait began: there time goes back to where nothing comes of it.
+  /// The state at the start of the idle period, restored if nothing happens.
   var search: Search?
-  /// Up to where time has passed in slow motion.
+  /// The virtual time that slow motion has reached.
   var reached: Tick
-  /// The newest record that was looked at.
+  /// The newest trace record examined.
   private var seen: TraceID
-  /// Thousandths of a virtual microsecond owed.
+  /// The fraction of virtual time carried to the next frame, in thousandths of a microsecond.
   var remainder: UInt64 = 0
-  /// When each thing was said last, whatever object it was about.
+  /// When each sentence pattern (see `form`) last occurred.
   private var said: [String: Tick] = [:]
 
-  /// How long a sentence is shown: to be read; to be seen where the one before said the same of
-  /// another object.
+  /// Display times in real microseconds: `length` normally, and `glance` if the same pattern
+  /// occurred within the last virtual second.
   private static let length: UInt64 = 1_500_000
   private static let glance: UInt64 = 300_000
   /// A tenth of real time, in thousandths.
   static let perMille: UInt64 = 100
-  /// More forms of sentences than a session has.
+  /// The size limit of `said`, which is more patterns than a session normally has.
   private static let memory = 1000
 
   package var label: String { left > 0 ? "slow motion" : "skipping" }
@@ -47,11 +47,11 @@ package struct SlowMotion: Sendable {
     seen = TraceID(world.trace.total)
   }
 
-  /// Takes in what the records since the last call have to tell.
+  /// Queues sentences for the trace records added since the last call.
   mutating func hear(_ world: World) {
     let total = world.trace.total
     guard total != seen.rawValue else { return }
-    // After a step back the past is another one.
+    // The trace is shorter after a rewind.
     guard total > seen.rawValue else {
       seen = TraceID(total)
       return forget()
@@ -60,7 +60,7 @@ package struct SlowMotion: Sendable {
       let note = entry.record.note
       if note.isNotable {
         let action = world.action(entry)
-        // Every node's proxy follows each change of an endpoint.
+        // Skip kube-proxy decisions: every node makes one for each endpoint change.
         if action.role == .kubeProxy, note.kind == .decision { continue }
         add(ActionText(action).text, action)
       } else if note.kind == .write, let turn = Moments.turn(by: note, in: world) {
@@ -70,14 +70,14 @@ package struct SlowMotion: Sendable {
     seen = TraceID(total)
   }
 
-  /// Another moment is shown: what was to be told is no news there, and may happen again.
+  /// Resets the narration after a jump: queued sentences are stale, and earlier events may recur.
   mutating func forget() {
     untold = []
     said = [:]
     search = nil
   }
 
-  /// What is only tried again is not told again.
+  /// Queues a sentence, unless it is a retry of something seen in the last minute.
   private mutating func add(_ text: String, _ action: Observation.Action) {
     let form = Self.form(of: text, action.note)
     let since = said[form].map { action.at - $0 } ?? .hours(1)
@@ -87,7 +87,7 @@ package struct SlowMotion: Sendable {
     untold.append(Sentence(text: text, length: since < .seconds(1) ? Self.glance : Self.length))
   }
 
-  /// What is said, without the object's name and figures.
+  /// A sentence's pattern: its text without the object name and digits.
   private static func form(of text: String, _ note: Note) -> String {
     let name = note.subject?.key.name ?? ""
     return (name.isEmpty ? text : text.replacing(name, with: "")).filter { !$0.isNumber }
@@ -95,7 +95,7 @@ package struct SlowMotion: Sendable {
 }
 
 extension Note {
-  /// Worth a sentence: a decision, a leader, a life, a failure, an action.
+  /// Whether the record is worth narrating.
   fileprivate var isNotable: Bool {
     switch kind {
     case .decision: !isCompaction
@@ -104,7 +104,7 @@ extension Note {
     }
   }
 
-  /// An API server has etcd forget old revisions, every five minutes.
+  /// Whether this is the API server's routine etcd compaction, which runs every five minutes.
   private var isCompaction: Bool { if case .compactionRequested = reason { true } else { false } }
 }
 
@@ -120,7 +120,7 @@ extension ClusterSession {
 
   mutating func runWithSlowMotion(_ elapsed: UInt64, _ hasTime: () -> Bool) {
     guard var motion = slowMotion else { return }
-    // What passed otherwise was seen to pass.
+    // Start over if something else moved the clock, so that those events are not narrated late.
     if motion.reached != timeline.now { motion = SlowMotion(timeline.world) }
     defer {
       motion.reached = timeline.now
@@ -142,7 +142,7 @@ extension ClusterSession {
     say(next.text, .changed)
   }
 
-  /// A tenth of real time passes, or less where something happens.
+  /// Advances at a tenth of real time, and stops early at a notable event.
   private mutating func creep(_ elapsed: UInt64, _ motion: inout SlowMotion) {
     let owed = elapsed * SlowMotion.perMille + motion.remainder
     motion.remainder = owed % 1000
@@ -155,10 +155,11 @@ extension ClusterSession {
     _ = pausesForGuide()
   }
 
-  /// Time runs, or has to pass for an answer.
+  /// Whether the clock is running or a command is waiting for a response.
   private var hasReasonToPass: Bool { isRunning || command?.isAwaited ?? false }
 
-  /// A scenario or a command waits: however long that takes, it is no search in vain.
+  /// Whether a scenario step or a command is waiting, in which case the search horizon does not
+  /// apply.
   private var isAwaited: Bool {
     switch guide?.current?.action {
     case .wait?, .until?: true
@@ -166,13 +167,13 @@ extension ClusterSession {
     }
   }
 
-  /// Time passes as fast as it goes, until something happens.
+  /// Advances at full speed until a notable event occurs.
   private mutating func skip(_ motion: inout SlowMotion, _ hasTime: () -> Bool) {
     fellShort = true
     let search = motion.search ?? Search(from: self)
     motion.search = search
     repeat {
-      // Single deliveries, so that it stops at the moment and not after it.
+      // Deliver one event at a time, to stop exactly at the notable one.
       for _ in 0..<64 {
         let isDelivery = timeline.step(through: upToGuide(timeline.now + .seconds(1)))
         noteSecond()
@@ -195,7 +196,7 @@ extension ClusterSession {
     } while hasTime()
   }
 
-  /// All is told: time stands, where the last of it was.
+  /// Pauses when nothing more happens, and returns to the last narrated event if possible.
   private mutating func endInVain(_ search: Search, _ motion: inout SlowMotion) {
     pause()
     giveUp(

@@ -4,10 +4,9 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// Steps to what mostly leaves no record in the trace: one message or timer, one reconcile.
+/// Single-steps through messages, timers and reconciles, most of which leave no trace record.
 extension ClusterSession {
-  /// Lets one message arrive or one timer fire, heartbeats too, and tells which. What nobody waits for
-  /// any more is passed over.
+  /// Delivers and describes one message or timer, including heartbeats. Skips obsolete ones.
   mutating func stepEvent() {
     guard !isBooting else { return }
     pause()
@@ -16,7 +15,7 @@ extension ClusterSession {
     while true {
       let (next, events) = (timeline.world.nextDelivery, timeline.world.events)
       guard nextRecords(&search) != nil else { return giveUp(search, "no message or timer") }
-      // In the past a step may be an input that is given again: then the delivery still waits.
+      // In the past, the step may have replayed an input instead, leaving the event still pending.
       if let next, timeline.world.events > events { return endStep(search, with: words(next)) }
     }
   }
@@ -34,7 +33,7 @@ extension ClusterSession {
     return "\(sender)\(shortProcessName(item.owner))\(state): \(item.words)"
   }
 
-  /// Goes on until the workers of some controller have looked at what was in their queue.
+  /// Advances until any controller reconciles an item from its work queue.
   mutating func seekReconcile(_ begun: Search, _ hasTime: () -> Bool) {
     var search = begun
     let known = timeline.world.lastReconciles
@@ -50,7 +49,7 @@ extension ClusterSession {
     seek = .reconcile(search)
   }
 
-  /// What a controller decided, in its own words; where it has none, what it asks for.
+  /// Describes a reconcile by its trace message, or else by the request that it sent.
   private func words(_ reconcile: Reconcile, _ records: [Trace.Entry]) -> String {
     let more = reconcile.keys > 1 ? " (and \(reconcile.keys - 1) more)" : ""
     if let told = records.first {

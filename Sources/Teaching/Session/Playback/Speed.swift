@@ -1,7 +1,7 @@
-/// How fast virtual time passes: a place on a logarithmic scale from slow motion to as fast as
-/// the machine goes.
+/// The speed of virtual time, as a step on a logarithmic scale from slow motion to unlimited.
 public struct Speed: Sendable, Hashable {
-  /// Virtual microseconds per 1000 real ones, rising; the place after the last is the maximum.
+  /// Virtual microseconds per 1000 real microseconds, ascending. The step after the last is
+  /// unlimited.
   package static let scale = [
     1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000,
     200_000, 500_000, 1_000_000,
@@ -14,8 +14,8 @@ public struct Speed: Sendable, Hashable {
 
   private init(step: Int) { self.step = min(max(step, 0), Self.scale.count) }
 
-  /// Reads `10`, `10x`, `0.5`, `1/100` or `max`, and takes the nearest place at or below; nil where
-  /// the text is none of these.
+  /// Parses `10`, `10x`, `0.5`, `1/100` or `max`, rounding down to a step. Returns nil for invalid
+  /// text.
   public init?(_ text: String) {
     var text = text.lowercased()
     if text.hasSuffix("x") && text != "max" { text.removeLast() }
@@ -32,7 +32,7 @@ public struct Speed: Sendable, Hashable {
     self.init(step: (Self.scale.lastIndex { Double($0) <= wanted + 1e-6 }) ?? 0)
   }
 
-  /// Thousandths of real time; nil for as fast as it goes.
+  /// The speed in thousandths of real time; nil if unlimited.
   public var perMille: Int? { step < Self.scale.count ? Self.scale[step] : nil }
 
   package var faster: Speed { Speed(step: step + 1) }
@@ -45,7 +45,7 @@ public struct Speed: Sendable, Hashable {
   }
 }
 
-/// What was reached of the speed asked for, measured over about a second of real time.
+/// Measures the actual speed over about one second of real time.
 package struct SpeedMeter: Sendable {
   private var real: UInt64 = 0
   private var virtual: UInt64 = 0
@@ -64,7 +64,7 @@ package struct SpeedMeter: Sendable {
 
   package mutating func restart() { self = SpeedMeter() }
 
-  /// The figure to show beside the speed asked for, where the machine falls short of it.
+  /// The actual speed as text, if it is below 85% of the requested speed or that is unlimited.
   package func shortfall(of speed: Speed) -> String? {
     guard let perMille else { return nil }
     if let asked = speed.perMille, perMille * 100 >= asked * 85 { return nil }

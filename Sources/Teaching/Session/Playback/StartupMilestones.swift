@@ -2,9 +2,10 @@ import Basics
 import Engine
 import Inspection
 
-/// The phases of a cold start. While it goes well, `N` stops once per phase, not once per node.
+/// The phases of a cold start. During a healthy start, the `N` key stops once per phase, not once
+/// per node.
 struct StartupMilestones: Sendable {
-  /// A start that takes longer has a problem, and every change is of interest again.
+  /// After this time the start is considered unhealthy, and `N` stops at every change again.
   private static let deadline: Tick = .zero + .minutes(2)
 
   private let phases: [(isReached: Bool, text: String)]

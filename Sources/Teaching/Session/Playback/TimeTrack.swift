@@ -3,10 +3,10 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// What the timeline strip and the graphs show of one branch: a few figures for each virtual second.
+/// Per-second statistics of one branch, for the timeline strip and the graphs.
 ///
-/// They are noted as time passes, not as pictures are drawn: between two of those a whole outage may
-/// come and go.
+/// They are sampled by virtual time rather than per frame, because a whole outage can fit between
+/// two frames.
 package struct TimeTrack: Sendable {
   package struct Moment: Sendable, Hashable {
     package let second: UInt64
@@ -17,51 +17,51 @@ package struct TimeTrack: Sendable {
 
   package private(set) var moments: [Moment] = []
   package private(set) var traffic = TrafficHistory()
-  /// When a leader changed or people did something: by the records, not by when somebody looked.
+  /// The times of leader changes and user actions, taken from their trace records.
   package private(set) var turns: [Tick] = []
-  /// What turns within this of another is the same happening.
+  /// Turning points within this span of each other count as one.
   private static let together = TimeSpan.milliseconds(50)
 
-  /// Whether the second of `tick` is noted, or a later one.
+  /// Whether the samples extend to the second of `tick`.
   package func reaches(_ tick: Tick) -> Bool {
     moments.last.map { $0.second >= tick.second } ?? false
   }
 
-  /// Notes a second that it did not reach yet.
+  /// Appends a sample for a new second.
   package mutating func extend(to world: World, trying services: [ObjectReference]) {
     moments.append(Moment(second: world.now.second, signs: world.vitalSigns))
     traffic.sample(world, services: services)
     if moments.count > Self.limit { thin() }
   }
 
-  /// Takes in what has changed within the newest second, as by a fault while time stands.
+  /// Updates the sample of the current second, for example after a fault is injected while paused.
   package mutating func amend(from world: World) {
     guard moments.last?.second == world.now.second else { return }
     moments[moments.count - 1] = Moment(second: world.now.second, signs: world.vitalSigns)
   }
 
-  /// - Parameter new: in order; those that are known already may be among them.
+  /// - Parameter new: sorted times, which may include ones already added.
   package mutating func add(turns new: [Tick]) {
     for turn in new where turns.last.map({ turn > $0 + Self.together }) ?? true {
       turns.append(turn)
     }
   }
 
-  /// Forgets what belongs to another branch.
+  /// Discards the data after `end`.
   package mutating func forget(after end: Tick) {
     turns.removeAll { $0 > end }
     moments.removeAll { $0.second > end.second }
     traffic.forget(after: end.second)
   }
 
-  /// Every other one of the older half goes.
+  /// Drops every second sample from the older half.
   private mutating func thin() {
     let half = moments.count / 2
     moments = moments.enumerated().filter { $0.offset >= half || $0.offset % 2 == 0 }
       .map(\.element)
   }
 
-  /// The next turn, or the one before.
+  /// The next or the previous turning point.
   package func turn(from now: Tick, isForward: Bool) -> Tick? {
     let next = turns.partitioningIndex { isForward ? $0 > now : $0 >= now }
     guard !isForward else { return next < turns.count ? turns[next] : nil }
@@ -75,7 +75,8 @@ extension Tick {
 }
 
 extension ClusterSession {
-  /// Notes the present second where it is new. Who lets time pass calls it at least once in each.
+  /// Samples the current second if it is new. Code that advances time must call this at least once
+  /// per virtual second.
   mutating func noteSecond() {
     if timeline.branchID != trackBranch {
       otherTracks[trackBranch] = track
@@ -98,7 +99,8 @@ extension ClusterSession {
     if setup == nil { guide?.poll(timeline.world) }
   }
 
-  /// The first services of all, and of those that the network's view is narrowed to.
+  /// The targets of traffic sampling: the first few Services and Ingresses, plus those that the
+  /// network view is filtered to.
   private var triedServices: [ObjectReference] {
     let limit = NetworkStatus.trafficLimit
     let first =

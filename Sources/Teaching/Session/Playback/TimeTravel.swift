@@ -2,7 +2,7 @@ import Basics
 import Engine
 import Inspection
 
-/// Going to a moment: back at once, on as fast as it goes.
+/// Jumps in time. A backward jump is immediate; a forward jump simulates at full speed.
 extension ClusterSession {
   mutating func jump(to tick: Tick) {
     guard !isBooting else { return sayBooting() }
@@ -16,7 +16,8 @@ extension ClusterSession {
     sayBack()
   }
 
-  /// Time stands, and no command waits any more: its answer belongs to the moment that is left.
+  /// Prepares for a jump: pauses, and drops the running commands, whose responses belong to the old
+  /// time.
   mutating func leaveMoment() {
     pause()
     command = nil
@@ -24,8 +25,8 @@ extension ClusterSession {
     slowMotion?.forget()
   }
 
-  /// Where a step back has led, and what comes of acting there: what the program itself had still to
-  /// set up is not applied in another branch.
+  /// Reports the time after a rewind, and that a change starts a branch. A branch started during
+  /// the setup skips the rest of the setup.
   mutating func sayBack() {
     let outlook: String =
       isInSetup
@@ -34,8 +35,8 @@ extension ClusterSession {
     say("back at \(clockText(timeline.now)); \(outlook)")
   }
 
-  /// The program was still making the cluster and applying what runs on it. Just before a change at
-  /// the first moment all of that is done.
+  /// Whether the current time is within the initial boot and apply. The last microsecond is
+  /// excluded, because a jump to just before the user's first change can land there.
   var isInSetup: Bool {
     openedAt.map { timeline.now + .microseconds(1) < $0 } ?? false
   }
@@ -49,15 +50,17 @@ extension ClusterSession {
     say("\(text) at \(clockText(timeline.now)); press ' to list bookmarks")
   }
 
-  /// Those of the branch that is shown, and of the past it shares with others.
+  /// The bookmarks of the current branch, including those in the history that it shares with its
+  /// ancestors.
   package var bookmarksHere: [Bookmark] {
-    // Asked for in every picture, and the branches' inputs are long.
+    // Return early: this runs every frame, and listing the branches is expensive.
     guard !bookmarks.isEmpty else { return [] }
     let shared = sharedPast
     return bookmarks.filter { mark in shared[mark.branch].map { mark.at <= $0 } ?? false }
   }
 
-  /// How far each branch is the past of the one that is shown; that one itself for ever.
+  /// For each ancestor, the time up to which it shares history with the current branch. The current
+  /// branch maps to the distant future.
   private var sharedPast: [BranchID: Tick] {
     let branches = timeline.branches
     var shared: [BranchID: Tick] = [:]
@@ -71,7 +74,6 @@ extension ClusterSession {
     return shared
   }
 
-  /// To a moment of another branch.
   mutating func jump(to tick: Tick, in branch: BranchID) {
     switchBranch(branch)
     if timeline.branchID == branch { jump(to: tick) }
@@ -79,8 +81,8 @@ extension ClusterSession {
 }
 
 extension ClusterSession {
-  /// To just before the last change of a leader or of what people did, or to the next. Back into
-  /// the program's own set-up only for who insists: another branch from there lacks part of it.
+  /// Jumps to the next leader change or user action, or to just before the previous one. Rewinding
+  /// into the setup requires `entersSetup`, because a branch from there skips part of the setup.
   mutating func jumpToChange(isForward: Bool, entersSetup: Bool = false) {
     let found = track.turn(from: timeline.now, isForward: isForward)
     if isForward, timeline.isInPast, found.map({ $0 > timeline.end }) ?? true {

@@ -3,16 +3,16 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// How requests to each Service and Ingress went, for each virtual second of one branch.
+/// The results of sample requests to each Service and Ingress, per virtual second of one branch.
 package struct TrafficHistory: Sendable {
-  /// Requests a second and service.
+  /// The number of requests per service per second.
   package static let requests = 20
-  /// Seconds that a graph over a wide screen shows.
+  /// The number of seconds in a graph, enough for a wide screen.
   private static let window: UInt64 = 480
-  /// Runs kept of a service: an hour in which no second is as the one before.
+  /// The maximum number of runs per service: an hour, even if every second differs.
   private static let limit = 3600
 
-  /// Seconds that went alike, as nearly all do.
+  /// Consecutive seconds with the same sample (run-length encoding).
   private struct Run: Sendable {
     var seconds: ClosedRange<UInt64>
     let sample: TrafficSample
@@ -20,7 +20,7 @@ package struct TrafficHistory: Sendable {
 
   private var runs: [ObjectReference: [Run]] = [:]
 
-  /// Tries the requests of the present second, which is later than all that are known.
+  /// Samples the current second, which must be later than all earlier samples.
   package mutating func sample(_ world: World, services: [ObjectReference]) {
     let second = world.now.second
     let probes: [TrafficProbe] = services.map(TrafficProbe.init)
@@ -45,12 +45,12 @@ package struct TrafficHistory: Sendable {
     }
   }
 
-  /// How it went in the second of `now`; nil where it was not tried.
+  /// The sample for the second of `now`, if there is one.
   package func sample(of service: ObjectReference, at now: Tick) -> TrafficSample? {
     runs(of: service, in: now.second...now.second).first?.sample
   }
 
-  /// A figure for each of the last seconds up to `now`; 0 for those in which nothing was tried.
+  /// One value per second of the window that ends at `now`; 0 for seconds without a sample.
   package func series(of service: ObjectReference, upTo now: Tick, _ figure: (TrafficSample) -> Int)
     -> [Int]
   {

@@ -1,7 +1,7 @@
 import Scenarios
 
 extension ClusterSession {
-  /// A recording of what was done.
+  /// The session's inputs as a replayable scenario file.
   public var recordingText: String {
     Recording.text(of: timeline, name: "plain")
   }

@@ -3,7 +3,7 @@ import Engine
 import Scenarios
 import TerminalCore
 
-/// Writes what is done to the cluster into a scenario file, as it is done.
+/// Writes the session's inputs to a scenario file as they happen.
 package struct SessionRecorder {
   package let path: String
   private let file: AppendingFile
@@ -24,8 +24,8 @@ package struct SessionRecorder {
     (input.at.microseconds, input.events)
   }
 
-  /// Adds what was done since the last call. On another branch the file begins anew: it holds the
-  /// way to what is seen.
+  /// Appends the inputs since the last call. After a branch switch it rewrites the file, so that
+  /// the file always replays the current branch.
   package mutating func update(_ timeline: Timeline) -> String? {
     let inputs = timeline.inputs
     var text = ""

@@ -13,7 +13,8 @@ struct OutputPipeline: Sendable {
 
   var isRedirected: Bool { file != nil }
 
-  /// Nil for a line without filters or a file. Checks the file before the command runs.
+  /// Returns nil for a command without filters or a redirection. Validates the target file up
+  /// front.
   init?(_ command: ShellCommand) throws(ShellProblem) {
     guard !command.suffix.isEmpty else { return nil }
     filters = command.filters

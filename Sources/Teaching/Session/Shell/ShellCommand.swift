@@ -84,7 +84,8 @@ struct ShellCommand: Sendable {
     "&&", "||", ">>", " 1>", " 2>", "$(", "`", "&", ";", "<",
   ]
 
-  /// Drops what runbooks put before a command. etcdctl's variables become its flags.
+  /// Strips prefixes such as `$`, `sudo` and variable assignments. Converts etcdctl's environment
+  /// variables to flags.
   private static func command(in line: [String]) throws(ShellProblem) -> [String] {
     var words: ArraySlice<String> = line[...]
     var flags: [String] = []

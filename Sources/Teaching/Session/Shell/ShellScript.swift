@@ -1,8 +1,8 @@
 /// Pasted text, split into commands at the line breaks where a shell would split it.
 package struct ShellScript: Sendable {
-  /// The lines that a line break ended, without comments and blank lines.
+  /// The complete lines, without comments and blank lines.
   package private(set) var lines: [String] = []
-  /// The text after the last of them.
+  /// The unterminated text after the last complete line.
   package private(set) var rest: String = ""
   /// The lines of a here-document are data, and must not run as commands.
   package private(set) var hasHereDocument: Bool = false

@@ -1,11 +1,11 @@
 import KubeAPI
 import Manifests
 
-/// What runs on the cluster where nothing else was asked for: two small deployments behind
-/// services.
+/// The default workload: two small Deployments behind Services.
 public enum DemoApplication {
   public static var manifests: [ManifestDocument] {
-    // A test reads it; a mistake in it leaves the cluster empty rather than trapping.
+    // A test validates this manifest. If it were invalid, the cluster would start empty rather than
+    // trap.
     (try? ManifestReader.read(text: manifest, file: "demo.yaml")) ?? []
   }
 

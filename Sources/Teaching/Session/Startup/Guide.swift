@@ -5,29 +5,29 @@ import KubeAPI
 import Kubectl
 import Scenarios
 
-/// A scenario to be gone through by hand: its steps are proposed one after the other.
+/// Guides the user through a scenario by offering its steps one at a time.
 package struct Guide: Sendable {
   package let steps: [ScenarioStep]
   package private(set) var next = 0
-  /// When the step before was done.
+  /// When the previous step finished.
   private var since = Tick.zero
 
   package init(steps: [ScenarioStep]) { self.steps = steps }
 
   package var current: ScenarioStep? { next < steps.count ? steps[next] : nil }
 
-  /// `2/5 worker-2 loses power (x does it)`.
+  /// The current step for display, such as `2/5 heal everything (press x)`.
   package var text: String? {
     guard let step = current else { return nil }
     return "\(next + 1)/\(steps.count) " + Self.words(step.action)
   }
 
-  /// How much longer a step waits whose end is known.
+  /// The time left in the current `wait` step; nil for other steps.
   package func remaining(at now: Tick) -> Basics.Span? {
     waitEnd.map { max(.zero, $0 - now) }
   }
 
-  /// When a step ends whose end is known.
+  /// The end time of the current `wait` step; nil for other steps.
   package var waitEnd: Tick? {
     guard case .wait(let span)? = current?.action else { return nil }
     return since + span
@@ -53,7 +53,7 @@ package struct Guide: Sendable {
     }
   }
 
-  /// Moves past what has come true by itself.
+  /// Skips the steps that are already satisfied.
   package mutating func poll(_ world: World) {
     while let step = current, Self.isDone(step.action, world, since) { finish(world) }
   }
@@ -77,7 +77,8 @@ package struct Guide: Sendable {
 }
 
 extension ClusterSession.Options {
-  /// Takes a scenario's cluster, what it applies first, and the rest as a guide.
+  /// Uses a scenario's cluster, its leading `apply` steps as the initial manifests, and its other
+  /// steps as the guide.
   public mutating func take(_ scenario: Scenario) {
     spec = scenario.cluster
     var rest = scenario.steps[...]
@@ -90,7 +91,7 @@ extension ClusterSession.Options {
 }
 
 extension ClusterSession {
-  /// Does what the guide proposes.
+  /// Performs the guide's current step.
   mutating func doStep() {
     guard !isBooting, let step = guide?.current else {
       return say(
@@ -117,7 +118,7 @@ extension ClusterSession {
     case .input(let input): give(input, said: "done")
     case .etcdClients: say("skipped: etcd clients need `orrery run`")
     case .expect(let predicate, _):
-      // A check is of this moment: what does not hold now is not waited for.
+      // Evaluate the check once, without waiting for it to hold.
       let found = predicate.evaluate(timeline.world)
       if !found.holds {
         emit(.refused("check failed: \(predicate.text): \(found.found)"))

@@ -5,20 +5,19 @@ import KubeAPI
 import Kubectl
 import Manifests
 
-/// The way from power-on to a cluster worth looking at: it boots, the application is applied, and
-/// all comes to rest.
+/// The startup sequence: boot the cluster, apply the initial manifests, and wait for convergence.
 package struct Setup: Sendable {
   package enum Stage: Sendable { case booting, applying, settling, done }
 
   package private(set) var stage = Stage.booting
-  /// As fast as the machine goes, or at the speed of the clock as anything else.
+  /// Whether the setup runs at full speed rather than at the selected speed.
   package let isFast: Bool
   private let manifests: [ManifestDocument]
   private var command: CommandRun?
   private var nextLook = Tick.zero
   package private(set) var problem: String?
 
-  /// By then it is shown as it is.
+  /// The setup ends at this time even if the cluster has not converged.
   private static let deadline = Tick.zero + .minutes(10)
 
   package init(manifests: [ManifestDocument], isFast: Bool) {
@@ -26,7 +25,7 @@ package struct Setup: Sendable {
     self.isFast = isFast
   }
 
-  /// Looks at what has become of the world since the last call.
+  /// Moves to the next stage if the current one is complete.
   package mutating func poll(_ timeline: inout Timeline) {
     if command != nil { command?.pump(&timeline) }
     if timeline.now >= Self.deadline { stage = .done }
@@ -61,7 +60,7 @@ package struct Setup: Sendable {
     }
   }
 
-  /// How far it is, in a few words.
+  /// A short progress message.
   package func progress(_ observation: Observation) -> String {
     switch stage {
     case .booting:

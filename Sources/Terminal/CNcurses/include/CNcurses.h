@@ -1,8 +1,8 @@
-/* The only door to ncurses: a small C interface that Swift can import whole.
+/* A small C wrapper around ncurses that Swift can import.
  *
- * ncurses' own header is included in the .c files alone: its mutable globals do not import into
- * Swift 6, its macros do not import at all, and its short names (box, move, filter) would become
- * global functions everywhere. One screen at a time, one thread, except orrery_term_wake. */
+ * Only the .c files include the ncurses header: Swift 6 cannot import its mutable globals or its
+ * macros, and its short names (box, move, filter) would become global functions. The wrapper
+ * supports one screen at a time, and is single-threaded except for orrery_term_wake. */
 #ifndef CNCURSES_H
 #define CNCURSES_H
 
@@ -28,7 +28,7 @@ enum { /* bits of orrery_cell.attributes */
 };
 
 typedef enum {
-  ORRERY_EVENT_NONE = 0, /* time is up, or woken */
+  ORRERY_EVENT_NONE = 0, /* timeout or orrery_term_wake */
   ORRERY_EVENT_CHARACTER,
   ORRERY_EVENT_KEY,
   ORRERY_EVENT_MOUSE,
@@ -74,34 +74,34 @@ typedef struct {
   int colors;           /* 1 mono, 8, 16, 256, or 1 << 24 */
   bool embedded;        /* use the built-in entry: the terminal is one of xterm's family */
   bool mouse;
-  bool crash_handlers;  /* also takes stderr into a file while the screen is up */
+  bool crash_handlers;  /* also redirects stderr to a file while the screen is open */
 } orrery_open_options;
 
 /* Chooses a UTF-8 locale for character output; false when there is none. */
 bool orrery_locale_utf8(void);
-/* Columns of a character as this libc, and so ncurses, has them; -1 when it cannot be shown. */
+/* A character's width according to libc, which ncurses uses; -1 if it is not printable. */
 int orrery_width(uint32_t scalar);
 
 orrery_open_status orrery_term_open(const orrery_open_options *options);
-/* Gives the terminal back as it was; does nothing when not open. */
+/* Restores the terminal. Does nothing if the screen is not open. */
 void orrery_term_close(void);
 bool orrery_term_is_open(void);
-/* Stops the process (ctrl-z) with the terminal given back; returns once it is continued. */
+/* Restores the terminal and suspends the process (Ctrl-Z). Returns after it resumes. */
 void orrery_term_suspend(void);
 /* Hands the terminal to another program; false if it can't be started. */
 bool orrery_term_spawn(const char *const argv[]);
-/* Waits for that program, a wake or the timeout. Once it has ended, takes the terminal back and
- * returns true with its exit status, or 128 + the signal that ended it. */
+/* Waits for the spawned program, orrery_term_wake or the timeout. If the program has exited,
+ * reclaims the terminal, sets `code` to the exit status or 128 + the signal, and returns true. */
 bool orrery_term_reap(int timeout_ms, int *code);
 
 void orrery_term_size(int *columns, int *rows);
-/* Colours that the opened terminal really has: 0 for none. */
+/* The number of colours that the open terminal supports; 0 for none. */
 int orrery_term_colors(void);
-/* Draws cells from column 0 of row y into ncurses' picture. Returns false when the table of
- * colour pairs had to be emptied: then every row has to be put again. */
+/* Draws cells into row y of ncurses' buffer, from column 0. Returns false if the colour pair table
+ * had to be reset, in which case the caller must redraw every row. */
 bool orrery_term_put_row(int y, const orrery_cell *cells, int count);
-/* Shows the picture, and places the visible cursor (x < 0 hides it). Without may_scroll a terminal
- * of the xterm family is not asked to move rows. */
+/* Sends the buffer to the terminal and places the cursor (x < 0 hides it). If may_scroll is false,
+ * an xterm-family terminal is not sent scrolling commands. */
 void orrery_term_flush(int cursor_x, int cursor_y, bool may_scroll);
 /* Writes bytes as they are (clipboard, title); only between flushes. */
 void orrery_term_write(const char *bytes, size_t count);
@@ -113,15 +113,15 @@ const char *orrery_term_paste(size_t *count);
 /* Ends a wait from any thread or signal handler. */
 void orrery_term_wake(void);
 
-/* Without a screen: signals that ask the process to end are noted. A second one ends it. */
+/* Records termination signals when no screen is open. A second signal ends the process. */
 void orrery_end_listen(void);
 /* The signal that asked the process to end, or 0. */
 int orrery_crash_asked(void);
-/* Said on stderr, beside the signal, when a bug ends the process. */
+/* Sets extra text to print on stderr, after the signal number, if the process crashes. */
 void orrery_crash_note(const char *text);
-/* Ends the process by the signal that asked for its end, if one did; after closing. */
+/* Re-raises the pending termination signal, if any. Call after closing the screen. */
 void orrery_crash_obey(void);
-/* Ends the process by a signal as if nobody had handled it; nothing where it is 0. */
+/* Raises a signal with its default action. Does nothing if `number` is 0. */
 void orrery_end_by(int number);
 
 bool orrery_is_tty(int descriptor);
@@ -129,7 +129,7 @@ bool orrery_is_tty(int descriptor);
 /* Pseudo terminals, for tests: false when the system gives none. */
 bool orrery_pty_open(int columns, int rows, int *master, int *slave);
 bool orrery_pty_resize(int master, int columns, int rows);
-/* Reads what is there within timeout_ms; 0 when nothing came, -1 when the other end is gone. */
+/* Reads the available bytes. Returns 0 after timeout_ms, or -1 if the other end has closed. */
 long orrery_pty_read(int master, char *bytes, size_t count, int timeout_ms);
 long orrery_pty_write(int master, const char *bytes, size_t count);
 /* Runs argv[0] on a new pseudo terminal; returns its process id, or -1. */
