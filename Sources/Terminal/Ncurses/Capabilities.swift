@@ -1,26 +1,26 @@
 import TerminalCore
 
-/// What the terminal can do, read off the environment: no query is sent, so nothing is waited for.
+/// The terminal's capabilities, read from the environment. The terminal is never queried, so there
+/// is no reply to wait for.
 public struct Capabilities: Hashable, Sendable {
   /// `TERM`.
   public var type: String
   public var depth: ColorDepth
   /// Draw nothing outside ASCII.
   public var ascii: Bool
-  /// Of xterm's family: the program's own terminfo entry fits.
+  /// Whether the terminal is xterm-compatible, so that the embedded terminfo entry can be used.
   public var isXtermFamily: Bool
 
-  /// Chooses by `TERM`, `COLORTERM`, `NO_COLOR` and the locale variables.
+  /// Detects capabilities from `TERM`, `COLORTERM`, `NO_COLOR` and the locale variables.
   ///
-  /// - Parameters:
-  ///   - variable: looks up an environment variable.
-  ///   - depth: the user's wish, which wins.
-  ///   - ascii: the user asked for ASCII.
+  /// - Parameter variable: looks up an environment variable.
+  /// - Parameter depth: overrides the detected colour depth.
+  /// - Parameter ascii: forces ASCII output.
   public init(variable: (String) -> String?, depth: ColorDepth? = nil, ascii: Bool = false) {
     func value(_ name: String) -> String { variable(name) ?? "" }
     let type = value("TERM")
     self.type = type
-    // Whoever has 256 colours by name has copied xterm in the rest as well.
+    // Assume that any `256color` terminal is xterm-compatible.
     let isXtermFamily =
       type.contains("256color") || Self.family.contains { type.hasPrefix($0) }
     self.isXtermFamily = isXtermFamily
@@ -54,8 +54,9 @@ public struct Capabilities: Hashable, Sendable {
     return type.contains("256color") ? .indexed256 : .ansi8
   }
 
-  /// The Linux console's fonts lack most glyphs; a locale that names another character set means
-  /// it. No locale at all (containers, ssh) says nothing: terminals of today speak UTF-8.
+  /// True for the Linux console, whose fonts lack most glyphs, for `vt*` and `ansi` terminals, and
+  /// for non-UTF-8 locales. If no locale is set, as is common in containers and over ssh, UTF-8 is
+  /// assumed.
   private static func drawsOnlyAscii(type: String, locale: String?) -> Bool {
     if type == "linux" || type.hasPrefix("vt") || type == "ansi" { return true }
     guard let locale else { return false }

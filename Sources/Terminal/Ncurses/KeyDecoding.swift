@@ -2,7 +2,7 @@ import CNcurses
 import TerminalCore
 
 extension Key {
-  /// What an event of the C side stands for; nil for none.
+  /// Converts an event from the C layer. Returns nil for an empty or unknown event.
   init?(_ event: orrery_event) {
     let modifiers = Modifiers(rawValue: UInt8(truncatingIfNeeded: event.modifiers))
     switch event.kind {

@@ -1,15 +1,15 @@
 import CNcurses
 
-/// A pseudo terminal: the far end of a `Terminal`, or of a child process. For tests.
+/// A pseudo terminal that tests use to drive a `Terminal` or a child process.
 public struct PseudoTerminal: Sendable {
   /// The end that a test reads the screen from and types into.
   public let master: Int32
-  /// The end that a program takes for its terminal; -1 when it belongs to a child.
+  /// The end that the program uses as its terminal, or -1 if a child process owns it.
   public let slave: Int32
-  /// The child, or -1.
+  /// The child's process ID, or -1.
   public let child: Int32
 
-  /// A pair of ends in this process; nil when the system gives none.
+  /// Opens both ends in this process. Returns nil if that fails.
   public init?(width: Int, height: Int) {
     var (master, slave): (Int32, Int32) = (-1, -1)
     guard orrery_pty_open(Int32(width), Int32(height), &master, &slave) else { return nil }
@@ -23,7 +23,7 @@ public struct PseudoTerminal: Sendable {
     var master: Int32 = -1
     let owned = arguments.map { Array($0.utf8CString) }
     var pointers: [UnsafePointer<CChar>?] = []
-    // The strings live as long as this array of copies, which the call below outlives.
+    // Copy the arguments to C strings that stay valid during the spawn call.
     let copies = owned.map { bytes in
       let copy = UnsafeMutablePointer<CChar>.allocate(capacity: bytes.count)
       copy.initialize(from: bytes, count: bytes.count)
@@ -37,7 +37,7 @@ public struct PseudoTerminal: Sendable {
     slave = -1
   }
 
-  /// Bytes that have come within the time; nil when the other end is gone.
+  /// The bytes received within the timeout, or nil if the other end has closed.
   public func read(timeoutMilliseconds: Int) -> [UInt8]? {
     var bytes = [CChar](repeating: 0, count: 65536)
     let count = orrery_pty_read(master, &bytes, bytes.count, Int32(clamping: timeoutMilliseconds))
@@ -54,7 +54,8 @@ public struct PseudoTerminal: Sendable {
     }
   }
 
-  /// Writes as the program would, for instance a mark that tells how far its output was read.
+  /// Writes to the program's end, for example a marker that shows how far a test has read the
+  /// output.
   public func writeOutput(_ text: String) {
     var text = text
     text.withUTF8 { bytes in
@@ -64,7 +65,7 @@ public struct PseudoTerminal: Sendable {
     }
   }
 
-  /// As a window does that is pulled: the program is told by SIGWINCH.
+  /// Resizes the terminal, which sends SIGWINCH to the program.
   public func resize(width: Int, height: Int) {
     _ = orrery_pty_resize(master, Int32(width), Int32(height))
   }
@@ -72,7 +73,7 @@ public struct PseudoTerminal: Sendable {
   /// The process group in the foreground, or -1.
   public var foregroundGroup: Int32 { orrery_pty_foreground(master) }
 
-  /// Waits for the child: its exit status, or 128 and the signal that ended it.
+  /// Waits for the child. Returns its exit status, or 128 plus the signal number.
   public func wait() -> Int { Int(orrery_pty_wait(child)) }
 
   /// Hangs up: the program sees its terminal go away.

@@ -7,16 +7,16 @@ import TerminalCore
 #endif
 
 extension CellBuffer {
-  /// A cell that is sent alone, with its place and its colour, takes about as many bytes as so many
-  /// cells of a row that is sent whole. An estimate from etcd's log at 200x60: 22 bytes for 4 cells
-  /// changed in place, some 300 for a row of 200.
+  /// The cost in bytes of updating one cell, with its position and colour, relative to one cell of
+  /// a full row. Estimated from the etcd log at 200x60: 22 bytes for 4 cells changed in place, and
+  /// about 300 for a row of 200.
   private static let costOfLoneCell = 4
 
-  /// Whether it takes fewer bytes to let the terminal move rows of `old` than to change them in place.
+  /// Whether scrolling the rows of `old` takes fewer bytes than updating them in place.
   ///
-  /// ncurses moves whatever rows it finds again, and sends those that come into sight whole. That is
-  /// right for a list that moves by a line, and wrong for a log that moves by a dozen lines which
-  /// differ in a few digits.
+  /// ncurses scrolls any rows that it can match, and sends the newly exposed rows in full. That is
+  /// cheap for a list that moves by one line, but wasteful for a log that moves by a dozen lines
+  /// which differ only in a few digits.
   func gainsByScrolling(from old: CellBuffer) -> Bool {
     guard width == old.width, height == old.height, width > 0 else { return false }
     var (savedCells, newRows) = (0, 0)

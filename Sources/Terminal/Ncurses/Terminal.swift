@@ -7,12 +7,12 @@ import TerminalCore
   import Darwin
 #endif
 
-/// The real terminal, through ncurses: opens, shows buffers, hands out keys, and is given back as
-/// it was in every way out (return, `exit`, a trap, a signal).
+/// The real terminal, driven through ncurses. It shows buffers, reads keys, and restores the
+/// terminal on every exit path (return, `exit`, a trap or a signal).
 ///
-/// Used from one thread; only `wake` may be called from others. One is open at a time.
+/// Use it from one thread; only `wake` is thread-safe. Only one can be open at a time.
 public final class Terminal {
-  /// How to open; the defaults are the process's own terminal and environment.
+  /// Options for opening the terminal. The defaults use the process's own terminal and environment.
   public struct Configuration: Sendable {
     /// File descriptors of the terminal.
     public var input: Int32 = 0
@@ -24,7 +24,7 @@ public final class Terminal {
 
     public init(capabilities: Capabilities) { self.capabilities = capabilities }
 
-    /// From the environment, with the user's wishes.
+    /// Detects capabilities from the environment, with the user's overrides.
     public init(depth: ColorDepth? = nil, ascii: Bool = false) {
       self.init(
         capabilities: Capabilities(
@@ -33,7 +33,7 @@ public final class Terminal {
   }
 
   public let configuration: Configuration
-  /// Colours the terminal really has; themes are resolved for it. Final after `open`.
+  /// The terminal's actual colour depth, which themes are resolved for. Final after `open`.
   public private(set) var depth: ColorDepth
   /// Whether to draw in ASCII only. Final after `open`.
   public private(set) var ascii: Bool
@@ -49,7 +49,7 @@ public final class Terminal {
 
   deinit { close() }
 
-  /// Takes the terminal over. Throws when there is none, or when it cannot show a screen.
+  /// Takes over the terminal. Throws if there is none, or if it cannot position the cursor.
   public func open() throws(TerminalError) {
     let type = configuration.capabilities.type
     guard orrery_is_tty(configuration.input), orrery_is_tty(configuration.output) else {
@@ -95,7 +95,7 @@ public final class Terminal {
     return colors >= 256 ? .indexed256 : colors >= 16 ? .ansi16 : .ansi8
   }
 
-  /// Gives the terminal back. May be called again and again.
+  /// Restores the terminal. It is safe to call this more than once.
   public func close() {
     guard isOpen else { return }
     isOpen = false
@@ -116,7 +116,8 @@ public final class Terminal {
   public func present(_ buffer: CellBuffer, cursor: Point? = nil) {
     guard isOpen else { return }
     var changed = cursor != shownCursor || shown == nil
-    // Emptying the table of colour pairs makes every row stale, so it starts over, once.
+    // If the colour pair table fills up, it is cleared and every row becomes stale, so redraw all
+    // rows once.
     for attempt in 0..<2 {
       let last = attempt == 0 ? shown : nil
       let comparable = last?.width == buffer.width && last?.height == buffer.height
@@ -161,21 +162,22 @@ public final class Terminal {
           cell.foreground = cell.foreground.reduced(to: depth)
           cell.background = cell.background.reduced(to: depth)
         }
-        // A change of colour is some 20 bytes over a slow link, for a space as for anything.
+        // Give spaces the previous cell's style, because each colour change costs about 20 bytes
+        // over a slow link.
         if index > 0 { cell.copyStyle(of: row[index - 1]) }
         row.initializeElement(at: index, to: cell)
       }
-      // Cell and orrery_cell have one layout, which a test compares.
+      // `Cell` and `orrery_cell` have the same memory layout; a test checks this.
       return row.withMemoryRebound(to: orrery_cell.self) {
         orrery_term_put_row(Int32(clamping: y), $0.baseAddress, Int32(clamping: count))
       }
     }
   }
 
-  /// The next key, waiting up to `timeoutMilliseconds` (-1: for ever).
+  /// Waits up to `timeoutMilliseconds` for the next key; -1 waits forever.
   ///
-  /// nil when there is none: time is up, or `wake` was called. After a key call again with 0
-  /// until nil: several may have come at once.
+  /// Returns nil on timeout or after `wake`. Several keys can arrive at once, so after a key, call
+  /// this with 0 until it returns nil.
   public func nextEvent(timeoutMilliseconds: Int) -> Key? {
     var event = orrery_event()
     orrery_term_next_event(Int32(clamping: timeoutMilliseconds), &event)
@@ -184,22 +186,22 @@ public final class Terminal {
     return key
   }
 
-  /// Ends a wait in `nextEvent`; from any thread.
+  /// Interrupts a wait in `nextEvent`. It can be called from any thread.
   public static func wake() { orrery_term_wake() }
 
-  /// Stops the process as ctrl-z does, with the terminal given back; returns when it goes on.
+  /// Restores the terminal and suspends the process as Ctrl-Z does. Returns when it resumes.
   public func suspend() {
     guard isOpen else { return }
     orrery_term_suspend()
     shown = nil
   }
 
-  /// Hands the terminal to another program until that has ended.
+  /// Hands the terminal to another program until it exits.
   ///
   /// - Parameter meanwhile: called repeatedly, and after each `wake`. It returns the milliseconds
   ///   until its next call, or -1 if it has no work.
-  /// - Returns: its exit code, 128 and the number of the signal that ended it, or nil where it could
-  ///   not be started.
+  /// - Returns: the exit code, 128 plus the signal number, or nil if the program could not be
+  ///   started.
   public func run(_ words: [String], meanwhile: () -> Int = { -1 }) -> Int32? {
     guard isOpen, !words.isEmpty else { return nil }
     var arguments = words.map { UnsafePointer(strdup($0)) } + [nil]
@@ -212,23 +214,24 @@ public final class Terminal {
     return code < 0 ? nil : code
   }
 
-  /// Without a screen: from now on signals that ask the process to end are only noted.
+  /// Makes termination signals set `isAskedToEnd` instead of ending the process. For use without a
+  /// screen.
   public static func listenForEnd() { orrery_end_listen() }
 
-  /// A signal has asked the process to end.
+  /// Whether a termination signal has been received.
   public static var isAskedToEnd: Bool { orrery_crash_asked() != 0 }
 
-  /// What is said beside the signal, on standard error, when a bug ends the process.
+  /// Sets the text that is printed to stderr, with the signal, if the process crashes.
   public static func noteForCrash(_ text: String) { orrery_crash_note(text) }
 
-  /// Ends the process by the signal that asked it to end, if one did: who sent it sees that it was
-  /// heard. After `close`, when nothing is left to do.
+  /// Re-raises the termination signal that was received, if any, so that the sender sees the
+  /// process end by that signal. Call it last, after `close`.
   public static func obeySignal() { orrery_crash_obey() }
 
-  /// Ends the process by a signal, as if nobody had handled it; nothing where it is 0.
+  /// Ends the process with a signal's default action. Does nothing if `number` is 0.
   public static func end(bySignal number: Int32) { orrery_end_by(number) }
 
-  /// Columns of a character as the system's library has them, in a UTF-8 locale.
+  /// A character's width according to libc, in a UTF-8 locale.
   public static func systemWidth(of scalar: UInt32) -> Int {
     _ = orrery_locale_utf8()
     return Int(orrery_width(scalar))

@@ -1,22 +1,23 @@
-/// Turns cells into ANSI escape sequences: whole pictures, or what differs from the last one.
+/// Encodes cells as ANSI escape sequences, either as whole frames or as changes from the previous
+/// frame.
 ///
 /// Used for recordings and exports, and to drive a terminal without ncurses.
 public struct AnsiEncoder: Sendable {
   public let depth: ColorDepth
-  /// Bytes since they were last taken.
+  /// The output since the last `take()`.
   public private(set) var bytes: [UInt8] = []
   private var pen = Style(foreground: .terminal, background: .terminal)
   private var cursor: Point?
 
   public init(depth: ColorDepth) { self.depth = depth }
 
-  /// Hands over what has gathered, and starts anew.
+  /// Returns the buffered output and clears it.
   public mutating func take() -> [UInt8] {
     defer { bytes.removeAll(keepingCapacity: true) }
     return bytes
   }
 
-  /// Draws `new` over a screen that shows `old`; nil means that nothing is known of the screen.
+  /// Draws `new` over a screen that shows `old`. If `old` is nil, it clears the screen first.
   public mutating func draw(_ new: CellBuffer, over old: CellBuffer?) {
     let same = old.map { $0.width == new.width && $0.height == new.height } ?? false
     if !same {
@@ -34,7 +35,8 @@ public struct AnsiEncoder: Sendable {
         if !same && cell == .blank { continue }
         move(x, y)
         put(cell)
-        // At the right edge terminals differ in where the cursor is.
+        // Terminals disagree on the cursor's position after the last column, so treat it as
+        // unknown.
         cursor = x + Int(cell.width) < new.width ? Point(x: x + Int(cell.width), y: y) : nil
       }
     }

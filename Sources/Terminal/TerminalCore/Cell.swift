@@ -40,8 +40,8 @@
     if style.background != .inherit { background = style.background }
   }
 
-  /// Gives a space the ink of the cell before it, which nobody sees: no change of colour has to be
-  /// sent for it. Its background stays.
+  /// Gives a space the foreground and attributes of the cell to its left, if that is invisible, so
+  /// that no colour change has to be sent. The background is unchanged.
   public mutating func copyStyle(of left: Cell) {
     guard scalar == 0x20, mark == 0, width == 1, attributes.isDisjoint(with: .seenOnSpaces) else {
       return

@@ -4,7 +4,7 @@
 public struct CellBuffer: Hashable, Sendable {
   public private(set) var width: Int
   public private(set) var height: Int
-  /// Row after row; `width * height` of them.
+  /// The `width * height` cells in row-major order.
   public private(set) var cells: [Cell]
 
   /// A buffer of blanks; negative sizes count as 0.
@@ -14,7 +14,7 @@ public struct CellBuffer: Hashable, Sendable {
     cells = Array(repeating: Cell(blank: style), count: self.width * self.height)
   }
 
-  /// Makes it a buffer of blanks, in the memory it has where the size is the same.
+  /// Fills the buffer with blanks, reusing its memory if the size is unchanged.
   public mutating func reset(width: Int, height: Int, style: Style) {
     guard width == self.width, height == self.height else {
       self = CellBuffer(width: width, height: height, style: style)
@@ -32,7 +32,7 @@ public struct CellBuffer: Hashable, Sendable {
 
   public var bounds: Rect { Rect(x: 0, y: 0, width: width, height: height) }
 
-  /// The cell at a position; a blank outside.
+  /// The cell at a position, or a blank if the position is out of bounds.
   public subscript(x: Int, y: Int) -> Cell {
     bounds.contains(Point(x: x, y: y)) ? cells[y * width + x] : .blank
   }
@@ -42,7 +42,7 @@ public struct CellBuffer: Hashable, Sendable {
     y >= 0 && y < height ? cells[y * width..<(y + 1) * width] : []
   }
 
-  /// Puts one cell; a wide character whose other half it covers turns into blanks.
+  /// Sets one cell. If that overwrites half of a wide character, the other half becomes blank.
   public mutating func set(_ cell: Cell, x: Int, y: Int) {
     guard bounds.contains(Point(x: x, y: y)) else { return }
     let index = y * width + x
@@ -63,7 +63,7 @@ public struct CellBuffer: Hashable, Sendable {
   private mutating func place(_ cell: Cell, at index: Int, x: Int, keepingLeft: Bool = false) {
     let old = cells[index]
     if old.width == 0 && !keepingLeft && x > 0 { unpair(index - 1) }
-    // A wide character over a wide one in the same place overwrites its trail next.
+    // If the new character is wide too, the caller overwrites the right half next.
     if old.width == 2 && x + 1 < width && cell.width != 2 { unpair(index + 1) }
     cells[index] = cell
   }
@@ -86,7 +86,7 @@ public struct CellBuffer: Hashable, Sendable {
     }
   }
 
-  /// Changes colours and attributes of `rect`, and no character.
+  /// Changes the colours and attributes in `rect`, and keeps the characters.
   public mutating func restyle(_ rect: Rect, _ style: Style) {
     let area = rect.intersection(bounds)
     guard !area.isEmpty else { return }
@@ -105,10 +105,10 @@ public struct CellBuffer: Hashable, Sendable {
     if area.right < width && cells[end].width == 0 { unpair(end) }
   }
 
-  /// Draws `text` from (`x`, `y`), clipped to `clip` and to the buffer. Returns the columns that
-  /// the text takes, clipped ones included.
+  /// Draws `text` from (`x`, `y`), clipped to `clip` and to the buffer. Returns the text's width,
+  /// including clipped columns.
   ///
-  /// Control characters are dropped: names and messages come from outside.
+  /// Control characters are dropped, because names and messages are untrusted input.
   @discardableResult
   public mutating func text(
     _ text: some StringProtocol, x: Int, y: Int, style: Style = .plain, clip: Rect? = nil
@@ -143,7 +143,7 @@ public struct CellBuffer: Hashable, Sendable {
     var x = column - 1
     guard x >= max(area.x, start), x < area.right else { return }
     if cells[y * width + x].width == 0 && x > area.x { x -= 1 }
-    // One mark a cell; a second one is dropped.
+    // A cell holds one combining mark. Further marks are dropped.
     if cells[y * width + x].mark == 0 { cells[y * width + x].mark = mark }
   }
 
@@ -182,13 +182,13 @@ public struct CellBuffer: Hashable, Sendable {
     }
   }
 
-  /// Reads the cells in place, for terminals; rows follow each other.
+  /// Gives access to the cells in row-major order without copying them.
   public func withCells<R>(_ body: (UnsafeBufferPointer<Cell>) throws -> R) rethrows -> R {
     try cells.withUnsafeBufferPointer(body)
   }
 }
 
-/// Where a text stands in its line.
+/// The horizontal alignment of text.
 public enum Alignment: Hashable, Sendable {
   case left, center, right
 }

@@ -67,10 +67,11 @@ public struct Color: Hashable, Sendable {
     }
   }
 
-  /// What stands for this colour where fewer colours exist.
+  /// The replacement for this colour at a lower colour depth.
   ///
-  /// Only 256 colours are found by nearness. With 16 or 8 a 24-bit colour becomes the terminal's
-  /// default: nearest would turn dark greys into black on black, so themes name a slot instead.
+  /// The nearest colour is used only for 256 colours. With 16 or 8, a 24-bit colour becomes the
+  /// terminal's default, because dark greys would turn into black on black. Themes name a slot for
+  /// those depths instead.
   public func reduced(to depth: ColorDepth) -> Color {
     switch raw >> 24 {
     case 1:

@@ -1,4 +1,4 @@
-/// Kinds of colour vision, for checking that what matters is told apart by all of them.
+/// Kinds of colour vision, used to check that important colours are distinguishable for everyone.
 public enum ColorVision: CaseIterable, Sendable {
   case full
   /// No green cones: the most common kind of colour blindness.
@@ -19,11 +19,11 @@ public enum ColorVision: CaseIterable, Sendable {
     }
   }
 
-  /// How a 24-bit colour looks to it.
+  /// How a 24-bit colour appears with this kind of vision.
   public func seen(_ rgb: UInt32) -> UInt32 {
     let linear = [16, 8, 0].map { shift in
       let part = Int(rgb >> UInt32(shift) & 255)
-      // A gamma of 2 stands for sRGB's curve.
+      // Approximate sRGB's curve with a gamma of 2.
       return part * part
     }
     var result: UInt32 = 0
@@ -44,7 +44,8 @@ public enum ColorVision: CaseIterable, Sendable {
     return low
   }
 
-  /// How far apart two colours look to it: 0 for the same, about 765 for black and white.
+  /// The perceived distance between two colours: 0 if they look the same, about 765 for black and
+  /// white.
   public func distance(_ a: UInt32, _ b: UInt32) -> Int {
     let (x, y) = (seen(a), seen(b))
     func part(_ shift: UInt32) -> Int { Int(x >> shift & 255) - Int(y >> shift & 255) }

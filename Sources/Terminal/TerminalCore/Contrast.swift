@@ -1,20 +1,20 @@
 extension Color {
-  /// Relative luminance as WCAG defines it, in 0...10000; nil for the terminal's own colours, which
-  /// nobody knows.
+  /// The WCAG relative luminance, in 0...10000. Nil for the terminal's default colours, which are
+  /// unknown.
   public var luminance: Int? {
     guard let rgb = rgbValue ?? slotIndex.map(Color.rgbOfSlot) else { return nil }
     func linear(_ shift: UInt32) -> Int { Self.linear[Int(rgb >> shift & 255)] }
     return (2126 * linear(16) + 7152 * linear(8) + 722 * linear(0)) / 1_000_000
   }
 
-  /// The light of each step of an sRGB channel, in millionths.
+  /// The linear intensity of each sRGB channel value, in millionths.
   private static let linear: [Int] = (0...255).map { step in
     let value = Double(step) / 255
     let light = value <= 0.03928 ? value / 12.92 : power12Fifths((value + 0.055) / 1.055)
     return Int((light * 1_000_000).rounded())
   }
 
-  /// `x` to the power of 2.4, sRGB's gamma, by Newton's steps towards the fifth root.
+  /// `x` to the power of 2.4 (sRGB's gamma), using Newton's method for the fifth root.
   private static func power12Fifths(_ x: Double) -> Double {
     var root = 1.0
     for _ in 0..<30 { root = (4 * root + x / (root * root * root * root)) / 5 }
@@ -30,8 +30,8 @@ extension Color {
 }
 
 extension Theme {
-  /// `style` as it looks in a selected row: its own ink where that stays readable on the
-  /// selection's ground, the selection's ink where not.
+  /// Adapts `style` for a selected row. It keeps its foreground if that is readable on the
+  /// selection's background, and otherwise uses the selection's foreground.
   public func selected(_ style: Style, active: Bool) -> Style {
     let selection = self[active ? .selection : .selectionInactive]
     guard depth >= .indexed256, selection.background != .inherit,

@@ -1,5 +1,5 @@
 extension CellBuffer {
-  /// Draws the frame of `rect`. One cell or row is drawn as far as it goes.
+  /// Draws the border of `rect`. Draws nothing if `rect` is smaller than 2x2.
   public mutating func box(_ rect: Rect, lines: BoxLines, style: Style = .plain) {
     guard rect.width >= 2, rect.height >= 2 else { return }
     let (right, bottom) = (rect.right - 1, rect.bottom - 1)
@@ -39,8 +39,8 @@ extension CellBuffer {
     set(cell, x: x, y: y)
   }
 
-  /// A horizontal bar over the top row of `rect`, `value` of `total` full, in eighths of a cell
-  /// where the glyphs have them; a thin one in halves.
+  /// Draws a horizontal bar in the top row of `rect`, filled to `value` out of `total`. The
+  /// resolution is an eighth of a cell if the glyphs allow it, or half a cell for a thin bar.
   public mutating func bar(
     _ rect: Rect, value: Int, of total: Int, glyphs: Glyphs, style: Style,
     trackStyle: Style = .plain, thin: Bool = false
@@ -66,11 +66,11 @@ extension CellBuffer {
     }
   }
 
-  /// A graph of `values`, newest at the right edge, over the whole height of `rect`.
+  /// Draws a graph of `values` over the whole height of `rect`, newest at the right edge.
   ///
-  /// `styles` run from bottom to top by height reached; one is enough. Values above `ceiling`
-  /// are cut; a ceiling of 0 means the largest shown value. A `gap` keeps the topmost eighth free,
-  /// so that graphs in neighbouring rows stay apart.
+  /// `styles` colour the rows from bottom to top; one style is enough. Values above `ceiling` are
+  /// clipped, and a ceiling of 0 means the largest visible value. `gap` keeps the top eighth of a
+  /// cell free, so that graphs in neighbouring rows don't touch.
   public mutating func sparkline(
     _ rect: Rect, values: some RandomAccessCollection<Int>, ceiling: Int = 0, glyphs: Glyphs,
     styles: [Style], gap: Bool = false
@@ -125,7 +125,7 @@ extension CellBuffer {
     }
   }
 
-  /// `value` of `top` in `units`; anything above 0 shows at least one unit.
+  /// Scales `value` from 0...`top` to 0...`units`. Any positive value gives at least 1.
   private static func level(_ value: Int, of top: Int, in units: Int) -> Int {
     guard value > 0 else { return 0 }
     if value >= top { return units }

@@ -18,7 +18,8 @@ extension CellBuffer {
     return String(decoding: encoder.take(), as: UTF8.self)
   }
 
-  /// The picture as an SVG of its own; `background` and `foreground` stand for the terminal's.
+  /// The buffer as a standalone SVG. `foreground` and `background` replace the terminal's default
+  /// colours.
   public func svg(foreground: UInt32 = 0xD0D0D0, background: UInt32 = 0x101010) -> String {
     let (cellWidth, cellHeight) = (9, 18)
     var out =

@@ -16,9 +16,9 @@ public struct BoxLines: Hashable, Sendable {
   public static let asciiHeavy = BoxLines("=|####")
 }
 
-/// Every non-letter that the dashboard draws, in one of its alphabets.
+/// A set of all the symbols that the dashboard draws.
 ///
-/// All Unicode ones are one column wide in every terminal tried and in glibc.
+/// Every Unicode symbol is one column wide in glibc and in every terminal tested.
 public struct Glyphs: Hashable, Sendable {
   /// `nerd` needs one of the Nerd Fonts.
   public enum Alphabet: String, Sendable, CaseIterable { case unicode, ascii, nerd }
@@ -32,12 +32,12 @@ public struct Glyphs: Hashable, Sendable {
   public var selected, expanded, collapsed, bullet, arrow, up, down: String
   public var running, paused, ellipsis, separator, cross, check, marker: String
   public var scrollThumb, scrollTrack: String
-  /// From empty to full, left to right: nine for eighths, two for ASCII.
+  /// Horizontal bar segments from empty to full: nine in Unicode, two in ASCII.
   public var bars: [Unicode.Scalar]
   public var barEmpty: Unicode.Scalar
-  /// The same as a thin line, which keeps bars in neighbouring rows apart.
+  /// Like `bars`, but thin, so that bars in neighbouring rows don't touch.
   public var lines: [Unicode.Scalar]
-  /// From empty to full, bottom to top.
+  /// Vertical bar segments from empty to full.
   public var sparks: [Unicode.Scalar]
   /// Whether braille may be drawn.
   public var hasBraille: Bool
@@ -64,7 +64,7 @@ public struct Glyphs: Hashable, Sendable {
     bars: scalars(" #"), barEmpty: ".", lines: scalars(" #"),
     sparks: scalars(" .:-=+*#"), hasBraille: false)
 
-  /// Unicode, with a few pictures of the Nerd Fonts' private area.
+  /// The Unicode set, with a few icons from the Nerd Fonts private use area.
   public static let nerd: Glyphs = {
     var glyphs = Glyphs.unicode
     glyphs.alphabet = .nerd

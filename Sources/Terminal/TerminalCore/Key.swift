@@ -1,4 +1,3 @@
-/// Keys held together with another.
 public struct Modifiers: OptionSet, Hashable, Sendable {
   public let rawValue: UInt8
   public init(rawValue: UInt8) { self.rawValue = rawValue }
@@ -7,7 +6,7 @@ public struct Modifiers: OptionSet, Hashable, Sendable {
   public static let ctrl = Modifiers(rawValue: 4)
 }
 
-/// Keys that are no character.
+/// Keys that don't produce a character.
 public enum SpecialKey: Hashable, Sendable {
   case enter, tab, escape, backspace
   case up, down, left, right
@@ -36,13 +35,13 @@ public struct MouseEvent: Hashable, Sendable {
   }
 }
 
-/// One thing that came in from the terminal.
+/// An input event from the terminal.
 public enum Key: Hashable, Sendable {
   /// A character, as typed: shift is in the character itself. ctrl-x is `x` with `.ctrl`.
   case character(Unicode.Scalar, Modifiers)
   case special(SpecialKey, Modifiers)
   case mouse(MouseEvent)
-  /// Text pasted at once; never commands.
+  /// Pasted text, which is never interpreted as key bindings.
   case paste(String)
   /// The terminal has a new size, in cells.
   case resize(width: Int, height: Int)

@@ -7,8 +7,8 @@ extension Key {
     ("delete", .delete),
   ]
 
-  /// The name that key maps and scripts use, and that `init(name:)` reads; nil for what is no
-  /// key press.
+  /// The name used in key maps and scripts, which `init(name:)` parses. Nil for events other than
+  /// key presses.
   public var name: String? {
     switch self {
     case .character(let scalar, let modifiers):

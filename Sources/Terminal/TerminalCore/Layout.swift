@@ -1,10 +1,10 @@
-/// What one part of a split area asks for, in cells along the split.
+/// The requested size of one part of a split area, in cells.
 public enum Extent: Hashable, Sendable {
-  /// Exactly so many cells, while they last.
+  /// A fixed number of cells, if that many remain.
   case fixed(Int)
-  /// At least so many, and an equal share (weight 1) of what is left over.
+  /// A minimum number of cells, plus a share (weight 1) of the remaining space.
   case min(Int)
-  /// Only a share, by weight, of what is left over.
+  /// A weighted share of the remaining space.
   case ratio(Int)
 
   var floor: Int {
@@ -23,9 +23,9 @@ public enum Extent: Hashable, Sendable {
   }
 }
 
-/// Shares `total` cells among `extents`, in order; the sum never exceeds `total`.
+/// Divides `total` cells among `extents`. The sum never exceeds `total`.
 ///
-/// Floors are served first, from the front, so that in a tiny area the first parts survive.
+/// Minimum sizes are allocated first, in order, so the first parts survive in a tiny area.
 public func shares(of total: Int, among extents: [Extent], spacing: Int = 0) -> [Int] {
   var left = max(total - spacing * max(extents.count - 1, 0), 0)
   var sizes = extents.map { extent in
@@ -45,7 +45,7 @@ public func shares(of total: Int, among extents: [Extent], spacing: Int = 0) -> 
 }
 
 extension Rect {
-  /// Parts from top to bottom, one an extent.
+  /// Splits the rectangle from top to bottom, into one part per extent.
   public func rows(_ extents: [Extent], spacing: Int = 0) -> [Rect] {
     var top = y
     return shares(of: height, among: extents, spacing: spacing).map { size in

@@ -41,7 +41,7 @@ public struct Rect: Hashable, Sendable {
       height: min(bottom, other.bottom) - top)
   }
 
-  /// Without so many cells at each side; empty where there are no more.
+  /// Shrinks the rectangle by this many cells on each side. The result may be empty.
   public func inset(horizontal: Int = 0, vertical: Int = 0) -> Rect {
     let (dx, dy) = (min(horizontal, width / 2), min(vertical, height / 2))
     return Rect(
@@ -59,7 +59,7 @@ public struct Rect: Hashable, Sendable {
     return Rect(x: x + (width - cw) / 2, y: y + (height - ch) / 2, width: cw, height: ch)
   }
 
-  /// Cuts off the first `rows` rows: (those, the rest).
+  /// Splits off the first `rows` rows.
   public func cut(top rows: Int) -> (top: Rect, rest: Rect) {
     let n = min(max(rows, 0), height)
     return (
@@ -68,14 +68,14 @@ public struct Rect: Hashable, Sendable {
     )
   }
 
-  /// Cuts off the last `rows` rows: (the rest, those).
+  /// Splits off the last `rows` rows.
   public func cut(bottom rows: Int) -> (rest: Rect, bottom: Rect) {
     let n = min(max(rows, 0), height)
     let parts = cut(top: height - n)
     return (parts.top, parts.rest)
   }
 
-  /// Cuts off the first `columns` columns: (those, the rest).
+  /// Splits off the first `columns` columns.
   public func cut(left columns: Int) -> (left: Rect, rest: Rect) {
     let n = min(max(columns, 0), width)
     return (
@@ -84,7 +84,7 @@ public struct Rect: Hashable, Sendable {
     )
   }
 
-  /// Cuts off the last `columns` columns: (the rest, those).
+  /// Splits off the last `columns` columns.
   public func cut(right columns: Int) -> (rest: Rect, right: Rect) {
     let n = min(max(columns, 0), width)
     let parts = cut(left: width - n)

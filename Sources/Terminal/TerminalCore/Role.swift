@@ -1,6 +1,6 @@
-/// What a style is for. Widgets and panes name roles, themes give them colours.
+/// The purpose of a style. Widgets and panes use roles, and themes map them to colours.
 ///
-/// Every role has a fallback, so a theme of five lines is a whole theme.
+/// Roles have fallbacks, so a theme needs to define only a few.
 public enum Role: UInt8, CaseIterable, Sendable {
   case bg, text, dim, title, border
   case borderFocused
@@ -22,7 +22,7 @@ public enum Role: UInt8, CaseIterable, Sendable {
   case tab
   case tabActive
 
-  /// The role that fills in what a theme does not say.
+  /// The role to inherit from if a theme does not define this one.
   public var fallback: Role? {
     switch self {
     case .bg: nil
@@ -67,8 +67,8 @@ public enum Role: UInt8, CaseIterable, Sendable {
     self = Self.allCases[index]
   }
 
-  /// Attributes in mono when neither the theme nor a fallback says any: meaning has to survive
-  /// without colours.
+  /// The monochrome attributes to use if the theme defines none, so that roles stay distinguishable
+  /// without colour.
   var monoDefault: Attributes {
     switch self {
     case .selection, .inputCursor: .reverse

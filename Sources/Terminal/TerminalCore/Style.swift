@@ -11,7 +11,7 @@ public struct Attributes: OptionSet, Hashable, Sendable {
   public static let blink = Attributes(rawValue: 32)
   public static let strike = Attributes(rawValue: 64)
 
-  /// What can be seen of a cell without a character.
+  /// The attributes that are visible on a space.
   static let seenOnSpaces: Attributes = [.underline, .reverse, .strike]
 
   static let names: [(String, Attributes)] = [
@@ -30,7 +30,7 @@ public struct Attributes: OptionSet, Hashable, Sendable {
   }
 }
 
-/// How text is drawn: colours, each of which may be left as the cell has it, and attributes.
+/// Colours and attributes for text. A colour of `.inherit` keeps the cell's existing colour.
 public struct Style: Hashable, Sendable {
   public var foreground: Color
   public var background: Color
@@ -44,10 +44,11 @@ public struct Style: Hashable, Sendable {
     self.attributes = attributes
   }
 
-  /// Changes nothing but the character.
+  /// A style with no attributes that keeps the cell's colours.
   public static let plain = Style()
 
-  /// `self` drawn over `below`: what `self` leaves open comes from `below`, attributes add up.
+  /// Layers this style over `below`. Inherited colours come from `below`, and attributes are
+  /// combined.
   public func over(_ below: Style) -> Style {
     Style(
       foreground: foreground == .inherit ? below.foreground : foreground,
@@ -60,7 +61,7 @@ public struct Style: Hashable, Sendable {
       foreground: foreground, background: background, attributes: attributes.union(more))
   }
 
-  /// The same ink on another ground.
+  /// This style with a different background.
   public func on(_ background: Color) -> Style {
     Style(foreground: foreground, background: background, attributes: attributes)
   }
@@ -76,11 +77,11 @@ public struct Span: Hashable, Sendable {
     self.style = style
   }
 
-  /// Columns the span takes.
+  /// The display width in columns.
   public var width: Int { TextWidth.of(text) }
 }
 
 extension [Span] {
-  /// Columns the spans take one after the other.
+  /// The total display width in columns.
   public var width: Int { reduce(0) { $0 + $1.width } }
 }

@@ -1,10 +1,10 @@
 /// How many columns text takes on a terminal.
 public enum TextWidth {
-  /// Columns of one scalar: 0 for a combining mark, 1 or 2; -1 when it must not be drawn
-  /// (control characters, unassigned), as `wcwidth` has it.
+  /// The width of one scalar, as `wcwidth` reports it: 0 for a combining mark, 1 or 2, or -1 if it
+  /// must not be drawn (control or unassigned).
   @inlinable public static func of(_ scalar: UInt32) -> Int {
     if scalar < 0x7F { return scalar >= 0x20 ? 1 : -1 }
-    // Box drawing, blocks, braille and what lies between: the dashboard's own glyphs.
+    // Fast path for the dashboard's own glyphs: box drawing, blocks, shapes and braille.
     if scalar >= 0x2500 && scalar < 0x25FD { return 1 }
     if scalar >= 0x2800 && scalar < 0x2900 { return 1 }
     return lookUp(scalar)
@@ -17,7 +17,7 @@ public enum TextWidth {
     return WidthTable.contains(WidthTable.undrawable, scalar) ? -1 : 1
   }
 
-  /// Columns of a text, without what is not drawn.
+  /// The width of a text, ignoring characters that are not drawn.
   public static func of(_ text: some StringProtocol) -> Int {
     var columns = 0
     for scalar in text.unicodeScalars { columns += max(of(scalar.value), 0) }
@@ -37,7 +37,7 @@ public enum TextWidth {
     return (text[text.startIndex..<index], used)
   }
 
-  /// `text`, or as much of it as fits with `ellipsis` behind.
+  /// Truncates `text` to fit in `columns`, ending it with `ellipsis` if it was cut.
   public static func truncated(_ text: String, columns: Int, ellipsis: String = "…") -> String {
     if columns <= 0 { return "" }
     // Most texts are short ASCII: their byte count bounds their width.
@@ -86,7 +86,8 @@ public enum TextWidth {
         }
         while width > columns {
           let piece = prefix(rest, columns: columns)
-          // A wide character that does not fit in one column is dropped, else this never ends.
+          // Drop a wide character that cannot fit in a one-column line, or the loop would never
+          // end.
           if piece.text.isEmpty {
             rest = ""
             width = 0

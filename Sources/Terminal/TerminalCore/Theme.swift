@@ -1,11 +1,12 @@
-/// A theme fitted to a terminal: what widgets draw with. Look-ups are array reads.
+/// A theme resolved for a terminal's colour depth, which widgets draw with. Lookups are array
+/// reads.
 public struct Theme: Sendable {
   public let name: String
   public let depth: ColorDepth
   public let glyphs: Glyphs
   /// Styles from cold to hot; never empty.
   public let heat: [Style]
-  /// The ground of everything, with the ink of plain text on it.
+  /// The default style: plain text on the theme's background.
   public let base: Style
   private let styles: [Style]
 
@@ -42,7 +43,7 @@ public struct Theme: Sendable {
 }
 
 extension ThemeDefinition {
-  /// Only the terminal's own palette; right on light and dark ground alike.
+  /// A theme that uses only the terminal's palette, so it works on light and dark backgrounds.
   public static let terminalColors: ThemeDefinition = {
     var theme = ThemeDefinition(name: "terminal")
     func runs(_ slot: UInt8, _ more: Attributes = []) -> RoleDefinition {
@@ -62,12 +63,12 @@ extension ThemeDefinition {
   }()
 }
 
-/// Follows the fallbacks of roles, for one depth.
+/// Resolves roles to styles for one colour depth by following their fallbacks.
 struct RoleResolver {
   let definition: ThemeDefinition
   let depth: ColorDepth
 
-  /// The ground: a theme's `bg`, but the terminal's own where only 16 colours are.
+  /// The background: the theme's `bg`, or the terminal's default with 16 colours or fewer.
   var ground: Color {
     guard depth >= .indexed256 else { return .terminal }
     return (definition.roles[.bg]?.background ?? .terminal).reduced(to: depth)
@@ -81,7 +82,7 @@ struct RoleResolver {
     return depth >= .indexed256 ? rich(role) : poor(role)
   }
 
-  /// The first answer of the role or of what it falls back to.
+  /// The first non-nil value along the role's fallback chain.
   private func first<T>(_ role: Role, _ ask: (RoleDefinition) -> T?) -> T? {
     var current: Role? = role
     while let r = current {
@@ -107,7 +108,8 @@ struct RoleResolver {
       attributes: attributes(role))
   }
 
-  /// Weight goes with the ink: that of the first role in the chain which the theme mentions.
+  /// The attributes of the first role in the fallback chain that the theme defines, even if it sets
+  /// none.
   private func attributes(_ role: Role) -> Attributes { first(role) { $0.attributes ?? [] } ?? [] }
 
   private func poor(_ role: Role) -> Style {
@@ -116,14 +118,14 @@ struct RoleResolver {
     var ground = own(role) { $0.ansiBackground } ?? .inherit
     if depth == .ansi8 {
       if let slot = runs.slotIndex, slot >= 8 {
-        // Bright black would be black on black; the others turn into bold.
+        // Bright black would become black on black, so use dim. Other bright colours become bold.
         runs = slot == 8 ? .inherit : .slot(slot - 8)
         attributes.insert(slot == 8 ? .dim : .bold)
       }
       if let slot = ground.slotIndex, slot >= 8 { ground = .slot(slot - 8) }
     }
     if ground != .inherit, ground == runs { runs = .terminal }
-    // A selection has to show, whatever the theme left out.
+    // Keep the selection visible even if the theme gives it no background.
     if ground == .inherit, role == .selection || role == .inputCursor {
       attributes.insert(.reverse)
     }
@@ -131,7 +133,7 @@ struct RoleResolver {
     return Style(foreground: runs, background: ground, attributes: attributes)
   }
 
-  /// Grounds are inherited only by roles that are another's ground by nature.
+  /// Looks up a background without fallbacks, except that `inputCursor` inherits from `selection`.
   private func own(_ role: Role, _ ask: (RoleDefinition) -> Color?) -> Color? {
     if let definition = definition.roles[role], let answer = ask(definition) { return answer }
     return role == .inputCursor ? own(.selection, ask) : nil

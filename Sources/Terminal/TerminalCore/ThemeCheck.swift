@@ -1,22 +1,22 @@
-/// Looks for what makes a theme hard to read.
+/// Checks a theme for readability problems.
 public enum ThemeCheck {
-  /// One thing that should be better.
+  /// One readability problem.
   public struct Finding: Hashable, Sendable, CustomStringConvertible {
     public var role: Role
     public var message: String
     public var description: String { "\(role.name): \(message)" }
   }
 
-  /// Roles that may be faint: what is inactive, or said elsewhere too.
+  /// Roles that may have lower contrast, because they mark inactive or redundant text.
   static let faint: Set<Role> = [.dim, .ghost, .tab]
 
-  /// Everything found, in the order of the roles.
+  /// All contrast, low-colour and colour vision problems in the theme.
   public static func findings(_ definition: ThemeDefinition) -> [Finding] {
     contrast(definition) + fewColors(definition) + vision(definition)
   }
 
-  /// Text needs 4.5:1 against its ground and against a popup's (WCAG 2, level AA), what may be faint
-  /// 3:1; what is drawn and not read less: a frame 2:1, the track of a bar 1.3:1.
+  /// Text needs a contrast of 4.5:1 against the screen and popup backgrounds (WCAG 2, level AA).
+  /// Faint roles need 3:1, borders 2:1, and bar tracks 1.3:1.
   private static func contrast(_ definition: ThemeDefinition) -> [Finding] {
     let theme = definition.resolved(for: .trueColor)
     let popup = theme[.popup].over(theme.base)
@@ -40,7 +40,7 @@ public enum ThemeCheck {
     "\(hundredths / 100).\(hundredths / 10 % 10)"
   }
 
-  /// With 16 or 8 colours no ink may be its ground, and the selection has to show.
+  /// With 16 or 8 colours, no role's foreground may equal its background.
   private static func fewColors(_ definition: ThemeDefinition) -> [Finding] {
     var findings: [Finding] = []
     for depth in [ColorDepth.ansi16, .ansi8] {
@@ -55,7 +55,7 @@ public enum ThemeCheck {
     return findings
   }
 
-  /// ok, warn and error look different to every kind of colour vision.
+  /// Checks that `ok`, `warn` and `error` are distinguishable with every kind of colour vision.
   private static func vision(_ definition: ThemeDefinition) -> [Finding] {
     let theme = definition.resolved(for: .trueColor)
     let pairs: [(Role, Role)] = [(.error, .ok), (.warn, .ok), (.error, .warn)]
@@ -65,7 +65,7 @@ public enum ThemeCheck {
         guard let x = theme[a].foreground.rgbValue, let y = theme[b].foreground.rgbValue else {
           continue
         }
-        // A difference of weight tells them apart as well.
+        // Different attributes, such as bold, are enough to distinguish them.
         if theme[a].attributes != theme[b].attributes { continue }
         let distance = vision.distance(x, y)
         if distance < 60 {

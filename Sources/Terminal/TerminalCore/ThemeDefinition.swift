@@ -1,16 +1,16 @@
-/// What a theme says about one role; nil where it leaves it to the fallback.
+/// A theme's settings for one role. Nil fields use the role's fallback.
 public struct RoleDefinition: Hashable, Sendable {
-  /// Ink with 24-bit or 256 colours.
+  /// The foreground with 24-bit or 256 colours.
   public var foreground: Color?
-  /// Ground with 24-bit or 256 colours.
+  /// The background with 24-bit or 256 colours.
   public var background: Color?
-  /// Ink where there are 16 or 8 colours: a slot, chosen by hand.
+  /// The foreground with 16 or 8 colours: a palette slot that the theme names.
   public var ansiForeground: Color?
-  /// Ground where there are 16 or 8 colours.
+  /// The background with 16 or 8 colours.
   public var ansiBackground: Color?
-  /// Attributes with colours.
+  /// The attributes on colour terminals.
   public var attributes: Attributes?
-  /// Attributes without.
+  /// The attributes on monochrome terminals.
   public var mono: Attributes?
 
   public init(
@@ -30,7 +30,7 @@ public struct RoleDefinition: Hashable, Sendable {
 public struct RampDefinition: Hashable, Sendable {
   /// Two or more 24-bit colours to mix between.
   public var stops: [Color]
-  /// How many colours come out of it; few, because each is a colour pair of the terminal.
+  /// The number of colours to generate. It is kept small because each uses a terminal colour pair.
   public var steps: Int
   /// The scale with 16 or 8 colours.
   public var ansi: [Color]
@@ -46,7 +46,7 @@ public struct RampDefinition: Hashable, Sendable {
     ansi: [.slot(4), .slot(6), .slot(3), .slot(1)])
 }
 
-/// A theme as its file has it, before it is fitted to a terminal.
+/// A theme as defined in its file, before it is resolved for a terminal.
 public struct ThemeDefinition: Sendable {
   /// The backgrounds it was made for.
   public enum Appearance: String, Sendable { case dark, light, any }

@@ -1,5 +1,5 @@
-/// A small terminal: takes bytes and shows what they draw. Tests compare it with the buffer that
-/// was sent; recordings can be replayed on it.
+/// A small terminal emulator that renders bytes into a cell buffer. Tests compare the result with
+/// the buffer that was sent, and replay recordings on it.
 public struct VTScreen: Sendable {
   public private(set) var buffer: CellBuffer
   /// Private modes that are on (`?25`, `?1049`, …).
@@ -34,7 +34,7 @@ public struct VTScreen: Sendable {
   public var width: Int { buffer.width }
   public var height: Int { buffer.height }
 
-  /// Draws `bytes`; a sequence may be cut in two.
+  /// Processes `bytes`. An escape sequence may be split across calls.
   public mutating func feed(_ bytes: some Sequence<UInt8>) {
     for byte in bytes { feed(byte) }
   }

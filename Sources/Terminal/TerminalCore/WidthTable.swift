@@ -1,7 +1,7 @@
-/// Column widths of Unicode scalars from U+00A0, as glibc 2.36's `wcwidth` has them (Unicode 15).
+/// Column widths of Unicode scalars from U+00A0, matching glibc 2.36's `wcwidth` (Unicode 15).
 ///
-/// ncurses asks libc for widths, so the grid has to agree with libc and not with a newer Unicode.
-/// Each table holds inclusive ranges, first and last by turns, in ascending order.
+/// ncurses gets widths from libc, so the grid must agree with libc rather than with a newer
+/// Unicode. Each table holds inclusive ranges as (first, last) pairs, in ascending order.
 enum WidthTable {
   /// Combining marks and joiners: no column.
   static let zero: [UInt32] = [

@@ -1,8 +1,8 @@
 import TerminalCore
 
-/// Proposals to choose from: completions above a command line, or the command palette.
+/// A list of choices, such as the completions above the command line.
 public struct ChoiceList: Sendable {
-  /// A proposal, with what it means.
+  /// A choice and its description.
   public struct Choice: Hashable, Sendable {
     public var text: String
     public var detail: String
@@ -21,7 +21,7 @@ public struct ChoiceList: Sendable {
     self.cursor = cursor
   }
 
-  /// Draws as many as fit, the chosen one in sight.
+  /// Draws as many choices as fit, scrolled to show the selected one.
   public func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) {
     guard !rect.isEmpty else { return }
     let fitted = cursor.fitted(count: choices.count, visible: rect.height)
@@ -44,7 +44,7 @@ public struct ChoiceList: Sendable {
     }
   }
 
-  /// Draws it in a frame that stands on the row `bottom`, at most `rows` choices high.
+  /// Draws the list in a frame just above the row `bottom`, showing at most `rows` choices.
   public func renderAbove(
     row bottom: Int, x: Int, rows: Int, into buffer: inout CellBuffer, in rect: Rect,
     theme: Theme

@@ -1,15 +1,15 @@
 import TerminalCore
 
-/// A labelled bar with a figure behind it: `cpu ━━━━╸──── 1.2/4`.
+/// A labelled bar followed by its value: `cpu ━━━━╸──── 1.2/4`.
 public struct Gauge: Sendable {
   public var label: String
   public var value: Int
   public var total: Int
-  /// The figure; nil for a percentage.
+  /// The value's text. If nil, a percentage is shown.
   public var text: String?
   /// Columns kept for the label, so that gauges under each other line up.
   public var labelWidth: Int
-  /// Columns kept for the figure.
+  /// The columns reserved for the value's text.
   public var textWidth: Int
   /// The bar's style; nil takes it from the theme's heat scale.
   public var style: Style?
@@ -27,7 +27,7 @@ public struct Gauge: Sendable {
     self.style = style
   }
 
-  /// Draws it over one row. When narrow the bar goes first, then the label.
+  /// Draws the gauge in one row. If space is short, the bar is dropped first, then the label.
   public func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) {
     guard !rect.isEmpty else { return }
     let figure = text ?? Self.percentage(value, of: total)

@@ -1,7 +1,7 @@
 import TerminalCore
 
-/// Many things at a glance, each a small square: two in a cell, one above the other, where half
-/// blocks can be drawn.
+/// A grid of coloured squares, one per item. If half blocks are available, each cell holds two
+/// squares.
 public struct HeatMap: Sendable {
   /// What one square shows.
   public enum Value: Hashable, Sendable {
@@ -12,7 +12,7 @@ public struct HeatMap: Sendable {
   }
 
   public var count: Int
-  /// The one under the cursor.
+  /// The index of the selected item.
   public var selected: Int?
 
   public init(count: Int, selected: Int? = nil) {
@@ -20,7 +20,7 @@ public struct HeatMap: Sendable {
     self.selected = selected
   }
 
-  /// Things that fit into an area.
+  /// The number of items that fit in an area.
   public static func capacity(of rect: Rect, theme: Theme) -> Int {
     rect.width * rect.height * (usesHalves(theme) ? 2 : 1)
   }

@@ -3,7 +3,7 @@ import TerminalCore
 /// All commands with their keys, by group, made from the key table.
 public struct HelpScreen: Sendable {
   public var bindings: [KeyBinding]
-  /// Shows only what contains it, in title, key or group.
+  /// Shows only the bindings whose title, key or group contains this text.
   public var filter: String
   public var offset: Int
 
@@ -27,7 +27,7 @@ public struct HelpScreen: Sendable {
     let blocks = groups.map { group in
       block(group, shown.filter { $0.group == group }, keyWidth, theme)
     }
-    // Keys, their gaps, and the longest title, reasons aside.
+    // Size columns for the keys, the gaps and the longest title, ignoring `disabledReason`.
     let columnWidth = keyWidth + 5 + min(shown.map { TextWidth.of($0.title) }.max() ?? 0, 30)
     let columns = min(max(width / max(columnWidth, 1), 1), max(blocks.count, 1))
     return Self.sideBySide(blocks, columns: columns, width: width / columns)

@@ -1,7 +1,7 @@
 import TerminalCore
 
-/// The keys that matter now, in one line: `q Quit  / Filter  ? Help`. In a narrow line the least
-/// important go first.
+/// A line of key hints: `q Quit  / Filter  ? Help`. If it is too narrow, the lowest priorities are
+/// dropped first.
 public struct HintLine: Sendable {
   /// A key and what it does.
   public struct Hint: Hashable, Sendable {
@@ -9,7 +9,7 @@ public struct HintLine: Sendable {
     public var title: String
     public var priority: Int
     public var disabled: Bool
-    /// The caller's own number for it, for the mouse.
+    /// An ID that the caller uses to identify a clicked hint.
     public var number: Int
 
     public init(
@@ -24,7 +24,7 @@ public struct HintLine: Sendable {
   }
 
   public var hints: [Hint]
-  /// Shown at the right end when there is room.
+  /// Shown at the right end if there is space.
   public var trailing: [Span]
 
   public init(_ hints: [Hint], trailing: [Span] = []) {
@@ -43,7 +43,7 @@ public struct HintLine: Sendable {
       }, trailing: trailing)
   }
 
-  /// The hints that fit into so many columns, in their order.
+  /// The hints that fit in `columns`, in their original order.
   func fitting(_ columns: Int) -> [Hint] {
     var kept = hints
     func width() -> Int {

@@ -1,7 +1,6 @@
 import TerminalCore
 
-/// A command and the keys that give it: one row of the table from which hints, help and the
-/// command palette are made.
+/// A command and its keys, as listed in the hints and the help.
 public struct KeyBinding: Hashable, Sendable {
   /// Its name in key maps and scripts.
   public var id: String
@@ -10,9 +9,9 @@ public struct KeyBinding: Hashable, Sendable {
   /// The heading under which help lists it.
   public var group: String
   public var keys: [Key]
-  /// What stands in the place of keys, where the help explains a sign or a short name.
+  /// Shown instead of keys in help entries that explain a symbol or an abbreviation.
   public var sign: String?
-  /// In a narrow hint line the lowest go first; below 1 it is never hinted.
+  /// Low priorities are dropped first from a narrow hint line. Below 1, no hint is shown.
   public var priority: Int
   /// Why it cannot be used now; nil when it can.
   public var disabledReason: String?

@@ -10,7 +10,8 @@ public struct ListCursor: Hashable, Sendable {
     self.offset = offset
   }
 
-  /// Keeps both within a list of `count` rows of which `visible` show, and the selection in sight.
+  /// Clamps the cursor to a list of `count` rows, and scrolls so that the selection is among the
+  /// `visible` rows.
   public mutating func fit(count: Int, visible: Int) {
     let window = max(visible, 1)
     selected = min(max(selected, 0), max(count - 1, 0))
@@ -19,7 +20,7 @@ public struct ListCursor: Hashable, Sendable {
     offset = min(max(offset, 0), max(count - window, 0))
   }
 
-  /// The same as a copy.
+  /// A copy with `fit(count:visible:)` applied.
   public func fitted(count: Int, visible: Int) -> ListCursor {
     var cursor = self
     cursor.fit(count: count, visible: visible)

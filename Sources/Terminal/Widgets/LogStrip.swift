@@ -1,9 +1,9 @@
 import TerminalCore
 
-/// A replicated log as a row of cells, one an entry: applied, committed, or only stored; coloured
-/// by term. Strips of several members over one range of indices show who lags behind.
+/// Draws a replicated log as a row with one cell per entry. The glyph shows applied, committed or
+/// only stored, and the colour shows the term. Stacked strips show which members lag.
 public struct LogStrip: Sendable {
-  /// Index of the first entry that the member still has; what is before went into a snapshot.
+  /// The index of the member's first entry. Earlier entries were compacted into a snapshot.
   public var firstIndex: Int
   /// Term of each entry from `firstIndex`.
   public var terms: [Int]
@@ -19,13 +19,13 @@ public struct LogStrip: Sendable {
 
   public var lastIndex: Int { firstIndex + terms.count - 1 }
 
-  /// Roles that terms take by turns, so that a change of leader shows.
+  /// Terms cycle through these roles, so that a change of leader is visible.
   static let termRoles: [Role] = [.accent1, .accent3, .accent4, .accent2, .accent6, .accent5]
 
   /// The colour of a term.
   public static func role(ofTerm term: Int) -> Role { termRoles[abs(term % termRoles.count)] }
 
-  /// Draws the entries with index `range.lowerBound` and on, one a column.
+  /// Draws the entries from `range.lowerBound`, one per column.
   public func render(
     into buffer: inout CellBuffer, in rect: Rect, theme: Theme, range: Range<Int>
   ) {

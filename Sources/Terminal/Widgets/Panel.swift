@@ -21,8 +21,8 @@ public struct Panel: Sendable {
     self.footer = footer
   }
 
-  /// Draws the frame. Returns the area inside; where there is no room for a frame, the area
-  /// below the title.
+  /// Draws the frame and returns the area inside. If there is no space for a frame, returns the
+  /// area below the title.
   @discardableResult
   public func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) -> Rect {
     guard rect.width >= 4, rect.height >= 3 else {
@@ -61,7 +61,7 @@ public struct Panel: Sendable {
     _ spans: [Span], into buffer: inout CellBuffer, in rect: Rect, theme: Theme
   ) {
     let width = spans.width
-    // All or nothing: half a figure would be a wrong figure.
+    // Draw all of it or nothing, because a truncated number would be misleading.
     guard width > 0, width + 3 <= rect.width else { return }
     let place = rect.cut(right: width + 2).right
     buffer.spans([Span(" ")] + spans + [Span(" ")], in: place, base: theme[.dim])

@@ -6,12 +6,11 @@ public struct Popup: Sendable {
   public var width: Int
   public var height: Int
   public var footer: [Span]
-  /// Framed in the error role.
+  /// Whether to draw the frame in the error colour.
   public var danger: Bool
 
-  /// - Parameters:
-  ///   - width: columns wanted, frame included; cut to what there is.
-  ///   - height: rows wanted, frame included.
+  /// - Parameter width: the preferred width, including the frame; clipped to the available area.
+  /// - Parameter height: the preferred height, including the frame.
   public init(
     _ title: String, width: Int, height: Int, footer: [Span] = [], danger: Bool = false
   ) {
@@ -29,7 +28,7 @@ public struct Popup: Sendable {
     return renderFrame(into: &buffer, area: area, theme: theme)
   }
 
-  /// The same over exactly `area`.
+  /// Like `render`, but fills exactly `area`.
   @discardableResult
   public func renderFrame(into buffer: inout CellBuffer, area: Rect, theme: Theme) -> Rect {
     let ground = theme[.popup].over(theme.base)

@@ -1,6 +1,6 @@
 import TerminalCore
 
-/// Shows where in a long list one is; one column wide.
+/// A vertical scroll bar, one column wide.
 public struct ScrollBar: Sendable {
   public var offset: Int
   public var visible: Int

@@ -1,7 +1,7 @@
 import TerminalCore
 
-/// One line of segments, some at the left and some at the right end; where they do not all fit,
-/// the least important go first.
+/// A line of left-aligned and right-aligned segments. If they don't all fit, the lowest priorities
+/// are dropped first.
 public struct StatusLine: Sendable {
   /// Text that is shown whole or not at all.
   public struct Segment: Sendable {

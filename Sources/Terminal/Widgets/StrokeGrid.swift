@@ -1,9 +1,9 @@
 import TerminalCore
 
-/// Lines at right angles over an area, which join where they meet.
+/// A grid of horizontal and vertical lines that join where they meet.
 public struct StrokeGrid {
   private let area: Rect
-  /// For each cell which of its four sides are joined: up 1, right 2, down 4, left 8.
+  /// For each cell, a bit mask of its connected sides: up 1, right 2, down 4, left 8.
   private var sides: [UInt8]
   private var roles: [Role]
 
@@ -13,7 +13,7 @@ public struct StrokeGrid {
     roles = Array(repeating: .border, count: sides.count)
   }
 
-  /// - Parameter upright: the direction of a route of a single cell.
+  /// - Parameter upright: whether a single-cell route is vertical.
   public mutating func add(_ route: [Point], role: Role, upright: Bool) {
     for (index, point) in route.enumerated() {
       if index > 0 { mark(point, toward: route[index - 1], role) }
@@ -37,7 +37,7 @@ public struct StrokeGrid {
 
   /// Draws each cell as the line, corner or crossing that its strokes make.
   public func render(into buffer: inout CellBuffer, theme: Theme) {
-    // By the sum of the sides joined.
+    // The glyphs are indexed by the `sides` bit mask.
     let ascii = theme.glyphs.alphabet == .ascii
     let glyphs = Array((ascii ? " |-+||++-+-+++++" : " │─╰││╭├─╯─┴╮┤┬┼").unicodeScalars)
     for (index, side) in sides.enumerated() where side != 0 {

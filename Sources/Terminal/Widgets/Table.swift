@@ -3,14 +3,14 @@ import TerminalCore
 /// A column of a table.
 public struct Column: Hashable, Sendable {
   public var title: String
-  /// Columns it needs.
+  /// The minimum width in cells.
   public var width: Int
   /// Its share of the width that is left over; 0 for a fixed column.
   public var weight: Int
   public var alignment: Alignment
-  /// In a narrow table the columns with the lowest priority go first.
+  /// Columns with the lowest priority are dropped first from a narrow table.
   public var priority: Int
-  /// What is too long loses its middle: names that differ in their ends.
+  /// Whether to truncate long text in the middle, for names that differ only at the end.
   public var cutsMiddle: Bool
 
   public init(
@@ -26,7 +26,7 @@ public struct Column: Hashable, Sendable {
   }
 }
 
-/// What stands in one cell of a table.
+/// The content of a table cell.
 public enum TableCell: Sendable {
   case text(String, Style = .plain)
   case spans([Span])
@@ -36,7 +36,7 @@ public enum TableCell: Sendable {
   case spark([Int], ceiling: Int, Style)
 }
 
-/// Rows and columns, of which only the rows in sight are asked for.
+/// A table that requests cells only for its visible rows.
 public struct Table: Sendable {
   public var columns: [Column]
   public var rowCount: Int
@@ -62,13 +62,13 @@ public struct Table: Sendable {
   public struct Geometry: Hashable, Sendable {
     public var header = Rect.zero
     public var body = Rect.zero
-    /// First row in sight.
+    /// The first visible row.
     public var offset = 0
     public var rowCount = 0
-    /// The columns shown: their index, and where.
+    /// The visible columns.
     public var columns: [Placement] = []
 
-    /// A column in sight.
+    /// A visible column's index and position.
     public struct Placement: Hashable, Sendable {
       public var index: Int
       public var x: Int
@@ -77,7 +77,7 @@ public struct Table: Sendable {
 
     public init() {}
 
-    /// The row drawn there.
+    /// The index of the row at a point.
     public func row(at point: Point) -> Int? {
       guard body.contains(point) else { return nil }
       let row = offset + point.y - body.y
@@ -90,7 +90,7 @@ public struct Table: Sendable {
     }
   }
 
-  /// Draws the header and the rows in sight. The cursor is fitted first, so a stale one is fine.
+  /// Draws the header and the visible rows. The cursor is clamped first, so a stale one is fine.
   @discardableResult
   public func render(
     into buffer: inout CellBuffer, in rect: Rect, theme: Theme,
@@ -130,7 +130,7 @@ public struct Table: Sendable {
     var kept = Array(columns.indices)
     func needed() -> Int { kept.reduce(0) { $0 + columns[$1].width + 1 } - 1 }
     while kept.count > 1, needed() > space {
-      // Of equals the rightmost goes.
+      // Among equal priorities, drop the rightmost column.
       var victim = kept.count - 1
       for position in kept.indices.reversed()
       where columns[kept[position]].priority < columns[kept[victim]].priority {
@@ -176,7 +176,7 @@ public struct Table: Sendable {
     if isSelected {
       let style = theme.selected(ground, active: focused)
       buffer.fill(rect, style)
-      // The mark stands in one table only: where the keys go.
+      // Only the focused table shows the selection mark.
       if focused {
         buffer.text(
           theme.glyphs.selected, x: rect.x, y: rect.y,

@@ -1,16 +1,16 @@
 import TerminalCore
 
-/// A line that is typed into: editing keys, history, a ghost that can be taken over.
+/// A single-line text field with editing keys, history and an inline completion hint.
 public struct TextInput: Hashable, Sendable {
   /// What a key did.
   public enum Outcome: Hashable, Sendable {
     /// The text or the cursor changed.
     case edited
-    /// Enter: the text as it stood. It went into the history, and the line is empty again.
+    /// Enter was pressed. The text was added to the history and the field was cleared.
     case submitted(String)
     /// Esc, or ctrl-c.
     case cancelled
-    /// Not for a line of text; the caller may use it.
+    /// The key is not an editing key, so the caller may handle it.
     case ignored
   }
 
@@ -42,7 +42,7 @@ public struct TextInput: Hashable, Sendable {
     cursor = characters.count
   }
 
-  /// Replaces the last `count` characters before the cursor by `text`: takes over a completion.
+  /// Replaces the last `count` characters before the cursor with `text`, to accept a completion.
   public mutating func replace(last count: Int, with text: String) {
     let start = max(cursor - max(count, 0), 0)
     characters.removeSubrange(start..<cursor)
@@ -50,7 +50,7 @@ public struct TextInput: Hashable, Sendable {
     insert(text)
   }
 
-  /// Puts text in at the cursor: what can be printed of it, as far as there is room.
+  /// Inserts the printable part of `text` at the cursor, up to `lengthLimit`.
   public mutating func insert(_ text: String) {
     let remaining = max(Self.lengthLimit - characters.count, 0)
     let new = Array(Self.printable(text).prefix(remaining))
@@ -58,7 +58,7 @@ public struct TextInput: Hashable, Sendable {
     cursor += new.count
   }
 
-  /// Without control characters; line ends become spaces.
+  /// Removes control characters, and turns newlines and tabs into spaces.
   private static func printable(_ text: String) -> String {
     var result = String.UnicodeScalarView()
     for scalar in text.unicodeScalars {
@@ -71,7 +71,6 @@ public struct TextInput: Hashable, Sendable {
     return String(result)
   }
 
-  /// Edits by one key.
   public mutating func handle(_ key: Key) -> Outcome {
     switch key {
     case .enter: return submit()
@@ -127,7 +126,8 @@ public struct TextInput: Hashable, Sendable {
     return index
   }
 
-  /// Walks the history; past its end the line that was being typed is back.
+  /// Steps through the history. Stepping past the newest entry restores the line that was being
+  /// typed.
   private mutating func recall(_ step: Int) {
     if historyIndex == nil { draft = characters }
     let index = min(max((historyIndex ?? history.count) + step, 0), history.count)
@@ -140,10 +140,10 @@ public struct TextInput: Hashable, Sendable {
     }
   }
 
-  /// Draws the prompt and the text over one row, scrolled so that the cursor is in sight.
+  /// Draws the prompt and the text in one row, scrolled to keep the cursor visible.
   ///
-  /// - Parameter ghost: text shown dimmed behind the end, as a proposal.
-  /// - Returns: where the terminal's cursor belongs.
+  /// - Parameter ghost: a suggested completion, shown dimmed after the text.
+  /// - Returns: the position for the terminal's cursor.
   @discardableResult
   public func render(
     into buffer: inout CellBuffer, in rect: Rect, theme: Theme, prompt: String = "",

@@ -3,7 +3,7 @@ import TerminalCore
 /// Styled lines to read and scroll through, wrapped to the width.
 public struct TextPane: Sendable {
   public var lines: [[Span]]
-  /// First wrapped line in sight.
+  /// The first visible line, counted after wrapping.
   public var offset: Int
   public var wraps: Bool
 
@@ -31,7 +31,7 @@ public struct TextPane: Sendable {
     return shown.count
   }
 
-  /// Breaks one styled line at spaces; what continues is indented like the line's beginning.
+  /// Wraps one styled line at spaces. Continuation lines keep the first line's indentation.
   public static func wrapped(_ spans: [Span], columns: Int) -> [[Span]] {
     let width = spans.width
     guard width > columns, columns > 0 else { return [spans] }
@@ -63,7 +63,7 @@ public struct TextPane: Sendable {
           wordWidth = TextWidth.of(rest)
           breakLine()
         }
-        // Only a wide character in a column of one is left over: it cannot be shown.
+        // This happens only if a wide character has a single column to fit in. Drop it.
         if used + wordWidth > columns { continue }
         line.append(Span(rest, span.style))
         used += wordWidth
@@ -73,8 +73,8 @@ public struct TextPane: Sendable {
     return result
   }
 
-  /// What of a word that is longer than a line goes before the break: up to a mark between its
-  /// parts, as of a path or a field, if one is not far from the end.
+  /// The part of an overlong word to keep on this line. It ends at the last separator, such as `/`
+  /// or `.`, if there is one in the second half.
   private static func breaking(_ fitting: Substring) -> Substring {
     guard let mark = fitting.lastIndex(where: { "./,:=]}&?".contains($0) }),
       fitting.distance(from: fitting.startIndex, to: mark) >= fitting.count / 2
@@ -82,7 +82,7 @@ public struct TextPane: Sendable {
     return fitting[...mark]
   }
 
-  /// Runs of spaces and runs of other characters, by turns.
+  /// Splits text into alternating runs of spaces and non-spaces.
   private static func words(_ text: String) -> [String] {
     var words: [String] = []
     for character in text {

@@ -1,10 +1,10 @@
 import TerminalCore
 
-/// A strip of time: how much happened when, what stands out, and the instant being looked at.
+/// A timeline strip that shows event density, markers and the current position.
 ///
-/// Times are in any one unit; the strip spans `start` to `end`.
+/// Times can be in any consistent unit. The strip spans `start` to `end`.
 public struct Timeline: Sendable {
-  /// Something that stands out.
+  /// A marker at a point in time.
   public struct Mark: Hashable, Sendable {
     public var time: Int
     public var glyph: String
@@ -19,11 +19,11 @@ public struct Timeline: Sendable {
 
   public var start: Int
   public var end: Int
-  /// The instant shown.
+  /// The current position.
   public var position: Int
-  /// The newest instant there is; what lies behind the position up to it is the known future.
+  /// The latest recorded time, which is after `position` following a rewind.
   public var newest: Int
-  /// Events in equal parts of the span; any number of parts.
+  /// Event counts for any number of equal intervals between `start` and `end`.
   public var density: [Int]
   public var marks: [Mark]
   public var leading: String
@@ -43,8 +43,8 @@ public struct Timeline: Sendable {
     self.trailing = trailing
   }
 
-  /// Draws it: one row of density with the marks over it, with two rows the marks above. Returns
-  /// the area of the strip, for `time(at:in:)`.
+  /// Draws the density in the bottom row. Marks go in the row above, or over the density if there
+  /// is only one row. Returns the strip's area, for `time(at:in:)`.
   @discardableResult
   public func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) -> Rect {
     guard !rect.isEmpty else { return .zero }
@@ -87,7 +87,7 @@ public struct Timeline: Sendable {
     return rect.cut(left: left).rest.cut(right: right).rest
   }
 
-  /// The largest count of the parts that fall into a column.
+  /// The largest count among the intervals that fall into a column.
   private func densityValue(_ column: Int, of width: Int) -> Int {
     let first = column * density.count / width
     let last = max((column + 1) * density.count / width, first + 1)
@@ -103,7 +103,7 @@ public struct Timeline: Sendable {
       : scaled.partialValue / (end - start)
   }
 
-  /// The instant that a column of the drawn strip stands for.
+  /// The time at a point on the drawn strip.
   public func time(at point: Point, in track: Rect) -> Int {
     guard track.width > 1 else { return start }
     let column = min(max(point.x - track.x, 0), track.width - 1)

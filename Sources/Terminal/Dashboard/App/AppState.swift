@@ -6,7 +6,7 @@ import Session
 import TerminalCore
 import Widgets
 
-/// Everything the dashboard knows: the world on its timeline, and what a person sees of it.
+/// The dashboard's state: the simulated world with its timeline, and the state of the views.
 ///
 /// `reduce` turns a key into view changes and session commands, `handle` also runs those commands,
 /// and `MainScreen.render` draws the result.
@@ -15,54 +15,55 @@ public struct AppState: Sendable {
   struct Notice: Sendable, Hashable {
     var text: String
     var role: Role
-    /// Real microseconds.
+    /// When the notice appeared, in real microseconds.
     var since: UInt64
-    /// It tells of one message, timer or reconcile, with all the names in it.
+    /// Whether the notice describes a single step (one message, timer or reconcile). These are long
+    /// because they include full names.
     var isSmallStep = false
   }
 
   var session: ClusterSession
-  /// What the reducer has asked of the session so far.
+  /// The session commands that the reducer has queued so far.
   var commands: [SessionCommand] = []
   var snapshot: Snapshot
-  /// The last key led to where the program's own set-up ends, and what lies before was told: the
-  /// same key again insists.
+  /// Whether the last key rewound to the end of the cluster setup and showed a notice about it.
+  /// Pressing the same key again rewinds into the setup.
   var wasToldOfSetup = false
-  /// Nobody has pressed a key yet: it is said what this is.
+  /// True until the first key press. The footer shows a greeting during that time.
   var isNew = true
 
   /// The view that is open.
   public internal(set) var screen = Screen.overview
   public internal(set) var focus = Pane.nodes
-  /// How the views' lists are arranged.
+  /// Each view's settings, such as sort order, grouping and filter.
   var views = ViewState()
-  /// What the open view reads off the world.
+  /// The data that the open view has read from the world.
   var model: any ViewModel = PlainModel()
-  /// The revision that an object's others are compared with.
+  /// The revision that the user marked as the base for an object's diffs.
   var diffBase: DiffBase?
   var isZoomed = false
   var cursors: [PaneCursor] = Array(repeating: PaneCursor(), count: Pane.allCases.count)
   var overlays: [Overlay] = []
   var prompt: TextInput?
   var promptKind = PromptKind.command
-  /// All that stands in the line at the bottom is selected: what is typed next replaces it.
+  /// Whether the prompt's whole text is selected, so that typing replaces it.
   var isPromptSelected = false
-  /// What the path on the command line may become, where a file is wanted.
+  /// Completions for the file path that is being typed on the command line.
   var fileChoices: [String] = []
   /// The completions that Tab and the arrow keys are stepping through.
   var completionCycle: CompletionCycle?
   /// Pasted commands that wait for Enter.
   var pastedLines: [String] = []
-  /// Submitted commands that wait for the one before.
+  /// Submitted commands that wait for the previous command to finish.
   var queuedLines: [String] = []
   var commandLog: CommandLog = CommandLog()
-  /// What counts as which key.
+  /// The key bindings in effect.
   var keys = KeyTable()
-  /// What the program is to do outside, in order.
+  /// Side effects for the main loop to perform, in order.
   var effects: [Effect] = []
-  /// Drawn for people far away.
+  /// Whether projector mode is on.
   public internal(set) var isBig = false
-  /// Where the help was asked for, and what narrows it.
+  /// The key context in which the help was opened.
   var helpContext = KeyMap.Context.main
   var helpFilter = ""
   var history: [String] = []
@@ -70,9 +71,9 @@ public struct AppState: Sendable {
   var narration: NarrationState = NarrationState()
   public internal(set) var themeName: String
   let themeNames: [String]
-  /// Where things were drawn last; for pages and clicks.
+  /// The positions from the last frame, used for paging and mouse clicks.
   var geometry = ScreenGeometry()
-  /// The mouse was pressed on the timeline: what it does until it is pressed again moves time.
+  /// Whether the last click was on the timeline. If so, dragging the mouse moves through time.
   var isScrubbing = false
 
   /// The size drawn last, in cells.
@@ -82,7 +83,7 @@ public struct AppState: Sendable {
   var lastRefresh: UInt64 = 0
   var lastSheetUpdate: UInt64 = 0
 
-  /// How the dashboard begins.
+  /// The dashboard's startup options.
   @dynamicMemberLookup
   public struct Options: Sendable {
     public var session: ClusterSession.Options = ClusterSession.Options()
@@ -90,7 +91,7 @@ public struct AppState: Sendable {
     public var themeNames: [String] = []
     public var keys = KeyTable()
     public var isBig = false
-    /// Lines typed before.
+    /// The initial command history.
     public var history: [String] = []
     public init() {}
 
@@ -110,7 +111,7 @@ public struct AppState: Sendable {
     keys = options.keys
     isBig = options.isBig
     history = options.history
-    // The first worker is what the first suggestion is about.
+    // Select the first worker, because the first suggestion is to fail a worker.
     let worker = snapshot.observation.nodes.first { $0.isWorker }
     if let worker { cursors[Pane.nodes.rawValue].id = .node(worker.name) }
     settleCursors()
@@ -124,10 +125,11 @@ public struct AppState: Sendable {
     notice = Notice(text: text, role: role, since: realNow)
   }
 
-  /// What takes a cluster has to wait for one.
+  /// Tells the user that the action must wait until the cluster has booted.
   mutating func sayBooting() { say(ClusterSession.bootingNotice) }
 
-  /// A refusal that is longer than its line, opened in full; the next key closes it.
+  /// Opens a warning or error in a popup if it is too long for the notice line. The next key closes
+  /// it.
   mutating func openLongNotice() {
     guard let notice, notice.role == .error || notice.role == .warn, screenSize.width > 2,
       TextWidth.of(notice.text) > screenSize.width - 2

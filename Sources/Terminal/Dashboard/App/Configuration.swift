@@ -3,7 +3,7 @@ import Manifests
 import Session
 import TerminalCore
 
-/// What `config.yaml` says: options that are also flags, and the user's own keys.
+/// The contents of `config.yaml`: options that are also flags, and the user's key bindings.
 ///
 /// ```yaml
 /// theme: nord
@@ -26,13 +26,13 @@ public struct Configuration: Sendable {
   public var paused: Bool?
   public var mouse: Bool?
   public var big: Bool?
-  /// Pictures a second at most.
+  /// The maximum number of frames per second.
   public var fps: Int?
   public var keys = KeyTable()
 
   public init() {}
 
-  /// Colours by the name that flags and the file give them; nil for another.
+  /// Parses a colour depth as written in a flag or in the file. Returns nil for an unknown name.
   public static func depth(_ name: String) -> ColorDepth? {
     switch name {
     case "24bit", "truecolor": .trueColor
@@ -44,9 +44,9 @@ public struct Configuration: Sendable {
     }
   }
 
-  /// Reads the file's text; what is wrong with it is said with file, line and column.
+  /// Parses the file. Errors include the file name, line and column.
   ///
-  /// - Parameter themes: the names there are.
+  /// - Parameter themes: the names of the available themes.
   public static func read(
     _ bytes: [UInt8], file: String, themes: [String]
   ) throws(ManifestProblem) -> Configuration {
@@ -55,7 +55,7 @@ public struct Configuration: Sendable {
   }
 }
 
-/// One reading of one file.
+/// Parses one configuration file.
 private struct ConfigurationReading {
   let file: String
   let themes: [String]
@@ -116,7 +116,7 @@ private struct ConfigurationReading {
     return name
   }
 
-  /// Gives actions the keys that are written beside them, one or a list.
+  /// Binds each action under `keys` to its key or list of keys.
   private func bind(_ tree: YAMLTree, in table: inout KeyTable) throws(ManifestProblem) {
     guard case .object = tree.json else {
       throw problem(tree.place, "expected actions with their keys, as palette: ctrl-p")

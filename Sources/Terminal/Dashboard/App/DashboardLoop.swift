@@ -4,59 +4,60 @@ import Session
 import TerminalCore
 import Themes
 
-/// A terminal as the dashboard needs it; the real one is ncurses', tests have their own.
+/// The terminal operations that the dashboard needs. The real implementation uses ncurses, and
+/// tests supply their own.
 public protocol DashboardTerminal {
   var size: (width: Int, height: Int) { get }
-  /// The next key within the time (-1: for ever), or nil.
+  /// Waits for the next key. Returns nil on timeout; a timeout of -1 waits forever.
   func nextEvent(timeoutMilliseconds: Int) -> Key?
   func present(_ buffer: CellBuffer, cursor: Point?)
-  /// To the clipboard, where the terminal has a way to it.
+  /// Copies text to the clipboard, if the terminal supports that.
   func copy(_ text: String)
-  /// Stops the process as ctrl-z does; returns when it goes on.
+  /// Suspends the process as Ctrl-Z does, and returns when it resumes.
   func suspend()
-  /// Hands the terminal to another program until that has ended: its exit code, or nil where it could
-  /// not be started.
+  /// Hands the terminal to another program until it exits. Returns its exit code, or nil if it
+  /// could not be started.
   ///
   /// - Parameter meanwhile: called repeatedly; returns the milliseconds until its next call, or -1.
   func run(_ words: [String], meanwhile: () -> Int) -> Int32?
 }
 
-/// The main loop: keys in, time on, picture out; one thread.
+/// The single-threaded main loop: it handles keys, advances time and draws frames.
 public struct DashboardLoop {
   public internal(set) var state: AppState
   var theme: Theme
   let depth: ColorDepth
   private let isAscii: Bool
-  /// The user's own themes, which come before those of the same name.
+  /// User-defined themes. They override built-in themes with the same name.
   private let themes: [ThemeDefinition]
   /// The files that the session was opened with, which no output may replace.
   public var inputPaths: [String] = []
   var recorder: SessionRecorder?
   var cast: SessionCast?
   public var answers: AnswersFile?
-  /// Told which files hold what is done, for the case that a bug ends the program.
+  /// Receives a message that names the recording files, to be printed if the program crashes.
   public var noteFiles: (@Sendable (String) -> Void)? {
     didSet { noteWhatIsWritten() }
   }
-  /// Keeps what was copied where the terminal may not.
+  /// Saves copied text, as a fallback for terminals without clipboard support.
   public var keepClip: (@Sendable (String) -> Void)?
   /// What the user saved in the editor, until the command is done with it.
   var editedText: String?
   private var lastDraw: UInt64 = 0
-  /// The last picture, to draw the next one over. Memory that is given back goes to the growing
-  /// world, and fresh pages for each picture took as long as drawing it.
+  /// The previous frame's buffer, reused for the next frame. Freed memory is taken by the growing
+  /// world, and faulting in new pages for each frame would take as long as drawing it.
   private var spare: CellBuffer?
   /// Serves outside clients, if any port is open.
   public var gateway: (any ClientGateway)?
   /// The path of the kubeconfig, if the Kubernetes API is served.
   public var kubeconfig: String?
 
-  /// Real microseconds the world may take of each frame.
+  /// The real microseconds per frame that the simulation may use.
   static let worldBudget: UInt64 = 12_000
-  /// Real milliseconds between two looks while somebody outside waits for an answer.
+  /// The polling interval, in real milliseconds, while an external client waits for a response.
   static let gatewayPollMilliseconds = 2
-  /// Real microseconds that a running world waits for its turn at most, however seldom pictures are
-  /// drawn: the other half is for the turn itself.
+  /// The longest wait between two simulation turns, in real microseconds, even at a low frame rate.
+  /// The other half of `longestGap` is left for the turn itself.
   private static let longestWait = ClusterSession.longestGap / 2
   /// Real microseconds between two frames: 30 a second, or fewer for a slow link.
   public var frameTime: UInt64 = 33_000
@@ -80,39 +81,39 @@ public struct DashboardLoop {
     return Theme(found ?? ThemeLibrary.standard, depth: depth, ascii: isAscii)
   }
 
-  /// Lets virtual time pass without looking: for measurements, which count the look apart.
+  /// Advances virtual time without refreshing the views, so that benchmarks can time the two
+  /// separately.
   public mutating func pass(_ span: Basics.Span) {
     state.session.pass(span)
   }
 
-  /// Reads what the screen shows off the world, as a frame does when the world has moved on.
+  /// Refreshes the views from the world, as a frame does after the world has changed.
   public mutating func look() { state.refresh() }
 
-  /// Takes a key.
   public mutating func take(_ key: Key) { state.handle(key) }
 
-  /// Changes the state from outside, as tests do.
+  /// Lets tests modify the state, then runs any commands that the change queued.
   mutating func edit(_ change: (inout AppState) -> Void) {
     change(&state)
     state.run(state.takeCommands())
   }
 
-  /// Writes what is done to the cluster into a scenario file from now on.
+  /// Starts recording the user's actions to a scenario file.
   public mutating func record(to path: String, force: Bool = false) {
     startRecording(path, force: force)
   }
 
-  /// Writes the session as an asciicast from the next picture on.
+  /// Starts writing the session as an asciicast, beginning with the next frame.
   public mutating func cast(to path: String, force: Bool = false) {
     state.effects.append(.cast(path: path, force: force))
   }
 
-  /// Ends what is being written.
+  /// Finishes the recording and the answers file. Returns an error message if that fails.
   public mutating func finish() -> String? { finishRecording() ?? answers?.update(nil) }
 
-  /// One turn: takes the keys, lets the world move on, and gives the picture.
+  /// Runs one iteration: handles the keys, advances the world and returns the frame.
   ///
-  /// - Parameter clock: real microseconds; read again and again while the world runs.
+  /// - Parameter clock: returns real microseconds; it is polled while the world runs.
   public mutating func frame(
     keys: [Key], width: Int, height: Int, clock: () -> UInt64
   ) -> MainScreen.Frame {
@@ -122,7 +123,7 @@ public struct DashboardLoop {
     return draw(width: width, height: height)
   }
 
-  /// The picture of the state as it is.
+  /// Draws the current state.
   public mutating func draw(width: Int, height: Int) -> MainScreen.Frame {
     if theme.name != state.themeName {
       theme = Self.theme(state.themeName, themes, depth, isAscii)
@@ -141,7 +142,7 @@ public struct DashboardLoop {
   public mutating func run(on terminal: some DashboardTerminal, clock: () -> UInt64) {
     defer { gateway?.shut() }
     present(on: terminal, clock)
-    // Something has changed since the last picture.
+    // Whether the state has changed since the last frame was drawn.
     var isStale = false
     while true {
       let keys = Self.keys(from: terminal, within: keyTimeout(at: clock(), isStale: isStale))
@@ -176,7 +177,7 @@ public struct DashboardLoop {
     return isActive
   }
 
-  /// Hands the terminal to the user's shell. The cluster keeps running and answering behind it.
+  /// Hands the terminal to the user's shell. The cluster keeps running and serving requests.
   private mutating func openShell(on terminal: some DashboardTerminal, _ clock: () -> UInt64) {
     guard let kubeconfig else {
       return state.say("start orrery with --serve to use the real kubectl, helm or k9s", .warn)
@@ -191,7 +192,7 @@ public struct DashboardLoop {
     if code == nil { state.report("the shell could not be started", isProblem: true) }
   }
 
-  /// Real milliseconds that the loop may wait for a key; -1 is for ever.
+  /// How long the loop may wait for a key, in real milliseconds; -1 means forever.
   private func keyTimeout(at now: UInt64, isStale: Bool) -> Int {
     if state.isHurried || state.command?.draft != nil { return 0 }
     if let gateway, gateway.isWaiting(at: state.timeline.now) {
@@ -202,7 +203,7 @@ public struct DashboardLoop {
     return Int((wait + 999) / 1000)
   }
 
-  /// The next key and what came with it.
+  /// Waits for the next key, and returns it with any keys that are already buffered.
   private static func keys(
     from terminal: some DashboardTerminal, within milliseconds: Int
   ) -> [Key] {
@@ -215,7 +216,7 @@ public struct DashboardLoop {
     return keys
   }
 
-  /// Does what the keys say; false where one of them ends the program.
+  /// Handles the keys. Returns false if one of them quits the program.
   private mutating func handle(_ keys: [Key]) -> Bool {
     for index in keys.indices {
       state.handle(state.isPastedLineBreak(keys[index...]) ? Key.paste("\n") : keys[index])

@@ -3,7 +3,7 @@ import Inspection
 import Session
 import TerminalCore
 
-/// Runs the reducer's commands on the session and shows what comes of them.
+/// Runs the reducer's commands on the session and shows the results.
 extension AppState {
   public mutating func handle(_ key: Key) { run(reduce(key)) }
 
@@ -69,10 +69,12 @@ extension AppState {
     }
   }
 
-  /// Reads the world again where it has changed; a big one at most four times a second.
+  /// Refreshes the views from the world. While a large cluster runs, this is limited to four times
+  /// a second.
   private mutating func refreshIfDue() {
     let isBig = observation.pods.count > 600
-    // Views show etcd's members as they are now: the line that counts them must not lag behind.
+    // Views read etcd's members live, so refresh at once when the healthy count changes to keep the
+    // quorum line consistent with them.
     let isDue =
       !isBig || !isRunning || realNow >= lastRefresh + 250_000
       || timeline.world.etcdHealth.healthy != observation.healthyMembers
@@ -82,10 +84,10 @@ extension AppState {
   mutating func refresh() {
     lastRefresh = realNow
     let isOtherBranch = snapshot.branch != timeline.branchID
-    // A view that only adds to what it has read would keep the rows of the one that was left.
+    // Reset the model, or a view that reads incrementally would keep the previous branch's rows.
     if isOtherBranch { model = PlainModel() }
     if isOtherBranch || snapshot.isStale(timeline.world) || observation.now != timeline.now {
-      // It holds the rows of all nodes, which would be copied to be changed.
+      // `NodeList` shares the node array, so drop it to avoid a copy on write.
       if model is NodeList { model = PlainModel() }
       snapshot.refresh(timeline.world, branch: timeline.branchID)
       session.noteMoment(turns: snapshot.turns)

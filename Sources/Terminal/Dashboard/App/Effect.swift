@@ -3,20 +3,20 @@ import Engine
 import Inspection
 import TerminalCore
 
-/// What the program does outside for the state, which does no I/O itself.
+/// A side effect that the main loop performs for `AppState`, which does no I/O itself.
 public enum Effect: Sendable, Hashable {
   case quit, suspend, shell
-  /// To the clipboard.
+  /// Copies text to the clipboard.
   case copy(String)
-  /// The screen as it is, into a file.
+  /// Saves a screenshot to a file.
   case export(path: String, ExportFormat, force: Bool)
-  /// The session as an asciicast from now on; an empty path ends it.
+  /// Starts recording an asciicast. An empty path stops it.
   case cast(path: String, force: Bool)
-  /// What is done to the cluster, as a scenario file; an empty path ends it.
+  /// Starts recording the user's actions as a scenario file. An empty path stops it.
   case record(path: String, force: Bool)
 }
 
-/// What a picture is written as.
+/// The file format of a screenshot.
 public enum ExportFormat: String, Sendable, Hashable, CaseIterable {
   case text, ansi, svg
 
@@ -29,7 +29,7 @@ public enum ExportFormat: String, Sendable, Hashable, CaseIterable {
     }
   }
 
-  /// By the end of a file's name.
+  /// Chooses the format from the file extension.
   init?(path: String) {
     switch path.split(separator: ".").last.map({ $0.lowercased() }) ?? "" {
     case "txt", "text": self = .text
@@ -66,7 +66,7 @@ extension AppState {
     effects.append(.cast(path: path == "off" ? "" : path, force: words.contains("--force")))
   }
 
-  /// `y`: the name of what is selected, or the text of the popup.
+  /// Handles `y`: copies the popup's text or the selected row's name.
   mutating func copy() {
     if let sheet = topSheet {
       guard sheet.content != .help else { return say("nothing to copy here") }
@@ -85,13 +85,13 @@ extension AppState {
     say(isBig ? "big mode is on; press Z to turn it off" : "big mode is off")
   }
 
-  /// What the caller has to do outside; asked for once, it is forgotten here.
+  /// Returns the pending side effects and clears the list.
   public mutating func takeEffects() -> [Effect] {
     defer { effects = [] }
     return effects
   }
 
-  /// What came of an effect.
+  /// Shows the outcome of a side effect as a notice.
   public mutating func report(_ text: String, isProblem: Bool) {
     say(text, isProblem ? .error : .changed)
   }

@@ -2,9 +2,9 @@ import Basics
 import Engine
 import Session
 
-/// `f`, `H` and `y`: what people do to the cluster.
+/// Injecting, confirming and healing faults: the keys `f`, `y` and `H`.
 extension AppState {
-  /// What `f` acts on: the line of a details popup, or the selected row.
+  /// The target of `f`: the selected line of a details popup, or else the selected row.
   var failTarget: Fault.Target? {
     if let sheet = topSheet {
       if let target = sheet.selectedTarget { return target }
@@ -24,12 +24,12 @@ extension AppState {
     }
   }
 
-  /// The fault that stands in the way of this target now.
   func activeFault(of target: Fault.Target) -> Fault? {
     observation.faults.first { $0.target == target }
   }
 
-  /// Whether `f` heals it: it has a fault of its own, or it lost its power with its zone.
+  /// Whether `f` would heal the target: it has an active fault, or it is a node that lost power
+  /// with its zone.
   func isBroken(_ target: Fault.Target) -> Bool {
     if activeFault(of: target) != nil { return true }
     guard case .host(let name) = target else { return false }
@@ -52,7 +52,7 @@ extension AppState {
     injectOrConfirm(Fault(target))
   }
 
-  /// Does it at once, or asks where it takes away more than it seems.
+  /// Injects the fault, or asks for confirmation first if etcd would lose its quorum.
   mutating func injectOrConfirm(_ fault: Fault) {
     if let question = question(before: fault) {
       overlays.append(.question(question))
@@ -74,8 +74,8 @@ extension AppState {
 
   mutating func give(_ input: Input, said: String) { send(.apply(input, notice: said)) }
 
-  /// What is wrong without a fault in force can't be healed: an alarm of etcd's goes only by etcd's
-  /// own ways, and a process that can't run ends again and again.
+  /// The notice to show when there are no faults to heal. It mentions problems that healing cannot
+  /// fix: stale caches, etcd alarms and processes that keep exiting.
   var nothingBroken: String {
     if let advice: String = staleCacheAdvice { return advice }
     let wrong = (alarmText.map { ["etcd raised \($0)"] } ?? []) + exits.map { $0.words }

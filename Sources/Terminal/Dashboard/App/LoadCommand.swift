@@ -38,7 +38,8 @@ extension AppState {
     send(.apply(.load(Load(target, rate: rate)), notice: "load on \(target.key.name): \(amount)"))
   }
 
-  /// The selected Service, else the last one loaded, else the likeliest: autoscaled ones first.
+  /// The selected Service or workload, or else the one loaded last, or else any suitable one.
+  /// Autoscaled targets are preferred.
   private var loadTarget: ObjectReference? {
     let world: World = timeline.world
     let autoscaled: [ObjectReference] = world.objects(.horizontalPodAutoscaler).compactMap {

@@ -1,9 +1,9 @@
 import FileAccess
 import Session
 
-/// Texts that commands want edited: `kubectl edit`.
+/// Runs the user's editor for `kubectl edit`.
 extension DashboardLoop {
-  /// Gives a text to the person's editor, and what became of it to the command.
+  /// Opens the text in the user's editor and passes the result to the waiting command.
   mutating func edit(_ text: String, on terminal: some DashboardTerminal) {
     let result: SessionCommand = ExternalEditor().edit(text) { terminal.run($0) { -1 } }
     if case .finishEdit(let edited, _) = result { editedText = edited }
@@ -23,7 +23,7 @@ extension DashboardLoop {
 
 extension AppState {
 
-  /// `e`: what is selected, or what the popup is about, in the person's editor.
+  /// Handles `e`: opens the selected object, or the popup's object, in the user's editor.
   mutating func edit() {
     guard !isBooting else { return sayBooting() }
     var about = selectedRow

@@ -2,9 +2,9 @@ import FileAccess
 import Session
 import TerminalCore
 
-/// What the loop does outside for the state.
+/// Performs the side effects that `AppState` requests.
 extension DashboardLoop {
-  /// Does what is asked for, with the screen at this size.
+  /// Performs all pending side effects, and opens the editor if a command is waiting for it.
   mutating func perform(on terminal: some DashboardTerminal, now: UInt64) {
     settleDraft()
     if let draft = state.command?.draft { edit(draft, on: terminal) }
@@ -26,7 +26,7 @@ extension DashboardLoop {
   private mutating func export(
     _ path: String, _ format: ExportFormat, force: Bool, size: (width: Int, height: Int)
   ) {
-    // The line that asked for it is no part of the picture.
+    // Draw a new frame, so that the screenshot does not show the `:export` prompt.
     let buffer = draw(width: size.width, height: size.height).buffer
     let text: String
     switch format {
@@ -94,7 +94,7 @@ extension DashboardLoop {
       problem ?? "recording to \(path): `:record off` stops it", isProblem: problem != nil)
   }
 
-  /// Ends the recording with what the world is now.
+  /// Ends the recording at the world's current state. Returns an error message if that fails.
   mutating func finishRecording() -> String? {
     let problem = recorder?.finish(state.session.recordedTimeline)
     recorder = nil
@@ -102,7 +102,7 @@ extension DashboardLoop {
     return problem
   }
 
-  /// One line for whoever finds the program gone.
+  /// Updates the message that tells the user, after a crash, where the session was saved.
   func noteWhatIsWritten() {
     let paths = [recorder?.path, cast?.path].compactMap { $0 }
     noteFiles?(
@@ -111,9 +111,9 @@ extension DashboardLoop {
         : "your session so far is saved in \(paths.joined(separator: " and "))")
   }
 
-  /// Writes down what was done since the last turn.
+  /// Updates the recording, the answers file and the asciicast.
   ///
-  /// - Returns: whether something went wrong, which has to be seen.
+  /// - Returns: true if an error was reported, which the caller should draw.
   @discardableResult
   mutating func keepUp(_ buffer: CellBuffer?, now: UInt64) -> Bool {
     settleDraft()

@@ -2,11 +2,11 @@ import Basics
 import Engine
 import TerminalCore
 
-/// Names that two of the layers below share, told apart once for the whole target.
+/// Type aliases that resolve name clashes between the imported modules.
 
 /// A piece of styled text; virtual time is `TimeSpan` here.
 typealias Span = TerminalCore.Span
 /// A length of virtual time.
 typealias TimeSpan = Basics.Span
-/// The world with its past; the widget of that name is not used here.
+/// The engine's timeline, as opposed to the `Timeline` widget.
 public typealias WorldTimeline = Engine.Timeline

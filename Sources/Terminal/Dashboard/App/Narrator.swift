@@ -3,19 +3,19 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// The dashboard without a screen: what happens as sentences, for a pipe or a screen reader.
+/// The dashboard's plain-text mode: it prints events as sentences, for a pipe or a screen reader.
 public struct Narrator: Sendable {
   private var state: AppState
   /// Serves external clients, if any port is open.
   public var gateway: (any ClientGateway)?
   private var seen = TraceID.none
   private var sentences: [String] = []
-  /// Kept until it is clear whether the next says the same.
+  /// The latest action, held back so that repeats can be merged into it.
   private var last: ActionRow?
   private var begun: Tick?
   private var notice: AppState.Notice?
-  /// Lines that were typed and not begun: each waits for the cluster to stand, and for the one before
-  /// to be through: for its answer, or for the moment it goes to.
+  /// Input lines that have not started yet. Each waits until the cluster has booted and the
+  /// previous line's command or time jump has finished.
   private var lines: [String] = []
   /// The start of a line that ended in a backslash.
   private var continued: String = ""
@@ -30,23 +30,23 @@ public struct Narrator: Sendable {
         + "\(counted(options.spec.workers.count, "worker")) starts, seed \(options.spec.seed).")
   }
 
-  /// Whether nothing more can happen unless something is typed.
+  /// Whether the narrator is idle until the next input line.
   public var isStill: Bool {
     begun != nil && !state.isRunning && lines.isEmpty && state.command == nil
       && state.seek == nil
   }
 
-  /// Whether it wants all the time it can get.
+  /// Whether the simulation should run without waiting, as during a boot or a seek.
   public var isHurried: Bool { state.isHurried }
 
-  /// Whether so much virtual time has passed since the cluster was up, or a line said to end.
+  /// Whether the user has quit, or `span` of virtual time has passed since the cluster booted.
   public func isOver(after span: Basics.Span?) -> Bool {
     if isQuit { return true }
     guard let span, let begun else { return false }
     return state.timeline.now >= begun + span
   }
 
-  /// Lets the world go on up to the real moment `now`, in microseconds, and reads what happened.
+  /// Advances the world to the real time `now`, in microseconds, and narrates what happened.
   public mutating func advance(now: UInt64, hasTime: () -> Bool) {
     let wasBooting = state.isBooting
     state.advance(now: now, serving: &gateway, hasTime: hasTime)
@@ -56,7 +56,7 @@ public struct Narrator: Sendable {
       let ready = state.observation.nodes.readyCount
       let pods = state.observation.pods.readyCount
       if wasBooting || seen == .none {
-        // How it came up is no news.
+        // Skip the trace records from the boot.
         seen = TraceID(state.timeline.world.trace.total)
         say(
           "The cluster is up: \(ready) of \(state.observation.nodes.count) nodes Ready, "
@@ -67,7 +67,7 @@ public struct Narrator: Sendable {
     beginLines()
   }
 
-  /// A line that was typed.
+  /// Queues an input line. A trailing backslash continues it on the next line.
   public mutating func submit(_ line: String) {
     let whole: String = continued + line
     continued = whole.hasSuffix("\\") ? String(whole.dropLast()) : ""
@@ -95,19 +95,18 @@ public struct Narrator: Sendable {
       state.run([.run(state.views.resources.command)])
     }
     tellOpened()
-    // Nobody sees the line at the bottom that says so.
+    // There is no notice line in this mode, so print the notice.
     guard let new = state.notice, new != notice, new.role == .info else { return }
     notice = new
     say(Self.sentence(new.text))
   }
 
-  /// What is to be said since the last time.
+  /// Returns the sentences produced since the last call.
   public mutating func takeSentences() -> [String] {
     defer { sentences = [] }
     return sentences
   }
 
-  /// A recording of what was done.
   public var recordingText: String { state.session.recordingText }
 
   private mutating func say(_ text: String) {
@@ -146,7 +145,8 @@ public struct Narrator: Sendable {
     say(current)
   }
 
-  /// What is said again and again, or of every machine, is said once, with how often.
+  /// Narrates an action. Repeats, including those from other machines, are merged into one sentence
+  /// with a count.
   private mutating func tell(_ action: Observation.Action) {
     let row = ActionRow(action)
     if last?.absorbs(row) ?? false {
@@ -165,7 +165,7 @@ public struct Narrator: Sendable {
     sentences.append("\(clockText(row.action.at))  \(Self.sentence(text))\(more)")
   }
 
-  /// What kubectl says, as it stands.
+  /// Prints a finished command's output unchanged, apart from indentation and empty lines.
   private mutating func answer() {
     guard let run = state.command, run.isFinished else { return }
     for line in run.text.split(separator: "\n", omittingEmptySubsequences: false)
@@ -176,9 +176,9 @@ public struct Narrator: Sendable {
     state.overlays = []
   }
 
-  /// What a line has opened over the screen that is not there. A question waits for the next line.
+  /// Prints the popups and menus that a line opened. A confirmation stays open for the next line.
   private mutating func tellOpened() {
-    // What a command prints is told once it has ended.
+    // A command's output is printed by `answer()` once the command has finished.
     guard state.command == nil else { return }
     for overlay in state.overlays {
       switch overlay {
@@ -193,7 +193,7 @@ public struct Narrator: Sendable {
 
   private static func sentence(_ text: String) -> String {
     guard let first = text.first else { return text }
-    // A component's name is written small.
+    // Don't capitalize a component's name.
     let isName = text.prefix { $0 != " " }.contains("-") || text.prefix { $0 != " " }.contains("/")
     let head = isName || first == "k" || first == "e" ? String(first) : first.uppercased()
     let end = text.hasSuffix(".") || text.hasSuffix("?") || text.hasSuffix(")") ? "" : "."
@@ -202,7 +202,8 @@ public struct Narrator: Sendable {
 }
 
 extension Sheet {
-  /// Its lines without what needs a key, under its title where it begins with none.
+  /// The sheet as text, without the replay lines, which need a key. The title is added unless the
+  /// sheet starts with a heading.
   fileprivate var narrated: [String] {
     if content == .help { return ["Plain mode has no keys. Type help to list the commands."] }
     let told = lines.filter { if case .butFor? = $0.opens { false } else { true } }
@@ -212,7 +213,7 @@ extension Sheet {
 }
 
 extension Menu {
-  /// What can be chosen, with the line that does it.
+  /// The menu as text: each available item with its equivalent command.
   fileprivate var narrated: [String] {
     [title]
       + items.filter { $0.act != nil }.map { item in

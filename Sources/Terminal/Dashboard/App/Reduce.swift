@@ -4,7 +4,7 @@ import Session
 import TerminalCore
 
 extension AppState {
-  /// The context that keys count in now.
+  /// The current key context, which depends on the topmost overlay.
   var context: KeyMap.Context {
     switch overlays.last {
     case nil: .main
@@ -43,7 +43,8 @@ extension AppState {
       if key == .escape || key == .enter { return }
     }
     if prompt == nil, let plain = key.behindEscape, keys.intent(key, in: context) == nil {
-      // Esc and a key that came at once, as over a slow link: two keys.
+      // Over a slow link, Esc and the next key can arrive together and look like Alt plus that key.
+      // Handle them as two keys.
       take(.escape)
       return take(plain)
     }
@@ -67,7 +68,7 @@ extension AppState {
     apply(intent)
   }
 
-  /// In big mode the mouse points at a picture that is spread: the key as if it were not.
+  /// In big mode, converts a mouse position to the coordinates of the view below the status board.
   private func inBody(_ key: Key) -> Key {
     guard isBig, case .mouse(var mouse) = key,
       BigScreen.fits(width: screenSize.width, height: screenSize.height)
@@ -76,7 +77,7 @@ extension AppState {
     return .mouse(mouse)
   }
 
-  /// What to press instead of a key that means nothing here.
+  /// Tells the user what to press instead of a key that is not bound in this context.
   private mutating func refuse(_ key: Key) {
     if case .mouse = key { return }
     if context == .question { say("Press y to confirm or Esc to cancel", .warn) }
@@ -89,11 +90,10 @@ extension AppState {
     }
   }
 
-  /// Does what a person wants.
   mutating func apply(_ intent: Intent) {
     guard !isHidden(intent) else { return say(BlindScreen.refusal, .warn) }
     let entersSetup = wasToldOfSetup
-    // A click on a hint is the key it stands for, and comes back here as that.
+    // Don't reset this on a click: a click on a hint calls `apply` again with the hint's intent.
     if case .click = intent {} else { wasToldOfSetup = false }
     if overlays.isEmpty, screen.presenter.handle(intent, &self) { return settleCursors() }
     switch intent {
@@ -178,7 +178,8 @@ extension AppState {
 }
 
 extension Key {
-  /// What was pressed with alt held, which is what a terminal sends for Esc and that key.
+  /// This key without Alt, or nil if Alt is not held. Terminals send Alt plus a key as Esc followed
+  /// by that key.
   fileprivate var behindEscape: Key? {
     switch self {
     case .character(let scalar, let modifiers) where modifiers.contains(.alt):

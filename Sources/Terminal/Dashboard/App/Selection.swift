@@ -62,8 +62,8 @@ extension AppState {
     cursor(pane).id ?? row(pane, cursor(pane).index)
   }
 
-  /// Follows the selected rows to where they are now; a row that is gone leaves the selection to
-  /// its neighbour. The newest action is followed while none is picked.
+  /// Moves each cursor to its selected row's current index. If the row is gone, its neighbour is
+  /// selected. Action lists follow the newest row while nothing is selected.
   mutating func settleCursors() {
     for pane in screen.panes {
       let count = rowCount(pane)
@@ -71,7 +71,7 @@ extension AppState {
       if pane == .actions || pane == .trace, cursor.id == nil {
         cursor.index = max(count - 1, 0)
       } else {
-        // Mostly it is where it was: a long list is searched only when it has moved.
+        // The row is usually at the same index, so search the list only if it has moved.
         if let id = cursor.id, row(pane, cursor.index) != id, let index = index(of: id, in: pane) {
           cursor.index = index
         }
@@ -79,7 +79,7 @@ extension AppState {
         cursors[pane.rawValue] = cursor
         cursor.id = row(pane, cursor.index)
       }
-      // A list that was not in the last picture keeps its place until its height is known.
+      // A pane that was not in the last frame has no known height, so it keeps its scroll offset.
       if let visible = geometry.rows[pane] {
         let fitted = ListCursor(selected: cursor.index, offset: cursor.offset)
           .fitted(count: count, visible: visible)
@@ -89,8 +89,7 @@ extension AppState {
     }
   }
 
-  /// Puts the cursors where a person begins: what was selected while the cluster was being made
-  /// means nothing.
+  /// Resets the cursors after the boot, because selections made during the boot are arbitrary.
   mutating func startFresh() {
     refresh()
     for pane in Pane.allCases where pane != .nodes { cursors[pane.rawValue] = PaneCursor() }
@@ -101,7 +100,7 @@ extension AppState {
     let count = rowCount(pane)
     let index = min(max(index, 0), max(count - 1, 0))
     cursors[pane.rawValue].index = index
-    // At the end of the actions the newest is followed again.
+    // Selecting the last action resumes following the newest one.
     let follows = (pane == .actions || pane == .trace) && index == count - 1
     cursors[pane.rawValue].id = follows ? nil : row(pane, index)
     settleCursors()

@@ -3,24 +3,24 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// What the screen shows of a world: read off once, drawn many times.
+/// The world's state as the screen shows it. It is read once per change and drawn many times.
 struct Snapshot: Sendable {
   private(set) var observation: Observation
-  /// The records worth reading, oldest first.
+  /// The non-routine trace records, oldest first.
   private(set) var actions: [ActionRow] = []
-  /// Those of them that the overview lists.
+  /// The subset of `actions` that the overview lists.
   private(set) var decisions: [ActionRow] = []
   private(set) var health: ClusterHealth = ClusterHealth()
   /// How many records the overview leaves out: status writes, heartbeats and the like.
   private(set) var folded = 0
   /// The names of the masters, in order.
   private(set) var masters: [String]
-  /// The Events by what they are about, where somebody looks at them.
+  /// Events indexed by involved object. Updated only for views that show Events.
   private(set) var events = EventIndex()
-  /// When something turned, by the records that the last look read.
+  /// The times of the user inputs and leadership changes that the last refresh read.
   private(set) var turns: [Tick] = []
   private var lastTrace = TraceID.none
-  /// The branch that it shows.
+  /// The branch that this snapshot was read from.
   private(set) var branch: BranchID = 0
 
   private static let actionLimit = 500
@@ -32,14 +32,14 @@ struct Snapshot: Sendable {
     health.update(world, observation)
   }
 
-  /// Whether the world has moved on since.
+  /// Whether the world has changed since this snapshot was read.
   func isStale(_ world: World) -> Bool {
     world.events != observation.events || world.trace.total != lastTrace.rawValue
   }
 
-  /// Reads the world again; after a rewind the actions too are those of that moment.
+  /// Updates the snapshot from the world.
   mutating func refresh(_ world: World, branch now: BranchID) {
-    // After a step back the past is another one: everything is read again.
+    // After a rewind or a branch switch the history is different, so read everything again.
     let isOther =
       now != branch || world.now < observation.now || world.trace.total < lastTrace.rawValue
     branch = now
@@ -63,7 +63,7 @@ struct Snapshot: Sendable {
     world.masterHosts.map { world.hosts[$0].name }
   }
 
-  /// Reads the Events, for a view that shows those of what is selected.
+  /// Updates the Event index, for views that show the selected object's Events.
   mutating func readEvents(_ world: World) { events.update(from: world) }
 
   private mutating func readActions(_ world: World) {
@@ -99,7 +99,7 @@ struct Snapshot: Sendable {
     actions.append(row)
   }
 
-  /// The newest record about what a row stands for.
+  /// The newest trace record about a row's node, pod, process or object.
   func newestRecord(about row: RowID, in world: World) -> TraceID? {
     if case .action(let id) = row { return id }
     let scan = 50_000
@@ -125,7 +125,7 @@ struct Snapshot: Sendable {
     }.first?.id
   }
 
-  /// Whether a person did something to this process.
+  /// Whether the note records a fault that the user applied to this process.
   private func isInput(_ note: Note, _ role: Process.Role, _ host: String) -> Bool {
     note.faultTarget == "process/\(host)/\(role.name)"
   }
@@ -139,11 +139,12 @@ struct Snapshot: Sendable {
   }
 }
 
-/// A record worth reading, and how many others say the same, of other machines or again.
+/// A non-routine trace record, with a count of the repeats that were merged into it.
 struct ActionRow: Sendable {
   let action: Observation.Action
   var more = 0
-  /// The message without the machine it is about; empty where it may not be folded.
+  /// The text used to detect repeats, without the parts that vary. Empty if the record is never
+  /// merged.
   private let common: String
 
   var id: TraceID { action.id }
@@ -153,7 +154,7 @@ struct ActionRow: Sendable {
     if case .process = action.note.reason, action.role == .kubeProxy {
       common = action.note.summary
     } else if action.note.isRetried {
-      // Only figures differ.
+      // Retries differ only in their numbers.
       common = "\(action.who) \(action.note.message.filter { !$0.isNumber })"
     } else {
       common = ""

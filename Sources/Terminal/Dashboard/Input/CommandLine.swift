@@ -4,16 +4,16 @@ import KubeAPI
 import TerminalCore
 import Widgets
 
-/// What the line at the bottom is for.
+/// The purpose of the prompt on the bottom line.
 enum PromptKind: Sendable, Hashable {
   case command, filter, helpFilter
 
   var sign: String { self == .command ? ":" : "/" }
 }
 
-/// The line behind `:`: kubectl's verbs and a few words of the dashboard's own.
+/// The `:` command line, which accepts kubectl's verbs and the dashboard's own commands.
 extension AppState {
-  /// Opens the line at the bottom.
+  /// Opens the prompt.
   mutating func ask(_ kind: PromptKind, text: String = "") {
     promptKind = kind
     pastedLines = []
@@ -77,7 +77,7 @@ extension AppState {
     return true
   }
 
-  /// Whether a key takes the place of a selected text; others go on with it.
+  /// Whether the key replaces the selected text. Other keys edit the existing text.
   private static func replacesSelection(_ key: Key) -> Bool {
     switch key {
     case .paste: true
@@ -86,7 +86,7 @@ extension AppState {
     }
   }
 
-  /// The list, or the help, is narrowed while one types.
+  /// Applies the filter to the list or the help as the user types.
   mutating func narrow(to text: String) {
     if promptKind == .helpFilter { helpFilter = text } else { filter = text }
   }

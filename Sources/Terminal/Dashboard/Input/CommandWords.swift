@@ -4,11 +4,11 @@ import Inspection
 import Session
 import TerminalCore
 
-/// A word of the command line that is the dashboard's own, not kubectl's.
+/// A dashboard command, as opposed to a kubectl verb.
 struct CommandWord: Sendable {
   let name: String
   let summary: String
-  /// Something has to follow.
+  /// Whether the command requires arguments.
   var needsMore = true
 
   init(_ name: String, _ summary: String, needsMore: Bool = true) {
@@ -52,7 +52,7 @@ struct CommandWord: Sendable {
 }
 
 extension AppState {
-  /// Does a line that begins with a word of the dashboard's own; false where it does not.
+  /// Runs a dashboard command. Returns false if the first word is not one.
   mutating func submitOwn(_ words: [String]) -> Bool {
     let rest = Array(words.dropFirst())
     switch words.first {
@@ -129,7 +129,7 @@ extension AppState {
     send(.kill(name, on: host))
   }
 
-  /// `90s`, `1h2m`, or a clock's `0:01:30`.
+  /// Parses a time such as `90s`, `1h2m` or `0:01:30`.
   static func tick(_ text: String) -> Tick? {
     if let span = TimeSpan(goDuration: text), span >= .zero { return .zero + span }
     let parts = text.split(separator: ":", omittingEmptySubsequences: false)
@@ -152,7 +152,7 @@ extension AppState {
     send(.jump(tick))
   }
 
-  /// Words that can follow what stands on the line.
+  /// Completions for a dashboard command's next argument, or nil for other commands.
   func ownCandidates(after words: [String]) -> [String]? {
     switch (words[0], words.count) {
     case ("node", _), ("kubeadm", _): return nodeCandidates(after: words)
@@ -185,7 +185,8 @@ extension AppState {
     }
   }
 
-  /// Everything that can be failed, by name; of a big cluster the first machines.
+  /// The names of the fault targets. In a large cluster, only the first hosts and pods are
+  /// included.
   private var targets: [String] {
     let hosts = timeline.world.hosts.filter { $0.isInCluster }.prefix(60)
     var all = hosts.map { "node/" + $0.name }

@@ -4,7 +4,7 @@ import Widgets
 
 /// Tab completion on the command line.
 extension AppState {
-  /// What the word before the cursor could become, and the word.
+  /// The word before the cursor and its possible completions.
   func completions(_ input: TextInput) -> (word: String, choices: [String]) {
     guard promptKind == .command else { return ("", []) }
     if let cycle: CompletionCycle = completionCycle { return (cycle.current, cycle.choices) }
@@ -12,7 +12,8 @@ extension AppState {
     return (word, candidates(after: words).filter { $0.hasPrefix(word) && $0 != word })
   }
 
-  /// The words before the one that is being typed, without kubectl's own name, and that one.
+  /// Splits the input into the finished words, without a leading `kubectl`, and the word being
+  /// typed.
   private static func words(before input: TextInput) -> (done: [String], typed: String) {
     let head = input.head
     var words = head.split(separator: " ", omittingEmptySubsequences: true).map(String.init)
@@ -23,8 +24,8 @@ extension AppState {
     return (words, word)
   }
 
-  /// Reads what the path that is being typed may become. Once a key, not once a picture: those are
-  /// drawn without a look outside.
+  /// Requests completions for the file path being typed. This runs once per key rather than per
+  /// frame, because drawing does no I/O.
   mutating func readFileChoices() {
     guard let input = prompt else { return }
     let (words, word) = Self.words(before: input)
@@ -32,7 +33,7 @@ extension AppState {
     if Self.wantsFile(words) { send(.listFiles(prefix: word)) }
   }
 
-  /// Whether a manifest of kubectl's comes next.
+  /// Whether the next word is the file name after kubectl's `-f`.
   private static func wantsFile(_ words: [String]) -> Bool {
     guard let verb = words.first, let last = words.last else { return false }
     return CommandVocabulary.kubectlVerbs.contains(verb) && ["-f", "--filename"].contains(last)
@@ -90,7 +91,7 @@ extension AppState {
     }
   }
 
-  /// Names that a word of the command line may mean where no namespace is said.
+  /// The names of a kind's objects, for completion. Namespaced kinds are limited to `usual`.
   func names(of kind: ResourceKind, in usual: String = "default") -> [String] {
     switch kind {
     case .node: return observation.nodes.map(\.name)
@@ -108,7 +109,7 @@ extension AppState {
     let (word, choices) = completions(input)
     guard let first = choices.first else { return say("no completions") }
     if choices.count == 1 {
-      // Into a folder one goes on.
+      // Add no space after a directory, so that the user can continue the path.
       input.replace(last: word.count, with: first + (first.hasSuffix("/") ? "" : " "))
       return
     }

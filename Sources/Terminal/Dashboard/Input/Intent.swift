@@ -2,60 +2,60 @@ import Basics
 import Engine
 import TerminalCore
 
-/// What a person wants, whatever key or click said it.
+/// A user action, independent of the key or click that triggered it.
 public enum Intent: Sendable, Hashable {
   case toggleRun, tick, nextEvent, nextWrite, nextReconcile, nextMoment
   case faster, slower
-  /// Fast while nothing happens, slow while something does.
+  /// Toggles the mode that skips idle periods and slows down for changes.
   case slowMotion
   case rewind, forward
-  /// To the change of leader, faults or quorum before or after.
+  /// Jumps to the previous or next change of leader, faults or quorum.
   case changeBefore, changeAfter
   case focus(Pane)
-  /// One of the ten views.
+  /// Opens a view.
   case view(Screen)
-  /// Other columns.
+  /// Switches to another set of columns.
   case columns
-  /// The next column to sort by, and the other way round.
+  /// Sorts by the next column, or reverses the order.
   case sort, reverseSort
-  /// Another arrangement of the rows: groups, maps, filters; each view has its own.
+  /// Switches to the view's next layout, such as a grouping, a map or a scope.
   case arrange
-  /// Shows what is folded away, or folds it.
+  /// Folds or unfolds rows.
   case fold
-  /// A message under way is delivered at once, held back, lost.
+  /// Delivers, holds or drops the selected in-flight message.
   case message(MessageAction)
   case focusNext, focusPrevious
   case move(Direction)
-  /// By so many rows; pages are as high as the pane.
+  /// Scrolls the pane or popup. A page is the pane's height.
   case scroll(Scroll)
   case zoom
   case open, back
   case failOrHeal, healAll
   case turnLoad(isUp: Bool)
-  /// What the scenario proposes.
+  /// Runs the scenario's next step.
   case doStep
   case why
-  /// What is asked about, without the action that led to it.
+  /// Replays the simulation without the action that a "why" answer names as the cause.
   case runWithout
-  /// What can be done to the selection; what is broken.
+  /// Opens the fault menu, the list of active faults or the node menu.
   case faultMenu, broken, nodeMenu
-  /// Everything by name.
+  /// Opens the command palette.
   case palette
   /// The argument of `:lesson`; empty opens the menu.
   case lesson(String)
   case themes, big
   case filter
-  /// A bookmark here; the list of them; one of them.
+  /// Adds a bookmark, or lists the bookmarks.
   case mark, marks
   case goTo(Tick)
-  /// A moment of another branch.
+  /// Jumps to a time in another branch.
   case goToIn(BranchID, Tick)
-  /// The list of branches; one of them; two side by side.
+  /// Lists the branches.
   case branches
   case switchBranch(BranchID)
   case compareBranches(BranchID, BranchID)
   case copy
-  /// What is selected, in the person's editor.
+  /// Opens the selected object in the user's editor.
   case edit
   case help
   case prompt, commandLog
@@ -63,14 +63,14 @@ public enum Intent: Sendable, Hashable {
   case confirm
   case shell, suspend, quit
   case click(Point)
-  /// The right button: the fault menu of what is there.
+  /// A right click, which opens the fault menu for the row at that point.
   case menuAt(Point)
   case drag(Point)
   /// A key that the prompt takes as text.
   case typed(Key)
   case submit(String)
 
-  /// What can be done with a message on its way.
+  /// An action on an in-flight message.
   public enum MessageAction: Sendable, Hashable { case deliver, hold, drop }
   public enum Direction: Sendable, Hashable { case up, down, left, right }
   public enum Scroll: Sendable, Hashable { case pageUp, pageDown, top, bottom, lines(Int) }

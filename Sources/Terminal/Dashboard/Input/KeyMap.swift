@@ -1,16 +1,16 @@
 import TerminalCore
 import Widgets
 
-/// All keys in one table: help, hints and dispatch are made from it.
+/// The table of default key bindings. Help, hints and key dispatch are all derived from it.
 enum KeyMap {
-  /// Where a key counts.
+  /// The part of the UI in which a binding applies.
   enum Context: Sendable, Hashable {
     case main
     /// Details, command output, help, causes.
     case popup
-    /// A question that wants a yes.
+    /// A confirmation dialog.
     case question
-    /// A list to choose from; its letters are its own.
+    /// A menu, which handles its own keys.
     case menu
   }
 
@@ -20,7 +20,8 @@ enum KeyMap {
     let group: String
     var keys: [Key]
     let contexts: Set<Context>
-    /// In the hint line the lowest go first; 0 is in the help alone.
+    /// Low priorities are dropped first from a narrow hint line. Priority 0 appears only in the
+    /// help.
     let priority: Int
     let intent: Intent
 
@@ -119,7 +120,8 @@ enum KeyMap {
       Entry("quit", "Quit", program, [.char("q"), .ctrl("c")], [.main], priority: 8, .quit),
     ]
 
-  /// Everything, in the order of hints and help: the tools stand behind `f`, which they belong to.
+  /// All bindings, in the order used by hints and help. `tools` is inserted after `f`, next to the
+  /// related fault key.
   static let entries: [Entry] = {
     let at = (first.firstIndex { $0.id == "fail" } ?? first.count - 1) + 1
     return Array(first[..<at]) + tools + Array(first[at...])

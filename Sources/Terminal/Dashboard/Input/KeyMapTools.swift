@@ -3,7 +3,7 @@ import Session
 import TerminalCore
 
 extension KeyMap {
-  /// What one works with: fault, search, copies, bookmarks, looks.
+  /// Bindings for fault menus, load, bookmarks, themes, search and other tools.
   static let tools: [Entry] = [
     Entry(
       "fault-menu", "Fault menu", cluster, [.char("F")], [.main, .popup], priority: 7, .faultMenu),

@@ -1,7 +1,7 @@
 import TerminalCore
 import Widgets
 
-/// The keys in force: the map's own, with what the user's configuration says instead.
+/// The key bindings in effect: the defaults from `KeyMap`, with the user's overrides.
 public struct KeyTable: Sendable {
   private(set) var entries = KeyMap.entries
 
@@ -13,8 +13,8 @@ public struct KeyTable: Sendable {
 
   public init() {}
 
-  /// Gives an action other keys. Whatever had them loses them where both would count; nil where it
-  /// went well, else what is wrong.
+  /// Rebinds an action, and removes those keys from other actions that share a context with it.
+  /// Returns an error message, or nil on success.
   mutating func bind(_ id: String, to keys: [Key]) -> String? {
     guard let index = entries.firstIndex(where: { $0.id == Self.aliases[id, default: id] }) else {
       let known = entries.map(\.id).sorted().joined(separator: ", ")
@@ -31,7 +31,7 @@ public struct KeyTable: Sendable {
     return nil
   }
 
-  /// What a key means in a context; nil where it means nothing.
+  /// The intent that a key is bound to in a context, or nil if it is unbound.
   func intent(_ key: Key, in context: KeyMap.Context) -> Intent? {
     if key == .ctrl("c") { return .quit }
     if case .mouse(let mouse) = key {
@@ -48,7 +48,8 @@ public struct KeyTable: Sendable {
     return entries.first { $0.contexts.contains(context) && $0.keys.contains(key) }?.intent
   }
 
-  /// The whole table for the help, what counts here first, and what the signs mean.
+  /// The entries of the help: this context's bindings, the other bindings, and then the symbol
+  /// legend.
   func bindings(_ glyphs: Glyphs, context: KeyMap.Context) -> [KeyBinding] {
     let shown = entries.filter { $0.id != "yes" && !$0.keys.isEmpty }
     func binding(_ entry: KeyMap.Entry) -> KeyBinding {

@@ -1,9 +1,8 @@
 import TerminalCore
 import Widgets
 
-/// The mouse: what it points at is selected, opened or done.
+/// Mouse handling: clicks and drags.
 extension AppState {
-  /// The row that stands at a point.
   func row(at point: Point) -> RowID? {
     guard let pane = pane(at: point), let index = geometry.tables[pane]?.row(at: point)
     else { return nil }
@@ -14,7 +13,7 @@ extension AppState {
     geometry.panes.first { $0.value.contains(point) }?.key
   }
 
-  /// The timeline follows the mouse that took hold of it, wherever it goes.
+  /// Scrubs the timeline after a press on it, even if the pointer leaves the strip.
   mutating func drag(_ point: Point) {
     guard isScrubbing, overlays.isEmpty else { return }
     let track = geometry.timeline
@@ -24,7 +23,7 @@ extension AppState {
 
   mutating func click(_ point: Point) {
     isScrubbing = overlays.isEmpty && moment(at: point) != nil
-    // A hint does what its key does.
+    // Clicking a hint acts like pressing its key.
     if let hint = geometry.hints.first(where: { $0.value.contains(point) }),
       keys.entries.indices.contains(hint.key)
     {
@@ -38,11 +37,11 @@ extension AppState {
     }
     let before = selectedRow
     pick(point)
-    // A click on what is selected opens it.
+    // Clicking the selected row opens it.
     if let before, row(at: point) == before, selectedRow == before { apply(.open) }
   }
 
-  /// Marks a line of the popup that does something; beside it the popup is closed.
+  /// Selects the clicked popup line if it has a fault target. A click outside closes the popup.
   private mutating func clickSheet(_ point: Point) {
     guard geometry.sheet.contains(point) else { return back() }
     guard let source = geometry.sheetSources[point.y], let lines = topSheet?.lines,
@@ -51,7 +50,7 @@ extension AppState {
     topSheet?.selected = source
   }
 
-  /// Selects what stands at a point: a pane by its tab, or a row.
+  /// Selects the tab or row at a point.
   private mutating func pick(_ point: Point) {
     if let tab = geometry.tabs.first(where: { $0.value.contains(point) }) {
       focus = tab.key

@@ -1,6 +1,6 @@
 import TerminalCore
 
-/// Keys that move: through the panes, the rows of one, the lines of a popup.
+/// Navigation keys, which move between panes, rows and popup lines.
 extension AppState {
   mutating func moveFocus(_ step: Int) {
     let all = screen.panes
@@ -22,7 +22,8 @@ extension AppState {
     }
   }
 
-  /// To the next line of a popup that can be selected, else on by a line; or sideways.
+  /// Moves to the popup's next selectable line, or scrolls by one line if there is none. Left and
+  /// right scroll sideways.
   private func moved(_ sheet: Sheet, _ direction: Intent.Direction) -> Sheet {
     var sheet = sheet
     switch direction {
@@ -37,7 +38,7 @@ extension AppState {
     return sheet
   }
 
-  /// The pane beside the focused one: the one whose rows are nearest.
+  /// The pane to the left or right of the focused one whose vertical centre is nearest.
   private func neighbour(_ step: Int) -> Pane {
     guard let here = geometry.panes[focus] else { return focus }
     let middle = here.y + here.height / 2
@@ -69,7 +70,7 @@ extension AppState {
     }
   }
 
-  /// Where scrolling leads; a line of the page stays in sight.
+  /// The position after scrolling. Consecutive pages overlap by one line.
   private func place(_ scroll: Intent.Scroll, from place: Int, page: Int, last: Int) -> Int {
     let step = max(page - 1, 1)
     return switch scroll {

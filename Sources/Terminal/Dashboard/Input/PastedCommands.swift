@@ -11,7 +11,7 @@ extension AppState {
       return say("here-documents are not supported: save the text and use -f FILE", .error)
     }
     pastedLines += script.lines
-    // The input line would cut or flatten it.
+    // The input line would truncate long text and replace its line breaks.
     let fits: Bool = script.rest.count <= TextInput.lengthLimit && !script.rest.contains("\n")
     if !fits { pastedLines.append(script.rest) }
     input.set(fits ? script.rest : "")
@@ -43,7 +43,7 @@ extension AppState {
     } else if (command ?? stream)?.isInterrupted == true,
       topSheet?.isOutput ?? (overlays.isEmpty && commandLog.isVisible)
     {
-      // One Ctrl-C too many must not cost the session.
+      // An extra Ctrl-C closes the output instead of quitting the session.
       back()
     } else {
       return hadLines

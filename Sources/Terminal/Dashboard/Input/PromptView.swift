@@ -3,7 +3,7 @@ import TerminalCore
 import Widgets
 
 extension Footer {
-  /// The command line over the hints, with proposals above it.
+  /// Draws the prompt in place of the hint line, with completions above it.
   func renderPrompt(into frame: inout MainScreen.Frame, layout: ScreenLayout, theme: Theme) {
     guard let input = state.prompt else { return }
     frame.buffer.fill(layout.hints, theme.base)

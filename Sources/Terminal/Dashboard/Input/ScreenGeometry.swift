@@ -1,9 +1,9 @@
 import TerminalCore
 import Widgets
 
-/// Where things were drawn: what a click means, how high a page is.
+/// The positions of everything in a frame, used to interpret clicks and to size pages.
 struct ScreenGeometry: Sendable, Hashable {
-  /// Something that is no row of a table and can be selected by a click.
+  /// A clickable item that is not a table row.
   struct Spot: Sendable, Hashable {
     let pane: Pane
     let index: Int
@@ -11,43 +11,43 @@ struct ScreenGeometry: Sendable, Hashable {
   }
 
   var panes: [Pane: Rect] = [:]
-  /// Rows in sight.
+  /// The number of visible rows in each pane.
   var rows: [Pane: Int] = [:]
   var tables: [Pane: Table.Geometry] = [:]
-  /// The columns of the control plane: where each master's is.
+  /// The area of each master's column in the control plane pane.
   var masters: [String: Rect] = [:]
   /// The tabs of the smallest layout.
   var tabs: [Pane: Rect] = [:]
-  /// Of the topmost sheet: wrapped lines, and how many are in sight.
+  /// The topmost sheet's wrapped line count, visible row count and scroll offset.
   var sheetLines = 0
   var sheetRows = 0
   var sheetOffset = 0
-  /// How many of its columns are out of sight to the right.
+  /// How many of the sheet's columns don't fit in its width.
   var sheetHidden = 0
-  /// The smaller ones first where they overlap.
+  /// If spots overlap, the smaller ones come first.
   var spots: [Spot] = []
   /// The tabs of the views.
   var screens: [Screen: Rect] = [:]
-  /// Caches and controllers stand side by side.
+  /// Whether the caches are drawn beside the controllers.
   var hasCaches = false
   /// The track of the timeline strip.
   var timeline = Rect.zero
-  /// The virtual second at its end.
+  /// The virtual time at the end of the track, in seconds.
   var timelineEnd: UInt64 = 0
-  /// Its frame, and which of its lines stands on which row of the screen.
+  /// The topmost sheet's frame, and the index of the sheet line drawn on each screen row.
   var sheet = Rect.zero
   var sheetSources: [Int: Int] = [:]
-  /// Of the topmost menu: its frame, its lines, and the first line in sight.
+  /// The topmost menu's frame, list area and first visible item.
   var menuFrame = Rect.zero
   var menu = Rect.zero
   var menuOffset = 0
-  /// The hints of the bottom line, by the number of their entry.
+  /// The area of each hint, keyed by its index in the key table.
   var hints: [Int: Rect] = [:]
 }
 
 extension AppState {
-  /// Notes where things were drawn; true where the picture has to be drawn again, as what it takes
-  /// from the geometry of the one before has changed.
+  /// Stores a frame's geometry. Returns true if that changed the cursors or hints, so that the
+  /// frame must be drawn again.
   mutating func adopt(_ new: ScreenGeometry) -> Bool {
     guard new != geometry else { return false }
     let before = (cursors, screen.presenter.hint(for: .arrange, self))

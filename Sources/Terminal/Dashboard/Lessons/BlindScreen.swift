@@ -1,7 +1,7 @@
 import Lessons
 import TerminalCore
 
-/// Stands in for every view while a lesson hides its fault. It shows only the learner's commands.
+/// Replaces every view while a lesson hides its fault. It shows only the learner's commands.
 struct BlindScreen {
   static let refusal: String = "Hidden until the scene has run. Investigate with : and kubectl"
 

@@ -20,7 +20,7 @@ struct LessonBanner {
     else { return nil }
     self.state = state
     self.player = player
-    // Without room for both, the narration takes the screen until it is hidden.
+    // If there is no space for both, the narration fills the screen until the user hides it.
     rows = spare < 5 ? height : min(spare, height >= 36 ? 10 : 8)
     let narration: Narration = Narration(player, columns: min(width - 2, 118), rows: rows - 2)
     pages = Self.paginate(narration.blocks, rows: rows - 2)
@@ -75,7 +75,7 @@ struct LessonBanner {
     return "\(lesson.id) \(player.phase == .summary ? lesson.title : place)".escapingControls
   }
 
-  /// A rule that carries as many of the keys as fit.
+  /// Draws the banner's bottom border with as many key hints as fit.
   private func renderKeys(into buffer: inout CellBuffer, theme: Theme) {
     let rule: String = String(theme.glyphs.box.horizontal)
     var spans: [TerminalCore.Span] = [TerminalCore.Span(rule, theme[.border])]

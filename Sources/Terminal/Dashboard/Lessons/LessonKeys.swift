@@ -7,7 +7,7 @@ import TerminalCore
 /// How the narration is shown.
 struct NarrationState: Sendable {
   var isHidden: Bool = false
-  /// Of text that is longer than the banner.
+  /// The current page, if the text is longer than the banner.
   var page: Int = 0
 }
 
@@ -85,7 +85,7 @@ extension AppState {
     if lesson?.scene.view == .request, screen == .trace { showLastRequest() }
   }
 
-  /// Forgets all that was read from the previous timeline, and opens the scene's view.
+  /// Discards everything read from the previous timeline, and opens the scene's view.
   mutating func adoptTimeline() {
     snapshot = Snapshot(timeline.world)
     model = PlainModel()

@@ -3,7 +3,7 @@ import Lessons
 import Manifests
 import TerminalCore
 
-/// What a lesson says at this moment, wrapped to a width.
+/// The lesson's current text, wrapped to a width.
 struct Narration {
   struct Phrase {
     let text: String

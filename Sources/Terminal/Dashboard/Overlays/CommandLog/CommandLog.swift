@@ -33,11 +33,12 @@ struct CommandLog: Sendable {
     if isDocked { isVisible = true }
   }
 
-  /// Takes the latest output of `runs`. Any other unfinished command has been stopped.
+  /// Updates the entries with the latest output of `runs`. Other unfinished entries are marked as
+  /// interrupted.
   mutating func update(_ runs: [CommandRun], output: (CommandRun) -> [SheetLine]) {
     for index in entries.indices where entries[index].running != nil {
       guard let run: CommandRun = runs.first(where: { $0.number == entries[index].running }) else {
-        // The last line said what it was waiting for.
+        // Replace the last line, which was the "waiting" status.
         entries[index].output = entries[index].output.dropLast() + [SheetLine("interrupted", .dim)]
         entries[index].running = nil
         continue

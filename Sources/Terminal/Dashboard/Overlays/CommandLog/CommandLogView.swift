@@ -4,7 +4,7 @@ import TerminalCore
 struct CommandLogView {
   let state: AppState
 
-  /// Rows it needs, with its title.
+  /// The height in rows, including the title.
   var height: Int { rows.isEmpty ? 0 : rows.count + 1 }
 
   private var rowLimit: Int { state.screenSize.height < 34 ? 3 : 6 }

@@ -6,7 +6,7 @@ import KubeAPI
 import Manifests
 import TerminalCore
 
-/// What Enter shows of a row: its fields, what runs on it, its events, its YAML.
+/// The details popup that Enter opens for a row: fields, processes, events and YAML.
 extension AppState {
   func title(of row: RowID) -> String {
     switch row {
@@ -81,7 +81,6 @@ extension AppState {
     return lines
   }
 
-  /// What the API says of a node.
   private static func conditionsAndTaints(_ node: Node) -> [SheetLine] {
     var lines: [SheetLine] = [SheetLine(""), .heading("Conditions")]
     for condition in node.status.conditions {
@@ -111,7 +110,7 @@ extension AppState {
     return lines
   }
 
-  /// The processes of a machine. Its name is said where the popup is about one of them.
+  /// Lists a machine's processes. Set `isNamed` to put the machine's name in the heading.
   func processSection(on host: Int, isNamed: Bool = false) -> [SheetLine] {
     let machine = timeline.world.hosts[host]
     let place = isNamed ? " on \(machine.name)" : ""
@@ -215,13 +214,13 @@ extension AppState {
     return lines + processSection(on: machine.id, isNamed: true) + recordLines(of: role, on: host)
   }
 
-  /// What a process said last.
+  /// The latest trace records of a process.
   private func recordLines(of role: Process.Role, on host: String) -> [SheetLine] {
     let who = "\(role.name)@\(host)"
     return newestRecords("Recent activity", 12) { $0.who == who }
   }
 
-  /// The newest records that are meant, under a heading; nothing where there is none.
+  /// The newest matching records under a heading, or no lines if none match.
   func newestRecords(
     _ heading: String, _ count: Int, where isMeant: (Observation.Action) -> Bool
   ) -> [SheetLine] {
@@ -242,7 +241,7 @@ extension AppState {
 
   private func eventLines(_ kind: ResourceKind, _ key: ObjectKey) -> [SheetLine] {
     var lines: [SheetLine] = [SheetLine(""), .heading("Events")]
-    // Most components tell whole seconds: within one the order of the writes decides.
+    // Most Event timestamps have whole seconds, so break ties by resource version.
     func place(_ event: Event) -> (Timestamp, Int64) {
       ((event.lastSeen ?? .powerOn).truncatedToSeconds, event.resourceVersion)
     }

@@ -5,10 +5,10 @@ import Inspection
 import KubeAPI
 import TerminalCore
 
-/// What Enter shows of what is no node, pod or member: the load balancer, the cloud, the people's
-/// own machine, and a controller inside its manager.
+/// The details popups for the load balancer, the cloud, the user's laptop and individual
+/// controllers.
 extension AppState {
-  /// A machine that is no node.
+  /// The details of a machine that is not a Kubernetes node.
   func externalHostLines(_ name: String) -> [SheetLine] {
     guard let host = timeline.world.host(named: name) else {
       return [SheetLine("no such machine", .dim)]
@@ -147,7 +147,7 @@ extension AppState {
 
   // MARK: Controllers
 
-  /// A controller of a manager: its queue, what it did last, and what it reads.
+  /// The details of a controller: its queue, its informer caches and its recent activity.
   func controllerLines(_ process: String, _ name: String) -> [SheetLine] {
     let world = timeline.world
     let role: Process.Role =
@@ -205,7 +205,7 @@ extension AppState {
     ]
   }
 
-  /// A key in line.
+  /// The line for one key in a controller's work queue.
   private static func nextLine(_ reference: ObjectReference) -> SheetLine {
     SheetLine(
       [TextRun("  next  ", .dim), TextRun(reference.text)],

@@ -5,17 +5,17 @@ import Inspection
 import KubeAPI
 import TerminalCore
 
-/// What Enter on a line of a sheet opens.
+/// The destination that Enter opens from a line of a sheet.
 enum SheetLink: Sendable, Hashable {
-  /// What changed from one revision of an object to another; 0 is before it was there.
+  /// The diff between two revisions of an object. Revision 0 means before it was created.
   case diff(ObjectReference, from: Int64, to: Int64)
   case row(RowID)
-  /// A step of a chain of causes; whether it would be so without one.
+  /// A step in a chain of causes. `butFor` replays the simulation without that step.
   case step(WhySubject, TraceID)
   case butFor(WhySubject, TraceID)
 }
 
-/// Owners and the past of objects, for their details.
+/// The owner and revision history sections of an object's details.
 extension AppState {
   /// The chain of controllers above an object, the nearest first: `Pod web-… < ReplicaSet web-… <
   /// Deployment web`, a line each.
@@ -40,7 +40,7 @@ extension AppState {
     return lines.isEmpty ? [] : [SheetLine(""), .heading("Owners")] + lines
   }
 
-  /// The states of an object that etcd still has, the newest first.
+  /// The revisions of an object that etcd still has, newest first.
   func revisionLines(_ reference: ObjectReference) -> [SheetLine] {
     let all = timeline.world.revisions(of: reference)
     guard !all.isEmpty else { return [] }
@@ -92,7 +92,7 @@ extension AppState {
     return lines
   }
 
-  /// Opens what the selected line of the topmost sheet leads to, if it leads anywhere.
+  /// Opens the link on the topmost sheet's selected line, if it has one.
   mutating func openLink() {
     switch topSheet?.selectedLink {
     case .diff(let reference, let from, let to):
@@ -107,7 +107,7 @@ extension AppState {
     }
   }
 
-  /// Marks the selected revision as the one to compare from, or takes the mark away.
+  /// Marks or unmarks the selected revision as the base for diffs.
   mutating func markRevision() {
     guard case .diff(let reference, _, let to)? = topSheet?.selectedLink
     else { return say("v marks a line of an object's history to compare from") }

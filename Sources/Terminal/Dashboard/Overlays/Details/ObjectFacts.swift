@@ -4,7 +4,7 @@ import Inspection
 import KubeAPI
 import TerminalCore
 
-/// What `kubectl describe` begins with, of the kinds that have no fields of their own in a popup.
+/// The summary fields that `kubectl describe` starts with, for kinds other than nodes and pods.
 extension AppState {
   func factLines(of object: APIObject) -> [SheetLine] {
     switch object.kind {
@@ -69,7 +69,7 @@ extension AppState {
     return lines + [.field("Endpoints", figures, row.ready == 0 ? .error : .text)]
   }
 
-  /// A pod's containers, each with the part of the model that decides what it does.
+  /// A pod's containers, each with the source of its simulated behavior.
   func containerLines(of pod: Pod) -> [SheetLine] {
     var lines: [SheetLine] = []
     for (index, container) in (pod.spec.initContainers + pod.spec.containers).enumerated() {
@@ -86,7 +86,7 @@ extension AppState {
     spec.containers.map { .field("Container", "\($0.name): \($0.image)") }
   }
 
-  /// The conditions of a pod or of what stamps pods; nothing where there are none.
+  /// The conditions of a pod or workload, or no lines if it has none.
   static func conditionLines(_ conditions: [Condition]) -> [SheetLine] {
     guard !conditions.isEmpty else { return [] }
     var lines: [SheetLine] = [SheetLine(""), .heading("Conditions")]

@@ -3,7 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// Other branches: the list of them, and going to one.
+/// The menu for switching between branches and comparing them.
 extension AppState {
   func branchItems() -> [MenuItem] {
     let branches = timeline.branches
@@ -42,8 +42,8 @@ extension AppState {
       .intent(.submit("topology \(other)")))
   }
 
-  /// What a branch is known by: the action that began it. One that goes back to power-on began with
-  /// nobody's, and is known by its last.
+  /// Describes a branch by its first action. The root branch, and a branch that forks at power-on,
+  /// are described by their last action.
   static func what(began branch: Branch) -> String? {
     let actions = actions(branch.inputs.map(\.input))
     guard let first = actions.first, branch.forkedAt > .zero, branch.parent != nil else {
@@ -52,8 +52,8 @@ extension AppState {
     return first + (actions.count > 1 ? ", and \(actions.count - 1) more" : "")
   }
 
-  /// What inputs did, in a person's words. A drain is many of them: it lists the pods of its node,
-  /// and evicts each.
+  /// Describes inputs as user actions. A drain's many inputs (cordon, list pods, evict each) become
+  /// one action.
   static func actions(_ inputs: [Input]) -> [String] {
     var actions: [String] = []
     var listed = ""
@@ -72,7 +72,7 @@ extension AppState {
   private static func drain(_ node: String) -> String { "\(node) is drained" }
   private static func cordon(_ node: String) -> String { "\(node) is cordoned" }
 
-  /// What an input did; nil for what nobody would name a branch after.
+  /// Describes one input, or returns nil if it is too minor to describe a branch.
   private static func words(_ input: Input, listed node: String) -> String? {
     switch input {
     case .fail(let fault): fault.text
@@ -92,7 +92,7 @@ extension AppState {
 }
 
 extension APIRequest.Body {
-  /// Whether a patch of a node closes it to new pods or opens it again; nil where it does neither.
+  /// True if this patch cordons a node, false if it uncordons one, and nil otherwise.
   fileprivate var cordons: Bool? {
     guard case .patch(let patch) = self, let value = patch.document["spec"]?["unschedulable"] else {
       return nil

@@ -3,10 +3,11 @@ import Engine
 import Inspection
 import Session
 
-/// What a fault will take away, said before it is done.
+/// Predicts a fault's impact before it is injected.
 extension AppState {
 
-  /// `quorum will be lost: 1 of 3 members left, 2 needed`; nil where it is not, or is lost already.
+  /// A warning such as `quorum will be lost: 1 of 3 left, 2 needed`. Nil if the quorum would
+  /// survive or is already lost.
   func warning(before fault: Fault) -> String? {
     let forecast: QuorumForecast = observation.quorumForecast(for: fault, in: timeline.world)
     guard forecast.losesQuorum else { return nil }
@@ -28,7 +29,7 @@ extension AppState {
         + "existing pods keep running.", command: injection(of: fault))
   }
 
-  /// What a fault takes away, in one line; empty where that is nothing countable.
+  /// A one-line summary of a fault's impact. Empty if there is nothing to report.
   func cost(of fault: Fault) -> String {
     var parts: [String] = []
     let forecast: QuorumForecast = observation.quorumForecast(for: fault, in: timeline.world)
@@ -43,7 +44,7 @@ extension AppState {
       let pods = machines.reduce(0) { $0 + observation.pods.count(on: $1) }
       if pods > 0 { parts.append("\(counted(pods, "pod")) on it") }
       let led = observation.leases.filter { machines.contains($0.holderHost) }.map(\.lease)
-      // All their names need 132 columns.
+      // Listing every lease name needs 132 columns.
       let isNarrow = (1..<132).contains(screenSize.width)
       if !led.isEmpty {
         parts.append(

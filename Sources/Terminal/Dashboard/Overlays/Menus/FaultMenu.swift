@@ -21,7 +21,7 @@ enum FaultSubject: Sendable, Hashable {
 }
 
 extension AppState {
-  /// What `F` is about: the marked line of a popup, or the selected row.
+  /// The subject of `F`: the selected line of a popup, or else the selected row.
   var faultSubject: FaultSubject? {
     var row = selectedRow
     if let sheet = topSheet {
@@ -61,7 +61,7 @@ extension AppState {
     }
   }
 
-  /// A fault as a line: what is healed where it is there already.
+  /// A menu item that injects the fault, or heals it if it is already active.
   private func item(
     _ key: Unicode.Scalar, _ title: String, _ fault: Fault, heal: String = "Undo"
   ) -> MenuItem {
@@ -277,7 +277,7 @@ extension AppState {
     return items + [badImage(pod, container)]
   }
 
-  /// The same faults with letters that run on over the containers of a pod.
+  /// Reassigns the items' keys so that they are unique across a pod's containers.
   private static func lettered(_ items: [MenuItem]) -> [MenuItem] {
     let letters = Array("abcdefghilmnoprstuvwxyz".unicodeScalars)
     var items = items
@@ -287,13 +287,14 @@ extension AppState {
     return items
   }
 
-  /// The flag that a command on the pod needs where it is not in the usual namespace.
+  /// The `-n` flag for commands on this pod. Empty in the default namespace.
   private func namespaceFlag(_ pod: Pod) -> String {
     let namespace = pod.metadata.namespace
     return namespace == session.defaultNamespace ? "" : " -n " + namespace
   }
 
-  /// A tag that no registry has: for the pod's deployment where it has one, as people do it.
+  /// A menu item that sets a nonexistent image tag on the pod's workload, or on the pod if it has
+  /// none.
   private func badImage(_ pod: Pod, _ container: Container) -> MenuItem {
     let image = String(container.image.prefix { $0 != ":" && $0 != "@" }) + ":no-such-tag"
     var what = "pod/" + pod.metadata.name

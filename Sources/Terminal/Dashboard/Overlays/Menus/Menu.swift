@@ -3,15 +3,15 @@ import KubeAPI
 import TerminalCore
 import Widgets
 
-/// A list to choose from, over the screen: the fault menu, the palette, what is broken, themes.
+/// A popup list of choices, such as the fault menu, the palette or the theme list.
 struct Menu: Sendable {
   enum Topic: Sendable, Hashable {
-    /// What can be done to the selection.
+    /// The faults and actions available for the selection.
     case faults(FaultSubject)
-    /// The other end of a link.
+    /// Chooses the other end of a network link.
     case linkTo(String)
     case palette
-    /// What is broken now.
+    /// The active faults.
     case broken
     case themes
     case marks
@@ -23,11 +23,11 @@ struct Menu: Sendable {
   let topic: Topic
   let title: String
   private(set) var items: [MenuItem]
-  /// What narrows the list; nil where letters choose at once.
+  /// The search field. Nil in menus where a letter chooses an item directly.
   private(set) var search: TextInput?
   private(set) var shown: [MenuItem]
   var cursor = ListCursor()
-  /// What is in force again when it is left without a choice.
+  /// The theme to restore if the menu is cancelled.
   var before = ""
 
   init(_ topic: Topic, title: String, items: [MenuItem], isSearched: Bool = false) {
@@ -43,7 +43,7 @@ struct Menu: Sendable {
     shown.indices.contains(cursor.selected) ? shown[cursor.selected] : nil
   }
 
-  /// The items as they are now; the selection stays where it was.
+  /// Replaces the items and keeps the selected index.
   mutating func update(_ new: [MenuItem]) {
     items = new
     narrow(keepingSelection: true)
@@ -68,7 +68,7 @@ struct Menu: Sendable {
     cursor.selected = min(cursor.selected, max(shown.count - 1, 0))
   }
 
-  /// To the next item that can be chosen.
+  /// Moves to the next enabled item, wrapping around.
   mutating func move(_ step: Int) {
     guard !shown.isEmpty else { return }
     var index = cursor.selected
@@ -89,11 +89,11 @@ struct MenuItem: Sendable {
   /// The key that chooses it.
   var key: Unicode.Scalar?
   var title: String
-  /// What it means, or its key.
+  /// A description of the item, or its key binding.
   var detail = ""
-  /// What it will cost, or why it can't be done.
+  /// The item's impact, or the reason why it is disabled.
   var warning = ""
-  /// Nil for a heading, and for what can't be done now.
+  /// Nil for headings and disabled items.
   var act: Act?
 
   enum Act: Sendable {
@@ -101,7 +101,7 @@ struct MenuItem: Sendable {
     case fault(Fault)
     case input(Input, said: String)
     case kubectl(String)
-    /// The command line, with this on it.
+    /// Opens the command line with this text.
     case prompt(String)
     case menu(Menu.Topic)
     case theme(String)
@@ -127,7 +127,7 @@ struct MenuItem: Sendable {
 
   static func heading(_ title: String) -> MenuItem { MenuItem(nil, title, nil) }
 
-  /// The line that does the same, for `Tab`.
+  /// The equivalent command, which Tab puts on the command line.
   var line: String? {
     switch act {
     case .fault(let fault): "fail " + fault.words.joined(separator: " ")
@@ -170,7 +170,7 @@ struct MenuItem: Sendable {
 }
 
 extension AppState {
-  /// Opens a menu over what is open.
+  /// Opens a menu on top of any other overlays.
   mutating func open(_ topic: Menu.Topic) {
     guard !isBooting || topic == .palette || topic == .themes else { return sayBooting() }
     var menu = makeMenu(topic)
@@ -208,7 +208,7 @@ extension AppState {
     }
   }
 
-  /// Keeps the list of what is broken up to date while time passes.
+  /// Keeps the list of active faults up to date while time passes.
   mutating func updateMenus() {
     for index in overlays.indices {
       guard case .menu(var menu) = overlays[index], menu.topic == .broken else { continue }
@@ -219,7 +219,7 @@ extension AppState {
 
   // MARK: Keys
 
-  /// A key while a menu is open.
+  /// Handles a key while a menu is open.
   mutating func menuKey(_ key: Key) {
     guard case .menu(var menu) = overlays.last else { return }
     switch key {
@@ -254,7 +254,7 @@ extension AppState {
     keep(menu)
   }
 
-  /// Shows the menu as it is now. A theme is seen as soon as it is marked.
+  /// Stores the updated menu. In the theme menu, it also previews the highlighted theme.
   private mutating func keep(_ menu: Menu) {
     overlays[overlays.count - 1] = .menu(menu)
     if menu.topic == .themes, case .theme(let name) = menu.current?.act { themeName = name }
@@ -282,7 +282,7 @@ extension AppState {
     keep(menu)
   }
 
-  /// Puts what the marked line would do on the command line.
+  /// Puts the highlighted item's command on the command line.
   private mutating func editChoice(_ menu: Menu) {
     guard let line = menu.current?.line else { return say("press Enter to select it") }
     closeMenus()
@@ -293,7 +293,7 @@ extension AppState {
     while case .menu = overlays.last { overlays.removeLast() }
   }
 
-  /// Chooses by a letter.
+  /// Chooses the item with this shortcut key.
   private mutating func choose(_ letter: Unicode.Scalar, in menu: Menu) {
     let meant = menu.shown.filter { $0.key == letter }
     if let item = meant.first(where: { $0.act != nil }) { return choose(item, in: menu) }
@@ -315,7 +315,7 @@ extension AppState {
     case .fault(let fault): injectOrConfirm(fault)
     case .input(let input, let said):
       give(input, said: said)
-      // One of several was healed: the others may be next.
+      // Reopen the menu if other faults remain, so that the user can heal them too.
       if menu.topic == .broken, case .heal(let healed) = input,
         observation.faults.contains(where: { $0.target != healed })
       {

@@ -1,12 +1,12 @@
 import TerminalCore
 import Widgets
 
-/// Draws a menu: its lines, what the marked one costs, and how to choose.
+/// Draws a menu: its items, the highlighted item's impact, and the key hints.
 struct MenuView {
   let menu: Menu
 
   func render(into frame: inout MainScreen.Frame, in area: Rect, theme: Theme) {
-    // A long title with nothing behind it may reach into the other column.
+    // A title without a detail may extend into the detail column.
     let titles =
       menu.items.filter { !$0.detail.isEmpty }.map { TextWidth.of($0.title) }.max() ?? 0
     let longest = menu.items.map { TextWidth.of($0.title) }.max() ?? 0
@@ -84,7 +84,7 @@ struct MenuView {
     item.act == nil && item.key == nil && item.detail.isEmpty
   }
 
-  /// Where an item's words go in its line, behind its key.
+  /// The area for an item's text, after its shortcut key.
   private static func place(_ item: MenuItem, in line: Rect, _ menu: Menu) -> Rect {
     let x = line.x + (menu.search == nil ? (isHeading(item) ? 1 : 4) : 2)
     return Rect(x: x, y: line.y, width: max(line.right - x - 1, 0), height: 1)
@@ -97,14 +97,15 @@ struct MenuView {
     return place(item, in: line, menu).cut(left: max(titles, own) + 2).rest
   }
 
-  /// Where the details begin, behind the titles. The longest titles do not leave the others'
-  /// details without room: they push their own aside.
+  /// The width of the title column. It is capped to leave space for details; a longer title shifts
+  /// only its own detail.
   private static func detailColumn(titles: Int, details: Int, in list: Rect) -> Int {
     let space = list.width - 7
     return min(titles, max(space - min(details, 40), space * 2 / 5))
   }
 
-  /// What doing the marked one costs, where its own line has no room for it, and how it is typed.
+  /// Draws the highlighted item's detail if it was truncated in the list, and then its warning or
+  /// equivalent command.
   private func renderMarked(
     into buffer: inout CellBuffer, in rect: Rect, space: Int, _ theme: Theme
   ) {

@@ -4,7 +4,7 @@ import Session
 import TerminalCore
 import Widgets
 
-/// `Ctrl-K`: everything that can be done, by name.
+/// The command palette (Ctrl-K): a searchable list of all actions.
 extension AppState {
   func paletteItems() -> [MenuItem] {
     var items: [MenuItem] = []
@@ -24,7 +24,7 @@ extension AppState {
         }
       }
       if case .host(let name) = subject {
-        // Of very many machines a few: each has six faults of its own.
+        // Limit the links in a large cluster, because each link adds six faults.
         items += linkItems(from: name).prefix(20).flatMap { item -> [MenuItem] in
           guard case .menu(.faults(let link))? = item.act else { return [] }
           return faultsByName(of: link)
@@ -65,7 +65,7 @@ extension AppState {
     return tasks.map { MenuItem(nil, $0.title, "etcd", .prompt($0.line)) }
   }
 
-  /// What can be done to something, each by its whole name.
+  /// The subject's fault menu items, with titles that include the subject's name.
   private func faultsByName(of subject: FaultSubject) -> [MenuItem] {
     let title = subject.title(self)
     var heading = ""
@@ -84,7 +84,8 @@ extension AppState {
     return items
   }
 
-  /// What is broken, the oldest first, each with what heals it; and what is down without a fault.
+  /// The active faults, oldest first, as items that heal them. Processes that exited without a
+  /// fault follow.
   func brokenItems() -> [MenuItem] {
     let exits = self.exits.map { MenuItem(nil, $0.words, .kubectl("why \($0.target.text)")) }
     return healableItems()
@@ -96,7 +97,7 @@ extension AppState {
       MenuItem(
         nil, fault.text, fault.words.joined(separator: " "), .heal(fault.target))
     }
-    // A machine may be dark without a fault of its own: its zone lost power, or nobody said why.
+    // A node can be powered off without a matching fault, so list those nodes too.
     for node in observation.nodes where !node.isPowered {
       let isNamed = observation.faults.contains {
         $0.target == .host(node.name) || $0.target == .cloud(node.name)
@@ -118,7 +119,7 @@ extension AppState {
 }
 
 extension KeyMap.Entry {
-  /// Moving about is not worth a name in a list.
+  /// Whether the palette lists this entry. Navigation keys are left out.
   fileprivate var isAction: Bool {
     switch intent {
     case .move, .scroll, .confirm, .back, .palette: false

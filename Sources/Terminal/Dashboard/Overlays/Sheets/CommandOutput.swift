@@ -2,7 +2,7 @@ import Basics
 import Session
 import TerminalCore
 
-/// Shows what commands print.
+/// Displays command output.
 extension AppState {
   mutating func openCommandOutput() {
     guard let run: CommandRun = command else { return }
@@ -27,7 +27,7 @@ extension AppState {
     }
   }
 
-  /// Whether a popup shows what is printed until it is closed.
+  /// Whether the sheet shows streaming output, such as a watch.
   func isStreaming(_ sheet: Sheet) -> Bool {
     switch sheet.content {
     case .stream, .log: true
@@ -36,7 +36,7 @@ extension AppState {
     }
   }
 
-  /// Tabs as a terminal shows them, to the next eighth column.
+  /// Expands tabs to spaces, with a tab stop every eight columns.
   private static func untabbed(_ line: Substring) -> String {
     guard line.contains("\t") else { return String(line) }
     var text = ""
@@ -48,7 +48,7 @@ extension AppState {
     return text
   }
 
-  /// The answer so far.
+  /// The command's output so far, with a status line if it is still running.
   func lines(of command: CommandRun) -> [SheetLine] {
     var lines: [SheetLine] = []
     for piece in command.pieces where !piece.text.isEmpty {
@@ -61,7 +61,7 @@ extension AppState {
       }
     }
     if let ending = command.ending {
-      // kubectl itself falls silent.
+      // kubectl prints nothing when a stream ends, so add a line about it.
       lines.append(SheetLine(ending, .dim))
     } else if command.isEndless {
       lines.append(SheetLine("watching; Ctrl-C stops, Esc closes", .dim))

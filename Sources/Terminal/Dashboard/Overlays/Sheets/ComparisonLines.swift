@@ -5,11 +5,11 @@ import KubeAPI
 import Session
 import TerminalCore
 
-/// Two branches side by side as lines of a popup: what people look for first (where pods run, how
-/// nodes are), then the other objects, and last what only follows from those.
+/// Formats a comparison of two branches for a popup: pods and nodes first, then other objects, and
+/// then side effects.
 struct ComparisonLines {
   let found: BranchComparison
-  /// What the two are called.
+  /// The names of the two branches.
   let names: (first: String, second: String)
   private let seen: (first: Observation, second: Observation)
 
@@ -19,9 +19,8 @@ struct ComparisonLines {
     seen = (found.worlds.first.observe(), found.worlds.second.observe())
   }
 
-  /// - Parameters:
-  ///   - shown: the moment that was asked about; a branch may have ended before.
-  ///   - catchUp: the branch that was run on for this.
+  /// - Parameter shown: the requested time; a branch may have ended earlier.
+  /// - Parameter catchUp: the branch that was simulated further for this comparison.
   func lines(shown: Tick, after catchUp: BranchCatchUp? = nil) -> [SheetLine] {
     let isOne = found.at < found.forkedAt
     var when = "\(isOne ? "branches" : "branched") at \(clockText(found.forkedAt))"
@@ -85,7 +84,7 @@ struct ComparisonLines {
 
   // MARK: Differences
 
-  /// How many objects are listed.
+  /// The maximum number of objects listed.
   private static let limit = 200
 
   private var differences: [SheetLine] {
@@ -161,8 +160,8 @@ struct ComparisonLines {
       + (fields.count > shown ? [SheetLine("      and \(fields.count - shown) more", .dim)] : [])
   }
 
-  /// A status says no more than the words; what was asked for does, but for what a node's own
-  /// controllers put there.
+  /// Whether the object's short description already covers this field. It covers everything except
+  /// spec fields; `unschedulable` and `kubernetes.io/` keys also count as covered.
   private static func isToldByWords(_ field: FieldChange) -> Bool {
     !field.path.hasPrefix("spec.") || field.path == "spec.unschedulable"
       || field.path.contains("kubernetes.io/")
@@ -181,7 +180,8 @@ struct ComparisonLines {
 
   // MARK: Words
 
-  /// How an object is in one of the two, in a few words; equal where those don't tell them apart.
+  /// A short description of an object's state in one branch. Differing objects can have the same
+  /// description.
   private func words(
     _ object: ObjectReference, in seen: Observation, _ world: World
   ) -> String {

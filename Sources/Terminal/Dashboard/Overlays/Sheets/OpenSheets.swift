@@ -1,9 +1,9 @@
 import Engine
 import Inspection
 
-/// Popups to read: how they open and close, and keep up with the world.
+/// Opens, closes and refreshes sheets, which are read-only popups.
 extension AppState {
-  /// What lies on top, where it is a popup to read.
+  /// The topmost overlay, if it is a sheet.
   var topSheet: Sheet? {
     get { if case .sheet(let sheet) = overlays.last { sheet } else { nil } }
     set {
@@ -12,14 +12,14 @@ extension AppState {
     }
   }
 
-  /// Opens a popup over what is open.
+  /// Opens a sheet on top of any other overlays.
   mutating func openSheet(_ content: Sheet.Content, _ title: String, _ lines: [SheetLine]) {
     var sheet = Sheet(content: content, title: title)
     sheet.update(lines)
     overlays.append(.sheet(sheet))
   }
 
-  /// Opens what is selected, or what the marked line of a popup leads to.
+  /// Opens the selected row, or the link on a popup's selected line.
   mutating func open() {
     guard overlays.isEmpty else { return openLink() }
     guard let row = selectedRow else { return say("nothing is selected") }
@@ -29,7 +29,7 @@ extension AppState {
   mutating func openDetails(of row: RowID) {
     snapshot.readEvents(timeline.world)
     openSheet(.details(row), title(of: row), detailLines(of: row))
-    // `f` means here what it means on the row.
+    // Preselect the row's own process, so that `f` has the same target as on the row.
     topSheet?.select(Self.target(of: row))
   }
 
@@ -63,7 +63,7 @@ extension AppState {
     }
   }
 
-  /// Leaves what is on top: a popup, the zoom, a search, a filter.
+  /// Handles Esc: closes or cancels the topmost popup, command log, zoom, seek or filter.
   mutating func back() {
     if context == .question || topSheet?.content == .log { queuedLines = [] }
     if topSheet?.content == .stream, commandLog.isVisible {
@@ -95,7 +95,8 @@ extension AppState {
     }
   }
 
-  /// Brings the sheets up to date with the world; not more often than one can read while it runs.
+  /// Refreshes the open sheets. While time runs, this is limited to four times a second so that
+  /// they stay readable.
   mutating func updateSheets(isForced: Bool = false) {
     updateMenus()
     guard isForced || !isRunning || realNow >= lastSheetUpdate + 250_000 else { return }

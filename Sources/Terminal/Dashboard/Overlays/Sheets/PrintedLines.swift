@@ -3,19 +3,19 @@ import TerminalCore
 /// Wraps command output that is wider than its sheet. Tables stay whole and scroll sideways; the
 /// values and event messages of `kubectl describe` continue under their column.
 struct PrintedLines {
-  /// A last column that is narrower goes on over the whole width instead.
+  /// If less than this is left for the last column, its text wraps at the full width instead.
   static let minimumColumns = 30
 
   private let columns: Int
-  /// Where the columns begin of the table that is being printed.
+  /// The column offsets of the table that is being printed.
   private var headings: [Int] = []
 
   init(columns: Int) { self.columns = max(columns, 1) }
 
-  /// The lines on the screen that the next printed line becomes: itself where it fits.
+  /// Wraps the next line of output into screen lines.
   mutating func wrap(_ text: String) -> [String] {
     if Self.isHeading(text) { headings = Self.cells(of: text) }
-    // No character is wider than it is long in UTF-8.
+    // The UTF-8 length is a cheap upper bound on the display width.
     guard text.utf8.count > columns, TextWidth.of(text) > columns, !Self.isDrawn(text) else {
       return [text]
     }
@@ -43,14 +43,14 @@ struct PrintedLines {
     return text.utf8.prefix(cells[1]).last { $0 != Self.space } != Self.colon
   }
 
-  /// Where a line is cut, and whether only its last cell lies behind that: in a row before the first
-  /// column that is not whole in sight, so that it goes on under its heading, which is cut there too.
+  /// Returns the offset at which to split a line, and whether only the last cell follows it. A
+  /// table row is split before the first column that does not fit, like its heading.
   private func place(_ text: String, _ cells: [Int]) -> (cut: Int, isLast: Bool) {
     let start = cells.first ?? 0
     if headings.count > 1, let last = headings.last, cells.contains(last) {
       return (headings.last { $0 <= columns } ?? start, last <= columns)
     }
-    // `Label:   value`, as `kubectl describe` has it.
+    // A `Label:   value` line from `kubectl describe`.
     if cells.count > 1, text.utf8.prefix(cells[1]).last(where: { $0 != Self.space }) == Self.colon {
       return (min(cells[1], columns), cells[1] <= columns)
     }
@@ -68,12 +68,13 @@ struct PrintedLines {
     }
   }
 
-  /// The frames that etcdctl draws would fall apart: they scroll sideways.
+  /// Whether the line is part of an etcdctl table. Wrapping would break the borders, so these lines
+  /// scroll sideways.
   private static func isDrawn(_ text: String) -> Bool {
     text.hasPrefix("+-") || text.hasPrefix("| ")
   }
 
-  /// Where cells begin: behind two spaces at least.
+  /// The start offsets of the cells, which are separated by at least two spaces.
   private static func cells(of text: String) -> [Int] {
     var starts: [Int] = []
     var spaces = 2
@@ -88,8 +89,8 @@ struct PrintedLines {
     return starts
   }
 
-  /// Breaks at spaces, and a word that is longer than a line anywhere. One pass: etcdctl prints
-  /// megabytes in one line.
+  /// Wraps at spaces, and splits words that are longer than a line. It makes a single pass, because
+  /// etcdctl can print megabytes on one line.
   private static func broken(_ text: Substring, columns: Int) -> [String] {
     let scalars = text.unicodeScalars
     var pieces: [String] = []

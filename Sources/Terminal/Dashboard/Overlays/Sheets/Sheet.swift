@@ -3,7 +3,7 @@ import KubeAPI
 import Session
 import TerminalCore
 
-/// A piece of text and what it is for; a theme gives it its colours when it is drawn.
+/// A piece of text with a role, which the theme maps to colours when it is drawn.
 struct TextRun: Sendable, Hashable {
   var text: String
   var role: Role
@@ -14,7 +14,7 @@ struct TextRun: Sendable, Hashable {
   }
 }
 
-/// A line of a popup, and what `f` fails or heals on it.
+/// A line of a popup, optionally with a fault target for `f` and a link for Enter.
 struct SheetLine: Sendable, Hashable {
   var runs: [TextRun]
   var target: Fault.Target?
@@ -27,35 +27,35 @@ struct SheetLine: Sendable, Hashable {
     self.opens = opens
   }
 
-  /// Whether the keys stop at it.
+  /// Whether the cursor can stop on this line.
   var isSelectable: Bool { target != nil || opens != nil }
 
   init(_ text: String, _ role: Role = .text) { self.init([TextRun(text, role)]) }
 
   static func heading(_ text: String) -> SheetLine { SheetLine(text, .title) }
 
-  /// `Label   value`, with the values of a block under each other.
+  /// A `Label   value` line. Labels are padded so that the values align.
   static func field(_ label: String, _ value: String, _ role: Role = .text) -> SheetLine {
     SheetLine([TextRun("  " + padded(label + " ", 14), .dim), TextRun(value, role)])
   }
 
-  /// A text of many lines, as it stands.
+  /// Splits multi-line text into indented, dimmed lines.
   static func block(_ text: String) -> [SheetLine] {
     text.split(separator: "\n", omittingEmptySubsequences: false)
       .map { SheetLine("  " + $0, .dim) }
   }
 }
 
-/// A popup to read: details, an answer of kubectl, a chain of causes, the help.
+/// A read-only popup, such as details, kubectl output, a chain of causes or the help.
 struct Sheet: Sendable {
   enum Content: Sendable, Hashable {
     case help
     case details(RowID)
     case why(RowID)
     case command
-    /// A refusal that is longer than its line.
+    /// A warning or error that is too long for the notice line.
     case message
-    /// What is printed until it is closed, while other commands are given.
+    /// The output of a watch, which continues while other commands run.
     case stream
     /// What changed in an object between two revisions.
     case diff(ObjectReference, from: Int64, to: Int64)
@@ -69,13 +69,13 @@ struct Sheet: Sendable {
   var content: Content
   var title: String
   var lines: [SheetLine] = []
-  /// First wrapped line in sight.
+  /// The first visible line, counted after wrapping.
   var offset = 0
-  /// Columns scrolled to the right, where lines can't be wrapped.
+  /// The horizontal scroll offset, for lines that are not wrapped.
   var column = 0
-  /// Keeps the selected line in sight, until one scrolls elsewhere.
+  /// Whether to keep the selected line visible. Manual scrolling turns this off.
   private(set) var followsSelection = false
-  /// The selected one of the lines that have a target.
+  /// The index of the selected line.
   var selected: Int?
 
   /// Whether it shows what commands print.
@@ -89,7 +89,7 @@ struct Sheet: Sendable {
     selected.flatMap { lines.indices.contains($0) ? lines[$0].opens : nil }
   }
 
-  /// Of what is printed until it is closed the newest is in sight, until one scrolls elsewhere.
+  /// Whether streaming output scrolls to its newest line. Manual scrolling turns this off.
   var followsEnd = true
 
   mutating func scroll(to offset: Int) {
@@ -98,24 +98,24 @@ struct Sheet: Sendable {
     followsEnd = false
   }
 
-  /// The lines as they are now; the selection stays with its target.
+  /// Replaces the lines, and keeps the selection on the same target or link.
   mutating func update(_ new: [SheetLine]) {
     let old = selected.flatMap { lines.indices.contains($0) ? lines[$0] : nil }
     lines = new
     let choices = lines.indices.filter { lines[$0].isSelectable }
     let same = choices.first { lines[$0].target == old?.target && lines[$0].opens == old?.opens }
-    // A line whose link has changed is still in its place.
+    // If no line matches the old one, keep the selection's position.
     selected = same ?? (old == nil ? nil : choices.first { $0 >= selected ?? 0 }) ?? choices.first
   }
 
-  /// Begins at the line with this target, if there is one.
+  /// Selects the line with this target, if there is one.
   mutating func select(_ target: Fault.Target?) {
     guard let target, let line = lines.firstIndex(where: { $0.target == target }) else { return }
     selected = line
     followsSelection = true
   }
 
-  /// To the next line with a target; false when there is none that way.
+  /// Moves to the next selectable line. Returns false if there is none in that direction.
   mutating func moveSelection(down: Bool) -> Bool {
     guard let current = selected else { return false }
     let next =
@@ -128,8 +128,7 @@ struct Sheet: Sendable {
     return true
   }
 
-  /// Marks the first or the last line that can be marked, where that is among the `count` nearest to
-  /// that end.
+  /// Selects the first or last selectable line, if it is within `count` lines of that end.
   mutating func selectOutermost(isLast: Bool, within count: Int) {
     let choices = lines.indices.filter { lines[$0].isSelectable }
     guard let choice = isLast ? choices.last : choices.first,
@@ -140,7 +139,7 @@ struct Sheet: Sendable {
   }
 }
 
-/// What lies over the main screen.
+/// A popup drawn over the main screen.
 enum Overlay: Sendable {
   case sheet(Sheet)
   case question(Question)

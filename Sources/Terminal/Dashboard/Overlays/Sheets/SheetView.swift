@@ -1,7 +1,7 @@
 import TerminalCore
 import Widgets
 
-/// Draws a popup to read.
+/// Draws a sheet.
 struct SheetView {
   let sheet: Sheet
   let state: AppState
@@ -49,9 +49,9 @@ struct SheetView {
       theme: theme)
   }
 
-  /// What the program is, and below it all keys; where those are narrowed they stand alone.
+  /// Draws the introduction and the key bindings. The introduction is hidden while a filter is set.
   ///
-  /// - Returns: how many lines there are.
+  /// - Returns: the total number of lines.
   private func renderHelp(
     into frame: inout MainScreen.Frame, in rect: Rect, _ theme: Theme
   ) -> Int {
@@ -87,7 +87,7 @@ struct SheetView {
     var printed = PrintedLines(columns: columns)
     var wrapped: [Wrapped] = []
     for (index, line) in sheet.lines.enumerated() {
-      // What is printed has one ink a line; refusals among it are sentences.
+      // Command output has one style per line. Errors are prose, so they use normal word wrapping.
       if sheet.isOutput, let runs = line.runs.first, runs.role != .error {
         for piece in printed.wrap(runs.text) {
           wrapped.append(Wrapped(source: index, spans: [Span(piece, theme[runs.role])]))
@@ -102,8 +102,8 @@ struct SheetView {
     return wrapped
   }
 
-  /// The first line in sight: as scrolled, but the line that was just selected stays visible while
-  /// nothing else was scrolled to.
+  /// The first visible line: the scroll offset, adjusted to follow the selection or the end of a
+  /// stream.
   private func offset(_ lines: [Wrapped], visible: Int) -> Int {
     let last = max(lines.count - visible, 0)
     if sheet.followsEnd, state.isStreaming(sheet) { return last }

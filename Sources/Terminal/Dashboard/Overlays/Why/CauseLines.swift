@@ -3,9 +3,9 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// What led to a record, record by record.
+/// Formats the chain of trace records that caused a record.
 extension AppState {
-  /// A whole answer about a record.
+  /// The full "why" answer for a trace record.
   func whyLines(from id: TraceID) -> [SheetLine] {
     openingLines([.why(.record(id))]) + [SheetLine("Each line caused the one below it.", .dim)]
       + causeLines(from: id)

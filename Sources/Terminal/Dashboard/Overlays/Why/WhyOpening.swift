@@ -3,7 +3,8 @@ import Explain
 
 /// The top of a why sheet: the answer in one sentence, and what to do about it.
 extension AppState {
-  /// Prefers what is blocked, then an active fault that no chain mentions, then the first chain.
+  /// Summarizes the first unmet goal, or else an active fault that no chain mentions, or else the
+  /// first chain of causes.
   func openingLines(_ questions: [WhyQuestion], faults: [FaultImpact] = []) -> [SheetLine] {
     var fallback: [SheetLine]?
     for case .whyNot(let goal) in questions {

@@ -4,10 +4,9 @@ import Explain
 import Inspection
 import KubeAPI
 
-/// What `w` says beyond the engine's chains: who starts a process again, where a service's clients
-/// still run into silence, and what a timer or a message comes from.
+/// Additions to the engine's "why" answers: when a process restarts, which of a Service's endpoints
+/// are dead, and what scheduled a timer or message.
 extension AppState {
-  /// The process that a row stands for.
   func process(of row: RowID) -> Process? {
     let world = timeline.world
     switch row {
@@ -21,7 +20,7 @@ extension AppState {
 
   // MARK: Processes
 
-  /// Who starts a process again that is down, and when.
+  /// Explains what will restart a stopped process, and when.
   func restartLines(of row: RowID) -> [SheetLine] {
     guard let process = process(of: row), process.state == .stopped || process.state == .starting
     else { return [] }
@@ -39,7 +38,7 @@ extension AppState {
     if let condition: String = timeline.world.startCondition(of: process) {
       return "when " + condition
     }
-    // Behind a long back-off many other things wait.
+    // Use a high limit, because many other items are due before a long back-off ends.
     let start = timeline.world.pending(limit: 5_000).first {
       $0.topic == .start && $0.process == process.id
     }
@@ -54,7 +53,7 @@ extension AppState {
     goals.filter { timeline.world.whyNot($0).unmet != nil }
   }
 
-  /// Failing requests come first, then anything that leaves the service short of endpoints.
+  /// The Service's first unmet goal. Failing requests take priority over missing endpoints.
   func serviceGoals(of service: ObjectKey) -> [WhyNotGoal] {
     let hasSelector: Bool =
       timeline.world.object(.service, service)?.service?.spec.selector.isEmpty == false
@@ -65,8 +64,8 @@ extension AppState {
     return Array(unmet(goals).prefix(1))
   }
 
-  /// Endpoints that count as ready though connections to them get no answer, one of each machine:
-  /// those whose machine is off or cut off, or else those that some node has no way to.
+  /// Endpoints that are marked ready but don't respond, one per host. Returns those on hosts that
+  /// are off or isolated, or else those that some node cannot reach.
   func deadEndpoints(of service: ObjectKey) -> [(host: Int, address: String)] {
     let world = timeline.world
     let dead = readyEndpoints(of: service) { host in
@@ -81,7 +80,7 @@ extension AppState {
     deadEndpoints(of: service).prefix(2).map { .unrouted(service: service, address: $0.address) }
   }
 
-  /// The pods behind a service that get no connections as they are not ready.
+  /// The Service's pods that get no connections because they are not ready.
   func unreadyPods(of service: ObjectKey) -> [ObjectKey] {
     timeline.world.objects(.endpointSlice).flatMap { object -> [ObjectKey] in
       guard object.metadata.namespace == service.namespace,
@@ -96,7 +95,7 @@ extension AppState {
     }
   }
 
-  /// The first endpoint that counts as ready on each machine that is meant.
+  /// The first ready endpoint on each host that matches the predicate.
   private func readyEndpoints(
     of service: ObjectKey, where isMeant: (Host) -> Bool
   ) -> [(host: Int, address: String)] {
@@ -120,7 +119,7 @@ extension AppState {
 
   // MARK: What is to come
 
-  /// What a timer or message that waits comes from.
+  /// Explains what scheduled a pending timer or message.
   func originLines(of row: RowID) -> [SheetLine] {
     guard let item = (model as? NextModel)?.item(row) else {
       return [SheetLine("It has already happened or was canceled.", .dim)]
@@ -131,7 +130,7 @@ extension AppState {
     ]
     let cause = WhySubject.record(item.cause)
     if item.cause != .none, !timeline.why(cause).steps.isEmpty {
-      // The heading of the answer names the cause alone.
+      // Drop the answer's own heading, which names only the cause.
       return openingLines([.why(cause)]) + lines + answerLines(.why(cause)).dropFirst().dropLast()
     }
     let summary: String =
@@ -141,7 +140,7 @@ extension AppState {
 }
 
 extension Process.Role {
-  /// Whether one of several leads, by a lease.
+  /// Whether the component uses lease-based leader election.
   var electsLeader: Bool {
     switch self {
     case .scheduler, .controllerManager, .cloudControllerManager: true

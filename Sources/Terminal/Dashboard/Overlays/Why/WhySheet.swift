@@ -4,10 +4,10 @@ import Explain
 import Inspection
 import KubeAPI
 
-/// The sheet behind `w`: a short answer, what is blocked, the chain of causes, and a replay without
-/// the root cause.
+/// The sheet that `w` opens: a short answer, what is blocked, the chain of causes, and a replay
+/// without the root cause.
 extension AppState {
-  /// What is asked about a row, the most telling first.
+  /// The "why" questions for a row, most informative first.
   func whySubjects(of row: RowID) -> [WhySubject] {
     switch row {
     case .node(let name): whySubjects(ofNode: ObjectKey(name: name))
@@ -26,8 +26,8 @@ extension AppState {
     }
   }
 
-  /// What is asked about with a row: of a heading over pods the node, namespace or owner that they
-  /// have in common. Nil where they lack one.
+  /// The row that `w` explains. For a heading over grouped pods, this is their node, namespace or
+  /// owner, or nil if they have none.
   func subject(of row: RowID) -> RowID? {
     guard case .group(let name) = row else { return row }
     switch views.pods.group {
@@ -60,13 +60,13 @@ extension AppState {
     if pod.isTerminating {
       return [.field(reference, "metadata.deletionTimestamp"), .copies(reference)]
     }
-    // Until a kubelet has it, nobody says whether it is ready.
+    // A pod has no Ready condition until a kubelet picks it up.
     let conditions = timeline.world.object(.pod, pod.key)?.pod?.status.conditions ?? []
     return conditions["Ready"] == nil
       ? [] : [.field(reference, "status.conditions[Ready].status")]
   }
 
-  /// The API servers that the load balancer skips, by their hosts.
+  /// The host names of the API servers that the load balancer skips.
   var skipped: [String] {
     let world = timeline.world
     return world.loadBalancer.backends.filter { !$0.isUp }.map {
@@ -74,18 +74,19 @@ extension AppState {
     }
   }
 
-  /// Whether a node is being emptied, as far as can be seen: cordoned, with pods still on it.
+  /// Whether a node appears to be draining: it is cordoned and still has pods.
   private func isDraining(_ name: String) -> Bool {
     observation.nodes.named(name)?.isCordoned ?? false && observation.pods.count(on: name) > 0
   }
 
-  /// Whether a node counts as ready, and will not for long: its kubelet or what that needs is silent.
+  /// Whether a node is still marked Ready although its kubelet, or a process that the kubelet
+  /// needs, is not responding.
   private func isLostUnnoticed(_ name: String) -> Bool {
     observation.nodes.named(name)?.ready == "True"
       && timeline.world.silentProcess(ofNode: name) != nil
   }
 
-  /// Whether the API server on a master runs, and is not ready.
+  /// Whether a master's API server is running but not ready.
   private func isUnready(_ host: String) -> Bool {
     observation.control.contains {
       $0.role == .apiServer && $0.host == host && $0.state == .running && !$0.isReady
@@ -104,7 +105,7 @@ extension AppState {
     observation.control.contains { $0.role == role && $0.host == host && $0.isLeader }
   }
 
-  /// What has not happened to a row, where that is worth asking.
+  /// The "why not" questions that apply to a row's current state.
   func whyNotGoals(of row: RowID?) -> [WhyNotGoal] {
     guard let row else { return [.anything] }
     switch row {
@@ -113,12 +114,13 @@ extension AppState {
       if pod.isTerminating { return [.gone(ObjectReference(.pod, pod.key))] }
       let node = observation.nodes.named(pod.node)
       if let node, node.ready != "True" { return [.evicted(pod.key)] }
-      // A pod counts as ready for as long as its node does.
+      // A pod stays marked ready until its node is marked NotReady.
       return (isLostUnnoticed(pod.node) ? [.markedNotReady(pod.node)] : [])
         + (pod.isReady ? [] : [.running(pod.key)])
     case .node(let name):
       if !observation.hasQuorum {
-        // Every node is silent then: only of one that is down it is strange that it counts as ready.
+        // Without a quorum no node can heartbeat, so ask about the stale Ready status only if the
+        // node is really down.
         let isDown = timeline.world.silentProcess(ofNode: name)?.isRunning == false
         return isDown && isLostUnnoticed(name) ? [.markedNotReady(name)] : [.committed]
       }
@@ -126,7 +128,7 @@ extension AppState {
         + (isDraining(name) ? [.drained(name)] : [])
     case .member(let name):
       guard observation.hasQuorum else { return [.committed] }
-      // Beside a member that follows nobody no API server is ready, for that reason.
+      // If a member has no leader, the API server on its host is unready for that reason.
       let isLost = observation.members.named(name).map { $0.state == .running && $0.leader.isEmpty }
       return isLost ?? false && isUnready(name) ? [.serving(name)] : []
     case .control(let role, _):
@@ -156,7 +158,7 @@ extension AppState {
     }
   }
 
-  /// The faults in force on a row.
+  /// The active faults that affect a row.
   private func activeFaults(on row: RowID) -> [FaultImpact] {
     let world = timeline.world
     switch row {
@@ -197,7 +199,7 @@ extension AppState {
     return lines + [SheetLine("")]
   }
 
-  /// The whole answer about a row.
+  /// The full "why" answer for a row.
   func whyAnswer(about row: RowID) -> [SheetLine] {
     if case .pending = row { return originLines(of: row) }
     let questions: [WhyQuestion] = self.questions(about: row)
@@ -209,7 +211,7 @@ extension AppState {
     return lines
   }
 
-  /// One question, its answer, and an empty line; nothing where nothing is known.
+  /// A question, its answer and an empty line. Returns no lines if nothing is known.
   func answerLines(_ question: WhyQuestion) -> [SheetLine] {
     switch question {
     case .whyNot(let goal): obstacleLines(goal)
@@ -217,7 +219,7 @@ extension AppState {
     }
   }
 
-  /// What is missing for something to happen.
+  /// Explains what blocks a goal.
   private func obstacleLines(_ goal: WhyNotGoal) -> [SheetLine] {
     let answer = timeline.world.whyNot(goal)
     var lines: [SheetLine] = [.heading(answer.question)]
@@ -231,7 +233,7 @@ extension AppState {
     return lines + [SheetLine("")]
   }
 
-  /// The steps that led to something, each to be opened.
+  /// The chain of causes, with a link on each step.
   private func chainLines(_ subject: WhySubject) -> [SheetLine] {
     let answer = timeline.why(subject)
     guard !answer.steps.isEmpty || answer.gap != nil else { return [] }
@@ -257,9 +259,10 @@ extension AppState {
     return lines + [SheetLine("")]
   }
 
-  /// A step of a chain, with what it rests on.
+  /// Opens a sheet with one step of a chain and its evidence.
   mutating func openStep(_ subject: WhySubject, _ record: TraceID) {
-    // What explains an input bears its record too, and stands before it.
+    // Take the last match: a step that explains an input has the same record and precedes the
+    // input's own step.
     guard let step = timeline.why(subject).steps.last(where: { $0.record == record }) else {
       return say("that step is no longer known")
     }
@@ -281,12 +284,12 @@ extension AppState {
     openSheet(.why(.action(record)), "A step", lines)
   }
 
-  /// The key that runs the world again; Enter does on the line that offers it.
+  /// The name of the replay key. If it is unbound, Enter on the replay line does the same.
   private var rehearsalKey: String {
     keys.entries.first { $0.intent == .runWithout }?.keys.first?.name ?? "Enter"
   }
 
-  /// Runs the world again without what the marked answer leads to: the first offer from there on.
+  /// Replays without the root cause, using the first replay line at or after the selection.
   mutating func runWithout() {
     let lines = topSheet?.lines ?? []
     let offers = lines.indices.filter { at in
@@ -299,14 +302,14 @@ extension AppState {
     openButFor(subject, record)
   }
 
-  /// What stands before a field's value: `deletionTimestamp `, `Ready `.
+  /// The label for a field's value, such as `deletionTimestamp ` or `Ready `.
   private static func valueName(of subject: WhySubject) -> String {
     guard case .field(_, let path) = subject else { return "" }
     let inner = path.split(separator: "[").dropFirst().first?.split(separator: "]").first
     return (inner ?? path.split(separator: ".").last ?? "") + " "
   }
 
-  /// Runs the world again without an input.
+  /// Replays the simulation without an input, and shows the result in a sheet.
   mutating func openButFor(_ subject: WhySubject, _ record: TraceID) {
     guard let answer = timeline.butFor(record, of: subject) else {
       return say("this answer cannot be checked by a replay")

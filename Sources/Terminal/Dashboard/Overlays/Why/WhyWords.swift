@@ -3,15 +3,15 @@ import Explain
 import Inspection
 import KubeAPI
 
-/// A question: why something is so, or why something is not.
+/// A question about why something happened, or why it has not.
 enum WhyQuestion: Sendable {
   case why(WhySubject)
   case whyNot(WhyNotGoal)
 }
 
-/// `:why …`: every question that can be asked, by words.
+/// Parses and completes the `:why` command.
 extension AppState {
-  /// The first words of questions, and what they ask.
+  /// The forms of `:why`, each with a summary for the help.
   static let whyForms: [(words: String, summary: String)] = [
     ("pod/NAME", "why is it in this state?"), ("node/NAME", "why is it Ready or NotReady?"),
     ("service/NAME", "why do its requests fail?"), ("etcd/HOST", "why is it up or down?"),
@@ -29,7 +29,8 @@ extension AppState {
     ("revision N", "who wrote it?"), ("nothing", "why does nothing happen?"),
   ]
 
-  /// The questions that the words after `why` ask; nil where they ask none, and a notice says so.
+  /// Parses the arguments of `why`. Shows a notice or the list of forms, and returns nil, if they
+  /// are invalid.
   mutating func whyQuestions(_ words: [String]) -> [WhyQuestion]? {
     let world = timeline.world
     let rest = words.count > 1 ? words[1] : ""
@@ -102,11 +103,11 @@ extension AppState {
     }
   }
 
-  /// What the load balancer does with an API server, or with those it skips; where it skips none,
-  /// with each.
+  /// Questions about how the load balancer treats an API server. Without a host, they cover the
+  /// skipped servers, or all servers if none is skipped.
   private func balancerQuestions(about host: String?) -> [WhyQuestion] {
     let world = timeline.world
-    // What it knew of its backends outlives it.
+    // A stopped load balancer keeps its old backend states, so explain why it is down instead.
     if let balancer = world.process(.loadBalancer, on: 0), !balancer.isRunning {
       return [.why(.process(balancer.id))]
     }
@@ -120,7 +121,8 @@ extension AppState {
     }
   }
 
-  /// `etcd/master-1`, `process/worker-1/kubelet`: why it is up or down, and what it keeps waiting.
+  /// Questions for `etcd/master-1` or `process/worker-1/kubelet`: why the process is up or down,
+  /// and what is blocked.
   private mutating func processQuestions(_ word: String) -> [WhyQuestion]? {
     let world = timeline.world
     guard case .process(let place, let name)? = Fault.Target(word),
@@ -161,8 +163,8 @@ extension AppState {
     return questions(about: row)
   }
 
-  /// `node/worker-2`, `pod/default/web-1`, `service/web` of the default namespace, or of the only
-  /// one that has such a name; of what may be gone, of the default namespace.
+  /// Resolves a name such as `node/worker-2`, `pod/default/web-1` or `service/web`. Without a
+  /// namespace, it tries `default` and then the others. With `mayBeGone`, it assumes `default`.
   private mutating func object(
     named text: String, mayBeGone: Bool = false
   ) -> ObjectReference? {
@@ -184,14 +186,14 @@ extension AppState {
     }
   }
 
-  /// The kind that stands before a slash: `pod/web-1`, but not `default/web-1`.
+  /// The kind before the slash, as in `pod/web-1`. Nil for `default/web-1`.
   private func kind(in text: String) -> ResourceKind? {
     text.firstIndex(of: "/").flatMap {
       timeline.world.registry.kind(commandLineName: String(text[..<$0]))
     }
   }
 
-  /// An object where only one kind can be meant, which may be said all the same.
+  /// Resolves the name of an object of a known kind. The `KIND/` prefix is optional.
   private mutating func key(of kind: ResourceKind, _ text: String) -> ObjectKey? {
     self.kind(in: text) == kind ? object(named: text)?.key : key(of: kind, named: text)
   }
@@ -210,7 +212,7 @@ extension AppState {
     return nil
   }
 
-  /// `:why …`, answered in a sheet.
+  /// Runs `:why` and shows the answer in a sheet.
   mutating func askWhy(_ words: [String]) {
     guard !words.isEmpty else { return why() }
     guard let questions = whyQuestions(words) else { return }
@@ -221,7 +223,7 @@ extension AppState {
     openSheet(.why(.group("why")), "Why \(words.joined(separator: " "))?", lines)
   }
 
-  /// Words that can follow `why …`.
+  /// Completions for the arguments of `why`.
   func whyCandidates(after words: [String]) -> [String] {
     let world = timeline.world
     func objects(_ kinds: ResourceKind...) -> [String] {

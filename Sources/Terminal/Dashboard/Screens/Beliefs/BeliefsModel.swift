@@ -3,7 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// The rows of the beliefs' view: who takes the chosen object for what.
+/// The rows of the Beliefs view: each component's copy of the chosen object.
 struct BeliefsModel: ViewModel {
   let subject: ObjectReference?
   let beliefs: Beliefs?
@@ -34,7 +34,7 @@ struct BeliefsModel: ViewModel {
 }
 
 extension AppState {
-  /// The object a row stands for; nil where it stands for none.
+  /// The API object for a row, or nil if it has none.
   func reference(of row: RowID?) -> ObjectReference? {
     switch row {
     case .node(let name): return ObjectReference(.node, ObjectKey(name: name))
@@ -43,7 +43,7 @@ extension AppState {
     case .object(let kind, let key): return ObjectReference(kind, key)
     case .action(let id): return timeline.world.trace[id]?.record.note.subject
     case .pending: return (model as? NextModel)?.item(row)?.subject
-    // `/registry/pods/default/web-1@812` is a revision of it.
+    // Strip the revision from a key such as `/registry/pods/default/web-1@812`.
     case .key(let key):
       return timeline.world.registry.reference(storedAs: String(key.prefix { $0 != "@" }))
     case .member, .control, .group, .controller, .host, nil: return nil

@@ -33,7 +33,7 @@ struct BeliefsPresenter: ScreenPresenter {
 }
 
 extension AppState {
-  /// Takes what is selected for the object of the beliefs' view, when that is opened.
+  /// Makes the selected object the subject of the Beliefs view when that view opens.
   fileprivate mutating func chooseBelieved() {
     if let chosen = reference(of: selectedRow) {
       views.beliefs.subject = chosen
@@ -42,7 +42,7 @@ extension AppState {
     }
   }
 
-  /// To the object of the same kind before or after.
+  /// Moves to the previous or next object of the same kind.
   fileprivate mutating func nextBelieved(_ step: Int) {
     guard let now = views.beliefs.subject else { return }
     let keys =
@@ -53,7 +53,7 @@ extension AppState {
     views.beliefs.subject = ObjectReference(now.kind, keys[(at + step + keys.count) % keys.count])
   }
 
-  /// To the next kind of which there is an object.
+  /// Moves to the next kind that has an object.
   fileprivate mutating func nextBelievedKind() {
     let kinds: [ResourceKind] = [.node, .pod, .deployment, .replicaSet, .service, .endpointSlice]
     let at = kinds.firstIndex { $0 == views.beliefs.subject?.kind } ?? kinds.count - 1

@@ -5,8 +5,8 @@ import KubeAPI
 import TerminalCore
 import Widgets
 
-/// What everybody takes one object for: etcd's members, the API servers' caches, the informers, the
-/// kubelet, the proxies. Whoever differs from etcd is marked.
+/// Shows one object as each component sees it: etcd members, watch caches, informers, the kubelet
+/// and the proxies. Copies that differ from etcd are marked.
 struct BeliefsScreen {
   let model: BeliefsModel
 
@@ -37,7 +37,7 @@ struct BeliefsScreen {
         canvas.span(" etcd holds ", .dim),
         canvas.span(truth.revision > 0 ? "revision \(truth.revision)" : "", .dim),
         canvas.span(truth.age.map { ", written \($0.humanDuration) ago: " } ?? "", .dim),
-        // Last, as it may be long.
+        // The value comes last because it may be long.
         canvas.span(truth.object == nil ? "no such object" : truth.value, .title),
       ], in: rect)
   }
@@ -92,7 +92,7 @@ struct BeliefsScreen {
     }
   }
 
-  /// The fields in which the selected one differs, etcd's value first.
+  /// Draws the fields in which the selected copy differs from etcd.
   private func renderDifferences(_ canvas: inout Canvas, in rect: Rect) {
     let (rule, rest) = rect.cut(top: 1)
     canvas.frame.buffer.rule(rule, canvas.glyphs.box.horizontal, style: canvas.theme[.barTrack])

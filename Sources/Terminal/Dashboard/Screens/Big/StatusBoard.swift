@@ -1,7 +1,7 @@
 import Inspection
 import TerminalCore
 
-/// The cluster's health in four figures that can be read from the back of a room.
+/// The cluster's health as four large figures, for projector mode.
 struct StatusBoard {
   let observation: Observation
   /// No status can be written, so the counts of nodes and pods are out of date.

@@ -5,8 +5,8 @@ import KubeAPI
 import TerminalCore
 import Widgets
 
-/// The control plane at work: queues and decisions of the controllers, how fresh the caches are,
-/// and how the scheduler came to its last decision.
+/// The control plane view: controller queues and decisions, cache revisions, and the scheduler's
+/// last cycle.
 struct ControlScreen {
   let model: ControlPlaneStatus
 
@@ -109,7 +109,7 @@ struct ControlScreen {
     }
   }
 
-  /// What a controller did last, without its name, which stands beside it.
+  /// The table cell for a controller's last decision.
   private static func lastDecision(
     of controller: ControlPlaneStatus.ManagerView.Controller, _ theme: Theme
   ) -> TableCell {
@@ -121,8 +121,8 @@ struct ControlScreen {
 
   // MARK: Caches
 
-  /// Each API server's watch caches and the controllers' informers, by the revision they have come
-  /// to: a smaller one than the newest is behind.
+  /// Draws the revision of each API server's watch caches and of the controllers' informers.
+  /// Revisions behind the newest are highlighted.
   private func renderCaches(_ canvas: inout Canvas, in rect: Rect) {
     let store = canvas.state.observation.revision
     let inner = canvas.framed(
@@ -133,7 +133,7 @@ struct ControlScreen {
       head.append(canvas.span(leftPadded(ControlPane.short(server), width), .header))
     }
     head.append(canvas.span(leftPadded("INFORMER", 9), .header))
-    // A column is there in full or not at all.
+    // Show the OBJECTS column only if it fits completely.
     let hasObjects = inner.width >= 16 + width * model.servers.count + 9 + 9
     if hasObjects { head.append(canvas.span(leftPadded("OBJECTS", 9), .header)) }
     canvas.line(head, in: inner)
@@ -241,7 +241,8 @@ struct ControlScreen {
             ellipsis: canvas.glyphs.ellipsis), .dim)
       ])
     let theme = canvas.theme
-    // A column for each plugin that scored, where there is room; else all in one.
+    // Give each scoring plugin a column if there is space. Otherwise, list all scores in one
+    // column.
     let plugins = model.verdicts.first { !$0.scores.isEmpty }?.scores.map(\.plugin) ?? []
     let isRoomy = inner.width >= plugins.reduce(36) { $0 + Self.short($1).count + 1 }
     var columns = [
@@ -291,7 +292,7 @@ struct ControlScreen {
     }
   }
 
-  /// Why a node was refused; in a narrow table also what its scores were.
+  /// Why a node was rejected. In a narrow table, feasible nodes show their scores here.
   private static func reason(
     of verdict: ControlPlaneStatus.Verdict, _ theme: Theme, isRoomy: Bool
   ) -> TableCell {
@@ -309,7 +310,7 @@ struct ControlScreen {
     return .text(scores.joined(separator: " "), theme[.dim])
   }
 
-  /// `NodeResourcesFit` as `Fit`: the columns are narrow.
+  /// Abbreviates a plugin name for a column title, such as `NodeResourcesFit` to `Fit`.
   static func short(_ plugin: ControlPlaneStatus.SchedulerPlugin) -> String {
     switch plugin.name {
     case "NodeResourcesFit": "Fit"

@@ -3,8 +3,8 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// The tails of the members' logs under each other, an index a row: who has which entry of which
-/// term, what is committed, and what the entry says.
+/// Draws the ends of the members' Raft logs, one index per row: each member's term for the entry,
+/// whether it is committed, and its content.
 struct EtcdLogs {
   let model: EtcdContents
 
@@ -30,8 +30,8 @@ struct EtcdLogs {
     guard last > 0, rows > 0 else { return }
     let logs = model.members.indices.map { world.etcdEntries(member: $0, first...last) }
     for (row, index) in (first...last).enumerated() {
-      // Index and entry in one colour: they are all that changes as the log goes by, and over a slow
-      // link a change of colour costs more than both.
+      // Draw the index and the entry in one colour. Only they change as the log scrolls, and over a
+      // slow link a colour change costs more bytes than both.
       var spans = [canvas.span(" " + padded("\(index)", 7), index <= commit ? .text : .warn)]
       spans.append(canvas.span(index == commit ? canvas.glyphs.arrow : " ", .ok))
       var text = ""
@@ -47,7 +47,8 @@ struct EtcdLogs {
     }
   }
 
-  /// Every key of the API begins alike. Word by word: `replacing` took a quarter of this view's time.
+  /// Removes the `/registry/` prefix from keys. It works word by word because `replacing` would
+  /// take a quarter of this view's drawing time.
   private static func withoutRegistry(_ text: String) -> String {
     let prefix = "/registry/".utf8
     return text.utf8.split(separator: UInt8(ascii: " "), omittingEmptySubsequences: false)
@@ -55,7 +56,7 @@ struct EtcdLogs {
       .joined(separator: " ")
   }
 
-  /// Applied, committed, or only stored, with the entry's term.
+  /// A glyph for applied, committed or only stored, followed by the entry's term.
   private func cell(
     _ entry: EtcdContents.LogEntry?, _ view: EtcdContents.MemberView?, _ index: UInt64,
     _ theme: Theme

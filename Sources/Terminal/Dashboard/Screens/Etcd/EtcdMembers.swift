@@ -4,12 +4,12 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// etcd's members as columns: role, term, vote, indices, what the leader knows of them, and the
-/// timers that decide about the next election.
+/// Draws one column per etcd member: role, term, vote, indices, replication progress and election
+/// timers.
 struct EtcdMembers {
   let model: EtcdContents
 
-  /// What a row of the columns shows; the last ones go first where there is little room.
+  /// The rows of each column. The last ones are dropped first when space is short.
   private enum Line: CaseIterable {
     case name, role, follows, term, committed, progress, timer, heartbeat, arriving, vote, applied,
       data
@@ -32,9 +32,9 @@ struct EtcdMembers {
     }
   }
 
-  /// Rows the columns take.
+  /// The preferred height.
   static let rows = Line.allCases.count
-  /// Rows they need.
+  /// The minimum height.
   static let fewestRows = 9
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
@@ -127,7 +127,7 @@ struct EtcdMembers {
     }
   }
 
-  /// How the leader keeps track of this member: raft's progress, which only a leader has.
+  /// Draws the leader's Raft progress state for this member.
   private func renderProgress(
     _ view: EtcdContents.MemberView, _ leader: EtcdContents.MemberView?, _ canvas: inout Canvas,
     _ rect: Rect
@@ -159,7 +159,7 @@ struct EtcdMembers {
       ], in: rect)
   }
 
-  /// Until an election, or until a leader's next look at its quorum.
+  /// Draws the time until the election timeout, or until a leader's next quorum check.
   private func renderTimer(_ view: EtcdContents.MemberView, _ canvas: inout Canvas, _ rect: Rect) {
     let isLeader = view.role == .leader
     let timing = RaftTiming(canvas.state.timeline.world.spec)
@@ -178,7 +178,7 @@ struct EtcdMembers {
     canvas.line(words, .dim, in: rest)
   }
 
-  /// Until a leader's next heartbeats, where time is slow enough for the bar to be followed.
+  /// Draws the time until a leader's next heartbeat. At higher speeds it shows only the interval.
   private func renderHeartbeat(
     _ member: Observation.Member, _ view: EtcdContents.MemberView, _ canvas: inout Canvas,
     _ rect: Rect
@@ -199,7 +199,7 @@ struct EtcdMembers {
     canvas.line(" " + left.brief, .dim, in: rest)
   }
 
-  /// The messages of other members that are about to arrive.
+  /// Draws the Raft messages that are in flight to this member.
   private func renderFlights(
     _ process: Int, _ flights: [Flight], _ canvas: inout Canvas, _ rect: Rect
   ) {

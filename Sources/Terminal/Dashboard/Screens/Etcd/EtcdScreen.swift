@@ -4,7 +4,7 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// etcd closely: its members side by side, their logs, and what they hold.
+/// The etcd view: the members side by side, their Raft logs, and the stored keys.
 struct EtcdScreen {
   let model: EtcdContents
 
@@ -65,7 +65,7 @@ struct EtcdScreen {
     EtcdLogs(model: model).render(&canvas, in: inner)
   }
 
-  /// Size, revisions and leases; the narrow layout has them over the keys.
+  /// Draws the store's size, revisions and leases. Only the wide layout has this pane.
   private func renderFigures(_ canvas: inout Canvas, in rect: Rect) {
     let inner = canvas.framed("Store", in: rect).inset(horizontal: 1)
     let world = canvas.state.timeline.world
@@ -103,7 +103,7 @@ struct EtcdScreen {
       canvas.span("   compacted up to ", .dim),
       canvas.span(width < 60 ? canvas.revision(compacted) : "\(compacted)"),
     ]
-    // The list of keys says how many there are, too.
+    // The key count is optional, because the Keys pane shows it too.
     let keys = [canvas.span("   \(view.keyCount) keys", .dim)]
     return Canvas.width(of: revisions + keys) <= width ? revisions + keys : revisions
   }
@@ -119,7 +119,7 @@ struct EtcdScreen {
     ).render(into: &canvas.frame.buffer, in: rect, theme: canvas.theme)
   }
 
-  /// How many leases there are, and those that run out next.
+  /// Draws the number of leases, and the leases that expire next.
   private func renderLeases(_ count: Int, _ canvas: inout Canvas, in rect: Rect) {
     guard !rect.isEmpty else { return }
     let leases = canvas.state.timeline.world.etcdLeases(limit: rect.height - 1)
@@ -164,7 +164,7 @@ struct EtcdScreen {
       placeholder: canvas.state.filter.isEmpty
         ? "No keys" : "No keys match \"\(canvas.state.filter)\"",
       rowStyle: { [keys = model.keys] row in
-        // What the compaction has left of the past: only this newest revision.
+        // Dim keys whose older revisions have all been compacted.
         keys[row].modRevision <= compacted && keys[row].count == nil ? theme[.dim] : .plain
       },
       cell: { [keys = model.keys] row, column in

@@ -7,7 +7,8 @@ import Session
 import TerminalCore
 import Widgets
 
-/// Services and where each node's rules send their connections; requests tried all the time.
+/// The Network view: Services, each node's proxy rules, and the results of continuous test
+/// requests.
 struct NetworkScreen {
   let model: NetworkStatus
 
@@ -24,7 +25,7 @@ struct NetworkScreen {
     let (upper, lower) = rect.cut(
       top: min(max(model.services.count + frame, 6), rect.height * 45 / 100))
     renderServices(&canvas, in: upper)
-    // What the nodes leave free shows how the requests went.
+    // Use the rows that the proxy table leaves free for the traffic graphs.
     let free = lower.height - max(model.proxies.count + frame, 10)
     let (middle, bottom) = lower.cut(
       bottom: free >= Self.graphHeights.lowerBound + frame
@@ -36,10 +37,10 @@ struct NetworkScreen {
     renderEndpoints(&canvas, in: parts.rest)
   }
 
-  /// Rows of the two graphs and of the line that says how long ago it was.
+  /// The range of heights for the two graphs and their time axis.
   private static let graphHeights = 5...13
 
-  /// How the requests to the selected service went, second by second, the newest at the right.
+  /// Draws the selected Service's successful and failed requests per second, newest at the right.
   private func renderTraffic(_ canvas: inout Canvas, in rect: Rect) {
     guard let service = model.service(canvas.state.selectedRow(in: .services)) else { return }
     let (traffic, now) = (canvas.state.track.traffic, canvas.state.timeline.now)
@@ -148,7 +149,7 @@ struct NetworkScreen {
         service.map { "RULES FOR \($0.key.name.uppercased())" } ?? "RULES", width: 24, weight: 2,
         priority: 7),
     ]
-    // Cells of a row come one after the other: its proxy is looked at once.
+    // Cells are requested row by row, so cache the current row's proxy view.
     var seen: (row: Int, view: NetworkStatus.ProxyView?) = (-1, nil)
     canvas.table(.proxies, columns, in: inner) { [proxies = model.proxies] row, column in
       let proxy = proxies[row]
@@ -175,7 +176,7 @@ struct NetworkScreen {
     }
   }
 
-  /// Whether a node's rules are made from the slices that etcd has now.
+  /// Shows whether a node's proxy rules match the EndpointSlices that are now in etcd.
   private static func state(
     of rules: NetworkStatus.Rules?, _ service: NetworkStatus.Service, _ theme: Theme
   ) -> TableCell {

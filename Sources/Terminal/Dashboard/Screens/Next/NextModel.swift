@@ -3,15 +3,15 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// The rows of the view of what comes next.
+/// The rows of the Next view.
 struct NextModel: ViewModel {
   private(set) var items: [PendingItem] = []
   private(set) var total = 0
   private let names: [String]
 
   static let limit = 300
-  /// Of the queue of a big cluster the soonest are looked at: twice as many took 1.4 ms, a third of
-  /// what a picture may take (`orrery bench views-200x60-5000-nodes`).
+  /// How many of the earliest queue items are scanned. Scanning twice as many takes 1.4 ms, a third
+  /// of the frame budget (`orrery bench views-200x60-5000-nodes`).
   static let scan = 10_000
 
   init(_ world: World, showsRoutine: Bool, filter: RowFilter) {
@@ -24,7 +24,7 @@ struct NextModel: ViewModel {
     names = items.map(Self.name)
   }
 
-  /// What an item is called while it waits; a number tells equal ones apart.
+  /// A stable row ID for a pending item. The sequence number distinguishes otherwise equal items.
   private static func name(_ item: PendingItem) -> String {
     let order = item.id.map { "\($0.order)" } ?? ""
     return "\(item.due.microseconds) \(order) \(item.process) \(item.words)"

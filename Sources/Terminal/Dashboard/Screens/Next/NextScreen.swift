@@ -5,8 +5,8 @@ import KubeAPI
 import TerminalCore
 import Widgets
 
-/// What will happen, when, and who waits for it: timers, messages under way, times that components
-/// keep in mind.
+/// The Next view: pending timers, in-flight messages and component deadlines, with their due times
+/// and owners.
 struct NextScreen {
   let model: NextModel
 
@@ -23,7 +23,7 @@ struct NextScreen {
   private func renderTable(_ canvas: inout Canvas, in rect: Rect) {
     let theme = canvas.theme
     let now = canvas.state.timeline.now
-    // The countdown's bar is full at a minute: what is near is what one waits for.
+    // The countdown bar is full at one minute, because the nearest items matter most.
     let columns = [
       Column("IN", width: 8, alignment: .right, priority: 9),
       Column(" ", width: 8, priority: 3),
@@ -38,7 +38,8 @@ struct NextScreen {
       [items = model.items] row, column in
       let item = items[row]
       let left = item.due - now
-      // The routine changes places all the time: in colours it would flicker, and fill a slow link.
+      // Dim routine items. They reorder constantly, so in colour they would flicker and saturate a
+      // slow link.
       func style(_ role: Role) -> Style {
         theme[item.isRoutine && item.kind != .held ? .dim : role]
       }
@@ -62,7 +63,7 @@ struct NextScreen {
     }
   }
 
-  /// `0.25 ms`, `2.3 s`, `47 s`, `4m10s`: exact where it is near.
+  /// Formats a countdown, more precisely for shorter times: `0.25 ms`, `2.3 s`, `47 s`, `4m10s`.
   static func countdown(_ span: TimeSpan) -> String {
     let microseconds = max(span.microseconds, 0)
     if microseconds < 10_000 {
@@ -96,7 +97,7 @@ struct NextScreen {
     }
   }
 
-  /// The selected one in full: what it is, whose, and by whom it came.
+  /// Draws the selected item's description, owner, sender and cause.
   private func renderSelected(_ canvas: inout Canvas, in rect: Rect) {
     let rule = rect.cut(top: 1)
     canvas.frame.buffer.rule(
@@ -124,7 +125,7 @@ struct NextScreen {
 }
 
 extension AppState {
-  /// The message under way that is selected.
+  /// The selected item, if it is an in-flight or held message.
   var selectedMessage: PendingItem? {
     guard screen == .next, let item = (model as? NextModel)?.item(selectedRow),
       item.kind == .message || item.kind == .held

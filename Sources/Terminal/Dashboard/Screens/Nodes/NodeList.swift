@@ -2,14 +2,14 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// A row for each node, or its place on a map by zones.
+/// The layout of the Nodes view: a table, or a map grouped by zone.
 enum NodeArrangement: Sendable, Hashable { case table, zones }
 
-/// The rows of the nodes' view.
+/// The rows of the Nodes view.
 struct NodeList: ViewModel {
   struct Zone: Sendable {
     let name: String
-    /// Places in `order`.
+    /// Indices into `order`.
     var members: [Int] = []
     var ready = 0
     var pods = 0
@@ -19,10 +19,10 @@ struct NodeList: ViewModel {
     var memoryAllocatable: Int64 = 0
   }
 
-  /// What a table must have room for: the longest texts, the most pods on one node.
+  /// The maximums that size the table's columns: text lengths and pods per node.
   struct Widest: Sendable {
     var status = 0
-    /// Of many nodes with taints the first tell.
+    /// Measured over the first 100 tainted nodes only.
     var taints = 0
     var pods = 0
 
@@ -41,11 +41,11 @@ struct NodeList: ViewModel {
 
   let nodes: [Observation.Node]
   let widest: Widest
-  /// Which of the nodes are shown, in order.
+  /// The indices of the nodes that match the filter.
   let order: [Int]
   /// How many of those are Ready.
   let readyCount: Int
-  /// Empty in a table.
+  /// Empty in the table layout.
   private(set) var zones: [Zone] = []
   /// The length of the longest name in the zones.
   private(set) var widestName = 0
@@ -107,7 +107,7 @@ extension Observation.Node {
   /// The status, and whether the machine is without power.
   var shownStatus: String { isPowered ? status : status + " OFF" }
 
-  /// `unreachable,disk-pressure`.
+  /// The short taint keys, such as `unreachable,disk-pressure`.
   var shownTaints: String {
     var keys: [String] = []
     for taint in taints where !keys.contains(taint.shortKey) { keys.append(taint.shortKey) }
@@ -116,6 +116,6 @@ extension Observation.Node {
 }
 
 extension Taint {
-  /// `node.kubernetes.io/unreachable` as `unreachable`.
+  /// The key without its prefix: `unreachable` for `node.kubernetes.io/unreachable`.
   var shortKey: String { String(key.split(separator: "/").last ?? "") }
 }

@@ -5,7 +5,7 @@ import KubeAPI
 import TerminalCore
 import Widgets
 
-/// Machines with what they can carry and what is asked of them; one closely, all by zone.
+/// The Nodes view: capacity and requests as a table or zone map, with the selected node's details.
 struct NodesScreen {
   let list: NodeList
 
@@ -17,7 +17,7 @@ struct NodesScreen {
       rest = parts.rest
       renderDetails(&canvas, in: parts.right)
     } else if !state.isZoomed, rect.height >= 16 {
-      // What the rows leave over tells more of the selected one.
+      // Use the rows that the table leaves free for the selected node's details.
       let boxes = canvas.style == .boxes
       let rows = list.order.count + (boxes ? 3 : 2)
       let wanted = max(rect.height - rows, boxes ? 9 : 8)
@@ -96,7 +96,7 @@ struct NodesScreen {
     }
   }
 
-  /// A node's labels as a `key=value` list: those that people added, or those Kubernetes set.
+  /// A node's labels as a `key=value` list: either the custom labels or the built-in ones.
   private static func labels(
     of node: Observation.Node, _ state: AppState, builtIn: Bool = false
   ) -> String {
@@ -105,7 +105,7 @@ struct NodesScreen {
       .map { $0.key + "=" + $0.value }.joined(separator: ",")
   }
 
-  /// Compares bytes, because each frame asks this about more than a thousand labels.
+  /// Compares bytes for speed, because each frame checks more than a thousand labels.
   private static func isBuiltIn(_ key: String) -> Bool {
     var key: String = key
     return key.withUTF8 { bytes in
@@ -114,7 +114,7 @@ struct NodesScreen {
     }
   }
 
-  /// A sign for each pod on the node; the table cuts what does not fit.
+  /// One glyph per pod on the node. The table clips those that don't fit.
   private func podCells(
     of name: String, _ observation: Observation, _ theme: Theme
   ) -> [Span] {
@@ -171,7 +171,7 @@ struct NodesScreen {
     }
   }
 
-  /// Conditions with how long they have been so, and when the kubelet said so last.
+  /// The node's conditions, with the time since each one's last transition and last heartbeat.
   private func conditionLines(_ node: Node?, _ wall: Timestamp) -> [SheetLine] {
     guard let node else { return [SheetLine(" This node is not registered.", .dim)] }
     return node.status.conditions.map { condition in
@@ -192,7 +192,7 @@ struct NodesScreen {
     let taints =
       node.taints.isEmpty
       ? "none" : node.taints.map { "\($0.shortKey):\($0.effect)" }.joined(separator: ", ")
-    // Whose clock or disk it is stands above.
+    // Omit the node's name, which is already in the pane's title.
     let faults = node.faults.map { $0.text.replacing(" of \(node.name)", with: "") }
     let machine: TextRun =
       node.isPowered
@@ -200,7 +200,7 @@ struct NodesScreen {
         faults.isEmpty ? "on" : faults.joined(separator: "; "), faults.isEmpty ? .ok : .warn)
       : TextRun("off", .error)
     if isShort {
-      // The list has what is asked for too: a fault needs the room.
+      // Omit the requests to make space for faults. The table shows the requests too.
       let asked =
         faults.isEmpty ? [TextRun(" requested ", .dim), TextRun("\(cpu), \(memory)  ")] : []
       return [

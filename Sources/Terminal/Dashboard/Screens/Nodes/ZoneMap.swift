@@ -3,7 +3,7 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// All nodes at a glance, zone by zone: named where there is room, else a cell each.
+/// Draws all nodes grouped by zone: with names if there is space, or else as a heat map.
 struct ZoneMap {
   let list: NodeList
 
@@ -32,13 +32,13 @@ struct ZoneMap {
     canvas.frame.geometry.rows[.nodes] = perRow
   }
 
-  /// The rows that each zone's nodes fill.
+  /// The number of rows that each zone needs.
   private func wantedRows(perRow: Int) -> [Int] {
     list.zones.map { ($0.members.count + perRow - 1) / perRow }
   }
 
-  /// What the zones' nodes get of `height` rows, beside the titles and a gap between two zones: all
-  /// they want where the later zones can have theirs too, else an equal share.
+  /// Divides `height` among the zones, after titles and gaps. A zone gets all the rows it needs if
+  /// that leaves enough for the later zones, or else an equal share.
   private func shares(of height: Int, _ wanted: [Int]) -> [Int] {
     var left = max(height + 1 - 2 * wanted.count, 0)
     var later = wanted.reduce(0, +)

@@ -4,7 +4,8 @@ import KubeAPI
 import TerminalCore
 import Widgets
 
-/// Decisions, newest last: which controller, desired against current state, and what it did.
+/// The list of decisions, newest last: the controller, the desired and current state, and the
+/// action.
 struct ActionsPane {
   let decisions: [ActionRow]
   let width: Int
@@ -76,7 +77,7 @@ struct ActionsPane {
     }
   }
 
-  /// Without the default namespace and the prefix of built-in taints.
+  /// Removes the default namespace and the prefix of built-in taints.
   static func shortened(_ text: String) -> String {
     text.replacing(" default/", with: " ").replacing(" node.kubernetes.io/", with: " ")
   }
@@ -93,7 +94,8 @@ struct ActionsPane {
 }
 
 extension Note {
-  /// Whether the overview lists it. A component's writes only carry out its decisions.
+  /// Whether the overview lists this record. Components' writes are omitted because they only carry
+  /// out decisions that are already listed.
   var isListedAsAction: Bool {
     switch reason {
     case .write: ActionText.author(of: self) == .user

@@ -2,7 +2,8 @@ import Engine
 import TerminalCore
 import Widgets
 
-/// The control plane as a matrix: components down, masters across; who leads is starred.
+/// The control plane as a matrix, with a row per component and a column per master. Leaders are
+/// starred.
 struct ControlPane {
   let state: AppState
   let isNarrow: Bool
@@ -10,7 +11,8 @@ struct ControlPane {
 
   private var masters: [String] { state.masters }
 
-  /// Component, one column a master, who holds the lease, and since when it was not renewed.
+  /// The columns: the component, one per master, the lease holder, and the time since the last
+  /// renewal.
   func columns(width: Int) -> [Column] {
     let wide = masters.map(\.count).max() ?? 8
     let short = 18 + masters.count * (wide + 1) + 18 > width
@@ -26,7 +28,7 @@ struct ControlPane {
       ]
   }
 
-  /// `master-12` as `m12`.
+  /// Abbreviates `master-12` to `m12`.
   static func short(_ name: String) -> String {
     let digits = String(name.reversed().prefix { $0.isNumber }.reversed())
     return digits.isEmpty ? String(name.prefix(3)) : "m" + digits

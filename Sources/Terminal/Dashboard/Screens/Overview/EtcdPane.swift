@@ -4,7 +4,7 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// etcd's members: who leads, and how far each has come.
+/// The table of etcd members, with their roles and log positions.
 struct EtcdPane {
   let members: [Observation.Member]
 
@@ -51,7 +51,7 @@ struct EtcdPane {
     }
   }
 
-  /// Whom a member takes for its leader.
+  /// The leader that a member follows.
   static func followed(by member: Observation.Member) -> (name: String, role: Role) {
     guard member.state == .running, member.role != .leader else { return ("-", .dim) }
     return member.leader.isEmpty ? ("none", .error) : (member.leader, .dim)

@@ -4,7 +4,7 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// Machines: whether they have power, and what the API believes of them.
+/// The table of nodes, with each machine's real power state and its status in the API.
 struct NodesPane {
   let nodes: [Observation.Node]
   /// Nothing can be written, so a status may be out of date.
@@ -12,10 +12,10 @@ struct NodesPane {
 
   var counts: String { "\(nodes.readyCount) of \(nodes.count) Ready" }
 
-  /// `Ready,SchedulingDisabled` is seen in full where that takes nothing of every node away.
+  /// Widens STATUS to fit `Ready,SchedulingDisabled` if that displaces no essential column.
   func columns(width: Int) -> [Column] {
     let widest = max(nodes.widestStatus, 8)
-    // The mark, NAME, POWER, PODS and LEASE need 23 and the gaps between the six 5.
+    // The mark, NAME, POWER, PODS and LEASE need 23 cells, and the gaps need 5.
     let space = max(width - 28, 8)
     let name: Int = min(max(nodes.prefix(100).map(\.name.count).max() ?? 0, 8), width / 2)
     // A node's heartbeat is the renewal of its Lease.
@@ -62,7 +62,7 @@ struct NodesPane {
     }
   }
 
-  /// The lease is renewed every 10 s; after 50 s without, the node counts as gone.
+  /// The lease is renewed every 10 s. After 50 s without a renewal, the node is marked unreachable.
   static func heartbeatRole(_ age: TimeSpan) -> Role {
     age > .seconds(40) ? .error : age > .seconds(15) ? .warn : .dim
   }
@@ -72,7 +72,7 @@ struct NodesPane {
     return node.ready == "True" ? (node.status == "Ready" && node.isPowered ? .ok : .warn) : .error
   }
 
-  /// The sign and the colour of a node's `health`.
+  /// The glyph and the role for a node's `health`.
   static func mark(_ node: Observation.Node, _ glyphs: Glyphs) -> (String, Role) {
     (PodsPane.glyph(node.health, glyphs), node.health)
   }
@@ -85,8 +85,8 @@ extension Observation.Node {
       && (ready.isEmpty || ready == "False" && faults.isEmpty && age ?? .zero < .seconds(30))
   }
 
-  /// The worst of what is so and what the API says. Inlined, or each of thousands of rows is copied
-  /// to be asked.
+  /// The worse of the node's real state and its API status. Inlined to avoid copying each of
+  /// thousands of rows.
   @inline(__always) var health: Role {
     if !isPowered { return .error }
     if ready != "True" { return isJoining ? .pending : .error }

@@ -14,7 +14,7 @@ struct OverviewPresenter: ScreenPresenter {
 }
 
 extension AppState {
-  /// To the next master's column; false at the edge.
+  /// Moves to the adjacent master's column. Returns false at the edge.
   fileprivate mutating func moveMaster(_ step: Int) -> Bool {
     guard case .control(let role, let host) = selectedRow(in: .control),
       let index = masters.firstIndex(of: host), masters.indices.contains(index + step)

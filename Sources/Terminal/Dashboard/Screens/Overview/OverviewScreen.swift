@@ -2,7 +2,7 @@ import Engine
 import TerminalCore
 import Widgets
 
-/// The first view: nodes, pods, etcd, the control plane and what it does, side by side.
+/// The Overview: nodes, pods, etcd, the control plane and controller actions on one screen.
 struct OverviewScreen {
   let layout: ScreenLayout
 
@@ -14,7 +14,7 @@ struct OverviewScreen {
     }
   }
 
-  /// The panes of the smallest layout, which shows one at a time.
+  /// Draws the pane tabs for the smallest layout, which shows one pane at a time.
   private func renderTabs(_ canvas: inout Canvas, _ rect: Rect) {
     var x = rect.x + 1
     for pane in Screen.overview.panes {
@@ -79,7 +79,7 @@ struct OverviewScreen {
     let columns = view.columns(width: inner.width)
     canvas.table(.control, columns, in: inner) { view.cell($0, $1, theme) }
     guard let geometry = canvas.frame.geometry.tables[.control] else { return }
-    // The masters' columns stand behind that of the components' names.
+    // Column 0 holds the component names, and the masters follow it.
     for place in geometry.columns where state.masters.indices.contains(place.index - 1) {
       canvas.frame.geometry.masters[state.masters[place.index - 1]] = Rect(
         x: place.x, y: geometry.body.y, width: place.width, height: geometry.body.height)
@@ -100,7 +100,7 @@ struct OverviewScreen {
       }
       return
     }
-    // Its columns need no titles: the rule is drawn over them.
+    // To save a row, draw the pane's title rule over the table's header.
     canvas.table(.actions, view.columns, in: rect) {
       view.cell($0, $1, theme)
     }

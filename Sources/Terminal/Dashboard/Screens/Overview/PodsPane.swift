@@ -3,7 +3,7 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// Pods, as `kubectl get pods -A -o wide` has them.
+/// The table of pods, with the columns of `kubectl get pods -A -o wide`.
 struct PodsPane {
   let pods: PodTable
 
@@ -17,14 +17,15 @@ struct PodsPane {
       + (system == 0 ? "" : " +\(system) system")
   }
 
-  /// What `columns` lays out.
+  /// The order of the columns that `columns(width:)` returns.
   private static let shown: [PodColumn] = [
     .mark, .name, .status, .ready, .node, .restarts, .age, .ip, .namespace,
   ]
 
-  /// What is wrong with a pod is a long word: all but its name and its node give way to that.
+  /// Failure statuses are long, so STATUS takes priority over all columns except NAME and NODE.
   ///
-  /// - Parameter width: of the table; a wide one always has room for `ContainerCreating`.
+  /// - Parameter width: the table's width. A wide table always reserves space for
+  ///   `ContainerCreating`.
   func columns(width: Int) -> [Column] {
     let longest = pods.tally.entries.map(\.status.count).max() ?? 0
     // The mark, NAME, the gaps and a scroll bar need 18.
@@ -83,7 +84,6 @@ extension PodTable {
   /// The rows that decide the widths of columns: the user's pods, if there are any.
   var sample: Slice<PodTable> { self[0..<Swift.min(100, userCount > 0 ? userCount : count)] }
 
-  /// The columns for the names of nodes, as the first rows have them. They are cut last: a node is
-  /// what one looks for.
+  /// The width of the NODE column, measured over the first 100 pods.
   var nodeWidth: Int { Swift.min(Swift.max(prefix(100).map(\.node.count).max() ?? 0, 8), 14) }
 }

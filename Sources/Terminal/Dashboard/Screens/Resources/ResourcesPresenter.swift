@@ -69,7 +69,7 @@ extension AppState {
     guard let name: String = words.first, !CommandVocabulary.kubectlVerbs.contains(name),
       let kind: ResourceKind = timeline.world.registry.kind(commandLineName: name)
     else { return false }
-    // What is computed on request has no live list.
+    // Kinds that cannot be watched have no live list, so run `get` once.
     guard kind.definition.verbs.contains("watch") else {
       send(.run("get " + name))
       return true

@@ -11,7 +11,7 @@ struct ResourcesScreen {
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     var subtitle: [Span] = canvas.subtitle(counts: counted(list.objects.count, "object"))
-    // Only the rows that can be in sight are printed.
+    // Format only the rows that can be visible.
     let cursor: Int = canvas.state.cursor(.resources).index
     let window: Range<Int> = (cursor - rect.height..<cursor + rect.height + 1).clamped(
       to: list.objects.indices)

@@ -1,9 +1,9 @@
 import TerminalCore
 import Widgets
 
-/// A picture in the making: the state it shows, the cells so far, the looks.
+/// A frame that is being drawn, with the state and theme needed to draw it.
 ///
-/// Not copyable: the compiler would copy the whole state for many a cell.
+/// It is noncopyable because the compiler would otherwise copy the whole state for many cells.
 struct Canvas: ~Copyable {
   let state: AppState
   var frame: MainScreen.Frame
@@ -14,7 +14,7 @@ struct Canvas: ~Copyable {
 
   func isFocused(_ pane: Pane) -> Bool { pane == state.focus && state.overlays.isEmpty }
 
-  /// Frames a pane, notes where it is, and returns the area inside.
+  /// Draws a pane's frame, records its position, and returns the area inside.
   mutating func framed(
     _ pane: Pane, in rect: Rect, title: String? = nil, subtitle: [Span] = []
   ) -> Rect {
@@ -36,13 +36,13 @@ struct Canvas: ~Copyable {
       ? [Span(counts)] : [span("stale caches", .warn)]
   }
 
-  /// A frame around something that takes no focus.
+  /// Draws a frame around content that cannot take the focus.
   mutating func framed(_ title: String, in rect: Rect, subtitle: [Span] = []) -> Rect {
     PaneFrame(title: title, key: "", isFocused: false, style: style, subtitle: subtitle)
       .render(into: &frame.buffer, in: rect, theme: theme)
   }
 
-  /// The rows of a pane, with its cursor.
+  /// Draws a pane's table with its cursor.
   mutating func table(
     _ pane: Pane, _ columns: [Column], in rect: Rect, placeholder: String = "",
     sortedBy sort: Int? = nil, descending: Bool = false,
@@ -74,7 +74,7 @@ struct Canvas: ~Copyable {
       style: theme[.dim], clip: rect)
   }
 
-  /// Columns of spans, without the blanks at their end.
+  /// The display width of the spans, without trailing spaces.
   static func width(of spans: [Span]) -> Int {
     var (width, seen) = (0, 0)
     for span in spans {
@@ -90,7 +90,8 @@ struct Canvas: ~Copyable {
       text, in: rect, row: row, style: theme[role], ellipsis: theme.glyphs.ellipsis)
   }
 
-  /// A revision in at most six columns: of a large one, as after a restore with a bump, the end.
+  /// Formats a revision in at most six columns. A large one, as after a restore with
+  /// `--bump-revision`, shows only its last digits.
   func revision(_ revision: Int64) -> String {
     let digits = "\(revision)"
     return digits.count <= 6 ? digits : theme.glyphs.ellipsis + digits.suffix(5)
@@ -98,7 +99,7 @@ struct Canvas: ~Copyable {
 
   func span(_ text: String, _ role: Role = .text) -> Span { Span(text, theme[role]) }
 
-  /// Running text in an area, from its top; what does not fit is left out.
+  /// Draws lines from the top of an area, and omits those that don't fit.
   mutating func lines(_ lines: [SheetLine], in rect: Rect, wraps: Bool = true) {
     var row = 0
     for line in lines where row < rect.height {

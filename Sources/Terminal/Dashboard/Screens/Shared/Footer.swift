@@ -5,11 +5,12 @@ import KubeAPI
 import TerminalCore
 import Widgets
 
-/// The two lines at the bottom: what was said or could be tried, and the keys that matter now.
+/// The bottom of the screen: a notice or suggestion, and the key hints.
 struct Footer {
   let state: AppState
 
-  /// Two for every small step on a narrow screen, a short one too: panes don't jump with each key.
+  /// The height of the command log and notice. On a narrow screen, every single-step notice gets
+  /// two rows, so that the panes don't jump from step to step.
   func messageRows(width: Int) -> Int {
     CommandLogView(state: state).height + (state.notice?.isSmallStep == true && width < 140 ? 2 : 1)
   }
@@ -34,7 +35,7 @@ struct Footer {
     for (hint, area) in places { frame.geometry.hints[hint.number] = area }
   }
 
-  /// What fits in the first row, and the rest, where there is a second.
+  /// Splits the text over two rows if the area has two.
   private static func lines(of text: String, in rect: Rect) -> [String] {
     guard rect.height > 1, let first = TextWidth.wrapped(text, columns: rect.width).first else {
       return [text]
@@ -42,7 +43,7 @@ struct Footer {
     return [first, String(text.dropFirst(first.count).drop { $0 == " " })]
   }
 
-  /// How far the cluster is, or what could be done next.
+  /// The setup progress, or a suggestion for what to try next.
   private func proposal(_ theme: Theme) -> [Span] {
     if let setup = state.setup, !setup.isFast {
       return [Span(setup.progress(state.observation), theme[.dim])]
@@ -53,7 +54,7 @@ struct Footer {
     return [Span("Try: ", theme[.hintKey]), Span(text, theme[.text])]
   }
 
-  /// What this is, for who sees it for the first time, as far as there is room.
+  /// The longest greeting for new users that fits.
   private static func greeting(columns: Int) -> String {
     let forms = [
       "This is a simulated Kubernetes cluster in virtual time; ? opens help. ",
@@ -65,7 +66,7 @@ struct Footer {
 }
 
 extension AppState {
-  /// The keys that matter now, titled for what is selected.
+  /// The key hints that apply now, with titles adapted to the selection.
   func hints(_ glyphs: Glyphs) -> [HintLine.Hint] {
     let context = context
     let isNarrow = screenSize.width < 100
@@ -109,7 +110,7 @@ extension AppState {
         else { continue }
         title = label
       case "deliver", "hold", "drop":
-        // At speed one is gone before it is seen, and the line would flicker.
+        // At higher speeds, messages vanish too quickly and these hints would flicker.
         guard let message = selectedMessage, isSlow || message.kind == .held else { continue }
         priority = 6
       case "back":
@@ -139,7 +140,7 @@ extension AppState {
     }
   }
 
-  /// One thing to do next, from how things stand.
+  /// A suggestion for what to try next, based on the cluster's state.
   var suggestion: String? {
     if isBooting || setup != nil { return nil }
     if let step = guide?.text { return step }
@@ -176,22 +177,22 @@ extension AppState {
     return "select \((known ?? worker).name)\(nodesPlace) and press f: who notices, and when?"
   }
 
-  /// What to ask about a pod that can't run.
+  /// A suggestion to investigate a pod that cannot run.
   private var stuckPod: String? {
     let states = observation.pods.userTally.entries.map(\.state)
     guard states.contains(where: { $0.role == .error || $0.role == .pending }) else { return nil }
-    // Of very many pods the first: it is looked for in every frame.
+    // Check only the first 100 pods, because this runs in every frame.
     let pod = observation.pods.userPods.prefix(100).first { $0.isStuck }
     let state = states.first { $0.role == .error || $0.status == "Pending" }
     guard let status = pod?.summary.status ?? state?.status else { return nil }
     let place = screen == .pods ? "" : " (\(Screen.pods.key))"
     let advice = " is \(status): select it\(place) and press w"
     let text = (pod?.key.name ?? "a pod") + advice
-    // Beside "Try: " and the margins; the key matters more than the name.
+    // Drop the pod's name if the text would not fit after "Try: " and the margins.
     return TextWidth.of(text) > screenSize.width - 7 ? "a pod" + advice : text
   }
 
-  /// A deployment that was changed while time stands: nobody has seen it yet.
+  /// A Deployment that was changed while paused, and that its controller has not observed yet.
   private var unseenDeployment: String? {
     guard !isRunning, observation.faults.isEmpty, !hasManyPods else { return nil }
     let found = timeline.world.userObjects(.deployment).compactMap(\.deployment).first {
@@ -200,7 +201,7 @@ extension AppState {
     return found?.metadata.name
   }
 
-  /// A service whose connections reach nobody, though it and its pods had the time to start.
+  /// A Service that has no ready endpoints, although it and its pods have had time to start.
   private var deadService: String? {
     guard !hasManyPods else { return nil }
     let services = NetworkStatus(timeline.world, RowFilter("")).services
@@ -210,7 +211,7 @@ extension AppState {
     return dead?.key.name
   }
 
-  /// Whether endpoints are still to be expected: the service is new, or young pods of it have not
+  /// Whether the Service may still get endpoints: it is new, or it selects a new pod that has not
   /// failed.
   private func isStarting(service key: ObjectKey) -> Bool {
     let world = timeline.world
@@ -230,10 +231,10 @@ extension AppState {
     }
   }
 
-  /// Too much to be gone through for a hint in every frame.
+  /// Whether there are too many pods to scan for a suggestion in every frame.
   private var hasManyPods: Bool { observation.pods.count > 600 }
 
-  /// The key of the view where nodes can be selected, for one that has none.
+  /// A hint with the Nodes view's key. Empty if the current view can select nodes.
   private var nodesPlace: String {
     switch screen {
     case .overview, .topology, .nodes: ""
@@ -241,7 +242,7 @@ extension AppState {
     }
   }
 
-  /// What to do about a machine that has no power.
+  /// The suggestion for a powered-off node.
   private func suggestion(_ dark: Observation.Node) -> String {
     if dark.ready == "True" {
       return "N: who notices that \(dark.name) is gone, and when? (+ runs faster)"
@@ -269,8 +270,8 @@ extension AppState {
     return "Press f to power \(dark.name) on, or [ to rewind"
   }
 
-  /// The worker that loses its power later on, in the branch that was left: what runs on it can be
-  /// saved. A master has no pods to drain.
+  /// A worker that is powered off later in the recorded timeline, so the user could drain it first.
+  /// Masters are skipped because they have no pods to drain.
   private var lostLater: String? {
     for input in timeline.inputs where input.at >= timeline.now {
       if case .fail(let fault) = input.input, case .host(let name) = fault.target,

@@ -4,7 +4,7 @@ import Inspection
 import TerminalCore
 import Widgets
 
-/// The top line: time and how it passes, and what is wrong.
+/// The top line: the clock, the speed and the cluster's health.
 struct Header {
   let state: AppState
 
@@ -12,7 +12,7 @@ struct Header {
     let (left, right): ([StatusLine.Segment], [StatusLine.Segment]) = (
       left(theme), state.isBlind ? [] : right(theme)
     )
-    // The revision and the seed give way to it.
+    // Don't count the revision and the seed, which are dropped to fit the convergence status.
     let used: Int = (left + right).filter { $0.priority > 3 }.reduce(2) { $0 + $1.spans.width + 2 }
     StatusLine(left: left + convergence(columns: rect.width - used, theme), right: right)
       .render(into: &buffer, in: rect, theme: theme)
@@ -76,7 +76,7 @@ struct Header {
     return segments
   }
 
-  /// To the millisecond where that is what passes: while time stands, or goes slower than real time.
+  /// The clock text. It includes milliseconds while paused or running slower than real time.
   private var clock: String {
     let isSlow = state.slowMotion != nil || state.speed.perMille.map { $0 < 1000 } ?? false
     let isStanding = !state.isRunning && !state.isBooting && state.seek == nil

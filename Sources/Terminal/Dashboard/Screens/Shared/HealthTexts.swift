@@ -2,7 +2,7 @@ import Engine
 import Inspection
 import TerminalCore
 
-/// How the cluster as a whole is, in few words: faults, alarms, the quorum.
+/// Short texts about the cluster's health: faults, alarms and the quorum.
 extension AppState {
   /// `no faults`, `2 faults`, `no faults, 1 down`.
   var faultsText: String {
@@ -12,8 +12,8 @@ extension AppState {
 
   var faultsRole: Role { observation.faults.isEmpty && exits.isEmpty ? .dim : .warn }
 
-  /// The processes of the control plane that have ended by themselves and are not up again, and
-  /// why: they are down without a fault in force.
+  /// The control plane processes that exited on their own and have not restarted yet, with their
+  /// exit messages.
   var exits: [(target: Fault.Target, words: String)] {
     guard !isBooting else { return [] }
     let world = timeline.world
@@ -28,12 +28,12 @@ extension AppState {
     }
   }
 
-  /// `alarm NOSPACE`: nothing can be put while it is raised.
+  /// The first etcd alarm, such as `alarm NOSPACE`. etcd rejects puts while an alarm is raised.
   var alarmText: String? {
     observation.alarms.first.map { "alarm " + $0.kind.name }
   }
 
-  /// What is said where there is no quorum.
+  /// The text to show when there is no quorum.
   private var missingQuorum: String { observation.isEtcdStarting ? "no quorum yet" : "QUORUM LOST" }
 
   /// `3 members, 3 healthy, quorum 2, can lose 1 more`.
@@ -53,7 +53,7 @@ extension AppState {
     return observation.spareMembers == 0 && !isWhole ? .warn : .text
   }
 
-  /// The quorum line, shorter where there is little room.
+  /// The longest form of the quorum line that fits.
   func quorumLine(columns: Int) -> String {
     let healthy = "\(observation.healthyMembers)/\(observation.voters) healthy"
     let rest =

@@ -4,18 +4,18 @@ import Session
 import TerminalCore
 import Widgets
 
-/// The whole picture of a state, drawn by a pure function.
+/// Renders the whole screen as a pure function of the state.
 public enum MainScreen {
-  /// A picture, where the text cursor belongs, and where things stand in it.
+  /// A rendered screen, with the text cursor's position and the geometry.
   public struct Frame: Sendable {
     public var buffer: CellBuffer
     public var cursor: Point?
     var geometry = ScreenGeometry()
   }
 
-  /// The picture at this size; one line that says so where that is too small.
+  /// Renders the screen, or a one-line message if the size is too small.
   ///
-  /// - Parameter spare: a picture that is no longer needed, for its memory.
+  /// - Parameter spare: an old buffer whose memory can be reused.
   public static func render(
     _ state: AppState, width: Int, height: Int, theme: Theme,
     reusing spare: consuming CellBuffer? = nil
@@ -45,7 +45,7 @@ public enum MainScreen {
     frame.buffer = CellBuffer(width: 0, height: 0)
     renderView(&canvas, layout)
     frame = canvas.frame
-    // The line where things are said stays in sight.
+    // Keep overlays above the notice line.
     let area = Rect(x: 0, y: 1, width: width, height: layout.message.y - 1)
     for overlay in state.overlays.suffix(2) {
       switch overlay {
@@ -59,7 +59,7 @@ public enum MainScreen {
     return frame
   }
 
-  /// The header, the tabs, the view, the footer: all that overlays lie on.
+  /// Draws everything below the overlays: the header, tabs, view and footer.
   private static func renderView(_ canvas: inout Canvas, _ layout: ScreenLayout) {
     let (state, theme) = (canvas.state, canvas.theme)
     Header(state: state).render(into: &canvas.frame.buffer, in: layout.header, theme: theme)

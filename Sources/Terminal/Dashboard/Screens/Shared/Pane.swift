@@ -3,8 +3,8 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// The lists that can have the focus. The first five stand on the overview; the views show some of
-/// them in full, and lists of their own.
+/// A list that can have the focus. The first five appear on the Overview, and some of those also
+/// have a full view.
 public enum Pane: Int, Sendable, Hashable, CaseIterable {
   case nodes, pods, etcd, control, actions
   case map, keys, controllers, queue, verdicts, services, proxies, trace, next, beliefs, resources
@@ -25,7 +25,7 @@ public enum Pane: Int, Sendable, Hashable, CaseIterable {
     }
   }
 
-  /// Whether `/` narrows its rows.
+  /// Whether `/` filters its rows.
   var canBeNarrowed: Bool {
     switch self {
     case .nodes, .pods, .keys, .services, .trace, .next, .resources: true
@@ -56,7 +56,7 @@ public enum Pane: Int, Sendable, Hashable, CaseIterable {
   }
 }
 
-/// A row by what it stands for, so that the selection stays with it whatever moves around it.
+/// A row's stable identity, so that the selection follows the row when the list changes.
 public enum RowID: Sendable, Hashable {
   case node(String)
   case pod(UID)
@@ -66,23 +66,23 @@ public enum RowID: Sendable, Hashable {
   case action(TraceID)
   /// A heading of grouped rows, by its text.
   case group(String)
-  /// A key of etcd's, or a directory of keys with its slash.
+  /// An etcd key, or a directory of keys with a trailing slash.
   case key(String)
   /// An API object that is neither node nor pod.
   case object(ResourceKind, ObjectKey)
   /// A controller of a controller manager.
   case controller(process: String, name: String)
-  /// A machine that is no node: the load balancer, an etcd host, the laptop, the cloud.
+  /// A machine that is not a node: the load balancer, an etcd host, the laptop or the cloud.
   case host(String)
-  /// Something that waits to happen, by its name.
+  /// A pending timer or message, identified by `NextModel.name`.
   case pending(String)
 }
 
 /// What is selected in one pane, and how far it is scrolled.
 struct PaneCursor: Sendable, Hashable {
-  /// Nil takes the row at `index`.
+  /// The selected row. If nil, the row at `index` is selected.
   var id: RowID?
-  /// Where the row was last: its neighbour takes over when it is gone.
+  /// The row's last known index, used to select a neighbour if the row disappears.
   var index = 0
   var offset = 0
 }

@@ -1,10 +1,10 @@
 import TerminalCore
 import Widgets
 
-/// The frame of a pane: a box where there is room, a rule over it where there is not.
+/// The frame of a pane: a box on large screens, or a title rule on small ones.
 struct PaneFrame {
   let title: String
-  /// The key of the view that shows the same in full; empty there.
+  /// The key that opens this pane's full view. Empty outside the Overview.
   let key: String
   let isFocused: Bool
   let style: ScreenLayout.Style

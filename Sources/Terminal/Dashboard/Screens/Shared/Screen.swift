@@ -12,7 +12,7 @@ public enum Screen: Int, Sendable, Hashable, CaseIterable {
     .overview, .topology, .nodes, .pods, .etcd, .control, .network, .trace, .next, .beliefs,
   ]
 
-  /// `1` … `9`, `0`.
+  /// The label of the key that opens the view: `1` to `9`, or `0`.
   var key: String { String((rawValue + 1) % 10) }
 
   /// The key that opens it.
@@ -34,7 +34,7 @@ public enum Screen: Int, Sendable, Hashable, CaseIterable {
     }
   }
 
-  /// As the tab row of a narrow screen has it.
+  /// The tab title for narrow screens.
   var shortTitle: String {
     switch self {
     case .topology: "Map"
@@ -44,7 +44,7 @@ public enum Screen: Int, Sendable, Hashable, CaseIterable {
     }
   }
 
-  /// The lists of the view, in the order in which Tab goes through them; the first has the focus.
+  /// The view's panes in Tab order. The first one has the focus initially.
   var panes: [Pane] {
     switch self {
     case .overview: [.nodes, .pods, .etcd, .control, .actions]
@@ -62,11 +62,11 @@ public enum Screen: Int, Sendable, Hashable, CaseIterable {
   }
 }
 
-/// The row that names the views.
+/// The row of view tabs.
 struct TabRow {
   let active: Screen
 
-  /// Draws the tabs as wide as there is room for; returns where each is.
+  /// Draws the tabs with the longest titles that fit. Returns the area of each tab.
   func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) -> [Screen: Rect] {
     var places: [Screen: Rect] = [:]
     let style = fittingStyle(rect.width)

@@ -1,18 +1,18 @@
 import TerminalCore
 
-/// Where the panes stand at a size.
+/// The positions of the panes for a given screen size.
 struct ScreenLayout: Sendable, Hashable {
   enum Style: Sendable { case boxes, rules }
 
   var header = Rect.zero
-  /// The names of the views.
+  /// The row of view tabs.
   var screens = Rect.zero
-  /// What is left for the view.
+  /// The area for the open view.
   var main = Rect.zero
   /// The tabs of the smallest layout; empty in the others.
   var tabs = Rect.zero
   var panes: [Pane: Rect] = [:]
-  /// The past in a few rows, where there is room.
+  /// The timeline strip. Empty on small screens.
   var strip = Rect.zero
   var message = Rect.zero
   var hints = Rect.zero
@@ -65,7 +65,8 @@ struct ScreenLayout: Sendable, Hashable {
     height < 34 ? 8 + (height - 24) / 4 : 10 + (height - 34) * 2 / 3
   }
 
-  /// Nodes beside pods, etcd beside the control plane, and every spare row for the actions.
+  /// Lays out nodes beside pods, and etcd beside the control plane. The actions get the remaining
+  /// rows.
   private mutating func grid(_ main: Rect, rows: Int, members: Int) {
     let frame: Int = style == .boxes ? 3 : 2
     // In a box, the quorum has a row of its own.

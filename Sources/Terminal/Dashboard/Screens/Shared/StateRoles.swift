@@ -4,15 +4,14 @@ import Inspection
 import KubeAPI
 import TerminalCore
 
-// What states and records mean, for their colours and signs.
+// Maps states and trace records to roles, which determine their colours and glyphs.
 
 extension PodState {
-  /// What the state means.
   var role: Role { isTerminating ? .terminating : .pod(status, isReady: isReady) }
 }
 
 extension Role {
-  /// What a pod's STATUS means, as kubectl says it.
+  /// The role for a pod's STATUS, as printed by kubectl.
   static func pod(_ status: String, isReady: Bool) -> Role {
     switch PodHealth(status: status, isReady: isReady) {
     case .ready: .ok
@@ -28,7 +27,8 @@ extension Role {
 extension Observation.Pod {
   var role: Role { PodState(self).role }
 
-  /// Something keeps it from running: a failure, no node, or a wait longer than most images take.
+  /// Whether the pod has failed, is still Pending, or has been starting for longer than most image
+  /// pulls take.
   var isStuck: Bool {
     switch role {
     case .error: true
@@ -39,7 +39,7 @@ extension Observation.Pod {
 }
 
 extension Condition {
-  /// Of a node: `Ready` is good where it is true, every other condition where it is not.
+  /// The role for a node condition. `Ready` is healthy when True, and the others when False.
   var nodeRole: Role {
     let isGood = (status == "True") == (type == "Ready")
     return isGood && status != "Unknown" ? .ok : .error

@@ -3,12 +3,12 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// `text` with blanks up to a width, for columns in running text.
+/// Pads `text` with trailing spaces to a width.
 func padded(_ text: String, _ columns: Int) -> String {
   text + String(repeating: " ", count: max(columns - text.count, 0))
 }
 
-/// `1250m` of `8000m` as `1.2`: processors, for people.
+/// Formats millicores as cores, such as `1.2` for 1250.
 func coresText(_ milli: Int64) -> String {
   milli % 1000 == 0 ? String(milli / 1000) : "\(milli / 1000).\(milli % 1000 / 100)"
 }
@@ -38,7 +38,7 @@ extension Process.State {
 }
 
 extension Process.Role {
-  /// As the narrow columns have it.
+  /// The abbreviated name for narrow columns.
   var shortName: String {
     switch self {
     case .apiServer: "api-server"

@@ -1,7 +1,7 @@
-/// What a view reads off the world before it is drawn, where that is more than the observation:
-/// the rows of its lists.
+/// The rows that a view reads from the world before drawing, if it needs more than the
+/// `Observation`.
 protocol ViewModel: Sendable {
-  /// Nil for a pane that is not this view's.
+  /// The number of rows, or nil if this model does not supply the pane.
   func count(_ pane: Pane) -> Int?
   func row(_ pane: Pane, _ index: Int) -> RowID?
   func index(of id: RowID, in pane: Pane) -> Int?

@@ -3,11 +3,11 @@ import KubeAPI
 import TerminalCore
 import Widgets
 
-/// How a person has arranged the views; kept while another one is open.
+/// The user's settings for each view. They are kept while another view is open.
 struct ViewState: Sendable {
   /// The list that had the focus in each view.
   var focus: [Screen: Pane] = [:]
-  /// What the rows of each view are narrowed to; see `RowFilter`.
+  /// Each view's filter text; see `RowFilter`.
   var filters: [Screen: String] = [:]
   var pods = PodArrangement()
   var nodes = NodeArrangement.table
@@ -35,24 +35,24 @@ extension AppState {
     settleCursors()
   }
 
-  /// What was selected in a list is selected on the map, and back: keys act on what one has chosen.
+  /// Carries the selection between a list and the topology map, so that keys act on the same item.
   private mutating func carry(_ selected: RowID?) {
     guard var row = selected else { return }
-    // A pod has no box of its own: its machine has.
+    // The map does not show individual pods, so select the pod's node.
     if case .pod(let uid) = row, let pod = observation.pods[uid] { row = .node(pod.node) }
     guard let index = index(of: row, in: focus) else { return }
     let before = cursors[focus.rawValue]
     cursors[focus.rawValue].id = row
     cursors[focus.rawValue].index = index
-    // Another kind of row may have its place there: then the list has none of this one.
+    // The index may belong to a different kind of row. If so, keep the previous selection.
     if self.row(focus, index) != row { cursors[focus.rawValue] = before }
   }
 
-  /// What narrows the rows of the open view; empty for all.
+  /// The open view's filter text. Empty shows all rows.
   var filter: String {
     get { views.filters[screen] ?? "" }
     set {
-      // The overview shows all there is: what is narrowed has a view of its own.
+      // The Overview cannot be filtered, so open the focused pane's full view.
       if screen == .overview, !newValue.isEmpty { show(focus.home) }
       views.filters[screen] = newValue.isEmpty ? nil : newValue
       readModel()

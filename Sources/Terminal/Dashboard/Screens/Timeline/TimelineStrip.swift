@@ -5,8 +5,8 @@ import Session
 import TerminalCore
 import Widgets
 
-/// The whole of the past in a few rows: who led, what was broken, when nothing could be written,
-/// how much was, bookmarks, and the moment that is shown.
+/// The timeline at the bottom of the screen: leaders, faults, write outages, write volume,
+/// bookmarks and the current time.
 struct TimelineStrip {
   let state: AppState
 
@@ -48,25 +48,26 @@ struct TimelineStrip {
     var faults = 0
     var canWrite = true
     var writes: Int64 = 0
-    /// Nothing could be written.
+    /// Whether etcd could not accept writes during this column's period.
     var isBlocked: Bool { moment != nil && !canWrite }
   }
 
-  /// The moments that fall into each column, the worst of them for each figure.
+  /// Groups the recorded moments into screen columns, keeping the worst fault count and write
+  /// status of each.
   private static func columns(_ track: TimeTrack, end: UInt64, width: Int) -> [Part] {
     var parts = [Part](repeating: Part(), count: max(width, 1))
     let moments = track.moments
     func column(_ index: Int) -> Int {
       Int(min(moments[index].second, end) * UInt64(max(width - 1, 0)) / end)
     }
-    // Before the first quorum nothing is broken: a cluster that starts has lost nothing.
+    // Don't count the time before the first quorum as an outage.
     var hasServed = false
     var first = 0
     while first < moments.count {
       let at = column(first)
       let next = (first..<moments.count).partitioningIndex { column($0) > at }
       var part = Part(moment: moments[next - 1])
-      // By place: hours have many thousands of moments, and one that is taken out is copied.
+      // Access by index to avoid copying moments; hours of simulation have many thousands.
       for index in first..<next {
         let canWrite = moments[index].signs.canWrite
         hasServed = hasServed || canWrite
@@ -75,20 +76,20 @@ struct TimelineStrip {
         let before = moments[max(index - 1, 0)].signs.revision
         part.writes += max(moments[index].signs.revision - before, 0)
       }
-      // Where there are more columns than seconds, one takes several.
+      // If there are more columns than seconds, one moment fills several columns.
       for x in at..<(next < moments.count ? column(next) : at + 1) { parts[x] = part }
       first = next
     }
     return parts
   }
 
-  /// A band for each term of office, with the leader's name where it fits.
+  /// Draws a band for each period of leadership, with the leader's name if it fits.
   private func renderLeaders(
     _ component: Int, _ columns: [Part], _ canvas: inout Canvas, _ rect: Rect
   ) {
     let hosts = state.timeline.world.etcdMemberNames + state.masters
     let isAscii = canvas.glyphs.alphabet == .ascii
-    // Before its first leader a component has lost none.
+    // Don't show the time before the first election as leaderless.
     let first = columns.firstIndex { $0.moment?.signs.leaders[component].isEmpty == false }
     var x = 0
     while x < columns.count {
@@ -120,10 +121,11 @@ struct TimelineStrip {
     }
   }
 
-  /// Where something was broken, and where nothing could be written.
+  /// Draws the periods with active faults and those in which etcd could not accept writes.
   private func renderFaults(_ columns: [Part], _ canvas: inout Canvas, _ rect: Rect) {
     let isAscii = canvas.glyphs.alphabet == .ascii
-    // Without its attributes: where there are no colours, a full block in reverse is a blank.
+    // Use only the colours: in monochrome, errors are reversed, and a reversed full block looks
+    // blank.
     let red = Style(
       foreground: canvas.theme[.error].foreground, background: canvas.theme[.error].background)
     for (x, part) in columns.enumerated() {
@@ -137,7 +139,7 @@ struct TimelineStrip {
         }
       canvas.frame.buffer.put(glyph, x: rect.x + x, y: rect.y, style: style)
     }
-    // In the longest red stretch, and no longer than that.
+    // Label the longest outage, if the text fits inside it.
     let blocked = Self.longestBlocked(columns)
     let text = [" nothing can be written ", " no writes "].first { $0.count <= blocked.count }
     if let text {
@@ -147,7 +149,7 @@ struct TimelineStrip {
     }
   }
 
-  /// The longest stretch in which nothing could be written.
+  /// The longest range of columns in which etcd could not accept writes.
   private static func longestBlocked(_ columns: [Part]) -> Range<Int> {
     var longest = 0..<0
     var start = 0
@@ -161,14 +163,14 @@ struct TimelineStrip {
     return longest
   }
 
-  /// How much was written, with bookmarks and the moment shown.
+  /// Draws the write volume, the bookmarks and the current time.
   private func renderTime(
     _ columns: [Part], end: UInt64, _ canvas: inout Canvas, _ rect: Rect
   ) {
     var marks = state.bookmarksHere.map {
       Timeline.Mark(at: Int($0.at.second), canvas.glyphs.marker, .mark)
     }
-    // Where another branch begins.
+    // Mark the fork point of each branch.
     let fork = canvas.glyphs.alphabet == .ascii ? "Y" : "┬"
     for branch in state.timeline.branches where branch.parent != nil {
       marks.append(
@@ -183,7 +185,7 @@ struct TimelineStrip {
 
 extension AppState {
 
-  /// The moment a point of the strip stands for; nil beside it.
+  /// The time at a point on the timeline strip, or nil if the point is outside it.
   func moment(at point: Point) -> Tick? {
     let track = geometry.timeline
     guard track.contains(point), track.width > 1 else { return nil }

@@ -3,7 +3,7 @@ import Engine
 import Inspection
 import TerminalCore
 
-/// A message between two processes on its way, as a map draws it.
+/// An in-flight message between two processes, as drawn on the topology map.
 struct Flight {
   enum Kind: String, Sendable, CaseIterable {
     case raft = "Raft"
@@ -17,12 +17,12 @@ struct Flight {
   let kind: Kind
   let from: ProcessID
   let to: ProcessID
-  /// Thousandths of the way.
+  /// The distance travelled, in thousandths.
   let progress: Int
   let words: String
 
-  /// The messages that arrive soon, the soonest first. What takes longer than this waits at a slow
-  /// link and is drawn when it is nearly there.
+  /// The messages due within 500 ms, soonest first. A message on a slow link appears only when it
+  /// is that close to arriving.
   static func all(in world: World, limit: Int) -> [Flight] {
     let horizon = world.now + .milliseconds(500)
     return world.messagesInFlight(limit: limit, through: horizon).compactMap { item in
@@ -36,14 +36,15 @@ struct Flight {
   }
 
   private static func progress(of item: PendingItem, at now: Tick) -> Int {
-    // A message without a time of its own is drawn half way.
+    // Draw a message with no known transit time at the halfway point.
     guard let sent = item.sentAt, item.due > sent, now >= sent else { return 500 }
     return Int((now - sent).microseconds * 1000 / (item.due - sent).microseconds)
   }
 }
 
 extension Flight.Kind {
-  /// By who talks to whom; a topic only tells watches from other API traffic.
+  /// Classifies a message by its sender and receiver. The topic only separates watches from other
+  /// API traffic.
   init(_ item: PendingItem, from: Process.Role, to: Process.Role) {
     switch (from, to) {
     case (.etcd, .etcd): self = .raft
@@ -51,7 +52,7 @@ extension Flight.Kind {
     case (.cloud, _), (_, .cloud): self = .cloud
     case (.containerRuntime, _), (_, .containerRuntime): self = .cri
     case (.loadBalancer, _), (_, .loadBalancer): self = .probe
-    // What a server sends of its own accord are events.
+    // Messages that the API server pushes are watch events.
     case (.apiServer, _) where item.topic == .watch || item.topic == .heartbeat: self = .watch
     default: self = .api
     }

@@ -37,7 +37,7 @@ extension TopologyMap {
       spans = spans.map { Span($0.text, theme.selected($0.style, active: isActive)) }
     }
     var place: Rect = rect.row(0).cut(left: spans.width).left
-    // A label that starts on a frame leaves the frame whole.
+    // If the label starts on a frame, drop its leading space so that it does not erase the border.
     if !isSelected,
       layout.machines.values.contains(where: {
         $0.height > 1 && $0.x == place.x && $0.contains(Point(x: place.x, y: place.y))
@@ -134,7 +134,7 @@ extension TopologyMap {
     }
   }
 
-  /// kubectl, the load balancer or the cloud.
+  /// Draws kubectl, the load balancer or the cloud.
   mutating func drawExternalHost(_ box: TopologyModel.Box, _ canvas: inout Canvas) {
     guard let rect: Rect = layout.machines[box.host] else { return }
     let status: TextRun = status(of: box, isShort: rect.width < 28)

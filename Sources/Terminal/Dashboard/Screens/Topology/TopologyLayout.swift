@@ -1,7 +1,7 @@
 import Engine
 import TerminalCore
 
-/// Where each machine and process stands on the map.
+/// The position of each machine and process on the map.
 ///
 /// From the top: external etcd, the masters, the load balancer between kubectl and the cloud, and
 /// the workers.
@@ -10,9 +10,9 @@ struct TopologyLayout {
   struct Density {
     enum Workers { case boxes, packed, summary }
 
-    /// External etcd with its connections: 4 for boxes, 2 or 1 for labels.
+    /// Rows for external etcd and its connections: 4 for boxes, 2 or 1 for labels.
     var etcdRows: Int
-    /// The load balancer with its connections: 5 for a box, 3 or 1 for a label.
+    /// Rows for the load balancer and its connections: 5 for a box, 3 or 1 for a label.
     var middleRows: Int
     /// Whether a master's runtime, kubelet and proxy share one row.
     var packsMasters: Bool = false
@@ -43,13 +43,13 @@ struct TopologyLayout {
   let model: TopologyModel
   let area: Rect
   let density: Density
-  /// By host. A machine that is one row high is a label without a frame.
+  /// Each machine's area, keyed by host. An area one row high is drawn as a label without a frame.
   private(set) var machines: [Int: Rect] = [:]
   private(set) var processes: [ProcessID: Rect] = [:]
   /// The one box for all workers, if they have none of their own.
   private(set) var summary: Rect = .zero
-  /// The rows of the lines from the API servers to external etcd and to the load balancer, and from
-  /// the load balancer to the workers.
+  /// The screen rows of three horizontal lines: API servers to external etcd, API servers to the
+  /// load balancer, and the load balancer to the workers.
   private(set) var storageRow: Int = 0
   private(set) var apiRow: Int = 0
   private(set) var nodeRow: Int = 0
@@ -59,7 +59,7 @@ struct TopologyLayout {
   /// The narrowest box that holds runtime, kubelet and proxy in one row.
   private static let packedWidth: Int = 26
 
-  /// The roomiest layout that fits, or else the tightest.
+  /// The most spacious layout that fits, or else the tightest.
   static func fitting(_ model: TopologyModel, in area: Rect) -> TopologyLayout {
     let isMany: Bool = model.workers.count > TopologyModel.workerLimit
     for density in Density.all where !isMany || density.workers == .summary {
@@ -71,8 +71,8 @@ struct TopologyLayout {
     return TopologyLayout(model, in: area, .tightest)
   }
 
-  /// On a single row, the lines of tall masters or of a second row of workers would seem to end at
-  /// kubectl or the cloud.
+  /// Whether lines would appear to end at kubectl or the cloud. This happens when a one-row middle
+  /// tier is combined with unpacked masters or a second row of workers.
   private var isAmbiguous: Bool {
     let lastRow: Int? = model.workers.last.flatMap { machines[$0.host]?.y }
     return density.middleRows == 1 && (!packsMasters || lastRow ?? 0 > nodeRow + 1)
@@ -128,7 +128,7 @@ struct TopologyLayout {
   {
     machines[box.host] = rect
     let inner: Rect = rect.inset(horizontal: 1, vertical: 1)
-    // Without room to spare, the first selection mark stands on the frame.
+    // In a narrow box, the first selection mark is drawn on the frame.
     var x: Int = inner.width >= 28 ? inner.x : rect.x
     for (row, entry) in box.processes.enumerated() {
       guard isPacked, entry.role.runsOnEveryNode else {

@@ -61,7 +61,7 @@ struct TopologyMap {
   private func drawRaftLine(_ canvas: inout Canvas) {
     guard let first = members.first, let last = members.last else { return }
     let isAscii: Bool = canvas.glyphs.alphabet == .ascii
-    // Where an API server's line comes up from below.
+    // The points at which API server lines join the Raft line from below.
     let joints: [Point] =
       layout.density.etcdRows > 1 && !model.etcd.isEmpty
       ? [] : model.masters.compactMap(wires.etcdCorner)

@@ -1,18 +1,18 @@
 import Engine
 import KubeAPI
 
-/// The machines and processes of the map, in the order in which the keys go through them.
+/// The machines and processes of the map, in keyboard navigation order.
 struct TopologyModel: ViewModel {
   /// A box of the map: a machine with the processes that are drawn in it.
   struct Box: Sendable {
     let name: String
     let host: Int
     let role: Host.Role
-    /// What its own row is: a node, or another machine.
+    /// The machine's own row: `.node` or `.host`.
     let id: RowID
     let processes: [Entry]
 
-    /// Whether a row is its own or one of its processes'.
+    /// Whether the row is this machine or one of its processes.
     func holds(_ row: RowID) -> Bool { id == row || processes.contains { $0.id == row } }
   }
 
@@ -25,7 +25,7 @@ struct TopologyModel: ViewModel {
   private(set) var masters: [Box] = []
   private(set) var etcd: [Box] = []
   private(set) var workers: [Box] = []
-  /// People, load balancer, cloud.
+  /// The laptop, the load balancer and the cloud.
   private(set) var middle: [Box] = []
   /// Columns for the longest worker name with its status sign.
   private(set) var labelWidth: Int = 0
@@ -33,7 +33,7 @@ struct TopologyModel: ViewModel {
   private var rows: [RowID] = []
   private var places: [RowID: Int] = [:]
 
-  /// Processes drawn in a worker's box; with more workers only the machine is.
+  /// With more workers than this, the map omits the workers' processes.
   static let workerLimit = 60
 
   private let spec: ClusterSpec
@@ -103,7 +103,7 @@ struct TopologyModel: ViewModel {
 
   func index(of id: RowID, in pane: Pane) -> Int? { places[id] }
 
-  /// The rows of each tier of the map, from the top: for moving to the box beside.
+  /// The boxes of each tier, from the top. Used to move left and right.
   private var tiers: [[Box]] { [etcd, masters, middle, workers].filter { !$0.isEmpty } }
 
   func box(on host: Int) -> Box? { boxes[host] }
@@ -113,7 +113,7 @@ struct TopologyModel: ViewModel {
     tiers.joined().first { $0.holds(id) }
   }
 
-  /// The row beside: the same line of the next box of the tier; nil at the edge.
+  /// The row at the same position in the adjacent box of the tier, or nil at the edge.
   func beside(_ id: RowID, _ step: Int) -> RowID? {
     for tier in tiers {
       guard let at = tier.firstIndex(where: { $0.holds(id) }), tier.indices.contains(at + step)

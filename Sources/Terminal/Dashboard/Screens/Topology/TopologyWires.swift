@@ -11,7 +11,7 @@ struct TopologyWires {
     model.middle.first { $0.role == role }.flatMap { layout.machines[$0.host] }
   }
 
-  /// Where a process's status sign stands.
+  /// The position of a process's status glyph, where its lines connect.
   private func port(_ role: Process.Role, of box: TopologyModel.Box) -> Point? {
     box.processes.first { $0.role == role }.flatMap { layout.processes[$0.process] }
       .map { Point(x: $0.x + 1, y: $0.y) }

@@ -57,7 +57,7 @@ extension AppState {
     cursors[Pane.trace.rawValue] = PaneCursor(id: request.row(.trace, 0))
   }
 
-  /// The kubectl request that the selected record is, or is the result of.
+  /// The kubectl request that the selected record describes or was caused by.
   var selectedRequest: TraceID? {
     guard case .action(let id)? = selectedRow else { return nil }
     return [id, timeline.world.trace[id]?.cause ?? id].first {

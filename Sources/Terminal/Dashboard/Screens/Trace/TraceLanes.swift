@@ -30,7 +30,8 @@ struct TraceLanes {
   /// The middle of a lane.
   func x(_ lane: Int) -> Int { lane * width + width / 2 }
 
-  /// The lane of a record's symbol. kubectl records a refusal, but the API server made it.
+  /// The lane of a record's symbol. A rejected request goes in the API server's lane, although
+  /// kubectl records it.
   func lane(of entry: Trace.Entry, _ world: World) -> Int {
     let note: Note = entry.record.note
     if case .requestRefused = note.reason { return index(.apiServer) }
@@ -55,7 +56,7 @@ struct TraceLanes {
     }
   }
 
-  /// The etcd lane that a write's API server sent it to.
+  /// The lane of the etcd member that received a write.
   func store(of entry: Trace.Entry, _ world: World) -> Int? {
     let host: String = host(of: entry, world)
     return lanes.firstIndex { $0.role == .etcd && ($0.host.isEmpty || $0.host == host) }

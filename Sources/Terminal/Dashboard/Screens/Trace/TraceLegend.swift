@@ -3,16 +3,16 @@ import KubeAPI
 import TerminalCore
 import Widgets
 
-/// What the lanes and the shapes of the trace mean: in its title as far as there is room, and in
-/// full in the help.
+/// The legend for the trace's lanes and symbols. The title shows as much as fits, and the help
+/// shows all of it.
 enum TraceLegend {
-  /// The kinds of records, those first that a cluster at work makes.
+  /// The kinds of records, with those of normal operation first.
   private static let kinds: [(kind: Note.Kind, word: String)] = [
     (.write, "write"), (.decision, "decision"), (.observation, "observation"),
     (.lifecycle, "lifecycle"), (.input, "input"), (.leadership, "leadership"),
     (.failure, "failure"),
   ]
-  /// So many are explained in the title.
+  /// How many kinds the title explains.
   private static let main = 5
 
   /// A shape for each kind of record.
@@ -28,8 +28,7 @@ enum TraceLegend {
     }
   }
 
-  /// What the title has room for: the shapes stay longest, then how many records are shown, then how
-  /// many are not.
+  /// The longest legend that fits. The folded count is dropped first, then the shown count.
   static func text(shown: Int, folded: Int, columns: Int, _ glyphs: Glyphs) -> String {
     let shapes = kinds.prefix(main).map { "\(glyph($0.kind, glyphs)) \($0.word)" }
       .joined(separator: "  ")
@@ -39,7 +38,7 @@ enum TraceLegend {
       .first { TextWidth.of($0) <= columns } ?? count
   }
 
-  /// The help's part about the view.
+  /// The help entries for the Trace view.
   static func bindings(_ glyphs: Glyphs) -> [KeyBinding] {
     let lanes = TraceLane.roles.map { role in
       let lane = TraceLane(role: role, host: "").label

@@ -10,7 +10,7 @@ enum TraceScope: Sendable, Hashable {
   case object(ObjectReference)
   /// A record, what caused it, and what it caused.
   case causes(TraceID)
-  /// The events of the API instead of the records.
+  /// Kubernetes Events instead of trace records.
   case events
 }
 
@@ -24,10 +24,10 @@ struct TraceLane: Sendable, Hashable {
   ]
 
   let role: Process.Role?
-  /// Empty where the lane holds all hosts.
+  /// Empty if the lane covers all hosts.
   let host: String
 
-  /// Three letters for the head of a narrow lane.
+  /// A label of about three letters for the lane's header.
   var label: String {
     let name =
       switch role {
@@ -47,7 +47,7 @@ struct TraceLane: Sendable, Hashable {
   }
 }
 
-/// The rows of the trace view: records by number, or events.
+/// The rows of the Trace view: trace record IDs, or Events.
 struct TraceModel: ViewModel {
   struct EventRow: Sendable {
     let key: ObjectKey
@@ -61,11 +61,11 @@ struct TraceModel: ViewModel {
   private(set) var ids: [TraceID] = []
   private(set) var events: [EventRow] = []
   private(set) var folded = 0
-  /// How many others say the same as a record, of other machines or again.
+  /// The number of repeats merged into each listed record.
   private(set) var more: [TraceID: Int] = [:]
-  /// Records in the list, those that stand in one row with another too.
+  /// The number of listed records, including merged repeats.
   var shown: Int { ids.count + more.values.reduce(0, +) }
-  /// The last records, to see what is the same; nil for those that are never folded.
+  /// The last few rows, used to detect repeats. Nil for records that are never merged.
   private var latest: [ActionRow?] = []
   private var seen = TraceID.none
 
@@ -78,7 +78,7 @@ struct TraceModel: ViewModel {
     self.filter = filter
   }
 
-  /// Reads what is new since the last time; after a rewind everything.
+  /// Reads the records added since the last call. After a rewind, it reads all of them again.
   mutating func read(_ world: World) {
     if scope == .events { return readEvents(world) }
     if case .causes = scope { ids = [] }
@@ -110,8 +110,8 @@ struct TraceModel: ViewModel {
     if ids.count > Self.limit + Self.limit / 4 { ids.removeFirst(ids.count - Self.limit) }
   }
 
-  /// What is new since the last time. A list that begins needs no more than it can hold: the trace of
-  /// a thousand nodes has ten times that.
+  /// The records added since the last read. The first read is capped at `limit`, because a
+  /// 1,000-node cluster's trace has ten times as many.
   private mutating func unread(_ trace: Trace) -> [Trace.Entry] {
     guard seen == .none, scope == .all, !showsRoutine, filter.isEmpty else {
       return trace.after(seen)
@@ -123,9 +123,10 @@ struct TraceModel: ViewModel {
     return entries.reversed()
   }
 
-  /// A record and all that came of it.
+  /// A record and all its direct and indirect effects.
   private static func effects(of id: TraceID, _ trace: Trace) -> Set<TraceID> {
-    // An effect can stand a little before the write that it follows from (`TraceID.awaited`).
+    // Start a little earlier, because an effect can be recorded just before the write that caused
+    // it (`TraceID.awaited`).
     let entries = trace.after(TraceID(max(id.rawValue, 256) - 256))
     var effects: Set<TraceID> = [id]
     var known = 0
@@ -199,7 +200,7 @@ struct TraceModel: ViewModel {
   func index(of id: RowID, in pane: Pane) -> Int? {
     switch id {
     case .action(let record):
-      // Records are in the order of their numbers.
+      // `ids` is sorted, so use a binary search.
       let at = ids.partitioningIndex { $0 >= record }
       return at < ids.count && ids[at] == record ? at : nil
     case .object(.event, let key): return events.firstIndex { $0.key == key }

@@ -5,7 +5,7 @@ struct TraceSettings: Sendable {
   var scope: TraceScope = .all
   /// Include heartbeats, leases and events.
   var showsRoutine: Bool = false
-  /// The request that is being stepped through instead.
+  /// The request being stepped through, which replaces the trace while it is set.
   var request: TraceID?
 }
 
@@ -91,8 +91,8 @@ struct TracePresenter: ScreenPresenter {
 }
 
 extension AppState {
-  /// All records, those of the selected one's component, of its object, its causes and effects,
-  /// the API's events.
+  /// The next scope in the cycle: all records, the selected record's component, its object, its
+  /// causes and effects, and then Events.
   fileprivate var nextScope: TraceScope {
     let entry: Trace.Entry? =
       if case .action(let id)? = selectedRow { timeline.world.trace[id] } else { nil }

@@ -5,8 +5,8 @@ import KubeAPI
 import TerminalCore
 import Widgets
 
-/// What happened, in the order of time: a lane for each component, an arrow to the record from who
-/// asked for the write that it is, or else from what caused it.
+/// The Trace view: records in time order, with a lane for each component. An arrow points to each
+/// record from the write's requester, or else from its cause.
 struct TraceScreen {
   let model: TraceModel
 
@@ -35,7 +35,7 @@ struct TraceScreen {
     let taken = TextWidth.of(title) + (filter.isEmpty ? 0 : TextWidth.of(filter) + 2)
     return TraceLegend.text(
       shown: model.shown, folded: model.folded,
-      // What the frame keeps free around the two.
+      // Subtract the frame's padding around the title and subtitle.
       columns: rect.width - taken - (canvas.style == .boxes ? 9 : 6), canvas.glyphs)
   }
 
@@ -47,7 +47,7 @@ struct TraceScreen {
     let lanes = TraceLanes(state, rect.width)
     let (head, rest) = rect.cut(top: 1)
     let isNarrow = rect.width < 100
-    // Where rows are cut, the selected one is shown in full below.
+    // A narrow screen truncates rows, so show the selected one in full below.
     let (body, last) = rest.cut(bottom: isNarrow && rest.height >= 12 ? 3 : 0)
     let clock = isNarrow ? 8 : 12
     let left = rect.x + 1 + clock
@@ -130,7 +130,8 @@ struct TraceScreen {
       ellipsis: theme.glyphs.ellipsis)
   }
 
-  /// `1:23.45`, `41:23.4`, `1:41:23`: what is cut off is the finest.
+  /// Formats a time in seven columns by dropping the least significant digits: `1:23.45`,
+  /// `41:23.4`, `1:41:23`.
   static func shortClock(_ tick: Tick) -> String {
     let full = preciseClockText(tick)
     let minutes = tick.microseconds / 60_000_000
