@@ -4,14 +4,14 @@ import KubeAPI
 import MVCC
 import PersistentCollections
 
-/// A kube-apiserver: the only client of etcd, and the one door to the cluster's objects.
+/// A kube-apiserver: the only client of etcd, and the only way to access the cluster's objects.
 ///
-/// Stateless apart from caches: a request becomes a `Call` that goes on with each answer of etcd,
-/// and many run interleaved.
+/// It is stateless apart from caches. Each request becomes a `Call` that advances with each etcd
+/// response, and many calls run interleaved.
 public struct APIServer: Sendable {
   /// The flags a server is started with.
   public struct Configuration: Sendable {
-    /// The server's name, that of its host: `master-1`.
+    /// The server's host name, such as `master-1`.
     public var name: String
     /// `--advertise-address`.
     public var address: String
@@ -23,7 +23,7 @@ public struct APIServer: Sendable {
     public var maxMutatingRequestsInflight = 200
     /// `--request-timeout`.
     public var requestTimeout = Span.seconds(60)
-    /// `--min-request-timeout`: a watch lives between this and twice this.
+    /// `--min-request-timeout`: a watch lasts between one and two times this duration.
     public var minRequestTimeout = Span.seconds(1800)
     /// `--etcd-compaction-interval`.
     public var compactionInterval = Span.minutes(5)
@@ -46,13 +46,13 @@ public struct APIServer: Sendable {
   }
 
   public let configuration: Configuration
-  /// What this server's luck is drawn from.
+  /// The seed of this server's random values.
   let seed: UInt64
-  /// How many names were drawn from each prefix, by a digest of kind, namespace and prefix.
+  /// Counts the names generated from each `generateName` prefix.
   var drawnNames = DrawnNames()
-  /// Those of the last object created. Objects that are created alike share one copy.
+  /// The managedFields of the last object created, so that equal values can share one copy.
   var lastManagedFields: JSONValue?
-  /// What identities were drawn for at the last moment at which there were any.
+  /// When a UID was last generated, and the objects that got a UID at that time.
   var drawnUIDs: (at: Tick, subjects: [UInt64]) = (.zero, [])
   /// The built-in resources, and the custom ones whose definitions this server has seen.
   public internal(set) var registry: ResourceRegistry = ResourceRegistry()
@@ -62,27 +62,27 @@ public struct APIServer: Sendable {
   var slots: KindTable<Int> = KindTable(repeating: -1)
   var caches = BoxedVector<WatchCache>()
   var watchers: [Watchers] = []
-  /// Where each open watch is.
+  /// Each open watch's position in `watchers`.
   var watches = PersistentMap<Client, WatchPlace>()
   /// Watches that wait for their cache's first list.
   var parkedWatches: [ParkedWatch] = []
 
   var calls = LookupTable<UInt64, Call>()
-  /// The most calls at a time since the table was made.
+  /// The peak size of `calls` since it was last reallocated.
   var mostCalls = 0
   var callOfClient = PersistentMap<Client, UInt64>()
-  /// Writes that etcd gave no answer to; see `recognize`.
+  /// Writes that etcd did not respond to; see `recognize`.
   var unanswered: [Call] = []
   /// Calls that wait for the caches, in order of arrival.
   var parked: [UInt64] = []
   var scrapes: LookupTable<UInt64, Scrape> = LookupTable()
   var nextCall: UInt64 = 1
-  /// What has the whole of `--request-timeout`, and writes, which have less.
+  /// Two timeout queues: one for the full `--request-timeout`, one for the shorter `writeTimeout`.
   var deadlines = [DeadlineQueue(), DeadlineQueue()]
 
-  /// What the open requests to etcd are for.
+  /// The purpose of each pending etcd request.
   var asked = LookupTable<UInt64, Asked>()
-  /// The same of the watches that feed the caches: apart, as they stay while the others come and go.
+  /// The etcd watches that feed the caches. They are long-lived, so they have a separate table.
   var feeds = LookupTable<UInt64, Asked>()
   var nextAsked: UInt64 = 1
   var isProgressArmed = false
@@ -99,20 +99,20 @@ public struct APIServer: Sendable {
   /// Set only in a copy of the world that replays one request.
   package internal(set) var audit: RequestAudit?
 
-  /// What other servers were told of last, lent for the length of a step; see `exchange`.
+  /// Recently deleted objects, shared between servers. Only set during a step; see `exchange`.
   var recent = RecentObjects()
 
-  /// Requests in flight now, watches aside.
+  /// The requests in flight, excluding watches.
   public internal(set) var readsInFlight = 0
   public internal(set) var writesInFlight = 0
   /// Requests answered, and those refused with 429, since the start.
   public internal(set) var answered = 0
   public internal(set) var rejected = 0
-  /// True once the system namespaces are there: `/readyz`.
+  /// `/readyz`: true once the system namespaces exist.
   public internal(set) var isReady = false
 
-  /// Calls in order of arrival, each as long before its time-out. Thousands are in it at any time,
-  /// and each call adds one: a log, of which copies of the world share all but the ends.
+  /// Calls with the same timeout, in order of arrival. It holds thousands and every call appends to
+  /// it, so it is a persistent log that copies of the world mostly share.
   struct DeadlineQueue: Sendable {
     var calls = PersistentLog<(call: UInt64, at: Tick)>()
     var isArmed = false
@@ -131,7 +131,7 @@ public struct APIServer: Sendable {
     var authorizationDeadline: Tick?
   }
 
-  /// What a request to etcd is for.
+  /// The purpose of an etcd request.
   enum Asked: Sendable {
     case call(UInt64)
     case list(ResourceKind, revision: Int64)
@@ -155,19 +155,17 @@ public struct APIServer: Sendable {
     static let scrape: UInt8 = 20
   }
 
-  /// - Parameter seed: what its luck is drawn from.
   public init(_ configuration: Configuration, seed: UInt64) {
     self.configuration = configuration
     self.seed = seed
     forgetAll()
   }
 
-  /// Swaps the objects that can be shared for others: a cluster lends them to one server after the
-  /// other.
+  /// Swaps `recent` with `other`. The cluster uses this to lend one instance to each server in
+  /// turn.
   public mutating func exchange(_ other: inout RecentObjects) { swap(&recent, &other) }
 
-  /// Takes over the storage of another server's caches wherever they hold the same: what this one
-  /// holds does not change.
+  /// Saves memory by sharing equal cache contents with another server. The contents do not change.
   public mutating func share(with other: APIServer) {
     for index in caches.indices {
       let theirs: Int = other.slots[caches[index].kind]
@@ -175,16 +173,16 @@ public struct APIServer: Sendable {
     }
   }
 
-  /// What the cache of a kind holds, by the keys of etcd.
+  /// The cached objects of a kind, by etcd key.
   public func objects(_ kind: ResourceKind) -> PersistentMap<Key, APIObject> { cache(kind).objects }
 
-  /// Gives back the room of tables that hold nothing, before a copy is made that is to last.
+  /// Frees the capacity of empty tables. Call it before making a long-lived copy.
   public mutating func releaseCapacity() {
     calls.releaseCapacity()
     asked.releaseCapacity()
   }
 
-  /// The one door.
+  /// Handles one event. This is the server's only entry point.
   public mutating func step(_ event: Event, at time: HostTime, into effects: inout Effects) {
     if case .started = event { start(time, into: &effects) }
     if policy.kindsSeen < kindsInUse.count { startPolicyCaches(into: &effects) }
@@ -211,7 +209,7 @@ public struct APIServer: Sendable {
   private mutating func respond(
     _ id: UInt64, _ response: EtcdResponse, _ time: HostTime, into effects: inout Effects
   ) {
-    // An open watch keeps its number.
+    // The request stays pending while the watch is open.
     if case .watchCreated = response {
       if case .watch(let kind)? = feeds[id] { caches[slots[kind]].isWatching = true }
       return
@@ -226,7 +224,8 @@ public struct APIServer: Sendable {
     }
   }
 
-  /// A new process: memory is empty, the number sequences go on so that no late answer fits.
+  /// Starts with empty memory. Request IDs keep counting, so a late response matches no new
+  /// request.
   private mutating func start(_ time: HostTime, into effects: inout Effects) {
     forgetAll()
     for kind in ResourceKind.essential where WatchCache.isKept(kind) {
@@ -284,7 +283,7 @@ public struct APIServer: Sendable {
     }
   }
 
-  /// Asks etcd, and remembers what for.
+  /// Sends a request to etcd and records its purpose.
   @discardableResult
   mutating func ask(
     _ request: EtcdRequest, for purpose: Asked, into effects: inout Effects
@@ -301,7 +300,7 @@ public struct APIServer: Sendable {
     return index >= 0 ? caches[index] : WatchCache(kind)
   }
 
-  /// Every kind that is held in memory has had its first list.
+  /// Whether every always-cached kind has completed its initial list.
   var areCachesReady: Bool {
     for index in caches.indices where !caches[index].isReady {
       if WatchCache.isKept(caches[index].kind) { return false }

@@ -2,7 +2,7 @@ import Basics
 import KubeAPI
 
 extension APIServer {
-  /// What a timer in line for this server is for; nil where it ignores it when it comes.
+  /// Describes a pending timer; nil if the server will ignore it when it fires.
   public func purpose(of timer: TimerID) -> Deadline? {
     switch timer.tag {
     case TimerTag.deadline:
@@ -46,7 +46,7 @@ extension APIServer {
 }
 
 extension APIServer {
-  /// What the watch cache holds of an object, and up to which revision it has seen the kind.
+  /// The cached object, and the revision that its kind's watch cache has reached.
   public func cached(
     _ reference: ObjectReference
   ) -> (object: APIObject?, revision: Int64, isReady: Bool) {

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// What a dashboard shows of a server; plain values, nothing of them decides anything.
+/// Read-only values for the dashboard. They do not affect the simulation.
 extension APIServer {
   public struct View: Sendable {
     public var name: String
@@ -45,17 +45,18 @@ extension APIServer {
   }
 }
 
-/// A request that a server works on.
+/// A request in progress.
 public struct CallView: Sendable {
-  /// What it waits for, in words.
+  /// A description of what the request is waiting for.
   public let stage: String
-  /// When its client is told 504, on the host's monotonic clock, and after how long.
+  /// When the request times out with a 504 (on the host's monotonic clock), and the timeout's
+  /// length.
   public let deadline: Tick
   public let timeout: Span
 }
 
 extension APIServer {
-  /// The request of this number on this connection; nil where it is not, or no more, worked on.
+  /// Looks up a request by connection and ID; nil if it is not in progress.
   public func call(of connection: ConnectionID, request: RequestID) -> CallView? {
     let client = Client(connection: connection, request: request)
     guard let call = callOfClient[client].flatMap({ calls[$0] }) else { return nil }

@@ -4,29 +4,29 @@ import KubeAPI
 import MVCC
 
 extension APIServer {
-  /// The number of a client's connection, given by whoever carries it.
+  /// Identifies a client connection. The transport assigns it.
   public typealias ConnectionID = UInt64
-  /// The number a client gave a request on its connection.
+  /// Identifies a request within a connection. The client assigns it.
   public typealias RequestID = UInt64
 
-  /// What reaches an API server.
+  /// An input to an API server.
   public enum Event: Sendable {
     /// The process has just started with empty memory.
     case started
-    /// A client asks something.
+    /// A client sends a request.
     case request(ConnectionID, RequestID, APIRequest)
-    /// A client closes a watch, or no longer waits for an answer.
+    /// A client closes a watch or cancels a request.
     case cancel(ConnectionID, RequestID)
-    /// A client's connection is gone, and with it everything it waited for.
+    /// A client's connection has closed, which cancels its requests and watches.
     case connectionClosed(ConnectionID)
-    /// etcd's answer to the request with this number, a refusal perhaps.
+    /// etcd's response, possibly an error, to the request with this ID.
     case etcdResponse(UInt64, EtcdResponse)
-    /// Changes on a watch, in order; the watch's number is that of the request that opened it, or
-    /// -1 for a progress notice that holds for all of them.
+    /// Events of an etcd watch, in order. The watch ID is the ID of the request that opened it, or
+    /// -1 for a progress notification that applies to all watches.
     case etcdWatch(WatchResponse)
     /// etcd ended the watch with this number.
     case etcdWatchCanceled(UInt64, EtcdError)
-    /// The connection to etcd is gone: nobody knows which open requests were carried out.
+    /// The connection to etcd was lost. The outcome of pending requests is unknown.
     case etcdDisconnected
     /// A kubelet's answer for the call with this number.
     indirect case kubeletResponse(UInt64, node: String, KubeletResponse)
@@ -34,7 +34,7 @@ extension APIServer {
     case timer(TimerID)
   }
 
-  /// Which timer: a small tag and a payload, as `ControllerRuntime.TimerID`.
+  /// Identifies a timer by a tag and a payload, like `ControllerRuntime.TimerID`.
   @frozen
   public struct TimerID: Hashable, Sendable {
     public var rawValue: UInt64
@@ -47,34 +47,34 @@ extension APIServer {
     @inlinable public var payload: UInt64 { rawValue & ((1 << 56) - 1) }
   }
 
-  /// One thing an API server wants done.
+  /// An output of an API server.
   public enum Effect: Sendable {
-    /// The one answer to a request.
+    /// The response to a request.
     case respond(ConnectionID, RequestID, APIResponse)
     /// Events of an open watch, in order.
     case watchEvents(ConnectionID, RequestID, [WatchEvent])
-    /// A watch has ended: in good order (nil), or with an error such as 410 Expired.
+    /// A watch has ended, either normally (nil) or with an error such as 410 Expired.
     case watchClosed(ConnectionID, RequestID, APIStatus?)
-    /// Ask etcd; the answer comes back under the number, which is also the number of a watch.
+    /// Send a request to etcd. The response carries the same ID, which also serves as the watch ID.
     case etcd(UInt64, EtcdRequest)
-    /// Ask a kubelet on behalf of the call with this number.
+    /// Send a request to a kubelet for the call with this ID.
     indirect case kubelet(UInt64, node: String, KubeletRequest)
     /// Deliver the timer after a span of this host's monotonic clock.
     case arm(TimerID, Span)
-    /// Add to the trace; what follows in this step is caused by it.
+    /// Add a record to the trace. It becomes the cause of the later effects of this step.
     case note(Note)
-    /// What follows in this step is caused by an earlier record, not by the event in hand.
+    /// Attribute the later effects of this step to an earlier record instead of the current event.
     case because(TraceID)
-    /// The process ends itself; its supervisor starts it again.
+    /// Exit the process. Its supervisor restarts it.
     case exit(code: Int, reason: String)
   }
 
   /// The effects of a step, in order. The buffer is reused from step to step.
   public struct Effects: Sendable {
     public private(set) var list: [Effect] = []
-    /// The record that caused the event in hand, or what the server said since.
+    /// The trace record that caused the current event, or the one last passed to `because`.
     public private(set) var cause: TraceID
-    // A note becomes the cause of what follows it, and its number is not known here.
+    // A note replaces `cause` for later effects, but its trace ID is not known here.
     private var hasNoted = false
 
     public init(cause: TraceID = .none) { self.cause = cause }
@@ -119,7 +119,7 @@ extension APIServer {
     }
   }
 
-  /// Who waits for an answer: a connection and the number of the request on it.
+  /// Identifies a client's request by its connection and request ID.
   struct Client: Hashable, Comparable, Sendable {
     var connection: ConnectionID
     var request: RequestID

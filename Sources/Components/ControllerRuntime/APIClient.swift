@@ -1,11 +1,11 @@
 import Basics
 import KubeAPI
 
-/// A component's side of its connection to an API server: numbers requests, holds them back to the
-/// client's rate limit, and remembers what each was for.
+/// A component's client for the API server. It assigns request IDs, applies the client-side rate
+/// limit, and tracks pending requests.
 ///
-/// `Tag` is the component's note to itself on a request. The owner calls `timer` for its timers
-/// with the tag given at `init`, and `answered` for each response.
+/// `Tag` is a value that the component attaches to each request. The owner calls `timer` for timers
+/// with the `timerTag` given to `init`, and `answered` for each response.
 public struct APIClient<Tag: Sendable>: Sendable {
   public struct Pending: Sendable {
     public var tag: Tag
@@ -19,7 +19,8 @@ public struct APIClient<Tag: Sendable>: Sendable {
     }
   }
 
-  /// What a client without a limit never changes, as there are thousands of: those of heartbeats.
+  /// The client's settings and rate limiter. They never change without a rate limit, so they are
+  /// boxed: a cluster has thousands of such clients for heartbeats.
   public struct Terms: Sendable {
     @Shared @usableFromInline var content: Content
 
@@ -37,20 +38,20 @@ public struct APIClient<Tag: Sendable>: Sendable {
 
   public typealias PendingCalls = LookupTable<RequestID, Pending>
 
-  // Open to inlining, as every component has a client of its own kind of tag.
+  // Visible to inlined code, so that it can be specialized for each component's `Tag`.
   @usableFromInline var terms: Terms
   @usableFromInline var nextID: RequestID
   @usableFromInline var pending = PendingCalls()
 
-  /// `qps` 0 means no client-side limit. `timerTag` is the tag of the timers that are this
-  /// client's. Clients that share a connection number their requests from different `firstID`s.
+  /// A `qps` of 0 disables the rate limit. `timerTag` identifies this client's timers. Clients that
+  /// share a connection must use different `firstID`s.
   public init(user: String, qps: Int, burst: Int, timerTag: UInt8, firstID: RequestID = 1) {
     let limit = qps > 0 ? RateLimit(bucket: TokenBucket(qps: qps, burst: burst)) : nil
     terms = Terms(content: Terms.Content(user: user, timerTag: timerTag, limit: limit))
     nextID = firstID
   }
 
-  /// A client whose owner keeps its `parts` in less room than it takes whole.
+  /// Rebuilds a client from its `parts`, for owners that store those more compactly.
   public init(_ terms: Terms, nextID: RequestID, pending: PendingCalls) {
     self.terms = terms
     self.nextID = nextID
@@ -63,7 +64,7 @@ public struct APIClient<Tag: Sendable>: Sendable {
 
   public var user: String { terms.content.user }
   @inlinable var timerTag: UInt8 { terms.content.timerTag }
-  /// Looked at before the limit is changed: without one the box stays as it is.
+  /// Check this before mutating the limit, so that an unlimited client's box is never copied.
   @inlinable var isLimited: Bool { terms.limit != nil }
 
   /// Requests sent or held back, watches included.
@@ -71,7 +72,7 @@ public struct APIClient<Tag: Sendable>: Sendable {
   /// Requests held back by the rate limit.
   public var heldBack: Int { terms.limit?.waiting.count ?? 0 }
 
-  /// What a timer of this client is for; nil where nothing waits for it any more.
+  /// Describes one of this client's timers; nil if it is obsolete.
   public func purpose(of timer: TimerID) -> Deadline? {
     if timer.payload == 0 {
       let waiting = heldBack
@@ -82,8 +83,8 @@ public struct APIClient<Tag: Sendable>: Sendable {
     return Deadline(.timeout, "times out an unanswered request", isRoutine: true)
   }
 
-  /// Sends `request` as soon as the rate limit lets it. With `timeout`, no answer by then counts as
-  /// the answer "context deadline exceeded".
+  /// Sends `request` as soon as the rate limit allows. If no response arrives within `timeout`, the
+  /// request fails with "context deadline exceeded".
   @inlinable @discardableResult
   public mutating func call(
     _ request: APIRequest, tag: Tag, timeout: Span? = nil, now: Tick, into effects: inout Effects
@@ -105,8 +106,7 @@ public struct APIClient<Tag: Sendable>: Sendable {
     return id
   }
 
-  /// The same for something that `cause` made the component ask, not what it handles now; nil for
-  /// what it handles, or has just noted.
+  /// Sends a request and attributes it to `cause` in the trace. Nil means the current cause.
   @inlinable
   public mutating func call(
     _ request: APIRequest, tag: Tag, because cause: TraceID?, now: Tick,
@@ -122,8 +122,8 @@ public struct APIClient<Tag: Sendable>: Sendable {
     effects.because(current)
   }
 
-  /// The client's own timers: rate limit and time-outs. Returns the requests that timed out, each
-  /// to be handled like a failed response.
+  /// Handles a rate limit or timeout timer. Returns the requests that timed out, which the owner
+  /// must handle as failed responses.
   @inlinable public mutating func timer(
     _ timer: TimerID, now: Tick, into effects: inout Effects
   ) -> (RequestID, Pending)? {
@@ -146,13 +146,14 @@ public struct APIClient<Tag: Sendable>: Sendable {
     return (timer.payload, entry)
   }
 
-  /// What the request was for; nil where nobody waits for it any more. A watch stays pending.
+  /// Completes and returns a pending request; nil if it is no longer pending. A watch stays
+  /// pending.
   @inlinable public mutating func answered(_ id: RequestID) -> Pending? {
     defer { pending.releaseCapacity() }
     return pending.removeValue(forKey: id)
   }
 
-  /// What an open watch was for.
+  /// The pending entry of an open watch.
   @inlinable public func watch(_ id: RequestID) -> Pending? { pending[id] }
 
   /// Closes a watch or gives up on a request.
@@ -160,8 +161,8 @@ public struct APIClient<Tag: Sendable>: Sendable {
     if pending.removeValue(forKey: id) != nil { effects.cancel(id) }
   }
 
-  /// Takes everything that was in flight, in the order of sending: for `ClientEvent.disconnected`.
-  /// What the rate limit still holds back stays and is sent on the next connection.
+  /// Removes and returns all sent requests, in order, for `ClientEvent.disconnected`. Requests
+  /// still held by the rate limit stay, and are sent on the next connection.
   public mutating func takeLost() -> [(RequestID, Pending)] {
     var held = LookupSet<RequestID>()
     if var queue = terms.limit?.waiting {

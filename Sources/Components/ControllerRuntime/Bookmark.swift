@@ -1,15 +1,15 @@
 import Basics
 import KubeAPI
 
-/// The newest bookmark of a watch, before its informer is told of it.
+/// A watch's latest bookmark, not yet applied to its informer.
 ///
-/// Each of thousands of watches gets one a minute, and all that it changes is how far its informer
-/// has seen. An owner at rest keeps it beside the informer, which copies of the world go on sharing,
-/// and hands it over before the informer has anything else to do.
+/// Thousands of watches get a bookmark every minute, and it only advances the informer's revision.
+/// An idle owner stores it separately, so copies of the world can keep sharing the informer. The
+/// owner must apply it before the informer handles anything else.
 public struct Bookmark: Sendable {
   /// Everything up to this revision has been sent.
   public let revision: Int64
-  /// When it came.
+  /// When the bookmark arrived.
   public let at: Tick
 
   fileprivate init(revision: Int64, at: Tick) {
@@ -17,7 +17,7 @@ public struct Bookmark: Sendable {
     self.at = at
   }
 
-  /// Nil where the events are anything but bookmarks.
+  /// Returns nil unless all events are bookmarks.
   public init?(_ events: [WatchEvent], at now: Tick) {
     guard let last = events.last, events.allSatisfy({ $0.kind == .bookmark }) else { return nil }
     revision = last.object.resourceVersion
@@ -29,7 +29,7 @@ public struct Bookmark: Sendable {
 /// a cluster has thousands of them.
 @propertyWrapper
 public struct PackedBookmark: Sendable {
-  /// 0 for none: no store is at that revision.
+  /// 0 means no bookmark, because it is never a valid revision.
   private var revision: Int64 = 0
   private var at = Tick.zero
 
@@ -45,14 +45,14 @@ public struct PackedBookmark: Sendable {
 }
 
 extension Informer {
-  /// Takes in a bookmark that was kept for it, if there is one.
+  /// Applies a deferred bookmark, if there is one.
   public mutating func take(_ bookmark: Bookmark?) {
     if let bookmark { received(bookmark) }
   }
 }
 
 extension CachedObject {
-  /// The same by a holder that has a bookmark beside it.
+  /// This value with a deferred bookmark applied.
   public func after(_ bookmark: Bookmark?) -> CachedObject {
     guard let bookmark else { return self }
     return CachedObject(

@@ -1,29 +1,29 @@
 import Basics
 import KubeAPI
 
-/// The number a client gives a request on its connection; never used twice by one process.
+/// Identifies a request within a connection. A process never reuses an ID.
 public typealias RequestID = UInt64
 
-/// What reaches a component that lives on an API server's answers: scheduler, controller managers,
-/// kubelet, kube-proxy.
+/// An input to a component that is an API client: the scheduler, controller managers, kubelet and
+/// kube-proxy.
 public enum ClientEvent: Sendable {
   /// The process has just started with empty memory.
   case started
   /// A timer armed with `Effects.arm` is due.
   case timer(TimerID)
-  /// The one answer to a request other than a watch, or the refusal of a watch.
+  /// The response to a request, or the rejection of a watch.
   case response(RequestID, APIResponse)
   /// Events of a watch, in order.
   case watch(RequestID, [WatchEvent])
-  /// The server ended a watch: in good order (nil: its time was over), or with an error such as
-  /// 410 Expired.
+  /// The server ended a watch, either normally at its timeout (nil) or with an error such as 410
+  /// Expired.
   case watchClosed(RequestID, APIStatus?)
-  /// The connection to the API server is gone: every request and watch on it is lost, and nobody
-  /// knows which of the requests were carried out. The next request dials anew.
+  /// The connection to the API server was lost, with all its requests and watches. The outcome of
+  /// those requests is unknown. The next request reconnects.
   case disconnected(String)
 }
 
-/// Which timer of a component: a small tag of the component's choice and a payload.
+/// Identifies a timer by a component-defined tag and a payload.
 @frozen
 public struct TimerID: Hashable, Sendable {
   public var rawValue: UInt64
@@ -35,31 +35,31 @@ public struct TimerID: Hashable, Sendable {
   @inlinable public var payload: UInt64 { rawValue & ((1 << 56) - 1) }
 }
 
-/// One thing a component wants done.
+/// An output of a component.
 public enum ClientEffect: Sendable {
-  /// Send a request to the API server; a watch stays open under its number.
+  /// Send a request to the API server. A watch stays open under the request's ID.
   case request(RequestID, APIRequest)
   /// Close a watch, or give up on a request.
   case cancel(RequestID)
-  /// Close the connection; the next request dials anew, perhaps another server.
+  /// Close the connection. The next request reconnects, possibly to another server.
   case hangUp
-  /// Deliver `timer` after `span` of this host's monotonic clock. Timers can't be taken back: a
-  /// component ignores one that it no longer waits for.
+  /// Deliver `timer` after `span` on this host's monotonic clock. Timers cannot be canceled, so a
+  /// component must ignore obsolete ones.
   case arm(TimerID, Span)
-  /// Add to the trace; what follows in this step is caused by it.
+  /// Add a record to the trace. It becomes the cause of the later effects of this step.
   case note(Note)
-  /// What follows in this step is caused by an earlier record, not by the event in hand.
+  /// Attribute the later effects of this step to an earlier record instead of the current event.
   case because(TraceID)
-  /// The process ends itself, as on "leaderelection lost"; its supervisor starts it again.
+  /// Exit the process, for example on "leaderelection lost". Its supervisor restarts it.
   case exit(code: Int, reason: String)
 }
 
 /// The effects of a step, in order. The buffer is reused from step to step.
 public struct Effects: Sendable {
   public private(set) var list: [ClientEffect] = []
-  /// The record that caused the event in hand, or what the component said since.
+  /// The trace record that caused the current event, or the one last passed to `because`.
   public private(set) var cause: TraceID
-  // A note becomes the cause of what follows it, and its number is not known here.
+  // A note replaces `cause` for later effects, but its trace ID is not known here.
   private var hasNoted = false
 
   public init(cause: TraceID = .none) { self.cause = cause }

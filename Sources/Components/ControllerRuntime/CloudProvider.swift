@@ -1,11 +1,11 @@
 import KubeAPI
 
-/// What a cloud-controller-manager asks of its cloud (`k8s.io/cloud-provider`: Instances and
-/// LoadBalancer, less what nothing here needs).
+/// A request from the cloud-controller-manager to the cloud. It covers a subset of the Instances
+/// and LoadBalancer interfaces of `k8s.io/cloud-provider`.
 public struct CloudRequest: Sendable, Equatable {
   public enum Operation: Sendable, Equatable {
-    /// InstanceExists, InstanceShutdown and InstanceMetadata in one: by provider ID, or by node
-    /// name where that is empty.
+    /// Combines InstanceExists, InstanceShutdown and InstanceMetadata. Looks up by provider ID, or
+    /// by node name if the ID is empty.
     case instance(providerID: String, nodeName: String)
     /// EnsureLoadBalancer for a service: the balancer forwards `ports` to `nodes`.
     case ensureLoadBalancer(service: ObjectKey, uid: UID, ports: [Int32], nodes: [String])
@@ -23,7 +23,7 @@ public struct CloudRequest: Sendable, Equatable {
     case detach(node: String)
   }
 
-  /// Comes back in the answer.
+  /// Echoed in the response.
   public var id: UInt64
   public var operation: Operation
 
@@ -33,7 +33,6 @@ public struct CloudRequest: Sendable, Equatable {
   }
 }
 
-/// The cloud's answer.
 public struct CloudResponse: Sendable, Equatable {
   public enum Result: Sendable, Equatable {
     case instance(CloudInstance)
@@ -41,7 +40,7 @@ public struct CloudResponse: Sendable, Equatable {
     case noInstance
     /// The balancer's address.
     case loadBalancer(ip: String)
-    /// Deleted, or the route is there.
+    /// The deletion or route creation succeeded.
     case done
     case failed(String)
   }
@@ -59,7 +58,7 @@ public struct CloudResponse: Sendable, Equatable {
 public struct CloudInstance: Sendable, Equatable {
   public enum State: UInt8, Sendable {
     case running
-    /// Stopped but kept: the node object stays, tainted.
+    /// Stopped but not terminated. The Node object stays, with a taint.
     case shutdown
   }
 

@@ -1,62 +1,62 @@
 import Basics
 import KubeAPI
 
-/// One control loop: it watches kinds, turns what changed into keys, and brings the world of each
-/// key a step closer to what is wanted.
+/// A control loop. It watches kinds, maps changes to keys, and reconciles each key toward its
+/// desired state.
 ///
-/// A key stays in work until all calls made for it are answered. Calls that fail put the key back
-/// with a growing delay; when all succeed the delay is forgotten.
+/// A key stays in progress until all its calls have responses. If a call fails, the key is requeued
+/// with a growing delay. If all succeed, the delay is reset.
 public protocol Controller: Sendable, Digestible {
-  /// The name in leases, events and traces, as `deployment-controller`.
+  /// The name used in leases, events and traces, such as `deployment-controller`.
   var name: String { get }
-  /// The component its events name, where that is not `name`.
+  /// The source component of its Events, if that differs from `name`.
   var eventSource: String { get }
-  /// How many times the common rate its client may send: requests a second, and burst.
+  /// Multipliers for the host's default QPS and burst limits.
   var rateScale: (qps: Int, burst: Int) { get }
-  /// Keys in work at a time (`--concurrent-deployment-syncs` and its like).
+  /// The number of keys processed concurrently, as with `--concurrent-deployment-syncs`.
   var workers: Int { get }
   /// The kinds whose changes `observe` wants, in the order of `ResourceKind`.
   var watches: [ResourceKind] { get }
   /// Whether `observe` also wants every discovered kind: see `ControllerContext.discoveredKinds`.
   var watchesDiscoveredKinds: Bool { get }
-  /// Kinds it only reads from the cache: it starts when these have synced too.
+  /// Kinds that it reads from the cache without observing them. They must sync before it starts.
   var reads: [ResourceKind] { get }
   /// If not empty, the controller stays dormant until one of these non-essential kinds has had an
   /// object. It then observes everything in its caches as added, and starts.
   var activatedBy: [ResourceKind] { get }
-  /// How often a failing key is tried again before it is dropped; nil: for ever.
+  /// How often a failing key is retried before it is dropped; nil means no limit.
   var maxRetries: Int? { get }
-  /// The delay of the first retry, doubled each time up to the second.
+  /// The retry delay starts at `base` and doubles up to `ceiling`.
   var retryDelays: (base: Span, ceiling: Span) { get }
 
-  /// The caches have synced and this process leads.
+  /// Called once this process is the leader and the caches have synced.
   mutating func start(_ context: inout ControllerContext)
   /// Something changed in a watched kind. Adds keys with `context.enqueue`.
   mutating func observe(_ delta: Delta, _ context: inout ControllerContext)
-  /// Compares what is with what is wanted for `key`, and makes calls.
+  /// Compares the actual and desired state of `key`, and makes the calls needed.
   mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext)
-  /// The answer to a call.
+  /// Handles the response to a call.
   mutating func answered(
     _ call: ControllerCall, _ response: APIResponse, _ context: inout ControllerContext
   ) -> CallOutcome
-  /// The key is out of work: its calls are answered, or the retries are spent.
+  /// Called when a key is done: its calls have completed, or it has run out of retries.
   mutating func finished(_ key: ObjectReference, failed: Bool, _ context: inout ControllerContext)
   /// A timer armed with `context.arm` is due.
   mutating func timer(_ id: UInt32, _ context: inout ControllerContext)
-  /// What the timer of this number is for; nil where it waits for nothing any more.
+  /// Describes the timer with this ID; nil if it is obsolete.
   func purpose(ofTimer id: UInt32) -> Deadline?
-  /// Why a key waits in the queue, where the controller knows better than "its time"; and until
-  /// when, where the queue may bring it too early.
+  /// Describes why a key is delayed in the queue; nil for a generic description. It may include a
+  /// due time, if the queue could deliver the key too early.
   func purpose(ofDelayed key: ObjectReference) -> Deadline?
-  /// Times the controller keeps in mind without a timer of their own.
+  /// Adds the deadlines that the controller tracks without a dedicated timer.
   func addDeadlines(to list: inout DeadlineList, _ context: ControllerContext)
-  /// The objects that it has done its part for and is now waiting on. "Why" answers show them.
+  /// The objects that the controller has acted on and is now waiting for. "Why" answers show them.
   func waits(_ context: ControllerContext) -> [ControllerWait]
   /// What must hold before it removes this finalizer; nil if the finalizer is not its own.
   func condition(forRemoving finalizer: String) -> String?
   /// When it will delete the object, unless something changes.
   func plannedDeletion(of object: ObjectReference, _ context: ControllerContext) -> Tick?
-  /// The answer of the cloud to a request made with `context.ask`.
+  /// Handles the cloud's response to a request made with `context.ask`.
   mutating func answered(
     _ call: ControllerCall, _ result: CloudResponse.Result, _ context: inout ControllerContext
   ) -> CallOutcome
@@ -97,32 +97,32 @@ extension Controller {
   public func digest(into digest: inout Digest) {}
 }
 
-/// What a call was for.
+/// The context of a controller's call, which is passed back with the response.
 public struct ControllerCall: Sendable {
-  /// The key in work; nil for a call of a periodic loop.
+  /// The key being reconciled; nil for a call from a periodic loop.
   public var key: ObjectReference?
-  /// The controller's own mark.
+  /// A controller-defined value that tells its calls apart.
   public var step: Int
   public var verb: APIRequest.Verb
   /// The object the call is about.
   public var target: ObjectReference
 
-  /// The step of the host's own calls: events.
+  /// The `step` reserved for Event writes, which the host handles.
   static let event = Int.min
 }
 
-/// What a controller makes of an answer.
+/// A controller's verdict on a response.
 public enum CallOutcome: Sendable, Equatable {
   case ok
-  /// The key failed and is tried again after its back-off; why, for the trace.
+  /// Retry the key after its back-off. The string is the reason shown in the trace.
   case retry(String)
 
-  /// A status that is no success is a failure.
+  /// Retries on any error status.
   public static func usual(_ response: APIResponse) -> CallOutcome {
     response.refusal.map { .retry($0.message) } ?? .ok
   }
 
-  /// The same, but an object that is gone is fine.
+  /// Like `usual`, but treats NotFound as success.
   public static func unlessGone(_ response: APIResponse) -> CallOutcome {
     guard let refusal = response.refusal, !refusal.isNotFound else { return .ok }
     return .retry(refusal.message)
@@ -130,14 +130,14 @@ public enum CallOutcome: Sendable, Equatable {
 }
 
 extension APIResponse {
-  /// The failure that this is; nil for an object, a list, or a status of success.
+  /// The error status; nil for an object, a list or a success status.
   public var refusal: APIStatus? {
     if case .warned(_, let answer) = self { return answer.refusal }
     guard case .status(let status) = self, !(200..<300).contains(status.code) else { return nil }
     return status
   }
 
-  /// The object answered, if one was.
+  /// The object in the response, if any.
   public var object: APIObject? {
     guard case .object(let object) = self else { return nil }
     return object

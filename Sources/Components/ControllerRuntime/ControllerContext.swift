@@ -1,9 +1,9 @@
 import Basics
 import KubeAPI
 
-/// A controller's place in its host: queue, connection, and what is in work.
+/// The host's state for one controller: its queue, client and keys in progress.
 struct ControllerLane: Sendable {
-  /// A key in work.
+  /// A key being reconciled.
   struct Running: Sendable {
     var cause: TraceID
     var outstanding = 0
@@ -24,34 +24,35 @@ struct ControllerLane: Sendable {
   var needs: [ResourceKind]
   /// When the timer for the queue's delayed keys is due; nil when none is armed.
   var armedFor: Tick?
-  /// When a worker looks at the queue next, while it has not yet.
+  /// When a worker will next check the queue; nil if no check is scheduled.
   var wakeAt: Tick?
   var lastDecision: Note?
   var lastDecisionAt = Tick.zero
   var reconciles: UInt64 = 0
 }
 
-/// What a controller sees and does while it handles something: the informers' caches, the clock,
-/// its queue, calls to the API server, events, and the trace.
+/// A controller's interface to its host: the informers' caches, the clock, its queue, calls to the
+/// API server, Events and the trace.
 public struct ControllerContext: Sendable {
   public internal(set) var time: HostTime
   public internal(set) var effects = Effects()
-  /// Requests to the cloud, for the owner to take away.
+  /// Requests to the cloud, for the owner to collect.
   public internal(set) var cloudRequests: [CloudRequest] = []
   var informers: [Informer] = []
-  /// The informer of a kind; -1 where there is none.
+  /// Each kind's index in `informers`; -1 if it has none.
   var informerOfKind: KindTable<Int> = KindTable(repeating: -1)
   /// The built-in resources, and the custom ones whose definitions this process has seen.
   public internal(set) var registry: ResourceRegistry = ResourceRegistry()
-  /// The kinds beyond the essential ones that have an informer, sorted. Others have no objects.
+  /// The non-essential kinds that have an informer, sorted. Those without one have no objects.
   public internal(set) var discoveredKinds: [ResourceKind] = []
   var lanes: [ControllerLane] = []
-  /// The controller at work, and its key.
+  /// The running controller, and the key that it is reconciling.
   var lane = 0
   var key: ObjectReference?
-  /// What else asked for the reconcile in hand since the last one; empty outside of one.
+  /// Additional causes that queued the current key since its last reconcile. Empty between
+  /// reconciles.
   var coalesced: [TraceID] = []
-  /// The first since the last reconcile began.
+  /// The first request made since the last reconcile began.
   var firstRequest: Reconcile.Request?
   private var nextCloudID: UInt64 = 1
   private var cloudCalls = LookupTable<UInt64, (lane: Int, call: ControllerCall)>()
@@ -88,12 +89,12 @@ public struct ControllerContext: Sendable {
     lanes[lane].queue.add(key, cause: effects.cause)
   }
 
-  /// Adds a key to the controller's own queue in a while.
+  /// Adds a key to the controller's own queue after a delay.
   public mutating func enqueue(_ key: ObjectReference, after span: Span) {
     lanes[lane].queue.add(key, at: now + span, now: now, cause: effects.cause)
   }
 
-  /// Takes back a key that was to come in a while.
+  /// Cancels a delayed enqueue.
   public mutating func withdraw(_ key: ObjectReference) { lanes[lane].queue.withdraw(key) }
 
   /// Adds a key after its back-off, as if it had failed.
@@ -101,7 +102,7 @@ public struct ControllerContext: Sendable {
     lanes[lane].queue.addRateLimited(key, now: now, cause: effects.cause)
   }
 
-  /// The key in work failed without a call.
+  /// Marks the current key as failed without making a call.
   public mutating func fail(_ reason: String) {
     guard let key else { return }
     lanes[lane].running[key]?.failure = reason
@@ -116,7 +117,7 @@ public struct ControllerContext: Sendable {
 
   // MARK: Writing
 
-  /// Makes a call for the key in work.
+  /// Makes a call for the current key.
   public mutating func call(_ request: APIRequest, step: Int = 0) {
     if let key { lanes[lane].running[key]?.outstanding += 1 }
     send(request, for: key, step: step)
@@ -128,12 +129,12 @@ public struct ControllerContext: Sendable {
     lanes[lane].running[key]?.next.append((request, step))
   }
 
-  /// Makes a call that no key waits for.
+  /// Makes a call that does not belong to any key.
   public mutating func callUnkeyed(_ request: APIRequest, step: Int = 0) {
     send(request, for: nil, step: step)
   }
 
-  /// Asks the cloud, for the key in work.
+  /// Sends a cloud request for the current key.
   public mutating func ask(_ operation: CloudRequest.Operation, step: Int = 0) {
     let target = key ?? ObjectReference(.node, ObjectKey(name: ""))
     if let key { lanes[lane].running[key]?.outstanding += 1 }
@@ -144,7 +145,7 @@ public struct ControllerContext: Sendable {
     cloudRequests.append(CloudRequest(id: id, operation: operation))
   }
 
-  /// How many calls for the key in work are not answered.
+  /// The number of pending calls for the current key.
   public var outstanding: Int {
     key.flatMap { lanes[lane].running[$0]?.outstanding } ?? 0
   }
@@ -164,11 +165,11 @@ public struct ControllerContext: Sendable {
   mutating func takeCloudRequests(into buffer: inout [CloudRequest]) {
     guard !cloudRequests.isEmpty else { return }
     buffer.append(contentsOf: cloudRequests)
-    // A burst's room is given back: every copy of the world would hold it.
+    // Free the capacity left by a burst, or every copy of the world would retain it.
     cloudRequests.removeAll(keepingCapacity: cloudRequests.capacity <= 16)
   }
 
-  // MARK: Telling
+  // MARK: Events and trace
 
   /// Records an Event about an object.
   public mutating func event(
@@ -188,7 +189,7 @@ public struct ControllerContext: Sendable {
     send(turn, of: lane)
   }
 
-  /// Sends an Event of a controller that is due.
+  /// Sends a controller's next Event request, if there is one.
   mutating func send(_ turn: EventTurn?, of lane: Int) {
     guard let turn else { return }
     let call = ControllerCall(
@@ -216,7 +217,7 @@ public struct ControllerContext: Sendable {
     decide(subject, Note.ControllerAction.other(AnyControllerDecision(decision)), basis)
   }
 
-  /// Adds something noticed to the trace.
+  /// Adds an observation to the trace.
   public mutating func notice(
     _ subject: ObjectReference, _ action: Note.ControllerAction, _ basis: Basis? = nil
   ) {

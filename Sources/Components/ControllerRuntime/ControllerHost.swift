@@ -14,7 +14,7 @@ public struct ControllerHost: Sendable {
     /// The identity in the lease: host name and a unique suffix.
     public var identity: String
     public var seed: UInt64
-    /// Requests a second for each controller's client, and how many may be saved up.
+    /// The QPS and burst limits of each controller's client.
     public var qps = 20
     public var burst = 30
     public var election = LeaderElector.Timing()
@@ -40,7 +40,7 @@ public struct ControllerHost: Sendable {
   static let baseClientTag: UInt8 = 6
   static let eventRetryTag: UInt8 = 7
   static let laneClientTag: UInt8 = 16
-  /// Request numbers are cut into ranges: the elector's, the informers', each controller's.
+  /// The elector, the informers and each controller use separate ranges of request IDs.
   private static let rangeBits: UInt64 = 40
   private static let firstLane: UInt64 = 2
 
@@ -51,10 +51,10 @@ public struct ControllerHost: Sendable {
   private var dormant: [any Controller] = []
   public private(set) var elector: LeaderElector
   public internal(set) var context: ControllerContext
-  /// The newest of any of its controllers; nothing that they do depends on it.
+  /// The latest reconcile of any controller. It does not affect their behavior.
   public private(set) var lastReconcile: Reconcile?
   var base: APIClient<BaseCall>
-  /// Of the process itself; each controller has its own.
+  /// Events of the process itself. Each controller has its own broadcaster.
   var events: EventBroadcaster
   private(set) var electionCalls = LookupTable<RequestID, LeaderElector.Call>()
   private var nextElectionID: RequestID = 1
@@ -64,15 +64,14 @@ public struct ControllerHost: Sendable {
   var informerRequests: KindTable<RequestID> = KindTable(repeating: 0)
   /// The non-essential built-in kinds that have had objects. The owner only appends to it.
   public var kindsInUse: [ResourceKind] = []
-  /// How many of `kindsInUse` this process has looked at.
+  /// How many entries of `kindsInUse` this process has handled.
   var kindsSeen: Int = 0
   private var hasStartedInformers = false
   private var isOver = false
   /// The revision at which this process took the lease.
   private var electedAt: Int64 = .max
 
-  /// `controllers` makes the controllers with empty memory: at `init`, and at each start of the
-  /// process.
+  /// `controllers` creates fresh controllers. It is called here and on every process start.
   public init(_ config: Config, controllers: @escaping @Sendable () -> [any Controller]) {
     precondition(!config.process.isEmpty && !config.identity.isEmpty, "a process without a name")
     self.config = config
@@ -95,7 +94,7 @@ public struct ControllerHost: Sendable {
 
   public var isLeader: Bool { elector.isLeader }
 
-  /// Lets the cache of a kind take over the storage of an API server's objects.
+  /// Saves memory by sharing a kind's cached objects with an API server.
   public mutating func share<Key: Comparable & Sendable>(
     _ kind: ResourceKind, with objects: PersistentMap<Key, APIObject>
   ) {
@@ -105,7 +104,7 @@ public struct ControllerHost: Sendable {
     }
   }
 
-  // MARK: The door
+  // MARK: Entry point
 
   /// Handles one event.
   public mutating func step(
@@ -131,7 +130,7 @@ public struct ControllerHost: Sendable {
     if elector.isLeader { runAll() }
   }
 
-  /// Handles an answer of the cloud.
+  /// Handles a response from the cloud.
   public mutating func step(
     _ response: CloudResponse, at time: HostTime, into effects: inout Effects
   ) {
@@ -155,7 +154,6 @@ public struct ControllerHost: Sendable {
   private mutating func restart() {
     isOver = false
     hasStartedInformers = false
-    // The generator goes on: a restarted process must not repeat its predecessor's draws.
     elector = LeaderElector(elector.config)
     electionCalls.removeAll()
     base = Self.baseClient(config)
@@ -243,7 +241,7 @@ public struct ControllerHost: Sendable {
     if let (request, call) = elector.tick(context.time, seed: config.seed) {
       sendElection(request, call)
     }
-    // While a call is out `nextDue` may be past: then look again in a second.
+    // `nextDue` may be in the past while a call is pending. If so, check again in a second.
     var wait = elector.nextDue - context.now
     if wait <= .zero { wait = .seconds(1) }
     if elector.isLeader {
@@ -252,8 +250,8 @@ public struct ControllerHost: Sendable {
     context.effects.arm(TimerID(tag: Self.electionTag), after: wait)
   }
 
-  /// The elector has a client of its own, so that no backlog of work delays a renewal; its time-out
-  /// is half the renew deadline.
+  /// The elector has its own client, so that a backlog cannot delay a renewal. Its timeout is half
+  /// the renew deadline.
   private mutating func sendElection(_ request: APIRequest, _ call: LeaderElector.Call) {
     let id = nextElectionID
     nextElectionID += 1
@@ -343,7 +341,7 @@ public struct ControllerHost: Sendable {
     if wasSynced || kind.isEssential {
       deliver(kind, deltas)
     } else {
-      // A late informer lists objects that a real one would have watched being written.
+      // A real informer would have seen these objects on its watch, so trace each to its write.
       for delta in deltas {
         let revision: Int64 = delta.object.resourceVersion
         context.effects.because(
@@ -400,7 +398,7 @@ public struct ControllerHost: Sendable {
   }
 
   private mutating func handle(_ id: RequestID, _ response: APIResponse) {
-    // client-go logs warnings, and hands on the answer.
+    // client-go only logs warnings, and returns the response.
     if case .warned(_, let answer) = response { return handle(id, answer) }
     let range = id >> Self.rangeBits
     switch range {
@@ -472,7 +470,7 @@ public struct ControllerHost: Sendable {
     proceed(lane, key)
   }
 
-  /// After a reconcile or an answer: makes the next call in line, or takes the key out of work.
+  /// Makes the key's next queued call, or finishes the key. Runs after a reconcile or a response.
   private mutating func proceed(_ lane: Int, _ key: ObjectReference) {
     guard let running = context.lanes[lane].running[key], running.outstanding == 0 else { return }
     if running.failure == nil, let (request, step) = running.next.first {
@@ -510,8 +508,8 @@ public struct ControllerHost: Sendable {
     }
   }
 
-  /// A worker does not run in the moment a key is added: the informer's handlers, the scheduler of
-  /// goroutines and the other workers come first. What arrives meanwhile is handled as one.
+  /// Schedules a worker after a short delay, which models informer handlers and goroutine
+  /// scheduling. Changes that arrive in the meantime are coalesced.
   private mutating func wake(_ lane: Int) {
     let waiting = context.lanes.withUnsafeBufferPointer { $0[lane].queue.count }
     guard waiting > 0, context.lanes[lane].wakeAt == nil,
@@ -524,7 +522,7 @@ public struct ControllerHost: Sendable {
   }
 
   private mutating func run(_ lane: Int) {
-    // A key that makes no call and adds itself again would go round for ever: one step may not.
+    // Limit the work per step, or a key that requeues itself without a call would loop forever.
     var budget = context.lanes[lane].queue.count + 64
     var round: Reconcile?
     while budget > 0, context.lanes[lane].running.count < context.lanes[lane].workers,

@@ -20,7 +20,7 @@ extension ControllerHost {
     let name: String = delta.object.key.name
     let before: ResourceKind? = context.registry.customKinds.first { $0.groupResource == name }
     if case .deleted = delta {
-      // Its objects went first, but their watch may be behind this one.
+      // The definition's objects were deleted first, but their watch may lag behind this one.
       if let before, context.informerOfKind[before] >= 0,
         delta.object.metadata.deletionTimestamp != nil
       {
@@ -37,7 +37,7 @@ extension ControllerHost {
     if let after { startInformer(after) } else if let before { stopInformer(before) }
   }
 
-  /// False for the position of an informer that was stopped.
+  /// False if the informer at this index was stopped.
   func isActive(informer index: Int) -> Bool {
     context.informerOfKind[context.informers[index].kind] == index
   }

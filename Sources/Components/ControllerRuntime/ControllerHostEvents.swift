@@ -3,7 +3,7 @@ import KubeAPI
 
 // The Events of a process and of its controllers, each of which has a broadcaster of its own.
 extension ControllerHost {
-  /// The payload of the retry timer of the process' own Events; otherwise it is the lane.
+  /// The retry timer's payload for the process's own Events. Controllers use their lane index.
   static let ownEvents: UInt64 = (1 << 56) - 1
 
   /// Sends an Event of the process itself.

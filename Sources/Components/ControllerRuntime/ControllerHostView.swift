@@ -5,13 +5,13 @@ import KubeAPI
 public struct ControllerHostView: Sendable {
   public struct Controller: Sendable {
     public var name: String
-    /// The kinds whose changes it wants.
+    /// The kinds that the controller observes.
     public var watches: [ResourceKind]
-    /// Keys in line, in work, and waiting for their time.
+    /// The numbers of keys that are queued, in progress and delayed.
     public var queued: Int
     public var inWork: Int
     public var delayed: Int
-    /// The first keys in line.
+    /// The keys at the front of the queue.
     public var next: [ObjectReference]
     /// Requests held back by the client's rate limit.
     public var heldBack: Int
@@ -87,13 +87,12 @@ extension ControllerHost: Digestible {
 }
 
 extension ControllerHost {
-  /// Until when some controller's spam filter swallows what it says about an object; nil where all
-  /// let it pass.
+  /// Until when any controller's spam filter drops Events about an object; nil if none does.
   public func eventsHeldUntil(about object: APIObject, at now: Tick) -> Tick? {
     context.lanes.compactMap { $0.events.heldUntil(about: object, at: now) }.max()
   }
 
-  /// How many Events its controllers have not got rid of, and how often one was tried in vain.
+  /// The number of undelivered Events, and the most failed attempts of any one of them.
   public var heldEvents: (count: Int, failures: Int) {
     let all = context.lanes.map(\.events) + [events]
     return (all.reduce(0) { $0 + $1.count }, all.map(\.failures).max() ?? 0)

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// An object that a controller has done its part for, but that is not yet in its desired state.
+/// An object that a controller has acted on, but that is not yet in its desired state.
 public struct ControllerWait: Sendable {
   public let subject: ObjectReference
   public let desired: Int

@@ -1,9 +1,9 @@
 import Basics
 import KubeAPI
 
-// What a process of controllers waits for, read off its state: nothing here changes anything.
+// Read-only queries for the timers and deadlines of a controller process.
 extension ControllerHost {
-  /// What a timer in line for this process is for; nil where it ignores it when it comes.
+  /// Describes a pending timer; nil if the process will ignore it when it fires.
   public func purpose(of timer: TimerID) -> Deadline? {
     switch timer.tag {
     case Self.electionTag:
@@ -20,7 +20,7 @@ extension ControllerHost {
       return Deadline(
         .backoff, "lists or watches \(context.informers[at].kind.plural) again after its back-off")
     case Self.queueTag:
-      // The queue's delayed keys are told one by one by `deadlines`.
+      // Delayed keys are reported individually by `deadlines`.
       let lane = Int(timer.payload)
       guard context.lanes.indices.contains(lane), context.lanes[lane].wakeAt != nil else {
         return nil
@@ -53,7 +53,7 @@ extension ControllerHost {
     }
   }
 
-  /// The times kept in mind: leases, keys that wait, and what each controller counts.
+  /// The deadlines of the leader lease, the delayed keys and each controller.
   public func deadlines(folding: Bool, silentNodes: Set<String> = []) -> [Deadline] {
     var list = DeadlineList(folding: folding, silentNodes: silentNodes)
     if let lease = elector.deadline { list.add(lease) }
@@ -62,7 +62,8 @@ extension ControllerHost {
       let first: Int = list.items.count
       for (key, due, cause) in lane.queue.delayedKeys {
         var item = controllers[at].purpose(ofDelayed: key) ?? purpose(lane, key)
-        // It may come earlier than wanted, left over from what was called off: then it waits on.
+        // A stale queue entry may fire before the controller's own due time, so report the later
+        // one.
         item.due = max(item.due, due)
         item.subject = item.subject ?? key
         item.cause = cause
@@ -83,7 +84,7 @@ extension ControllerHost {
 }
 
 extension ControllerHost {
-  /// What the process's shared informers hold of an object; nil where none of them watches its kind.
+  /// The object as the shared informers have cached it; nil if none watches its kind.
   public func cached(_ reference: ObjectReference) -> CachedObject? {
     context.informers.first { $0.kind == reference.kind }.flatMap { $0.cached(reference) }
   }

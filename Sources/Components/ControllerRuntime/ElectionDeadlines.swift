@@ -1,14 +1,14 @@
 import Basics
 import KubeAPI
 
-// What a contender for a Lease waits for, read off its state.
+// Read-only queries for the deadlines of a leader election.
 extension LeaderElector {
   /// The Lease it contends for.
   public var leaseReference: ObjectReference {
     ObjectReference(.lease, ObjectKey(namespace: config.namespace, name: config.leaseName))
   }
 
-  /// What its retry timer is for.
+  /// Describes the retry timer.
   public var retryPurpose: Deadline {
     isLeader
       ? Deadline(.lease, leaseReference, "renews its lease (retryPeriod)", isRoutine: true)
@@ -16,7 +16,7 @@ extension LeaderElector {
         .election, leaseReference, "checks the lease again (retryPeriod)", isRoutine: true)
   }
 
-  /// When it stops leading, or may begin to; nil while neither is in sight.
+  /// When it loses leadership or may take over; nil if neither is pending.
   public var deadline: Deadline? {
     if let at = lossAt {
       return Deadline(

@@ -1,17 +1,17 @@
 import Basics
 import KubeAPI
 
-/// A component's Events on their way to the API server, as client-go's broadcaster takes them there
-/// (`tools/record`): one at a time, in the order in which they were said. While no server can be
-/// reached the one in hand is tried 12 times, 10 s apart, and up to 1,000 wait behind it; what is
-/// said beyond that is dropped. What a server refuses, for whatever reason, is not tried again.
+/// Sends a component's Events to the API server one at a time and in order, like client-go's
+/// broadcaster (`tools/record`). If no server is reachable, it tries the current Event 12 times, 10
+/// s apart. Up to 1,000 more are queued, and the rest are dropped. An Event that the server rejects
+/// is not retried.
 ///
-/// The owner sends each `EventTurn` it is given, and hands back the answer.
+/// The owner sends each `EventTurn` that it gets, and passes back the response.
 public struct EventBroadcaster: Sendable {
   private struct Attempt: Sendable {
     var correlated: EventRecorder.Correlated
     var cause: TraceID
-    /// How often it was sent in vain.
+    /// The number of failed attempts.
     var failures = 0
 
     var turn: EventTurn { EventTurn(request: correlated.request, cause: cause) }
@@ -23,26 +23,25 @@ public struct EventBroadcaster: Sendable {
 
   private var recorder: EventRecorder
   private var queue = BoundedQueue<EventRecorder.Said>(capacity: Self.maxQueued)
-  /// In a box: it is large, there as a rule is none, and each controller of each process has a
-  /// broadcaster.
+  /// Boxed, because it is large and usually nil, and every controller has a broadcaster.
   private var inHand: Shared<Attempt>?
   private var attempt: Attempt? {
     get { inHand?.wrappedValue }
     set { inHand = newValue.map { Shared(wrappedValue: $0) } }
   }
 
-  /// - Parameter component: the source of the Events, with the host it is on where they tell it.
+  /// `component` and the optional `host` form the source of the Events.
   public init(component: String, host: String = "") {
     recorder = EventRecorder(component: component, host: host)
   }
 
-  /// Those that wait, with the one in hand.
+  /// The number of queued Events, including the one being sent.
   public var count: Int { queue.count + (inHand == nil ? 0 : 1) }
 
-  /// How often the one in hand was sent in vain.
+  /// The number of failed attempts for the Event being sent.
   public var failures: Int { attempt?.failures ?? 0 }
 
-  /// Says something about an object.
+  /// Records an Event about an object.
   public mutating func record(
     _ object: APIObject, fieldPath: String = "", type: String = "Normal", reason: String,
     message: String, at time: HostTime, because cause: TraceID
@@ -52,7 +51,7 @@ public struct EventBroadcaster: Sendable {
       at: time, because: cause)
   }
 
-  /// The same about an object known by reference only.
+  /// Records an Event about an object known only by reference.
   public mutating func record(
     _ target: TargetReference, type: String = "Normal", reason: String, message: String,
     at time: HostTime, because cause: TraceID
@@ -66,9 +65,9 @@ public struct EventBroadcaster: Sendable {
     return take(said, at: time.monotonic).map { EventTurn(request: $0.request, cause: nil) }
   }
 
-  /// The answer to the request in hand.
+  /// Handles the response to the current request.
   ///
-  /// - Parameter luck: what the first wait is drawn from, so that not all come back at once.
+  /// - Parameter seed: randomizes the first retry delay, so that clients do not all retry at once.
   public mutating func answered(
     _ response: APIResponse, at now: Tick, seed: UInt64
   ) -> EventTurn.Next {
@@ -88,15 +87,15 @@ public struct EventBroadcaster: Sendable {
     return .wait(draws.span(.zero, Self.sleep))
   }
 
-  /// The wait is over.
+  /// The request to resend after the retry delay.
   public func retry() -> EventTurn? { attempt?.turn }
 
-  /// When the next Event about an object may be written; nil where the spam filter lets it pass now.
+  /// When the spam filter will next allow an Event about an object; nil if it allows one now.
   public func heldUntil(about object: APIObject, at now: Tick) -> Tick? {
     recorder.heldUntil(about: object, at: now)
   }
 
-  /// What the timer of `retry` is for.
+  /// Describes the retry timer.
   public func purposeOfRetry(_ subject: ObjectReference? = nil) -> Deadline? {
     guard let attempt, attempt.failures > 0 else { return nil }
     let more = queue.isEmpty ? "" : ", \(queue.count) wait behind it"
@@ -110,7 +109,7 @@ public struct EventBroadcaster: Sendable {
     while let said = queue.pop() {
       if let turn = take(said, at: now) { return .send(turn) }
     }
-    // A thousand kubelets would each keep the room that their boot's Events needed.
+    // Free the queue's capacity, or every kubelet would retain it after its startup Events.
     queue = BoundedQueue(capacity: Self.maxQueued)
     return .nothing
   }

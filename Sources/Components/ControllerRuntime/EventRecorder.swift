@@ -2,26 +2,26 @@ import Basics
 import KubeAPI
 import PersistentCollections
 
-/// Makes Event objects and correlates repeats (client-go's `tools/record`): the same event again
-/// raises `count` by a patch; ten similar ones within ten minutes become a combined one; a source
-/// that says more than 25 things of one type about one object is held to one per 5 minutes.
+/// Builds Event objects and correlates repeats (client-go's `tools/record`). A repeated Event
+/// increments `count` with a patch. Ten similar Events within ten minutes are combined. After 25
+/// Events of one type about one object, a source is limited to one every 5 minutes.
 struct EventRecorder: Sendable {
-  /// What a component said, before anybody looked whether it said it before.
+  /// An Event as the component reported it, before correlation.
   struct Said: Sendable {
     var target: TargetReference
     var type: String
     var reason: String
     var message: String
     var time: HostTime
-    /// What made it say so.
+    /// The trace record that caused the Event.
     var cause: TraceID = .none
   }
 
-  /// What is to be asked of the API server for something said.
+  /// The API request that stores an Event.
   struct Correlated: Sendable {
     var request: APIRequest
-    /// The same as a whole Event, to be created where the one to be patched is gone; nil where
-    /// `request` creates it.
+    /// The create request to use if the Event to patch is gone; nil if `request` is already a
+    /// create.
     var whole: APIRequest?
   }
 
@@ -31,13 +31,12 @@ struct EventRecorder: Sendable {
     let first: Timestamp
   }
   private struct Similar: Sendable {
-    /// Digests of the different messages: the first, and as a rule the only one, in place.
+    /// Digests of the distinct messages. The first is stored inline, as there is usually only one.
     var message: Digest
     var others: [Digest] = []
     var last: Tick
 
-    /// Takes one more in, and says whether there are ten different ones with it, of which the oldest
-    /// then goes.
+    /// Adds a message. If there are now ten distinct ones, drops the oldest and returns true.
     mutating func reachesLimit(adding digest: Digest) -> Bool {
       if digest != message, !others.contains(digest) { others.append(digest) }
       guard others.count >= 9 else { return false }
@@ -50,12 +49,12 @@ struct EventRecorder: Sendable {
   let host: String
   private let reporter: Shared<Event.Reporter>
   private var names = EventNames()
-  // Hash tables of a kubelet's few dozen entries would be less than half full.
+  // Not hash tables, which would be over half empty with a kubelet's few dozen entries.
   private var seen: PersistentMap<UInt64, Seen> = PersistentMap()
   private var similar: PersistentMap<UInt64, Similar> = PersistentMap()
-  /// The event before: the next is often about the same object.
+  /// The previous Event. The next one is often about the same object.
   private var previous: Event?
-  /// The texts said last: a kubelet says the same of each of a hundred pods.
+  /// Recent strings, for reuse: a kubelet reports the same text for each of its pods.
   private var texts: [String] = []
   private var spam = LookupTable<Digest, TokenBucketPerFiveMinutes>()
 
@@ -70,18 +69,17 @@ struct EventRecorder: Sendable {
     self.reporter = Shared(wrappedValue: reporter)
   }
 
-  /// The request that records something said, or nil where the spam filter swallows it. It is counted
-  /// in any case, so that the next one that passes tells how often it was.
+  /// The request that stores an Event; nil if the spam filter drops it. A dropped Event is still
+  /// counted, so the next one that passes has the right `count`.
   mutating func correlate(_ said: Said, at now: Tick) -> Correlated? {
     let target = said.target
-    // The keys are digests of what client-go joins to strings: there are thousands of them, and
-    // nobody reads them.
+    // client-go joins these fields into string keys. Digests are smaller, and there are thousands.
     let source = Self.spamKey(target, said.type)
     var key = source
     key.combine(said.reason)
     let isCombined = isOneOfMany(key, said.message, now)
     let text = isCombined ? "(combined from similar events): " + said.message : said.message
-    // What is combined is one Event, whatever it says last.
+    // Combined Events share one key, whatever their message.
     if !isCombined {
       key.combine(target.fieldPath)
       key.combine(text)
@@ -114,7 +112,7 @@ struct EventRecorder: Sendable {
     return passes ? correlated : nil
   }
 
-  /// What the spam filter counts together: one source's Events of one type about one object.
+  /// The spam filter's key: the source, the object and the Event type.
   private static func spamKey(_ target: TargetReference, _ type: String) -> Digest {
     var key = Digest()
     target.combineIdentity(into: &key)
@@ -144,7 +142,7 @@ struct EventRecorder: Sendable {
     return request
   }
 
-  /// `text`, or the same said before: equal texts of an hour's events need one string.
+  /// Interns `text`, so that Events with equal text share one string.
   private mutating func shared(_ text: String) -> String {
     if let known = texts.first(where: { $0 == text }) { return known }
     if texts.count == Self.rememberedTexts { texts.removeFirst() }
@@ -154,15 +152,15 @@ struct EventRecorder: Sendable {
 
   private static let rememberedTexts = 8
 
-  /// When the next Event about an object may be written, of the type that waits longest; nil where the
-  /// spam filter lets both types pass now.
+  /// When the spam filter will next allow both Normal and Warning Events about an object; nil if it
+  /// allows both now.
   func heldUntil(about object: APIObject, at now: Tick) -> Tick? {
     ["Normal", "Warning"].compactMap {
       spam[Self.spamKey(TargetReference(object), $0)]?.emptyUntil(now)
     }.max()
   }
 
-  /// EventAggregator: from ten different messages within 600 s on they are one.
+  /// Whether to combine the Event: true from ten distinct messages within 600 s (EventAggregator).
   private mutating func isOneOfMany(_ key: Digest, _ message: String, _ now: Tick) -> Bool {
     var digest = Digest()
     digest.combine(message)
@@ -176,14 +174,14 @@ struct EventRecorder: Sendable {
   }
 }
 
-/// The spam filter's bucket: 25 at once, then one in 300 s.
+/// The spam filter's bucket: a burst of 25, then one token every 300 s.
 struct TokenBucketPerFiveMinutes: Sendable {
   private var tokens = 25
   private var filledAt: Tick
 
   init(at now: Tick) { filledAt = now }
 
-  /// When the next token comes, where there is none.
+  /// When the next token arrives; nil if one is available now.
   func emptyUntil(_ now: Tick) -> Tick? {
     let next = filledAt + .seconds(300)
     return tokens > 0 || next <= now ? nil : next

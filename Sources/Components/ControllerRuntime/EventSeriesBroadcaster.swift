@@ -1,30 +1,30 @@
 import Basics
 import KubeAPI
 
-/// Events of the newer API (`events.k8s.io/v1`, client-go's `tools/events`), as the scheduler writes
-/// them: each on its own, tried 12 times about 10 s apart while no server can be reached. The same
-/// about the same revision of an object is a series: its second observation is written at once, the
-/// others after 30 minutes or when the series has been over for 6.
+/// Sends `events.k8s.io/v1` Events, as the scheduler does (client-go's `tools/events`). Each is
+/// sent independently, and tried 12 times about 10 s apart if no server is reachable. Repeats about
+/// the same revision of an object form a series. The second occurrence is written at once; later
+/// ones every 30 minutes, or after 6 minutes without a repeat.
 ///
-/// The owner sends each `EventTurn` it is given, and hands back the answer with the turn's number.
+/// The owner sends each `EventTurn` that it gets, and passes back the response with its number.
 public struct EventSeriesBroadcaster: Sendable {
   private struct Attempt: Sendable {
     var request: APIRequest
-    /// The whole Event, where `request` patches it.
+    /// The create request to fall back on, if `request` is a patch.
     var whole: APIRequest?
-    /// Whether it tells of a series, even if it has come to be created anew.
+    /// Whether the Event is a series, even after the patch has fallen back to a create.
     var isSeries: Bool
     var cause: TraceID
     var failures = 0
   }
 
-  /// A series that was not observed for so long is over.
+  /// A series ends after this long without a repeat.
   public static let finishTime = Span.minutes(6)
-  /// A series that goes on is written again after so long, or it would be gone with its TTL.
+  /// An ongoing series is rewritten at this interval, so that its TTL does not expire.
   public static let refreshTime = Span.minutes(30)
 
   private let reporter: Shared<Event.Reporter>
-  /// The Events, each with its series, by the digest of what makes two observations the same.
+  /// The Events and their series, keyed by a digest of the fields that identify a repeat.
   private var known = LookupTable<UInt64, Event>()
   private var attempts = LookupTable<UInt64, Attempt>()
   private var lastNumber: UInt64 = 0
@@ -40,13 +40,13 @@ public struct EventSeriesBroadcaster: Sendable {
     self.reporter = Shared(wrappedValue: reporter)
   }
 
-  /// Those that are under way or wait for another try.
+  /// The number of Events in flight or waiting for a retry.
   public var count: Int { attempts.count }
 
-  /// How often one of them was sent in vain.
+  /// The most failed attempts of any pending Event.
   public var failures: Int { attempts.sortedKeys.compactMap { attempts[$0]?.failures }.max() ?? 0 }
 
-  /// Says something about an object, and what the component was doing (`action`).
+  /// Records an Event about an object. `action` is what the component was doing.
   public mutating func record(
     _ object: APIObject, related: APIObject? = nil, type: String, reason: String, action: String,
     message: String, at time: HostTime, because cause: TraceID
@@ -56,7 +56,7 @@ public struct EventSeriesBroadcaster: Sendable {
       message: message, at: time, because: cause)
   }
 
-  /// The same about an object known by reference only.
+  /// Records an Event about an object known only by reference.
   public mutating func record(
     _ target: TargetReference, related: APIObject? = nil, type: String, reason: String,
     action: String, message: String, at time: HostTime, because cause: TraceID
@@ -84,9 +84,9 @@ public struct EventSeriesBroadcaster: Sendable {
     return write(event, because: cause)
   }
 
-  /// The answer to the request of this number.
+  /// Handles the response to the request with this number.
   ///
-  /// - Parameter luck: what the waits are drawn from, so that not all come back at once.
+  /// - Parameter seed: randomizes the retry delays, so that clients do not all retry at once.
   public mutating func answered(
     _ number: UInt64, _ response: APIResponse, at now: Tick, seed: UInt64
   ) -> EventTurn.Next {
@@ -102,7 +102,7 @@ public struct EventSeriesBroadcaster: Sendable {
       return .send(EventTurn(number: number, request: whole, cause: attempt.cause))
     }
     attempt.failures += 1
-    // A series whose first Event came to be between the patch and the creation is tried again.
+    // Also retry a series whose first Event was stored between the failed patch and the create.
     let mayRetry = status.isTransport || (status.isAlreadyExists && attempt.isSeries)
     guard mayRetry, attempt.failures < EventBroadcaster.maxTries else {
       attempts.removeValue(forKey: number)
@@ -113,12 +113,12 @@ public struct EventSeriesBroadcaster: Sendable {
     return .wait(draws.jitter(EventBroadcaster.sleep, by: Ratio(1, 4)))
   }
 
-  /// The wait of the attempt of this number is over.
+  /// The request to resend after this attempt's retry delay.
   public func retry(_ number: UInt64) -> EventTurn? {
     attempts[number].map { EventTurn(number: number, request: $0.request, cause: $0.cause) }
   }
 
-  /// What the timer of `retry` is for.
+  /// Describes the retry timer.
   public func purposeOfRetry(_ number: UInt64) -> Deadline? {
     guard let attempt = attempts[number], attempt.failures > 0 else { return nil }
     let about = attempt.request.key.name.split(separator: ".").dropLast().joined(separator: ".")
@@ -128,8 +128,8 @@ public struct EventSeriesBroadcaster: Sendable {
         + "\(EventBroadcaster.maxTries))")
   }
 
-  /// Each `finishTime`: series that are over are written for the last time, and everything that was
-  /// said once long ago is forgotten.
+  /// Writes finished series one last time, and forgets old single Events. Call it every
+  /// `finishTime`.
   public mutating func finishSeries(at wall: Timestamp, because cause: TraceID) -> [EventTurn] {
     var turns: [EventTurn] = []
     for key in known.sortedKeys {
@@ -141,7 +141,7 @@ public struct EventSeriesBroadcaster: Sendable {
     return turns
   }
 
-  /// Each `refreshTime`: every series is written as it is.
+  /// Writes the current state of every series. Call it every `refreshTime`.
   public mutating func refreshSeries(because cause: TraceID) -> [EventTurn] {
     var turns: [EventTurn] = []
     for key in known.sortedKeys {
@@ -151,7 +151,7 @@ public struct EventSeriesBroadcaster: Sendable {
     return turns
   }
 
-  /// Begins to write an Event as it is: a series by a patch, unless the first Event is gone.
+  /// Starts writing an Event. A series is patched, with a create as the fallback.
   private mutating func write(_ event: Event, because cause: TraceID) -> EventTurn {
     let metadata = event.metadata
     func request(_ verb: APIRequest.Verb, _ body: APIRequest.Body) -> APIRequest {

@@ -1,25 +1,25 @@
 import Basics
 import KubeAPI
 
-/// A request of a broadcaster, to be sent now.
+/// A request that an Event broadcaster needs its owner to send now.
 public struct EventTurn: Sendable {
-  /// What a broadcaster that sends several at a time knows it by; 0 of one that does not.
+  /// Identifies the request if the broadcaster sends several at once; otherwise 0.
   public var number: UInt64 = 0
   public let request: APIRequest
-  /// What made the component say it; nil for what it handles now.
+  /// The trace record that caused the Event; nil for the current cause.
   public let cause: TraceID?
 
-  /// What is to be done after an answer.
+  /// What the owner must do after a response.
   public enum Next: Sendable {
     case nothing
     case send(EventTurn)
-    /// The server can't be reached: `retry` is to be called after this span.
+    /// The server is unreachable. Call `retry` after this delay.
     case wait(Span)
   }
 }
 
-/// Names of Events: the object's and the time in nanoseconds, in hexadecimal. Virtual time has
-/// microseconds: a counter tells apart what happens within one.
+/// Generates Event names from the object's name and the time in hexadecimal nanoseconds. Virtual
+/// time has microsecond resolution, so a counter keeps the names unique.
 struct EventNames: Sendable {
   private var sequence: UInt64 = 0
 
@@ -44,7 +44,7 @@ extension TargetReference {
     self.fieldPath = fieldPath
   }
 
-  /// Which object it is, whatever its revision.
+  /// Hashes the object's identity, excluding its revision.
   func combineIdentity(into digest: inout Digest) {
     digest.combine(kind)
     digest.combine(namespace)

@@ -2,12 +2,12 @@ import Basics
 import KubeAPI
 import PersistentCollections
 
-/// A reflector with its store: lists, then watches from the list's revision, and lists again when
-/// the watch can't go on (client-go's `tools/cache`).
+/// A reflector with its store (client-go's `tools/cache`). It lists, watches from the list's
+/// revision, and relists if the watch cannot resume.
 ///
-/// The owner gives it every `ClientEvent` that its requests bring and its timers, and gets deltas.
+/// The owner passes in the informer's responses, watch events and timers, and gets deltas back.
 public struct Informer: Sendable {
-  /// What the informer's requests are for, to be kept as (part of) the owner's tag.
+  /// The type of an informer's request. The owner stores it in the request's tag.
   public enum Call: Sendable { case list, watch }
 
   public enum Phase: Sendable { case idle, listing, watching, waiting }
@@ -18,9 +18,9 @@ public struct Informer: Sendable {
   public let labelSelector: LabelSelector?
   public private(set) var store: Store
   public private(set) var phase = Phase.idle
-  /// True once the first list is in: what `cache.WaitForCacheSync` waits for.
+  /// True once the initial list has completed, as in `cache.WaitForCacheSync`.
   public private(set) var hasSynced = false
-  /// The newest revision seen, by which the watch goes on.
+  /// The newest revision seen, from which the watch resumes.
   public private(set) var resourceVersion: Int64 = 0
   /// When the last list, event or bookmark came.
   public private(set) var lastHeard = Tick.zero
@@ -38,7 +38,7 @@ public struct Informer: Sendable {
     store = Store(indices: indices)
   }
 
-  /// Takes over the storage of an API server's objects of this kind where both hold the same.
+  /// Saves memory by sharing equal objects with an API server.
   public mutating func share<Key: Comparable & Sendable>(
     with objects: PersistentMap<Key, APIObject>
   ) {
@@ -52,7 +52,7 @@ public struct Informer: Sendable {
     listFrom = nil
   }
 
-  /// The request to send next, when there is one to send: at the start and after each event.
+  /// The next request to send, if any. Call it at startup and after each event.
   public mutating func nextRequest() -> (APIRequest, Call)? {
     switch phase {
     case .idle:
@@ -76,17 +76,17 @@ public struct Informer: Sendable {
     return request
   }
 
-  /// What the informer wants after an answer: another request at once, or one after a back-off
-  /// (the owner arms a timer and calls `retry`).
+  /// The informer's next action: another request at once, or after a back-off (the owner arms a
+  /// timer and calls `retry`).
   public enum Next: Sendable {
     case nothing
     case send(APIRequest, Call)
     case retry(after: Span)
   }
 
-  /// The answer to the list, or the refusal of a watch.
+  /// Handles a list response, or the rejection of a watch.
   ///
-  /// - Parameter luck: what the owner's chance is drawn from.
+  /// - Parameter seed: the seed for the back-off jitter.
   public mutating func answered(
     _ call: Call, _ response: APIResponse, now: Tick, seed: UInt64
   ) -> (deltas: [Delta], next: Next) {
@@ -110,7 +110,7 @@ public struct Informer: Sendable {
   /// Events of the watch, in order.
   public mutating func received(_ events: [WatchEvent], now: Tick) -> [Delta] {
     lastHeard = now
-    // A watch that brings something is a watch that works: the next failure waits briefly again.
+    // The watch is delivering events, so reset the back-off.
     backoff.forget(0)
     var deltas: [Delta] = []
     deltas.reserveCapacity(events.count)
@@ -138,7 +138,7 @@ public struct Informer: Sendable {
     listFrom = resourceVersion
   }
 
-  /// The watch ended. Without an error it goes on from where it was; 410 means a new list.
+  /// Handles a closed watch. It resumes if there was no error, and relists after a 410.
   public mutating func closed(_ status: APIStatus?, now: Tick, seed: UInt64) -> Next {
     guard let status else {
       phase = .watching
@@ -147,7 +147,7 @@ public struct Informer: Sendable {
     return failed(status, now, seed)
   }
 
-  /// The connection is gone: a lost watch resumes, a lost list is made again, after a back-off.
+  /// Handles a lost connection. After a back-off, the watch resumes or the list is repeated.
   public mutating func disconnected(now: Tick, seed: UInt64) -> Next {
     switch phase {
     case .idle, .waiting: return .nothing
@@ -173,7 +173,7 @@ public struct Informer: Sendable {
   private mutating func failed(_ status: APIStatus?, _ now: Tick, _ seed: UInt64) -> Next {
     if let status, status.reason == .expired || status.reason == .gone || status.code == 410 {
       mustList = true
-      // As reflector.relistResourceVersion: after "too old" the most recent is asked for.
+      // After "too old", list at the most recent version, like reflector.relistResourceVersion.
       listFrom = nil
     }
     phase = .waiting
@@ -183,7 +183,7 @@ public struct Informer: Sendable {
 }
 
 extension Informer {
-  /// What this cache holds of an object; nil for another kind, and before the first list.
+  /// The cached state of an object; nil for another kind, or before the initial list.
   public func cached(_ reference: ObjectReference) -> CachedObject? {
     guard reference.kind == kind, hasSynced else { return nil }
     return CachedObject(

@@ -7,11 +7,11 @@ import KubeAPI
 /// record has not changed for a full lease duration since it first saw it. Clock offsets don't
 /// matter; clock rates do. The algorithm gives no fencing.
 public struct LeaderElector: Sendable {
-  /// The spans that candidates agree on; the defaults are those of all three components that elect.
+  /// The election timings. The scheduler and both controller managers have the same defaults.
   public struct Timing: Sendable {
-    /// `--leader-elect-lease-duration`: how long a lease is left alone after its last renewal.
+    /// `--leader-elect-lease-duration`: how long candidates wait after the last renewal.
     public var leaseDuration = Span.seconds(15)
-    /// `--leader-elect-renew-deadline`: how long a leader tries a renewal before it ends.
+    /// `--leader-elect-renew-deadline`: how long a leader tries to renew before it gives up.
     public var renewDeadline = Span.seconds(10)
     /// `--leader-elect-retry-period`: the wait between two tries.
     public var retryPeriod = Span.seconds(2)
@@ -32,7 +32,7 @@ public struct LeaderElector: Sendable {
 
   public enum Call: Sendable { case get, create, update }
 
-  /// What came of an event.
+  /// The effect of an event on leadership.
   public enum Outcome: Sendable, Equatable {
     case nothing
     case startedLeading
@@ -48,11 +48,11 @@ public struct LeaderElector: Sendable {
   public private(set) var observedAt = Tick.zero
   private var observed: Lease?
   private var observedRevision: Int64 = 0
-  /// From whom the lease was taken over, after how much silence, and the last renewal seen.
+  /// After a takeover: the previous holder, how long it had not renewed, and its last revision.
   private var taken: (holder: String, silence: Span, revision: Int64)?
   private var isCalling = false
   private var renewedAt = Tick.zero
-  /// Since when a leader tries the renewal in hand; nil while it rests between two.
+  /// When the current renewal attempt began; nil between renewals.
   private var renewingSince: Tick?
   private var retryAt = Tick.zero
 
@@ -61,15 +61,15 @@ public struct LeaderElector: Sendable {
   /// When the elector wants `tick` called next.
   public var nextDue: Tick { retryAt }
 
-  /// The time is up for another try: `LeaderElector.tryAcquireOrRenew`. Returns the request to
-  /// send, its tag and whether leadership was lost meanwhile.
+  /// Starts an attempt if one is due (`LeaderElector.tryAcquireOrRenew`). Returns the request to
+  /// send and its tag.
   public mutating func tick(
     _ time: HostTime, seed: UInt64
   ) -> (request: APIRequest, call: Call)? {
     guard !isCalling, time.monotonic >= retryAt else { return nil }
     schedule(time, seed)
     if isLeader, renewingSince == nil { renewingSince = time.monotonic }
-    // The fast path of a leader: update at once on the record it wrote itself, while that holds.
+    // Fast path: a leader whose lease has not expired updates it without reading it first.
     if isLeader, let lease = observed, lease.spec.holderIdentity == config.identity,
       observedAt + duration(of: lease) > time.monotonic
     {
@@ -81,10 +81,11 @@ public struct LeaderElector: Sendable {
     return (get, .get)
   }
 
-  /// True when a leader has tried a renewal for the whole renew deadline.
+  /// Whether a leader has been trying to renew for the whole renew deadline.
   ///
-  /// That begins with the try, a retry period after the last success. Whoever was stopped in
-  /// between goes on as a leader for as long as it then tries, whatever the lease says by now.
+  /// The deadline starts with the attempt, one retry period after the last success. A process that
+  /// was paused between attempts therefore acts as leader until its next attempt times out, even if
+  /// another process now holds the lease.
   public func hasLost(at now: Tick) -> Bool {
     guard isLeader, let renewingSince else { return false }
     return now - renewingSince >= config.timing.renewDeadline
@@ -100,8 +101,8 @@ public struct LeaderElector: Sendable {
     isLeader ? (renewingSince ?? retryAt) + config.timing.renewDeadline : nil
   }
 
-  /// When a candidate may take the lease over if the holder it sees does not renew it; nil for the
-  /// holder, and where no lease was seen.
+  /// When a candidate may take over if the holder does not renew; nil for the holder, or if no
+  /// lease has been seen.
   public var takeoverAt: Tick? {
     guard !isLeader, let lease = observed, observedHolder != config.identity else { return nil }
     return observedAt + duration(of: lease)
@@ -109,8 +110,8 @@ public struct LeaderElector: Sendable {
 
   public mutating func resign() { isLeader = false }
 
-  /// Gives the lease up (`ReleaseOnCancel`): no holder, and a duration of 1 s, so that the next
-  /// candidate need not wait. Nil where it is not held.
+  /// Releases the lease (`ReleaseOnCancel`) by clearing the holder and setting a 1 s duration, so
+  /// that the next candidate need not wait. Returns nil if this process does not hold it.
   public mutating func release(_ time: HostTime) -> APIRequest? {
     guard isLeader, let lease = observed, lease.spec.holderIdentity == config.identity else {
       return nil
@@ -127,7 +128,7 @@ public struct LeaderElector: Sendable {
     return request
   }
 
-  /// The answer to a call. May ask for another one at once.
+  /// Handles the response to a call. May return another request to send at once.
   public mutating func answered(
     _ call: Call, _ response: APIResponse, _ time: HostTime
   ) -> (next: (request: APIRequest, call: Call)?, outcome: Outcome) {
@@ -158,7 +159,7 @@ public struct LeaderElector: Sendable {
       isLeader = true
       return (nil, .startedLeading)
     case (.update, .status(let status)) where status.isConflict && isLeader:
-      // Somebody wrote the lease in between: look again instead of trusting the copy.
+      // Another process wrote the lease, so discard the cached copy and read it again.
       observed = nil
       isCalling = true
       let get = APIRequest(.get, .lease, namespace: config.namespace, name: config.leaseName)

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// What an API client holds back, and until when.
+/// An API client's token bucket, and the requests waiting for a token.
 @usableFromInline struct RateLimit: Sendable {
   @usableFromInline struct Waiting: Sendable {
     @usableFromInline var id: RequestID
@@ -23,12 +23,12 @@ import KubeAPI
 
   init(bucket: TokenBucket) { self.bucket = bucket }
 
-  /// Whether a new request may be sent at once: none waits before it, and there is a token.
+  /// Takes a token for a new request, if one is available and no other request is waiting.
   @inlinable mutating func letsGo(at now: Tick) -> Bool {
     waiting.isEmpty && bucket.take(at: now)
   }
 
-  /// The next that may go now.
+  /// Dequeues the next request if a token is available.
   @inlinable mutating func next(at now: Tick) -> Waiting? {
     guard !waiting.isEmpty, bucket.take(at: now) else { return nil }
     return waiting.pop()

@@ -1,10 +1,10 @@
 import Basics
 import KubeAPI
 
-/// What the workers of one controller took out of their queue at one moment, and began to do about
-/// it. Many find nothing to do, and so leave no record in the trace.
+/// The keys that a controller's workers dequeued at one instant, and the first request they made.
+/// Many reconciles do nothing, and so leave no record in the trace.
 public struct Reconcile: Sendable, Equatable {
-  /// What a controller asks for.
+  /// A summary of a controller's request.
   public enum Request: Sendable, Equatable {
     case api(APIRequest.Verb, ResourceKind, APIRequest.Subresource?)
     case cloud
@@ -12,13 +12,13 @@ public struct Reconcile: Sendable, Equatable {
 
   /// The controller's name: `replicaset-controller`.
   public let controller: String
-  /// By the monotonic clock of its host.
+  /// The time on the host's monotonic clock.
   public let at: Tick
   /// The key that `request` was made for; without one, the first key.
   public private(set) var key: ObjectReference
-  /// How many keys were taken: each of the workers takes its own.
+  /// How many keys the workers dequeued in total.
   public private(set) var keys = 0
-  /// The first that was made, Events aside; its answer may lead to more.
+  /// The first request made, excluding Events. Its response may lead to more.
   public private(set) var request: Request?
 
   /// Counts a key that a worker has looked at.

@@ -26,7 +26,7 @@ public struct Store: Sendable {
     case nodeName
     /// Objects by the UID of each owner.
     case ownerUID
-    /// The same with their keys alone: for what is written all the time and hardly ever looked for.
+    /// Like `ownerUID`, but stores only keys. For kinds that change often and are rarely looked up.
     case ownerOfKeys
   }
 
@@ -40,8 +40,7 @@ public struct Store: Sendable {
 
   public var count: Int { objects.count }
 
-  /// Takes over the storage of an API server's objects of this kind where both hold the same: what
-  /// this one holds does not change.
+  /// Saves memory by sharing equal objects with an API server. The contents do not change.
   mutating func share<Key: Comparable & Sendable>(with others: PersistentMap<Key, APIObject>) {
     objects.shareValues(with: others) { $0 === $1 }
   }
@@ -76,7 +75,7 @@ public struct Store: Sendable {
     return keysByOwner[uid].map { Array($0.keys) } ?? []
   }
 
-  /// Puts or replaces an object; nil where the store already holds this very revision of it.
+  /// Adds or replaces an object. Returns nil if the store already has this revision of it.
   public mutating func put(_ object: APIObject) -> Delta? {
     let key = object.key
     let old = objects.updateValue(object, forKey: key)
@@ -91,7 +90,7 @@ public struct Store: Sendable {
     return .deleted(old)
   }
 
-  /// Makes the store hold exactly `list`; returns what that changed, in the order of the keys.
+  /// Replaces the contents with `list`. Returns the changes in key order.
   public mutating func replace(_ list: [APIObject]) -> [Delta] {
     var deltas: [Delta] = []
     var wanted = LookupSet<ObjectKey>()

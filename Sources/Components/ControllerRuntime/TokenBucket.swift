@@ -1,8 +1,8 @@
 import Basics
 
-/// client-go's client-side rate limit: `qps` tokens a second, at most `burst` saved up
-/// (`flowcontrol.NewTokenBucketRateLimiter`). Counted in millionths of a token; below zero are
-/// those that are promised and not there yet.
+/// client-go's client-side rate limit: `qps` tokens per second, up to `burst`
+/// (`flowcontrol.NewTokenBucketRateLimiter`). The balance is in millionths of a token, and is
+/// negative while future tokens are reserved.
 public struct TokenBucket: Sendable {
   private let qps: Int64
   private let burst: Int64
@@ -24,15 +24,15 @@ public struct TokenBucket: Sendable {
     return true
   }
 
-  /// Takes a token that may be yet to come, and says how long that is: whoever asks next waits
-  /// behind this one (`Reserve`).
+  /// Reserves a token and returns the wait until it is available. Later callers wait behind this
+  /// one (`Reserve`).
   public mutating func reserve(at now: Tick) -> Span {
     refill(at: now)
     micros -= 1_000_000
     return time(for: -micros)
   }
 
-  /// How long until `take` succeeds, if nobody else takes.
+  /// How long until `take` succeeds, if no other caller takes a token first.
   public func wait() -> Span { time(for: 1_000_000 - micros) }
 
   private func time(for missing: Int64) -> Span {
@@ -41,7 +41,8 @@ public struct TokenBucket: Sendable {
 
   private mutating func refill(at now: Tick) {
     let passed = max(0, (now - filledAt).microseconds)
-    // After so long it is full, whatever was promised.
+    // After a long gap the bucket is full, even with reservations. Testing first avoids an
+    // overflow.
     micros = passed > burst - micros ? burst : min(burst, micros + passed * qps)
     filledAt = now
   }

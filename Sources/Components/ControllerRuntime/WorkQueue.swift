@@ -1,11 +1,11 @@
 import Basics
 
-/// client-go's work queue: a key waits at most once, is never handled by two workers at a time, and
-/// when it is added while being handled it is handled once more afterwards.
+/// client-go's work queue. A key is queued at most once and is never handled by two workers at a
+/// time. A key that is added while being handled is handled again afterwards.
 ///
-/// Retries wait by `ExponentialBackoff` (5 ms to 1000 s per key; the overall limit of 10 a second,
-/// burst 100, applies as in `DefaultTypedControllerRateLimiter`). The owner arms a timer for
-/// `nextDue` and calls `promote` then.
+/// Retries use `ExponentialBackoff` (5 ms to 1000 s per key) and an overall limit of 10 per second
+/// with a burst of 100, like `DefaultTypedControllerRateLimiter`. The owner arms a timer for
+/// `nextDue` and calls `promote` when it fires.
 public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
   private struct Delayed: Sendable {
     var due: Tick
@@ -17,12 +17,12 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
   private var ready: [Key] = []
   private var head = 0
   private var dirty = LookupTable<Key, TraceID>()
-  /// Causes that came to a key which waited already.
+  /// Additional causes for keys that were already queued.
   private var later = LookupTable<Key, [TraceID]>()
   private var processing = LookupSet<Key>()
-  /// By time; an entry that `delayedUntil` no longer agrees with is void.
+  /// Ordered by time. An entry that no longer matches `delayedUntil` is ignored.
   private var delayed: [Delayed] = []
-  /// When the first delayed key is due. Kept, as it is asked for at every event.
+  /// When the first delayed key is due. Cached, because it is read on every event.
   public private(set) var nextDue: Tick?
   private var delayedUntil = LookupTable<Key, (due: Tick, sequence: UInt64)>()
   private var sequence: UInt64 = 0
@@ -37,10 +37,10 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
   public var count: Int { ready.count - head }
   public var inProgress: Int { processing.count }
   public var waiting: Int { delayedUntil.count }
-  /// The first keys in line, for display.
+  /// The keys at the front of the queue, for display.
   public func peek(_ limit: Int) -> [Key] { Array(ready[head...].prefix(limit)) }
 
-  /// The keys that wait for their time, the earliest first.
+  /// The delayed keys, earliest first.
   public var delayedKeys: [(key: Key, due: Tick, cause: TraceID)] {
     delayed.filter(isCurrent).map { ($0.key, $0.due, $0.cause) }
   }
@@ -59,7 +59,7 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
     if !processing.contains(key) { ready.append(key) }
   }
 
-  /// The first few are enough to say that a decision had several causes.
+  /// Records an additional cause for a key. The trace needs only the first few.
   private mutating func remember(_ cause: TraceID, for key: Key) {
     if let known = later[key] {
       guard known.count < 4, !known.contains(cause) else { return }
@@ -69,7 +69,7 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
     }
   }
 
-  /// Takes what else had asked for a key that was just taken into work.
+  /// Removes and returns the additional causes of a key that was just dequeued.
   public mutating func takeCoalesced(_ key: Key) -> [TraceID] {
     later.isEmpty ? [] : later.removeValue(forKey: key) ?? []
   }
@@ -77,7 +77,7 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
   /// Adds `key` at `due`.
   public mutating func add(_ key: Key, at due: Tick, now: Tick, cause: TraceID) {
     if due <= now { return add(key, cause: cause) }
-    // As delayingType: a key that waits already keeps the earlier of the two times.
+    // A key that is already delayed keeps the earlier time, as in client-go's `delayingType`.
     if let until = delayedUntil[key], until.due <= due { return }
     sequence += 1
     delayedUntil[key] = (due, sequence)
@@ -87,7 +87,7 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
     nextDue = delayed[0].due
   }
 
-  /// Takes back what `add(_:at:now:cause:)` has planned for `key`.
+  /// Cancels a delayed add.
   public mutating func withdraw(_ key: Key) { delayedUntil.removeValue(forKey: key) }
 
   /// Adds `key` after its back-off.
@@ -99,7 +99,7 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
   public func retries(_ key: Key) -> Int { backoff.retries(key) }
   public mutating func forget(_ key: Key) { backoff.forget(key) }
 
-  /// Moves what is due into line.
+  /// Moves the delayed keys that are due into the queue.
   public mutating func promote(at now: Tick) {
     var count = 0
     while count < delayed.count, delayed[count].due <= now {
@@ -114,7 +114,7 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
     nextDue = delayed.first?.due
   }
 
-  /// Takes the next key into work.
+  /// Dequeues the next key and marks it as in progress.
   public mutating func get() -> (key: Key, cause: TraceID)? {
     guard head < ready.count else { return nil }
     let key = ready[head]
@@ -131,7 +131,7 @@ public struct WorkQueue<Key: Hashable & Comparable & Sendable>: Sendable {
     return (key, cause)
   }
 
-  /// The worker is through with `key`.
+  /// Marks `key` as no longer in progress.
   public mutating func done(_ key: Key) {
     processing.remove(key)
     if dirty.contains(key) { ready.append(key) }

@@ -3,8 +3,8 @@ import ControllerRuntime
 import KubeAPI
 import PersistentCollections
 
-/// kube-controller-manager: the control loops that come with Kubernetes, in one process, one of
-/// which at a time leads.
+/// kube-controller-manager: runs the built-in control loops in one process. Only the elected leader
+/// is active.
 public struct ControllerManager: Sendable, Digestible {
   public struct Config: Sendable {
     /// The identity in the lease: host name and a unique suffix.
@@ -19,7 +19,7 @@ public struct ControllerManager: Sendable, Digestible {
     public var allocateNodeCIDRs = true
     /// `--terminated-pod-gc-threshold`
     public var terminatedPodThreshold = 12_500
-    /// What `--root-ca-file` holds.
+    /// The contents of `--root-ca-file`.
     public var rootCertificate =
       "-----BEGIN CERTIFICATE-----\norrery simulated cluster root\n-----END CERTIFICATE-----\n"
     /// `--kube-api-qps` and `--kube-api-burst`, for each controller's client.
@@ -47,7 +47,7 @@ public struct ControllerManager: Sendable, Digestible {
     hostConfig.indices = ResourceKind.essential.map { kind in
       switch kind {
       case .pod: (kind, [.nodeName, .ownerUID])
-      // Written all the time by every kubelet.
+      // Kubelets update these constantly, so index only their keys.
       case .lease, .node: (kind, [.ownerOfKeys])
       default: (kind, [.ownerUID])
       }
@@ -94,14 +94,14 @@ public struct ControllerManager: Sendable, Digestible {
     return controllers
   }
 
-  /// The one door: a message, a timer, a start.
+  /// Handles one event. This is the process's only entry point.
   public mutating func step(
     _ event: ClientEvent, at time: HostTime, into effects: inout Effects
   ) {
     host.step(event, at: time, into: &effects)
   }
 
-  /// Lets the cache of a kind take over the storage of an API server's objects.
+  /// Saves memory by sharing a kind's cached objects with an API server.
   public mutating func share<Key: Comparable & Sendable>(
     _ kind: ResourceKind, with objects: PersistentMap<Key, APIObject>
   ) {
@@ -134,12 +134,11 @@ public struct ControllerManager: Sendable, Digestible {
 }
 
 extension ControllerManager {
-  /// Until when some controller's spam filter swallows what it says about an object; nil where all
-  /// let it pass.
+  /// Until when any controller's spam filter drops Events about an object; nil if none does.
   public func eventsHeldUntil(about object: APIObject, at now: Tick) -> Tick? {
     host.eventsHeldUntil(about: object, at: now)
   }
 
-  /// How many Events its controllers have not got rid of, and how often one was tried in vain.
+  /// The number of undelivered Events, and the most failed attempts of any one of them.
   public var heldEvents: (count: Int, failures: Int) { host.heldEvents }
 }

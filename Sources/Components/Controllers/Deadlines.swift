@@ -2,25 +2,26 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-// What the controllers wait for, in the field's words.
+// Describes the controllers' timers and deadlines for display.
 
 extension ControllerManager {
-  /// What a timer in line for this process is for; nil where it ignores it when it comes.
+  /// Describes a pending timer; nil if the process will ignore it when it fires.
   public func purpose(of timer: TimerID) -> Deadline? { host.purpose(of: timer) }
-  /// The times the process keeps in mind without a timer of their own.
-  /// Folding, only the soonest of what is routine of its topic.
+  /// The deadlines that the process tracks without a dedicated timer. With `folding`, each topic
+  /// keeps only its earliest routine deadline.
   ///
-  /// - Parameter silentNodes: those that won't be heard, whatever the controllers know.
+  /// - Parameter silentNodes: nodes whose heartbeats will not arrive, which the controllers may not
+  ///   know yet.
   public func deadlines(folding: Bool, silentNodes: Set<String> = []) -> [Deadline] {
     host.deadlines(folding: folding, silentNodes: silentNodes)
   }
 }
 
 extension CloudControllerManager {
-  /// What a timer in line for this process is for; nil where it ignores it when it comes.
+  /// Describes a pending timer; nil if the process will ignore it when it fires.
   public func purpose(of timer: TimerID) -> Deadline? { host.purpose(of: timer) }
-  /// The times the process keeps in mind without a timer of their own.
-  /// Folding, only the soonest of what is routine of its topic.
+  /// The deadlines that the process tracks without a dedicated timer. With `folding`, each topic
+  /// keeps only its earliest routine deadline.
   public func deadlines(folding: Bool) -> [Deadline] { host.deadlines(folding: folding) }
 }
 
@@ -45,15 +46,15 @@ extension NodeLifecycleController {
     return Deadline(.taint, "\(name) checks the next node queued for a NoExecute taint")
   }
 
-  /// When each node that has not been given up is marked Unknown if no heartbeat comes, and when
-  /// the zones' rates let the next node through.
+  /// Adds when each node will be marked Unknown if it sends no heartbeat, and when each zone's rate
+  /// limit allows the next taint.
   public func addDeadlines(to list: inout DeadlineList, _ context: ControllerContext) {
     let entries = health.entries
     for at in entries.indices where entries[at].standing != .unknown {
       let probedAt = health.probedAt(at)
       let isNew = entries[at].standing == .unheard
       let due = probedAt + (isNew ? config.startupGracePeriod : config.gracePeriod)
-      // A lease is renewed each 10 s and looked at each 5 s: more silence is news.
+      // A lease is renewed every 10 s and checked every 5 s, so a longer silence is not routine.
       let isRoutine =
         context.now - probedAt < .seconds(20) && !list.silentNodes.contains(entries[at].name)
       list.add(.grace, due: due, isRoutine: isRoutine) {
@@ -70,7 +71,7 @@ extension NodeLifecycleController {
       guard let due = zone.queue.nextDue(now: context.now), let node = zone.queue.waiting.first
       else { continue }
       let key = ObjectKey(name: node)
-      // A node that the cloud gave its zone while it waited stays in line where it was.
+      // A node that got its zone label while queued stays in its old zone's queue, even if Ready.
       let isReady = context.get(key, as: Node.self)?.status.conditions["Ready"]?.status == "True"
       let action = isReady ? "spares \(node), which is Ready again" : "may taint \(node) NoExecute"
       let place = zone.name.isEmpty ? "" : " of zone \(zone.name)"
@@ -81,8 +82,8 @@ extension NodeLifecycleController {
     }
   }
 
-  /// When a node's heartbeat was last seen to change, on the process's own clock, and the grace it
-  /// has; nil for a node this controller does not know.
+  /// When a node's last heartbeat was seen, on this process's clock, and its grace period; nil for
+  /// an unknown node.
   public func lastProbe(of node: String) -> (at: Tick, grace: Span)? {
     health[node].map {
       ($0.probedAt, $0.ready == nil ? config.startupGracePeriod : config.gracePeriod)
@@ -91,11 +92,11 @@ extension NodeLifecycleController {
 }
 
 extension ControllerManager {
-  /// What its shared informers hold of an object; nil where none of them watches its kind.
+  /// The object as the shared informers have cached it; nil if none watches its kind.
   public func cached(_ reference: ObjectReference) -> CachedObject? { host.cached(reference) }
 }
 
 extension CloudControllerManager {
-  /// What its shared informers hold of an object; nil where none of them watches its kind.
+  /// The object as the shared informers have cached it; nil if none watches its kind.
   public func cached(_ reference: ObjectReference) -> CachedObject? { host.cached(reference) }
 }

@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// Records who asked for a certificate, whatever the request itself claims.
+/// Records the authenticated user in a CertificateSigningRequest, overwriting the client's values.
 struct CertificateRequestor: AdmissionPlugin {
   func handles(_ operation: AdmissionReview.Operation, _ kind: ResourceKind) -> Bool {
     operation == .create && !kind.isEssential && kind == .certificateSigningRequest

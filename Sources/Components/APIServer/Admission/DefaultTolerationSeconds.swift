@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// Sets how long a pod stays on a node that is not ready or unreachable, unless the pod says.
+/// Adds the default not-ready and unreachable tolerations to a pod that lacks them.
 struct DefaultTolerationSeconds: PodAdmissionPlugin {
   func handles(_ operation: AdmissionReview.Operation, _ kind: ResourceKind) -> Bool {
     kind == .pod
@@ -16,7 +16,7 @@ struct DefaultTolerationSeconds: PodAdmissionPlugin {
     return nil
   }
 
-  /// One array for most pods.
+  /// Most pods share this array.
   private static let usual: [Toleration] = missing(from: [], notReady: 300, unreachable: 300)
 
   private static func missing(from given: [Toleration], notReady: Int64, unreachable: Int64)

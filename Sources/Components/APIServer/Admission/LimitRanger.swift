@@ -78,7 +78,7 @@ extension LimitRange.Item {
   /// - Parameter limits: nil for a claim, which has only requests.
   private func problems(_ requests: ResourceList, _ limits: ResourceList?) -> [String] {
     var found: [String] = []
-    /// The first part has to be there, and the others may be.
+    /// The first of `parts` must specify each bounded resource; the others are optional.
     func check(
       _ bounds: ResourceList, _ word: String, _ parts: [(name: String, list: ResourceList)]
     ) {

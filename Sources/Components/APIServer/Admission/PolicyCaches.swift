@@ -3,7 +3,7 @@ import MVCC
 
 /// What a server knows about the kinds that admission and authorization consult.
 struct PolicyState: Sendable {
-  /// How many of `kindsInUse` it has looked at since it started.
+  /// How many entries of `kindsInUse` the server has processed since it started.
   var kindsSeen: Int = 0
   var hasClusterRBAC: Bool = false
   /// The kinds whose default objects it has yet to create or repair.

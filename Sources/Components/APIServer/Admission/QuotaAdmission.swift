@@ -3,22 +3,22 @@ import Etcd
 import KubeAPI
 import MVCC
 
-/// The writes that wait to be charged to their quotas. They take turns, so that only other servers
+/// The writes waiting to be charged to their quotas. They run one at a time, so only other servers
 /// can cause conflicts.
 struct QuotaQueue: Sendable {
   var calls: [UInt64] = []
   /// Some writes wait for the first count of a new quota.
   var hasParkedCalls: Bool = false
-  /// The quota update on its way to etcd.
+  /// The quota update in flight to etcd.
   var pending: (quota: APIObject, call: UInt64, cause: TraceID)?
-  /// What etcd has said about quotas since the queue was last empty. The cache may lag behind it.
+  /// The quotas that etcd has returned since the queue was last empty. The cache may be older.
   var latest: LookupTable<ObjectKey, APIObject> = LookupTable()
 }
 
 // The ResourceQuota plugin, which runs last. It first adds a write's usage to each quota's status,
 // and only then stores the object. If that fails, the controller's next count corrects the status.
 extension APIServer {
-  /// Takes over a write that may use up a quota. False if the write needs none.
+  /// Queues a write that may consume quota. Returns false if it consumes none.
   mutating func awaitQuota(
     _ call: Call, _ proposal: Proposal, _ time: HostTime, into effects: inout Effects
   ) -> Bool {
@@ -78,7 +78,7 @@ extension APIServer {
     if quotaQueue.pending == nil { quotaQueue.latest.removeAll() }
   }
 
-  /// The quotas that the call has yet to pay, each with the usage added.
+  /// The quotas not yet charged for this call, each with the call's usage added.
   private func chargedQuotas(_ call: Call, _ object: APIObject, at now: Timestamp) throws(APIStatus)
     -> [APIObject]
   {

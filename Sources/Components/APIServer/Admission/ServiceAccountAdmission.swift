@@ -1,8 +1,8 @@
 import Basics
 import KubeAPI
 
-/// The ServiceAccount plugin: a pod runs as an account that exists, and finds the account's token,
-/// the cluster's root certificate and its own namespace in a volume.
+/// The ServiceAccount plugin. It checks that a pod's account exists, and mounts a volume with the
+/// account's token, the cluster's root certificate and the pod's namespace.
 struct ServiceAccountAdmission: PodAdmissionPlugin {
   private static let mirrorAnnotation = "kubernetes.io/config.mirror"
   private static let mountPath = "/var/run/secrets/kubernetes.io/serviceaccount"
@@ -72,7 +72,7 @@ struct ServiceAccountAdmission: PodAdmissionPlugin {
     ("mountPath", .string(mountPath)), ("name", .null), ("readOnly", .bool(true)),
   ])
 
-  /// One box for all pods; fields are sorted, as the codec writes and reads them.
+  /// All pods share this value. Its fields are sorted, to match the codec's order.
   private static let tokenVolume: Carried = {
     func object(_ fields: (String, JSONValue)...) -> JSONValue { .object(JSONObject(fields)) }
     let token = object(
@@ -97,7 +97,8 @@ struct ServiceAccountAdmission: PodAdmissionPlugin {
 }
 
 extension APIServer {
-  /// Accounts that controllers make by themselves: a pod may come a moment before them.
+  /// Whether to retry looking up a missing `default` account. A controller creates that account, so
+  /// a pod may arrive just before it.
   func mayAppear(_ reference: ObjectReference, _ call: Call) -> Bool {
     reference.kind == .serviceAccount && reference.key.name == "default"
       && call.request.subresource == nil && call.lookups < 10

@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// Keeps pods off a new node until it has been seen ready.
+/// Taints a new node as not ready, which keeps pods off it until it reports Ready.
 struct TaintNodesByCondition: AdmissionPlugin {
   func handles(_ operation: AdmissionReview.Operation, _ kind: ResourceKind) -> Bool {
     operation == .create && kind == .node

@@ -14,7 +14,7 @@ extension APIServer {
     EscalationCheck(), LimitRanger(), PodSecurity(), DefaultPriorityCheck(),
   ]
 
-  /// Lets the validating plugins see what a create or an update proposes.
+  /// Runs the validating plugins on the object that a create or update would write.
   mutating func validated(_ outcome: Outcome, _ call: Call) -> Outcome {
     guard call.request.subresource == nil, call.request.kind != .lease || call.authorization != nil,
       case .propose(let proposal) = outcome

@@ -1,11 +1,10 @@
 import Basics
 import KubeAPI
 
-/// `serviceaccounts/token` and what such a token proves.
+/// The claims of a token issued by `serviceaccounts/token`.
 ///
-/// The token has the shape and the claims of the real one; its signature is a 64-bit digest under
-/// the cluster's key, which is no cryptography but does tell a token of this cluster from any
-/// other text.
+/// The format and claims match a real token. The signature is a 64-bit digest keyed with the
+/// cluster's key: it is not secure, but it identifies this cluster's tokens.
 struct TokenClaims: Sendable, Equatable {
   var account: ObjectKey
   var accountUID: UID
@@ -31,7 +30,7 @@ struct TokenClaims: Sendable, Equatable {
 }
 
 extension APIServer {
-  /// The claims of a token that is valid for one of `audiences`, or else for the API server.
+  /// The claims of a token that is valid for one of `audiences` (by default, the API server).
   func validClaims(of token: String, audiences: [String], at now: Timestamp) -> TokenClaims? {
     guard var claims: TokenClaims = TokenClaims(token: token, key: configuration.serviceAccountKey),
       claims.expiresAt > now, isAlive(claims)
@@ -41,7 +40,7 @@ extension APIServer {
     return claims.audiences.isEmpty ? nil : claims
   }
 
-  /// A token dies with its account, and with the pod it is bound to.
+  /// A token becomes invalid when its account, or the pod it is bound to, is deleted.
   private func isAlive(_ claims: TokenClaims) -> Bool {
     guard let account = cache(.serviceAccount).get(claims.account)?.serviceAccount,
       account.metadata.uid == claims.accountUID
@@ -100,7 +99,7 @@ extension APIServer {
         expiration: claims.expiresAt))
   }
 
-  /// nil where nobody has looked yet; an inner nil where there is none.
+  /// Returns nil if the object has not been looked up yet, and `.some(nil)` if it does not exist.
   private func found(_ kind: ResourceKind, _ key: ObjectKey, _ call: Call) -> APIObject?? {
     switch dependency(kind, key, call) {
     case .found(let object): return .some(object)
@@ -136,7 +135,7 @@ extension TokenClaims {
     return signed + "." + Self.signature(of: signed, key: key)
   }
 
-  /// What a token of this cluster says; nil for any other text.
+  /// Parses a token; nil unless this cluster signed it.
   init?(token: String, key: UInt64) {
     let parts = token.split(separator: ".", omittingEmptySubsequences: false)
     guard parts.count == 3,

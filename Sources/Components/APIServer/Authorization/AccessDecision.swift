@@ -22,7 +22,7 @@ package final class AccessDecision: Sendable {
 
   package var isAllowed: Bool { if case .denied = verdict { false } else { true } }
 
-  // MARK: In the API's words
+  // MARK: API messages
 
   /// `status.reason` of an access review.
   var reason: String {
@@ -63,7 +63,7 @@ package final class AccessDecision: Sendable {
       kind: access.resource, name: access.name)
   }
 
-  // MARK: For people
+  // MARK: Explanations
 
   /// Names the rule that allowed the access, or the one that is missing.
   package var explanation: String {
@@ -98,7 +98,7 @@ package final class AccessDecision: Sendable {
         Basis.Alternative(grant.bindingName, isChosen: true, "\(grant.roleName) has \(rule.text)")
       ]
     case .denied(let grants, let elsewhere, _):
-      // Everybody has the bindings for discovery, so listing them would explain nothing.
+      // Every user has the discovery bindings, so they are not worth listing.
       alternatives = (grants + elsewhere).filter {
         $0.subject.name != "system:authenticated" && $0.subject.name != "system:serviceaccounts"
           || !DefaultPolicy.contains($0.binding.object)

@@ -3,7 +3,7 @@ import KubeAPI
 
 // Authentication, impersonation and authorization, as with `--authorization-mode=Node,RBAC`.
 extension APIServer {
-  /// The 401 or 403 for something that is served outside the world, such as `/version`.
+  /// The 401 or 403, if any, for a path served outside the simulation, such as `/version`.
   public func refusal(
     of access: AccessAttributes, user: String, credentials: Credentials?, at now: Timestamp
   ) -> APIStatus? {
@@ -12,14 +12,14 @@ extension APIServer {
     return decide(sender, as: credentials?.impersonated, access).refusal
   }
 
-  /// What this server would decide now; nil while it is not ready to.
+  /// The decision this server would make now; nil until it is ready.
   package func decision(on access: AccessAttributes, by user: String) -> AccessDecision? {
     guard isReady, hasRBACCaches else { return nil }
     return identify(user, nil, at: .powerOn).map { decide($0, access) }
   }
 
-  /// Simulated components and the administrator are trusted, so their requests cost nothing. The
-  /// scheduler is checked once somebody has changed cluster roles or their bindings.
+  /// Simulated components and the administrator are trusted and skip authorization. The scheduler
+  /// is checked once cluster roles or their bindings have been changed.
   func needsAuthorization(_ request: APIRequest) -> Bool {
     request.credentials != nil
       || policy.hasClusterRBAC && request.user == "system:kube-scheduler" && hasRBACCaches
@@ -69,7 +69,7 @@ extension APIServer {
     }
   }
 
-  /// Who sent a request; nil if its token is not valid.
+  /// Authenticates the sender of a request; nil if its token is not valid.
   func identify(_ name: String, _ credentials: Credentials?, at now: Timestamp) -> UserInfo? {
     if let token: String = credentials?.bearerToken, !token.isEmpty {
       return validClaims(of: token, audiences: [], at: now)?.user.withImpliedGroups
@@ -80,7 +80,7 @@ extension APIServer {
     return (isAdministrator ? .administrator : user).withImpliedGroups
   }
 
-  /// The decision on `access`, or the denial of the impersonation before it.
+  /// Authorizes the impersonation, if any, and then `access`.
   func decide(_ sender: UserInfo, as impersonated: UserInfo?, _ access: AccessAttributes)
     -> AccessDecision
   {
@@ -116,7 +116,7 @@ extension APIServer {
 }
 
 extension UserInfo {
-  /// The administrator counts too, because there is no `super-admin.conf` to recover with.
+  /// Includes the administrator, because there is no `super-admin.conf` to recover from a lockout.
   var isSuperuser: Bool {
     groups.contains("system:masters")
       || name == Self.administrator.name && Self.administrator.groups.allSatisfy(groups.contains)
@@ -133,7 +133,7 @@ extension UserInfo {
     return user
   }
 
-  /// What a sender must be allowed in order to act as this user.
+  /// The permissions that a sender needs to impersonate this user.
   fileprivate var impersonationChecks: [AccessAttributes] {
     let verb: String = "impersonate"
     let account: ObjectKey? = serviceAccount

@@ -38,13 +38,13 @@ extension APIServer {
     rbacObjects(reference.kind)[StorageKey.object(reference.kind, reference.key)].map(RBACRole.init)
   }
 
-  /// What applies to `user` in a namespace, or cluster-wide if that is empty.
+  /// The grants that apply to `user` in a namespace, or cluster-wide if `namespace` is empty.
   func grants(to user: UserInfo, in namespace: String) -> [RoleGrant] {
     grants(.clusterRoleBinding, to: user)
       + (namespace.isEmpty ? [] : grants(.roleBinding, to: user, in: namespace))
   }
 
-  /// The bindings of one kind that name `user`. An empty namespace stands for all.
+  /// The bindings of one kind that name `user`. An empty namespace means all namespaces.
   func grants(_ kind: ResourceKind, to user: UserInfo, in namespace: String = "") -> [RoleGrant] {
     let prefix: Key = StorageKey.prefix(kind, namespace: namespace)
     let account: ObjectKey? = user.serviceAccount

@@ -1,8 +1,8 @@
 import Basics
 import KubeAPI
 
-// The resources of authentication.k8s.io and authorization.k8s.io. Creating one asks a question, and
-// the answer is the same object with a status.
+// The review resources of authentication.k8s.io and authorization.k8s.io. A create stores nothing,
+// and returns the same object with its status filled in.
 extension APIServer {
   mutating func review(_ call: Call, _ time: HostTime, into effects: inout Effects) {
     guard let user: UserInfo = call.authorization?.user else {

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// What the server asks of itself, over its loopback client.
+/// The purpose of a request that the server sends to itself through its loopback client.
 enum OwnTask: Sendable, Equatable {
   case defaultObject
   case namespace(String)
@@ -10,8 +10,8 @@ enum OwnTask: Sendable, Equatable {
   case finalizeDefinition(String)
 }
 
-/// The objects a server makes when they are missing: the system namespaces, and the `kubernetes`
-/// service by which pods find the API servers.
+/// Creates the system namespaces and the `kubernetes` Service if they are missing. Pods find the
+/// API servers through that Service.
 extension APIServer {
   static let systemNamespaces = ["kube-system", "kube-public", "kube-node-lease", "default"]
 
@@ -31,7 +31,7 @@ extension APIServer {
     }
   }
 
-  /// Sends a request of the server's own through the same steps as a client's.
+  /// Sends a loopback request, which is handled like a client's request.
   mutating func own(
     _ task: OwnTask, _ request: APIRequest, _ time: HostTime, into effects: inout Effects
   ) {
@@ -43,7 +43,7 @@ extension APIServer {
     effects.because(cause)
   }
 
-  /// Ready once the system namespaces have come back through the watch.
+  /// Marks the server ready once the system namespaces are in its watch cache.
   mutating func becomeReady(into effects: inout Effects) {
     guard !isReady else { return }
     isReady = Self.systemNamespaces.allSatisfy {

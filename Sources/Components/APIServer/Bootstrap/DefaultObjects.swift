@@ -52,7 +52,7 @@ extension APIServer {
     }
   }
 
-  /// A snapshot from elsewhere may have been restored under a running server.
+  /// Rechecks the defaults if a list contains none, as after restoring another cluster's snapshot.
   mutating func policyListed(_ kind: ResourceKind) {
     guard DefaultPolicy.kinds.contains(kind),
       !objects(kind).values.contains(where: DefaultPolicy.contains)

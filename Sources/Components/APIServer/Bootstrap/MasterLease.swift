@@ -3,15 +3,15 @@ import Etcd
 import KubeAPI
 import MVCC
 
-/// How the `kubernetes` service's endpoints follow the servers that are alive: each keeps a key
-/// under a 15 s lease, and each makes the endpoints what the keys say (reconcilers/lease).
+/// Keeps the `kubernetes` Service's endpoints in sync with the live servers. Each server holds an
+/// etcd key with a 15 s lease, and sets the endpoints from all such keys (reconcilers/lease).
 struct MasterLease: Sendable {
   enum Step: Sendable { case idle, granting, putting, listing }
   var step = Step.idle
-  /// What this server last wrote to the Endpoints, of which it may have no cache.
+  /// The subsets that this server last wrote. It may have no Endpoints cache to read them from.
   var published: [EndpointSubset]?
 
-  /// controlplane/instance.go.
+  /// The values are from controlplane/instance.go.
   static let interval = Span.seconds(10)
   static let seconds: Int64 = 15
 }
@@ -78,7 +78,7 @@ extension APIServer {
     own(.kubernetesService, request, time, into: &effects)
   }
 
-  /// The slice is written only where it differs.
+  /// Writes the EndpointSlice only if it differs.
   private mutating func reconcileSlice(
     _ addresses: [String], _ time: HostTime, into effects: inout Effects
   ) {

@@ -5,7 +5,7 @@ extension APIServer {
   /// Holds a deleted CustomResourceDefinition until its objects are gone.
   static let cleanupFinalizer: String = "customresourcecleanup.apiextensions.k8s.io"
 
-  /// Takes the next step for each terminating definition: deletes its objects, or lets it go.
+  /// Advances each terminating definition: deletes its objects, or removes its finalizer.
   mutating func finalizeDefinitions(_ time: HostTime, into effects: inout Effects) {
     for resource in registry.customResources
     where resource.isTerminating && !finalizing.contains(resource.name) {

@@ -4,7 +4,7 @@ import KubeRegistry
 
 // Keeps the registry in step with the CustomResourceDefinitions, and serves requests from it.
 extension APIServer {
-  /// Gives a request for a custom resource this server's definition of it.
+  /// Sets the kind of a custom resource request from this server's registry.
   /// - Returns: false while the definitions are still being listed.
   mutating func resolve(_ request: inout APIRequest, into effects: inout Effects) throws(APIStatus)
     -> Bool

@@ -2,9 +2,9 @@ import Basics
 import KubeAPI
 import MVCC
 
-/// A request being worked on: a small state machine that goes on with each answer of etcd.
+/// A request in progress: a small state machine that advances with each etcd response.
 struct Call: Sendable {
-  /// Who gets the answer.
+  /// The recipient of the response.
   enum Requester: Sendable {
     case client(APIServer.Client)
     /// The server itself, over its loopback client.
@@ -13,20 +13,20 @@ struct Call: Sendable {
     case collection(UInt64)
     /// The eviction that this update of a disruption budget is part of.
     case eviction(UInt64)
-    /// Whoever asked has given up; the transaction on its way may still be carried out.
+    /// The requester has given up, but the transaction in flight may still commit.
     case nobody
   }
 
   enum Stage: Sendable, Equatable {
-    /// Waits until the caches that it needs have their first lists.
+    /// Waits for the caches that it needs to complete their initial lists.
     case parked
-    /// GET: the object is asked of etcd.
+    /// GET: reads the object from etcd.
     case getting
-    /// LIST: etcd's current revision is asked for.
+    /// LIST: reads etcd's current revision.
     case askingRevision
     /// LIST: the cache has not reached the revision yet.
     case awaitingRevision(Int64)
-    /// LIST: a page is asked of etcd.
+    /// LIST: reads a page from etcd.
     case paging
     /// A write reads the object's current state from etcd.
     case reading
@@ -34,9 +34,9 @@ struct Call: Sendable {
     case lookingUp(ResourceKind, ObjectKey)
     /// A write waits until its quotas are charged.
     case awaitingQuota
-    /// An event waits for the etcd lease that will end it.
+    /// An Event waits for the etcd lease that implements its TTL.
     case awaitingLease
-    /// The transaction is on its way.
+    /// The transaction is in flight.
     case committing
     /// A `deletecollection` waits for its deletions.
     case collecting
@@ -48,47 +48,47 @@ struct Call: Sendable {
 
   let id: UInt64
   var requester: Requester
-  /// Boxed: a call is handed about at each step of its way, and this is most of it.
+  /// Boxed, because a call is copied at every stage and the request is its largest field.
   @Shared var request: APIRequest
   let cause: TraceID
-  /// When the client gets a 504 instead.
+  /// When the call times out with a 504.
   let deadline: Tick
   var stage = Stage.parked
   /// Nil for a trusted component.
   var authorization: AccessDecision?
 
-  /// A write's original, as far as known, at its resource version.
+  /// The latest known state of the object being written.
   var current: APIObject?
-  /// True when `current` (or its absence) is etcd's word and not the cache's.
+  /// True if `current` (or its absence) was read from etcd rather than from the cache.
   var isCurrentFresh = false
-  /// How often the transaction was tried.
+  /// The number of transaction attempts.
   var attempts = 0
-  /// What the transaction writes, or the last state of what it removes.
+  /// The transaction that the call is trying to commit.
   var proposal: Proposal?
-  /// What the client is told beside its answer, of the last try.
+  /// The latest attempt's warnings, which are sent with the response.
   var warnings: [String] = []
   var admissionWarnings: [String] = []
   /// The quotas that already count this write.
   var paidQuotas: [String] = []
-  /// Objects looked up in etcd past the caches: nil where etcd has none.
+  /// Objects read directly from etcd, bypassing the caches; nil for one that does not exist.
   var lookedUp: [(ObjectReference, APIObject?)] = []
   var lookups = 0
-  /// A page's revision and the last key before it.
+  /// The revision of a paginated list, and the key to continue after.
   var page: ContinueToken?
 
-  /// A `deletecollection`'s objects still to delete, last first, and those deleted.
+  /// For `deletecollection`: the objects still to delete (in reverse order), and those deleted.
   var remaining: [ObjectKey] = []
   var deleted: [APIObject] = []
   var clearance: EvictionClearance?
 
   var reference: ObjectReference { ObjectReference(request.kind, request.key) }
   var isMutating: Bool { request.isMutating }
-  /// Nobody waits for it any more.
+  /// Whether the requester has given up.
   var isOrphan: Bool {
     if case .nobody = requester { return true }
     return false
   }
-  /// What admission plugins call a new object: a name that the server is to draw is not drawn yet
+  /// The object's name in admission errors, at which point a generated name is not known yet
   /// (apiserver/pkg/admission/errors.go, extractResourceName).
   var nameInAdmission: String {
     if !request.name.isEmpty { return request.name }
@@ -96,24 +96,24 @@ struct Call: Sendable {
     let given = [body.metadata.name, body.metadata.generateName]
     return given.first { !$0.isEmpty } ?? "Unknown"
   }
-  /// What a trace calls a change of an object.
+  /// How the trace labels this update.
   var change: Note.Write {
     guard case .patch(let patch) = request.body else { return .updated }
     return patch.format == .apply ? .applied : .patched
   }
 }
 
-/// What one try of a write comes to.
+/// The result of one write attempt.
 enum Outcome: Sendable {
   case propose(Proposal)
-  /// Nothing would change; this is the answer.
+  /// The write would change nothing, so the server responds with this object.
   case unchanged(APIObject)
   case refuse(APIStatus)
   /// A cache that admission needs is still being filled.
   case awaitCaches
-  /// The answer is something other than an object.
+  /// The response is not an object.
   case answer(APIResponse)
-  /// The caches don't have an object that it depends on; etcd may.
+  /// The write depends on an object that is not cached and must be looked up in etcd.
   case lookUp(ResourceKind, ObjectKey)
 }
 
@@ -121,28 +121,28 @@ enum Outcome: Sendable {
 struct Proposal: Sendable {
   enum Action: Sendable { case create, replace, remove }
   var action: Action
-  /// What is written, or the last state of what is removed.
+  /// The object to write, or the last state of the object to remove.
   var object: APIObject
   /// The revision the object must still have; 0 for a creation.
   var expected: Int64
-  /// Keys taken in the same transaction, each of which must not exist: a cluster IP, a node port.
+  /// Keys to create in the same transaction, for cluster IPs and node ports. None may exist yet.
   var claims: [Claim] = []
-  /// Keys given back.
+  /// Keys to delete in the same transaction.
   var releases: [Key] = []
-  /// What a trace calls it: `created`, `updated`, `bound`, …
+  /// How the trace labels the write: `created`, `updated`, `bound`, …
   var change: Note.Write
-  /// The object is removed in a second transaction: a deletion whose grace is over first shows
-  /// that it is (registry/generic, store.go).
+  /// Whether a second transaction removes the object. A deletion with a zero grace period first
+  /// writes that to the object's metadata (registry/generic, store.go).
   var isRemovedNext = false
-  /// Of a node's status only the times at which it was heard of change, or its images.
+  /// Whether the write changes only the heartbeat times or images in a node's status.
   var isHeartbeat = false
 
   struct Claim: Sendable {
     var key: Key
     var value: Blob
-    /// Chosen by the server: another is drawn when it is taken.
+    /// Whether the server picked the value at random. If so, it picks another on a conflict.
     var isDrawn: Bool
-    /// What the client is told when a key that it asked for is taken.
+    /// The error to return if the client requested this value and it is taken.
     var refusal: APIStatus
   }
 }

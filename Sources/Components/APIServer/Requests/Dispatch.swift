@@ -3,7 +3,7 @@ import Etcd
 import KubeAPI
 import MVCC
 
-/// How a request comes in, who asks, what is turned away, and how calls end.
+/// The request lifecycle: accepting, rejecting, routing and finishing calls.
 extension APIServer {
   /// The user of the server's own loopback client.
   static let loopbackUser = "system:apiserver"
@@ -50,7 +50,7 @@ extension APIServer {
       : readsInFlight < configuration.maxRequestsInflight
   }
 
-  /// What no server can make sense of.
+  /// Rejects a malformed request, whatever the server's state.
   static func check(_ request: APIRequest) -> APIStatus? {
     switch request.verb {
     case .get, .update, .patch, .delete:
@@ -68,7 +68,7 @@ extension APIServer {
     return request.kind.definition.subresources.contains(subresource) ? nil : .unknownResource
   }
 
-  /// Enters a call in the books.
+  /// Creates and registers a call.
   mutating func begin(
     _ requester: Call.Requester, _ request: APIRequest, _ time: HostTime,
     into effects: inout Effects
@@ -121,7 +121,7 @@ extension APIServer {
     parked.append(id)
   }
 
-  /// A cache is filled: what waited for it goes on in the order it came.
+  /// Resumes the parked calls in order of arrival, after a cache has been filled.
   mutating func unpark(_ time: HostTime, into effects: inout Effects) {
     let waiting = parked
     parked = []
@@ -142,7 +142,7 @@ extension APIServer {
     }
   }
 
-  /// etcd's answer to what a call asked: the call goes on from its stage.
+  /// Handles an etcd response according to the call's stage.
   mutating func proceed(
     _ id: UInt64, _ answer: Result<EtcdResponse, EtcdError>, _ time: HostTime,
     into effects: inout Effects
@@ -176,12 +176,12 @@ extension APIServer {
     }
   }
 
-  /// How long after a broken connection a read is tried again.
+  /// The delay before retrying a read after a broken connection.
   static let readRetry = Span.milliseconds(100)
 
   private mutating func failed(_ call: Call, _ error: EtcdError, into effects: inout Effects) {
-    // The etcd client retries what changes nothing (clientv3, repeatable policy), and also a write
-    // whose time was over before there was a leader to take it (retry_interceptor.go).
+    // The etcd client retries reads (clientv3, repeatable policy), and also writes that timed out
+    // while waiting for a leader (retry_interceptor.go).
     let isRetried =
       error.code == .deadlineExceeded || error.code == .unavailable && call.stage != .committing
     if isRetried, !call.isOrphan {
@@ -192,7 +192,7 @@ extension APIServer {
     finish(call.id, .status(APIServer.status(for: error, call)), into: &effects)
   }
 
-  /// etcd's refusal in the server's words: most pass as they are with a 500.
+  /// Converts an etcd error to an API status. Most become a 500 with the same message.
   private static func status(for error: EtcdError, _ call: Call) -> APIStatus {
     if error == .compacted {
       return ContinueToken.expired
@@ -200,7 +200,7 @@ extension APIServer {
     return APIStatus(code: 500, reason: .unknown, message: error.message)
   }
 
-  /// A call that waits to ask again does so.
+  /// Repeats the etcd request of a call whose retry timer has fired.
   mutating func retry(_ id: UInt64, _ time: HostTime, into effects: inout Effects) {
     guard let call = calls[id] else { return }
     effects.because(call.cause)
@@ -218,12 +218,12 @@ extension APIServer {
     }
   }
 
-  /// Answers a call and forgets it.
+  /// Sends a call's response and removes the call.
   mutating func finish(_ id: UInt64, _ response: APIResponse, into effects: inout Effects) {
     guard let call = calls.removeValue(forKey: id) else { return }
     forgetDeadlines()
     if calls.isEmpty, mostCalls > 64 {
-      // The room of a busy hour would be copied with the world ever after.
+      // Free the capacity left by a burst, or every later copy of the world would include it.
       calls = LookupTable()
       mostCalls = 0
     }
@@ -245,7 +245,7 @@ extension APIServer {
     if call.isMutating { writesInFlight -= 1 } else { readsInFlight -= 1 }
   }
 
-  /// Deadlines of calls that are over go as soon as none before them waits: nearly all are met.
+  /// Drops the deadlines of finished calls from the front of each queue. Few calls ever time out.
   private mutating func forgetDeadlines() {
     for queue in deadlines.indices {
       while let first = deadlines[queue].calls.first, !calls.contains(first.call) {
@@ -254,9 +254,9 @@ extension APIServer {
     }
   }
 
-  // MARK: Giving up
+  // MARK: Timeouts and cancellation
 
-  /// What the write of one object has of `--request-timeout` (endpoints/handlers/rest.go,
+  /// The timeout for writing a single object (endpoints/handlers/rest.go,
   /// requestTimeoutUpperBound).
   var writeTimeout: Span { min(configuration.requestTimeout, .seconds(34)) }
 
@@ -269,12 +269,12 @@ extension APIServer {
     message: "Timeout: request did not complete within requested timeout - "
       + "context deadline exceeded")
 
-  /// The time is over: what etcd may still do is done, but nobody is told.
+  /// Times out overdue calls. etcd may still commit their writes, but the client is not notified.
   mutating func endOverdue(_ queue: Int, _ time: HostTime, into effects: inout Effects) {
     deadlines[queue].isArmed = false
     while let next = deadlines[queue].calls.first {
       guard next.at <= time.monotonic || !calls.contains(next.call) else { break }
-      // Out of the queue first: a call that is finished takes others along that are over.
+      // Dequeue before `finish`, which also removes entries from this queue.
       deadlines[queue].calls.dropPrefix(before: deadlines[queue].calls.startIndex + 1)
       guard let call = calls[next.call] else { continue }
       effects.because(call.cause)
@@ -288,7 +288,7 @@ extension APIServer {
     }
   }
 
-  /// The client no longer waits.
+  /// Cancels a client's request or watch.
   mutating func drop(_ client: Client) {
     if let place = watches.removeValue(forKey: client) {
       watchers[slots[place.kind]].remove(place.slot, kind: place.kind)
@@ -300,7 +300,7 @@ extension APIServer {
     }
   }
 
-  /// A transaction on its way can't be called back: if etcd carries it out, the trace says so.
+  /// Keeps a call whose transaction is in flight, so that the trace records it if etcd commits it.
   private mutating func outlive(_ call: Call) {
     guard call.stage == .committing else { return }
     var orphan = call
@@ -318,7 +318,7 @@ extension APIServer {
 }
 
 extension APIRequest {
-  /// A `deletecollection` writes many, and may take as long as a list.
+  /// Excludes `deletecollection`, which writes many objects and has the same timeout as a list.
   var writesOneObject: Bool { isMutating && verb != .deletecollection && subresource != .exec }
 }
 

@@ -9,8 +9,8 @@ struct Scrape: Sendable {
   var usage: LookupTable<String, [PodUsage]> = LookupTable()
 }
 
-// metrics.k8s.io. The server stands in for metrics-server, and asks the kubelets on demand so that
-// metrics cost nothing until someone reads them.
+// metrics.k8s.io. The server acts as metrics-server, and queries the kubelets on demand so that
+// metrics cost nothing until they are read.
 extension APIServer {
   private static let scrapeTimeout: Span = .seconds(2)
   /// An estimate for the kernel, the kubelet and the container runtime.
@@ -44,7 +44,7 @@ extension APIServer {
     if scrapes[id]?.outstanding == 0 { finishScrape(id, time, into: &effects) }
   }
 
-  /// Answers with what has arrived.
+  /// Responds with the metrics received so far.
   mutating func finishScrape(_ id: UInt64, _ time: HostTime, into effects: inout Effects) {
     guard let scrape: Scrape = scrapes.removeValue(forKey: id),
       let request: APIRequest = calls[id]?.request

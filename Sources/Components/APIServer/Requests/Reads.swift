@@ -10,7 +10,7 @@ extension APIServer {
 
   // MARK: GET
 
-  /// With resource version 0 from the cache, else from etcd's quorum.
+  /// Reads from the cache if the resource version is 0; otherwise makes a quorum read in etcd.
   mutating func startGet(_ id: UInt64, into effects: inout Effects) {
     guard let call = calls[id] else { return }
     let cache = cache(call.request.kind)
@@ -48,9 +48,9 @@ extension APIServer {
 
   // MARK: LIST
 
-  /// Without a resource version consistent: etcd says what the newest revision is, and the cache
-  /// answers once it has it. With 0 the cache answers at once, with N once it has N. A continued
-  /// list is read in etcd at its own revision.
+  /// A list without a resource version is consistent: the server gets etcd's current revision and
+  /// waits for the cache to reach it. Version 0 is served from the cache at once, and version N
+  /// once the cache reaches N. A continued list is read from etcd at the token's revision.
   mutating func startList(_ id: UInt64, _ time: HostTime, into effects: inout Effects) {
     guard let call = calls[id] else { return }
     let options = call.request.options
@@ -82,7 +82,7 @@ extension APIServer {
   mutating func revisionKnown(_ id: UInt64, _ revision: Int64, into effects: inout Effects) {
     awaitRevision(id, revision, into: &effects)
     if case .awaitingRevision = calls[id]?.stage {
-      // Nothing of this kind may have changed since: then only a progress notice helps.
+      // If this kind has not changed recently, only a progress notification advances the cache.
       sendProgress(into: &effects)
       armProgress(into: &effects)
     }
@@ -100,7 +100,7 @@ extension APIServer {
     effects.arm(TimerID(tag: TimerTag.freshness, payload: id), after: Self.freshnessTimeout)
   }
 
-  /// Three seconds are over and the cache has not got there.
+  /// Fails a list whose cache has not reached the revision within `freshnessTimeout`.
   mutating func endStale(_ id: UInt64, _ time: HostTime, into effects: inout Effects) {
     guard let call = calls[id], case .awaitingRevision(let revision) = call.stage else { return }
     let kind = call.request.kind
@@ -115,7 +115,7 @@ extension APIServer {
       into: &effects)
   }
 
-  /// Answers from the cache; a limited list says where it goes on.
+  /// Serves a list from the cache, with a continue token if the limit truncates it.
   mutating func serveList(_ id: UInt64, into effects: inout Effects) {
     guard let call = calls[id] else { return }
     effects.because(call.cause)
@@ -185,10 +185,10 @@ extension APIServer {
   }
 }
 
-/// Where a limited list goes on: the revision it is of, and the key it got to.
+/// The position of a paginated list: its revision and the last key returned.
 struct ContinueToken: Sendable {
   var revision: Int64
-  /// `namespace/name` of the last object given.
+  /// `namespace/name` of the last object returned.
   var after: String
 
   init(revision: Int64, after: String) {
@@ -205,7 +205,7 @@ struct ContinueToken: Sendable {
     self.init(revision: revision, after: String(text[text.index(after: colon)...]))
   }
 
-  /// 410: the revision that the list was of is compacted (storage/etcd3/errors.go).
+  /// 410: the list's revision has been compacted (storage/etcd3/errors.go).
   static let expired = APIStatus(
     code: 410, reason: .expired,
     message: "The provided continue parameter is too old to display a consistent list result. "

@@ -1,17 +1,17 @@
 import KubeAPI
 
-/// What a list or watch asks for, taken apart once so that a change is tested without string work.
+/// The selectors of a list or watch, parsed once so that matching needs no string processing.
 struct Selection: Sendable {
   /// Empty for all namespaces.
   var namespace = ""
   var name: String?
-  /// Pods: `spec.nodeName=…`, by which kubelets select.
+  /// The value of a pod `spec.nodeName=…` selector, which kubelets use.
   var nodeName: String?
   var labels: LabelSelector?
-  /// What is left of the field selector.
+  /// The remaining requirements of the field selector.
   private var fields = FieldSelector([])
 
-  /// Fails with the text of a field that the kind does not know.
+  /// Throws if the field selector names a field that the kind does not support.
   init(_ request: APIRequest) throws(APIStatus) {
     namespace = request.kind.isNamespaced ? request.namespace : ""
     if !request.name.isEmpty { name = request.name }
@@ -32,7 +32,7 @@ struct Selection: Sendable {
     }
   }
 
-  /// Nothing but perhaps a namespace is asked for.
+  /// Whether there is no filter other than the namespace.
   var isWhole: Bool {
     name == nil && nodeName == nil && labels == nil && fields.requirements.isEmpty
   }
@@ -46,7 +46,7 @@ struct Selection: Sendable {
     }
     if let nodeName, object.pod?.spec.nodeName != nodeName { return false }
     if let labels, !labels.matches(object.metadata.labels) { return false }
-    // Fields that the kind does not know were refused at the door.
+    // Unsupported fields were rejected when the request arrived.
     return fields.requirements.isEmpty || (try? fields.matches(object)) ?? false
   }
 }

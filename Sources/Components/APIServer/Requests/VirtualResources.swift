@@ -2,10 +2,10 @@ import Basics
 import KubeAPI
 import KubeRegistry
 
-// Resources without storage of their own: second versions, Bindings and ComponentStatuses.
+// Resources without storage of their own: alternate versions, Bindings and ComponentStatuses.
 extension APIServer {
-  /// Turns a request for such a resource into one for what is stored.
-  /// - Returns: the answer, if nothing stored is needed.
+  /// Rewrites a request for a virtual resource as a request for the stored resource.
+  /// - Returns: the response, if the request needs no stored object.
   func translate(_ request: inout APIRequest) -> APIResponse? {
     let kind: ResourceKind = request.kind
     guard !kind.isEssential, !kind.isCustom else { return nil }

@@ -3,12 +3,13 @@ import Etcd
 import KubeAPI
 import MVCC
 
-/// Compaction of etcd every five minutes down to what was current five minutes before. The servers
-/// agree who does it by the version of one key (storage/etcd3/compact.go).
+/// Every five minutes, compacts etcd to the revision from five minutes earlier. The servers use a
+/// compare-and-swap on one key's version to decide which of them does it
+/// (storage/etcd3/compact.go).
 struct Compactor: Sendable {
-  /// The key's version as last seen: the compactors' common clock.
+  /// The last seen version of the key, which serves as a logical clock for all compactors.
   var time: Int64 = 0
-  /// The revision as last seen, to be compacted to next.
+  /// The last seen revision, which is the target of the next compaction.
   var revision: Int64 = 0
 }
 
@@ -28,7 +29,7 @@ extension APIServer {
   ) {
     guard case .success(.txn(let result)) = answer else { return }
     guard result.succeeded else {
-      // Another server was faster: its clock is the clock.
+      // Another server won this round, so adopt the version that it wrote.
       if case .range(let found)? = result.responses.first, let kv = found.kvs.first {
         compactor.time = kv.version
       }

@@ -3,17 +3,17 @@ import Etcd
 import KubeAPI
 import MVCC
 
-/// The etcd lease that ends events after an hour. One lease serves the events of a minute
+/// The etcd lease that expires Events after an hour. Each lease is reused for one minute
 /// (storage/etcd3/lease_manager.go).
 struct EventLease: Sendable {
   /// The lease to attach events to; 0 before the first.
   var id: Int64 = 0
   var useUntil = Tick.zero
   var used = 0
-  /// Calls that wait for a lease under way.
+  /// Calls waiting for a pending lease grant.
   var waiting: [UInt64] = []
 
-  /// --lease-reuse-duration-seconds and the most objects of one lease.
+  /// `--lease-reuse-duration-seconds`, and the maximum number of objects per lease.
   static let reuse = Span.seconds(60)
   static let maxObjects = 1000
 }

@@ -2,12 +2,13 @@ import Basics
 import KubeAPI
 import MVCC
 
-/// Where objects lie in etcd: `/registry/pods/default/web-1`, `/registry/minions/worker-1`.
+/// The etcd keys of objects, such as `/registry/pods/default/web-1` or
+/// `/registry/minions/worker-1`.
 enum StorageKey {
-  /// Everything of one kind.
+  /// The key prefix of a kind.
   static func prefix(_ kind: ResourceKind) -> Key { Key(bytes: kind.definition.storagePrefixBytes) }
 
-  /// Everything of one kind in one namespace; of the whole kind where `namespace` is empty.
+  /// The key prefix of a kind in one namespace, or in all if `namespace` is empty.
   static func prefix(_ kind: ResourceKind, namespace: String) -> Key {
     guard kind.isNamespaced, !namespace.isEmpty else { return prefix(kind) }
     var bytes = prefix(kind).bytes
@@ -34,8 +35,8 @@ enum StorageKey {
     String(decoding: key.bytes.dropFirst(prefix(kind).count), as: UTF8.self)
   }
 
-  /// The revision of the last compaction, by which API servers agree who compacts
-  /// (storage/etcd3/compact.go).
+  /// The key that API servers use to coordinate compaction. It holds the revision of the last
+  /// compaction (storage/etcd3/compact.go).
   static let compactRevision = Key("compact_rev_key")
   /// The addresses of the API servers that are alive, each under its own lease.
   static let masterLeases = Key("/registry/masterleases/")
@@ -51,7 +52,7 @@ enum StorageKey {
 }
 
 extension KeyValue {
-  /// The object as the API shows it: at the revision of its last write.
+  /// The stored object, with the revision of its last write as its resource version.
   var object: APIObject? {
     guard case .boxed(let content) = value else { return nil }
     return content as? APIObject

@@ -2,8 +2,8 @@ import Basics
 import KubeAPI
 import MVCC
 
-/// A watch that an API server has accepted and that continues outside the world. It follows etcd's
-/// history, so it costs the simulation nothing.
+/// A watch that an API server has accepted and that continues outside the simulation. It reads
+/// etcd's history, so it costs the simulation nothing.
 package struct DetachedWatch: Sendable {
   private let watcher: Watcher
   private let prefix: [UInt8]

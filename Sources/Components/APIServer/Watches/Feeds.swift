@@ -3,10 +3,10 @@ import Etcd
 import KubeAPI
 import MVCC
 
-/// How the caches are fed: a list, then a watch from the list's revision, again from where it was
-/// after a broken connection, and anew where etcd has compacted what was missed.
+/// Feeds each cache from etcd with a list, then a watch from the list's revision. After a broken
+/// connection the watch resumes. If etcd has compacted the missed revisions, the cache relists.
 extension APIServer {
-  /// How long after a failure a cache asks again.
+  /// The delay before a failed list or watch is retried.
   static let feedRetry = Span.seconds(1)
 
   /// - Parameter revision: 0 for the newest.
@@ -73,7 +73,8 @@ extension APIServer {
     let index = slots[kind]
     let cause = effects.cause
     for event in response.events {
-      // A watch that catches up brings many revisions at once, each with a write of its own behind it.
+      // A watch that is catching up delivers many revisions at once, each caused by a different
+      // write.
       if response.events.count > 1 {
         effects.because(TraceID(writeOf: event.kv.modRevision, otherwise: cause))
       }
@@ -85,8 +86,8 @@ extension APIServer {
       watchers[index].publish(change, into: &effects)
       if kind == .customResourceDefinition { definitionChanged(change, into: &effects) }
     }
-    // With events, the answer's revision is the store's: a watch that is still catching up has not
-    // got that far. Without, it is a promise that everything up to it was told.
+    // Only a progress notification guarantees that all events up to its revision were sent. Other
+    // responses carry the store's revision, which a lagging watch has not reached.
     if response.isProgress { caches[index].progress(response.revision) }
     if !kind.isEssential { finalizeDefinitions(time, into: &effects) }
     if kind == .resourceQuota { retryUncounted(time, into: &effects) }
@@ -94,8 +95,8 @@ extension APIServer {
     releaseWaiting(kind, time, into: &effects)
   }
 
-  /// A notice for the whole stream speaks of the watches that are on it: a kind whose watch ended
-  /// and is not back yet has missed what came meanwhile.
+  /// Applies a stream-wide progress notification to the caches with an open watch. A cache whose
+  /// watch has ended may have missed events, so it is skipped.
   mutating func progressed(to revision: Int64, _ time: HostTime, into effects: inout Effects) {
     for index in caches.indices where caches[index].isReady && caches[index].isWatching {
       caches[index].progress(revision)
@@ -103,8 +104,8 @@ extension APIServer {
     }
   }
 
-  /// A watch on etcd ended. What is compacted can't be caught up with: the cache starts over, and
-  /// so do its watches.
+  /// Retries an etcd watch that has ended. After a compaction error the cache relists and closes
+  /// its clients' watches.
   mutating func feedEnded(_ kind: ResourceKind, _ error: EtcdError, into effects: inout Effects) {
     let index = slots[kind]
     caches[index].feed = 0
@@ -121,7 +122,7 @@ extension APIServer {
 
   // MARK: Consistent reads
 
-  /// While reads wait for a cache, etcd is asked every 100 ms where its watches are
+  /// While reads wait for a cache, the server requests watch progress from etcd at this interval
   /// (storage/cacher/progress).
   static let progressInterval = Span.milliseconds(100)
 
@@ -132,7 +133,7 @@ extension APIServer {
     armProgress(into: &effects)
   }
 
-  /// There is no answer to this but a notice on the watches, and none while one of them lags.
+  /// etcd replies only with a progress notification, and sends none while any watch is behind.
   mutating func sendProgress(into effects: inout Effects) {
     effects.etcd(nextAsked, .watchProgress)
     nextAsked += 1
@@ -158,8 +159,8 @@ extension APIServer {
 
   // MARK: The connection
 
-  /// Everything on the old connection is lost. Reads are asked again, as the etcd client does;
-  /// whether a write was carried out nobody knows.
+  /// Handles a lost etcd connection. Reads are retried, as the etcd client does. The outcome of
+  /// pending writes is unknown.
   mutating func disconnected(_ time: HostTime, into effects: inout Effects) {
     let lost = (asked.sortedKeys + feeds.sortedKeys).sorted().compactMap { id in
       (asked.removeValue(forKey: id) ?? feeds.removeValue(forKey: id)).map { (id, $0) }
@@ -177,7 +178,7 @@ extension APIServer {
     }
   }
 
-  /// An answer of etcd goes to what asked for it.
+  /// Dispatches an etcd response by the purpose of its request.
   mutating func answered(
     _ purpose: Asked, _ answer: Result<EtcdResponse, EtcdError>, _ time: HostTime,
     into effects: inout Effects

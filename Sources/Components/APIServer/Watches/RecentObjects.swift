@@ -1,27 +1,28 @@
 import KubeAPI
 import MVCC
 
-/// The objects that API servers were told last of as deleted, each at the revision that deleted it, so
-/// that servers that hear of one revision share one object: it is immutable, and three copies of it
-/// are two too many. What was written comes with its revision.
+/// Recently deleted objects, each with its deletion's revision as its resource version. Servers
+/// that see the same deletion share one instance instead of making a copy each. Written objects do
+/// not need this, because they already carry their revision.
 ///
-/// It decides nothing: a server that finds nothing here makes its own.
+/// This only saves memory: on a miss, a server makes its own copy.
 public struct RecentObjects: Sendable {
   private struct Deletion: Sendable {
     let kv: KeyValue
     let object: APIObject
-    /// What it deleted: a server may hold another, as after a fault of a member's disk.
+    /// The object before the deletion. Servers may disagree on it, for example after an etcd disk
+    /// fault.
     let deleted: APIObject
   }
 
-  /// By revision.
+  /// A ring buffer indexed by revision.
   private var ring: [Deletion?] = []
-  /// How far a server may lag behind the first and still share.
+  /// How many revisions a server may lag behind the fastest one and still share objects.
   private static let capacity = 64
 
   public init() {}
 
-  /// What this revision deleted, at this revision.
+  /// `previous`, with the deletion's revision as its resource version.
   mutating func object(of kv: KeyValue, deleting previous: APIObject) -> APIObject {
     let slot = Int(kv.modRevision & Int64(Self.capacity - 1))
     if !ring.isEmpty, let known = ring[slot], known.kv === kv, known.deleted === previous {

@@ -6,20 +6,19 @@ import PersistentCollections
 /// The newest state of one kind and the recent changes to it, fed by a watch on etcd
 /// (storage/cacher/watch_cache.go).
 struct WatchCache: Sendable {
-  /// One change.
   struct Change: Sendable {
     /// The object before the change, at its own revision; nil for a creation.
     let previous: APIObject?
-    /// The object after the change; for a deletion what it was, at the deletion's revision.
+    /// The object after the change. For a deletion, its last state with the deletion's revision.
     let object: APIObject
     let isDeletion: Bool
 
     var revision: Int64 { object.resourceVersion }
   }
 
-  /// A change as it lies in the history.
+  /// A change as it is stored in the history.
   private struct Kept: Sendable {
-    /// The object before the change; for a deletion what it was, at the deletion's revision.
+    /// The object before the change. For a deletion, it carries the deletion's revision.
     let previous: APIObject?
     /// The object after the change; nil for a deletion.
     let object: APIObject?
@@ -40,7 +39,7 @@ struct WatchCache: Sendable {
     }
   }
 
-  /// A pod under the node it is bound to.
+  /// An index entry: a pod and the node it is bound to.
   private struct Binding: Comparable, Sendable {
     let node: String
     let key: Key
@@ -52,16 +51,16 @@ struct WatchCache: Sendable {
 
   let kind: ResourceKind
   private(set) var objects = PersistentMap<Key, APIObject>()
-  /// The index of pods by `spec.nodeName` (registry/core/pod/strategy.go, `NodeNameIndexFunc`): each
-  /// kubelet lists its own of all.
+  /// The index of pods by `spec.nodeName`, which serves the kubelets' lists
+  /// (registry/core/pod/strategy.go, `NodeNameIndexFunc`).
   private var bindings = PersistentMap<Binding, Bool>()
-  /// Everything up to this revision is in.
+  /// The cache includes every change up to this revision.
   private(set) var revision: Int64 = 0
-  /// True once the first list from etcd is in.
+  /// True once the initial list from etcd has completed.
   private(set) var isReady = false
   private var history = PersistentLog<Kept>()
-  /// The whole second in which each of these came. All servers have the same history, each at times
-  /// of its own, but hardly ever in another second.
+  /// The arrival time of each `history` entry. It is in whole seconds so that servers nearly always
+  /// record the same values and can share them.
   private var seconds = PersistentLog<UInt32>()
   private var capacity = WatchCache.lowerCapacity
   // The revision of the list that the history follows; changes up to it are not in the history.
@@ -69,7 +68,7 @@ struct WatchCache: Sendable {
 
   /// The number of the etcd request that lists or watches for this cache; 0 for none.
   var feed: UInt64 = 0
-  /// True while etcd has said that the watch is there and not that it ended.
+  /// Whether etcd has confirmed the watch and not yet ended it.
   var isWatching = false
   /// Consistent reads that wait until the cache has reached their revision.
   var waiting: [(revision: Int64, call: UInt64)] = []
@@ -85,8 +84,8 @@ struct WatchCache: Sendable {
   /// watches them. That includes events, which are many and rarely read.
   static func isKept(_ kind: ResourceKind) -> Bool { kind.isEssential && kind != .event }
 
-  /// Where an object lies in etcd. Known objects' keys are the cache's own, as the log of each member
-  /// keeps thousands.
+  /// An object's etcd key. Reuses the cache's instance if there is one, because each etcd member's
+  /// log retains thousands of keys.
   func storageKey(_ key: ObjectKey) -> Key {
     let made = StorageKey.object(kind, key)
     return objects.storedKey(made) ?? made
@@ -94,7 +93,7 @@ struct WatchCache: Sendable {
 
   func get(_ key: ObjectKey) -> APIObject? { objects[StorageKey.object(kind, key)] }
 
-  /// Replaces everything by what a list at `revision` found.
+  /// Replaces the contents with the result of a list at `revision`.
   mutating func replace(_ kvs: [KeyValue], revision: Int64) {
     objects = PersistentMap()
     bindings = PersistentMap()
@@ -109,7 +108,7 @@ struct WatchCache: Sendable {
     isReady = true
   }
 
-  /// Empties the cache: what it missed can't be had again.
+  /// Empties the cache, for when the changes that it missed are no longer available.
   mutating func reset() {
     objects = PersistentMap()
     bindings = PersistentMap()
@@ -122,7 +121,7 @@ struct WatchCache: Sendable {
     seconds = PersistentLog()
   }
 
-  /// Takes over the storage of another server's cache of this kind wherever both hold the same.
+  /// Saves memory by sharing equal contents with another server's cache of this kind.
   mutating func share(with other: WatchCache) {
     objects.share(with: other.objects) { $0 === $1 }
     bindings.share(with: other.bindings) { $0 == $1 }
@@ -131,8 +130,8 @@ struct WatchCache: Sendable {
     seconds.share(with: other.seconds) { $0 == $1 }
   }
 
-  /// Numbers the changes as another server does, whose history may begin with an earlier or later
-  /// list: only what lies at the same place can be shared.
+  /// Renumbers the history to match another server's, which may start at a different revision.
+  /// Entries can only be shared if they have the same index.
   private mutating func align(with other: WatchCache) {
     guard let mine = history.last?.revision, let theirs = other.history.last?.revision else {
       return
@@ -149,7 +148,7 @@ struct WatchCache: Sendable {
     seconds.renumber(from: start)
   }
 
-  /// Keeps the index up with a change of one object.
+  /// Updates the node index for a changed object.
   private mutating func index(_ key: Key, _ old: APIObject?, _ new: APIObject?) {
     guard kind == .pod else { return }
     if case .pod(let old)? = old?.body, case .pod(let new)? = new?.body,
@@ -163,7 +162,7 @@ struct WatchCache: Sendable {
     if !after.isEmpty { bindings.updateValue(true, forKey: Binding(node: after, key: key)) }
   }
 
-  /// Takes in one change; nil where it is already known.
+  /// Applies one change; returns nil if it was already applied.
   mutating func apply(
     _ event: MVCC.Event, at: Tick, sharing recent: inout RecentObjects
   ) -> Change? {
@@ -204,8 +203,8 @@ struct WatchCache: Sendable {
     seconds.append(Self.second(now))
   }
 
-  /// A full ring doubles while its oldest change is fresh, and halves when its last quarter alone
-  /// spans the time changes are kept for.
+  /// Resizes a full ring. It doubles if its oldest change is younger than `freshness`, and halves
+  /// if the newest quarter alone covers more than that.
   private mutating func resize(at now: Tick) {
     guard let oldest = seconds.first else { return }
     let (now, freshness) = (Self.second(now), UInt32(WatchCache.freshness.wholeSeconds))
@@ -223,13 +222,13 @@ struct WatchCache: Sendable {
   /// How many changes are kept.
   var historyCount: Int { history.count }
 
-  /// The changes after `revision`; throws 410 where some of them are gone.
+  /// The changes after `revision`. Throws 410 if some are no longer in the history.
   func changes(after revision: Int64) throws(APIStatus) -> [Change] {
     history[try position(after: revision)...].compactMap(\.change)
   }
 
-  /// The place in the history of the first change after `revision`; throws 410 where changes after
-  /// it are gone.
+  /// The history index of the first change after `revision`. Throws 410 if some later changes are
+  /// no longer in the history.
   private func position(after revision: Int64) throws(APIStatus) -> Int {
     guard revision >= historyStart else {
       throw APIStatus(

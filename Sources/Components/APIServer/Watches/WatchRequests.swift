@@ -18,7 +18,7 @@ extension APIServer {
     guard cache(request.kind).isReady else {
       parkedWatches.append(watch)
       if !WatchCache.isKept(request.kind) {
-        // From the watch's revision, so that the cache has every change that the watch asks for.
+        // Start at the watch's revision, so that the cache has every change that the watch needs.
         startCache(watch.request.kind, at: request.options.resourceVersion ?? 0, into: &effects)
       }
       return
@@ -26,8 +26,8 @@ extension APIServer {
     open(watch, selection, time, into: &effects)
   }
 
-  /// Sends what a watch has missed and enters it: with no resource version or 0 everything there
-  /// is, with N the changes after N.
+  /// Registers a watch and sends its initial events: all current objects if the resource version is
+  /// unset or 0, otherwise the changes after that version.
   private mutating func open(
     _ watch: ParkedWatch, _ selection: Selection, _ time: HostTime, into effects: inout Effects
   ) {
@@ -57,7 +57,7 @@ extension APIServer {
         return
       }
     }
-    // Each watch its own, or all that a server serves would end together.
+    // Each watch gets a random timeout, so that a server's watches do not all end together.
     var draws = Draws(
       seed, kind.seed << 48 | watch.client.connection & 0xFFFF_FFFF,
       watch.client.request)
@@ -92,7 +92,7 @@ extension APIServer {
     }
   }
 
-  /// Each second a sixtieth of the watches gets its bookmark, or its end.
+  /// Visits a sixtieth of the watches each second, to send a bookmark or close an expired watch.
   mutating func everySecond(_ time: HostTime, into effects: inout Effects) {
     effects.arm(TimerID(tag: TimerTag.second), after: .seconds(1))
     let turn = Int(time.monotonic.microseconds / 1_000_000 % 60)

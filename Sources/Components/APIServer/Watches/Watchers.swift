@@ -3,16 +3,15 @@ import KubeAPI
 import KubeRegistry
 import PersistentCollections
 
-/// One open watch.
 struct Watcher: Sendable {
   let client: APIServer.Client
-  /// In the version that the client asked for.
+  /// The kind, in the API version that the client requested.
   let kind: ResourceKind
   let selection: Selection
-  /// Only later changes are sent.
+  /// Only changes after this revision are sent.
   let from: Int64
   let wantsBookmarks: Bool
-  /// When the server ends it.
+  /// When the server closes the watch.
   let deadline: Tick
 
   func converted(_ events: [WatchEvent]) -> [WatchEvent] {
@@ -20,12 +19,12 @@ struct Watcher: Sendable {
   }
 }
 
-/// The open watches of one kind, found by what they can match: a change to a pod concerns the
-/// watches of its node, not those of a thousand others (as cacher's indexed watchers).
+/// The open watches of one kind, indexed by selector like the cacher's indexed watchers. A pod
+/// change is then matched against the watches for its node, not those of every kubelet.
 struct Watchers: Sendable {
   private(set) var slots = BoxedVector<Watcher?>()
   private var free: [Int] = []
-  /// Watches that no index narrows.
+  /// Watches that fit none of the indices.
   private var wide: [Int] = []
   private var byNamespace = PersistentMap<String, [Int]>()
   private var byName = PersistentMap<ObjectKey, [Int]>()
@@ -74,13 +73,13 @@ struct Watchers: Sendable {
     }
   }
 
-  /// Whether there are more names than are ever watched: until then one without a watch stays, as a
-  /// kubelet whose watch has ended opens it again at once.
+  /// Whether an index is large enough to drop empty entries. Until then they are kept, because a
+  /// kubelet reopens a closed watch immediately.
   private func hasMany(_ names: Int) -> Bool { names > 2 * slots.count }
 
-  /// Sends `change` to every watch that it concerns. Watches that get the same share one array.
+  /// Sends `change` to every matching watch. Watches that get the same event share one array.
   ///
-  /// It changes nothing; mutating, so that the tables are read where they lie and not in a copy.
+  /// It is `mutating` only to avoid copying the tables.
   mutating func publish(_ change: WatchCache.Change, into effects: inout APIServer.Effects) {
     var batch = Batch(change)
     for slot in wide { send(&batch, slot, &effects) }
@@ -107,7 +106,7 @@ struct Watchers: Sendable {
     effects.watchEvents(watcher.client, watcher.converted(batch.events(kind)))
   }
 
-  /// The arrays made of one change so far, by kind of event.
+  /// Caches the last event array built for a change, so that watches can share it.
   private struct Batch {
     let change: WatchCache.Change
     private var made: [WatchEvent]?
@@ -126,8 +125,8 @@ struct Watchers: Sendable {
 }
 
 extension WatchCache.Change {
-  /// What a watch of this selection sees: an object that starts to match is added, one that ceases
-  /// to is deleted; nil where it sees nothing.
+  /// The event type for a watch with this selection, or nil for no event. An object that starts to
+  /// match is added, and one that stops matching is deleted.
   func seen(through selection: Selection) -> WatchEvent.Kind? {
     let isWhole = selection.isWhole && selection.namespace.isEmpty
     let before = previous.map { isWhole || selection.matches($0) } ?? false
@@ -140,7 +139,7 @@ extension WatchCache.Change {
     }
   }
 
-  /// The event; an object that left the selection is shown as it was, at the change's revision.
+  /// Builds the event. An object that stopped matching has its old state and the change's revision.
   func event(_ kind: WatchEvent.Kind) -> WatchEvent {
     if kind == .deleted, !isDeletion, let previous {
       return WatchEvent(.deleted, previous.at(resourceVersion: revision))

@@ -2,9 +2,9 @@ import Basics
 import KubeAPI
 import KubeRegistry
 
-/// CREATE: name, identity, admission, defaults, validation, and then the transaction.
+/// CREATE: name, UID, admission, defaults, validation, and then the transaction.
 extension APIServer {
-  /// What a draw is about: luck goes with it, whatever else this server had to decide.
+  /// The key for an object's random values, which makes them independent of other requests.
   static func subject(_ kind: ResourceKind, _ namespace: String, _ name: String) -> UInt64 {
     var digest = Digest()
     digest.combine(kind.seed)
@@ -13,7 +13,7 @@ extension APIServer {
     return digest.value
   }
 
-  /// Five characters, as `generateName` and volume names end with.
+  /// A random five-character suffix for `generateName` and volume names.
   func suffix(_ subject: UInt64, _ number: UInt64 = 0) -> String {
     var draws = Draws(seed, subject, number)
     return NameSuffix.draw(&draws)
@@ -21,7 +21,7 @@ extension APIServer {
 
   /// A version 4 UUID.
   mutating func newUID(_ subject: UInt64, _ time: HostTime) -> UID {
-    // Of two lives of one name at one moment each has its own.
+    // Count repeats, so that an object recreated at the same instant gets a different UID.
     if drawnUIDs.at != time.monotonic {
       drawnUIDs.at = time.monotonic
       drawnUIDs.subjects.removeAll(keepingCapacity: true)
@@ -63,7 +63,7 @@ extension APIServer {
     return creation(of: body, call, time)
   }
 
-  /// Also an update's of an object that does not exist, where the kind allows that.
+  /// Also handles an update of a missing object, if the kind allows create-on-update.
   mutating func creation(of body: APIObject, _ call: Call, _ time: HostTime) -> Outcome {
     let request = call.request
     if request.kind.isCustom, registry.customResource(request.kind)?.isTerminating != false {
@@ -78,7 +78,7 @@ extension APIServer {
     if let outcome: Outcome = admit(&object, .create, call) { return outcome }
     var proposal = Proposal(action: .create, object: object, expected: 0, change: .created)
     if let service = object.service {
-      // Addresses and ports come first (BeginCreate): where they are wrong, nothing else is said.
+      // Addresses and ports are checked first (BeginCreate), so their errors hide all others.
       let causes = service.validateAddresses()
       if !causes.isEmpty { return .refuse(.invalid(.service, service.metadata.name, causes)) }
       switch allocate(service, old: nil, time) {
@@ -91,7 +91,7 @@ extension APIServer {
     return .propose(proposal)
   }
 
-  /// What the server itself sets on every new object (rest.FillObjectMetaSystemFields).
+  /// Sets the system fields of a new object (rest.FillObjectMetaSystemFields).
   private mutating func fill(_ metadata: inout ObjectMeta, _ request: APIRequest, _ time: HostTime)
   {
     metadata.namespace = request.kind.isNamespaced ? request.namespace : ""

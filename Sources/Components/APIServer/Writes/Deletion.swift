@@ -2,7 +2,7 @@ import Basics
 import KubeAPI
 import MVCC
 
-/// DELETE, and eviction, which ends in one: grace for pods, finalizers, preconditions
+/// DELETE, and the last step of an eviction: grace periods, finalizers and preconditions
 /// (rest.BeforeDelete and the generic store's Delete).
 extension APIServer {
   mutating func deletion(_ call: Call, _ time: HostTime) -> Outcome {
@@ -11,7 +11,7 @@ extension APIServer {
       return .refuse(.notFound(request.kind, request.name))
     }
     if request.subresource == .eviction, current.metadata.deletionTimestamp != nil {
-      // Already on its way: the eviction has nothing to add.
+      // The pod is already terminating.
       return .unchanged(current)
     }
     if let status = deletePrecondition(failedBy: current, request) { return .refuse(status) }
@@ -26,8 +26,7 @@ extension APIServer {
     return deletion(of: current, request, time)
   }
 
-  /// The texts of `BeforeDelete` differ from those of an update, and so does the name they give
-  /// the resource.
+  /// The messages follow `BeforeDelete`. They differ from an update's in wording and resource name.
   private func deletePrecondition(
     failedBy current: APIObject, _ request: APIRequest
   ) -> APIStatus? {
@@ -99,15 +98,16 @@ extension APIServer {
   // MARK: Grace
 
   private enum Grace {
-    /// The kind knows no grace, or it was over before.
+    /// The kind has no graceful deletion, or the grace period is already zero.
     case none
-    /// A deletion with at least as little grace is under way.
+    /// A deletion with an equal or shorter grace period is in progress.
     case pending
-    /// `metadata` now says until when.
+    /// The deletion timestamp was set in `metadata`.
     case graceful
   }
 
-  /// Grace may only shrink; unscheduled and finished pods go at once; a negative one counts as 1 s.
+  /// Sets a pod's grace period, which can only shrink. It is zero for unscheduled and finished
+  /// pods. A negative value counts as 1 s.
   private func gracefulDeletion(
     of object: APIObject, _ metadata: inout ObjectMeta, _ request: APIRequest, _ time: HostTime
   ) -> Grace {
@@ -145,8 +145,7 @@ extension APIServer {
     metadata.deletionGracePeriodSeconds = 0
   }
 
-  /// The garbage collector's own finalizers, as the propagation policy wants them; without one
-  /// they stay.
+  /// Sets the garbage collector's finalizers to match the propagation policy, if one is given.
   private func finalizers(_ current: [String], _ policy: String?) -> [String] {
     guard let policy else { return current }
     var kept = current.filter { $0 != "orphan" && $0 != "foregroundDeletion" }
@@ -157,8 +156,8 @@ extension APIServer {
 
   // MARK: Namespaces
 
-  /// The first deletion makes a namespace Terminating; it goes when its finalizers are gone. nil
-  /// once it may go like anything else.
+  /// The first deletion makes a namespace Terminating. Returns nil once its finalizers are gone and
+  /// it can be deleted like any other object.
   private func deletion(
     of namespace: Namespace, _ request: APIRequest, _ time: HostTime
   ) -> Outcome? {
@@ -219,7 +218,7 @@ extension APIServer {
     readCurrent(child, into: &effects)
   }
 
-  /// One object of a collection is dealt with; one that was gone already counts as deleted.
+  /// Handles the deletion of one object of a collection. NotFound counts as success.
   mutating func deletedOne(
     _ parent: UInt64, _ response: APIResponse, into effects: inout Effects
   ) {

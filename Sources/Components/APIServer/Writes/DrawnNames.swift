@@ -1,24 +1,24 @@
 import Basics
 import PersistentCollections
 
-/// How many names were drawn from each prefix: the number of a name's draw.
+/// A counter for each `generateName` prefix, from which the next random suffix is derived.
 ///
-/// Prefixes come and go with the objects they are taken from. When too many are known all are
-/// forgotten, and every prefix goes on from a number that none has reached: no name comes again.
+/// When there are too many prefixes, the table is cleared and all counters restart from a value
+/// that none has reached, so no counter value is reused.
 struct DrawnNames: Sendable, Digestible {
-  /// A figure of ours: more than a big cluster has controllers that make pods at one time, and no
-  /// more than 100 kB.
+  /// Not an upstream value. It exceeds the number of owners that create pods at once in a large
+  /// cluster, and keeps the table within 100 kB.
   static let limit = 4096
 
   private var numbers = PersistentMap<UInt64, UInt64>()
-  /// Where a prefix begins that is not known.
+  /// The initial counter value for a new prefix.
   private var first: UInt64 = 0
-  /// All names ever drawn.
+  /// The total number of names generated.
   private(set) var total: UInt64 = 0
 
   var prefixes: Int { numbers.count }
 
-  /// The next number of a prefix, known by a digest of kind, namespace and prefix.
+  /// Returns and increments a counter. `prefix` is a digest of kind, namespace and prefix.
   mutating func next(_ prefix: UInt64) -> UInt64 {
     let known = numbers[prefix]
     if known == nil, numbers.count >= Self.limit {

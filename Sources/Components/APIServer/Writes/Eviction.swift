@@ -3,7 +3,7 @@ import Etcd
 import KubeAPI
 import MVCC
 
-/// How long an eviction may go ahead without another look at the budgets.
+/// The reason why an eviction may proceed without checking the disruption budgets again.
 indirect enum EvictionClearance: Sendable, Equatable {
   /// No budget applies to the pod at this revision.
   case exempt(revision: Int64)
@@ -72,7 +72,7 @@ extension APIServer {
     readCurrent(id, into: &effects)
   }
 
-  /// The next write to the pod.
+  /// The eviction's next write to the pod.
   mutating func eviction(_ call: Call, _ time: HostTime) -> Outcome {
     let outcome: Outcome = deletion(call, time)
     guard case .propose = outcome, var pod: Pod = call.current?.pod, !pod.isMarkedForEviction else {

@@ -45,7 +45,7 @@ extension APIServer {
 }
 
 extension APIRequest {
-  /// An apply has worked out its own managers, except through `scale`, where it counts as an update.
+  /// An apply computes its own field managers. An apply to `scale` counts as an update instead.
   fileprivate var isApply: Bool {
     if case .patch(let patch) = body {
       patch.format == .apply && subresource != .scale

@@ -2,14 +2,14 @@ import Basics
 import KubeAPI
 import KubeRegistry
 
-/// PATCH: the current object as JSON, changed, and read back as an object.
+/// PATCH: encodes the current object as JSON, applies the patch, and decodes the result.
 extension APIServer {
   enum PatchResult {
     case success(APIObject)
     case failure(APIStatus)
   }
 
-  /// `current` is nil only for an apply, which then creates.
+  /// `current` is nil only for an apply, which then creates the object.
   mutating func patched(
     _ current: APIObject?, _ patch: Patch, _ call: Call, _ time: HostTime
   ) -> PatchResult {
@@ -48,8 +48,8 @@ extension APIServer {
     do { return try APIObject(json: document, as: request.kind) } catch { throw error.status }
   }
 
-  /// What is said of an applied document with fields that the API does not know. They are never left
-  /// out here: they could belong to nobody (`structuredMergeManager.Apply`).
+  /// The error for an applied document with unknown fields. Apply never drops such fields silently,
+  /// because no manager could own them (`structuredMergeManager.Apply`).
   private static func undeclared(in document: JSONValue, _ request: APIRequest) -> APIStatus? {
     do throws(DecodingProblem) {
       _ = try APIObject(json: document, as: request.kind)
@@ -124,8 +124,8 @@ extension APIServer {
 }
 
 extension APIObject {
-  /// This object, what is equal in `other` replaced by that one's storage: a patch of a status does
-  /// not make a second copy of labels and owners, nor one of a label a second spec.
+  /// A copy that shares storage with `other` for all equal parts. For example, a status patch then
+  /// does not duplicate the labels, owners or spec.
   func sharing(with other: APIObject) -> APIObject {
     switch (body, other.body) {
     case (.pod(var new), .pod(let old)):

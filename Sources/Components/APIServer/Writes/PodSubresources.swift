@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// `pods/binding`: the scheduler's word on where a pod goes.
+/// `pods/binding`: the scheduler assigns a pod to a node.
 extension APIServer {
   mutating func binding(_ call: Call, _ time: HostTime) -> Outcome {
     let request = call.request
@@ -57,7 +57,7 @@ extension APIServer {
     return nil
   }
 
-  /// The PodTopologyLabels plugin: a pod shows its node's zone and region.
+  /// The PodTopologyLabels plugin: copies the node's zone and region labels to the pod.
   func copyTopologyLabels(of node: String, to pod: inout Pod) {
     guard let labels = cache(.node).get(ObjectKey(name: node))?.metadata.labels else { return }
     for label in ["topology.kubernetes.io/zone", "topology.kubernetes.io/region"] {

@@ -3,7 +3,7 @@ import KubeAPI
 import KubeRegistry
 import MVCC
 
-/// A range of IPv4 addresses, as `10.96.0.0/12`.
+/// A range of IPv4 addresses, such as `10.96.0.0/12`.
 public struct IPv4Range: Sendable, Equatable {
   public var base: UInt32
   public var prefixLength: Int
@@ -14,7 +14,6 @@ public struct IPv4Range: Sendable, Equatable {
     self.prefixLength = prefixLength
   }
 
-  /// How many addresses it has.
   public var size: UInt64 { 1 << UInt64(32 - prefixLength) }
 
   public func contains(_ address: UInt32) -> Bool {
@@ -23,7 +22,7 @@ public struct IPv4Range: Sendable, Equatable {
 
   public func address(_ offset: UInt64) -> UInt32 { base | UInt32(truncatingIfNeeded: offset) }
 
-  /// `10.96.0.1`.
+  /// Formats an address as dotted decimal.
   public static func text(_ address: UInt32) -> String {
     "\(address >> 24).\(address >> 16 & 255).\(address >> 8 & 255).\(address & 255)"
   }
@@ -41,10 +40,10 @@ public struct IPv4Range: Sendable, Equatable {
   }
 }
 
-/// Cluster IPs and node ports. Each is a key of its own in etcd, taken in the transaction that
-/// writes the service, so that no two servers give out the same one.
+/// Allocates cluster IPs and node ports. Each has its own etcd key, created in the transaction that
+/// writes the Service, so two servers cannot allocate the same one.
 extension APIServer {
-  /// A service with what was allocated to it.
+  /// A Service with its allocated addresses and ports.
   struct Allocation: Sendable {
     var service: Service
     var claims: [Proposal.Claim] = []
@@ -56,7 +55,7 @@ extension APIServer {
     case failure(APIStatus)
   }
 
-  /// What a new or changed service takes and gives back.
+  /// Allocates and releases addresses and ports for a new or updated Service.
   mutating func allocate(_ service: Service, old: Service?, _ time: HostTime) -> AllocationResult {
     var result = Allocation(service: service)
     if let status = allocateClusterIP(&result, old, time) { return .failure(status) }
@@ -65,7 +64,7 @@ extension APIServer {
     return .success(result)
   }
 
-  /// The keys that go with an object that is removed.
+  /// The allocation keys to delete along with an object.
   func releases(_ object: APIObject) -> [Key] {
     guard let service = object.service else { return [] }
     return Self.addressKeys(service) + Self.ports(service).map(StorageKey.nodePort)
@@ -131,7 +130,8 @@ extension APIServer {
     return nil
   }
 
-  /// An address outside the lower band, which is for addresses chosen by people (ipallocator).
+  /// A random address outside the lower band, which is reserved for static allocation
+  /// (ipallocator).
   private func drawAddress(for service: Service) -> UInt32 {
     var draws = allocationDraws(service)
     let range = configuration.serviceClusterIPRange
@@ -141,7 +141,7 @@ extension APIServer {
     return range.address(low + draws.below(max(1, usable - low)))
   }
 
-  /// A try after a collision draws anew: the UID is another then.
+  /// Seeded with the UID, so a retry after a collision (which has a new UID) gets new values.
   private func allocationDraws(_ service: Service) -> Draws {
     Draws(
       seed, Self.subject(.service, service.metadata.namespace, service.metadata.name),
@@ -150,7 +150,7 @@ extension APIServer {
 
   // MARK: Node ports
 
-  // What is wrong with a port that a client asks for (`portallocator`).
+  // The errors for a node port that the client requested (`portallocator`).
   private static let taken = "provided port is already allocated"
   private var outOfRange: String {
     let range = configuration.serviceNodePortRange
@@ -175,7 +175,7 @@ extension APIServer {
           "Invalid value: \(port.nodePort): \(why)")
       }
       if let first = ports[..<index].first(where: { $0.nodePort == port.nodePort }) {
-        // A new service takes a node port once for each port, whatever the protocols.
+        // In a new Service, entries may share a node port only if they have the same port number.
         if old != nil || first.port == port.port { continue }
         return refusal(Self.taken)
       }
@@ -191,8 +191,8 @@ extension APIServer {
     return nil
   }
 
-  /// The port at which balancers ask the nodes for their health, taken when a service begins to
-  /// need it and given back when it no longer does (`updateHealthCheckNodePort`).
+  /// Allocates the health check node port when a Service starts to need it, and releases it when
+  /// the Service no longer does (`updateHealthCheckNodePort`).
   private func allocateHealthCheckPort(_ result: inout Allocation, _ old: Service?) -> APIStatus? {
     let service = result.service
     if let old, !service.spec.needsHealthCheck { result.releases += Self.healthCheckKeys(old) }
@@ -219,7 +219,7 @@ extension APIServer {
     return nil
   }
 
-  /// Gives a node port to every port that lacks one, and says which it drew.
+  /// Assigns a random node port to every port that lacks one. Returns the new node ports.
   private func drawNodePorts(
     _ service: inout Service, besides before: [Int32], isNew: Bool
   ) -> [Int32] {
@@ -229,7 +229,7 @@ extension APIServer {
     var draws = allocationDraws(service)
     for at in spec.ports.indices where spec.ports[at].nodePort == 0 {
       let number = spec.ports[at].port
-      // TCP and UDP of one port are reached at one node port, as DNS is.
+      // TCP and UDP entries with the same port number, as for DNS, share one node port.
       let twin = spec.ports.first { $0.port == number && $0.nodePort != 0 }
       if isNew, let twin {
         spec.ports[at].nodePort = twin.nodePort
@@ -246,7 +246,7 @@ extension APIServer {
   private func drawPort(_ draws: inout Draws, besides taken: [Int32]) -> Int32 {
     let range = configuration.serviceNodePortRange
     var port = range.lowerBound
-    // A service's own ports are few: the first draw nearly always does.
+    // A Service has few ports, so the first attempt nearly always succeeds.
     for _ in 0..<64 {
       port = range.lowerBound + Int32(draws.below(UInt64(range.count)))
       if !taken.contains(port) { break }

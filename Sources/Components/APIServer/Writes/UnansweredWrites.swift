@@ -2,10 +2,10 @@ import Basics
 import KubeAPI
 import MVCC
 
-/// Writes that ended with a time-out of etcd or a broken connection: whether they were carried out
-/// the server learns from its own watch, when everybody has stopped waiting.
+/// Tracks writes that ended in an etcd timeout or a broken connection. If one was committed anyway,
+/// the server finds out later from its watch.
 extension APIServer {
-  /// Of more than these the oldest count as lost.
+  /// Beyond this limit, the oldest write is dropped and assumed lost.
   private static let unansweredLimit = 256
 
   mutating func keepUnanswered(_ call: Call) {
@@ -14,12 +14,13 @@ extension APIServer {
     unanswered.append(call)
   }
 
-  /// The same is asked of etcd again: that answer counts.
+  /// Stops tracking a write that is being sent to etcd again, because the new response covers it.
   mutating func forgetUnanswered(like proposal: Proposal) {
     unanswered.removeAll { $0.proposal?.isSame(as: proposal) ?? true }
   }
 
-  /// Gives a write that was carried out after all its record, before the cache takes it in.
+  /// Adds a trace record if the event matches an unanswered write. Call it before updating the
+  /// cache.
   mutating func recognize(_ event: MVCC.Event, _ kind: ResourceKind, into effects: inout Effects) {
     let index = unanswered.firstIndex { call in
       guard let proposal = call.proposal, proposal.object.kind == kind else { return false }
@@ -51,7 +52,7 @@ extension Proposal {
       && object.at(resourceVersion: 0).body == other.object.at(resourceVersion: 0).body
   }
 
-  /// Whether this is what the event tells of.
+  /// Whether the event is the result of this write.
   fileprivate func made(_ event: MVCC.Event) -> Bool {
     guard let written = event.kv.object else { return action == .remove }
     return action != .remove

@@ -46,7 +46,7 @@ extension APIServer {
     }
   }
 
-  /// The new object takes the place of the current one, as far as its strategy lets it.
+  /// Replaces the current object, within the limits of the kind's update strategy.
   private mutating func replace(
     _ current: APIObject, by body: APIObject, _ call: Call, _ time: HostTime
   ) -> Outcome {
@@ -113,8 +113,8 @@ extension APIServer {
     return .propose(proposal)
   }
 
-  /// An update that takes the last finalizer from an object whose grace is over removes it
-  /// (`ShouldDeleteDuringUpdate`).
+  /// Whether the update removes the last finalizer of a deleted object with no grace period left,
+  /// and so deletes it (`ShouldDeleteDuringUpdate`).
   private func endsDeletion(_ object: APIObject, _ old: ObjectMeta) -> Bool {
     guard old.deletionTimestamp != nil, old.deletionGracePeriodSeconds ?? 0 == 0,
       object.metadata.finalizers.isEmpty
@@ -123,7 +123,7 @@ extension APIServer {
     return !old.finalizers.isEmpty
   }
 
-  /// rest.BeforeUpdate: what an update can never change.
+  /// Preserves the metadata fields that an update cannot change (rest.BeforeUpdate).
   private func keepSystemFields(of old: ObjectMeta, in object: APIObject) -> APIObject {
     let new = object.metadata
     if new.uid == old.uid, new.creationTimestamp == old.creationTimestamp,
@@ -141,7 +141,7 @@ extension APIServer {
     }
   }
 
-  /// The client's own conditions on what it changes.
+  /// Checks the client's preconditions.
   func updatePrecondition(failedBy current: APIObject, _ request: APIRequest) -> APIStatus? {
     let options = request.options
     let metadata = current.metadata
@@ -162,7 +162,7 @@ extension APIServer {
     return nil
   }
 
-  /// storage/errors.go: what the storage layer's own error looks like through a 409.
+  /// The storage layer's precondition error, as it appears in a 409 (storage/errors.go).
   func storageError(_ request: APIRequest, _ detail: String) -> String {
     let key = StorageKey.object(request.kind, request.key).text
     return "StorageError: invalid object, Code: 4, Key: \(key), ResourceVersion: 0, "
@@ -204,8 +204,8 @@ extension APIServer {
 }
 
 extension APIObject {
-  /// Whether the part of this object that has defaults is that of `stored`, which has been given
-  /// them: what was read, changed in its status and sent back.
+  /// Whether this object shares its spec storage with `stored`, and so already has its defaults.
+  /// This is the case when a client reads an object and changes only its status.
   fileprivate func sharesDefaulted(with stored: APIObject) -> Bool {
     switch (body, stored.body) {
     case (.pod(let x), .pod(let y)): x.$spec.isIdentical(to: y.$spec)

@@ -1,24 +1,24 @@
 import KubeAPI
 import KubeRegistry
 
-/// Where the object model's defaults and rules come in.
+/// Applies the object model's defaults and validation rules.
 extension APIServer {
-  /// Why a new object is refused; nil where it is not.
+  /// The validation error for a new object; nil if it is valid.
   func validationFailure(_ object: APIObject) -> APIStatus? {
     let causes = object.validateCreate()
     return causes.isEmpty ? nil : .invalid(object.kind, object.metadata.name, causes)
   }
 
-  /// Why a change is refused; nil where it is not.
+  /// The validation error for an update; nil if it is valid.
   func updateFailure(_ object: APIObject, _ current: APIObject) -> APIStatus? {
     let causes = object.validateUpdate(old: current)
     return causes.isEmpty ? nil : .invalid(object.kind, object.metadata.name, causes)
   }
 
-  /// Keeps what the client is told of an object that is good enough.
+  /// Records the warnings about a valid object, to be sent with the response.
   mutating func warn(of object: APIObject, old: APIObject?, _ call: Call) {
     let warnings = object.warnings(old: old)
-    // A patch has begun this try's warnings; of a write that is tried again they are the last try's.
+    // A patch has already reset the warnings for this attempt. Other verbs must drop the old ones.
     let isPatch = call.request.verb == .patch
     if warnings.isEmpty, isPatch || call.warnings.isEmpty { return }
     calls.modify(call.id) { $0.warnings = (isPatch ? $0.warnings : []) + warnings }

@@ -4,9 +4,9 @@ import KubeAPI
 import KubeRegistry
 import MVCC
 
-/// The one way anything is written (storage/etcd3, GuaranteedUpdate): take the original from the
-/// cache, work out the new object, commit if the original's revision still holds, and otherwise
-/// start over from what etcd says it is.
+/// The path of every write (storage/etcd3, GuaranteedUpdate): read the original from the cache,
+/// compute the new object, and commit if the original's revision is unchanged. On a conflict, retry
+/// with the object that etcd returned.
 extension APIServer {
   mutating func startWrite(_ id: UInt64, _ time: HostTime, into effects: inout Effects) {
     guard let call = calls[id] else { return }
@@ -31,7 +31,7 @@ extension APIServer {
     askObject(id, call.request.kind, call.request.key, into: &effects)
   }
 
-  /// One try: what the request comes to with the original as known.
+  /// Makes one write attempt, based on the latest known state of the object.
   mutating func attempt(_ id: UInt64, _ time: HostTime, into effects: inout Effects) {
     guard var call = calls[id] else { return }
     if call.request.kind.isCustom { call.current = call.current?.converted(to: call.request.kind) }
@@ -42,7 +42,7 @@ extension APIServer {
       propose(id, proposal, time, into: &effects)
     case .awaitCaches: park(id)
     case .unchanged(let object):
-      // The cache may be behind: only etcd can say that there is nothing to write.
+      // The cache may be stale, so confirm with etcd that the write is a no-op.
       if call.isCurrentFresh {
         finish(id, .object(object), into: &effects)
       } else {
@@ -78,7 +78,7 @@ extension APIServer {
     _ id: UInt64, _ proposal: Proposal, _ time: HostTime, into effects: inout Effects
   ) {
     guard let call = calls[id] else { return }
-    // Whether a new name is free only etcd can say: its transaction is asked, with nothing to write.
+    // A dry-run create still sends a transaction, without writes, to check that the name is free.
     if call.request.options.dryRun, proposal.action != .create {
       finish(id, .object(proposal.object), into: &effects)
       return
@@ -132,7 +132,7 @@ extension APIServer {
     ask(.txn(txn), for: .call(id), into: &effects)
   }
 
-  /// etcd has decided.
+  /// Handles the result of the transaction.
   mutating func committed(
     _ id: UInt64, _ result: TxnResponse, _ time: HostTime, into effects: inout Effects
   ) {
@@ -170,7 +170,7 @@ extension APIServer {
     finish(id, .object(object), into: &effects)
   }
 
-  /// How often a transaction is tried again before the client is told of a conflict.
+  /// The maximum number of transaction attempts before the client gets a conflict.
   static let attemptLimit = 100
 
   private mutating func lostRace(
@@ -190,7 +190,7 @@ extension APIServer {
     }
     let current = found.first.flatMap { $0 }
     if current.map({ $0.modRevision }) ?? 0 == proposal.expected {
-      // The object is as it was: a claimed address or port is taken.
+      // The object is unchanged, so the conflict is on a claimed address or port.
       let taken = zip(proposal.claims, found.dropFirst()).first { $0.1 != nil }
       if let claim = taken?.0, !claim.isDrawn {
         finish(call.id, .status(claim.refusal), into: &effects)
@@ -205,7 +205,8 @@ extension APIServer {
     attempt(call.id, time, into: &effects)
   }
 
-  /// Names made of `generateName` are drawn again, at most 8 times (registry/generic, store.go).
+  /// The maximum number of attempts to find a free `generateName` name (registry/generic,
+  /// store.go).
   static let generateNameLimit = 8
 
   private mutating func existsAlready(
@@ -225,7 +226,7 @@ extension APIServer {
     attempt(call.id, time, into: &effects)
   }
 
-  // MARK: Looking past the caches
+  // MARK: Uncached lookups
 
   mutating func lookedUp(
     _ id: UInt64, _ reference: ObjectReference, _ object: APIObject?, _ time: HostTime,
@@ -234,7 +235,7 @@ extension APIServer {
     calls[id]?.lookups += 1
     if object == nil, let call = calls[id], mayAppear(reference, call) {
       var draws = Draws(seed, id, time.monotonic.microseconds)
-      // The ServiceAccount plugin waits a little for an account that is about to be made.
+      // The ServiceAccount plugin waits briefly for an account that is about to be created.
       effects.arm(
         TimerID(tag: TimerTag.retry, payload: id),
         after: draws.span(.milliseconds(100), .milliseconds(200)))

@@ -34,7 +34,7 @@ struct AutoscalerSync: Sendable {
     context.event(autoscaler.object, type: "Warning", reason: reason, message: message)
   }
 
-  /// Turns a condition false, and tells the trace if that is news.
+  /// Sets a condition to False, and adds a trace record if its message changed.
   mutating func fail(
     _ type: String, _ reason: String, _ cause: String, prefix: String = "",
     _ context: inout ControllerContext
@@ -52,7 +52,7 @@ struct AutoscalerSync: Sendable {
     if updated !== autoscaler.object { context.call(.update(object: updated, .status)) }
   }
 
-  /// Sets `proposal`, unless the metrics give none. A metric that fails forbids scaling down.
+  /// Sets `proposal` from the metrics, if possible. A failed metric prevents scaling down.
   mutating func read(_ calculator: ReplicaCalculator, _ context: inout ControllerContext) {
     var readings: [JSONValue] = []
     var failures: [(metric: AutoscalingMetric, message: String)] = []

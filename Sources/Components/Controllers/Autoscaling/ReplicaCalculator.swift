@@ -159,7 +159,7 @@ struct ReplicaCalculator {
     return Failure(message: "failed to get \(metric.name) \(measure): \(cause)")
   }
 
-  /// As in a real cluster without a metrics adapter.
+  /// The error that a real cluster without a metrics adapter returns.
   private func unserved(_ metric: AutoscalingMetric) -> Failure {
     let api: String = metric.type == "External" ? "external" : "custom"
     return Failure(

@@ -3,7 +3,7 @@ import ControllerRuntime
 import KubeAPI
 import PersistentCollections
 
-/// cloud-controller-manager: the control loops that need to ask a cloud
+/// cloud-controller-manager: the control loops that call a cloud provider
 /// (`staging/src/k8s.io/cloud-provider`).
 public struct CloudControllerManager: Sendable, Digestible {
   public struct Config: Sendable {
@@ -44,7 +44,7 @@ public struct CloudControllerManager: Sendable, Digestible {
     }
   }
 
-  /// A message, a timer, a start. Requests to the cloud are added to `cloud`.
+  /// Handles one event. Requests to the cloud are appended to `cloud`.
   public mutating func step(
     _ event: ClientEvent, at time: HostTime, into effects: inout Effects,
     cloud: inout [CloudRequest]
@@ -53,7 +53,7 @@ public struct CloudControllerManager: Sendable, Digestible {
     host.takeCloudRequests(into: &cloud)
   }
 
-  /// An answer of the cloud.
+  /// Handles a response from the cloud.
   public mutating func step(
     _ response: CloudResponse, at time: HostTime, into effects: inout Effects,
     cloud: inout [CloudRequest]
@@ -62,7 +62,7 @@ public struct CloudControllerManager: Sendable, Digestible {
     host.takeCloudRequests(into: &cloud)
   }
 
-  /// Lets the cache of a kind take over the storage of an API server's objects.
+  /// Saves memory by sharing a kind's cached objects with an API server.
   public mutating func share<Key: Comparable & Sendable>(
     _ kind: ResourceKind, with objects: PersistentMap<Key, APIObject>
   ) {
@@ -83,13 +83,12 @@ public struct CloudControllerManager: Sendable, Digestible {
   /// The newest reconcile of any of its controllers.
   public var lastReconcile: Reconcile? { host.lastReconcile }
 
-  /// Until when some controller's spam filter swallows what it says about an object; nil where all
-  /// let it pass.
+  /// Until when any controller's spam filter drops Events about an object; nil if none does.
   public func eventsHeldUntil(about object: APIObject, at now: Tick) -> Tick? {
     host.eventsHeldUntil(about: object, at: now)
   }
 
-  /// How many Events its controllers have not got rid of, and how often one was tried in vain.
+  /// The number of undelivered Events, and the most failed attempts of any one of them.
   public var heldEvents: (count: Int, failures: Int) { host.heldEvents }
 
   public func digest(into digest: inout Digest) { host.digest(into: &digest) }

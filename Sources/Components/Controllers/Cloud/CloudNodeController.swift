@@ -2,8 +2,8 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// Makes a new node known to be a machine of the cloud: provider ID, addresses, zone, region and
-/// type, and then takes away the taint that kept pods off it (`controllers/node`).
+/// Initializes a new node with its provider ID, addresses, zone, region and instance type, and then
+/// removes the `uninitialized` taint (`controllers/node`).
 public struct CloudNodeController: Controller {
   private enum Step {
     static let initialize = 1
@@ -13,17 +13,17 @@ public struct CloudNodeController: Controller {
   }
 
   public let name = "cloud-node-controller"
-  /// `--concurrent-node-syncs` is 1; each sync there waits for the cloud.
+  /// `--concurrent-node-syncs` is 1, and each real sync blocks on the cloud.
   public let workers = 1
   public let watches: [ResourceKind] = [.node]
   public let maxRetries: Int? = 20
   public let retryDelays = (base: Span.milliseconds(50), ceiling: Span.seconds(1000))
   /// `--node-status-update-frequency`
   static let refreshPeriod = Span.minutes(5)
-  /// The nodes of the refresh under way, one after the other, and the place of the next: all of them
-  /// in the queue would be copied with each copy of the world.
+  /// The nodes of the current refresh, and the index of the next one. They are enqueued one at a
+  /// time, because a long queue would be copied with each copy of the world.
   private var refreshing: (nodes: [ObjectReference], next: Int) = ([], 0)
-  /// Nodes that were just initialized and whose addresses come next.
+  /// Newly initialized nodes whose addresses still have to be written.
   private var toRefresh = LookupSet<ObjectReference>()
 
   public init() {}
@@ -34,13 +34,13 @@ public struct CloudNodeController: Controller {
 
   public mutating func timer(_ id: UInt32, _ context: inout ControllerContext) {
     context.arm(0, after: Self.refreshPeriod)
-    // The next round begins when the last one is through.
+    // Skip this round if the previous one has not finished.
     guard refreshing.nodes.isEmpty else { return }
     refreshing = (context[.node].objects.keys.map { ObjectReference(.node, $0) }, 0)
     if let first = refreshing.nodes.first { context.enqueue(first) }
   }
 
-  /// Whether a refresh has come to this node; then the one after it is next.
+  /// Whether this node is next in the current refresh. If so, enqueues the one after it.
   private mutating func isNextToRefresh(
     _ key: ObjectReference, _ context: inout ControllerContext
   ) -> Bool {
@@ -118,7 +118,7 @@ public struct CloudNodeController: Controller {
     _ node: Node, _ addresses: [NodeAddress], _ context: inout ControllerContext
   ) {
     var wanted = addresses
-    // The host name that the kubelet posted stays.
+    // Keep the host name that the kubelet reported.
     if !wanted.contains(where: { $0.type == "Hostname" }) {
       wanted += node.status.addresses.filter { $0.type == "Hostname" }
     }
@@ -133,7 +133,7 @@ public struct CloudNodeController: Controller {
   ) -> CallOutcome {
     if call.step == Step.node, let key = call.key, let object = response.object {
       context.event(object, reason: "Synced", message: "Node synced successfully")
-      // Addresses are in the status: a write of their own.
+      // Addresses are in the status, so they need a separate write.
       toRefresh.insert(key)
       context.enqueue(key)
     }

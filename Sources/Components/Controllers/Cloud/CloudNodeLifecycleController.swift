@@ -3,7 +3,7 @@ import ControllerRuntime
 import KubeAPI
 
 /// Deletes nodes whose machine is gone and taints those whose machine is shut down
-/// (`controllers/nodelifecycle` of the cloud provider). It asks for nodes that are not ready only.
+/// (`controllers/nodelifecycle` of the cloud provider). It only checks nodes that are not ready.
 public struct CloudNodeLifecycleController: Controller {
   private enum Step {
     static let ask = 1

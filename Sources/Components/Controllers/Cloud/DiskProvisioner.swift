@@ -80,7 +80,7 @@ struct DiskProvisioner: Controller {
     }
     let zones: [String?] = zones(for: claim, storageClass, context)
     if zones.isEmpty, claim.selectedNode != nil {
-      // This makes the scheduler choose again.
+      // Clearing the selected node makes the scheduler choose again.
       return context.call(
         .update(
           object: claim.object.withMetadata { $0.annotations[StorageAnnotation.selectedNode] = nil }

@@ -2,7 +2,7 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// Has the cloud route each node's pod addresses to it, and says that its network is available
+/// Creates a cloud route for each node's pod CIDR, and marks the node's network as available
 /// (`controllers/route`).
 public struct NodeRouteController: Controller {
   public let name = "node-route-controller"

@@ -2,8 +2,8 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// Has the cloud make a load balancer for each service of type LoadBalancer, and writes its address
-/// into the service (`controllers/service`).
+/// Creates a cloud load balancer for each LoadBalancer Service, and writes its address to the
+/// Service's status (`controllers/service`).
 public struct ServiceLBController: Controller {
   private enum Step {
     static let ensure = 1
@@ -13,14 +13,14 @@ public struct ServiceLBController: Controller {
     static let cleared = 5
   }
 
-  /// What the cloud was last told about a service.
+  /// The load balancer configuration last sent to the cloud for a Service.
   private struct Applied: Sendable, Equatable {
     var uid: UID
     var ports: [Int32]
     var nodes: [String]
 
-    /// Whether the balancer as it is gets other nodes, and is not ensured anew
-    /// (`UpdateLoadBalancer`).
+    /// Whether only the nodes changed, which calls for `UpdateLoadBalancer` instead of
+    /// `EnsureLoadBalancer`.
     func isUpdate(of other: Applied?) -> Bool {
       guard let other else { return false }
       return uid == other.uid && ports == other.ports && nodes != other.nodes
@@ -37,7 +37,7 @@ public struct ServiceLBController: Controller {
   private static let excludeLabel = "node.kubernetes.io/exclude-from-external-load-balancers"
 
   private var applied = LookupTable<ObjectKey, Applied>()
-  /// The ports and nodes in an ask that is not answered.
+  /// The ports and nodes of each pending cloud request.
   private var asked = LookupTable<ObjectKey, Applied>()
 
   public init() {}
@@ -94,7 +94,7 @@ public struct ServiceLBController: Controller {
         .deleteLoadBalancer(service: key.key, uid: service.metadata.uid), step: Step.remove)
     }
     guard hasFinalizer(service) else {
-      // First the finalizer: a balancer must never be left behind.
+      // Add the finalizer first, so that a load balancer is never leaked.
       var copy = service
       copy.metadata.finalizers.append(Self.finalizer)
       return context.call(.update(copy), step: Step.finalizer)
@@ -150,7 +150,7 @@ public struct ServiceLBController: Controller {
       applied.removeValue(forKey: key.key)
       context.event(service.boxed, reason: "DeletedLoadBalancer", message: "Deleted load balancer")
       if service.metadata.deletionTimestamp == nil && !service.status.ingress.isEmpty {
-        // It is no balancer's service any more; the finalizer follows when that is written.
+        // The Service no longer has a load balancer. Clear its status, then remove the finalizer.
         var emptied = service
         emptied.status.ingress = []
         context.call(.update(emptied, .status), step: Step.cleared)
@@ -190,7 +190,7 @@ public struct ServiceLBController: Controller {
         service.boxed, type: "Warning", reason: "UpdateLoadBalancerFailed",
         message: "Error updating load balancer with new hosts [\(hosts)] "
           + "[node names limited, total number of nodes: \(wanted.nodes.count)], error: \(message)")
-      // From now on it is a service to be ensured, and that at once.
+      // Fall back to `EnsureLoadBalancer` immediately.
       applied.removeValue(forKey: service.key)
       context.enqueue(service.reference)
       return .ok

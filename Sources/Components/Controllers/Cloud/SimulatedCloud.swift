@@ -3,8 +3,8 @@ import ControllerRuntime
 import KubeAPI
 import PersistentCollections
 
-/// A cloud as far as Kubernetes asks it: machines, load balancers, routes, disks. It answers at once; the
-/// world carries its messages.
+/// The parts of a cloud that Kubernetes uses: machines, load balancers, routes and disks. It
+/// responds immediately, and the simulation delivers the messages.
 public struct SimulatedCloud: Sendable, Digestible {
   /// A load balancer and what it forwards to.
   public struct LoadBalancer: Sendable, Equatable {
@@ -14,13 +14,13 @@ public struct SimulatedCloud: Sendable, Digestible {
     public var nodes: [String]
   }
 
-  /// Machines by node name; a terminated one is not there any more.
+  /// Machines by node name. Terminated ones are removed.
   public private(set) var instances = PersistentMap<String, CloudInstance>()
-  /// By the identity of the service.
+  /// Keyed by Service UID.
   public private(set) var loadBalancers = PersistentMap<UID, LoadBalancer>()
   /// Pod address blocks by node name.
   public private(set) var routes = PersistentMap<String, String>()
-  /// What every request is refused with, while it is not nil.
+  /// If set, every request fails with this message.
   public var outage: String?
   private var disks: PersistentMap<String, Bool> = PersistentMap()
   private var nextAddress: UInt32 = 0
@@ -39,18 +39,18 @@ public struct SimulatedCloud: Sendable, Digestible {
       zone: zone, region: region, instanceType: instanceType)
   }
 
-  /// Stops or starts a machine that is kept.
+  /// Stops or starts an existing machine.
   public mutating func setState(_ nodeName: String, _ state: CloudInstance.State) {
     instances.modify(nodeName) { $0.state = state }
   }
 
-  /// Gives a machine back: it exists no more.
+  /// Deletes a machine.
   public mutating func terminate(_ nodeName: String) {
     instances[nodeName] = nil
     routes[nodeName] = nil
   }
 
-  // MARK: The door
+  // MARK: Entry point
 
   public mutating func handle(_ request: CloudRequest) -> CloudResponse {
     CloudResponse(id: request.id, result: outage.map { .failed($0) } ?? answer(request.operation))
@@ -86,7 +86,7 @@ public struct SimulatedCloud: Sendable, Digestible {
     }
   }
 
-  /// Addresses for documentation (RFC 5737), then of the range for benchmarks (RFC 2544).
+  /// Allocates from the documentation addresses (RFC 5737), then the benchmarking range (RFC 2544).
   private mutating func allocate() -> String {
     nextAddress += 1
     let n = nextAddress

@@ -1,12 +1,12 @@
 import Basics
 import KubeAPI
 
-/// How one node stands with one DaemonSet, and what to do about it.
+/// The state of one DaemonSet on one node, and the actions that it needs.
 struct DaemonNode {
   /// The totals that a node can count toward.
   enum Mark: Int, CaseIterable {
     case desired, scheduled, misscheduled, ready, available, updated
-    /// It uses up `maxUnavailable` or `maxSurge`.
+    /// The node counts against `maxUnavailable` or `maxSurge`.
     case inTransition
   }
 
@@ -16,7 +16,7 @@ struct DaemonNode {
   private(set) var deletions: [PodDeletion] = []
   /// An available pod that a rolling update replaces when it is this node's turn.
   private(set) var outdated: Pod?
-  /// When a pod becomes available by time alone.
+  /// The time until a ready pod becomes available.
   private(set) var recheckAfter: Span?
 
   init(
@@ -27,7 +27,7 @@ struct DaemonNode {
       .sorted(by: Self.isKeptBefore)
     let live: [Pod] = pods.filter { $0.metadata.deletionTimestamp == nil }
     guard let node else {
-      // The pod garbage collector deletes those that are bound.
+      // Delete only unbound pods. The pod garbage collector deletes the bound ones.
       deletions = live.filter(\.spec.nodeName.isEmpty).map { PodDeletion($0, .deletes(.nodeGone)) }
       return
     }

@@ -21,7 +21,7 @@ public struct EndpointSliceController: Controller {
   public let reads: [ResourceKind] = [.node]
   public let maxRetries: Int? = 15
   public let retryDelays = (base: Span.seconds(1), ceiling: Span.seconds(1000))
-  /// `endpointSliceChangeMinSyncDelay`: several slices that change are put right together.
+  /// `endpointSliceChangeMinSyncDelay`: batches the sync after several slices change.
   static let sliceChangeDelay = Span.seconds(1)
   private var tracker = EndpointSliceTracker()
   private var triggers = EndpointTriggers()
@@ -42,8 +42,8 @@ public struct EndpointSliceController: Controller {
     }
   }
 
-  /// Somebody else's change to a slice is put right; our own is expected. The deletion of a slice
-  /// that this process never wrote is not noticed, as in the real controller.
+  /// Resyncs a Service if another writer changed one of its slices. Like the real controller, it
+  /// ignores the deletion of a slice that this process never wrote.
   private mutating func observe(
     _ delta: Delta, _ slice: EndpointSlice, _ context: inout ControllerContext
   ) {
@@ -99,8 +99,8 @@ public struct EndpointSliceController: Controller {
     return found
   }
 
-  /// The endpoints that shall be, by the ports they listen on; when each of the service's pods
-  /// became ready or unready; and which pods are left out because their node is not known.
+  /// Returns the desired endpoints grouped by ports, the time of each pod's last readiness change,
+  /// and the pods that were skipped because their node is unknown.
   private func desired(
     _ service: Service, _ context: ControllerContext,
     _ changes: inout [EndpointTriggers.PodChange], _ skipped: inout [String]
@@ -123,7 +123,7 @@ public struct EndpointSliceController: Controller {
       if zones[name] == nil, let node = context.get(ObjectKey(name: name), as: Node.self) {
         zones[name] = node.metadata.labels[Label.zone] ?? ""
       }
-      // Who publishes whatever there is publishes this too.
+      // With `publishNotReadyAddresses`, a pod is included even if its node is unknown.
       guard zones[name] != nil || service.spec.publishNotReadyAddresses else {
         missing.append(
           "skipping Pod \(pod.metadata.name) for Service \(service.key.text): "
@@ -154,7 +154,7 @@ public struct EndpointSliceController: Controller {
     endpoint.addresses = [pod.status.podIP]
     endpoint.serving = isServing
     endpoint.terminating = isTerminating
-    // Ready is never true of a terminating pod, unless the service publishes whatever there is.
+    // A terminating pod is never ready, unless `publishNotReadyAddresses` is set.
     endpoint.ready = service.spec.publishNotReadyAddresses || (isServing && !isTerminating)
     endpoint.nodeName = pod.spec.nodeName
     endpoint.zone = zone.isEmpty ? nil : zone
@@ -181,14 +181,14 @@ public struct EndpointSliceController: Controller {
       deleted += plan.deleted
       figures.add(plan.figures)
     }
-    // Slices whose ports nothing has any more go, but for an empty one where there is nothing.
+    // Delete the slices whose ports are no longer in use. An empty placeholder may be kept below.
     let stale = existing.filter { slice in !groups.contains { $0.ports == slice.ports } }
     figures.removed += stale.reduce(0) { $0 + $1.endpoints.count }
     deleted += stale
     keepPlaceholder(service, existing, &created, &deleted)
     reuse(&created, &updated, &deleted)
     relabel(service, existing, &updated, deleted)
-    // Without a time the one of an earlier change goes.
+    // If there is no trigger time, this removes the previous annotation.
     let time = trigger?.rfc3339
     for at in created.indices {
       created[at].metadata.annotations[EndpointTriggers.annotation] = time
@@ -208,7 +208,7 @@ public struct EndpointSliceController: Controller {
     for slice in deleted { context.call(.delete(.endpointSlice, slice.key)) }
   }
 
-  /// A service always has a slice, if an empty one.
+  /// Ensures that a Service always has at least one slice, even if it is empty.
   private func keepPlaceholder(
     _ service: Service, _ existing: [EndpointSlice], _ created: inout [EndpointSlice],
     _ deleted: inout [EndpointSlice]
@@ -221,7 +221,7 @@ public struct EndpointSliceController: Controller {
     }
   }
 
-  /// What is to be made takes the place of what is to be deleted: one write for two.
+  /// Merges a create and a delete into one update, which saves a write.
   private func reuse(
     _ created: inout [EndpointSlice], _ updated: inout [EndpointSlice],
     _ deleted: inout [EndpointSlice]
@@ -238,7 +238,7 @@ public struct EndpointSliceController: Controller {
     }
   }
 
-  /// A service's labels are those of its slices.
+  /// Copies the Service's labels to its slices.
   private func relabel(
     _ service: Service, _ existing: [EndpointSlice], _ updated: inout [EndpointSlice],
     _ deleted: [EndpointSlice]

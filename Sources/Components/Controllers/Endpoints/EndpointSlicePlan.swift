@@ -3,12 +3,12 @@ import KubeAPI
 
 /// What a sync does to a service's endpoints, for the trace.
 struct EndpointFigures: Sendable {
-  /// Of all that there are afterwards.
+  /// The counts of all endpoints and of ready endpoints after the sync.
   var total = 0
   var ready = 0
   var added = 0
   var removed = 0
-  /// Of those that stay: how many are ready now, and how many no more.
+  /// How many of the retained endpoints became ready, and how many stopped being ready.
   var gained = 0
   var lost = 0
 
@@ -21,7 +21,7 @@ struct EndpointFigures: Sendable {
     lost += plan.lost
   }
 
-  /// `5 of 6 ready, 1 no longer`; nothing is said of what did not happen.
+  /// For example, `5 of 6 ready, 1 no longer`. Changes with a count of zero are omitted.
   var text: String {
     let changes = [
       (lost, "no longer"), (gained, "more than before"), (added, "added"), (removed, "removed"),
@@ -32,13 +32,13 @@ struct EndpointFigures: Sendable {
   }
 }
 
-/// Which slices of one service and one set of ports must be made, changed and deleted so that they
-/// hold the wanted endpoints with the fewest writes (`reconcileByPortMapping`).
+/// The slices to create, update and delete for one Service and set of ports, using the fewest
+/// writes (`reconcileByPortMapping`).
 ///
-/// Endpoints stay in the slice they are in. Slices that lost endpoints are filled first, fullest
-/// first; then the fullest untouched slice with room for all that is left; then new ones.
+/// Existing endpoints stay in their slices. New ones go first into slices that lost endpoints
+/// (fullest first), then into the fullest unchanged slice that fits them all, then into new slices.
 struct EndpointSlicePlan {
-  /// What makes two endpoints the same one; their conditions may differ.
+  /// The fields that identify an endpoint, regardless of its conditions.
   private struct Identity: Hashable {
     var address: String
     var nodeName: String
@@ -51,7 +51,7 @@ struct EndpointSlicePlan {
     }
   }
 
-  /// Endpoint lists of slices to be made.
+  /// The endpoints of each slice to create.
   private(set) var created: [[Endpoint]] = []
   private(set) var updated: [EndpointSlice] = []
   private(set) var deleted: [EndpointSlice] = []
@@ -78,7 +78,7 @@ struct EndpointSlicePlan {
     fillRest(unchanged)
   }
 
-  /// Keeps in each slice what is still wanted; gives back the slices where that changed nothing.
+  /// Removes unwanted endpoints from each slice. Returns the slices that did not change.
   private mutating func keep(_ existing: [EndpointSlice]) -> [EndpointSlice] {
     var unchanged: [EndpointSlice] = []
     for slice in existing {
@@ -140,7 +140,7 @@ struct EndpointSlicePlan {
   private mutating func fillRest(_ unchanged: [EndpointSlice]) {
     var untouched = unchanged
     while left > 0 {
-      // The slice that will be closest to full with all that is left in it.
+      // Find the fullest slice that can hold all remaining endpoints.
       var best: Int?
       for (at, slice) in untouched.enumerated() where slice.endpoints.count + left <= limit {
         if slice.endpoints.count > best.map({ untouched[$0].endpoints.count }) ?? -1 { best = at }

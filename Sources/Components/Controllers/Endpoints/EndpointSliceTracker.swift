@@ -1,8 +1,8 @@
 import Basics
 import KubeAPI
 
-/// At which revision each slice of a service was written last: until the cache shows that, the
-/// service is not synced, and what the cache then shows is no news (`EndpointSliceTracker`).
+/// The revision at which this controller last wrote each slice (`EndpointSliceTracker`). A Service
+/// is not synced until the cache has caught up, and those writes do not trigger another sync.
 struct EndpointSliceTracker: Sendable {
   private struct Written: Sendable {
     var name: String
@@ -22,14 +22,14 @@ struct EndpointSliceTracker: Sendable {
     }
   }
 
-  /// Whether somebody else wrote this slice of the service.
+  /// Whether another writer changed this slice.
   func shouldSync(_ slice: EndpointSlice, of service: ObjectKey) -> Bool {
     guard let ours = record(slice.metadata.name, of: service) else { return true }
     return slice.resourceVersion > ours.resourceVersion
   }
 
-  /// Takes note that a slice is gone, so that nobody waits for it any more. True where this
-  /// controller wrote it and somebody else deleted it.
+  /// Records a slice's deletion, so that syncs stop waiting for it. Returns true if this controller
+  /// wrote the slice but did not delete it.
   mutating func isUnexpected(deletionOf name: String, of service: ObjectKey) -> Bool {
     guard let ours = record(name, of: service) else { return false }
     written[service]?.removeAll { $0.name == name }
@@ -53,7 +53,7 @@ struct EndpointSliceTracker: Sendable {
   private mutating func put(_ new: Written, of service: ObjectKey) {
     var records = written[service] ?? []
     records.removeAll { $0.name == new.name }
-    // What was deleted long ago need not be remembered.
+    // Drop the records of deleted slices, to bound memory.
     if records.count > 256 { records.removeAll(where: \.isDeleted) }
     records.append(new)
     written[service] = records

@@ -1,12 +1,12 @@
 import Basics
 import KubeAPI
 
-/// Since when the changes are known that a service's slices are written for: what their annotation
-/// says, from which kube-proxy's `network_programming_duration` is measured (`TriggerTimeTracker`).
+/// Computes the last-change-trigger-time annotation of a Service's slices (`TriggerTimeTracker`).
+/// kube-proxy measures `network_programming_duration` from that time.
 struct EndpointTriggers: Sendable {
   static let annotation = "endpoints.kubernetes.io/last-change-trigger-time"
 
-  /// When a pod became ready, or ceased to be.
+  /// When a pod's readiness last changed.
   struct PodChange: Sendable {
     var name: String
     var at: Timestamp
@@ -21,21 +21,21 @@ struct EndpointTriggers: Sendable {
 
   private struct Seen: Sendable {
     var created: Timestamp?
-    /// In the order of their names.
+    /// Sorted by name.
     var pods: [PodChange]
   }
 
   /// What the last sync of each service saw.
   private var seen = LookupTable<ObjectKey, Seen>()
 
-  /// The first of the changes since the last sync; nil where none of them has a time. `pods` are the
-  /// service's in the order of their names.
+  /// The time of the earliest change since the last sync; nil if no change has a time. `pods` must
+  /// be sorted by name.
   mutating func first(of service: Service, _ pods: [PodChange]) -> Timestamp? {
     let created = service.metadata.creationTimestamp
     let before = seen[service.key]
     seen[service.key] = Seen(created: created, pods: pods)
     guard let before else { return created }
-    // A service of the same name that was made anew.
+    // A different creation time means that the Service was recreated.
     var first = created == before.created ? nil : created
     var at = 0
     for pod in pods {

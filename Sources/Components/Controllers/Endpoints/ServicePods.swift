@@ -15,7 +15,7 @@ extension Pod {
     return target
   }
 
-  /// Its own DNS name below the Service's, as the pods of a StatefulSet have.
+  /// The pod's host name in the Service's DNS subdomain, if it has one, as StatefulSet pods do.
   func hostname(in service: Service) -> String? {
     spec.carried["subdomain"]?.stringValue == service.metadata.name
       ? spec.carried["hostname"]?.stringValue : nil
@@ -23,10 +23,11 @@ extension Pod {
 }
 
 extension Service {
-  /// Without a selector the user writes the endpoints, and an external name has none.
+  /// False without a selector (the user writes the endpoints) and for ExternalName (there are
+  /// none).
   var selectsPods: Bool { spec.type != "ExternalName" && !spec.selector.isEmpty }
 
-  /// The target ports as this pod has them. A name that the pod lacks is left out.
+  /// The target ports, resolved for this pod. A named port that the pod lacks is omitted.
   func endpointPorts(of pod: Pod) -> [EndpointPort] {
     spec.ports.compactMap { servicePort in
       let protocolName: String = servicePort.protocolName.isEmpty ? "TCP" : servicePort.protocolName

@@ -5,29 +5,29 @@ import KubeAPI
 /// Deletes objects whose owners are gone, and carries out foreground and orphaning deletion
 /// (`pkg/controller/garbagecollector`).
 ///
-/// The graph of owners and dependents is in the informers' owner indices. The cache only raises a
-/// suspicion: before anything is deleted the object and its owners are looked up live.
+/// The informers' owner indices form the dependency graph. The cache only identifies candidates:
+/// before deleting an object, the controller reads it and its owners from the API server.
 public struct GarbageCollectorController: Controller {
   static let foreground = "foregroundDeletion"
   static let orphan = "orphan"
 
   private enum Step {
     static let item = 1
-    /// The live look-up of the owner at position `step - owner`.
+    /// The base step for owner lookups: `step - owner` is the index of the owner reference.
     static let owner = 100
     static let dependent = 2
     static let finalizer = 3
     static let delete = 4
   }
 
-  /// An object under suspicion, as it is now, and what is known of its owners.
+  /// A candidate for deletion, with the known state of its owners.
   private struct Suspect: Sendable {
     var object: APIObject
     var unanswered = 0
     var solid: [UID] = []
     /// Owners that are gone.
     var dangling: [UID] = []
-    /// Owners that wait for their dependents to go first.
+    /// Owners that are waiting for their dependents to be deleted.
     var waiting: [UID] = []
   }
 
@@ -38,7 +38,7 @@ public struct GarbageCollectorController: Controller {
   public let watches: [ResourceKind] = ResourceKind.essential.filter { $0 != .event }
   public let watchesDiscoveredKinds: Bool = true
   private var suspects = LookupTable<ObjectReference, Suspect>()
-  /// Identities known to be gone: the newest 500 (`ReferenceCache`).
+  /// The last 500 UIDs known to be deleted (`ReferenceCache`).
   private var absent = LookupSet<UID>()
   private var absentOrder = BoundedQueue<UID>(capacity: 501)
 
@@ -64,7 +64,8 @@ public struct GarbageCollectorController: Controller {
     }
   }
 
-  /// Owners of a kind that was unknown until now could not be checked when their dependents came.
+  /// Rechecks the dependents of a newly discovered kind, whose owners could not be looked up
+  /// before.
   private func recheckDependents(of ownerKind: ResourceKind, _ context: inout ControllerContext) {
     for kind in watches + context.discoveredKinds {
       for (_, object) in context[kind].objects
@@ -87,7 +88,7 @@ public struct GarbageCollectorController: Controller {
     if !new.ownerReferences.isEmpty && isSuspicious(new, context) {
       context.enqueue(object.reference)
     }
-    // An owner may be waiting for just this reference to go.
+    // An owner may be waiting for the removal of this reference.
     unblock(old.ownerReferences, new.namespace, &context)
   }
 
@@ -121,7 +122,7 @@ public struct GarbageCollectorController: Controller {
     }
   }
 
-  /// Whether an owner is not in the cache, or waits for its dependents to go.
+  /// Whether any owner is missing from the cache, or is waiting for its dependents to be deleted.
   private func isSuspicious(_ metadata: ObjectMeta, _ context: ControllerContext) -> Bool {
     if metadata.namespace.isEmpty,
       metadata.ownerReferences.contains(where: { isNamespaced($0, context) })
@@ -138,8 +139,8 @@ public struct GarbageCollectorController: Controller {
     }
   }
 
-  /// A cluster-scoped object can't have such an owner: one that names it is let be
-  /// (`namespacedOwnerOfClusterScopedObjectErr`).
+  /// A cluster-scoped object cannot have a namespaced owner. One that names such an owner is
+  /// skipped (`namespacedOwnerOfClusterScopedObjectErr`).
   private func isNamespaced(_ owner: OwnerReference, _ context: ControllerContext) -> Bool {
     context.registry.kind(apiVersion: owner.apiVersion, kind: owner.kind)?.isNamespaced == true
   }
@@ -198,7 +199,8 @@ public struct GarbageCollectorController: Controller {
     context.call(.get(object.kind, key.key), step: Step.item)
   }
 
-  /// `attemptToOrphan`: takes the owner out of its dependents, then lets it go.
+  /// `attemptToOrphan`: removes the owner reference from each dependent, then the owner's
+  /// finalizer.
   private func orphanDependents(
     _ object: APIObject, _ metadata: ObjectMeta, _ context: inout ControllerContext
   ) {
@@ -215,7 +217,7 @@ public struct GarbageCollectorController: Controller {
       .update(object: without(Self.orphan, object)), step: Step.finalizer)
   }
 
-  /// `processDeletingDependentsItem`: the owner goes when no dependent blocks it any more.
+  /// `processDeletingDependentsItem`: removes the owner's finalizer once no dependent blocks it.
   private func waitForDependents(
     _ object: APIObject, _ metadata: ObjectMeta, _ context: inout ControllerContext
   ) {
@@ -251,15 +253,14 @@ public struct GarbageCollectorController: Controller {
     case Step.item: return examine(key, response, &context)
     case Step.owner...: return ownerAnswered(key, call.step - Step.owner, response, &context)
     case Step.dependent, Step.delete:
-      // Recreated under the same name meanwhile: not the one we meant.
+      // A conflict means that the object was recreated under the same name.
       if call.verb == .delete, response.refusal?.isConflict == true { return .ok }
       return .unlessGone(response)
     default: return .unlessGone(response)
     }
   }
 
-  /// `attemptToDeleteItem`: the object as it is now; its owners are looked up where the cache of
-  /// absent ones does not know.
+  /// `attemptToDeleteItem`: takes the live object, and looks up each owner not known to be deleted.
   private mutating func examine(
     _ key: ObjectReference, _ response: APIResponse, _ context: inout ControllerContext
   ) -> CallOutcome {
@@ -276,7 +277,7 @@ public struct GarbageCollectorController: Controller {
         suspect.unanswered += 1
         context.call(.get(reference.kind, reference.key), step: Step.owner + position)
       } else {
-        // A kind we know nothing of: better to keep the object.
+        // The owner's kind is unknown, so keep the object to be safe.
         suspect.solid.append(owner.uid)
       }
     }

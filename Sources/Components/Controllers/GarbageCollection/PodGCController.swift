@@ -19,12 +19,12 @@ public struct PodGCController: Controller {
   public let reads: [ResourceKind] = [.node, .pod]
   /// `gcCheckPeriod`
   static let period = Span.seconds(20)
-  /// `quarantineTime`: how long a node must be missing before its pods are given up.
+  /// `quarantineTime`: how long a node must be missing before its pods are deleted.
   static let quarantine = Span.seconds(40)
   /// `--terminated-pod-gc-threshold`
   private let terminatedThreshold: Int
 
-  /// Missing nodes, and from when they may be asked for.
+  /// The missing nodes, and when each may be looked up on the API server.
   private(set) var missing: [(node: String, askAt: Tick)] = []
   private(set) var nextPass: Tick = .zero
   private var reasons = LookupTable<ObjectReference, Note.DeletionCause>()
@@ -94,7 +94,7 @@ public struct PodGCController: Controller {
     }
   }
 
-  /// A node that is still missing after its quarantine is asked for live.
+  /// Looks up a node on the API server if it is still missing after its quarantine.
   private mutating func askForMissing(_ absent: [String], _ context: inout ControllerContext) {
     missing.removeAll { !absent.contains($0.node) }
     for name in absent where !missing.contains(where: { $0.node == name }) {
@@ -104,7 +104,7 @@ public struct PodGCController: Controller {
         .nodeMissing(quarantine: Self.quarantine))
     }
     for at in missing.indices where missing[at].askAt <= context.now {
-      // Asked again after another quarantine if it is still needed then.
+      // Check again after another quarantine period, if it is still needed.
       missing[at].askAt = context.now + Self.quarantine
       context.callUnkeyed(.get(.node, ObjectKey(name: missing[at].node)), step: Step.node)
     }

@@ -6,7 +6,7 @@ import KubeAPI
 ///
 /// A Job is named after its scheduled minute, so no run starts twice.
 struct CronJobController: Controller {
-  /// A CronJob and the status that it gets when the calls of its sync are answered.
+  /// A CronJob, and the status to write once the calls of its sync have completed.
   private struct Work: Sendable {
     let cron: CronJob
     var active: [TargetReference]
@@ -135,7 +135,7 @@ struct CronJobController: Controller {
           + "Forbid")
     }
     if policy == "Replace", !item.active.isEmpty {
-      // The status write that follows brings the CronJob back for the new run.
+      // The following status write requeues the CronJob, which then starts the new run.
       for job in item.active {
         let key: ObjectKey = ObjectKey(namespace: cron.key.namespace, name: job.name)
         context.decide(ObjectReference(.job, key), WorkloadDecision.deletes(.replacedByNextRun))

@@ -4,8 +4,8 @@ import PersistentCollections
 
 /// Counts a Job's finished pods exactly once, even if the controller crashes.
 ///
-/// A pod's UID is first stored in `uncountedTerminatedPods`. Then its finalizer is removed, and only
-/// then does the UID become part of a number.
+/// A pod's UID is first stored in `uncountedTerminatedPods`. Then its finalizer is removed, and
+/// only then is it counted in `succeeded` or `failed`.
 struct JobLedger: Sendable {
   /// The most pods that are recorded in one sync.
   private static let limit: Int = 500
@@ -17,9 +17,10 @@ struct JobLedger: Sendable {
   private(set) var completedIndexes: CompletionIndexes
   private(set) var failedIndexes: CompletionIndexes
   private(set) var backoff: JobBackoff
-  /// The pods whose finalizers go once the status is stored.
+  /// The pods whose finalizers are removed once the status is stored.
   private(set) var recorded: [Pod] = []
-  /// With `backoffLimitPerIndex`, the failed pods that hold the count until they are replaced.
+  /// With `backoffLimitPerIndex`, the failed pods that carry their index's failure count until they
+  /// are replaced.
   private(set) var awaitingRetry: PersistentMap<Int, Pod> = PersistentMap()
   /// Whether finished pods are left for the next sync.
   private(set) var hasBacklog: Bool = false
@@ -63,7 +64,7 @@ struct JobLedger: Sendable {
     }
   }
 
-  /// Moves the pods whose finalizers are gone from the lists to the numbers.
+  /// Moves the pods whose finalizers are gone from the uncounted lists to the counters.
   mutating func count(where isReleased: (UID) -> Bool) {
     succeeded += uncountedSucceeded.count(where: isReleased)
     failed += uncountedFailed.count(where: isReleased)

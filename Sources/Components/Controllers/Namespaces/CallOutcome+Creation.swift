@@ -2,8 +2,7 @@ import ControllerRuntime
 import KubeAPI
 
 extension CallOutcome {
-  /// In a namespace that is on its way out nothing can be created: that is no failure, nor is it
-  /// that somebody was faster.
+  /// Treats a create as successful if the object already exists or its namespace is being deleted.
   static func ofCreationInNamespace(_ response: APIResponse) -> CallOutcome {
     guard let refusal = response.refusal, !refusal.isAlreadyExists, !refusal.isNotFound,
       !refusal.causes.contains(where: { $0.reason == "NamespaceTerminating" })

@@ -2,9 +2,10 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// Empties namespaces that are being deleted, then lets them go (`pkg/controller/namespace`).
+/// Deletes the contents of terminating namespaces, then finalizes them
+/// (`pkg/controller/namespace`).
 ///
-/// Pods go first; while any is left nothing else is touched (OrderedNamespaceDeletion).
+/// All pods must be gone before anything else is deleted (OrderedNamespaceDeletion).
 public struct NamespaceController: Controller {
   private enum Step {
     static let get = 1
@@ -15,10 +16,10 @@ public struct NamespaceController: Controller {
     static let finalize = 6
   }
 
-  /// How far the emptying of one namespace is.
+  /// The progress of one namespace's deletion.
   private struct Work: Sendable {
     var namespace: Namespace
-    /// The kinds still to be emptied, the one at hand last.
+    /// The kinds still to delete. The current one is last.
     var kinds: [ResourceKind]
     var podEstimate = 0
     var estimate = 0
@@ -34,7 +35,8 @@ public struct NamespaceController: Controller {
   public let rateScale = (qps: 20, burst: 100)
   public let watches: [ResourceKind] = [.namespace]
   public let retryDelays = (base: Span.milliseconds(5), ceiling: Span.seconds(60))
-  /// `namespaceDeletionGracePeriod`: API servers and etcd members get to know of the deletion.
+  /// `namespaceDeletionGracePeriod`: gives all API servers and etcd members time to see the
+  /// deletion.
   static let gracePeriod = Span.seconds(5)
   /// `finalizerEstimateSeconds`
   static let finalizerEstimate = 15
@@ -88,7 +90,7 @@ public struct NamespaceController: Controller {
     return .ok
   }
 
-  /// How long the pods' grace periods may take.
+  /// Estimates how long the pods will take to terminate, from their grace periods.
   private mutating func estimated(
     _ key: ObjectReference, _ response: APIResponse, _ context: inout ControllerContext
   ) -> CallOutcome {
@@ -179,7 +181,7 @@ public struct NamespaceController: Controller {
     return .ok
   }
 
-  /// Comes back later while something remains, and finalizes when nothing does.
+  /// Requeues the namespace if any content remains, and otherwise finalizes it.
   private mutating func conclude(
     _ key: ObjectReference, _ namespace: Namespace?, _ context: inout ControllerContext
   ) -> CallOutcome {
@@ -244,7 +246,7 @@ public struct NamespaceController: Controller {
     return conditions
   }
 
-  /// The conditions of a deletion without trouble.
+  /// The conditions of a deletion that has no errors.
   private static let fine = [
     Condition(
       type: "NamespaceDeletionDiscoveryFailure", status: "False", reason: "ResourcesDiscovered",

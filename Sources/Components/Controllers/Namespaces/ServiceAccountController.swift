@@ -2,7 +2,7 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// Sees to it that each namespace has the service account `default`
+/// Ensures that each namespace has a `default` ServiceAccount
 /// (`pkg/controller/serviceaccount/serviceaccounts_controller.go`).
 public struct ServiceAccountController: Controller {
   public let name = "serviceaccount-controller"

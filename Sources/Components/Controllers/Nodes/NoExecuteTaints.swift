@@ -2,7 +2,7 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// Which nodes shall bear the NoExecute taints, and when their zone lets them.
+/// Decides which nodes get NoExecute taints, and applies them at each zone's rate limit.
 extension NodeLifecycleController {
   /// `processTaintBaseEviction`: a node that is not ready joins its zone's queue; one that is
   /// ready loses the taints.
@@ -18,7 +18,7 @@ extension NodeLifecycleController {
     let wanted = ready.status == "False" ? Taint.notReady : Taint.unreachable
     let other = ready.status == "False" ? Taint.unreachable : Taint.notReady
     if hasNoExecute(node, other) {
-      // Tainted already, for the other reason: no need to wait again.
+      // The node already has the other taint, so swap it without rate limiting.
       changes[name] = .add(wanted)
       context.enqueue(node.reference)
       return
@@ -28,7 +28,7 @@ extension NodeLifecycleController {
     zones[zone].queue.add(name)
   }
 
-  /// True where the node has a taint to lose, or was about to get one.
+  /// Clears the node's NoExecute taints. Returns true if it had one, or a change was pending.
   @discardableResult
   mutating func markReachable(
     _ node: Node, _ zone: Int, _ context: inout ControllerContext
@@ -46,7 +46,7 @@ extension NodeLifecycleController {
     node.spec.taints.contains { $0.effect == "NoExecute" && $0.key == key }
   }
 
-  /// `doNoExecuteTaintingPass`: lets through as many nodes as the zones' rates allow.
+  /// `doNoExecuteTaintingPass`: taints as many nodes as the zones' rate limits allow.
   mutating func taint(_ context: inout ControllerContext) {
     var next: Tick?
     for zone in zones.indices {
@@ -64,7 +64,8 @@ extension NodeLifecycleController {
     if let next { armTainting(after: next - context.now, &context) }
   }
 
-  /// The real loop looks every 100 ms (`NodeEvictionPeriod`); ours when there may be something.
+  /// The real loop polls every 100 ms (`NodeEvictionPeriod`). This one runs only if there may be
+  /// work.
   mutating func armTainting(after span: Span, _ context: inout ControllerContext) {
     guard !isTaintingArmed else { return }
     isTaintingArmed = true

@@ -2,17 +2,17 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// The monitor: who is heard of and who is not (`monitorNodeHealth`).
+/// Detects nodes whose heartbeats have stopped.
 extension NodeLifecycleController {
-  /// `monitorNodeHealth`: a look at every node.
+  /// `monitorNodeHealth`: checks every node.
   mutating func monitor(_ context: inout ControllerContext) {
     for at in zones.indices {
       zones[at].ready = 0
       zones[at].notReady = 0
     }
     let nodes = context[.node].objects
-    // Leases bear the names of their nodes, and both lie in the order of their names: looked for one by
-    // one they would be most of what a look at thousands of nodes costs.
+    // Leases are named after their nodes and both are sorted, so iterate over them together.
+    // Looking up each lease would dominate a pass over thousands of nodes.
     let first = Self.leaseKey(of: "")
     var leases = context[.lease].objects.range(from: first).makeIterator()
     var next = leases.next()
@@ -32,13 +32,13 @@ extension NodeLifecycleController {
     }
     if known.count != nodes.count { forgetRemoved(&context) }
     handleDisruption(&context)
-    // A taint that is taken off comes back in a later round: everybody sees that it was gone.
+    // If a taint was just removed, defer tainting so that watchers see the removal.
     if isAnyFreed { armTainting(after: .zero, &context) } else { taint(&context) }
   }
 
-  /// A node that this process sees for the first time starts without NoExecute taints, whoever put
-  /// them on: a new leader gives each lost node its taint anew, at the rate of its zone, and the
-  /// pods' tolerations count from then. True where there was one to take off.
+  /// Registers a node that is new to this process and removes its NoExecute taints. A new leader
+  /// therefore taints each failed node again at its zone's rate, which restarts the pods'
+  /// toleration timers. Returns true if there was a taint to remove.
   mutating func register(_ node: Node, _ context: inout ControllerContext) -> Bool {
     let name = node.metadata.name
     knownNames.append(name)
@@ -68,7 +68,7 @@ extension NodeLifecycleController {
     knownNames.removeAll { gone.contains($0) }
   }
 
-  /// One node: its heartbeat, its conditions, its place in the zone (`tryUpdateNodeHealth`).
+  /// Checks one node's heartbeat and conditions, and counts it in its zone (`tryUpdateNodeHealth`).
   mutating func examine(
     _ node: Node, _ lease: Lease?, counts: Bool, _ context: inout ControllerContext
   ) {
@@ -79,9 +79,8 @@ extension NodeLifecycleController {
     let grace = observed == nil ? config.startupGracePeriod : config.gracePeriod
     let silence = context.now - known.probedAt
     var current = observed
-    // The real one asks for more than the grace, and its passes drift by the time they take: the
-    // pass ten periods after a heartbeat was seen comes a little later than ten periods. Here a
-    // pass takes no time, so that the same pass decides at equality.
+    // Upstream tests `>`, but its passes take time, so the tenth pass after a heartbeat runs just
+    // after the grace period ends. Passes take no time here, so `>=` makes the same pass decide.
     if silence >= grace {
       var copy = node
       setUnknown(&copy, context.time.wall.truncatedToSeconds)
@@ -92,7 +91,7 @@ extension NodeLifecycleController {
           node.reference, .marksUnknown(silence: silence, grace: grace, clockLag: lag),
           unknownBasis(name, silence, grace, isFirst: observed == nil, context)
         )
-        // What follows waits for the answer: pods are marked when the node is.
+        // The pods are marked not ready only after this update succeeds.
         context.callUnkeyed(.update(copy, .status), step: Step.health)
         if counts { count(node, current) }
         return
@@ -108,8 +107,8 @@ extension NodeLifecycleController {
     }
   }
 
-  /// How far the newest lease is behind the last one that counted, where the node's clock was set
-  /// back; nil where none came. Only a later renewTime is a heartbeat.
+  /// How far the lease's renewTime is behind the last accepted one, as when the node's clock was
+  /// set back; nil if it is not behind. Only a later renewTime counts as a heartbeat.
   private func renewalLag(of name: String, _ context: ControllerContext) -> Span? {
     let key = Self.leaseKey(of: name)
     guard let counted = health[name]?.renewTime,
@@ -118,7 +117,7 @@ extension NodeLifecycleController {
     return counted - newest
   }
 
-  /// What the verdict rests on: the last renewal this controller saw, and the grace.
+  /// The evidence for marking a node Unknown: the last renewal seen, and the grace period.
   private func unknownBasis(
     _ name: String, _ silence: Span, _ grace: Span, isFirst: Bool, _ context: ControllerContext
   ) -> Basis {
@@ -161,7 +160,8 @@ extension NodeLifecycleController {
     var counted: Timestamp?
     if let known = health[name] {
       counted = known.renewTime
-      // Where it appeared or went away, count from now; where it never was, leave the first reading.
+      // A Ready condition that appears or disappears counts as a heartbeat. One that stays absent
+      // does not.
       let isNewHeartbeat =
         observed == nil || known.ready == nil
         ? observed != nil || known.ready != nil
@@ -169,7 +169,7 @@ extension NodeLifecycleController {
       if isNewHeartbeat { health.beat(name, at: context.now) }
       if known.ready != observed { health.set(name, ready: observed) }
     } else {
-      // A node that never posted counts from its creation; any other from now.
+      // Measure from the node's creation if it has never posted a status, otherwise from now.
       var probedAt = context.now
       if observed == nil, let born = node.metadata.creationTimestamp {
         probedAt = context.now - max(.zero, context.time.wall - born)
@@ -181,7 +181,7 @@ extension NodeLifecycleController {
     health.beat(name, at: context.now, renewTime: renewTime)
   }
 
-  /// All that the kubelet reports is unknown. NetworkUnavailable stays: it is not the kubelet's.
+  /// Sets the kubelet's conditions to Unknown. NetworkUnavailable is not one of them, so it stays.
   func setUnknown(_ node: inout Node, _ now: Timestamp) {
     for type in ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"] {
       if let at = node.status.conditions.firstIndex(where: { $0.type == type }) {

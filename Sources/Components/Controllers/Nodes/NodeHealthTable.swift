@@ -2,28 +2,29 @@ import Basics
 import KubeAPI
 import PersistentCollections
 
-/// What the node lifecycle controller knows of each node's heartbeat, side by side: whoever asks for
-/// all deadlines goes over thousands.
+/// The heartbeat state of every node. It is stored in parallel arrays, because listing the
+/// deadlines scans thousands of nodes.
 struct NodeHealthTable: Sendable {
   typealias Health = NodeLifecycleController.Health
 
   struct Entry: Sendable {
     let name: String
-    /// What the posted Ready condition says in short.
+    /// A summary of the node's Ready condition.
     fileprivate(set) var standing: Health.Standing
   }
 
-  /// In the order in which the nodes came; the last takes the place of one that goes.
+  /// In insertion order, except that a removal moves the last entry into the gap.
   private(set) var entries = PagedVector<Entry>()
-  /// The posted Ready condition last seen of each of `entries`.
+  /// The last seen Ready condition of each entry.
   private var ready = PagedVector<Shared<Condition?>>()
-  // What changes with each heartbeat, in plain arrays: half of them do between two copies of the world.
+  // The fields that change with each heartbeat use plain arrays. About half of their elements
+  // change between two copies of the world, so sharing would not help.
 
-  /// The lease's renewal last seen of each of `entries`.
+  /// The last seen lease renewal time of each entry.
   private var renewals: [PackedTime] = []
-  /// When its last heartbeat was seen, by the place in `moments`.
+  /// When each entry's last heartbeat was seen, as an index into `moments`.
   private var probes: [UInt32] = []
-  /// A look at all nodes finds hundreds of heartbeats at one moment.
+  /// The distinct probe times. One monitor pass sees hundreds of heartbeats at the same time.
   private var moments = PersistentLog<Tick>()
   private var places = LookupTable<String, Int>()
 
@@ -34,7 +35,7 @@ struct NodeHealthTable: Sendable {
       probedAt: probedAt(place), ready: ready[place], renewTime: renewals[place].wrappedValue)
   }
 
-  /// When the last heartbeat was seen of the node at this place of `entries`.
+  /// When the last heartbeat of the entry at this index was seen.
   func probedAt(_ place: Int) -> Tick { moments[Int(probes[place])] }
 
   private mutating func moment(_ tick: Tick) -> UInt32 {
@@ -44,7 +45,7 @@ struct NodeHealthTable: Sendable {
     return UInt32(moments.count - 1)
   }
 
-  /// Keeps the moments alone at which some node was heard last.
+  /// Drops the times that no entry refers to.
   private mutating func forgetMoments() {
     let old = moments
     moments = PersistentLog()
@@ -59,7 +60,7 @@ struct NodeHealthTable: Sendable {
     }
   }
 
-  /// A heartbeat came; false where the node is not known.
+  /// Records a heartbeat. Returns false if the node is unknown.
   @discardableResult
   mutating func beat(_ name: String, at now: Tick, renewTime: Timestamp? = nil) -> Bool {
     guard let place = places[name] else { return false }
@@ -68,7 +69,7 @@ struct NodeHealthTable: Sendable {
     return true
   }
 
-  /// Takes in the node's Ready condition as it is posted now.
+  /// Stores the node's current Ready condition.
   mutating func set(_ name: String, ready: Condition?) {
     guard let place = places[name] else { return }
     self.ready[place] = Shared(wrappedValue: ready)
@@ -76,7 +77,7 @@ struct NodeHealthTable: Sendable {
     if entries[place].standing != standing { entries[place].standing = standing }
   }
 
-  /// Takes in a node of which nothing is known yet.
+  /// Adds a node that is not in the table yet.
   mutating func insert(_ name: String, _ health: Health) {
     places[name] = entries.count
     entries.append(Entry(name: name, standing: Health.Standing(health.ready)))

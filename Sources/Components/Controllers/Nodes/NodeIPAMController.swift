@@ -14,8 +14,8 @@ public struct NodeIPAMController: Controller {
   private let maskSize: Int
   private var isTaken: [Bool]
   private var next = 0
-  /// Blocks given to nodes that the cache does not show with them yet: a node asked for again
-  /// gets the same one.
+  /// Assigned blocks that the cache does not show yet, so that a node synced again gets the same
+  /// one.
   private var promised = LookupTable<ObjectReference, Int>()
 
   public init(cluster: CIDR, maskSize: Int = 24) {
@@ -70,7 +70,7 @@ public struct NodeIPAMController: Controller {
     context.call(.patch(.node, key.key, [("spec", .object(spec))]))
   }
 
-  /// The next free block, going round.
+  /// The next free block, in round-robin order.
   private mutating func allocate() -> Int? {
     for offset in isTaken.indices {
       let at = (next + offset) % isTaken.count

@@ -2,10 +2,10 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// Notices nodes that fell silent, says so in their conditions and on their pods, and taints them
-/// (`pkg/controller/nodelifecycle`).
+/// Detects nodes whose heartbeats have stopped, updates their conditions and their pods' readiness,
+/// and taints them (`pkg/controller/nodelifecycle`).
 ///
-/// It trusts its own clock only: what counts is when it saw a heartbeat change.
+/// It uses only its own clock, and measures from when it saw a heartbeat change.
 public struct NodeLifecycleController: Controller {
   enum Step {
     static let health = 1
@@ -23,9 +23,9 @@ public struct NodeLifecycleController: Controller {
   struct Health: Sendable {
     /// When the last heartbeat was seen.
     let probedAt: Tick
-    /// The posted Ready condition last seen; boxed, as it stays while heartbeats come.
+    /// The last seen Ready condition. Boxed, because it stays the same across heartbeats.
     @Shared private(set) var ready: Condition?
-    /// The lease's renewal last seen.
+    /// The last seen lease renewal time.
     let renewTime: Timestamp?
 
     init(probedAt: Tick, ready: Shared<Condition?>, renewTime: Timestamp? = nil) {
@@ -69,7 +69,7 @@ public struct NodeLifecycleController: Controller {
 
   public init(_ config: NodeLifecycleConfig = NodeLifecycleConfig()) { self.config = config }
 
-  /// How each zone fares, for display.
+  /// The state of each zone, for display.
   public var zoneStates: [ZoneView] {
     zones.map {
       ZoneView(
@@ -106,7 +106,7 @@ public struct NodeLifecycleController: Controller {
         NodeZone(
           name: zone, queue: ZoneTaintQueue(interval: config.evictionInterval, now: context.now)))
     }
-    // A heartbeat moves no node, and then nothing is written: the table is big.
+    // Write only if the zone changed, so that heartbeats do not copy this large table.
     let place = at ?? zones.count - 1
     if zoneOfNode[node.metadata.name] != place { zoneOfNode[node.metadata.name] = place }
     if needsWrite(node) { context.enqueue(node.reference) }
@@ -163,7 +163,7 @@ public struct NodeLifecycleController: Controller {
     switch call.step {
     case Step.health: healthAnswered(call.target, response, &context)
     case Step.freshNode:
-      // Somebody wrote the node in between: judge it again as it is now.
+      // The node was updated concurrently, so evaluate its current state again.
       if let node = response.object?.node {
         let lease = context.get(Self.leaseKey(of: node.metadata.name), as: Lease.self)
         examine(node, lease, counts: false, &context)

@@ -2,8 +2,8 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// What is written to a node: the NoSchedule taints its conditions call for, the NoExecute taint
-/// that is due, labels that follow others.
+/// Updates a node's NoSchedule taints from its conditions, its pending NoExecute taint, and its
+/// derived labels.
 extension NodeLifecycleController {
   func needsWrite(_ node: Node) -> Bool {
     changes[node.metadata.name] != nil || !labelFixes(node).isEmpty
@@ -57,7 +57,7 @@ extension NodeLifecycleController {
     return taints
   }
 
-  /// Whether a node's NoExecute taints are as the change wants them.
+  /// Whether the change has been applied to the node's NoExecute taints.
   func isMade(_ change: TaintChange?, on node: Node) -> Bool {
     let ours = node.spec.taints.filter { $0.effect == "NoExecute" && Self.isOurs($0.key) }
     switch change {
@@ -71,7 +71,7 @@ extension NodeLifecycleController {
     key == Taint.notReady || key == Taint.unreachable
   }
 
-  /// The beta labels of operating system and architecture follow the stable ones.
+  /// The updates that make the beta OS and architecture labels match the stable ones.
   func labelFixes(_ node: Node) -> [(String, String)] {
     let labels = node.metadata.labels
     let pairs = [

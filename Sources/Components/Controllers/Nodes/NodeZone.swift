@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// How a zone's nodes fare, which decides how fast its nodes are tainted (`ZoneState`).
+/// The health of a zone, which determines how fast its nodes are tainted (`ZoneState`).
 public enum ZoneState: String, Sendable {
   case initial = "Initial"
   case normal = "Normal"
@@ -10,8 +10,7 @@ public enum ZoneState: String, Sendable {
   /// No node is ready.
   case fullDisruption = "FullDisruption"
 
-  /// From so many percent of its nodes on a zone counts as disrupted:
-  /// `--unhealthy-zone-threshold`.
+  /// `--unhealthy-zone-threshold`: the percentage of not-ready nodes at which a zone is disrupted.
   public static let disruptedPercent = 55
 
   /// `ComputeZoneState`.
@@ -26,7 +25,7 @@ public enum ZoneState: String, Sendable {
   }
 }
 
-/// One failure domain: region and zone of the nodes in it.
+/// A failure domain: the nodes with the same region and zone labels.
 public struct NodeZone: Sendable {
   /// `region:zone`, or empty for nodes that name neither.
   let name: String
@@ -53,7 +52,7 @@ public struct ZoneView: Sendable {
   public let waiting: [String]
   public let notReady: Int
   public let size: Int
-  /// So much of it is lost that none of its nodes is tainted, and no pod evicted.
+  /// Whether so many nodes are down that tainting, and therefore eviction, is suspended.
   public let isHeldBack: Bool
 }
 
@@ -65,7 +64,7 @@ public struct NodeLifecycleConfig: Sendable {
   public var gracePeriod = Span.seconds(50)
   /// `--node-startup-grace-period`
   public var startupGracePeriod = Span.seconds(60)
-  /// One node per this long: `--node-eviction-rate` 0.1 a second.
+  /// The time between two taints: `--node-eviction-rate` of 0.1 per second.
   public var evictionInterval: Span? = .seconds(10)
   /// `--secondary-node-eviction-rate` 0.01 a second, for large zones in partial disruption.
   public var secondaryEvictionInterval: Span? = .seconds(100)

@@ -2,9 +2,9 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// Pods of nodes that are not ready are not ready either.
+/// Marks the pods of not-ready nodes as not ready.
 extension NodeLifecycleController {
-  /// A pod that is bound to a node that is not ready is not ready either.
+  /// Handles a pod change: marks the pod not ready if its node is not ready.
   func noticePod(_ pod: Pod, _ context: inout ControllerContext) {
     guard !pod.spec.nodeName.isEmpty, let health = health[pod.spec.nodeName],
       let ready = health.ready, ready.status != "True", pod.isReady

@@ -2,8 +2,8 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// Tells kubelets by an annotation how long they may cache secrets and config maps: the larger the
-/// cluster the longer (`pkg/controller/ttl`).
+/// Annotates each node with how long its kubelet may cache Secrets and ConfigMaps. The TTL grows
+/// with the cluster's size (`pkg/controller/ttl`).
 public struct TTLController: Controller {
   static let annotation = "node.alpha.kubernetes.io/ttl"
 

@@ -11,23 +11,23 @@ public struct TaintEvictionController: Controller {
     static let delete = 3
   }
 
-  /// A deletion that is planned or under way. One that is over is forgotten: should the pod still
-  /// be there when its node's taints change, it is judged like any other.
+  /// A scheduled or running deletion. It is dropped when it ends, so a pod that still exists is
+  /// evaluated again when its node's taints change.
   struct Plan: Sendable {
     var createdAt: Tick
     var dueAt: Tick
-    /// How often it was tried; from the first try on nothing calls it off.
+    /// The number of attempts. The deletion cannot be canceled after the first.
     var tries = 0
-    /// For the trace: the tolerated time, zero where nothing tolerates the taint.
+    /// The toleration time, for the trace; zero if the taint is not tolerated.
     var tolerated: Span
     var node: String
   }
 
   public let name = "taint-eviction-controller"
-  /// Each deletion runs on its own in the real controller; the client's rate limit holds them back.
+  /// The real controller runs all deletions concurrently, limited only by the client's rate limit.
   public let workers = 1000
   public let watches: [ResourceKind] = [.node, .pod]
-  /// `retries`: then the pod stays until its node's taints or its own tolerations change.
+  /// `retries`. After that, the pod stays until its node's taints or its own tolerations change.
   private static let maxTries = 5
   public let maxRetries: Int? = Self.maxTries - 1
   public let retryDelays = (base: Span.milliseconds(10), ceiling: Span.milliseconds(10))
@@ -81,7 +81,7 @@ public struct TaintEvictionController: Controller {
     judge(pod, taints, &context)
   }
 
-  /// Plans, hastens or calls off a pod's deletion (`processPodOnNode`).
+  /// Schedules, brings forward or cancels a pod's deletion (`processPodOnNode`).
   private mutating func judge(
     _ pod: Pod, _ taints: [Taint], _ context: inout ControllerContext
   ) {
@@ -134,7 +134,7 @@ public struct TaintEvictionController: Controller {
           "spec.taints", taints.isEmpty ? "none" : taints.joined(separator: ", "),
           of: ObjectReference(.node, ObjectKey(name: node)))
       ],
-      // What DefaultTolerationSeconds adds to every pod.
+      // The default that DefaultTolerationSeconds adds to every pod.
       parameters: [
         Basis.Parameter(
           "tolerationSeconds", String(tolerated.wholeSeconds), isDefault: tolerated == .seconds(300)
@@ -147,7 +147,7 @@ public struct TaintEvictionController: Controller {
   ) {
     guard let plan = plans[key], plan.tries == 0 else { return }
     plans.removeValue(forKey: key)
-    // As its timer is stopped: a later plan has causes of its own.
+    // Cancel the delayed key too, so that a later deletion is not traced to this one's cause.
     context.withdraw(ObjectReference(.pod, key))
     context.decide(
       ObjectReference(.pod, key), .cancelsEviction(why))

@@ -2,7 +2,7 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// How fast a zone may be tainted, by how much of it is not ready (`handleDisruption`).
+/// Sets each zone's taint rate from its share of not-ready nodes (`handleDisruption`).
 extension NodeLifecycleController {
   mutating func handleDisruption(_ context: inout ControllerContext) {
     let populated = zones.indices.filter { zones[$0].size > 0 }
@@ -27,10 +27,11 @@ extension NodeLifecycleController {
     }
     if allWere {
       context.decide(nil, .resumesEvictions)
-      // Nobody was heard for long, perhaps through our own fault: everyone gets a fresh start.
+      // All nodes were silent, perhaps because of a control plane fault, so restart their grace
+      // periods.
       for name in knownNames { health.beat(name, at: context.now) }
     }
-    // The rate of every zone was stopped, that of one that is as lost as before too.
+    // If all zones were down, all rates were zero, so also reset zones whose state is unchanged.
     for (position, zone) in populated.enumerated()
     where allWere || zones[zone].state != states[position] {
       enter(states[position], zone, &context)

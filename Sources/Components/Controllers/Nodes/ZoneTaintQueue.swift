@@ -1,14 +1,14 @@
 import Basics
 
-/// The nodes of one zone that wait for their NoExecute taint, let through one at a time
+/// A rate-limited queue of one zone's nodes that are waiting for a NoExecute taint
 /// (`RateLimitedTimedQueue`).
 ///
-/// What `--node-eviction-rate` limits is nodes per second that get the taint, not pods.
+/// `--node-eviction-rate` limits the nodes tainted per second, not the pods evicted.
 struct ZoneTaintQueue: Sendable {
   private(set) var waiting: [String] = []
-  /// The waiting ones and those let through: none is added twice until it is removed.
+  /// The queued and the already processed nodes. A node cannot be added again until it is removed.
   private var known = LookupSet<String>()
-  /// Time between two nodes; nil lets none through.
+  /// The minimum time between two nodes; nil pauses the queue.
   private(set) var interval: Span?
   private var nextAt: Tick
 
@@ -21,7 +21,7 @@ struct ZoneTaintQueue: Sendable {
     if known.insert(node) { waiting.append(node) }
   }
 
-  /// Puts a node back whose taint could not be written.
+  /// Requeues a node whose taint could not be written.
   mutating func putBack(_ node: String) {
     if known.contains(node) && !waiting.contains(node) { waiting.insert(node, at: 0) }
   }
@@ -39,13 +39,12 @@ struct ZoneTaintQueue: Sendable {
     return first
   }
 
-  /// When `take` may next succeed; nil where nothing waits or the rate is zero.
+  /// When `take` can next succeed; nil if the queue is empty or paused.
   func nextDue(now: Tick) -> Tick? {
     waiting.isEmpty || interval == nil ? nil : max(nextAt, now)
   }
 
-  /// Changes the rate. A limit that had nothing left starts the new one with nothing
-  /// (`SwapLimiter`).
+  /// Changes the rate. If the old limiter had no token, the new one starts empty (`SwapLimiter`).
   mutating func setInterval(_ new: Span?, now: Tick) {
     guard new != interval else { return }
     let isSpent = interval == nil || now < nextAt

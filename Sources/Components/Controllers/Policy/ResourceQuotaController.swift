@@ -2,8 +2,8 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// Counts what a namespace uses into the status of its quotas. Admission adds each new object to the
-/// status, so this has work only when a quota changes or usage falls.
+/// Writes a namespace's usage to the status of its quotas. Admission already charges each new
+/// object, so this only has work when a quota changes or usage falls.
 struct ResourceQuotaController: Controller {
   /// `--resource-quota-sync-period`
   private static let resyncPeriod: Span = .minutes(5)

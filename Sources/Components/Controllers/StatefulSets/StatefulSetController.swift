@@ -19,7 +19,7 @@ struct StatefulSetController: Controller {
   let activatedBy: [ResourceKind] = [.statefulSet]
 
   private var work: LookupTable<ObjectKey, Work> = LookupTable()
-  /// What each set was last said to wait for, so that the trace says it once.
+  /// The last wait traced for each set, so that it is traced only once.
   private var announced: LookupTable<ObjectKey, WorkloadDecision> = LookupTable()
   private var ownership: PodOwnership = PodOwnership(.statefulSet)
   private var writes: StatusWrites = StatusWrites()

@@ -129,7 +129,7 @@ struct StatefulSetSync {
     set.spec.field("persistentVolumeClaimRetentionPolicy", when) == "Delete"
   }
 
-  /// Returns false while an earlier claim of the same name is on its way out.
+  /// Returns false while an earlier claim of the same name is terminating.
   private mutating func createClaims(for pod: String, existing: Pod?) -> Bool {
     for claim in set.claims(ofPod: pod) {
       guard let found: APIObject = claims[claim.key] else {
@@ -146,7 +146,8 @@ struct StatefulSetSync {
     return true
   }
 
-  /// The garbage collector deletes claims, so the retention policy comes down to their owner.
+  /// Applies the retention policy by setting the claims' owners. The garbage collector deletes
+  /// them.
   private mutating func applyRetention(to pod: Pod, isCondemned: Bool) {
     for template in set.claimTemplates {
       let prefix: String = template.field("metadata", "name")

@@ -15,7 +15,7 @@ extension PersistentVolumeController {
       {
         return release(volume, &context)
       }
-      // A lagging cache must not cost anyone their data.
+      // The cache may be stale, so confirm that the claim is gone before reclaiming its volume.
       return context.call(.get(.persistentVolumeClaim, key))
     }
     guard !claim.volumeName.isEmpty, claim.volumeKey != volume.key else { return }

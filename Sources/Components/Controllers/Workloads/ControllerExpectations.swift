@@ -1,10 +1,11 @@
 import Basics
 import KubeAPI
 
-/// What a controller has asked for and not yet seen in its cache (`ControllerExpectations`).
+/// The pod creations and deletions that a controller has requested but not yet seen in its cache
+/// (`ControllerExpectations`).
 ///
-/// Until the pods it created or deleted have come back through the informer, or five minutes have
-/// passed, a replica set is not counted again: a stale cache would make it create twice.
+/// A ReplicaSet is not scaled again until the informer reports them or five minutes pass. Otherwise
+/// a stale cache would cause duplicate pods.
 struct ControllerExpectations: Sendable {
   private struct Entry: Sendable {
     var creations: Int

@@ -14,7 +14,7 @@ public struct DeploymentController: Controller {
     static let adopt = 5
   }
 
-  /// What is told when a replica set's new size has been written.
+  /// The scalings to report as Events once the ReplicaSet writes succeed.
   private struct Told: Sendable {
     var deployment: Deployment
     var scalings: [Rollout.Scaling]
@@ -79,7 +79,7 @@ public struct DeploymentController: Controller {
     context.enqueue(ObjectReference(.deployment, key))
   }
 
-  /// A Recreate deployment waits for the last old pod to go.
+  /// A Recreate Deployment waits for its last old pod to be deleted.
   private func observe(_ delta: Delta, _ pod: Pod, _ context: inout ControllerContext) {
     guard case .deleted = delta, let owner = pod.metadata.controller, owner.kind == "ReplicaSet"
     else { return }
@@ -158,8 +158,7 @@ public struct DeploymentController: Controller {
     }
   }
 
-  /// The deployment's replica sets; adopts orphans that match and lets go of those that no longer
-  /// do.
+  /// The Deployment's ReplicaSets. Adopts matching orphans and releases sets that no longer match.
   private func claim(
     _ deployment: Deployment, _ selector: LabelSelector, _ context: inout ControllerContext
   ) -> [ReplicaSet] {
@@ -191,7 +190,7 @@ public struct DeploymentController: Controller {
     return sets
   }
 
-  /// While paused no progress is expected (`checkPausedConditions`).
+  /// Updates the Progressing condition on pause and resume (`checkPausedConditions`).
   private func notePause(_ rollout: inout Rollout) {
     guard rollout.deployment.progressDeadline != nil else { return }
     let condition = rollout.deployment.status.conditions["Progressing"]
@@ -240,7 +239,7 @@ public struct DeploymentController: Controller {
     context.call(.create(set), step: Step.create)
   }
 
-  /// Writes the changed replica sets, then the status where it differs.
+  /// Writes the changed ReplicaSets, then the status if it changed.
   private mutating func write(
     _ rollout: Rollout, status: DeploymentStatus, _ context: inout ControllerContext
   ) {
@@ -255,7 +254,7 @@ public struct DeploymentController: Controller {
     if copy.status != rollout.original.status
       || copy.metadata.annotations != rollout.original.metadata.annotations
     {
-      // The real controller too writes the revision annotation with the status.
+      // Like the real controller, write the revision annotation together with the status.
       context.then(.update(copy, .status), step: Step.status)
     } else if let wait = rollout.nextProgressCheck(status) {
       context.enqueue(reference, after: wait)
@@ -343,8 +342,8 @@ public struct DeploymentController: Controller {
       now: context.time.wall.truncatedToSeconds)
   }
 
-  /// The name is taken: by ours, which the cache does not show yet, or by another template with
-  /// the same hash, which the collision count tells apart.
+  /// Handles a ReplicaSet name conflict. Either the cache does not show our own set yet, or another
+  /// template has the same hash and the collision count must be raised.
   private func collided(
     _ set: ReplicaSet, _ deployment: Deployment, _ context: inout ControllerContext
   ) -> CallOutcome {

@@ -1,12 +1,12 @@
 import Basics
 import KubeAPI
 
-/// What a deployment's strategy allows, in pods (`deployment_util.go`).
+/// The pod counts that a Deployment's strategy allows (`deployment_util.go`).
 extension Deployment {
   var wanted: Int32 { spec.replicas ?? 1 }
   var isRollingUpdate: Bool { spec.strategyType.isEmpty || spec.strategyType == "RollingUpdate" }
 
-  /// Surge rounds up, unavailable down; where both come to nothing one pod may be unavailable
+  /// Rounds `maxSurge` up and `maxUnavailable` down. If both are zero, one pod may be unavailable
   /// (`ResolveFenceposts`).
   private var fenceposts: (surge: Int32, unavailable: Int32) {
     let percent = IntOrString.string("25%")
@@ -32,13 +32,13 @@ extension Deployment {
     return .seconds(Int(seconds))
   }
 
-  /// Everything is updated, nothing else is left, and enough is available (`DeploymentComplete`).
+  /// Whether all replicas are updated and available, and no old ones remain (`DeploymentComplete`).
   func isComplete(_ status: DeploymentStatus) -> Bool {
     status.updatedReplicas == wanted && status.replicas == wanted
       && status.availableReplicas == wanted && status.observedGeneration >= metadata.generation
   }
 
-  /// Whether `new` is further than the status on record (`DeploymentProgressing`).
+  /// Whether `new` shows progress over the stored status (`DeploymentProgressing`).
   func isProgressing(_ new: DeploymentStatus) -> Bool {
     let newOld = new.replicas - new.updatedReplicas
     let oldOld = status.replicas - status.updatedReplicas
@@ -60,8 +60,8 @@ extension ReplicaSet {
     return born == other ? a.metadata.name < b.metadata.name : born < other
   }
 
-  /// Sets how many pods the deployment wants and may have, by which a later scaling is shared out.
-  /// True when that changed something.
+  /// Sets the desired-replicas and max-replicas annotations, which proportional scaling uses.
+  /// Returns true if they changed.
   mutating func setReplicasAnnotations(_ deployment: Deployment) -> Bool {
     let desired = String(deployment.wanted)
     let most = String(deployment.wanted + deployment.maxSurge)
@@ -77,8 +77,7 @@ extension ReplicaSet {
 }
 
 extension [Condition] {
-  /// Puts a deployment's condition, unless one with this status and reason is there already
-  /// (`SetDeploymentCondition`).
+  /// Sets a condition, unless it already has this status and reason (`SetDeploymentCondition`).
   mutating func setDeployment(_ condition: Condition, now: Timestamp) {
     let current = self[condition.type]
     if let current, current.status == condition.status, current.reason == condition.reason {

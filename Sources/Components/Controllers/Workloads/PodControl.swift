@@ -2,7 +2,7 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// What the workload controllers' calls are for.
+/// The `step` values of the workload controllers' calls.
 enum WorkloadStep {
   static let pod: Int = 1
   static let status: Int = 2
@@ -75,7 +75,7 @@ struct PodControl: Sendable {
     }
   }
 
-  /// Returns the result with the last answer of a run.
+  /// Handles a response. Returns the result once all batches have finished.
   mutating func answered(
     _ call: ControllerCall, _ response: APIResponse, _ context: inout ControllerContext
   ) -> Result? {
@@ -91,7 +91,7 @@ struct PodControl: Sendable {
       runs[key] = run
       return nil
     }
-    // The pods that were skipped must not be expected.
+    // Lower the expectations for the pods that were skipped.
     for _ in run.toCreate { expectations.creationObserved(key) }
     runs.removeValue(forKey: key)
     return run.result
@@ -111,8 +111,7 @@ struct PodControl: Sendable {
     if let pod: APIObject = response.object {
       context.event(run.owner, reason: "SuccessfulCreate", message: "Created pod: \(pod.key.name)")
     } else if let refusal: APIStatus = response.refusal,
-      // Nothing can be created in a terminating namespace. The pod stays expected, which holds off
-      // further attempts.
+      // Creation always fails in a terminating namespace. Keeping the expectation prevents retries.
       !refusal.causes.contains(where: { $0.reason == "NamespaceTerminating" })
     {
       expectations.creationObserved(run.owner.key)

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// Which of a replica set's pods go first when there are too many (`ActivePodsWithRanks`).
+/// The order in which a ReplicaSet's surplus pods are deleted (`ActivePodsWithRanks`).
 struct PodDeletionOrder {
   private struct Candidate {
     var pod: Pod
@@ -14,8 +14,8 @@ struct PodDeletionOrder {
 
   let now: Timestamp
 
-  /// The `count` pods to delete. `related` are the pods of all replica sets with the same owner:
-  /// where many of them are on one node, ready or not, pods on that node go first.
+  /// The `count` pods to delete. `related` holds the pods of all ReplicaSets with the same owner.
+  /// Pods on nodes with more related pods, ready or not, are deleted first.
   func choose(_ count: Int, of pods: [Pod], related: [Pod]) -> [Pod] {
     // Without a choice there is nothing to rank.
     guard count < pods.count else { return pods }
@@ -52,14 +52,14 @@ struct PodDeletionOrder {
     return a.pod.metadata.uid < b.pod.metadata.uid
   }
 
-  /// Ages compare by their logarithm (LogarithmicScaleDown), nil where that is the same, so that
-  /// pods of about the same age are chosen by identity, which is random.
+  /// Compares ages on a logarithmic scale (LogarithmicScaleDown). Returns nil for similar ages, so
+  /// that the random UID breaks the tie.
   private func isYounger(_ a: Timestamp, _ b: Timestamp) -> Bool? {
     let rank = Self.logarithm(now - a) - Self.logarithm(now - b)
     return rank == 0 ? nil : rank < 0
   }
 
-  /// The whole base-2 logarithm of the age in nanoseconds; -1 for no age at all.
+  /// The integer base-2 logarithm of the age in nanoseconds; -1 if the age is not positive.
   private static func logarithm(_ age: Span) -> Int {
     guard age.microseconds > 0 else { return -1 }
     return 63 - (age.microseconds &* 1000).leadingZeroBitCount

@@ -19,7 +19,7 @@ extension Delta {
 }
 
 extension ControllerContext {
-  /// The object of this kind that controls another, if the cache has that very one.
+  /// The cached controlling owner of this kind, if its UID matches the owner reference.
   func controller(of metadata: ObjectMeta, _ kind: ResourceKind) -> APIObject? {
     guard let reference: OwnerReference = metadata.controller, reference.kind == kind.kind,
       let owner: APIObject =

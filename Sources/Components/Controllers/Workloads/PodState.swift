@@ -1,14 +1,14 @@
 import Basics
 import KubeAPI
 
-/// What controllers ask of a pod (`pkg/api/v1/pod`, `controller_utils.go`).
+/// Pod predicates that controllers use (`pkg/api/v1/pod`, `controller_utils.go`).
 extension Pod {
   var isReady: Bool { status.conditions.isTrue("Ready") }
 
   /// Succeeded or Failed: it will not run again.
   var isFinished: Bool { status.phase == "Succeeded" || status.phase == "Failed" }
 
-  /// Not finished and not being deleted: what counts as a replica.
+  /// Whether the pod counts as a replica: it is neither finished nor being deleted.
   var isActive: Bool { !isFinished && metadata.deletionTimestamp == nil }
 
   var readySince: Timestamp? {
@@ -26,12 +26,11 @@ extension Pod {
 }
 
 extension ObjectMeta {
-  /// Whether the controlling owner is the one with this identity.
   func isControlled(by uid: UID) -> Bool { controller?.uid == uid }
 }
 
 extension OwnerReference {
-  /// The reference that makes `object` the controller of what carries it.
+  /// An owner reference that names `object` as the controller.
   static func controller(of object: some Resource) -> OwnerReference {
     controller(of: object.boxed)
   }
@@ -58,7 +57,7 @@ extension APIRequest {
     update(object: object.boxed, subresource)
   }
 
-  /// The same for an object of any kind.
+  /// Replaces an object of any kind, if it is still at the revision it was read at.
   static func update(object: APIObject, _ subresource: Subresource? = nil) -> APIRequest {
     let key = object.key
     var request = APIRequest(.update, object.kind, namespace: key.namespace, name: key.name)
@@ -67,7 +66,7 @@ extension APIRequest {
     return request
   }
 
-  /// Changes some fields, whatever else others change meanwhile.
+  /// Patches the given fields, without a resource version check.
   static func patch(
     _ kind: ResourceKind, _ key: ObjectKey, _ fields: [(String, JSONValue)]
   ) -> APIRequest {
@@ -87,7 +86,7 @@ extension APIRequest {
   }
 }
 
-/// The name without its namespace, for sentences.
+/// The name without its namespace, for use in messages.
 extension ObjectReference {
   var name: String { key.name }
 }

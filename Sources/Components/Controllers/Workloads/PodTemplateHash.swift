@@ -1,10 +1,10 @@
 import KubeAPI
 
-/// The value of the label `pod-template-hash`: FNV-1a of the template and the collision count, in
-/// the alphabet that `rand.SafeEncodeString` writes numbers in.
+/// The `pod-template-hash` label: FNV-1a of the template and the collision count, encoded like
+/// `rand.SafeEncodeString`.
 ///
-/// The real hash is of a Go dump of the template, which cannot be reproduced; ours covers what
-/// makes templates differ. Two templates that still collide are told apart by the collision count.
+/// Upstream hashes a Go dump of the template, which cannot be reproduced here, so this hashes the
+/// fields that distinguish templates. The collision count resolves any remaining collisions.
 struct PodTemplateHash {
   private var state: UInt32 = 0x811C_9DC5
 

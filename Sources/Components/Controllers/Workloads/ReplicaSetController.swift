@@ -3,10 +3,10 @@ import ControllerRuntime
 import KubeAPI
 import PersistentCollections
 
-/// Keeps as many pods of each replica set as it wants (`pkg/controller/replicaset`). A second
+/// Maintains each ReplicaSet's desired number of pods (`pkg/controller/replicaset`). A second
 /// instance handles ReplicationControllers by converting them, as the real controller does.
 public struct ReplicaSetController: Controller {
-  /// Where a key stands between its first call and its status.
+  /// The state of a sync, from its first call until its status write.
   private struct Work: Sendable {
     var object: APIObject
     var set: ReplicaSet
@@ -79,7 +79,7 @@ public struct ReplicaSetController: Controller {
       return
     }
     if hasNewOwner { orphans[new.key] = nil }
-    // A change that no count depends on, such as a binding or an address, is not worth a sync.
+    // Skip the sync for a change that affects no count, such as a binding or a new IP.
     let isReady = new.isReady
     guard
       hasNewOwner || old.isReady != isReady || old.isFinished != new.isFinished
@@ -88,7 +88,7 @@ public struct ReplicaSetController: Controller {
     else { return }
     guard let owner = owner(of: new, context) else { return }
     context.enqueue(owner)
-    // The pod becomes available by the passing of time alone.
+    // No event marks the end of `minReadySeconds`, so schedule a sync for then.
     guard isReady, !old.isReady, let set = context[kind][owner.key]?.asReplicaSet,
       set.spec.minReadySeconds > 0
     else { return }
@@ -101,7 +101,7 @@ public struct ReplicaSetController: Controller {
     context.enqueue(owner)
   }
 
-  /// The replica set that controls the pod, if the cache has that very one.
+  /// The cached ReplicaSet that controls the pod, if its UID matches the owner reference.
   private func owner(of pod: Pod, _ context: ControllerContext) -> ObjectReference? {
     context.controller(of: pod.metadata, kind)?.reference
   }
@@ -139,8 +139,8 @@ public struct ReplicaSetController: Controller {
     work[key] = item
   }
 
-  /// The active and the terminating pods of the set. Adopts orphans that match, and lets go of pods
-  /// that no longer do (`PodControllerRefManager`).
+  /// The set's active and terminating pods. Adopts matching orphans and releases pods that no
+  /// longer match (`PodControllerRefManager`).
   private mutating func claim(
     _ set: ReplicaSet, _ owner: APIObject, _ context: inout ControllerContext
   ) -> (active: [Pod], terminating: Int) {
@@ -232,8 +232,8 @@ public struct ReplicaSetController: Controller {
       &context)
   }
 
-  /// The pods of every replica set with the same controller (`getIndirectlyRelatedPods`); none for
-  /// a set without one, whose own pods don't count either.
+  /// The pods of all ReplicaSets with the same controller (`getIndirectlyRelatedPods`). Empty if
+  /// the set has no controller.
   private func related(to set: ReplicaSet, _ context: ControllerContext) -> [Pod] {
     guard let owner = set.metadata.controller else { return [] }
     var pods: [Pod] = []
@@ -281,7 +281,7 @@ public struct ReplicaSetController: Controller {
     copy.status = status
     let updated: APIObject =
       kind == .replicaSet ? copy.boxed : item.object.withFields { $0["status"] = status.json }
-    // After a failed batch the key goes back at once when this call is answered.
+    // If a batch failed, the key is requeued as soon as this call completes.
     context.call(.update(object: updated, .status), step: WorkloadStep.status)
   }
 
@@ -298,7 +298,7 @@ public struct ReplicaSetController: Controller {
         reason: item.have < want ? "FailedCreate" : "FailedDelete", message: failure), now: now)
   }
 
-  /// Ready pods become available without an event.
+  /// Schedules a sync for when ready pods become available, because no event signals that.
   private func planAvailability(_ item: Work, _ context: inout ControllerContext) {
     let seconds = item.set.spec.minReadySeconds
     guard seconds > 0, item.status.readyReplicas != item.status.availableReplicas else { return }

@@ -1,10 +1,10 @@
 import Basics
 import KubeAPI
 
-/// One sync of a deployment: the deployment and its replica sets as cached, and what is to become
-/// of them. It decides and changes copies; the controller writes what changed.
+/// One sync of a Deployment. It modifies copies of the cached Deployment and ReplicaSets, and the
+/// controller then writes the changes.
 struct Rollout {
-  /// A replica set that got another size, for the event and the trace.
+  /// A change of a ReplicaSet's size, for the Event and the trace.
   struct Scaling: Equatable {
     var name: String
     var from: Int32
@@ -12,14 +12,14 @@ struct Rollout {
     var why: Note.ScalingRule
   }
 
-  /// As on record, and as it shall be.
+  /// The Deployment as stored. `deployment` is the modified copy.
   let original: Deployment
   var deployment: Deployment
   /// All replica sets of the deployment, oldest first.
   var sets: [ReplicaSet]
-  /// The one with the deployment's template.
+  /// The index of the set that has the Deployment's template.
   let current: Int?
-  /// The others.
+  /// The indices of the other sets.
   let old: [Int]
   /// Changed sets, in the order they changed.
   private(set) var changed: [Int] = []
@@ -43,7 +43,7 @@ struct Rollout {
   private var oldSpecTotal: Int32 { old.reduce(0) { $0 + sets[$1].wanted } }
   var availableTotal: Int32 { sets.reduce(0) { $0 + $1.status.availableReplicas } }
 
-  /// The replica sets that want pods.
+  /// The indices of the sets with a nonzero replica count.
   private var active: [Int] { sets.indices.filter { sets[$0].wanted > 0 } }
 
   /// The size a new replica set may have now (`NewRSNewReplicas`).
@@ -61,8 +61,8 @@ struct Rollout {
     if !changed.contains(at) { changed.append(at) }
   }
 
-  /// Gives a set another size; with `force`, its annotations are brought up to date even where the
-  /// size is right (`scaleReplicaSet`). True when the size changed.
+  /// Resizes a set (`scaleReplicaSet`). With `force`, updates its annotations even if the size is
+  /// unchanged. Returns true if the size changed.
   @discardableResult
   mutating func scale(_ at: Int, to size: Int32, force: Bool = false, why: Note.ScalingRule) -> Bool
   {
@@ -77,8 +77,8 @@ struct Rollout {
     return true
   }
 
-  /// Brings annotations, revision and minReadySeconds of the current set up to date, and the
-  /// deployment's revision with it (the first half of `getNewReplicaSet`).
+  /// Updates the current set's annotations, revision and minReadySeconds, and the Deployment's
+  /// revision (the first half of `getNewReplicaSet`).
   mutating func syncRevision() {
     guard let current else { return }
     let newRevision = (old.map { sets[$0].revision }.max() ?? 0) + 1
@@ -116,7 +116,7 @@ struct Rollout {
     return isChanged
   }
 
-  /// Remembers which revisions a set had before it was rolled back to.
+  /// Appends a set's previous revision to its history annotation, on a rollback.
   private mutating func addHistory(_ revision: String, to at: Int) {
     let key = DeploymentAnnotation.revisionHistory
     let history = sets[at].metadata.annotations[key] ?? ""
@@ -125,7 +125,7 @@ struct Rollout {
     if text.utf8.count <= 2000 { sets[at].metadata.annotations[key] = text }
   }
 
-  /// The replica set to be made for the deployment's template.
+  /// Builds a new ReplicaSet for the Deployment's template.
   func newSet() -> ReplicaSet {
     let hash = PodTemplateHash.label(
       of: deployment.spec.template, collisions: deployment.status.collisionCount)
@@ -195,7 +195,7 @@ struct Rollout {
     return cleaned + shrunk > 0
   }
 
-  /// Pods of old sets that are not available go first: their going costs nothing.
+  /// Scales down the unavailable pods of old sets first, which does not reduce availability.
   private mutating func cleanUnhealthy(_ most: Int32) -> Int32 {
     var total: Int32 = 0
     for at in old {
@@ -230,7 +230,7 @@ struct Rollout {
 
   // MARK: Recreate
 
-  /// Takes all old sets to nothing. True when a size changed.
+  /// Scales all old sets to zero. Returns true if a size changed.
   mutating func shrinkAllOld() -> Bool {
     var isChanged = false
     for at in old where sets[at].wanted > 0 {
@@ -241,7 +241,7 @@ struct Rollout {
 
   // MARK: Proportional scaling
 
-  /// Shares a change of `spec.replicas` out among the sets that have pods (`scale`).
+  /// Distributes a change of `spec.replicas` proportionally among the active sets (`scale`).
   mutating func scaleProportionally() {
     if sets.isEmpty { return }
     let active = active
@@ -301,7 +301,7 @@ struct Rollout {
     return toAdd > 0 ? min(fraction, toAdd - added) : max(fraction, toAdd - added)
   }
 
-  /// By how much the set grows when it keeps its share of the deployment's greatest size.
+  /// The size change that keeps the set's share of the Deployment's replicas plus surge.
   private func fraction(_ set: ReplicaSet) -> Int32 {
     if deployment.wanted == 0 { return -set.wanted }
     let most = Int64(deployment.wanted + deployment.maxSurge)
@@ -310,7 +310,7 @@ struct Rollout {
     if before <= 0 { before = Int64(deployment.status.replicas) }
     guard before > 0 else { return 0 }
     let product = Int64(set.wanted) * most
-    // Rounded to the nearest, halves up.
+    // Round half up.
     return Int32(clamping: (2 * product + before) / (2 * before)) - set.wanted
   }
 }

@@ -27,7 +27,7 @@ extension Rollout {
     return status
   }
 
-  /// The counts, and how the rollout gets on.
+  /// The replica counts and the rollout's progress conditions.
   func rolloutStatus() -> DeploymentStatus {
     var status = countedStatus()
     if deployment.progressDeadline == nil {
@@ -59,7 +59,7 @@ extension Rollout {
       var condition = Condition(
         type: "Progressing", status: "True", reason: "ReplicaSetUpdated",
         message: subject + " is progressing.")
-      // Any progress renews the time by which the deadline counts, with the reason unchanged.
+      // Any progress restarts the progress deadline, even if the reason is unchanged.
       if let before = deployment.status.conditions["Progressing"] {
         if before.status == "True" { condition.lastTransitionTime = before.lastTransitionTime }
         status.conditions.removeAll { $0.type == "Progressing" }
@@ -83,14 +83,14 @@ extension Rollout {
     return since + deadline < now
   }
 
-  /// The failure of the new replica set, or else of any.
+  /// The ReplicaFailure condition of the new set, or else of any other set.
   private var replicaFailure: Condition? {
     let ordered = (current.map { [$0] } ?? []) + old
     return ordered.lazy.compactMap { sets[$0].status.conditions["ReplicaFailure"] }.first
   }
 
-  /// How long until the progress deadline must be looked at again (`requeueStuckDeployment`); nil
-  /// where no progress is expected.
+  /// The time until the progress deadline must be checked again (`requeueStuckDeployment`); nil if
+  /// no progress is expected.
   func nextProgressCheck(_ status: DeploymentStatus) -> Span? {
     guard !deployment.spec.paused, deployment.metadata.deletionTimestamp == nil,
       let deadline = deployment.progressDeadline,

@@ -1,6 +1,6 @@
 import KubeAPI
 
-// The baseline level blocks the known ways out of a container.
+// The baseline level prevents known privilege escalations.
 extension SecurityChecks {
   private static let defaultCapabilities: [String] = [
     "AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD", "NET_BIND_SERVICE",

@@ -10,7 +10,7 @@ struct SecurityStandard: Equatable {
   /// `Int.max` for `latest`.
   let minor: Int
 
-  /// What a namespace's labels set for a mode; nil if they set nothing.
+  /// Reads the standard for a mode from a namespace's labels; nil if they set none.
   init?(_ mode: String, _ labels: StringMap) {
     guard let name: String = labels[Self.labelPrefix + mode] else { return nil }
     level = Level(rawValue: name) ?? .restricted
@@ -50,7 +50,7 @@ struct PodSecurity: ValidatingPlugin {
     -> Outcome?
   {
     if object.kind == .namespace { return validate(namespace: object, call, server, &warnings) }
-    // Every namespace has one label, its name.
+    // Every namespace has a name label, so a policy requires more than one label.
     guard
       case .found(let namespace) = server.dependency(
         .namespace, ObjectKey(name: object.key.namespace), call),
@@ -91,7 +91,7 @@ struct PodSecurity: ValidatingPlugin {
       return nil
     }
     var groups: [(reasons: String, pod: String, others: Int)] = []
-    // The real plugin stops at as many.
+    // The real plugin has the same limit.
     for pod in server.cached(.pod, in: name).prefix(3000) {
       let reasons: String = SecurityChecks(pod.json(), new).violations.map(\.reason).joined(
         separator: ", ")

@@ -59,7 +59,7 @@ struct SecurityChecks {
       values: values.distinct)
   }
 
-  /// The same for one field of the security context, which is null where it is not set.
+  /// Finds offenders by one field of the security context. An unset field is passed as null.
   func offenders(_ path: String, includingPod: Bool = false, where isForbidden: (JSONValue) -> Bool)
     -> Offenders?
   {
