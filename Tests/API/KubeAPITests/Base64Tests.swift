@@ -3,7 +3,8 @@ import Testing
 @testable import KubeAPI
 
 struct Base64Tests {
-  /// RFC 4648 §10, and bytes that give the two signs in which the alphabets differ.
+  /// The vectors of RFC 4648 §10, plus bytes that encode to the two characters in which the
+  /// standard and URL alphabets differ.
   @Test(arguments: [
     ("", "", ""), ("f", "Zg==", "Zg"), ("fo", "Zm8=", "Zm8"), ("foo", "Zm9v", "Zm9v"),
     ("foob", "Zm9vYg==", "Zm9vYg"), ("fooba", "Zm9vYmE=", "Zm9vYmE"),

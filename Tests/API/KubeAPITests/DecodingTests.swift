@@ -1,7 +1,7 @@
 import KubeAPI
 import Testing
 
-/// What the API server refuses, in its words.
+/// Documents that the API server rejects, with its exact error messages.
 @Suite struct DecodingTests {
   private func problem(_ text: String) -> DecodingProblem? {
     do {

@@ -5,7 +5,7 @@ import Testing
 @Suite struct DefaultsTests {
   private func defaulted(_ text: String) throws -> APIObject {
     let object = try APIObject(json: try JSONParser.parse(text)).defaulted()
-    // Once is enough: the second time nothing changes, and the box is the same.
+    // Defaulting is idempotent: a second pass returns the same instance.
     #expect(object.defaulted() === object)
     return object
   }
@@ -95,7 +95,7 @@ import Testing
       #"{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop"}}"#)
     #expect(namespace.metadata.labels["kubernetes.io/metadata.name"] == "shop")
     #expect(namespace.namespace?.status.phase == "Active")
-    // A complete template keeps its storage.
+    // Defaulting does not copy a template that is already fully defaulted.
     var deployment = Deployment(name: "a")
     deployment.spec.template.spec.containers = [Container()]
     let once = try #require(deployment.boxed.defaulted().deployment)

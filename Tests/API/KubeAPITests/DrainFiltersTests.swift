@@ -1,7 +1,7 @@
 import KubeAPI
 import Testing
 
-/// Which pods a drain takes, leaves and stops at, as kubectl's filters decide it.
+/// kubectl's drain filters: which pods are evicted, which are skipped and which block the drain.
 struct DrainFiltersTests {
   private func pod(
     _ name: String, owner: String? = "ReplicaSet", phase: String = "Running",
@@ -36,7 +36,7 @@ struct DrainFiltersTests {
   @Test func withoutFlagsThreeKindsOfPodsStopIt() throws {
     let plan = DrainFilters().plan(for: [
       try pod("alone", owner: nil), try pod("web"), try pod("cache", emptyDir: true),
-      // The first filter that refuses has the word.
+      // If several filters reject a pod, only the first is reported.
       try pod("both", owner: nil, emptyDir: true), try pod("agent", owner: "DaemonSet"),
     ])
     #expect(plan.leaving.map(\.metadata.name) == ["web"])

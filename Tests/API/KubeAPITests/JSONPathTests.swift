@@ -1,7 +1,7 @@
 import KubeAPI
 import Testing
 
-/// Templates of `-o jsonpath`, with what kubectl's own engine makes of them.
+/// `-o jsonpath` templates and the output that real kubectl gives for them.
 struct JSONPathTests {
   private static let nodes = """
     {"kind": "List", "items": [
@@ -36,7 +36,8 @@ struct JSONPathTests {
     ("{.items[*]..key}", "x y z"), ("{.items[1].status.capacity.*}", "8"),
     ("{.items[0]['metadata.name', 'status.capacity']}", #"a {"cpu":"4"}"#),
     ("{['kind']}", "List"),
-    // A key with dots in it needs backslashes, in quotes too: these are paths.
+    // Dots in a key must be escaped even inside quotes, because quoted text is parsed as a path
+    // too.
     (#"{.items[0].metadata.labels.topology\.kubernetes\.io/zone}"#, "north"),
     (#"{.items[0].metadata.labels['topology\.kubernetes\.io/zone']}"#, "north"),
     ("{.items[0].metadata.labels['topology.kubernetes.io/zone']}", ""),
@@ -65,7 +66,7 @@ struct JSONPathTests {
     #expect(try filled(template) == (template == "{}" ? try everything() : text))
   }
 
-  /// What stands in braces is the object itself before anything is asked of it; as Go writes JSON.
+  /// The whole test document as Go encodes it: with sorted keys and `<` escaped.
   private func everything() throws -> String {
     try JSONParser.parse(Self.nodes).sorted.text().split(separator: "<").joined(
       separator: "\\u003c")

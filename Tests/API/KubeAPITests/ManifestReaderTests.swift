@@ -5,7 +5,7 @@ import Manifests
 import Testing
 
 @Suite struct ManifestReaderTests {
-  /// A blog with its database, in the manner people write such files.
+  /// A typical hand-written manifest: a blog and its database.
   static let blog = """
     # The blog's front end and its database
     apiVersion: v1
@@ -112,7 +112,7 @@ import Testing
     for document in documents {
       #expect(
         document.object.defaulted().validateCreate().isEmpty || document.object.kind == .service)
-      // What is printed reads back as the same object.
+      // The printed YAML parses back to the same object.
       let printed = document.object.json().yaml
       let again = try ManifestReader.read(text: printed, file: "again.yaml")
       #expect(again[0].object.body == document.object.body)
@@ -131,7 +131,7 @@ import Testing
         == "a.json:1:28: invalid character '}' looking for beginning of value")
   }
 
-  /// A text, and the one line that says what is wrong with it.
+  /// Pairs of an invalid manifest and its one-line error.
   static let bad: [(String, String)] = [
     ("", "f.yaml: no objects found; expected at least one Kubernetes object"),
     ("# nothing\n---\n", "f.yaml: no objects found; expected at least one Kubernetes object"),
@@ -218,7 +218,8 @@ import Testing
         + "no matches for kind \"Foo\" in version \"v1\"\nensure CRDs are installed first")
   }
 
-  /// As kubectl has it; in files of our own a repetition is a mistake.
+  /// With `.lastWins` the last duplicate key wins, as in kubectl. By default a duplicate is an
+  /// error.
   @Test(arguments: [
     "metadata:\n  name: a\n  labels: {x: 1, \"x\": 2, x: \"3\"}\n  name: c\n  name: b\n",
     #"{"metadata": {"name": "a", "labels": {"x": 1, "x": "3"}, "name": "b"}}"#,
@@ -241,7 +242,7 @@ import Testing
     #expect(problem?.location == SourceLocation(file: "f.yaml", line: 3, column: 30))
   }
 
-  /// YAML has no pairs of surrogates.
+  /// YAML has no surrogate pair escapes, so this text must go to the JSON parser.
   @Test func whatBeginsAsJSONIsReadAsJSON() throws {
     let text = #"""
       {"apiVersion": "v1", "kind": "ConfigMap",
@@ -264,7 +265,7 @@ import Testing
   }
 
   @Test func truncationsNeverCrash() throws {
-    // Every prefix either reads or is refused with a place inside the text.
+    // Every prefix of the text either parses or fails with a location inside the text.
     let lines = Self.blog.split(separator: "\n", omittingEmptySubsequences: false).count
     var refused = 0
     for length in stride(from: 0, to: Self.blog.unicodeScalars.count, by: 7) {
@@ -302,7 +303,7 @@ import Testing
     let large = folder + "/kubeapi-large-\(UUID().uuidString).yaml"
     #expect(FileManager.default.createFile(atPath: large, contents: nil))
     defer { try? FileManager.default.removeItem(atPath: large) }
-    // A sparse file: refused by its size, not read.
+    // A sparse file, rejected for its size without being read.
     try FileHandle(forWritingTo: URL(fileURLWithPath: large)).truncate(atOffset: 1 << 34)
     let refused = #expect(throws: ManifestProblem.self) { try ManifestReader.read(path: large) }
     #expect(

@@ -49,7 +49,7 @@ import Testing
     }
   }
 
-  /// Object of a deployment's pod spec, patch, result.
+  /// Each case is a deployment's pod spec, a patch and the expected result.
   static let strategic: [(String, String, String)] = [
     (
       #"{"containers":[{"name":"a","image":"x"}]}"#,
@@ -106,7 +106,7 @@ import Testing
       try json(#"{"metadata":{"$deleteFromPrimitiveList/finalizers":["a"],"finalizers":["c"]}}"#),
       to: pod, kind: .pod)
     #expect(merged["metadata"]?.text() == #"{"finalizers":["c","b"]}"#)
-    // Who reads the object judges what the schema does not know.
+    // The merge keeps unknown fields; decoding the result decides whether they are an error.
     let unknown = try StrategicMerge.apply(
       try json(#"{"spec":{"foo":{"a":1}}}"#), to: pod, kind: .pod)
     #expect(unknown["spec"]?.text() == #"{"foo":{"a":1}}"#)
@@ -140,7 +140,7 @@ import Testing
     #expect(live.metadata.annotations[ClientSideApply.annotation]?.hasSuffix("}\n") == true)
   }
 
-  /// Ports merge by their number, which TCP and UDP may share.
+  /// The merge key of ports is the port number, which a TCP and a UDP port may share.
   @Test func itemsWithOneMergeKeyArePairedInTheirOrder() throws {
     func manifest(_ second: String) throws -> JSONValue {
       ClientSideApply.withLastApplied(
@@ -163,7 +163,7 @@ import Testing
   @Test func whatTheManifestNoLongerSaysGoesAndWhatOthersSetStays() throws {
     let first = ClientSideApply.withLastApplied(try json(manifest))
     var live = try #require(try APIObject(json: first).defaulted().deployment)
-    // An autoscaler's and an admission plugin's work:
+    // Changes that an autoscaler and an admission plugin would make.
     live.metadata.labels["injected"] = "yes"
     live.spec.template.spec.nodeSelector = ["zone": "a"]
     let second = try json(manifest).mergePatched(
@@ -264,7 +264,7 @@ import Testing
 
   @Test(arguments: ["a[", "a[x]", "a....b", "a[?(@.x=1)]", "a['x", "{a", "a[?(@.x==y)]", "a]b["])
   func badPaths(path: String) {
-    // "a]b[" has a strange name and then an open bracket.
+    // "a]b[" parses as the name `a]b` followed by an unclosed bracket.
     #expect(throws: JSONPathProblem.self) { try JSONPath(path) }
   }
 }

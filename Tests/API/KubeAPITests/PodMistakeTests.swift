@@ -2,14 +2,14 @@ import KubeAPI
 import KubeRegistry
 import Testing
 
-/// What people get wrong inside a pod, and every cause that the API names, in its order.
+/// Common mistakes in pod specs, and the validation errors that the API server reports, in order.
 @Suite struct PodMistakeTests {
   private static let pod = #"""
     {"apiVersion":"v1","kind":"Pod","metadata":{"name":"a","namespace":"default"},
      "spec":{"containers":[{"name":"a","image":"nginx"}]}}
     """#
 
-  /// The causes against a pod whose spec has `fields`, a line each.
+  /// The validation errors, one per line, of a pod whose spec has `fields`.
   private func causes(_ fields: String) throws -> String {
     let patch = try JSONParser.parse("{\"spec\":{\(fields)}}")
     let pod = try APIObject(json: JSONParser.parse(Self.pod).mergePatched(with: patch))
@@ -17,7 +17,7 @@ import Testing
       .joined(separator: "\n")
   }
 
-  /// The same against one whose only container has `fields` too.
+  /// The validation errors of a pod whose only container has these extra `fields`.
   private func causes(inContainer fields: String) throws -> String {
     try causes("\"containers\":[{\"name\":\"a\",\"image\":\"nginx\",\(fields)}]")
   }
@@ -109,7 +109,7 @@ import Testing
         """#)
   }
 
-  /// Fields of a pod, and the one cause against them.
+  /// Pairs of pod spec fields and the single validation error that they cause.
   @Test(arguments: [
     (
       #""hostAliases":[{"ip":"localhost","hostnames":["a"]}]"#,

@@ -43,7 +43,7 @@ struct PodSummaryTests {
     #expect(summary.status == "Running" && summary.restarts == 2)
     #expect(summary.readyContainers == 2 && summary.totalContainers == 2)
 
-    // Until it has started, the pod is still being initialised.
+    // The pod counts as initialising until the sidecar has started.
     log.started = false
     log.ready = false
     let waiting = ContainerState.waiting(reason: "PodInitializing", message: "")

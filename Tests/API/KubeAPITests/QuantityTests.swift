@@ -2,7 +2,7 @@ import KubeAPI
 import Testing
 
 @Suite struct QuantityTests {
-  /// Text in, canonical text out, as resource.Quantity.
+  /// Pairs of input and canonical form, as `resource.Quantity` prints it.
   static let canonical: [(String, String)] = [
     ("0", "0"), ("0Ki", "0"), ("-0", "0"), ("1", "1"), ("0.1", "100m"), ("100m", "100m"),
     ("1000m", "1"), ("1500m", "1500m"), ("0.5", "500m"), (".001", "1m"), ("1.", "1"),
@@ -22,7 +22,7 @@ import Testing
   @Test(arguments: canonical) func canonicalText(input: String, expected: String) throws {
     let quantity = try #require(Quantity(input))
     #expect(quantity.text == expected)
-    // What is written reads back as the same amount, and is stable.
+    // The canonical text parses back to the same amount and prints the same again.
     let again = try #require(Quantity(quantity.text))
     #expect(again.text == expected)
     #expect(again.milliValue == quantity.milliValue)

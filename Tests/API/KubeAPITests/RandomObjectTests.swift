@@ -4,8 +4,7 @@ import KubeRegistry
 import Manifests
 import Testing
 
-/// Random documents that the schema allows: they round-trip, and whatever is broken in them is
-/// refused.
+/// Random valid documents round-trip, and corrupted ones are rejected.
 @Suite struct RandomObjectTests {
   @Test(arguments: ResourceKind.essential) func roundTrips(kind: ResourceKind) throws {
     var random = PRNG(seed: 11, stream: kind.seed)
@@ -21,7 +20,7 @@ import Testing
       // Through YAML too.
       let yaml = try ManifestReader.read(text: json.yaml, file: "f.yaml")
       #expect(yaml[0].object.body == object.body)
-      // Defaulting comes to rest, and neither it nor validation traps on anything.
+      // Defaulting is idempotent, and neither defaulting nor validation crashes.
       let complete = object.defaulted()
       #expect(complete.defaulted() === complete)
       _ = complete.validateCreate()
@@ -41,7 +40,7 @@ import Testing
     }
   }
 
-  /// A patch of some fields is applied to them alone, with what the whole document would give.
+  /// Patching only the affected fields gives the same result as patching the whole document.
   @Test(arguments: [ResourceKind.pod, .node, .event]) func patchesFieldsAsTheWhole(
     kind: ResourceKind
   ) throws {
@@ -54,7 +53,7 @@ import Testing
       #expect(patched.body == whole.body, "\(patch.text())")
       #expect(patched.json() == whole.json())
       #expect(digest(patched) == digest(whole))
-      // Nothing in these patches is merged by a key: a strategic one gives the same.
+      // These patches have no lists with a merge key, so a strategic merge gives the same result.
       #expect(try object.applying(Patch(.strategicMerge, patch)).body == whole.body)
     }
   }
@@ -87,9 +86,10 @@ import Testing
   }
 }
 
-/// Makes documents by filling templates that are rich in what the engine only carries.
+/// Generates documents from templates with many fields that the engine stores but does not
+/// interpret.
 private enum SchemaSampler {
-  /// Structures to draw from, by kind, rich in what the engine carries.
+  /// Spec templates by kind.
   private static let specs: [ResourceKind: [String]] = [
     .pod: [
       #"{"containers":[{"name":"$","image":"$","env":[{"name":"$","value":"$"}],"securityContext":{"runAsUser":%,"capabilities":{"add":["$"]}}}]}"#,
@@ -139,7 +139,7 @@ private enum SchemaSampler {
     return .object(object)
   }
 
-  /// A merge patch of some top-level fields, nulls and metadata among them.
+  /// A merge patch of some top-level fields, including nulls and metadata.
   static func change(_ kind: ResourceKind, _ random: inout PRNG) -> JSONValue {
     let choices =
       switch kind {
@@ -173,7 +173,8 @@ private enum SchemaSampler {
     "tab\\t", "#x", "~", "0.5", "{}", "longer text with spaces in it",
   ]
 
-  /// `$` becomes a text, `%` a number; a key is drawn once only.
+  /// Replaces `$` with a unique random string, so that keys never repeat, and `%` with a random
+  /// number.
   private static func fill(_ template: String, _ random: inout PRNG) -> JSONValue {
     var text = ""
     var drawn = 0
@@ -192,7 +193,7 @@ private enum SchemaSampler {
     }
   }
 
-  /// Puts a field nobody knows into one struct on a random way down; false where it met a map.
+  /// Inserts an unknown field into a randomly chosen nested struct. Returns false if it found none.
   static func insertUnknown(into value: inout JSONValue, _ random: inout PRNG) -> Bool {
     switch value {
     case .object(var object):

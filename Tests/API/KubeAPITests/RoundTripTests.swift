@@ -2,7 +2,7 @@ import Basics
 import KubeAPI
 import Testing
 
-/// Documents as an API server shows them come out as they went in.
+/// Documents in the form that an API server returns are unchanged by decoding and encoding.
 @Suite struct RoundTripTests {
   static let documents: [(String, String)] = [
     (
@@ -190,7 +190,7 @@ import Testing
     let again = try APIObject(decoding: object.storedJSON().encoded())
     #expect(again.body == object.body)
     #expect(digest(again) == digest(object))
-    // The estimate is one: within a factor of four.
+    // The size estimate is within a factor of four of the encoded size.
     let size = object.encoded().count
     #expect(object.byteCount > size / 4 && object.byteCount < size * 4)
   }
@@ -206,7 +206,7 @@ import Testing
       let before = digest(try APIObject(json: json))
       var leaves = 0
       for path in leafPaths(json) where path.first != "apiVersion" && path.first != "kind" {
-        // A second name of one field, as the deprecated serviceAccount.
+        // `serviceAccount` is only a deprecated alias of `serviceAccountName`.
         if path.last == "serviceAccount" { continue }
         guard let changed = change(json, path[...]), let object = try? APIObject(json: changed)
         else { continue }

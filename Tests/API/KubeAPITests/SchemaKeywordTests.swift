@@ -5,7 +5,7 @@ import Manifests
 import Testing
 
 struct SchemaKeywordTests {
-  /// What is wrong with a definition whose `spec` has this schema, and with an object of it.
+  /// The validation errors of a CRD whose `spec` has this schema, and of an object with this value.
   private func problems(_ schema: String, _ value: String) throws -> String {
     let text = """
       ---

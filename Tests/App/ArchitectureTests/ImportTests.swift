@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Holds the sources to the table of targets and the import rules in `Sources/README.md`.
+/// Checks the sources against the table of targets and the import rules in `Sources/README.md`.
 struct ImportTests {
   static let root = Repository.root
 

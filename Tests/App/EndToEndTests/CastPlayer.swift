@@ -4,7 +4,7 @@ import Testing
 
 /// Plays an asciicast to its end, as `asciinema cat` would.
 enum CastPlayer {
-  /// What stands on the screen at the end. Every line has to be whole: a cast is read by others.
+  /// The final screen. Every line of the cast must be complete, because other tools read casts.
   static func lastPicture(_ cast: Data) throws -> String {
     let lines = cast.split(separator: UInt8(ascii: "\n"))
     let header = try JSONSerialization.jsonObject(with: try #require(lines.first))

@@ -12,7 +12,7 @@ struct ManualTests {
     var lines: [String] { text.split(separator: "\n").map(String.init) }
     var testDescription: String { "\(page): \(text.prefix(40).prefix { $0 != "\n" })" }
 
-    /// What is typed in the dashboard, without its `:`. Commands that need a file are left out.
+    /// The dashboard commands, without the leading `:`. Commands that need a file are left out.
     var commands: [String] {
       lines.filter {
         $0.hasPrefix(":") || $0.hasPrefix("kubectl ") && !$0.contains(/^[^#]*( -f |\|)/)

@@ -11,7 +11,7 @@ struct OrreryCommand {
 
   var errorLines: [Substring] { errors.split(separator: "\n") }
 
-  /// Runs it to its end with `input` on standard input.
+  /// Runs the program to completion with `input` on standard input.
   init(
     _ arguments: [String], input: Data = Data(), environment: [String: String] = [:],
     after shellCommand: String? = nil
@@ -27,7 +27,7 @@ struct OrreryCommand {
   }
 }
 
-/// The files of the scenario tests, which are those that ship.
+/// The path of a shipped example file. The scenario tests use the same files.
 func dataFile(_ name: String) -> String {
   Repository.path("Tests/Teaching/ScenariosTests/Data/" + name)
 }

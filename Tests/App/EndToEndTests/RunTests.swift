@@ -2,8 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `orrery run` on a real application: what it prints, how it exits, and that hash order, processes
-/// and time of day leave no mark.
+/// `orrery run` on a realistic application: its output and exit code, which must not depend on hash
+/// order, the process or the time of day.
 struct RunTests {
   private func object(_ text: String) throws -> [String: Any] {
     try #require(try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any])

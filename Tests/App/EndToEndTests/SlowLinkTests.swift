@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// What ncurses really writes into a terminal of 200x60 in 24-bit colour.
+/// The bytes that ncurses writes to a 200x60 terminal in 24-bit colour.
 @Suite struct SlowLinkTests {
   @Test(
     "every view of a steady cluster keeps within 10 kB/s at 4 pictures a second",

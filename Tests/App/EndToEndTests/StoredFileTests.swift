@@ -5,7 +5,7 @@ import Testing
 
 private let stored = Repository.path("Tests/Stored/8df8354")
 
-/// Files that the first release wrote still open, with the contents that their notes give.
+/// Files written by the first release still open, and have the contents that their notes describe.
 struct StoredFileTests {
   private func run(_ scenario: String) throws -> OrreryCommand {
     let command = try OrreryCommand(["run", "-"], input: Data(scenario.utf8))

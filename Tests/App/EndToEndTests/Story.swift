@@ -2,31 +2,31 @@ import Foundation
 import TerminalCore
 import Testing
 
-/// A person at the dashboard: keys in, screen out. One file a story; `Stories/README.md` says how
-/// they are written.
+/// A scripted dashboard session: keys to press and screen contents to expect. Each story is one
+/// file, in the format that `Stories/README.md` describes.
 struct Story: Sendable, CustomTestStringConvertible {
   enum Step: Sendable {
     case press([String])
     case type(String)
     case click(String)
-    /// Mouse reports at cells: press, drag, release, wheel.
+    /// A mouse event at a cell: press, drag, release or wheel.
     case mouse(String, Int, Int)
     case resize(Int, Int)
-    /// Is there, within the time.
+    /// The text appears on the screen before the timeout.
     case see([String])
-    /// Is not there, within the time.
+    /// The text disappears from the screen before the timeout.
     case gone(String)
     case file(String, String)
     case signal(String)
     /// The program ends by itself, with one of these codes.
     case ends([Int])
-    /// The terminal goes away, as when its window is killed.
+    /// The terminal closes, as when its window is killed.
     case hangup
-    /// The terminal is as it was, now or soon.
+    /// The terminal's original state is restored before the timeout.
     case restored
-    /// `orrery run` replays a recording, and all that it expects holds.
+    /// `orrery run` replays a recording, and all its expectations pass.
     case replays(String)
-    /// A cast plays to its end, and a line of its last picture holds this.
+    /// A cast plays to the end, and a line of its last frame contains the text.
     case plays(String, String)
   }
 
@@ -36,11 +36,11 @@ struct Story: Sendable, CustomTestStringConvertible {
   var height = 24
   var arguments: [String] = ["--paused", "--masters", "1", "--workers", "2"]
   var environment: [String: String] = [:]
-  /// Files that are there before, in the story's own folder: `$DIR` in its text.
+  /// Files to create beforehand in the story's folder, which the story refers to as `$DIR`.
   var files: [(name: String, text: String)] = []
   /// Symbolic links in that folder.
   var links: [(name: String, target: String)] = []
-  /// The program is a job of a shell, which does this first.
+  /// If set, the program runs as a job of an interactive shell, which runs this command first.
   var shell: String?
   var steps: [(line: Int, step: Step)] = []
 
@@ -49,10 +49,10 @@ struct Story: Sendable, CustomTestStringConvertible {
   static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
     .appendingPathComponent("Stories")
 
-  /// Every story there is, in the order of their names.
+  /// All stories, sorted by name.
   static var all: [Story] {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
-    // One of them alone: STORY=first-time.
+    // `STORY=first-time` selects a single story.
     let wanted = ProcessInfo.processInfo.environment["STORY"] ?? ""
     return names.filter { $0.hasSuffix(".story") && $0.hasPrefix(wanted) }.sorted()
       .map { Story(file: $0) }
@@ -130,7 +130,7 @@ struct Story: Sendable, CustomTestStringConvertible {
   }
 }
 
-/// A key's name as the bytes a terminal sends for it.
+/// The bytes that a terminal sends for the named key.
 func bytes(ofKey name: String) -> String {
   let special = [
     "enter": "\r", "tab": "\t", "esc": "\u{1B}", "backspace": "\u{7F}", "space": " ",

@@ -4,7 +4,7 @@ import Synchronization
 import TerminalCore
 import TestSupport
 
-/// The program on a pseudo terminal of its own, with an emulator that sees what a person would.
+/// Runs the program on its own pseudo terminal and feeds its output to a terminal emulator.
 final class StorySession {
   let folder: TemporaryFolder
   private let pty: PseudoTerminal
@@ -12,7 +12,7 @@ final class StorySession {
   private var isGone = false
   private var isHungUp = false
   private(set) var bytesRead = 0
-  /// The program's process group where it is a shell's job.
+  /// The program's process group, if it runs as a shell job.
   private var job: Int32?
   private var isShell = false
 
@@ -53,10 +53,10 @@ final class StorySession {
     _ = wait(seconds: 10) { $0.hasJob }
   }
 
-  /// The program as what a person types at a shell's prompt.
+  /// The command to launch: an interactive bash if the story uses a shell, otherwise `command`.
   private static func shell(_ story: Story, _ command: [String], _ folder: URL) throws -> [String] {
     guard let first = story.shell else { return command }
-    // Bracketed paste is the shell's own mode, which would be taken for the program's.
+    // Turn off the shell's bracketed paste mode, or the test would attribute it to the program.
     let setup = "PS1='shell> '; HISTFILE=; bind 'set enable-bracketed-paste off'; \(first)\n"
     let file = folder.appendingPathComponent("shell.rc")
     try Data(setup.utf8).write(to: file)
@@ -70,7 +70,7 @@ final class StorySession {
   var modes: Set<Int> { screen.modes }
   var commands: [String] { screen.commands }
 
-  /// Reads what comes for so long; false when the program has closed its end.
+  /// Reads output for the given time. Returns false once the program has closed the terminal.
   @discardableResult
   func read(milliseconds: Int) -> Bool {
     guard !isGone else { return false }
@@ -91,7 +91,7 @@ final class StorySession {
     pty.resize(width: width, height: height)
   }
 
-  /// Reads until something holds; false when it never does.
+  /// Reads output until the condition holds. Returns false on timeout.
   func wait(seconds: Double = 40, until holds: (StorySession) -> Bool) -> Bool {
     let end = Date().addingTimeInterval(seconds)
     while Date() < end {
@@ -101,7 +101,7 @@ final class StorySession {
     return holds(self)
   }
 
-  /// Waits until the program has drawn what the last key did, or has had time to.
+  /// Waits until the program has redrawn after the last key, or has had time to.
   func settle() {
     let before = bytesRead
     let end = Date().addingTimeInterval(1.5)
@@ -109,13 +109,13 @@ final class StorySession {
     read(milliseconds: 50)
   }
 
-  /// To the program; where it is a shell's job, to that job.
+  /// Signals the program, or its process group if it runs as a shell job.
   func signal(_ number: Int32) {
     _ = hasJob
     kill(job.map { -$0 } ?? pty.child, number)
   }
 
-  /// A shell's job has the terminal.
+  /// Whether a shell job is in the foreground. Records its process group in `job`.
   private var hasJob: Bool {
     let group = pty.foregroundGroup
     guard group > 0, group != pty.child else { return false }
@@ -123,7 +123,7 @@ final class StorySession {
     return true
   }
 
-  /// The terminal goes away.
+  /// Closes the terminal while the program is running.
   func hangUp() {
     read(milliseconds: 0)
     pty.closeMaster()
@@ -131,7 +131,7 @@ final class StorySession {
     isHungUp = true
   }
 
-  /// Waits until the program has ended, and been left for its exit code.
+  /// Waits for the program to exit without reaping it, so that its exit code can be read later.
   func waitForEnd(seconds: Double) -> Bool {
     let end = Date().addingTimeInterval(seconds)
     while Date() < end {
@@ -143,7 +143,7 @@ final class StorySession {
     return false
   }
 
-  /// Where a text stands first.
+  /// The screen position of the first occurrence of the text.
   func place(of wanted: String) -> Point? {
     for (y, line) in lines.enumerated() {
       if let range = line.range(of: wanted) {
@@ -153,7 +153,8 @@ final class StorySession {
     return nil
   }
 
-  /// Closes the terminal; the program's exit code, or 128 and the signal that ended it.
+  /// Closes the terminal and returns the program's exit code, or 128 plus the signal that killed
+  /// it.
   func finish(isDone: Bool) -> Int {
     if isShell {
       settle()

@@ -3,13 +3,13 @@ import Ncurses
 import TerminalCore
 import Testing
 
-/// The stories in `Stories`, each on a program and a terminal of its own.
+/// Runs each story in `Stories` with its own process and terminal.
 @Suite struct StoryTests {
-  /// Modes of the terminal that the program turns on, and nobody else.
+  /// Terminal modes that only the program under test turns on.
   private static let ownModes: Set<Int> = [1000, 1002, 1004, 1006, 1049, 2004]
 
-  /// Played again where it waited in vain: a machine that is busy with other tests may keep a program
-  /// from the screen for longer than a person would wait. What came and was wrong is never forgiven.
+  /// A story that times out is retried, because other tests may be overloading the machine. Wrong
+  /// output is never retried.
   @Test("a person's story", arguments: Story.all)
   func play(story: Story) throws {
     #expect(!story.title.isEmpty && !story.steps.isEmpty)
@@ -24,11 +24,11 @@ import Testing
 
   private struct Problem {
     let text: String
-    /// What should have come did not, in the time given.
+    /// The expected output did not appear in time.
     var isTimeout = false
   }
 
-  /// What did not go as the story has it.
+  /// Plays the story and returns its failures.
   private func problems(of story: Story) throws -> [Problem] {
     var problems: [Problem] = []
     let session = try #require(try StorySession(story))
@@ -48,8 +48,8 @@ import Testing
         for key in keys {
           session.type(bytes(ofKey: key))
           session.read(milliseconds: 25)
-          // A lone escape is one only when nothing follows before it was read.
-          // What was still being drawn may look like the answer, hence the pause.
+          // ESC counts as a key press only if no other byte follows before the program reads it.
+          // `settle` may mistake an earlier redraw for the response, so sleep as well.
           if key == "esc" {
             session.settle()
             Thread.sleep(forTimeInterval: 0.1)
@@ -59,7 +59,7 @@ import Testing
         session.type(text.replacingOccurrences(of: "$DIR", with: session.folder.url.path))
         session.read(milliseconds: 25)
       case .click(let text):
-        // What is about to be drawn over is no place to click.
+        // Wait for the screen to settle before choosing where to click.
         session.settle()
         guard session.wait(seconds: 20, until: { $0.place(of: text) != nil }),
           let at = session.place(of: text)

@@ -4,7 +4,7 @@ import TerminalCore
 import TestSupport
 import Testing
 
-/// Pipes, prompts and progress: what needs both a shell and a terminal.
+/// Pipes, prompts and progress output, which need both a shell and a terminal.
 @Suite(.serialized) final class TerminalInputTests {
   let folder: TemporaryFolder
   var terminal: PseudoTerminal?

@@ -2,7 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Users' files on the command line: read as they come, and never lost.
+/// Files named on the command line are accepted as users write them, and their contents are never
+/// lost.
 @Suite(.serialized) struct UserFileTests {
   let folder: TemporaryFolder
   static let map = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"
@@ -24,7 +25,7 @@ import Testing
     try String(contentsOf: folder.url.appendingPathComponent(name), encoding: .utf8)
   }
 
-  /// Runs a line in the folder `work`, on the smallest cluster.
+  /// Runs a command line in the folder `work`, on the smallest cluster.
   func orrery(_ line: String) throws -> OrreryCommand {
     let size = line.hasPrefix("fuzz") ? "" : " --masters 1 --workers 1"
     return try OrreryCommand(

@@ -4,7 +4,7 @@ import Etcdctl
 import Foundation
 import Testing
 
-/// A booted world that every test takes its copy of, and commands typed at it.
+/// Runs etcdctl commands against the test's own copy of a booted world.
 struct Shell {
   var world: World
 
@@ -23,14 +23,15 @@ struct Shell {
   }
   private init(_ world: World) { self.world = world }
 
-  /// Runs a line to its end: all it printed, and how it ended (nil: not within two minutes).
+  /// Runs a command to completion. Returns its output and exit code, which is nil after a
+  /// two-minute timeout.
   mutating func run(_ line: String, input: String? = nil) -> (text: String, code: Int32?) {
     var invocation = EtcdctlInvocation(line: line, input: input)
     world.run(&invocation, for: .minutes(2))
     return (invocation.output + invocation.errorOutput, invocation.exitCode)
   }
 
-  /// The same for a line that must work.
+  /// Runs a command that must succeed and returns its output.
   @discardableResult
   mutating func ok(
     _ line: String, input: String? = nil, _ place: SourceLocation = #_sourceLocation
@@ -44,7 +45,7 @@ struct Shell {
   mutating func wait(_ span: Span) { world.advance(to: world.now + span) }
 }
 
-/// A folder that is gone after the test.
+/// A temporary folder that is deleted after the test.
 final class Folder {
   let path: String
   init() throws {

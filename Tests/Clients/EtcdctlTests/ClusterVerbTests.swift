@@ -7,7 +7,8 @@ import Testing
 
 /// Members, endpoints, alarms and leadership.
 struct ClusterVerbTests {
-  /// As etcd makes them of the peer URL and `--initial-cluster-token etcd-cluster-1`.
+  /// The member IDs that etcd derives from the peer URL and `--initial-cluster-token
+  /// etcd-cluster-1`.
   private let members = [
     "master-1": "8b0ef8b1e2914415", "master-2": "371ee3c467b14436", "master-3": "9666904b97065604",
   ]
@@ -61,7 +62,7 @@ struct ClusterVerbTests {
       text.contains(
         "https://master-2:2379 is unhealthy: failed to commit proposal: context deadline exceeded"))
     #expect(text.hasSuffix("Error: unhealthy cluster\n") && code == 1)
-    // Another endpoint takes over; the dead one alone does not answer.
+    // The client fails over to another endpoint. With only the dead endpoint the request fails.
     #expect(shell.ok("etcdctl put /x 1 --endpoints master-2,master-3") == "OK\n")
     let start = shell.world.now
     #expect(
@@ -159,7 +160,7 @@ struct ClusterVerbTests {
     #expect(
       shell.run("etcdctl get /x --endpoints master-3").text
         == "Error: etcdserver: rpc not supported for learner\n")
-    // It runs and follows, and no quorum can count on it.
+    // The learner is running and replicating, but does not count towards the quorum.
     let health = shell.world.etcdHealth.healthy
     #expect(health == 2)
     #expect(
@@ -204,8 +205,8 @@ struct ClusterVerbTests {
     #expect(!shell.world.actions(1, where: { $0.message.contains(words) }).isEmpty)
   }
 
-  /// Adding first is how a cluster is lost: with the check off, three of four are needed and two are
-  /// there (teaching.md, M23).
+  /// With `--strict-reconfig-check=false`, adding a member before removing the dead one loses the
+  /// quorum: three of four members are needed and only two are up.
   @Test func withoutTheCheckAWrongAdditionCostsTheQuorum() throws {
     var spec = ClusterSpec(masters: 3, workers: 0, seed: 8)
     spec.flags = [
@@ -220,7 +221,7 @@ struct ClusterVerbTests {
     let hasQuorum = shell.world.etcdHealth.hasQuorum
     #expect(!hasQuorum)
     #expect(shell.run("etcdctl put /x 2").code == 1)
-    // Not even the wrong one can be removed.
+    // Without a quorum the mistyped member cannot be removed either.
     #expect(shell.run("etcdctl member remove 9666904b97065604").code == 1)
   }
 

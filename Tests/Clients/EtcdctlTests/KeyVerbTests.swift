@@ -4,7 +4,7 @@ import Etcdctl
 import Foundation
 import Testing
 
-/// Keys, transactions, watches and leases, in etcdctl's words.
+/// etcdctl's output for keys, transactions, watches and leases.
 struct KeyVerbTests {
   @Test func keysArePutReadAndDeleted() throws {
     var shell = try Shell.three()
@@ -43,7 +43,7 @@ struct KeyVerbTests {
     #expect(answer.count == 1 && answer.kvs[0].version == 2)
     #expect(answer.kvs[0].key == Data("/a".utf8).base64EncodedString())
     #expect(answer.header.revision >= answer.kvs[0].mod_revision)
-    // An old revision, until it is compacted.
+    // An old revision is readable until it is compacted.
     let first = answer.kvs[0].create_revision
     #expect(shell.ok("etcdctl get /a --rev \(first) --print-value-only") == "1\n")
     let newest = answer.kvs[0].mod_revision
@@ -105,7 +105,6 @@ struct KeyVerbTests {
     #expect(text.hasPrefix("https://\(address):2379 is healthy"))
   }
 
-  /// What there is can be found out from the tool itself.
   @Test func helpNamesEveryCommand() throws {
     var shell = try Shell.three()
     let all = shell.ok("etcdctl help")
@@ -168,7 +167,7 @@ struct KeyVerbTests {
     #expect(
       shell.ok("etcdctl watch /w/ --prefix --rev \(revision) --prev-kv --events 3")
         == "PUT\n/w/a\n1\nPUT\n/w/a\n1\n/w/a\n2\nDELETE\n/w/a\n2\n/w/a\n\n")
-    // One that is under way while others write, and outlives its member.
+    // A watch that runs during other writes and survives the loss of its member.
     var watch = EtcdctlInvocation(line: "etcdctl watch /w/b --endpoints master-1,master-2")
     func step(_ span: Span) {
       let end = shell.world.now + span
@@ -190,7 +189,7 @@ struct KeyVerbTests {
     #expect(watch.output == "PUT\n/w/b\n1\nPUT\n/w/b\n2\n")
     watch.interrupt(&shell.world)
     #expect(watch.exitCode == 130)
-    // From before a compaction there is nothing to be had.
+    // A watch cannot start at a compacted revision.
     shell.ok("etcdctl compaction \(revision + 2)")
     let (late, code) = shell.run("etcdctl watch /w/ --prefix --rev \(revision) --for 5s")
     #expect(

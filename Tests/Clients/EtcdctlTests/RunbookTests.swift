@@ -2,7 +2,7 @@ import Basics
 import Engine
 import Testing
 
-/// Backup and recovery commands as published runbooks have them.
+/// Backup and recovery commands taken from published runbooks.
 struct RunbookTests {
   @Test(arguments: [
     "https://127.0.0.1:2379", "https://[127.0.0.1]:2379", "localhost:2379", "https://[::1]:2379/",

@@ -5,7 +5,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Snapshots as files of the user's, and what becomes of them.
+/// Saving snapshots to the user's files, and using those files.
 struct SnapshotTests {
   @Test func aSnapshotIsSavedLookedAtAndRestored() throws {
     let folder = try Folder()
@@ -35,7 +35,7 @@ struct SnapshotTests {
     #expect(shell.world.monitor.violations.isEmpty, "\(shell.world.monitor.violations)")
   }
 
-  /// What a file hashes to is what its member said.
+  /// The hash of a snapshot file equals the hash that its member reported.
   @Test func theHashOfAFileIsThatOfItsMember() throws {
     let folder = try Folder()
     var shell = try Shell.three()
@@ -73,7 +73,7 @@ struct SnapshotTests {
       text.hasPrefix("Error: could not open \(folder.path)/no/such/backup.db.part")
         && text.hasSuffix("no such file or directory)\n"))
     #expect(code == 5)
-    // A folder in the way of the rename.
+    // A folder at the target path makes the rename fail.
     try FileManager.default.createDirectory(
       atPath: folder.path + "/taken/inside", withIntermediateDirectories: true)
     #expect(
@@ -105,7 +105,7 @@ struct SnapshotTests {
     #expect(shell.run("etcdutl snapshot status \(path)").text == "Error: invalid database\n")
   }
 
-  /// A single member of the real etcd, its snapshot, and our reading of it.
+  /// Reads a snapshot taken from a real single-member etcd.
   @Test(
     .enabled(
       if: ["/usr/bin/etcd", "/usr/bin/etcdctl"].allSatisfy(FileManager.default.isExecutableFile)))

@@ -108,7 +108,8 @@ struct ChangeTests {
         "The Deployment \"web\" is invalid: spec.replicas: Invalid value: "))
   }
 
-  /// What looks like JSON is not read as YAML, which would take single quotes and a last comma.
+  /// A patch that looks like JSON is not parsed as YAML, which would accept single quotes and a
+  /// trailing comma.
   @Test(arguments: [
     (
       #"-p "{'spec':{'replicas':4}}""#,
@@ -193,19 +194,20 @@ struct ChangeTests {
     #expect(names("two").count == 2 && names("two").last == "nginx")
     #expect(first.hasPrefix("my-app-web-") && first.count == "my-app-web-".count + 5)
     #expect(first.suffix(5).allSatisfy { "bcdfghjklmnpqrstvwxz2456789".contains($0) })
-    // Another deployment's luck is its own; the same line in the same world comes out the same.
+    // The random suffix differs between deployments, but is the same for the same command in the
+    // same world.
     shell.ok("create deployment twin --image=my_app.web,my_app.web")
     #expect(Set(names("twin") + [first]).count == 3)
     var again = try Shell.withWeb()
     again.ok("create deployment two --image=r.io:5000/a/my_app.web:1,nginx@sha256:\(digits)")
     #expect(again.deployment("two")?.spec.template.spec.containers.first?.name == first)
-    // Nothing is made lower case: the API server says what it holds of that.
+    // kubectl does not lower-case the name, so the API server rejects it.
     #expect(
       shell.refusal("create deployment big --image=App").contains(
         "spec.template.spec.containers[0].name: Invalid value: \"App\""))
   }
 
-  /// The pod is made first and told of last.
+  /// The pod is created before the service but printed after it.
   @Test func aPodIsRunAndExposed() throws {
     var shell = try Shell.withWeb()
     #expect(

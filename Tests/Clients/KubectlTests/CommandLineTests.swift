@@ -2,7 +2,7 @@ import KubeAPI
 import Kubectl
 import Testing
 
-/// What is typed wrong, and where flags may stand.
+/// Malformed command lines, and the positions in which flags are allowed.
 struct CommandLineTests {
   @Test(arguments: [
     "-n kube-system get cm -o name", "--namespace=kube-system -o name get cm",
@@ -195,7 +195,7 @@ struct CommandLineTests {
         + "\"\(labels)\", field selector \"\(fields)\": \(why)\n")
   }
 
-  /// What does nothing by itself tells what there is below it, and has failed.
+  /// A command that needs a subcommand lists its subcommands and exits with 1.
   @Test(arguments: [("config", "view"), ("rollout", "undo"), ("set", "image")])
   func aCommandWithoutItsSubcommand(_ verb: String, _ below: String) throws {
     var shell = try Shell.withWeb()

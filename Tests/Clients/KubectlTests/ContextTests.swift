@@ -2,8 +2,8 @@ import KubeAPI
 import Kubectl
 import Testing
 
-/// What is typed around the verbs: the context, the name of the program, flags that are not
-/// simulated.
+/// The parts of a command line other than the verb: the context, the program name, and flags that
+/// are not simulated.
 struct ContextTests {
   @Test func aNamespaceHoldsForTheCommandsAfterIt() throws {
     var shell = try Shell.withWeb()

@@ -3,7 +3,7 @@ import KubeAPI
 import Kubectl
 import Testing
 
-/// `delete`: whom it means, and that it waits.
+/// `delete`: which objects it selects, and how it waits for them.
 struct DeleteTests {
   private static let solo = """
     apiVersion: v1
@@ -15,7 +15,7 @@ struct DeleteTests {
 
     """
 
-  /// With a pod that takes its time to go.
+  /// A shell with a pod that is slow to terminate.
   private func shell() throws -> (Shell, TemporaryFile) {
     var shell = try Shell.withWeb()
     let file = try TemporaryFile("solo.yaml", Self.solo)
@@ -47,13 +47,13 @@ struct DeleteTests {
     #expect(out == "pod \"solo\" deleted from default namespace\n")
     #expect(error == "error: timed out waiting for the condition on pods/solo\n")
     #expect(code == 1)
-    // Finalizers are waited for.
+    // The pod is deleted only once its finalizer is removed.
     shell.ok("patch pod solo --type=merge -p '{\"metadata\":{\"finalizers\":null}}'")
     shell.ok("wait pod/solo --for=delete")
     #expect(shell.pod("solo") == nil)
   }
 
-  /// A node whose pod can't go is given up, in kubectl's words.
+  /// The drain times out with kubectl's message if a pod cannot be deleted.
   @Test func aDrainGivesUpWaiting() throws {
     var (shell, _) = try shell()
     shell.ok("patch pod solo --type=merge -p '{\"metadata\":{\"finalizers\":[\"a.b/c\"]}}'")
@@ -66,7 +66,8 @@ struct DeleteTests {
     #expect(error.hasSuffix("There are pending nodes to be drained:\n \(node)\nerror: \(reason)\n"))
   }
 
-  /// All are cordoned first, and then emptied one after another; where one is unknown, none is touched.
+  /// All nodes are cordoned first and then drained one by one. If any node is unknown, none is
+  /// changed.
   @Test func nodesAreDrainedInTurn() throws {
     var shell = try Shell.withWeb()
     #expect(

@@ -2,7 +2,7 @@ import Basics
 import KubeAPI
 import Testing
 
-/// `describe` of several objects, and of kinds that take what stands in others.
+/// `describe` of several objects, and of kinds whose description includes data from other objects.
 struct DescribeManyTests {
   private func lines(_ text: String, _ start: String) -> [String] {
     text.split(separator: "\n").map(String.init).filter { $0.hasPrefix(start) }
@@ -29,11 +29,11 @@ struct DescribeManyTests {
     let first = try #require(pods.first)
     #expect(shell.ok("describe pod \(first)").contains("\nEvents:"))
     #expect(shell.ok("describe pods -l app=web --namespace default").contains("Events:") == false)
-    // The error of another name is one too.
+    // A name that is not found counts as a second object, so events are omitted.
     let (out, error, code) = shell.run("describe pod \(first) gone")
     #expect(out.hasPrefix("Name:  ") && !out.contains("Events:"))
     #expect(error == "Error from server (NotFound): pods \"gone\" not found\n" && code == 1)
-    // A name that only begins so.
+    // A prefix of a name.
     let cut = String(first.dropLast())
     let matches = pods.filter { $0.hasPrefix(cut) }
     let text = shell.ok("describe pod \(cut)")
@@ -83,7 +83,7 @@ struct DescribeManyTests {
         Events:                   <none>
 
         """)
-    // Each takes its own slice.
+    // Each service shows the endpoints of its own EndpointSlice.
     shell.ok("expose deployment web --port=81 --name=other")
     shell.wait(.seconds(10))
     let both = lines(shell.ok("describe services -l app=web"), "Endpoints:")
@@ -167,7 +167,7 @@ struct DescribeManyTests {
         """)
   }
 
-  /// A namespace that can't go says what holds it.
+  /// A namespace stuck in Terminating shows what blocks its deletion.
   @Test func aNamespaceSaysWhyItIsStuck() throws {
     var shell = try Shell.withWeb()
     shell.ok("create namespace t")
@@ -201,7 +201,7 @@ struct DescribeManyTests {
     for (line, text) in [
       ("describe pods -l app=none", "No resources found in default namespace.\n"),
       ("describe pods -A -l app=none", "No resources found\n"),
-      // kubectl does not ask here whether the kind has namespaces.
+      // For this message kubectl does not check whether the kind is namespaced.
       ("describe nodes -l app=none", "No resources found in default namespace.\n"),
       ("get nodes -l app=none", "No resources found\n"),
     ] {
@@ -285,6 +285,6 @@ struct DescribeManyTests {
 }
 
 extension String {
-  /// How often a text occurs, counting no place twice.
+  /// The number of non-overlapping occurrences of the text.
   fileprivate func occurrences(of text: String) -> Int { ranges(of: text).count }
 }

@@ -45,7 +45,8 @@ struct DescribeTests {
         - {name: scratch, mountPath: /tmp/scratch, subPath: mine}
     """
 
-  /// The lines of a block: from its title to the next title, without what is drawn by chance.
+  /// The lines of one section, from its title to the next, without the random container and image
+  /// IDs.
   private func block(_ title: String, _ text: String) -> [String] {
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     guard let start = lines.firstIndex(where: { $0.hasPrefix(title + ":") }) else { return [] }
@@ -320,7 +321,7 @@ extension Substring {
 }
 
 extension String {
-  /// How many lines begin so.
+  /// The number of lines that begin with `start`.
   fileprivate func components(_ start: String) -> Int {
     split(separator: "\n").count { $0.hasPrefix(start) }
   }

@@ -3,7 +3,7 @@ import KubeAPI
 import Kubectl
 import Testing
 
-/// `--dry-run=client` and `-o` of the verbs that make objects.
+/// `--dry-run=client` and `-o` for the verbs that create objects.
 struct DryRunTests {
   @Test func aDeploymentIsShownAndNotMade() throws {
     var shell = try Shell.withWeb()
@@ -133,7 +133,7 @@ struct DryRunTests {
     try Shell.expectRefusal(line, text)
   }
 
-  /// Each verb says what it would do, on either side, and nothing is stored.
+  /// In both client and server dry runs, each verb prints what it would do and stores nothing.
   @Test(arguments: [
     ("scale deployment web --replicas=9", "deployment.apps/web scaled"),
     ("label deployment web tier=front", "deployment.apps/web labeled"),
@@ -247,7 +247,8 @@ struct DryRunTests {
         == "deployment.apps/web rolled back (server dry run)\n")
   }
 
-  /// A terminal shows what was printed in its order, whatever side it went to.
+  /// Standard output and standard error appear on a terminal in the order in which they were
+  /// written.
   @Test func aWarningStandsBeforeWhatItWarnsOf() throws {
     var shell = try Shell.withWeb()
     let pod = shell.ok("get pods -o name").split(separator: "\n")[0]

@@ -3,8 +3,8 @@ import KubeAPI
 import Kubectl
 import Testing
 
-/// `kubectl edit`, with editors that do one thing each. The words are those of kubectl 1.34, which was
-/// given the same editors.
+/// `kubectl edit` with fake editors that each make one change. The expected messages come from
+/// kubectl 1.34 with the same editors.
 struct EditTests {
   private var shell: Shell
   private var drafts: [String] = []
@@ -91,7 +91,7 @@ struct EditTests {
     #expect(done.exitCode == 1)
   }
 
-  /// Somebody deleted it while it was in the editor.
+  /// The object is deleted while it is open in the editor.
   @Test mutating func whatIsGoneCannotBePatched() {
     var invocation = KubectlInvocation(line: "edit deployment web", isInteractive: true)
     shell.world.run(&invocation, for: .seconds(1))

@@ -4,7 +4,7 @@ import KubeAPI
 import Kubectl
 import Testing
 
-/// `apply -f` and `create -f`, and what is said of what they cannot do.
+/// `apply -f` and `create -f`, and their error messages.
 struct FileTests {
   private static let mixed = """
     apiVersion: v1
@@ -90,7 +90,7 @@ struct FileTests {
     #expect(shell.ok("apply -f \(folder)") == "configmap/a created\nconfigmap/b created\n")
   }
 
-  /// What can run, though perhaps otherwise than was meant, the server remarks on.
+  /// The server warns about manifests that are valid but probably mistaken.
   @Test func theServerWarns() throws {
     var shell = try Shell.withWeb()
     let file = try TemporaryFile(
@@ -121,7 +121,7 @@ struct FileTests {
         """)
   }
 
-  /// By its name `apply` finds an object again, so that it must have one.
+  /// `apply` finds existing objects by name, so it requires one.
   @Test func applyWantsNames() throws {
     var shell = try Shell.withWeb()
     let drawn = try TemporaryFile(

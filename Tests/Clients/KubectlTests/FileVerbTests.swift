@@ -2,8 +2,7 @@ import Basics
 import KubeAPI
 import Testing
 
-/// What can be done with a file beside applying it: `diff`, `replace`, `get -f`,
-/// `apply --server-side`.
+/// Other verbs that take a file: `diff`, `replace`, `get -f`, `apply --server-side`.
 struct FileVerbTests {
   private static func settings(_ mode: String, _ more: String = "") -> String {
     """
@@ -78,7 +77,7 @@ struct FileVerbTests {
         == "error: error when replacing \"\(nameless.path)\": resource name may not be empty\n")
   }
 
-  /// Most of a pod can't be changed: it is made anew.
+  /// Most pod fields are immutable, so the pod is deleted and recreated.
   @Test func aForcedReplacementIsANewObject() throws {
     var shell = try Shell.withWeb()
     shell.ok("run box --image=busybox -- sleep 1000")
@@ -174,7 +173,7 @@ struct FileVerbTests {
         + "Kind=ConfigMap): .dat: field not declared in schema\n")
   }
 
-  /// An apply of what is there already is as strict as one of what is new.
+  /// Field validation is as strict when `apply` updates an object as when it creates one.
   @Test func aMisspeltFieldIsRefused() throws {
     var shell = try Shell.withWeb()
     let file = try TemporaryFile("settings.yaml", Self.settings("fast"))

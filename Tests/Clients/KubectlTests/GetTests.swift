@@ -15,7 +15,7 @@ struct GetTests {
     }
     #expect(
       column("get nodes --sort-by=.metadata.labels.place") == ["worker-2", "worker-1", "master-1"])
-    // Those without come first, the last of them before the others.
+    // Nodes without the label sort first, in reverse order.
     shell.ok("label node worker-1 only=x")
     #expect(
       column("get nodes --sort-by=.metadata.labels.only") == ["worker-2", "master-1", "worker-1"])

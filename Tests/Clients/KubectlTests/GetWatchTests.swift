@@ -4,16 +4,16 @@ import KubeAPI
 import Kubectl
 import Testing
 
-/// `get --watch`, told what changes as the dashboard tells it.
+/// `get --watch`, fed with changes in the same way as in the dashboard.
 struct GetWatchTests {
-  /// A watch that has begun, and the shell with it.
+  /// Starts a watch command in the shell.
   private func begun(_ line: String, _ shell: inout Shell) -> KubectlInvocation {
     var invocation = KubectlInvocation(line: line, isInteractive: true)
     follow(&invocation, &shell)
     return invocation
   }
 
-  /// Goes on with it for a second.
+  /// Runs the watch for one more second.
   private func follow(_ invocation: inout KubectlInvocation, _ shell: inout Shell) {
     shell.world.run(&invocation, for: .seconds(1))
   }
@@ -31,7 +31,7 @@ struct GetWatchTests {
     let rows = watch.output.split(separator: "\n").map { $0.split(separator: " ") }
     #expect(rows.dropFirst().allSatisfy { $0[0] == "web" && $0.count == 5 })
     #expect(rows.count > 3 && rows.last?[1] == "2/2")
-    // The columns keep their places.
+    // The columns stay aligned.
     let places = watch.output.split(separator: "\n").map { $0.distance(of: " ") }
     #expect(Set(places.dropFirst()).count == 1)
   }
@@ -99,7 +99,7 @@ struct GetWatchTests {
 }
 
 extension Substring {
-  /// How many characters stand before the first one that follows blanks.
+  /// The offset of the second column: the length of the first word plus the blanks after it.
   fileprivate func distance(of blank: Character) -> Int {
     prefix { $0 != blank }.count + drop { $0 != blank }.prefix { $0 == blank }.count
   }

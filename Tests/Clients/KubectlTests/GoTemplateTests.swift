@@ -1,6 +1,6 @@
 import Testing
 
-/// `get -o go-template=`. Each answer is kubectl 1.34's to the same template, on a deployment `web`.
+/// `get -o go-template=`. The expected outputs come from kubectl 1.34 with a deployment `web`.
 struct GoTemplateTests {
   @Test func templatesAreFilledIn() throws {
     var shell = try Shell.withWeb()
@@ -60,7 +60,7 @@ struct GoTemplateTests {
       "error: error parsing template \(template), template: output:1: \(why)\n")
   }
 
-  /// Rather than to run out of stack.
+  /// A deeply nested template gives an error instead of overflowing the stack.
   @Test func noTemplateIsTooDeep() throws {
     var shell = try Shell.withWeb()
     let parentheses = String(repeating: "(", count: 100_000)

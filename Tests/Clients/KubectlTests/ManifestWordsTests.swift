@@ -1,7 +1,7 @@
 import KubeAPI
 import Testing
 
-/// What kubectl says of files that it can't read.
+/// kubectl's error messages for files that it cannot parse.
 struct ManifestWordsTests {
   private static let head = "apiVersion: v1\nkind: ConfigMap\nmetadata: "
 
@@ -44,7 +44,7 @@ struct ManifestWordsTests {
         + "errors, turn validation off with --validate=false")
   }
 
-  /// kubectl reads the metadata itself, before it asks the server.
+  /// kubectl decodes the metadata itself before it sends a request.
   @Test(arguments: [
     ("{name: 5}", "number into Go struct field ObjectMeta.metadata.name of type string"),
     ("{labels: {a: 1}}", "number into Go struct field ObjectMeta.metadata.labels of type string"),
@@ -71,7 +71,8 @@ struct ManifestWordsTests {
       "\(verb) -f \(file.path)", "error: \(words.replacing("FILE", with: file.path))\n")
   }
 
-  /// What stands before the mistake is there, what stands behind it is not; other files are read.
+  /// Documents before the syntax error are applied and those after it are not. Other files are
+  /// still applied.
   @Test func theDocumentsBeforeAMistakeCount() throws {
     var shell = try Shell.withWeb()
     func map(_ name: String) -> String { Self.head + "{name: \(name)}\n" }

@@ -2,7 +2,7 @@ import Basics
 import KubeAPI
 import Testing
 
-/// What is refused, and how; and that several objects are taken one after the other.
+/// Rejected commands and their messages, and the order in which several objects are processed.
 struct RefusalTests {
   @Test func aScaleHasConditions() throws {
     var shell = try Shell.withWeb()
@@ -95,7 +95,7 @@ struct RefusalTests {
     #expect(shell.ok("get --help").hasPrefix("kubectl get: objects; -o wide, yaml"))
     #expect(shell.ok("rollout restart -h").hasPrefix("kubectl rollout: status, history"))
     #expect(shell.ok("help").hasPrefix("kubectl controls the simulated cluster."))
-    // Behind `--` it is the container's.
+    // Flags after `--` belong to the container.
     #expect(shell.ok("run own --image=nginx --command -- sh -h") == "pod/own created\n")
   }
 

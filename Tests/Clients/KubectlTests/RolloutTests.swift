@@ -24,7 +24,7 @@ struct RolloutTests {
     #expect(status.updatedReplicas == 3 && status.replicas == 3)
   }
 
-  /// A template whose pods fit nowhere.
+  /// A template whose pods fit on no node.
   private static let tooLarge =
     #"patch deploy web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","#
     + #""resources":{"requests":{"cpu":"900"}}}]}}}}'"#
@@ -196,7 +196,7 @@ struct RolloutTests {
       "error: invalid argument \"5\" for \"--timeout\" flag: time: missing unit in duration "
         + "\"5\"\nSee 'kubectl rollout status --help' for usage.\n"
     ),
-    // Each of the two is small enough, and their sum is not.
+    // Each part of the duration is in range, but their sum overflows.
     (
       "rollout status deployment/web --timeout=600000000h2500000000h",
       "error: invalid argument \"600000000h2500000000h\" for \"--timeout\" flag: time: invalid "

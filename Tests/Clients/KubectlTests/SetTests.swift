@@ -17,7 +17,7 @@ struct SetTests {
       variables(shell) == [
         #"{"name":"MODE","value":"fast"}"#, #"{"name":"NOTE","value":"a b=c"}"#,
       ])
-    // Nothing is said of an object that stays as it is.
+    // Nothing is printed for an unchanged object.
     #expect(shell.ok("set env deployment web MODE=fast") == "")
     #expect(
       shell.refusal("set env deploy/web MODE=slow --overwrite=false")

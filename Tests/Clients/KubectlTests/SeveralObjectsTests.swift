@@ -3,9 +3,10 @@ import KubeAPI
 import Kubectl
 import Testing
 
-/// Of several objects one is wrong: what becomes of the others, and what is said last.
+/// Commands on several objects of which one fails: the effect on the others, and the order of the
+/// messages.
 struct SeveralObjectsTests {
-  /// All that a line prints, in the order in which a terminal shows it.
+  /// A command's standard output and standard error, interleaved as on a terminal.
   private func shown(_ line: String, _ shell: inout Shell) -> String {
     var invocation = KubectlInvocation(line: line)
     shell.world.run(&invocation, for: .minutes(5))
@@ -70,7 +71,7 @@ struct SeveralObjectsTests {
     #expect(shell.refusal("set image deploy gone web nginx=nginx:1.28") == missing("gone"))
     #expect(image() == ["nginx:1.27"])
     #expect(shell.ok("set image deploy/web nginx=nginx:1.27") == "", "it has that image")
-    // Of a container that is not there only that is said.
+    // Missing containers are reported, but the existing one is still updated.
     let (out, error, code) = shell.run("set image deploy/web a=b nginx=nginx:1.28 c=d")
     #expect(out == "deployment.apps/web image updated\n" && code == 1)
     #expect(

@@ -6,7 +6,7 @@ import KubeAPI
 import Kubectl
 import Testing
 
-/// A booted world that every test takes its copy of, and kubectl typed at it.
+/// Runs kubectl commands against the test's own copy of a booted world.
 struct Shell {
   var world: World
 
@@ -26,7 +26,8 @@ struct Shell {
     return shell.world
   }()
 
-  /// Runs a line to its end: what it printed on either side, and how it ended (nil: not in time).
+  /// Runs a command to completion. Returns its standard output, standard error and exit code, which
+  /// is nil on timeout.
   mutating func run(
     _ line: String, for span: Span = .minutes(20)
   ) -> (out: String, error: String, code: Int32?) {
@@ -36,7 +37,7 @@ struct Shell {
     return (invocation.output, invocation.errorOutput, invocation.exitCode)
   }
 
-  /// The output of a line that must work.
+  /// Runs a command that must succeed and returns its output.
   @discardableResult
   mutating func ok(_ line: String, _ place: SourceLocation = #_sourceLocation) -> String {
     let (out, error, code) = run(line)
@@ -44,14 +45,14 @@ struct Shell {
     return out
   }
 
-  /// What a line that must fail says.
+  /// Runs a command that must fail and returns its error output.
   mutating func refusal(_ line: String, _ place: SourceLocation = #_sourceLocation) -> String {
     let (_, error, code) = run(line)
     #expect(code == 1, "\(line)", sourceLocation: place)
     return error
   }
 
-  /// A line that must fail, saying `text` and nothing else, in a world of its own.
+  /// Expects a command to fail with exactly `text`, in a fresh world.
   static func expectRefusal(
     _ line: String, _ text: String, _ place: SourceLocation = #_sourceLocation
   ) throws {
@@ -75,7 +76,7 @@ struct Shell {
   }
 }
 
-/// A file that is gone after the test.
+/// A temporary file that is deleted after the test.
 final class TemporaryFile {
   let path: String
 

@@ -2,7 +2,7 @@ import Basics
 import KubeAPI
 import Testing
 
-/// `kubectl wait`, `events`, and what tells of the cluster without its objects.
+/// `kubectl wait`, `events`, and the commands that describe the cluster itself.
 struct WaitTests {
   @Test func waitsUntilAConditionIsMetAndSaysSoOfEach() throws {
     var shell = try Shell.withWeb()
@@ -101,14 +101,14 @@ struct WaitTests {
         ].contains($0)
       }.map(String.init) ?? ""
     }
-    // The scheduler tells of its binding when the kubelet may have begun.
+    // The Scheduled event may come after the kubelet's first event, so the order is not fixed.
     #expect(Set(reasons) == ["Scheduled", "Pulling", "Pulled", "Created", "Started"])
     #expect(reasons.suffix(3) == ["Pulled", "Created", "Started"])
     let none = shell.run("events --types=Warning")
     #expect(none.error == "No events found in default namespace.\n")
   }
 
-  /// A failed probe's message ends as its command's output did: with a line end.
+  /// A failed probe's message ends with the trailing newline of the command's output.
   @Test func anEventIsOneLine() throws {
     var shell = try Shell.withWeb()
     let file = try TemporaryFile(

@@ -30,7 +30,7 @@ import Testing
     let second = try apply(
       &harness, "kubectl", "{\"selector\":{\"tier\":\"front\"},\"ports\":[{\"port\":80}]}")
     let changed = try #require(second.object?.service, "\(second.message)")
-    // What is no longer named is gone; what the server allocated stays.
+    // Fields omitted from the manifest are removed; values that the server allocated stay.
     #expect(changed.spec.selector == ["tier": "front"])
     #expect(changed.spec.clusterIP == created.spec.clusterIP)
     #expect(changed.spec.ports.count == 1)
@@ -59,7 +59,7 @@ import Testing
     let forced = try apply(
       &harness, "bob", force: true, "{\"selector\":{\"app\":\"shop\"},\"ports\":[{\"port\":80}]}")
     #expect(forced.object?.service?.spec.selector == ["app": "shop"], "\(forced.message)")
-    // Alice lost the field, so bob may now let go of it without her keeping it.
+    // Alice no longer owns the field, so it is removed when bob omits it.
     let gone = try apply(&harness, "bob", "{\"ports\":[{\"port\":80}]}")
     #expect(gone.object?.service?.spec.selector.isEmpty == true, "\(gone.message)")
   }
@@ -79,7 +79,7 @@ import Testing
         == "failed to create typed patch object (default/web; /v1, Kind=Service): " + why)
   }
 
-  /// `kubectl patch` says nothing of field validation, and so gets the warnings of the server.
+  /// `kubectl patch` does not set `fieldValidation`, so the server's default applies: it warns.
   @Test func ofAPatchedFieldThatIsNotKnownTheServerWarns() throws {
     var harness = Harness.ready()
     harness.create(pod("web"))

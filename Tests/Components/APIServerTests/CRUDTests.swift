@@ -63,13 +63,13 @@ import Testing
       harness.create(other).message
         == "pods \"web-2\" is forbidden: error looking up service account default/robot: "
         + "serviceaccount \"robot\" not found")
-    // Its name is drawn after that.
+    // The name is generated after admission, so the error shows only the prefix.
     other.metadata.name = ""
     other.metadata.generateName = "web-"
     #expect(harness.create(other).message.hasPrefix("pods \"web-\" is forbidden: error looking up"))
   }
 
-  /// Who deletes and creates at once is told why the name is not free yet.
+  /// Creating an object that is still being deleted fails with an error that explains why.
   @Test func aNameIsTakenUntilItsObjectIsGone() throws {
     var harness = Harness.ready()
     harness.create(pod("web-1"))

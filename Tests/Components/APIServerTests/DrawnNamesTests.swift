@@ -3,7 +3,8 @@ import Testing
 @testable import APIServer
 
 struct DrawnNamesTests {
-  /// When all prefixes are forgotten no number comes a second time, for none of them.
+  /// No prefix gets the same number twice, even after the table of prefixes overflows and is
+  /// cleared.
   @Test func noNumberOfAPrefixComesAgain() {
     var names = DrawnNames()
     var given: [UInt64: Set<UInt64>] = [:]

@@ -26,7 +26,7 @@ import Testing
     #expect(harness.responses[id]?.object != nil)
   }
 
-  /// etcd gives up after 7 s, its client does not.
+  /// etcd times out after 7 s, and the API server's etcd client retries.
   @Test func aWriteThatNoLeaderTookIsTriedAgain() {
     var harness = Harness.ready()
     harness.etcdFailure = EtcdError(.deadlineExceeded, "context deadline exceeded")
@@ -42,7 +42,7 @@ import Testing
     #expect(harness.responses[write]?.object != nil)
   }
 
-  /// The write of one object has 34 s, whatever else has a minute.
+  /// A write of a single object times out after 34 s, although other requests get a minute.
   @Test func aSilentEtcdMeansATimeout() {
     var harness = Harness.ready()
     harness.isEtcdSilent = true

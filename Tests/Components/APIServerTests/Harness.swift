@@ -6,7 +6,8 @@ import Testing
 
 @testable import APIServer
 
-/// API servers over one etcd that carries out each request at once, on a clock that tests move.
+/// API servers backed by a fake etcd that executes each request immediately. Tests advance the
+/// clock.
 struct Harness {
   private struct Due {
     var at: Tick
@@ -25,21 +26,21 @@ struct Harness {
   private var order = 0
   private var nextRequest: UInt64 = 1
 
-  /// What etcd says instead of carrying a request out.
+  /// If set, etcd returns this error instead of executing requests.
   var etcdFailure: EtcdError?
-  /// Nothing comes back from etcd, and its watches are silent.
+  /// If true, etcd sends no responses and no watch events.
   var isEtcdSilent = false
-  /// Etcd's answers take this long.
+  /// The latency of etcd's responses.
   var etcdDelay = Span.zero
-  /// Watches on etcd do not tell of changes until this is false again.
+  /// While true, etcd's watch events are held back.
   var areWatchesHeld = false
   private var held: [WatchResponse] = []
-  /// The newest watch on etcd of each kind and server.
+  /// The latest etcd watch for each kind and server.
   private var feeds: [(server: Int, key: Key, id: Int64)] = []
 
   var responses: [UInt64: APIResponse] = [:]
   var events: [UInt64: [WatchEvent]] = [:]
-  /// What each batch of a watch's events was caused by.
+  /// The cause of each batch of events, by watch.
   var causes: [UInt64: [TraceID]] = [:]
   private var cause = TraceID.none
   var closed: [UInt64: APIStatus?] = [:]
@@ -182,7 +183,7 @@ struct Harness {
     if !areWatchesHeld { releaseWatches() }
   }
 
-  /// Tells what was held back.
+  /// Delivers the watch events that were held back.
   mutating func releaseWatches() {
     areWatchesHeld = false
     for answer in held {
@@ -191,7 +192,7 @@ struct Harness {
     held = []
   }
 
-  /// etcd ends the watch that feeds a kind's cache, as it does where nobody leads.
+  /// Cancels the etcd watch that feeds a kind's cache, as etcd does when it has no leader.
   mutating func endFeed(_ kind: ResourceKind, _ server: Int = 0) {
     for feed in feeds where feed.server == server && feed.key == StorageKey.prefix(kind) {
       hub.remove(WatchID(stream: UInt64(server), id: feed.id))
@@ -199,7 +200,7 @@ struct Harness {
     }
   }
 
-  /// etcd says how far the watches of the server's stream have come.
+  /// Sends a progress notification on the server's etcd watch stream.
   mutating func tellProgress(_ server: Int = 0) {
     guard let answer = hub.progress(stream: UInt64(server), store) else { return }
     step(server, .etcdWatch(answer))
@@ -240,7 +241,7 @@ struct Harness {
     return id
   }
 
-  /// Sends and runs until nothing is due; the answer must be there.
+  /// Sends a request and runs until nothing is due. The response must have arrived by then.
   @discardableResult
   mutating func ask(_ request: APIRequest, to server: Int = 0) -> APIResponse {
     let id = send(request, to: server)

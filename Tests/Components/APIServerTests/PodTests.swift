@@ -133,7 +133,7 @@ import Testing
         + "RuntimeClass defined Overhead")
   }
 
-  /// Who sends a manifest again does not know what admission added to its tolerations.
+  /// A client that resends its manifest omits the tolerations that admission added.
   @Test func anUpdateGetsTheDefaultTolerationsToo() throws {
     var harness = Harness.ready()
     var tolerant = pod("web-1")

@@ -71,7 +71,7 @@ struct RESTFuzzTests {
     return bytes
   }
 
-  /// Still JSON, with one value replaced.
+  /// Replaces one value, keeping the document valid JSON.
   private mutating func mutated(_ json: JSONValue) -> JSONValue {
     guard !json.members.isEmpty, below(7) > 0 else {
       return .number(Self.values[below(Self.values.count)])

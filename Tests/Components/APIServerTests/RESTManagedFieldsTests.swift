@@ -33,7 +33,7 @@ struct RESTManagedFieldsTests {
         #""kube-controller-manager" with subresource "scale""#) == true)
     #expect(apply("spec: {replicas: 5}").status == 200)
     #expect(apply("metadata: {labels: {a: b}}")["spec.replicas"] == .integer(5))
-    // An empty key in a chart drops only that manager's own labels.
+    // An empty `labels:` key, as charts often render it, removes only this manager's labels.
     #expect(apply("metadata: {labels: }")["metadata.labels"]?.text() == #"{"app":"web"}"#)
   }
 

@@ -6,7 +6,7 @@ import Testing
 
 @testable import APIServer
 
-/// One API server with one real etcd member behind it, its disk a quarter of a millisecond away.
+/// One API server backed by a full simulated etcd member, with a disk latency of 0.25 ms.
 private struct RealEtcd {
   private enum What {
     case server(APIServer.Event)
@@ -114,7 +114,7 @@ private struct RealEtcd {
     for i in 0..<20 { #expect(world.responses[UInt64(10 + i)]?.object != nil) }
     #expect(world.events[1]?.count == 20)
 
-    // A kind that nothing has happened to: only etcd's progress notice makes the list consistent.
+    // This kind has had no writes, so a consistent list needs a progress notification from etcd.
     world.send(50, APIRequest(.list, .deployment))
     world.run(.milliseconds(150))
     guard case .list(let none, let revision, _)? = world.responses[50] else {
@@ -125,7 +125,7 @@ private struct RealEtcd {
     #expect(revision >= (world.events[1]?.last?.object.resourceVersion ?? .max))
     world.run(.seconds(15))
     let open = world.server.view.etcdRequestsOpen
-    // A watch a kind, but for events, which nobody watches.
+    // One watch per kind, except for Events, which are not watched.
     #expect(open == ResourceKind.essential.count - 1)
     let slice = world.server.cached(
       .endpointSlice, ObjectKey(namespace: "default", name: "kubernetes"))

@@ -55,21 +55,21 @@ import Testing
       let made = try spec(harness.create(service(name, clusterIP: ip)))
       #expect(made.ipFamilies == ["IPv4"] && made.ipFamilyPolicy == "SingleStack")
     }
-    // Nobody's pods: its endpoints may be of both.
+    // A headless service without a selector may have endpoints of both IP families.
     var alone = service("alone", clusterIP: "None")
     alone.spec.selector = [:]
     let made = try spec(harness.create(alone))
     #expect(made.ipFamilies == ["IPv4", "IPv6"] && made.ipFamilyPolicy == "RequireDualStack")
-    // One that is content with what there is.
+    // PreferDualStack falls back to the cluster's only family.
     var either = service("either")
     either.spec.ipFamilyPolicy = "PreferDualStack"
     #expect(try spec(harness.create(either)).ipFamilies == ["IPv4"])
-    // A PUT that leaves them out changes nothing.
+    // A PUT that omits the IP family fields changes nothing.
     let held = try #require(harness.get(.service, "default", "a").object)
     var put = try #require(held.service)
     (put.spec.ipFamilies, put.spec.ipFamilyPolicy) = ([], nil)
     #expect(harness.update(put).object?.resourceVersion == held.resourceVersion)
-    // They go with the address.
+    // Changing to ExternalName clears them along with the cluster IP.
     put = try #require(harness.get(.service, "default", "a").object?.service)
     (put.spec.type, put.spec.externalName) = ("ExternalName", "example.org")
     let outside = try spec(harness.update(put))
@@ -134,7 +134,7 @@ import Testing
     #expect(harness.create(service("other", type: "NodePort", nodePort: port)).object != nil)
   }
 
-  /// A balancer that is to keep traffic on the node it came to asks the nodes at a port of its own.
+  /// With `externalTrafficPolicy: Local`, the load balancer checks the nodes on a dedicated port.
   @Test func localTrafficHasAHealthCheckPort() throws {
     var harness = Harness.ready()
     func port(_ service: Service) -> Int32 {
@@ -146,7 +146,7 @@ import Testing
     var web = try #require(response.object?.service, "\(response.message)")
     let drawn = port(web)
     #expect((30000...32767).contains(drawn) && drawn != web.spec.ports[0].nodePort)
-    // A manifest that does not name it keeps it, and nobody else may have it.
+    // An update that omits the port keeps it, and no other service can take it.
     web.spec.carried["healthCheckNodePort"] = nil
     web.metadata.labels = ["a": "b"]
     web = try #require(harness.update(web).object?.service)
@@ -161,14 +161,14 @@ import Testing
       harness.create(local).message
         == "Internal error occurred: failed to allocate requested HealthCheck NodePort \(drawn): "
         + "provided port is already allocated")
-    // Without need of it, it is free again.
+    // The port is released once the service no longer needs it.
     web.spec.externalTrafficPolicy = "Cluster"
     web = try #require(harness.update(web).object?.service)
     #expect(port(web) == 0)
     #expect(harness.create(service("other", type: "NodePort", nodePort: drawn)).object != nil)
   }
 
-  /// A manifest that names no node port may change everything else of a port.
+  /// An update that omits `nodePort` keeps the one allocated to the port of the same name.
   @Test func aNodePortGoesWithTheNameOfItsPort() throws {
     var harness = Harness.ready()
     var web = try #require(harness.create(service("web", type: "NodePort")).object?.service)
@@ -203,7 +203,7 @@ import Testing
     return copy
   }
 
-  /// What the registry can't allocate is all that it speaks of, whatever else is wrong.
+  /// An allocation failure is the only error reported, even if the service is also invalid.
   @Test func allocationComesBeforeValidation() {
     var harness = Harness.ready()
     var wrong = ports(of: service("web", type: "NodePort"), [(80, "TCP", 80), (443, "TCP", 0)])

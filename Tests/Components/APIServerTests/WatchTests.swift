@@ -40,7 +40,8 @@ import Testing
     let second = try #require(two.apply(event, at: .zero, sharing: &recent))
     #expect(first.object === second.object)
     #expect(first.object.resourceVersion == 5)
-    // The same number from a store that was restored is another revision.
+    // After a restore the same revision number is a different revision, so the object is not
+    // shared.
     var other = WatchCache(.pod)
     let third = try #require(other.apply(revision(5), at: .zero, sharing: &recent))
     #expect(third.object !== first.object)
@@ -62,13 +63,13 @@ import Testing
     #expect(harness.seen(two).isEmpty)
   }
 
-  /// The index by node follows what is bound and deleted, and is there after a new list from etcd.
+  /// The index by node tracks bindings and deletions, and survives a relist from etcd.
   @Test func aListOfANodesPodsFindsThemAll() {
     var harness = Harness.ready(servers: 2)
     func listed(_ node: String, _ namespace: String = "", on server: Int = 0) -> [String] {
       var request = APIRequest(.list, .pod, namespace: namespace)
       request.options.fieldSelector = .nodeName(node)
-      // From the cache: a read of "0" waits for nothing.
+      // Resource version "0" is served from the cache without waiting.
       request.options.resourceVersion = 0
       guard case .list(let items, _, _) = harness.ask(request, to: server) else { return ["?"] }
       return items.map(\.metadata.name)
@@ -127,7 +128,7 @@ import Testing
     harness.endFeed(.configMap)
     harness.create(ConfigMap(name: "b", namespace: "default"))
     harness.tellProgress()
-    // A second later the cache's own watch is back, from where it was.
+    // A second later the cache's etcd watch resumes from its last revision.
     harness.advance(.seconds(2))
     #expect(harness.seen(watch) == ["ADDED b"])
     harness.create(ConfigMap(name: "c", namespace: "default"))
@@ -140,7 +141,7 @@ import Testing
     let first = try #require(
       harness.create(ConfigMap(name: "c0", namespace: "default")).object)
     for i in 1...50 { harness.create(ConfigMap(name: "c\(i)", namespace: "default")) }
-    // The changes grow old, so the full ring drops them instead of growing.
+    // Once the events are old enough, the full ring buffer drops them instead of growing.
     harness.advance(.seconds(80))
     for i in 51...160 { harness.create(ConfigMap(name: "c\(i)", namespace: "default")) }
     let watch = harness.watch(.configMap, from: first.resourceVersion)

@@ -3,7 +3,7 @@ import ControllerRuntime
 import KubeAPI
 import Testing
 
-/// Events on their way to an API server that is there, gone, or says no.
+/// Sending Events to an API server that is available, unreachable, or rejects them.
 @Suite struct EventBroadcasterTests {
   private let pod = Pod(name: "web-1", namespace: "default").boxed
   private let lost = APIResponse.status(.transport("connect: connection refused"))
@@ -15,7 +15,7 @@ import Testing
       wall: Timestamp(microseconds: Int64(seconds) * 1_000_000))
   }
 
-  /// What a request writes: its verb, and the message or the count.
+  /// Summarises a request as its verb plus the message or the count.
   private func text(_ request: APIRequest?) -> String? {
     switch request?.body {
     case .object(let object):
@@ -103,7 +103,7 @@ import Testing
     #expect(events.refreshSeries(because: .none).map { text($0.request) } == ["patch x4"])
     let end = events.finishSeries(at: time(500).wall, because: .none)
     #expect(end.map { text($0.request) } == ["patch x4"])
-    // Forgotten: the same again is a new one.
+    // The series has ended, so the same message creates a new Event.
     #expect(say(600) == "create 0/3 nodes x1")
   }
 

@@ -18,7 +18,8 @@ import Testing
   }
   private struct NoEvent: Error {}
 
-  /// What the API server is asked when something is said a number of times: nil for what is filtered.
+  /// Records `count` events and returns for each its patch, "created", or nil if it was filtered
+  /// out.
   private func patches(
     _ recorder: inout EventRecorder, _ count: Int, type: String = "Normal",
     _ message: (Int) -> String
@@ -34,7 +35,8 @@ import Testing
     }
   }
 
-  /// Ten different messages of one kind are one Event from then on, which tells the newest.
+  /// After ten different messages with the same reason, they are combined into one Event that shows
+  /// the latest.
   @Test func similarEventsAreCombinedIntoOne() {
     var recorder = EventRecorder(component: "deployment-controller")
     let asked = patches(&recorder, 13) { "Scaled to \($0)" }
@@ -44,7 +46,7 @@ import Testing
       asked[12]?["message"] == .string("(combined from similar events): Scaled to 12"))
   }
 
-  /// The 26th of a type is swallowed, but counted; the other type has its own 25.
+  /// The 26th event of a type is dropped but counted. Each type has its own burst of 25.
   @Test func whatIsFilteredIsCounted() throws {
     var recorder = EventRecorder(component: "kubelet", host: "worker-1")
     let asked = patches(&recorder, 40) { _ in "Back-off" }

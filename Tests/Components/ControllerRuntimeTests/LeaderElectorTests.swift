@@ -18,8 +18,8 @@ import Testing
     return lease.boxed
   }
 
-  /// A candidate waits a full lease from when it itself saw the record change, whatever the clock
-  /// in the record says.
+  /// A candidate waits a full lease duration from when it saw the record change, ignoring the
+  /// record's timestamps.
   @Test func theWaitCountsFromOnesOwnObservation() {
     var elector = LeaderElector(.init(leaseName: "kube-scheduler", identity: "b"))
     let skew = Span.hours(-3)
@@ -38,7 +38,7 @@ import Testing
     #expect((15...20).contains(at), "took over after \(at) s")
   }
 
-  /// An elector that took a free lease at once.
+  /// An elector that has just acquired a free lease.
   private func leader() -> LeaderElector {
     var elector = LeaderElector(.init(leaseName: "kube-scheduler", identity: "b"))
     #expect(elector.tick(time(0), seed: 1)?.call == .get)
@@ -58,7 +58,8 @@ import Testing
     #expect(elector.hasLost(at: time(15).monotonic))
   }
 
-  /// There is no fencing: it finds another holder, and is a leader too until its deadline is over.
+  /// There is no fencing: even after it sees another holder, it acts as leader until its renew
+  /// deadline.
   @Test func aLeaderThatWasStoppedForAMinuteGoesOnForTenSeconds() {
     var elector = leader()
     #expect(!elector.hasLost(at: time(60).monotonic))

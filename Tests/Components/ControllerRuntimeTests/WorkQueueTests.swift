@@ -13,7 +13,7 @@ import Testing
     let first = queue.get()
     #expect(first?.key == "a")
     #expect(first?.cause == TraceID(1))
-    // Added again while in work: not before the worker is through.
+    // A key added while it is being processed is not handed out until the worker is done.
     queue.add("a", cause: TraceID(3))
     #expect(queue.get() == nil)
     queue.done("a")
@@ -49,7 +49,7 @@ import Testing
     #expect(queue.nextDue == now + .milliseconds(5))
   }
 
-  /// A hundred retries go by their own back-off, the others ten a second, one behind the other.
+  /// The first 100 retries use their per-item back-off. The rest are limited to ten per second.
   @Test func aFloodOfRetriesIsSpreadOut() {
     var queue = WorkQueue<Int>()
     for key in 0..<150 { queue.addRateLimited(key, now: now, cause: .none) }
@@ -73,7 +73,7 @@ import Testing
 }
 
 @Suite struct TokenBucketTests {
-  /// 20 a second with a burst of 30: what the controller manager's client is held to.
+  /// The rate limit of the controller manager's client: 20 per second with a burst of 30.
   @Test func burstThenRate() {
     var bucket = TokenBucket(qps: 20, burst: 30)
     var taken = 0

@@ -85,7 +85,7 @@ import Testing
     #expect(cluster.cloud.loadBalancers.first?.value.nodes == ["worker-1", "worker-2", "worker-3"])
     #expect(cluster.events("EnsuringLoadBalancer") == ["Ensuring load balancer"])
     #expect(cluster.events("EnsuredLoadBalancer") == ["Ensured load balancer"])
-    // A node more or less: the balancer's targets follow.
+    // The load balancer's targets follow added and removed nodes.
     cluster.delete(.node, "", "worker-3")
     cluster.alive.remove("worker-3")
     cluster.run(.seconds(2))
@@ -97,7 +97,8 @@ import Testing
     #expect(cluster.cloud.loadBalancers.isEmpty)
   }
 
-  /// Other nodes are an update; with other ports the balancer is ensured anew.
+  /// A change of nodes updates the load balancer's hosts. A change of ports ensures the whole load
+  /// balancer again.
   @Test func eventsTellNewHostsFromANewBalancer() {
     var cluster = cluster()
     var service = Service(name: "web", namespace: "default")

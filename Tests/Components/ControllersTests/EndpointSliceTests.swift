@@ -63,7 +63,7 @@ import Testing
         "Error updating Endpoint Slices for Service default/web: skipping Pod "
           + "\(pod.metadata.name) for Service default/web: Node worker-2 Not Found"
       ])
-    // Who publishes whatever there is publishes this one too.
+    // With `publishNotReadyAddresses`, the pod on the missing node is included too.
     cluster.change(web) { (service: inout Service) in
       service.spec.publishNotReadyAddresses = true
     }

@@ -1,8 +1,8 @@
 import Basics
 import KubeAPI
 
-/// An API server in memory, with as much of the real one's behaviour as controllers lean on:
-/// revisions and conflicts, generations, two-phase deletion, finalizers, watches.
+/// An in-memory API server with the behaviour that controllers rely on: revisions and conflicts,
+/// generations, two-phase deletion, finalizers and watches.
 struct FakeAPIServer {
   struct Watcher {
     var id: UInt64
@@ -13,11 +13,11 @@ struct FakeAPIServer {
   var objects: [ResourceKind: [ObjectKey: APIObject]] = [:]
   var revision: Int64 = 100
   var watchers: [Watcher] = []
-  /// Watch events made and not yet taken, per watch.
+  /// Watch events that have not been delivered yet.
   var pending: [(watch: UInt64, isCloud: Bool, event: WatchEvent)] = []
-  /// How often each verb was asked for, as `create pods`.
+  /// Request counts, with keys such as `create pods`.
   var counts: [String: Int] = [:]
-  /// Answers with this instead, once per matching request: verb and kind.
+  /// Injected failures. Each applies once, to a request with this verb and kind.
   var refusals: [(verb: APIRequest.Verb, kind: ResourceKind, status: APIStatus)] = []
   private var prng = PRNG(seed: 7)
 
@@ -101,7 +101,7 @@ struct FakeAPIServer {
     return String((0..<5).map { _ in alphabet[prng.index(below: alphabet.count)] })
   }
 
-  /// DefaultTolerationSeconds.
+  /// Applies the DefaultTolerationSeconds admission plugin.
   private func admitted(_ object: APIObject) -> APIObject {
     guard var pod = object.pod else {
       guard var namespace = object.namespace else { return object }
@@ -144,7 +144,7 @@ struct FakeAPIServer {
     return .object(put(merged, .modified))
   }
 
-  /// Strategic merge patches of what nodes are patched with: annotations and pod addresses.
+  /// Supports only the strategic merge patches sent for nodes: annotations and pod CIDRs.
   private mutating func patch(_ request: APIRequest) -> APIResponse {
     guard var node = get(request.key, as: Node.self) else {
       return .status(.notFound(request.kind, request.name))
@@ -170,8 +170,8 @@ struct FakeAPIServer {
     object.namespace?.spec.finalizers.isEmpty ?? true
   }
 
-  /// The main resource keeps its status, the status subresource all but that and the metadata's
-  /// annotations; a changed spec is a new generation.
+  /// An update of the main resource keeps the old status, and a status update keeps the old spec. A
+  /// spec change increments the generation.
   private func merge(
     _ old: APIObject, _ new: APIObject, _ subresource: APIRequest.Subresource?
   ) -> APIObject {
@@ -273,7 +273,7 @@ struct FakeAPIServer {
     }
   }
 
-  /// Changes an object as somebody outside would.
+  /// Changes an object as an external client would.
   mutating func change<T: Resource>(_ key: ObjectKey, _ body: (inout T) -> Void) {
     guard var object = get(key, as: T.self) else { return }
     let before = object

@@ -35,7 +35,8 @@ import Testing
     #expect(!cluster.manager.isLeader)
     #expect(cluster.api.watchers.isEmpty)
     #expect(cluster.manager.view.holder == "master-2_z")
-    // A full lease duration after it was first seen, the silent leader is succeeded.
+    // The manager takes over one full lease duration after it first saw the unresponsive leader's
+    // lease.
     #expect(cluster.run(until: .seconds(15)) { $0.manager.isLeader })
     #expect(cluster.now.seconds >= 15)
     cluster.run(.seconds(1))
@@ -51,7 +52,7 @@ import Testing
     let start = cluster.now
     cluster.create(makeDeployment("web", replicas: 100))
     #expect(cluster.run(until: .seconds(30)) { $0.pods().count == 100 })
-    // 30 saved up, then 20 a second, with the events in between: 4.8 s on the real one.
+    // A burst of 30, then 20 requests per second, including Events. A real cluster takes 4.8 s.
     let seconds = (cluster.now - start).seconds
     #expect(seconds > 3.4 && seconds < 6)
   }

@@ -34,7 +34,8 @@ import Testing
         $0.api.get(ObjectKey(name: "worker-2"), as: Node.self)?.status.conditions["Ready"]?.status
           == "Unknown"
       })
-    // 50 s of grace from the last heartbeat, up to 10 s before the loss, in steps of 5 s.
+    // The 50 s grace period starts at the last heartbeat, up to 10 s before the failure, and is
+    // checked every 5 s.
     let unknown = (cluster.now - lost).seconds
     #expect(unknown >= 40 && unknown <= 56)
     cluster.run(.seconds(1))
@@ -46,7 +47,7 @@ import Testing
       Set(node.spec.taints.map { $0.key + ":" + $0.effect }) == [
         "node.kubernetes.io/unreachable:NoSchedule", "node.kubernetes.io/unreachable:NoExecute",
       ])
-    // The pods leave the endpoints at once, and stay where they are.
+    // The pods are removed from the endpoints at once, but stay bound to the node.
     let stranded = cluster.pods().filter { $0.spec.nodeName == "worker-2" }
     #expect(stranded.count == 2)
     #expect(stranded.allSatisfy { !$0.isReady && $0.metadata.deletionTimestamp == nil })
@@ -63,7 +64,7 @@ import Testing
       cluster.run(until: .seconds(20)) { cluster in
         cluster.pods().filter { $0.isReady }.count == 6
       })
-    // The old ones stay Terminating until the node answers.
+    // The old pods stay Terminating until the node comes back.
     #expect(cluster.pods().filter { $0.spec.nodeName == "worker-2" }.count == 2)
     #expect(cluster.said("from worker-2: toleration of 300s ran out"))
     let condition = try #require(
@@ -88,7 +89,7 @@ import Testing
     #expect(cluster.events("TaintManagerEviction").contains { $0.hasPrefix("Cancelling deletion") })
   }
 
-  /// A deletion that was called off leaves nothing behind that the next one could run into.
+  /// A cancelled eviction leaves no state behind that could affect the next one.
   @Test func tolerationsStartAnewWithANewTaint() {
     var cluster = cluster(nodes: 3, replicas: 3)
     cluster.alive.remove("worker-1")
@@ -104,7 +105,8 @@ import Testing
     #expect(!planned.isEmpty && planned.allSatisfy { $0 > cluster.now + .seconds(298) })
   }
 
-  /// Only a later renewTime is a heartbeat: leases by a clock that was set back come in vain.
+  /// Only a later `renewTime` counts as a heartbeat, so renewals from a clock that was set back are
+  /// ignored.
   @Test func aClockThatWasSetBackIsToldFromSilence() {
     var cluster = cluster(nodes: 2, replicas: 2)
     cluster.clockOffsets["worker-1"] = .seconds(-600)
@@ -131,7 +133,8 @@ import Testing
     var cluster = cluster(nodes: 8, replicas: 8)
     for at in 1...5 { cluster.alive.remove("worker-\(at)") }
     cluster.run(.seconds(200))
-    // The first may slip through before the zone is judged; in a small zone no other does.
+    // One node may be tainted before the zone counts as disrupted. After that, evictions stop in a
+    // small zone.
     #expect(noExecute(cluster).count <= 1)
     #expect(cluster.manager.zoneStates.map(\.state) == [.partialDisruption])
     #expect(cluster.manager.zoneStates.map(\.notReady) == [5])
@@ -156,7 +159,8 @@ import Testing
     #expect(cluster.said("leaves master disruption mode"))
   }
 
-  /// When one zone returns, the rates of all are set anew, that of the zone that stays lost too.
+  /// When one zone recovers, the eviction rates of all zones are recomputed, including the zone
+  /// that is still down.
   @Test func aZoneThatStaysLostIsEvictedWhenAnotherReturns() {
     var cluster = cluster(nodes: 6, replicas: 6, zones: 2)
     for at in 1...6 { cluster.alive.remove("worker-\(at)") }
@@ -168,7 +172,8 @@ import Testing
     #expect(cluster.manager.zoneStates.map(\.state) == [.fullDisruption, .normal])
   }
 
-  /// It takes the NoExecute taints off and gives them again one by one: tolerations start anew.
+  /// A new leader removes the NoExecute taints and adds them back one by one, which restarts the
+  /// toleration timers.
   @Test func aNewLeaderTaintsLostNodesAnew() {
     var cluster = cluster(nodes: 4, replicas: 4)
     for name in ["worker-1", "worker-2"] { cluster.alive.remove(name) }
@@ -182,7 +187,7 @@ import Testing
     #expect(noExecute(cluster).count == 2)
   }
 
-  /// A deletion is tried five times within 50 ms and then given up, until the taints change.
+  /// A deletion is tried five times within 50 ms, and not again until the taints change.
   @Test func anEvictionThatMeetsAnOutageIsLost() throws {
     var cluster = cluster(nodes: 2, replicas: 1)
     let pod = try #require(cluster.pods().first)

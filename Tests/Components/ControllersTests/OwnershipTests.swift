@@ -35,7 +35,7 @@ import Testing
     cluster.stopDelay = .seconds(10)
     cluster.delete(.deployment, "default", "web", policy: "Foreground")
     cluster.run(.seconds(5))
-    // The pods are on their way out; both owners wait for them.
+    // The pods are terminating, and both owners wait for them.
     #expect(cluster.pods().allSatisfy { $0.metadata.deletionTimestamp != nil })
     #expect(cluster.deployment("web")?.metadata.finalizers == ["foregroundDeletion"])
     #expect(
@@ -105,7 +105,8 @@ import Testing
       cluster.api.get(ObjectKey(namespace: "default", name: "child"), as: ConfigMap.self) == nil)
   }
 
-  /// An owner in a namespace is none for a cluster-scoped object: nothing is concluded from it.
+  /// A cluster-scoped object cannot have a namespaced owner, so the garbage collector ignores the
+  /// reference.
   @Test func aNodeOutlivesTheConfigMapItNames() {
     var cluster = cluster()
     cluster.change(ObjectKey(name: "worker-1")) { (node: inout Node) in
@@ -147,7 +148,7 @@ import Testing
     var cluster = cluster()
     cluster.create(Namespace(name: "shop"))
     cluster.run(.seconds(1))
-    // What each namespace comes with.
+    // The objects that every namespace gets by default.
     #expect(
       cluster.api.get(
         ObjectKey(namespace: "shop", name: "default"), as: ServiceAccount.self) != nil)
@@ -174,10 +175,11 @@ import Testing
       cluster.run(until: .seconds(60)) {
         $0.api.get(ObjectKey(name: "shop"), as: Namespace.self) == nil
       })
-    // 5 s before anything is touched; the rest at the next look after the pods have gone.
+    // Deletion starts after 5 s, and finishes at the first retry after the pods are gone.
     let seconds = (cluster.now - deleted).seconds
     #expect(seconds >= 8 && seconds <= 25)
-    // The replica set tried to replace both, once: it still expects what it was refused.
+    // The ReplicaSet tried to replace both pods only once, because its expectations still count the
+    // rejected creations.
     #expect(cluster.api.counts["create pods"] == created + 2)
     for kind in ResourceKind.essential where kind.isNamespaced {
       #expect(!cluster.api.list(kind).contains { $0.metadata.namespace == "shop" })
@@ -256,11 +258,11 @@ import Testing
     cluster.create(secret)
     cluster.run(.seconds(1))
     let key = ObjectKey(namespace: "default", name: "robot")
-    // "token-of-default"
+    // Base64 of "token-of-default".
     #expect(cluster.api.get(key, as: Secret.self)?.data["token"] == "dG9rZW4tb2YtZGVmYXVsdA==")
     cluster.delete(.serviceAccount, "default", "default")
     cluster.run(.seconds(1))
-    // The new account has the name but not the identity.
+    // The recreated account has the same name but a new UID, so the old token secret is deleted.
     #expect(cluster.api.get(key, as: Secret.self) == nil)
   }
 

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Controllers
 
-/// Which pods go because many of their kind are on the same node.
+/// Scale-down prefers to delete pods that share a node with related pods.
 @Suite struct ScaleDownTests {
   @Test func podsThatOnlyStartCountAsNeighboursToo() {
     func pod(_ name: String, node: String, ready: String) -> Pod {
@@ -21,8 +21,8 @@ import Testing
     #expect(first.map(\.metadata.name) == ["b"])
   }
 
-  /// Neighbours are looked for among the replica sets of one deployment: a set on its own has none,
-  /// and loses its youngest pod though two older ones share a node.
+  /// Related pods are counted across the ReplicaSets of one Deployment. A standalone ReplicaSet has
+  /// none, so it deletes its youngest pod even though two older ones share a node.
   @Test func aReplicaSetOnItsOwnHasNoNeighbours() {
     var cluster = TestCluster()
     cluster.addNode("worker-1")

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Controllers
 
-/// What a controller must not do at size: look at everything at every event.
+/// In a large cluster, controllers must not reconcile every object on every event.
 @Suite struct ScaleTests {
   private func reconciles(_ cluster: TestCluster, _ name: String) -> UInt64 {
     cluster.manager.view.controllers.first { $0.name == name }?.reconciles ?? 0
@@ -18,13 +18,14 @@ import Testing
     let requests = cluster.api.counts.filter { $0.key != "update leases" }.values.reduce(0, +)
     cluster.run(.seconds(60))
     #expect(cluster.manager.view.controllers.map(\.reconciles) == before)
-    // Nothing but the leader's own renewals.
+    // The only requests are the leader's lease renewals.
     let later = cluster.api.counts.filter { $0.key != "update leases" }.values.reduce(0, +)
     #expect(later == requests)
     #expect(cluster.manager.zoneStates.map(\.state) == [.normal, .normal, .normal])
   }
 
-  /// No progress is expected of it, so that its deadline calls for no look either.
+  /// A paused deployment is not expected to progress, so its progress deadline triggers no
+  /// reconcile.
   @Test func aPausedDeploymentIsLeftAlone() {
     var cluster = TestCluster()
     cluster.addNode("worker-1")

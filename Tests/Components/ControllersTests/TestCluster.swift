@@ -3,8 +3,8 @@ import ControllerRuntime
 import Controllers
 import KubeAPI
 
-/// A controller manager before a fake API server, with scheduler and kubelets that do the least
-/// that is needed, under a clock of its own.
+/// A controller manager with a fake API server, a minimal scheduler and minimal kubelets, in
+/// virtual time.
 struct TestCluster {
   enum Due {
     case toManager(ClientEvent)
@@ -27,7 +27,7 @@ struct TestCluster {
   var cloud = SimulatedCloud()
   /// While true, requests vanish.
   var isPartitioned = false
-  /// Nodes whose kubelet lives.
+  /// Nodes whose kubelet is running.
   var alive: Set<String> = []
   /// How far the clocks of nodes are off.
   var clockOffsets: [String: Span] = [:]
@@ -37,7 +37,7 @@ struct TestCluster {
   var brokenImages: Set<String> = []
   var stopDelay = Span.milliseconds(500)
   var latency = Span.milliseconds(2)
-  /// Called after every event, to check what must always hold.
+  /// Called after every event to check invariants.
   var invariant: ((TestCluster) -> Void)?
   var steps = 0
 
@@ -61,7 +61,7 @@ struct TestCluster {
     schedule(.zero, .toCloudManager(.started))
   }
 
-  /// The controller manager ends and is started again: its timers, requests and watches go with it.
+  /// Restarts the controller manager, dropping its timers, requests and watches.
   mutating func restartManager() {
     queue.removeAll { item in
       switch item.due {
@@ -122,7 +122,7 @@ struct TestCluster {
     }
   }
 
-  /// The kubelet comes back: it posts its status, renews its lease and looks after its pods.
+  /// Restarts the kubelet, which posts its status, renews its lease and syncs its pods.
   mutating func revive(_ name: String) {
     alive.insert(name)
     let time = wall.truncatedToSeconds
@@ -153,7 +153,7 @@ struct TestCluster {
     now = end
   }
 
-  /// Runs until `condition` holds, for at most `limit`. False where it never did.
+  /// Runs until `condition` holds, for at most `limit`. Returns false on timeout.
   mutating func run(until limit: Span, _ condition: (TestCluster) -> Bool) -> Bool {
     let end = now + limit
     if condition(self) { return true }
@@ -243,7 +243,7 @@ struct TestCluster {
     }
   }
 
-  /// Sends watch events on their way, and lets scheduler and kubelets see them.
+  /// Delivers pending watch events, including to the scheduler and kubelets.
   private mutating func flushWatches() {
     let events = api.pending
     api.pending = []
@@ -306,7 +306,7 @@ struct TestCluster {
     api.get(ObjectKey(namespace: "default", name: name))
   }
 
-  /// The Events of one reason, oldest first, as their messages.
+  /// The messages of the Events with this reason, oldest first.
   func events(_ reason: String) -> [String] {
     api.all(Event.self).filter { $0.reason == reason }.map(\.message)
   }

@@ -218,7 +218,7 @@ import Testing
     service.spec.ports = [port]
     cluster.create(service)
     cluster.run(.seconds(1))
-    // An empty slice stands for no endpoints at all.
+    // A service without endpoints gets one empty placeholder slice.
     #expect(cluster.api.all(EndpointSlice.self).map(\.endpoints.count) == [0])
     cluster.create(makeDeployment("web", replicas: 3))
     #expect(
@@ -241,7 +241,8 @@ import Testing
     #expect(leaving.ready == false && leaving.serving == true)
   }
 
-  /// Since when what made the controller write a slice was so; nothing where that has no time.
+  /// The `last-change-trigger-time` annotation holds the time of the change that caused the write,
+  /// and is absent if that change has no timestamp.
   @Test func slicesTellWhenTheirChangeHappened() throws {
     var cluster = cluster()
     let web = ObjectKey(namespace: "default", name: "web")
@@ -281,12 +282,12 @@ import Testing
     let plan = EndpointSlicePlan(desired: all, existing: [])
     #expect(plan.created.map(\.count) == [100, 100, 50])
     let slices = plan.created.enumerated().map { slice("s\($0.offset)", $0.element) }
-    // Half of them go: each slice shrinks where it is.
+    // Removing half of the endpoints shrinks each slice in place.
     let half = all.enumerated().filter { $0.offset % 2 == 0 }.map(\.element)
     let shrunk = EndpointSlicePlan(desired: half, existing: slices)
     #expect(shrunk.updated.map(\.endpoints.count) == [50, 50, 25])
     #expect(shrunk.created.isEmpty && shrunk.deleted.isEmpty)
-    // New ones fill the fullest slice that has room for them.
+    // New endpoints go into the fullest slice that has space for them.
     let grown = EndpointSlicePlan(
       desired: half + (300..<310).map(endpoint), existing: shrunk.updated)
     #expect(grown.updated.map(\.endpoints.count) == [60])

@@ -4,8 +4,7 @@ import KubeAPI
 import KubeScheduler
 import Testing
 
-/// A scheduler and an API server that always answers at once, under one clock: enough to watch the
-/// process from outside.
+/// A scheduler process and a fake API server that responds immediately, in virtual time.
 struct FakeCluster {
   var scheduler: SchedulerProcess
   private(set) var now = Tick.zero
@@ -15,11 +14,11 @@ struct FakeCluster {
   private(set) var exits: [String] = []
   private(set) var bindings: [(pod: String, node: String)] = []
   private(set) var deletions: [String] = []
-  /// Answers bindings with a refusal.
+  /// If true, bindings are rejected.
   var refusesBindings = false
-  /// How many more patches are answered with a refusal.
+  /// The number of upcoming patches to reject.
   var refusedPatches = 0
-  /// Swallows requests on the lease.
+  /// If true, lease requests get no response.
   var ignoresLease = false
   private var revision: Int64 = 100
   private var watches: [ResourceKind: RequestID] = [:]
@@ -40,7 +39,7 @@ struct FakeCluster {
     settle()
   }
 
-  /// Lets time pass, timers due on the way included.
+  /// Advances time, firing the timers that come due.
   mutating func run(for span: Span) {
     let end = now + span
     while let next = timers.min(by: { ($0.due, $0.order) < ($1.due, $1.order) }), next.due <= end {
@@ -52,7 +51,7 @@ struct FakeCluster {
     now = end
   }
 
-  /// Puts an object and tells who watches.
+  /// Stores an object and notifies watchers.
   mutating func put<R: Resource>(_ resource: R) {
     revision += 1
     var resource = resource
@@ -193,7 +192,7 @@ struct FakeCluster {
   }
 }
 
-/// A pod with one container that asks for so much cpu.
+/// A pod with one container that requests `milliCPU`.
 func makePod(_ name: String, milliCPU: Int64 = 100, priority: Int32 = 0) -> Pod {
   var pod = Pod(name: name, namespace: "default")
   pod.spec.schedulerName = "default-scheduler"
@@ -208,7 +207,7 @@ func makePod(_ name: String, milliCPU: Int64 = 100, priority: Int32 = 0) -> Pod 
   return pod
 }
 
-/// A node with so many cores and 8 GiB.
+/// A node with the given cores and 8 GiB of memory.
 func makeNode(_ name: String, cores: Int64 = 4) -> Node {
   var node = Node(name: name)
   node.metadata.labels = ["kubernetes.io/hostname": name]

@@ -12,8 +12,8 @@ struct OracleCase {
   let pod: Pod
   let expected: JSONObject
 
-  /// The folder of recorded decisions beside the package, or under `ORRERY_SHARED`; nil where they
-  /// are not at hand.
+  /// The folder of recorded decisions, next to the package or under `ORRERY_SHARED`. Nil if it is
+  /// missing.
   static let folder: URL? = {
     let path = Repository.shared("oracle/scheduler")
     return FileManager.default.fileExists(atPath: path) ? URL(fileURLWithPath: path) : nil
@@ -83,7 +83,8 @@ struct OracleCase {
     return cluster
   }
 
-  /// A label selector, or a plain map as replication controllers have; read through a ReplicaSet.
+  /// Parses a label selector, or a ReplicationController's plain label map, by decoding it as part
+  /// of a ReplicaSet.
   private static func selector(_ json: JSONValue?) throws -> LabelSelector? {
     guard var value = json, let object = value.object else { return nil }
     if object["matchLabels"] == nil && object["matchExpressions"] == nil && !object.isEmpty {

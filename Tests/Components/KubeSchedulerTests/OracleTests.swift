@@ -3,9 +3,9 @@ import KubeAPI
 import KubeScheduler
 import Testing
 
-/// Our decisions against those of the real scheduler, case by case and to the last score.
+/// Compares each decision, including all scores, with the real scheduler's.
 @Suite struct OracleTests {
-  /// The families whose plugins are modelled. Dynamic resources are not.
+  /// The case families whose plugins are modelled. Dynamic resource allocation is not.
   static let families = [
     "resources", "taints", "node-affinity", "nodename", "host-ports", "topology-spread",
     "default-spreading", "inter-pod-affinity", "image-locality", "scheduling-gates", "mixed",
@@ -44,7 +44,8 @@ import Testing
       expected["nominatedNodeUsed"]?.bool ?? false)
     if let condition = expected["condition"]?.object {
       let message = condition["message"]?.string ?? ""
-      // With spec.nodeName set there is no PostFilter note: such a pod never gets that far.
+      // A pod with `spec.nodeName` set never reaches PostFilter, so its message has no PostFilter
+      // part.
       let isWhole = item.topic.hasPrefix("existing") || item.topic == "missing"
       compare(
         "message", isWhole ? decision.message.hasPrefix(message) : decision.message == message,

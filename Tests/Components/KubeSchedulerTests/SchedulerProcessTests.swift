@@ -4,7 +4,7 @@ import KubeAPI
 import KubeScheduler
 import Testing
 
-/// The process as an API server and a user see it.
+/// The scheduler's externally visible behaviour.
 @Suite struct SchedulerProcessTests {
   private func cluster(nodes: Int = 2, cores: Int64 = 4) -> FakeCluster {
     var cluster = FakeCluster()
@@ -92,7 +92,8 @@ import Testing
     var cluster = cluster(nodes: 1, cores: 1)
     cluster.run(for: .seconds(10))
     cluster.put(makePod("big", milliCPU: 2000))
-    // Five minutes on it is 310 s; the loop looks each 30 s since it began.
+    // The pod's five minutes end at 310 s. The flush runs every 30 s from startup, so next at 330
+    // s.
     let due = Tick.zero + .seconds(330)
     #expect(cluster.scheduler.deadlines().contains { $0.due == due && $0.topic == .scheduling })
     cluster.run(for: .seconds(319))
@@ -116,7 +117,7 @@ import Testing
         "0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s).") == true)
   }
 
-  /// What stands in its way is the room on the workers, not the taint of the one master.
+  /// The main obstacle is the workers' capacity, not the single master's taint.
   @Test func whatRefusedMostNodesIsNamedFirst() {
     var cluster = cluster(nodes: 3, cores: 1)
     var master = makeNode("master-1")
@@ -161,7 +162,7 @@ import Testing
     var cluster = cluster(nodes: 1, cores: 1)
     cluster.refusedPatches = 3
     cluster.put(makePod("big", milliCPU: 2000))
-    // After 10, 50 and 250 ms, and up to a tenth more.
+    // Retries come after 10, 50 and 250 ms, each with up to 10% jitter.
     cluster.run(for: .milliseconds(300))
     #expect(cluster.pod("big")?.status.conditions["PodScheduled"] == nil)
     cluster.run(for: .milliseconds(50))
@@ -171,7 +172,8 @@ import Testing
 
   @Test func aRefusedBindingMakesRoomForOthers() {
     var config = SchedulerProcess.Config(identity: "master-1_a")
-    // Both are tried at once: one is on its way to the node when the other finds it full.
+    // Schedule both pods at once, so that the second finds the node full while the first is being
+    // bound.
     config.cycleTime = .zero
     var cluster = FakeCluster(config)
     cluster.refusesBindings = true
@@ -215,7 +217,8 @@ import Testing
       cluster.pod("high")?.status.conditions["PodScheduled"]?.message
         == "0/1 nodes are available: 1 Insufficient cpu.")
     #expect(cluster.events.contains { $0.reason == "Preempted" })
-    // The room is kept: another one of no higher priority does not get it.
+    // The freed capacity is reserved for the nominated pod: a pod without higher priority cannot
+    // take it.
     cluster.delete(.pod, ObjectKey(namespace: "default", name: "low"))
     cluster.run(for: .seconds(3))
     #expect(cluster.pod("high")?.spec.nodeName == "worker-1")

@@ -4,7 +4,7 @@ import Testing
 
 @testable import KubeScheduler
 
-/// The search among many nodes, and the draw among equals.
+/// Node search in large clusters, and random tie-breaking.
 @Suite struct SchedulingAlgorithmTests {
   private func cache(_ count: Int) -> SchedulerCache {
     var cache = SchedulerCache()
@@ -64,7 +64,7 @@ import Testing
     nominator.add(info(priority: 10, milliCPU: 3500, uid: 9), node: "worker-1")
     #expect(run(&algorithm, info(priority: 5, milliCPU: 1000), &cache, nominator) == nil)
     #expect(run(&algorithm, info(priority: 20, milliCPU: 1000), &cache, nominator) == "worker-1")
-    // Trials leave no trace.
+    // The scheduling attempts leave the cache unchanged.
     #expect(cache.rows[0].requestedMilliCPU == 0)
     #expect(cache.rows[0].podCount == 0)
   }

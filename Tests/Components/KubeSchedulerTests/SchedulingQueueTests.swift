@@ -4,7 +4,7 @@ import Testing
 
 @testable import KubeScheduler
 
-/// Who waits where, and for how long.
+/// Which queue each pod waits in, and for how long.
 @Suite struct SchedulingQueueTests {
   private func info(_ name: String, priority: Int32 = 0, uid: UInt64) -> PodInfo {
     var pod = makePod(name, priority: priority)
@@ -38,7 +38,7 @@ import Testing
       now = flush
       queue.flushBackoff(now: now)
     }
-    // 1, 2, 4, 8, 10, 10 s, and the window in which the time ends.
+    // Back-offs of 1, 2, 4, 8, 10 and 10 s, each extended to the next one-second flush.
     #expect(waits == [2, 3, 5, 9, 11, 11])
   }
 

@@ -2,12 +2,12 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// As much of an API server as one kubelet or kube-proxy needs: objects with revisions, watches
-/// with field selectors, status updates with optimistic locking, graceful deletion.
+/// A minimal API server for one kubelet or kube-proxy: objects with revisions, watches with field
+/// selectors, status updates with optimistic locking, and graceful deletion.
 struct FakeAPIServer {
   var objects: [ObjectReference: APIObject] = [:]
   var revision: Int64 = 100
-  /// Every request that came, as `verb path`.
+  /// Every request received, as `verb path`.
   var log: [String] = []
   var watches: [(id: RequestID, request: APIRequest)] = []
   var outgoing: [(RequestID, WatchEvent)] = []
@@ -82,7 +82,7 @@ struct FakeAPIServer {
 
   // MARK: Requests
 
-  /// Nil for a watch, which is answered by its events.
+  /// Returns nil for a watch, which gets events instead of a response.
   mutating func answer(_ id: RequestID, _ request: APIRequest) -> APIResponse? {
     let verb = request.verb.rawValue
     log.append(request.kind == .event ? verb + " event" : verb + " " + request.path)

@@ -4,7 +4,7 @@ import KubeAPI
 import KubeProxy
 import Testing
 
-/// One kube-proxy before the fake API server, in virtual time.
+/// One kube-proxy connected to the fake API server, in virtual time.
 private final class ProxyLab {
   var api = FakeAPIServer()
   var proxy = KubeProxy(config: KubeProxy.Config(nodeName: "worker-1", seed: 3))
@@ -87,7 +87,7 @@ private final class ProxyLab {
     lab.endpoints("web", [("10.244.1.5", true), ("10.244.2.5", true)])
     lab.run(.seconds(3))
     #expect(lab.notes == ["kube-proxy on worker-1 synced 1 services, 2 endpoints"])
-    // Ten changes within a second are one sync.
+    // Ten changes within a second cause one sync.
     for n in 0..<10 { lab.endpoints("web", [("10.244.1.5", true), ("10.244.2.\(n)", true)]) }
     lab.run(.milliseconds(10))
     for n in 10..<20 { lab.endpoints("web", [("10.244.1.5", true), ("10.244.2.\(n)", true)]) }
@@ -98,7 +98,8 @@ private final class ProxyLab {
     #expect(list?.map(\.port) == [8080, 8080])
   }
 
-  /// Bookmarks wait beside the informers: who asks sees them, and no change is missed after them.
+  /// A bookmark advances the informer's last seen revision without a sync, and later changes still
+  /// arrive.
   @Test func bookmarksAreHeardAndChangeNothing() throws {
     let lab = ProxyLab()
     lab.service("web", ip: "10.96.0.20")
@@ -160,7 +161,7 @@ private final class ProxyLab {
     #expect(lab.proxy.rules.backends(of: Frontend(ip: "10.96.0.99", port: 80)) == nil)
   }
 
-  /// Pods that lack the service's named port stand in a slice without ports.
+  /// Pods that lack the service's named port are listed in a slice without ports.
   @Test func addressesWithoutThePortTakeNoTraffic() {
     let lab = ProxyLab()
     lab.service("web", ip: "10.96.0.20") { $0.spec.ports[0].targetPort = .string("http") }
@@ -187,7 +188,7 @@ private final class ProxyLab {
     #expect(
       lab.proxy.rules.backends(of: outside, isNodeAddress: true)?.map(\.ip) == ["10.244.1.5"])
     #expect(lab.proxy.rules.backends(of: Frontend(ip: "10.96.0.20", port: 80))?.count == 2)
-    // Deleted, the service has no rules at all.
+    // A deleted service has no rules.
     lab.api.delete(ObjectReference(.service, ObjectKey(namespace: "default", name: "web")))
     lab.run(.seconds(2))
     #expect(lab.proxy.rules.services.isEmpty)

@@ -6,8 +6,8 @@ import Testing
 
 @testable import Kubelet
 
-/// One node in virtual time: a kubelet and a container runtime before a fake API server that
-/// answers after 1 ms.
+/// One node in virtual time: a kubelet, a container runtime, and a fake API server that responds
+/// after 1 ms.
 final class Lab {
   enum Item {
     case kubelet(KubeletEvent, epoch: Int)
@@ -24,18 +24,18 @@ final class Lab {
   var sequence = 0
   var steps = 0
   var notes: [String] = []
-  /// What the kubelet asked the API server for, and when.
+  /// The kubelet's API requests, with their times.
   var sent: [String] = []
-  /// The services that there are, and those that containers asked for.
+  /// The services that exist. `looked` lists those that containers looked up.
   var services: Set<ObjectKey> = []
   var looked: [ObjectKey] = []
-  /// Nothing reaches the API server; what is sent comes back as a broken connection.
+  /// If true, every request to the API server fails with a broken connection.
   var isCutOff = false
   var isRuntimeDown = false
-  /// What waits for a runtime that stands still; nil while it runs.
+  /// Messages queued for a paused runtime; nil while it runs.
   private var backlog: [Item]?
-  /// What the heartbeat alone has handled, by kind of event; each compared with what the whole
-  /// kubelet makes of it.
+  /// The number of events handled by the heartbeat fast path, by kind. Each is checked against the
+  /// full kubelet.
   var short: [String: Int] = [:]
   private var kubeletEpoch = 0
   private var runtimeEpoch = 0
@@ -82,7 +82,7 @@ final class Lab {
     now = end
   }
 
-  /// Runs until `condition` holds; nil when it doesn't within `limit`.
+  /// Runs until `condition` holds and returns the elapsed time, or nil after `limit`.
   @discardableResult
   func run(until limit: Span = .minutes(5), _ condition: () -> Bool) -> Span? {
     let start = now
@@ -155,7 +155,8 @@ final class Lab {
     }
   }
 
-  /// Where the heartbeat alone handled an event: the whole kubelet would have done the same.
+  /// If the heartbeat fast path handled the event, checks that the full kubelet would have done the
+  /// same.
   private func compare(_ before: Kubelet, _ event: KubeletEvent, _ effects: Effects) {
     var whole = before
     var trial = Step(time: time, heartbeat: whole.$heartbeat)
@@ -223,7 +224,7 @@ final class Lab {
 
   // MARK: Faults
 
-  /// The kubelet's process is killed and started again with empty memory.
+  /// Kills and restarts the kubelet, which loses its in-memory state.
   func restartKubelet() {
     kubeletEpoch += 1
     api.watches = []
@@ -242,7 +243,7 @@ final class Lab {
     post(.runtime(.started, epoch: runtimeEpoch), after: .zero)
   }
 
-  /// SIGSTOP, and SIGCONT.
+  /// Pauses the runtime, as SIGSTOP does.
   func pauseRuntime() {
     backlog = []
     post(.kubelet(.runtimeSilent, epoch: kubeletEpoch), after: .microseconds(50))
@@ -254,7 +255,7 @@ final class Lab {
     for item in held { post(item, after: .zero) }
   }
 
-  /// Power off for `span`, then all of the host starts again.
+  /// Powers the host off for `span`, then boots it again.
   func powerCycle(_ span: Span) {
     kubeletEpoch += 1
     runtimeEpoch += 1

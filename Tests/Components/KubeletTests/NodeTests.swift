@@ -29,7 +29,8 @@ import Testing
       ])
     #expect(node.status.allocatable.memoryBytes == (16 << 30) - (100 << 20))
 
-    // The node gets its network: Ready is posted within 200 ms, not at the next 10 s.
+    // Once the node has a pod CIDR, Ready is posted within 200 ms instead of at the next 10 s
+    // update.
     lab.api.change(Node.self, "worker-1") { $0.spec.podCIDR = "10.244.3.0/24" }
     let wait = try #require(lab.run { lab.node?.status.conditions.isTrue("Ready") ?? false })
     #expect(wait < .milliseconds(200))
@@ -45,7 +46,7 @@ import Testing
       ])
   }
 
-  /// Twenty minutes in which all kinds of things happen to a node.
+  /// Runs the node through twenty minutes of assorted faults and changes.
   private func trouble(_ lab: Lab) {
     func bookmark() {
       lab.api.revision += 7
@@ -82,7 +83,7 @@ import Testing
     #expect(resting.steps + 100 < restless.steps)
   }
 
-  /// The lab compares each of them with what the whole kubelet would have done.
+  /// `Lab` checks every event on the heartbeat fast path against the full kubelet.
   @Test(arguments: 1...4) func theHeartbeatAloneDoesWhatTheWholeKubeletDoes(seed: UInt64) {
     let lab = Lab(seed: seed) { $0.restsBetweenReports = false }
     trouble(lab)
@@ -106,7 +107,7 @@ import Testing
     #expect((57...60).contains(renewals))
     let posts = lab.count("update /api/v1/nodes/worker-1/status")
     #expect((1...4).contains(posts))
-    // An idle node costs a timer and an answer each 10 s, and little else.
+    // An idle node handles one timer and one response every 10 s, and little else.
     #expect(lab.steps - steps < 140)
   }
 

@@ -72,7 +72,7 @@ import Testing
     lab.api.log = []
     lab.api.deletePod("web", grace: nil, at: lab.time.wall)
     lab.run(.milliseconds(50))
-    // Being stopped, it is still Running.
+    // The pod's phase stays Running while it terminates.
     #expect(lab.pod("web")?.status.phase == "Running")
     #expect(lab.events("web").last == "Killing: Stopping container web")
     let wait = try #require(lab.run { lab.pod("web") == nil })
@@ -101,7 +101,7 @@ import Testing
     #expect(lab.notes.contains("container web of pod default/sleeper exited with code 137 (Error)"))
   }
 
-  /// The worker is busy with the first (`SyncTerminatingPod` can't be cancelled).
+  /// The pod worker is still handling the first deletion (`SyncTerminatingPod` can't be cancelled).
   @Test func aSecondDeletionDoesNotHastenTheFirst() throws {
     let lab = Lab()
     lab.run(.seconds(3))
@@ -149,7 +149,7 @@ import Testing
       early.conditions["Initialized"]?.message
         == "containers with incomplete status: [init-2 init-3]")
     #expect(early.containerStatuses[0].state == .waiting(reason: "PodInitializing", message: ""))
-    // One that runs is no more ready than one that waits.
+    // A running init container is not ready either.
     _ = try #require(
       lab.run {
         if case .running = lab.pod("app")?.status.initContainerStatuses.first?.state {
@@ -174,7 +174,7 @@ import Testing
     #expect(end.reason == "Completed" && end.exitCode == 0)
   }
 
-  /// The scripts that people wait with, and the service that each waits for.
+  /// Common wait-for-service scripts, each with the service that it waits for.
   @Test(arguments: [
     (
       "until nslookup db.$(echo default).svc.cluster.local; do sleep 2; done",
@@ -211,7 +211,7 @@ import Testing
     #expect(lab.run { lab.isReady("app") } != nil)
   }
 
-  /// Whoever writes an init container means it to end, whatever its program is.
+  /// An init container with an unknown program is assumed to exit.
   @Test func anUnknownProgramOfAnInitContainerEnds() {
     let lab = Lab()
     lab.run(.seconds(3))
@@ -229,7 +229,7 @@ import Testing
     #expect(states == [false, true])
   }
 
-  /// The example of the documentation: 250M in a container of 100Mi.
+  /// The example from the Kubernetes documentation: allocating 250M with a limit of 100Mi.
   @Test func aContainerThatTakesMoreMemoryThanItMayIsKilled() {
     let lab = Lab()
     lab.run(.seconds(3))

@@ -34,7 +34,7 @@ import Testing
     #expect(events.contains("Failed: Error: ImagePullBackOff"))
     #expect(lab.pod("bad")?.status.phase == "Pending")
     #expect(lab.pod("bad")?.status.conditions.isTrue("PodReadyToStartContainers") == true)
-    // It can be deleted all the same.
+    // The pod can still be deleted.
     lab.api.deletePod("bad", grace: nil, at: lab.time.wall)
     #expect(lab.run { lab.pod("bad") == nil } != nil)
   }
@@ -156,7 +156,8 @@ import Testing
     #expect(lab.events("web").contains("Failed: Error: " + message))
     #expect(lab.run { lab.isReady("easy") } != nil)
     put(lab, "LOGLEVEL")
-    // It is looked for again with each try, not only when the node's copy is a minute old.
+    // Each retry sees the updated ConfigMap, without waiting a minute for the node's cached copy to
+    // expire.
     #expect(lab.run(until: .seconds(20)) { lab.isReady("web") } != nil)
   }
 
@@ -201,7 +202,8 @@ import Testing
     #expect(lab.events("bad").contains("Failed: Error: " + message))
   }
 
-  /// The user may be the whole pod's, or that of an image that isn't known.
+  /// `runAsNonRoot` passes if the pod sets a non-root user, or if the image is unknown to the
+  /// simulator.
   @Test func otherUsersThanRootMayRun() {
     let lab = Lab()
     lab.run(.seconds(3))
@@ -225,7 +227,8 @@ import Testing
     lab.add("web") { $0.spec.containers[0].carried["env"] = .array([variable]) }
   }
 
-  /// The container that runs has its environment; the next one is made of what is there then.
+  /// A running container keeps its environment. The ConfigMap is read again when the container
+  /// restarts.
   @Test func aConfigMapThatWentIsMissedAtTheNextStart() {
     let lab = Lab()
     lab.run(.seconds(3))
@@ -243,7 +246,7 @@ import Testing
     #expect(lab.run { lab.isReady("web") } != nil)
   }
 
-  /// A node that is cut off goes on with what it has read, as long as that is in use.
+  /// A disconnected node keeps using its cached ConfigMap for as long as the cache entry is in use.
   @Test func withoutTheAPIAContainerIsMadeOfWhatWasReadLast() {
     let lab = Lab()
     lab.run(.seconds(3))
@@ -257,7 +260,7 @@ import Testing
     #expect(lab.runtime.snapshot.containers.map(\.state) == [.exited, .running])
     lab.run(.minutes(6))
     lab.fault("web", .crash(exitCode: 1))
-    // Its second start waits for the back-off.
+    // The second restart waits for the back-off.
     lab.run(.seconds(40))
     #expect(lab.runtime.snapshot.containers.map(\.state) == [.exited, .exited])
     lab.isCutOff = false
@@ -265,7 +268,7 @@ import Testing
       lab.pod("web")?.status.containerStatuses.first?.restartCount == 2 && lab.isReady("web")
     }
     #expect(isBack != nil)
-    // Events wait for their next try.
+    // Wait for the queued Events to be retried.
     lab.run(.seconds(20))
     #expect(
       lab.events("web").contains(
@@ -348,7 +351,7 @@ import Testing
     #expect(waiting(lab, "disk")?.reason == "ContainerCreating")
     #expect(!lab.events("disk").contains { $0.hasPrefix("FailedMount") })
     #expect(lab.isReady("containerd") && lab.isReady("log"))
-    // One that waits can be deleted.
+    // A pod that is waiting for a volume can be deleted.
     lab.api.deletePod("disk", grace: nil, at: lab.time.wall)
     #expect(lab.run(until: .seconds(5)) { lab.pod("disk") == nil } != nil)
   }
@@ -405,10 +408,10 @@ import Testing
     let tokens = "create /api/v1/namespaces/default/serviceaccounts/default/token"
     #expect(lab.count(tokens) == 10)
     #expect(lab.count("get /api/v1/namespaces/default/configmaps/kube-root-ca.crt") == 1)
-    // At 80 % of 3607 s each is asked for again.
+    // Each token is refreshed at 80% of its 3607 s lifetime.
     lab.run(.seconds(2900))
     #expect(lab.count(tokens) == 20)
-    // One that has lost its pod is asked for no more.
+    // The token of a deleted pod is no longer refreshed.
     lab.api.deletePod("web-0", grace: nil, at: lab.time.wall)
     lab.run(.seconds(2900))
     #expect(lab.count(tokens) == 29)
@@ -430,7 +433,7 @@ import Testing
     lab.add("elsewhere") { $0.spec.nodeSelector = ["disk": "ssd"] }
     lab.run(.seconds(3))
     #expect(lab.pod("elsewhere")?.status.reason == "NodeAffinity")
-    // What ends makes room.
+    // Deleting a pod frees its resources.
     lab.api.deletePod("first", grace: nil, at: lab.time.wall)
     lab.run { lab.pod("first") == nil }
     lab.add("third") { $0.spec.containers[0].resources.requests["cpu"] = Quantity(2) }
@@ -458,7 +461,7 @@ import Testing
         == "Pod was rejected: Predicate NodePorts failed: node(s) didn't have free ports for the "
         + "requested pod ports")
     #expect(lab.run { lab.isReady("other") } != nil)
-    // What ends frees its port.
+    // Deleting a pod frees its host port.
     lab.api.deletePod("first", grace: nil, at: lab.time.wall)
     lab.run { lab.pod("first") == nil }
     add("third", 8080)
@@ -521,7 +524,8 @@ import Testing
     #expect(wait > .seconds(5) && wait < .milliseconds(6500))
   }
 
-  /// The documentation's hook asks the server to quit, and waits for that: no longer than it takes.
+  /// The hook from the Kubernetes documentation tells the server to quit and waits until it has,
+  /// but no longer.
   @Test func preStopHooksEnd() throws {
     let lab = Lab()
     lab.run(.seconds(3))
@@ -564,7 +568,7 @@ import Testing
       }
     }
     add("bad", "busybox:1.37")
-    // In somebody's own image there may be such a program.
+    // An unknown image might contain a program of that name, so it starts.
     add("own", "shop/cart:1")
     lab.run { self.waiting(lab, "bad")?.reason == "RunContainerError" }
     #expect(
@@ -613,7 +617,7 @@ import Testing
       lab.runtime.accepts(connectionsTo: lab.pod(name)?.status.podIP ?? "", port: port)
     }
     #expect(accepts("web", 80) && !accepts("web", 8080))
-    // Of a program that is not known any port is believed.
+    // An unknown program is assumed to listen on every port.
     #expect(accepts("own", 8080))
   }
 
@@ -684,7 +688,7 @@ import Testing
     #expect(lab.pod("slow")?.status.reason == "DeadlineExceeded")
   }
 
-  /// What was to start counts as failed; what had not had its turn still waits for it.
+  /// The init container that was due to start is marked failed. Later containers stay waiting.
   @Test func aDeadlineWhileThePodInitializes() {
     let lab = Lab()
     lab.run(.seconds(3))

@@ -30,7 +30,7 @@ import Testing
     #expect(lab.pod("web")?.status.containerStatuses.first?.started == true)
     let wait = try #require(lab.run { lab.isReady("web") })
     #expect(wait > .seconds(12) && wait < .seconds(26))
-    // A settled probe costs nothing.
+    // A probe with a stable result costs no simulation steps.
     let steps = lab.steps
     lab.run(.minutes(10))
     #expect(lab.steps - steps < 220)
@@ -47,7 +47,8 @@ import Testing
     #expect(rise < .seconds(11))
   }
 
-  /// The documentation's example of a liveness probe: its server is well for ten seconds.
+  /// The liveness probe example from the Kubernetes documentation, whose server is healthy for ten
+  /// seconds.
   @Test func theExampleOfALivenessProbeIsRestarted() throws {
     let lab = Lab()
     lab.run(.seconds(3))
@@ -88,7 +89,8 @@ import Testing
       $0.livenessProbe = $0.readinessProbe
     }
     add("named", probe(port: .string("http"))) { $0.ports = [declared] }
-    // Of a program that is not known any port is believed, and of any program what it is told.
+    // An unknown program is assumed to listen on any port, and every program on a port that its
+    // arguments name.
     add("free", probe(port: .integer(81))) { $0.image = "shop/cart:1" }
     add("told", probe(port: .integer(81))) {
       $0.image = "shop/cart:1"
@@ -110,7 +112,7 @@ import Testing
       lab.events("unnamed").contains(
         "Unhealthy: Readiness probe errored and resulted in unknown state: "
           + "strconv.Atoi: parsing \"web\": invalid syntax"))
-    // A probe that can't be made restarts nothing.
+    // A probe that errors instead of failing causes no restart.
     #expect(lab.pod("unnamed")?.status.containerStatuses.first?.restartCount == 0)
   }
 
@@ -165,13 +167,14 @@ import Testing
     }
     #expect(container()?.wasKilledByLiveness == true)
     #expect(container()?.probeProblem == "dial tcp 10.244.1.2:80: connect: connection refused")
-    // Then it ends by itself.
+    // The next exit is a crash, not a liveness kill.
     lab.fault("web", .crash(exitCode: 1))
     lab.run(.seconds(2))
     #expect(container()?.wasKilledByLiveness == false)
   }
 
-  /// The back-off is held against the end of the instance before, and that is long ago at first.
+  /// The back-off is measured from the exit of the previous instance, so the first few restarts
+  /// find it already expired.
   @Test func aContainerThatFailsItsLivenessProbeHasFourRestartsBeforeItHasToWait() throws {
     let lab = Lab()
     lab.run(.seconds(3))
@@ -187,7 +190,7 @@ import Testing
     #expect(container()?.restartCount == 4)
   }
 
-  /// With nothing left that runs or will run again, the pod itself is stopped.
+  /// The pod is stopped once no container is running or will be restarted.
   @Test func aContainerThatIsNotToBeRestartedEndsWithItsPod() {
     let lab = Lab()
     lab.run(.seconds(3))

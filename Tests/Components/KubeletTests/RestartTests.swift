@@ -45,11 +45,11 @@ import Testing
     #expect((7...11).contains(restarts))
     let backoff = lab.kubelet.view(at: lab.now).pods[0].containers[0].backoff
     #expect(backoff == .seconds(300))
-    // The newest and one dead instance stay in the runtime.
+    // The runtime keeps only the newest instance and one dead one.
     #expect(lab.runtime.snapshot.containers.count <= 2)
   }
 
-  /// A container's rules go before its own policy, and that before its pod's.
+  /// A container's restart rules override its restart policy, which overrides the pod's.
   @Test func aContainerMayHaveItsOwnRestartPolicy() {
     let lab = Lab()
     lab.run(.seconds(3))
@@ -85,7 +85,7 @@ import Testing
     }
   }
 
-  /// A pod that would go on is over where its only container may not.
+  /// A pod with `restartPolicy: Always` fails if its only container has `Never` and fails.
   @Test func aPodEndsWithTheContainerThatIsNotRestarted() {
     let lab = Lab()
     lab.run(.seconds(3))
@@ -168,7 +168,7 @@ import Testing
     #expect(lab.runtime.snapshot.containers.map(\.id) == before)
     #expect(lab.isReady("web"))
     #expect(lab.statusUpdates == 0)
-    // It rules them as before.
+    // The restarted kubelet still manages the containers.
     lab.api.deletePod("web", grace: nil, at: lab.time.wall)
     #expect(lab.run { lab.pod("web") == nil } != nil)
   }
@@ -195,7 +195,7 @@ import Testing
     lab.cutOff()
     lab.run(.minutes(10))
     #expect(lab.runtime.snapshot.containers.map(\.state) == [.running])
-    // A crash is handled without the API, and told when it is back.
+    // The kubelet handles a crash without the API server, and reports it after reconnecting.
     lab.fault("web", .crash(exitCode: 1))
     lab.run(.seconds(30))
     #expect(lab.runtime.snapshot.containers.map(\.state) == [.exited, .running])
@@ -212,7 +212,7 @@ import Testing
     lab.add("web")
     lab.run { lab.isReady("web") }
     lab.run(.seconds(3))
-    // What the node lifecycle controller does to the pods of a silent node.
+    // Change the pod as the node lifecycle controller does when a node is unresponsive.
     lab.api.change(Pod.self, "web", "default") {
       $0.status.conditions.set(Condition(type: "Ready", status: "False"), now: lab.time.wall)
     }
@@ -234,7 +234,7 @@ import Testing
     lab.run { lab.isReady("web") && lab.isReady("batch") }
     lab.run(.seconds(2))
     lab.stopRuntime()
-    // Deleted without a runtime, the pod has to wait.
+    // The deletion cannot finish while the runtime is down.
     lab.api.deletePod("web", grace: nil, at: lab.time.wall)
     lab.run(.seconds(60))
     #expect(lab.pod("web") != nil)
@@ -245,7 +245,7 @@ import Testing
     #expect(lab.pod("batch")?.status.phase == "Succeeded")
   }
 
-  /// Until its runtime counts as down the kubelet tries each pod once; then it leaves them alone.
+  /// The kubelet tries each pod once, and stops syncing pods once it considers the runtime down.
   @Test func withoutItsRuntimeTheKubeletTriesEachPodOnce() throws {
     let lab = Lab()
     lab.run(.seconds(3))
@@ -286,7 +286,7 @@ import Testing
     #expect(wait < .seconds(5))
   }
 
-  /// What is asked of it waits until its time is over, and is not done late.
+  /// Calls to a paused runtime time out, and are not executed after it resumes.
   @Test func aRuntimeThatStandsStillCountsAsDown() throws {
     let lab = Lab()
     lab.run(.seconds(3))
@@ -350,7 +350,7 @@ import Testing
       return
     }
     #expect(end.exitCode == 255 && end.reason == "Unknown")
-    // The runtime found out at its start.
+    // The finish time is when the runtime restarted, not when the power was lost.
     #expect((end.finishedAt ?? lost) - lost > .seconds(28))
     #expect(lab.events("web").contains { $0.hasPrefix("SandboxChanged: Pod sandbox changed") })
     #expect(lab.events("web").filter { $0.hasPrefix("Pulling") }.count == 1)

@@ -85,7 +85,7 @@ struct ShellTests {
     #expect(run.log.utf8.count { $0 == 10 } <= ContainerLog.capacity)
   }
 
-  /// Splices the recorded scripts together with awkward words.
+  /// Splices the recorded scripts together with edge-case tokens.
   @Test func mangledScriptsAreDeterministic() throws {
     let scripts = try recordedCases().map { $0[0].components(separatedBy: " ") }
     let awkward =

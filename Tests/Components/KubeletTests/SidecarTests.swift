@@ -63,7 +63,7 @@ import Testing
     #expect(lab.run(until: .seconds(4)) { lab.pod("web") == nil } != nil)
   }
 
-  /// One that has started once holds up nobody, however it fares.
+  /// Once a sidecar has started, its later failures do not block other containers.
   @Test func aSidecarThatFailsDoesNotHoldThePodBack() {
     let lab = Lab()
     lab.run(.seconds(3))

@@ -42,7 +42,7 @@ struct BoltTests {
     #expect(read["z"]?.pairs.map(\.key) == [Array("a".utf8), Array("b".utf8)])
   }
 
-  /// However a file is damaged, it is read or refused, and never trapped on.
+  /// A damaged file is either read or rejected, and never causes a crash.
   @Test func damageIsNoTrap() throws {
     let pairs = (0..<300).map { pair("key-\(1000 + $0)", "value") }
     let bytes = BoltDatabase([BoltDatabase.Bucket("key", pairs)]).encoded()
@@ -80,7 +80,7 @@ struct BoltTests {
         == "41edece42d63e8d9bf515a9ba6932e1c20cbc9f5a5d134645adb5db1b9737ea3")
     #expect(
       hexadecimal(SHA1.hash(Array("abc".utf8))) == "a9993e364706816aba3e25717850c26c9cd0d89d")
-    // What etcd calls the only member of a cluster with the default flags.
+    // The member ID that etcd gives a single-member cluster with default flags.
     #expect(
       SHA1.identity(Array("http://localhost:2380etcd-cluster".utf8)) == 0x8e9e_05c5_2164_694d)
   }

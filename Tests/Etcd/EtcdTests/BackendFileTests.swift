@@ -5,9 +5,9 @@ import MVCC
 import TestSupport
 import Testing
 
-/// A member's state as a snapshot file, and back.
+/// Saving a member's state to a snapshot file and restoring it.
 struct BackendFileTests {
-  /// A cluster with revisions, tombstones, a compaction, leases and a transaction behind it.
+  /// A cluster whose history has revisions, tombstones, a compaction, leases and a transaction.
   private func used(seed: UInt64 = 3) throws -> Cluster {
     let cluster = Cluster(3, seed: seed)
     cluster.run(for: .seconds(3))
@@ -64,7 +64,7 @@ struct BackendFileTests {
   @Test func aFileThatIsDamagedIsRefused() throws {
     var bytes = BackendFile.snapshot(of: try state(of: try used()))
     let status = try BackendFile.status(of: bytes)
-    // A bit within a value: the pages are still in order, the hash is not.
+    // Flip a bit inside a value: the pages stay valid, but the hash no longer matches.
     let place = try #require(bytes.firstRange(of: Array("value 299".utf8))).lowerBound
     bytes[place] ^= 1
     #expect(try BackendFile.status(of: bytes).hash != status.hash)
@@ -98,7 +98,8 @@ struct BackendFileTests {
     let revision = try #require(cluster.put("/after", "1", at: leader))
     #expect(revision == state.store.revision + Int64(bump) + 1)
     #expect(cluster.get("/k/39", at: leader) == "value 279")
-    // A watcher from before: with the bump it is told to start over, without it hears nothing.
+    // A watcher from before the restore gets a compaction error if the revision was bumped, and
+    // otherwise gets no events.
     let watch = EtcdRequest.watchCreate(
       id: 1, WatchRequest(prefix: "/", startRevision: state.store.revision + 50),
       requireLeader: false)
@@ -109,7 +110,7 @@ struct BackendFileTests {
     #expect(cluster.watched.allSatisfy { $0.events.isEmpty })
   }
 
-  /// Debian's etcdctl reads the file, and finds in it what we do.
+  /// Debian's etcdctl reads the file and reports the same contents.
   @Test(.enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/etcdctl")))
   func etcdsOwnToolReadsTheFile() throws {
     let tool = "/usr/bin/etcdctl"

@@ -4,8 +4,8 @@ import MVCC
 import Raft
 import Testing
 
-/// Members, their disks and a network between them, in virtual time: enough of a world to see a
-/// cluster work, without the kernel.
+/// A minimal etcd cluster in virtual time, with members, disks and a network but without the
+/// simulation kernel.
 final class Cluster {
   private struct Due {
     let at: Tick
@@ -31,7 +31,7 @@ final class Cluster {
   private var queue: [Due] = []
   private var order = 0
   var random: PRNG
-  /// Pairs, sender first, whose messages are lost.
+  /// The `[sender, receiver]` pairs whose messages are dropped.
   private var cut: Set<[UInt64]> = []
   var lossPerMille: UInt64 = 0
   private(set) var responses: [UInt64: EtcdResponse] = [:]
@@ -42,7 +42,7 @@ final class Cluster {
   private(set) var exits: [(UInt64, String)] = []
   private(set) var stopped: [UInt64] = []
   private var nextRequest: UInt64 = 0
-  /// Who led in which term: there may be but one.
+  /// The leader of each term. There must be at most one.
   private var leaders: [UInt64: UInt64] = [:]
   private var effects: [EtcdEffect] = []
 
@@ -83,7 +83,7 @@ final class Cluster {
       isLearner: isLearner)
   }
 
-  /// A new machine whose etcd joins a cluster that knows it already.
+  /// Starts a member on a new machine. The cluster must have added it already.
   func join(_ id: UInt64, seed: UInt64) {
     let known = ids.map { Cluster.member($0) } + [Cluster.member(id)]
     var config = EtcdConfig(id: id, name: "etcd-\(id)", initialCluster: known, seed: seed)
@@ -104,7 +104,7 @@ final class Cluster {
       id, .start(DiskContents(records: disk.durable, firstRecord: disk.firstRecord)))
   }
 
-  /// Kills the process and its machine: of the write under way a prefix may have come through.
+  /// Powers off the member's machine. A prefix of the write in progress may reach the disk.
   func kill(_ id: UInt64) {
     members[id]?.crash()
     if let write = disks[id]?.pending.first {
@@ -122,7 +122,7 @@ final class Cluster {
     disks[id] = Disk()
   }
 
-  /// The backend finds no room.
+  /// Makes the backend fail with a full disk.
   func fillDisk(_ id: UInt64) { step(id, .diskFailed) }
 
   func slow(_ id: UInt64, _ delay: Span) { disks[id]?.slowness = delay }
@@ -238,7 +238,7 @@ final class Cluster {
 
   // MARK: Clients
 
-  /// Sends a request to member `id` and returns its number; a member that is down hears nothing.
+  /// Sends a request to member `id` and returns the request number. A member that is down drops it.
   @discardableResult
   func send(_ request: EtcdRequest, to id: UInt64, token: UInt64 = 1) -> UInt64 {
     nextRequest += 1
@@ -259,7 +259,8 @@ final class Cluster {
     return response.revision
   }
 
-  /// What an API server sends to write an object whose last revision it knows; 0 for a new one.
+  /// The transaction that an API server sends to write an object. `expected` is its last revision,
+  /// or 0 to create it.
   static func guardedPut(_ key: Key, _ value: String, over expected: Int64) -> EtcdRequest {
     .txn(
       TxnRequest(
@@ -274,7 +275,8 @@ final class Cluster {
     return response.kvs.first.map { String(decoding: $0.value.encoded(), as: UTF8.self) }
   }
 
-  /// Lets logs and disks tell applied puts by their revisions, as a world does before it is copied.
+  /// Replaces applied puts in logs and on disks with the revisions they created, as a world does
+  /// before it is copied.
   func settle() {
     let applied = members.values.filter(\.isRunning).map(\.appliedIndex).min() ?? 0
     for id in ids {
@@ -288,7 +290,7 @@ final class Cluster {
 
   func view(_ id: UInt64) -> EtcdView? { members[id]?.view }
 
-  /// The member that leads, in the highest term.
+  /// The leader with the highest term.
   var leader: UInt64? {
     members.values.compactMap(\.view).filter { $0.role == .leader }.max { $0.term < $1.term }?.id
   }
@@ -316,7 +318,7 @@ final class Cluster {
 
   func checkInvariants() { for id in ids { members[id]?.checkInvariants() } }
 
-  /// Everything, for comparing two runs.
+  /// A digest of the whole cluster, for comparing two runs.
   var worldDigest: UInt64 {
     var digest = Digest()
     digest.combine(now)

@@ -2,13 +2,13 @@ import Basics
 import Etcd
 import Testing
 
-/// How long a cluster is without a leader after its leader was killed, with etcd's own timings:
-/// a heartbeat every 100 ms, and an election time-out of one second and up to as much again.
+/// Measures the time without a leader after the leader is killed. Uses etcd's default timings: a
+/// 100 ms heartbeat and an election timeout randomised between 1 and 2 s.
 @Suite struct ElectionTests {
-  /// From the kill to the next leader.
+  /// The time from the kill until a new leader is elected.
   static func election(seed: UInt64) throws -> Span {
     let cluster = Cluster(seed: seed)
-    // Machines don't start at the same millisecond, nor do their ticks come together.
+    // Stagger the starts so that the members' ticks are not aligned.
     for id in cluster.ids {
       cluster.run(for: .microseconds(cluster.random.index(below: 400_000)))
       cluster.kill(id)

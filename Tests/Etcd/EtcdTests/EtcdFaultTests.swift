@@ -3,14 +3,14 @@ import Etcd
 import MVCC
 import Testing
 
-/// Clusters under random faults: what was acknowledged stays, reads are not stale, members agree.
+/// Under random faults, acknowledged writes survive, reads are never stale and members agree.
 @Suite struct EtcdFaultTests {
   /// Clients that write and read one register while members are killed and links cut.
   private final class Drill {
     let cluster: Cluster
     var random: PRNG
-    /// Requests sent and not looked at: writes with their value, reads with the newest revision
-    /// acknowledged before they were sent.
+    /// Requests whose responses are not checked yet. A write maps to its value, a read to the
+    /// latest revision acknowledged before it was sent.
     var writes: [UInt64: String] = [:]
     var reads: [UInt64: Int64] = [:]
     var acknowledged: [Int64: String] = [:]
@@ -50,7 +50,7 @@ import Testing
       case 92..<95 where down == nil: cluster.isolate(member())
       case 95..<97: cluster.heal()
       default:
-        // The power is out for all of them, amid writes that are just being answered.
+        // All members lose power while writes are being acknowledged.
         for i in 0..<6 {
           let put = PutRequest(key: "r0", value: Blob("v\(step).\(i)"))
           writes[cluster.send(.put(put), to: member())] = "v\(step).\(i)"

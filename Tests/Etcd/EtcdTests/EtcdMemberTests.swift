@@ -22,7 +22,7 @@ import Testing
     #expect(status.term >= 2)
     cluster.run(for: .seconds(3))
     #expect(cluster.leader == leader)
-    // Everybody told its name through the log.
+    // Every member has published its name through the log.
     for id in cluster.ids {
       #expect(cluster.view(id)?.members.map(\.name) == ["etcd-1", "etcd-2", "etcd-3"])
     }
@@ -37,7 +37,8 @@ import Testing
     #expect(cluster.put("k", "v", at: 1) == 2)
     cluster.kill(1)
     cluster.start(1)
-    // What waits for the leader's word when one is found is refused, even here.
+    // A linearizable read that is pending when a leader is elected fails, even with a single
+    // member.
     #expect(message(cluster.ask(.range(RangeRequest(key: "k")), of: 1)).contains("leader changed"))
     #expect(cluster.get("k", at: 1) == "v")
   }
@@ -117,8 +118,8 @@ import Testing
     #expect(cluster.get("k", at: old, serializable: true) == "2")
   }
 
-  /// Puts that the log tells by what they wrote are the same to who reads the log, to who starts from
-  /// it, and to who gets it late.
+  /// After `settle` replaces logged puts with their revisions, they look the same to a log reader,
+  /// a restarting member and a lagging follower.
   @Test func settledPutsArePutsAgain() throws {
     let cluster = Cluster(seed: 5)
     let leader = try #require(cluster.elect())
@@ -165,7 +166,8 @@ import Testing
     cluster.checkInvariants()
   }
 
-  /// A follower that took a request waits for the entry with its number, however late it comes.
+  /// A follower matches a log entry to its client by request ID, so `settle` must keep the ID until
+  /// the follower has applied the entry.
   @Test func nobodyWaitsForASettledPut() throws {
     let cluster = Cluster(seed: 6)
     let leader = try #require(cluster.elect())
@@ -203,21 +205,22 @@ import Testing
     #expect(message(cluster.responses[read]) == "etcdserver: request timed out")
     let waited = try #require(cluster.answeredAt[write]) - start
     #expect(waited >= .seconds(7) && waited <= .milliseconds(7_200))
-    // CheckQuorum: it does not lead any more, and says so.
+    // CheckQuorum makes the leader step down, and its status reports that.
     #expect(cluster.view(leader)?.role != .leader)
     guard case .status(let status) = cluster.ask(.status, of: leader) else {
       Issue.record("no status")
       return
     }
     #expect(status.errors == ["etcdserver: no leader"])
-    // What is written now no leader takes, and gRPC alone has a word for that.
+    // With no leader to accept it, a write fails with gRPC's deadline error instead of an etcd
+    // error.
     let asked = cluster.now
     let late = cluster.ask(.put(PutRequest(key: "k", value: Blob("2"))), of: leader)
     #expect(message(late) == "context deadline exceeded")
     #expect(cluster.now - asked >= .seconds(7))
     for id in dead { cluster.start(id) }
     #expect(cluster.elect() != nil)
-    // It was in the leader's log, and may come through or not; but a new one does.
+    // The earlier write was in the leader's log and may or may not commit. A new write must.
     #expect(cluster.put("k", "3", at: leader) != nil)
     #expect(cluster.get("k", at: leader) == "3")
   }
@@ -262,7 +265,7 @@ import Testing
     cluster.run(for: .seconds(1))
     #expect(cluster.watched.map(\.revision) == [2, 3, 4])
     #expect(cluster.watched.map { $0.events.first?.previous?.modRevision } == [nil, 2, 3])
-    // From the past, and from what is compacted.
+    // Watches from a past revision and from a compacted one.
     _ = cluster.ask(.compact(revision: 3), of: leader)
     for (id, start) in [(2, 3), (3, 2)] as [(Int64, Int64)] {
       let past = WatchRequest(prefix: "/pods/", startRevision: start)
@@ -298,10 +301,10 @@ import Testing
         return false
       })
     #expect(Set(cluster.ids.map { cluster.digest($0) }).count == 1)
-    // Its watch goes on from where it stood, from the snapshot's history.
+    // The follower's watch resumes where it stopped, using the history in the snapshot.
     let seen = cluster.watched.flatMap { $0.events.map(\.kv.modRevision) }
     #expect(seen == Array(2...701))
-    // And it starts again from that snapshot.
+    // The follower also restarts from that snapshot.
     cluster.kill(lagging)
     cluster.start(lagging)
     cluster.run(for: .seconds(5))
@@ -336,7 +339,8 @@ import Testing
     cluster.wipe(dead)
     cluster.start(dead)
     cluster.run(for: .seconds(6))
-    // Raft finds that what it once confirmed is not there: going on could break every promise.
+    // The member exits because Raft detects that entries it acknowledged are missing. Continuing
+    // would be unsafe.
     #expect(cluster.exits.map(\.0) == [dead])
     #expect(cluster.exits.first?.1.contains("corrupted, truncated, or lost") == true)
     #expect(message(cluster.ask(.memberRemove(id: dead), of: leader)) == "ok")
@@ -380,7 +384,7 @@ import Testing
       return ids
     }
     #expect(list(leader) == [2, 3, 1])
-    // The others don't count their time.
+    // Followers do not track expiry, so they list leases by ID.
     #expect(list(cluster.followers[0]) == [1, 2, 3])
     _ = cluster.ask(.leaseKeepAlive(id: 2), of: leader)
     #expect(list(leader) == [3, 2, 1])
@@ -492,7 +496,8 @@ import Testing
         == "etcdserver: member not found")
   }
 
-  /// It was down when it was removed: nothing in its own log says so, and its peers do.
+  /// The member was removed while it was down, so it learns of the removal from its peers and not
+  /// from its own log.
   @Test func aRemovedMemberEndsAtEveryStart() throws {
     let cluster = Cluster(seed: 15)
     let leader = try #require(cluster.elect())
@@ -525,7 +530,7 @@ import Testing
     for id in cluster.ids { #expect(cluster.view(id)?.alarms.count == 1) }
     let small = EtcdRequest.put(PutRequest(key: "s", value: .empty))
     #expect(message(cluster.ask(small, of: leader)) == "etcdserver: mvcc: database space exceeded")
-    // Deleting, compacting and defragmenting make room; the alarm must be disarmed by hand.
+    // Deleting, compacting and defragmenting free space, but the alarm must be disarmed manually.
     let all = DeleteRangeRequest(key: "k", rangeEnd: Key("k").prefixEnd)
     #expect(message(cluster.ask(.deleteRange(all), of: leader)) == "ok")
     let revision = cluster.view(leader)?.revision ?? 0
@@ -548,7 +553,7 @@ import Testing
         if case .slowFsync(let took) = $0.1 { return $0.0 == slow && took > .seconds(1) }
         return false
       })
-    // The quorum does not wait for it.
+    // The quorum does not wait for the slow member.
     let before = cluster.now
     _ = cluster.put("k", "w", at: leader)
     #expect(cluster.now - before < .milliseconds(10))
@@ -561,8 +566,8 @@ import Testing
     #expect(cluster.view(slow) == nil)
   }
 
-  /// A member's loop that waits for its disk gives out nothing to apply, and what it has not given
-  /// out it does not call committed either.
+  /// While a member waits for its disk it applies nothing, and its status reports the applied index
+  /// as the Raft index too.
   @Test func aSlowDiskHoldsBothIndexesBack() throws {
     let cluster = Cluster(seed: 17)
     let leader = try #require(cluster.elect())
@@ -579,8 +584,8 @@ import Testing
     #expect(status.raftIndex == view.applied && status.raftAppliedIndex == view.applied)
   }
 
-  /// Raft waits for the disk that its log is written to: a leader whose writes take seconds sends no
-  /// heartbeat meanwhile, and is replaced.
+  /// Raft blocks on log writes, so a leader whose writes take seconds misses its heartbeats and is
+  /// replaced.
   @Test func aLeaderWithASlowDiskIsReplaced() throws {
     let cluster = Cluster(seed: 17)
     let leader = try #require(cluster.elect())
@@ -592,7 +597,7 @@ import Testing
     #expect(cluster.put("k", "w", at: next) != nil)
     cluster.run(for: .seconds(4))
     #expect(cluster.leader == next && cluster.view(leader)?.leader == next)
-    // A disk that is late by less than an election time-out costs warnings only.
+    // A disk delay shorter than the election timeout only causes warnings.
     cluster.slow(next, .milliseconds(600))
     _ = cluster.send(.put(PutRequest(key: "k", value: Blob("v"))), to: next)
     cluster.run(for: .seconds(2))

@@ -5,7 +5,8 @@ import Testing
 
 @testable import Etcd
 
-/// What a disk amounts to after a start, whatever of the last write came through.
+/// The state recovered from the WAL after a restart, however much of the last write reached the
+/// disk.
 @Suite struct WALTests {
   private func entry(_ index: UInt64, term: UInt64 = 1) -> WALRecord {
     .entry(Entry(term: term, index: index, data: .bytes([UInt8(term)])))
@@ -37,7 +38,7 @@ import Testing
   }
 
   @Test func ofATornWriteTheEntriesThatCameThroughStand() {
-    // The hard state of the write did not come through, or speaks of entries that did not.
+    // The write's hard state was lost, or refers to entries that were lost.
     check([entry(1), hard(1, 1), entry(2)], entries: "1.1 2.1", commit: 1)
     check([entry(1), hard(1, 4)], entries: "1.1", commit: 1)
   }
@@ -70,7 +71,7 @@ import Testing
       var records = entries.map { entry($0, term: 2) }
       records.end(with: state, before: before)
       let log = RecoveredLog([.hardState(HardState(term: 2, vote: 3, commit: 0))] + records)
-      // What is committed beyond the log is not known after a start.
+      // Recovery caps the commit index at the last entry in the log.
       let commit = min(state.commit, entries.upperBound)
       #expect(log.hardState == HardState(term: state.term, vote: state.vote, commit: commit))
       #expect(log.entries.map(\.index) == Array(entries))
@@ -78,7 +79,8 @@ import Testing
     }
     #expect(end(5...7, HardState(term: 2, vote: 3, commit: 5), before) == 3)
     #expect(end(5...7, HardState(term: 2, vote: 3, commit: 7), before) == 3)
-    // Another vote, another term, a commit index beyond the entry, nothing to follow from.
+    // A separate hard state record is needed for a new vote, a new term, a commit index beyond the
+    // last entry, or no previous state.
     #expect(end(5...7, HardState(term: 2, vote: 1, commit: 5), before) == 4)
     #expect(end(5...7, HardState(term: 3, vote: 3, commit: 5), before) == 4)
     #expect(end(5...7, HardState(term: 2, vote: 3, commit: 8), before) == 4)
@@ -98,7 +100,8 @@ import Testing
     #expect(marks.release(snapshot: 5120, record: 5120) == 5120)
   }
 
-  /// Messages are cut by the size of their entries: of one entry it must be the same on all members.
+  /// Messages are split by entry size, so an entry must have the same size whether a member holds
+  /// the request or the revision that it created.
   @Test func aPutCountsTheSameByWhatItWrote() throws {
     var store = Store()
     var last: Int64 = 0

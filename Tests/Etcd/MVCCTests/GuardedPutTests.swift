@@ -3,7 +3,8 @@ import Testing
 
 @testable import MVCC
 
-/// The API servers' transaction in its short shape against the same in etcd's words.
+/// Compares `GuardedPut`, the compact form of the API server's transaction, with the equivalent
+/// full transaction.
 @Suite struct GuardedPutTests {
   private func transaction(
     _ key: Key, expected: Int64, _ value: String, lease: Int64 = 0
@@ -48,7 +49,7 @@ import Testing
       }
       let known = long.get(key)?.modRevision ?? 0
       let expected = prng.index(below: 4) == 0 ? Int64(prng.below(20)) : known
-      // No lease, one that is there, one that is not.
+      // No lease, an existing lease or a missing one.
       let lease: Int64 = [0, 0, 7, 8][prng.index(below: 4)]
       let txn = transaction(key, expected: expected, "value \(step)", lease: lease)
       let put = try #require(GuardedPut(txn))

@@ -3,7 +3,7 @@ import Testing
 
 @testable import MVCC
 
-/// The store against a plain list of every change ever made, over random requests.
+/// Runs random requests against the store and against a model that is a plain list of all changes.
 @Suite struct StoreModelTests {
   struct Change {
     let revision: Int64
@@ -11,7 +11,8 @@ import Testing
     let value: String?
   }
 
-  /// The whole history, nothing clever: what a key held is found by reading from the start.
+  /// A naive model that keeps the whole history and finds a key's value by scanning it from the
+  /// start.
   struct Model {
     var changes: [Change] = []
 
@@ -138,8 +139,8 @@ import Testing
     }
   }
 
-  /// Members that apply the same at different speeds, lend each other revisions, and take over what
-  /// both hold: none may notice, neither by what it holds nor by what it does later.
+  /// Stores apply the same requests at different speeds while sharing revisions and storage.
+  /// Sharing must not affect their contents or later behaviour.
   @Test(arguments: 0..<6 as Range<UInt64>)
   func membersShareWithoutATrace(seed: UInt64) throws {
     var random = PRNG(seed: seed)

@@ -17,7 +17,7 @@ import Testing
     let kv = try #require(store.get("k"))
     #expect((kv.createRevision, kv.modRevision, kv.version) == (2, 3, 2))
     #expect(store.deleteRange(DeleteRangeRequest(key: "k")).revision == 4)
-    // Nothing to delete makes no revision.
+    // A delete that matches nothing creates no revision.
     #expect(store.deleteRange(DeleteRangeRequest(key: "k")).revision == 4)
     #expect(store.get("k") == nil)
     _ = try store.put(PutRequest(key: "k", value: Blob("3")))
@@ -83,7 +83,7 @@ import Testing
       return
     }
     #expect(text(read.kvs.first) == "2")
-    // All compares are made before the first write: the nested one did not see b.
+    // All comparisons are evaluated before the first write, so the nested one did not see b.
     #expect(store.get("wrong") == nil)
     #expect(store.get("b")?.modRevision == 3 && store.get("c")?.modRevision == 3)
     #expect(store.get("b")?.subRevision == 0 && store.get("c")?.subRevision == 1)
@@ -240,7 +240,8 @@ import Testing
     #expect(Key(bytes: [0xFF]).prefixEnd == .fromKey)
   }
 
-  /// A log tells a put by the revision that it made: applied again it holds, or not, as it did.
+  /// A guarded put rebuilt from the revision that it created succeeds or fails just as the original
+  /// would.
   @Test func aRevisionTellsThePutThatMadeIt() throws {
     var first = Store()
     var second = Store()
@@ -278,12 +279,12 @@ import Testing
     }
     let kv = try #require(try write(&first, "a"))
     #expect(try write(&second, "a") === kv)
-    // What is not the same in every field is a revision of its own.
+    // A revision is shared only if every field is equal.
     let different = try #require(try write(&other, "b"))
     #expect(different !== kv)
     #expect(different.modRevision == kv.modRevision)
     #expect(first.get("k")?.value.encoded() == Array("a".utf8))
-    // Without the loan each store makes its own.
+    // Without `exchange`, each store allocates its own revision.
     _ = try first.put(PutRequest(key: "k", value: Blob("c")))
     _ = try second.put(PutRequest(key: "k", value: Blob("c")))
     #expect(first.get("k") !== second.get("k"))

@@ -66,7 +66,7 @@ import Testing
     hub.notify(store, now: .zero, into: &answers)
     #expect(answers.isEmpty)
     hub.resync(store, now: .zero, into: &answers)
-    // What /a held before the compacted revision 4 cannot be had any more.
+    // Revision 4 is compacted, so the previous value of /a is unavailable.
     #expect(
       show(answers) == ["1@8 +/a@4 +/b@5<3 +/a@6<4 +/b@7<5 +/a@8<6", "2 compacted 4"])
     #expect(hub.unsyncedCount == 0 && hub.count == 2)

@@ -2,8 +2,8 @@ import Basics
 
 @testable import Raft
 
-/// What must hold of a group whatever happens to it (Raft thesis figure 3.2), checked against what
-/// was seen of all members so far.
+/// Checks Raft's safety properties (Raft thesis, figure 3.2) against everything observed from all
+/// members so far.
 struct ClusterInvariants {
   private(set) var violations: [String] = []
   /// The highest index any member was seen to have committed.
@@ -49,7 +49,8 @@ struct ClusterInvariants {
     }
   }
 
-  /// Only what is on disk survives; nobody was told of a term that is not.
+  /// Only persisted state survives a crash. A term that was not persisted was never sent to another
+  /// member.
   mutating func crashed(_ id: UInt64, _ state: HardState) {
     lastTerm[id] = state.term
     lastCommit[id] = state.commit
@@ -81,7 +82,7 @@ struct ClusterInvariants {
     }
   }
 
-  /// One vote a term and voter, also across crashes.
+  /// Each voter votes at most once per term, even across crashes.
   mutating func sent(_ message: Message) {
     guard message.type == .voteResp, !message.reject else { return }
     let ballot = EntryID(term: message.term, index: message.from)
@@ -93,7 +94,7 @@ struct ClusterInvariants {
     votes[ballot] = message.to
   }
 
-  /// Linearizability of reads: nothing committed before the question is missing in the answer.
+  /// Linearizable reads: the read index covers everything committed before the request.
   mutating func read(index: UInt64, atLeast: UInt64) {
     if index < atLeast {
       fail("Fresh Reads: a read at \(index) misses what was committed at \(atLeast)")

@@ -1,6 +1,6 @@
 @testable import Raft
 
-/// The language that changes one membership step by step: `simple`, `enter-joint`, `leave-joint`.
+/// Runs the script commands that change a membership: `simple`, `enter-joint` and `leave-joint`.
 struct ConfChangeScript {
   private var changer = ConfigChanger(
     ProgressTracker(maxInflightMessages: 10, maxInflightBytes: 0), lastIndex: 0)

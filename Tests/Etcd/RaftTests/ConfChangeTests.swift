@@ -79,7 +79,7 @@ struct ConfChangeTests {
         .v2([ConfChangeSingle(.removeNode, 1), ConfChangeSingle(.removeNode, 2)]))
     }
     #expect(node.membership.confState == ConfState(voters: [1, 2]))
-    // Id 0 is how etcd says that it decided not to.
+    // etcd cancels a change by setting its node ID to 0.
     try node.applyConfChange(.v1(ConfChangeSingle(.removeNode, 0)))
     #expect(node.membership.confState == ConfState(voters: [1, 2]))
   }

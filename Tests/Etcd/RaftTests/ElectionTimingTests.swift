@@ -3,7 +3,8 @@ import Testing
 
 @testable import Raft
 
-/// When members campaign: each after its own timeout, spread evenly over one to two election ticks.
+/// Each member campaigns after its own timeout, uniformly distributed between one and two election
+/// timeouts.
 struct ElectionTimingTests {
   private func follower(seed: UInt64, electionTicks: Int = 10) throws -> RaftNode {
     let start = Snapshot(index: 2, term: 1, confState: ConfState(voters: [1, 2, 3]))
@@ -28,7 +29,7 @@ struct ElectionTimingTests {
       counts[ticksUntilCampaign(&node)] += 1
     }
     #expect(counts[..<10].allSatisfy { $0 == 0 })
-    // 200 are expected of each; 5 standard deviations are 67.
+    // Each count is expected to be 200, and 5 standard deviations are 67.
     #expect(counts[10...].allSatisfy { (133...267).contains($0) }, "\(counts)")
   }
 

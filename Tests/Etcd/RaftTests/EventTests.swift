@@ -3,7 +3,7 @@ import Testing
 
 @testable import Raft
 
-/// The reasons a member gives for what it does.
+/// The events with which a member explains its actions.
 struct EventTests {
   private func kinds(_ node: inout RaftNode) -> [RaftEvent.Kind] { node.takeEvents().map(\.kind) }
 

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Raft
 
-/// Messages that make no sense are refused or ignored; none brings a member down.
+/// Nonsensical messages are rejected or ignored, and never crash a member.
 struct GarbageTests {
   private func message(_ prng: inout PRNG, around node: RaftNode) -> Message {
     func number(_ prng: inout PRNG) -> UInt64 {
@@ -53,7 +53,7 @@ struct GarbageTests {
       try group.settle()
       try group.nodes[0].propose(Blob("x"))
       try group.settle()
-      // One of them gets garbage, and goes on until its log is beyond repair.
+      // Send garbage to one member until its log is corrupted beyond repair.
       var node = group.nodes[prng.index(below: 3)]
       for _ in 0..<60 {
         do throws(RaftError) {

@@ -2,7 +2,7 @@ import Basics
 
 @testable import Raft
 
-// The commands of the interaction language.
+// The commands of interaction scripts.
 
 extension InteractionScript {
   mutating func handle(_ step: ScriptStep) throws {

@@ -2,14 +2,14 @@ import Basics
 
 @testable import Raft
 
-/// The cluster a script of the interaction language plays with, and the text it has printed.
+/// The cluster that an interaction script drives, and the script's output.
 struct InteractionScript {
   struct Member {
     var node: RaftNode
     var config: RaftConfig
     var appendWork: [Message] = []
     var applyWork: [Message] = []
-    /// The state after each applied entry; what this member sends as a snapshot.
+    /// The state after each applied entry, which this member sends as snapshots.
     var history: [Snapshot]
   }
 
@@ -167,7 +167,7 @@ struct InteractionScript {
     }
   }
 
-  /// Hands the queued messages to a recipient, or throws them away; answers how many there were.
+  /// Delivers or drops the messages queued for a recipient, and returns their number.
   mutating func deliver(to id: UInt64, type: MessageType?, drop: Bool) -> Int {
     func isMatch(_ message: Message) -> Bool {
       message.to == id && !(drop && Self.isLocal(message))
@@ -193,7 +193,7 @@ struct InteractionScript {
       || Message.isStorageThread(message.to)
   }
 
-  /// Handles Ready, delivers, and works the storage threads off until nothing is left to do.
+  /// Handles Ready, delivers messages and runs the storage threads until no work is left.
   mutating func stabilize(_ positions: [Int]) throws {
     var isIdle = false
     while !isIdle {

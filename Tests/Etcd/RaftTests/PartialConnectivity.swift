@@ -2,30 +2,30 @@ import Basics
 
 @testable import Raft
 
-/// A group on a network that is only partly there, in virtual time: messages take 1 ms or are lost,
-/// disks take none, members tick every 100 ms each in its own phase, and a client at each member
+/// A Raft group on a partially connected network, in virtual time. Messages take 1 ms or are lost,
+/// and disks are instant. Members tick every 100 ms, out of phase, and a client at each member
 /// writes once a second.
 struct PartialConnectivity {
-  /// Which members hear which, and when.
+  /// Which members can reach each other, and when.
   struct Topology: Sendable {
     let name: String
     var size = 3
-    /// Who leads when the fault begins.
+    /// The leader when the fault begins.
     var leader: UInt64 = 3
     /// Whether a message is lost: sender, receiver, milliseconds since the fault began.
     let loses: @Sendable (UInt64, UInt64, Int, inout PRNG) -> Bool
   }
 
   struct Outcome {
-    /// How often another member became leader.
+    /// The number of leader changes.
     var leaderChanges = 0
-    /// Thousandths of the time in which no member led.
+    /// The share of time without a leader, in thousandths.
     var leaderless = 0
-    /// By how much the highest term grew.
+    /// The increase in the highest term.
     var terms = 0
-    /// Percent of each member's clients' writes that were applied there within a second.
+    /// For each member, the percentage of its client's writes that it applied within a second.
     var success: [Int] = []
-    /// The same of all members, over the last half of the time.
+    /// Like `success`, but only for the second half of the run.
     var lateSuccess: [Int] = []
   }
 
@@ -33,7 +33,7 @@ struct PartialConnectivity {
   private static let settling = 3_000
   private static let tickInterval = 100
   private static let writeInterval = 1_000
-  /// Writes don't come at the very moment a link does.
+  /// Offsets writes so that they do not coincide with a link going up or down.
   private static let writePhase = 470
   private static let timeout = 1_000
 
@@ -75,7 +75,7 @@ struct PartialConnectivity {
     asked = Array(repeating: [], count: topology.size)
   }
 
-  /// A minute under the fault.
+  /// Runs for one minute under the fault.
   mutating func run() throws -> Outcome {
     nodes[Int(topology.leader) - 1].campaign()
     try pump(Int(topology.leader) - 1)
@@ -95,13 +95,13 @@ struct PartialConnectivity {
       if now % Self.writeInterval == Self.writePhase, now >= Self.settling {
         for position in nodes.indices { try write(at: position) }
       }
-      // The next millisecond in which anything happens.
+      // Skip to the next millisecond in which something happens.
       now = next(before: end)
     }
     countLeaderless(until: end)
     outcome.terms = Int(highestTerm - terms)
     for results in asked {
-      // Writes of the last second have not had their time.
+      // Ignore the writes of the last second, which could still succeed.
       let judged = results.dropLast(Self.timeout / Self.writeInterval)
       outcome.success.append(Self.percent(judged))
       outcome.lateSuccess.append(Self.percent(judged.suffix(judged.count / 2)))
@@ -231,7 +231,8 @@ extension PartialConnectivity.Topology {
   static let star = Self(name: "star", size: 5, leader: 2) { from, to, _, _ in
     from != 1 && to != 1
   }
-  /// It returns where the campaigns of a steady 1, 1.2 or 1.5 s come around.
+  /// The member reconnects just before 30 s, when a campaign that repeats every 1, 1.2 or 1.5 s is
+  /// due.
   static let returning = Self(name: "follower 1 alone for 30 s") { from, to, at, _ in
     (from == 1 || to == 1) && at < 29_930
   }

@@ -3,44 +3,45 @@ import Testing
 
 @testable import Raft
 
-/// What partial connectivity does to a group, cell by cell: topologies against the generations of
-/// etcd's Raft. The bands are of medians over seeds, around what was measured on etcd's own Raft.
+/// Runs each network topology against each generation of etcd's Raft. Medians over seeds must fall
+/// within ranges around values measured on etcd's own Raft.
 struct PartialConnectivityTests {
   enum Generation: String, CaseIterable {
     /// As in the paper: neither CheckQuorum nor PreVote.
     case paper
     /// etcd up to 3.4: CheckQuorum.
     case etcd34
-    /// etcd from 3.5 on: both.
+    /// etcd 3.5 and later: CheckQuorum and PreVote.
     case etcd35
-    /// What nobody should run.
+    /// PreVote without CheckQuorum, which is not recommended.
     case preVoteAlone
 
     var checkQuorum: Bool { self == .etcd34 || self == .etcd35 }
     var preVote: Bool { self == .etcd35 || self == .preVoteAlone }
   }
 
-  /// Medians over seeds, within bands; times without a leader in thousandths, writes in percent.
+  /// The expected ranges of the medians over seeds. Time without a leader is in thousandths,
+  /// successful writes in percent.
   struct Cell: Sendable, CustomTestStringConvertible {
     let topology: PartialConnectivity.Topology
     let generation: Generation
-    /// How often another member became leader.
+    /// The number of leader changes.
     var changes = 0...0
     var leaderless = 0...0
-    /// The worst of the seeds.
+    /// The time without a leader in the worst seed.
     var worst = 0...600
-    /// By how much the highest term grew.
+    /// The increase in the highest term.
     var terms = 0...60
-    /// Writes at member 1, and at the others on average.
+    /// Successful writes at member 1. `others` is the average of the other members.
     var first = 0...100
     var others = 0...100
-    /// Writes at the best-placed member in the second half-minute.
+    /// Successful writes at the best member during the last 30 s.
     var late = 95...100
 
     var testDescription: String { "\(topology.name), \(generation.rawValue)" }
   }
 
-  /// Nobody notices but member 1.
+  /// A cell in which the leader never changes.
   private static func steady(
     _ topology: PartialConnectivity.Topology, _ generation: Generation, first: ClosedRange<Int>,
     others: ClosedRange<Int> = 99...100, terms: ClosedRange<Int> = 0...0
@@ -51,11 +52,11 @@ struct PartialConnectivityTests {
   }
 
   static let cells: [Cell] = [
-    // The new leader leaves the old one, which it can't reach, believing in itself.
+    // The new leader cannot reach the old one, which still believes that it leads.
     Cell(
       topology: .cut, generation: .paper, changes: 1...1, leaderless: 0...10, first: 85...100,
       others: 90...100),
-    // Member 1 campaigns in vain, a term every second and a half.
+    // Member 1 keeps losing elections, starting a new term every 1.5 s.
     steady(.cut, .etcd34, first: 0...5, terms: 35...48),
     steady(.cut, .etcd35, first: 0...5),
 
@@ -97,7 +98,7 @@ struct PartialConnectivityTests {
     Cell(
       topology: .howardAbraham, generation: .paper, changes: 3...7, leaderless: 200...350,
       terms: 38...52, others: 20...50, late: 30...75),
-    // Members 4 and 5 reach one member each: what 4 asks never comes to the leader.
+    // Members 4 and 5 reach one member each, and requests from 4 never reach the leader.
     steady(.howardAbraham, .etcd34, first: 99...100, others: 75...75, terms: 35...48),
     steady(.howardAbraham, .etcd35, first: 99...100, others: 75...75),
 
@@ -110,7 +111,8 @@ struct PartialConnectivityTests {
     Cell(
       topology: .star, generation: .etcd35, changes: 1...1, leaderless: 10...35, worst: 15...60,
       terms: 1...2, first: 88...98, others: 88...98),
-    // The hub hears from a leader that can commit nothing, and elects no other.
+    // The hub still gets heartbeats from a leader that cannot commit, so no other leader is
+    // elected.
     Cell(
       topology: .star, generation: .preVoteAlone, worst: 0...0, terms: 0...0, first: 0...0,
       others: 0...0, late: 0...0),
@@ -151,8 +153,8 @@ struct PartialConnectivityTests {
     #expect(cell.worst.contains(worst), "worst: \(worst) not in \(cell.worst)")
   }
 
-  /// Within 200 seeds a member that returns deposes a leader whom the others hear, where pre-votes
-  /// are granted to anybody; where they are not, it never does.
+  /// If pre-votes are granted unconditionally, a reconnecting member deposes a healthy leader
+  /// within 200 seeds. Without that bug it never does.
   @Test(.enabled(if: RaftBug.isCompiled))
   func `A pre-vote granted to anybody is found`() throws {
     func disturbances(_ seed: UInt64, _ bug: RaftBug?) throws -> Int {

@@ -1,6 +1,7 @@
 @testable import Raft
 
-/// The language that asks majorities: `committed` and `vote`, with `cfg=` and perhaps `cfgj=`.
+/// Runs the quorum script commands `committed` and `vote`, which take `cfg=` and optionally
+/// `cfgj=`.
 struct QuorumScript {
   mutating func run(_ step: ScriptStep) -> String {
     let incoming = MajorityConfig(ids(step, "cfg"))
@@ -8,7 +9,7 @@ struct QuorumScript {
     let isJoint = step.arguments.contains { $0.key == "cfgj" }
     let joint = JointConfig(incoming: incoming, outgoing: outgoing)
 
-    // Answers are listed in the order in which voters first occur; `_` is none.
+    // Values are listed in the order in which the voters first appear. `_` means no value.
     var order: [UInt64] = []
     for id in ids(step, "cfg") + ids(step, "cfgj") where !order.contains(id) { order.append(id) }
     let answers = step.values(step.command == "vote" ? "votes" : "idx")
@@ -43,7 +44,7 @@ struct QuorumScript {
     let all = isJoint ? MajorityConfig(joint.ids) : joint.incoming
     var output = describe(all, acked: acked)
     let index = isJoint ? joint.committedIndex(acked: acked) : all.committedIndex(acked: acked)
-    // What must not change the answer is tried as well, and shows when it does.
+    // Also try equivalent configurations, and print any whose result differs.
     let swapped = JointConfig(incoming: joint.outgoing, outgoing: joint.incoming)
     let itself = JointConfig(incoming: joint.incoming, outgoing: joint.incoming)
     let sorted = joint.incoming.ids.map { acked($0) ?? 0 }.sorted()

@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// Runs scripts: our own, or with `RAFT_SCRIPTS=DIR` every file of that directory tree.
+/// Runs the bundled scripts, or with `RAFT_SCRIPTS=DIR` every file under that directory.
 ///
-/// With `RAFT_SCRIPTS_REWRITE=1` they are rewritten to say what is printed: read the difference
+/// `RAFT_SCRIPTS_REWRITE=1` replaces their expected output with the actual output. Review the diff
 /// before you commit it.
 struct RaftScriptTests {
   static let rewrites = ProcessInfo.processInfo.environment["RAFT_SCRIPTS_REWRITE"] != nil
@@ -59,7 +59,7 @@ struct RaftScriptTests {
     #expect(differences.isEmpty, "\(differences)")
   }
 
-  /// The language is told by the first command.
+  /// The first command determines the kind of script.
   static func runner(_ command: String) -> (ScriptStep) -> String {
     switch command {
     case "simple", "enter-joint", "leave-joint":
@@ -74,7 +74,7 @@ struct RaftScriptTests {
     }
   }
 
-  /// Lines only expected with `-`, only printed with `+`, others once.
+  /// A diff that marks missing lines with `-` and unexpected lines with `+`.
   static func difference(_ expected: [String], _ actual: [String]) -> String {
     let changes = actual.difference(from: expected)
     var removed: Set<Int> = []

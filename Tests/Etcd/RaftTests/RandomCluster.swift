@@ -2,24 +2,24 @@ import Basics
 
 @testable import Raft
 
-/// A fault in the owner of a node, planted to see that the invariants notice.
+/// A bug planted in the code that drives a node, to check that the invariants detect it.
 enum PlantedBug: CaseIterable {
-  /// Votes and acknowledgements leave before what they promise is on disk.
+  /// Votes and acknowledgements are sent before their state is persisted.
   case answersBeforeWriting
-  /// A restart finds the disk without the last vote.
+  /// A restart loses the last vote.
   case forgetsVote
-  /// A restart finds the disk without the last entries that were confirmed.
+  /// A restart loses the last acknowledged entries.
   case losesTail
-  /// A read is served as soon as it is asked for, without asking anyone.
+  /// Reads are served immediately, without confirming leadership with a quorum.
   case readsWithoutQuorum
-  /// The node's own, see `RaftBug`.
+  /// A bug inside the Raft node itself. See `RaftBug`.
   case commitsOlderTerms
 
-  /// The invariants, one of which names it within 200 seeds.
+  /// At least one of these invariants must detect the bug within 200 seeds.
   var names: [String] {
     switch self {
     case .answersBeforeWriting: ["Leader Completeness", "State Machine Safety"]
-    // In Raft's own words.
+    // Raft's own error message.
     case .losesTail: ["Was the raft log corrupted, truncated, or lost?"]
     case .forgetsVote: ["One Vote a Term", "Election Safety"]
     case .readsWithoutQuorum: ["Fresh Reads"]
@@ -46,13 +46,13 @@ final class AppliedState: BlobContent, @unchecked Sendable {
   }
 }
 
-/// Five members under a network and disks that do their worst within what Raft allows: messages are
-/// lost, doubled, delayed and reordered, links are cut, processes crash and lose what is unwritten.
+/// Five members under every fault that Raft tolerates: messages are lost, duplicated, delayed and
+/// reordered, links are cut, and processes crash and lose unwritten data.
 struct RandomCluster {
   struct Member {
     var node: RaftNode
     var isUp = true
-    /// Storage work handed out, oldest first.
+    /// Pending storage writes, oldest first.
     var appends: [Message] = []
     var applies: [Message] = []
     /// The replicated state: everything applied, and the membership at that point.
@@ -92,7 +92,7 @@ struct RandomCluster {
       config.stepDownOnRemoval = stepDown
       if plant == .commitsOlderTerms {
         config.plantedBug = .commitsOlderTerms
-        // What is left of an older term is then acknowledged before this term's own entry.
+        // Meant to get entries of older terms acknowledged before the current term's first entry.
         config.maxSizePerMessage = 0
       }
       config.maxSizePerMessage = [20, 100, .max][prng.index(below: 3)]
@@ -133,8 +133,8 @@ struct RandomCluster {
     run(rounds: rounds)
   }
 
-  /// What etcd does with a member that learns of its removal. Until then a leader goes on leading
-  /// those that remain, but takes no proposals.
+  /// Stops a member that has learned of its removal, as etcd does. Until then a removed leader
+  /// keeps leading but accepts no proposals.
   private mutating func stopIfRemoved(_ position: Int) {
     let node = members[position].node
     if node.role == .leader, !node.membership.confState.contains(node.id) {
@@ -145,7 +145,8 @@ struct RandomCluster {
   private mutating func misfortune() {
     let position = prng.index(below: Self.size)
     if plant == .forgetsVote, prng.chance(Ratio(1, 4)) {
-      // Two candidates in one term and a crash in between are rare enough.
+      // Force a crash and a new campaign, because a crash between two candidacies in one term is
+      // rare.
       crash(position)
       if !members[position].isUp { restart(position) }
       let candidate = prng.index(below: 3)
@@ -252,7 +253,7 @@ struct RandomCluster {
 
   private mutating func crash(_ position: Int) {
     guard members[position].isUp else { return }
-    // A prefix of what was under way may have reached the disk without anyone hearing of it.
+    // A prefix of the pending writes may have reached the disk without being acknowledged.
     let written = prng.index(below: members[position].appends.count + 1)
     for append in members[position].appends.prefix(written) {
       attempt("write") { (cluster) throws(RaftError) in
@@ -309,7 +310,7 @@ struct RandomCluster {
       for state in ready.readStates { serve(state, position) }
       let isAsync = members[position].node.config.asyncStorageWrites
       if !isAsync {
-        // A crash between the write and the sending is as good as losing what was to be sent.
+        // A crash between writing and sending is equivalent to losing the messages.
         attempt("write") { (cluster) throws(RaftError) in
           try cluster.members[position].node.storage.write(ready)
         }
@@ -365,14 +366,14 @@ struct RandomCluster {
         guard let change = try ConfChange(entry) else { continue }
         members[position].confState = try members[position].node.applyConfChange(change)
       } catch {
-        // A change that cannot be carried out is refused by every member alike.
+        // Every member rejects an invalid change in the same way.
         if error.isFatal { checks.fail("apply \(entry): \(error)") }
       }
     }
     offerSnapshot(position)
   }
 
-  /// Followers are sent the state as it is now: an older one might not know them as members yet.
+  /// Sends followers the current state, because an older snapshot might not list them as members.
   private mutating func offerSnapshot(_ position: Int) {
     let index = members[position].appliedIndex
     guard let term = members[position].node.term(at: index) else { return }
@@ -435,7 +436,7 @@ struct RandomCluster {
     }
   }
 
-  /// What a transport owes the core: how the transmission of a snapshot ended.
+  /// Reports the outcome of a snapshot transfer, as Raft requires of its transport.
   private mutating func reportSnapshot(_ message: Message, failed: Bool) {
     guard message.type == .snap, members[Int(message.from) - 1].isUp else { return }
     members[Int(message.from) - 1].node.reportSnapshot(message.to, failed: failed)

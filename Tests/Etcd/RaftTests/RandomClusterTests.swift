@@ -3,7 +3,8 @@ import Testing
 
 @testable import Raft
 
-/// Seeded histories of crashes, cuts and bad networks: safety always, progress once it is over.
+/// Seeded runs with crashes, partitions and bad networks. Safety must always hold, and progress
+/// must resume after healing.
 struct RandomClusterTests {
   static let seeds: Range<UInt64> = 0..<300
 
@@ -17,7 +18,7 @@ struct RandomClusterTests {
       commits += cluster.checks.highestCommit
       terms += cluster.members.map(\.node.term).max() ?? 0
     }
-    // The histories are worth something: much was committed, under many leaders.
+    // Guard against trivial runs: many entries were committed, under many leaders.
     #expect(commits > 20 * Self.seeds.upperBound)
     #expect(terms > 5 * Self.seeds.upperBound)
   }
@@ -45,7 +46,7 @@ struct RandomClusterTests {
     }
   }
 
-  /// That the same seeds are clean without it is the first test's.
+  /// The first test shows that the same seeds pass without the bug.
   @Test(.enabled(if: RaftBug.isCompiled), arguments: PlantedBug.allCases)
   func `A planted bug is noticed`(bug: PlantedBug) throws {
     var others: [String] = []

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Raft
 
-/// What the core refuses, with the reasons it gives.
+/// Operations that the Raft core rejects, and its errors.
 struct RefusalTests {
   private func node(
     id: UInt64 = 1, voters: [UInt64] = [1, 2, 3], _ adjust: (inout RaftConfig) -> Void = { _ in }
@@ -56,7 +56,7 @@ struct RefusalTests {
     }
   }
 
-  /// The one voter left may lead already, and have committed more.
+  /// The remaining voter may already be leader and have committed more entries.
   @Test(arguments: [false, true]) func `A removed leader answers no read alone`(
     asEtcd: Bool
   ) throws {
@@ -107,7 +107,7 @@ struct RefusalTests {
     }
   }
 
-  /// A member whose disk lost what it had confirmed must be stopped, not go on with a gap.
+  /// A member whose disk lost acknowledged entries must stop instead of continuing with a gap.
   @Test func `A lost log is told from a refusal`() throws {
     var node = try node()
     let lost = RaftError.commitOutOfRange(commit: 9, lastIndex: 2)

@@ -11,7 +11,7 @@ struct ScriptStep {
   var arguments: [ScriptArgument]
   var input: String
   var expected: String
-  /// The line of the `----`, and the one after the output.
+  /// The line number of the `----`. The next property is the line after the output.
   var outputLine: Int
   var endLine: Int
 
@@ -22,7 +22,7 @@ struct ScriptStep {
   func value(_ key: String) -> String? { values(key).first }
 }
 
-/// What is wrong with a script or with a command in it.
+/// An error in a script or one of its commands.
 struct ScriptError: Error, CustomStringConvertible {
   var description: String
   init(_ description: String) { self.description = description }
@@ -83,7 +83,7 @@ enum ScriptFile {
     return steps
   }
 
-  /// The script with what its commands printed in place of what it expected.
+  /// The script with its expected output replaced by the actual output.
   static func rewrite(_ text: String, _ steps: [ScriptStep], _ outputs: [String]) -> String {
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     var result: [String] = []
@@ -135,7 +135,7 @@ enum ScriptFile {
     return ScriptArgument(key: key, values: values)
   }
 
-  /// Output as it is compared: without the lines a logger writes, and `ok` for nothing.
+  /// Normalises output for comparison: drops log lines, and turns empty output into `ok`.
   static func comparable(_ output: String) -> [String] {
     var lines = output.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     lines.removeAll { line in

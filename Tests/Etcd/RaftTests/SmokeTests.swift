@@ -2,14 +2,15 @@ import Basics
 import Raft
 import Testing
 
-/// The shortest use of the core in both modes: three members, a leader, a write, a read.
+/// Minimal use of the Raft core in both storage modes: three members, an election, a write and a
+/// read.
 struct SmokeTests {
   /// Members wired to each other by a queue that loses nothing.
   struct Group {
     var nodes: [RaftNode] = []
     var queue: [Message] = []
     var applied: [[String]] = []
-    /// Members that nothing reaches.
+    /// Members that receive no messages.
     var down: Set<UInt64> = []
 
     init(voters: Int, async: Bool, seed: UInt64 = 7) throws {

@@ -19,7 +19,7 @@ struct StorageTests {
     #expect(storage.lastID == EntryID(term: 2, index: 301))
     #expect(storage.term(at: 299) == 1)
     #expect(storage.term(at: 302) == nil)
-    // What a snapshot covers already is left out.
+    // Entries that the snapshot already covers are skipped.
     try storage.append(entries(2...5, term: 2))
     #expect(storage.lastIndex == 5)
     #expect(throws: RaftError.missingEntries(last: 5, appendAt: 7)) {
@@ -74,7 +74,6 @@ struct StorageTests {
     #expect(Entry.refusedConfChange.encodedSize == 6)
   }
 
-  /// The chunked log does what an array does.
   @Test func `A log of chunks behaves as an array`() {
     var prng = PRNG(seed: 5)
     for _ in 0..<30 {

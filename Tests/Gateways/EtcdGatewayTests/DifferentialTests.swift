@@ -9,11 +9,12 @@ import Testing
 @testable import EtcdGateway
 @testable import GatewayCore
 
-/// The gateway beside the real etcd of the system's packages: the same requests, the same answers.
+/// Sends the same requests to the gateway and to the system's real etcd, and compares the
+/// responses.
 @Suite(.serialized)
 struct DifferentialTests {
-  /// A difference that comes from the version, Debian's etcd being 3.4 or 3.5 and the world's 3.6:
-  /// what the real one says, to which requests, and why.
+  /// A difference caused by the version: Debian ships etcd 3.4 or 3.5, and the simulator models
+  /// 3.6. Records the real response, the affected requests and the reason.
   struct KnownDifference: Sendable {
     let versions: [String]
     let real: String
@@ -44,7 +45,7 @@ struct DifferentialTests {
   func sameAnswers(seed: UInt64) async throws {
     let real = try #require(try await RealEtcd())
     defer { real.stop() }
-    // Faster than real: what waits for a timer of the world takes no time of the test's.
+    // Run faster than real time, so that simulated timers do not slow the test down.
     try await GatewayUnderTest.with(
       spec: .etcdOnly(members: 1, seed: seed), perMille: 20_000
     ) { gateway in try await compare(real, gateway, seed: seed) }
@@ -53,8 +54,8 @@ struct DifferentialTests {
   private func compare(_ real: RealEtcd, _ gateway: GatewayUnderTest, seed: UInt64) async throws {
     try await real.waitUntilServing()
     var run = Run(version: real.version, source: OperationSource(seed: seed))
-    // The real one resets the stream of each answered request, and the client takes 200 of these
-    // for an attack: a new connection before that.
+    // Real etcd resets the stream of each completed request, and the client treats 200 resets as an
+    // attack. Reconnect before reaching that limit.
     for chunk in 0..<14 {
       run = try await WireClient.with(port: real.port) { realClient in
         try await WireClient.with(port: gateway.port(0)) { gatewayClient in
@@ -69,7 +70,7 @@ struct DifferentialTests {
     #expect(run.refusals > 100, "errors are compared too")
   }
 
-  /// One run against both.
+  /// One run against both servers.
   struct Run: Sendable {
     let version: String
     var source: OperationSource
@@ -101,7 +102,7 @@ struct DifferentialTests {
           etcd \(version): \(wanted.text)
           gateway: \(found.text)
           """)
-        // Where the stores have parted, everything after that would differ.
+        // Once the stores diverge, every later response would differ too.
         mismatches += 1
         if mismatches == 8 || max(found.revision, wanted.revision) > before { throw Stop() }
       }
@@ -116,7 +117,7 @@ struct DifferentialTests {
       }
     }
 
-    /// Opens watches on both and compares what they are told up to the present.
+    /// Opens watches on both servers and compares their events up to the current revision.
     mutating func watches(_ number: Int, real: WireClient, gateway: WireClient) async throws {
       for _ in 0..<number {
         let request = source.watch()
@@ -130,7 +131,7 @@ struct DifferentialTests {
   }
 }
 
-/// An answer or a refusal, without what differs by its nature: who answers, and in which term.
+/// A response or an error, without the fields that always differ: the responder's IDs and the term.
 struct Outcome: Sendable {
   let text: String
   let isRefusal: Bool
@@ -186,8 +187,8 @@ extension WireClient {
         var answer = try await call(
           "etcdserverpb.Lease", "LeaseTimeToLive", request, WireLeaseTimeToLiveResponse.self)
         answer.header = answer.header.revisionAlone
-        // Time passes for each at its own pace; that it passes at all is tested elsewhere. The
-        // real one keeps a lease's keys in no order.
+        // Remaining TTLs differ because the clocks do; expiry is tested elsewhere. Real etcd
+        // returns a lease's keys in no particular order.
         if answer.ttl > 0 { answer.ttl = answer.grantedTtl }
         answer.keys.sort { $0.lexicographicallyPrecedes($1) }
         return Self.told(answer, answer.header)
@@ -196,14 +197,14 @@ extension WireClient {
           "etcdserverpb.Lease", "LeaseLeases", WireLeaseLeasesRequest(),
           WireLeaseLeasesResponse.self)
         answer.header = answer.header.revisionAlone
-        // By their end with the real one, by their number with the gateway.
+        // Real etcd orders leases by expiry, the gateway by ID.
         answer.leases.sort { $0.id < $1.id }
         return Self.told(answer, answer.header)
       case .hashKV(let request):
         var answer = try await call(
           "etcdserverpb.Maintenance", "HashKV", request, WireHashKVResponse.self)
         answer.header = answer.header.revisionAlone
-        // Told since 3.6.
+        // Only etcd 3.6 and later set this field.
         answer.hashRevision = 0
         return Self.told(answer, answer.header)
       }
@@ -217,7 +218,7 @@ extension WireClient {
     Outcome(text: message.textFormatString(), isRefusal: false, revision: header.revision)
   }
 
-  /// What one watch is told until nothing more comes, one line each.
+  /// The events of one watch, one per line, collected until no more arrive.
   func watch(_ create: WireWatchCreateRequest) async throws -> [String] {
     var request = WireWatchRequest()
     request.createRequest = create
@@ -247,7 +248,7 @@ extension WireClient {
   }
 }
 
-/// A watch's update as text; how they were cut into answers is left out.
+/// A watch's events as text, ignoring how they were batched into responses.
 private final class Lines: Sendable {
   private let lines = Locked<[String]>([])
 

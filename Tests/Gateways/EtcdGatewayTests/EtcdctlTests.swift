@@ -8,7 +8,7 @@ import Testing
 @testable import EtcdGateway
 @testable import GatewayCore
 
-/// The real etcdctl of the system's packages against the gateway of a world with three members.
+/// Runs the system's real etcdctl against the gateway of a three-member cluster.
 @Suite(.serialized, .enabled(if: Tool.find("etcdctl") != nil, "needs etcdctl"))
 struct EtcdctlTests {
   static let binary = Tool.find("etcdctl")
@@ -206,7 +206,7 @@ struct EtcdctlTests {
       for number in 1...3 {
         expect(try await etcdctl("put", "k\(number)", "v"), prints: "OK\n")
       }
-      // One member is asked, and it may be a follower.
+      // A snapshot is requested from a single member, which may be a follower.
       let one = Etcdctl(binary: etcdctl.binary, endpoints: gateway.endpoints[1].address)
       let saved = try await one("snapshot", "save", file.path)
       #expect(saved.exitCode == 0, "\(saved.errors)")
@@ -215,7 +215,8 @@ struct EtcdctlTests {
       #expect(status.revision == 4)
       #expect(status.totalKeys == 3)
       let theirs = try await etcdctl("snapshot", "status", file.path)
-      // Until 3.5 it counts what lies in all buckets, and not keys.
+      // Up to 3.5, etcdctl counts the entries of all buckets instead of keys, so compare only the
+      // revision.
       #expect(theirs.output.contains(", \(status.revision), "), "\(theirs)")
     }
   }
@@ -265,14 +266,14 @@ struct EtcdctlTests {
     let granted = try await etcdctl("lease", "grant", "2")
     let id = String(granted.output.split(separator: " ").dropFirst().first ?? "")
     expect(try await etcdctl("put", "k", "v", "--lease=\(id)"), prints: "OK\n")
-    // Twice its life in real time.
+    // Sleep for twice the lease's TTL, in real time.
     try await Task.sleep(for: .seconds(4))
     expect(try await etcdctl("get", "k"), prints: "k\nv\n")
     await gateway.close()
   }
 }
 
-/// An etcdctl that goes on until it is stopped, with what it has printed so far.
+/// A long-running etcdctl process and its output so far.
 final class Watcher {
   private let process: ChildProcess
 
@@ -281,7 +282,7 @@ final class Watcher {
       etcdctl.binary, ["--endpoints", endpoint] + arguments, environment: ["ETCDCTL_API": "3"])
   }
 
-  /// Whether this is what it has printed, within ten seconds.
+  /// Whether its output matches `text` within ten seconds.
   func waits(for text: String) async throws -> Bool {
     for _ in 0..<200 {
       if process.output == text { return true }

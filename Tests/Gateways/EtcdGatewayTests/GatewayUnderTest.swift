@@ -9,7 +9,7 @@ import TestSupport
 @testable import EtcdGateway
 @testable import GatewayCore
 
-/// A world with its gateway open, run by a thread of its own until it is closed.
+/// A world with an open gateway, running on its own thread until it is closed.
 final class GatewayUnderTest: Sendable {
   var endpoints: [EtcdListeners.Endpoint] { gateway.endpoints }
   /// How many simulated etcd clients have hung up. Each watch stream is one.
@@ -18,7 +18,7 @@ final class GatewayUnderTest: Sendable {
   private let gateway: EtcdListeners
   private let mailbox: Mailbox
   private let isOver: Flag
-  /// Ends when the loop has.
+  /// Finishes when the run loop exits.
   private let finished: AsyncStream<Never>
 
   /// One bit that a thread sets and another reads.
@@ -37,7 +37,8 @@ final class GatewayUnderTest: Sendable {
   ) async throws {
     var world = World(spec)
     world.powerOn()
-    // Its machines boot, and members count as healthy to one another five seconds after they met.
+    // Wait for the machines to boot, and for the five seconds after which connected members
+    // consider each other healthy.
     world.advance(to: world.now + .seconds(30))
     try prepare(&world)
     let members = spec.etcdMachines.map(\.name)
@@ -79,7 +80,7 @@ final class GatewayUnderTest: Sendable {
 
   func port(_ index: Int) -> Int { endpoints[index].port }
 
-  /// Gives the running world an input at its next turn.
+  /// Queues an input for the next iteration of the world's loop.
   func apply(_ input: Input) {
     inputs.change { $0.append(input) }
     mailbox.wakeup.signal()
@@ -110,7 +111,7 @@ final class GatewayUnderTest: Sendable {
 }
 
 extension ClusterSpec {
-  /// etcd and nothing else: nobody writes but the test.
+  /// A cluster that runs only etcd, so that the test is the only writer.
   static func etcdOnly(members: Int, seed: UInt64 = 1) -> ClusterSpec {
     ClusterSpec(masters: 0, workers: 0, etcd: .external, etcdMembers: members, seed: seed)
   }

@@ -118,7 +118,7 @@ struct ListenAddressTests {
     return status?.version == "3.6.8"
   }
 
-  /// An authority, and a server's and a client's certificate of it.
+  /// A certificate authority, with a server and a client certificate that it signed.
   private struct Keys {
     let folder: URL
 

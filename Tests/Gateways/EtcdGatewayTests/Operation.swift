@@ -5,7 +5,7 @@ import SwiftProtobuf
 @testable import EtcdGateway
 @testable import GatewayCore
 
-/// A request of etcd's API, as the differential test makes it up and sends it.
+/// An etcd request that the differential test generates and sends.
 enum Operation: Sendable {
   case range(WireRangeRequest)
   case put(WirePutRequest)
@@ -34,17 +34,16 @@ enum Operation: Sendable {
   }
 }
 
-/// Makes operations up: valid ones mostly, over few keys, so that they meet.
+/// Generates mostly valid operations on a few keys, so that they often conflict.
 struct OperationSource: Sendable {
   private var prng: PRNG
-  /// The store's revision and compacted revision as the answers so far tell them.
+  /// The store's revision and compacted revision, according to the responses so far.
   var revision: Int64 = 1
   var compactRevision: Int64 = 0
   /// Leases granted and not revoked, as far as this source knows.
   private var leases: [Int64] = []
 
-  /// Not more than twelve: up to there Go's sort keeps the order of equals, and what it does with
-  /// more of them is nobody's promise.
+  /// At most twelve keys, because Go's sort is stable only up to that length.
   private static let keys = [
     "a", "a/b", "a/c", "b", "b0", "b1", "c", "dir/x", "dir/y", "dir/z", "é", "zz",
   ]
@@ -68,7 +67,7 @@ struct OperationSource: Sendable {
     case 6...7:
       guard let last = key.last, last < 0xFF else { return Data([0]) }
       return key.dropLast() + [last + 1]
-    // Now and then before its start: an empty range.
+    // Sometimes the end sorts before the start, which gives an empty range.
     default: return Data(pick(Self.keys).utf8)
     }
   }
@@ -193,7 +192,7 @@ struct OperationSource: Sendable {
     case 6...12: op.requestPut = put()
     case 13...16: op.requestDeleteRange = deleteRange()
     case 17...18 where depth < 3: op.requestTxn = txn(depth: depth + 1)
-    // None at all is refused; seldom, so that most transactions go through.
+    // Occasionally leave the operation empty, which etcd rejects. Most transactions should succeed.
     default: if !chance(10) { op.requestRange = range() }
     }
     return op

@@ -5,7 +5,7 @@ import Testing
 @testable import EtcdGateway
 @testable import GatewayCore
 
-/// The etcd of the system's packages, started on loopback with a data folder of its own.
+/// The system's etcd, started on loopback with its own data folder.
 final class RealEtcd {
   let port: Int
   /// `3.4`, `3.5`, …
@@ -15,7 +15,7 @@ final class RealEtcd {
 
   static let binary = Tool.find("etcd")
 
-  /// Nil where the system has none.
+  /// Nil if etcd is not installed.
   init?() async throws {
     guard let binary = Self.binary else { return nil }
     port = try Tool.freePort()
@@ -41,9 +41,9 @@ final class RealEtcd {
       ])
   }
 
-  /// Returns once a read is answered; until it listens at all, connections are refused.
+  /// Retries until a read succeeds. Connections are refused until etcd listens.
   ///
-  /// - Throws: the last failure, after 30 seconds of them.
+  /// - Throws: the last failure, after 30 seconds.
   func waitUntilServing() async throws {
     var range = WireRangeRequest()
     range.key = Data("health".utf8)
@@ -61,7 +61,7 @@ final class RealEtcd {
     }
   }
 
-  /// Ends it and forgets its data.
+  /// Stops etcd and deletes its data.
   func stop() {
     process.send(SIGTERM)
     try? FileManager.default.removeItem(at: folder)

@@ -25,7 +25,7 @@ struct ServeProcessTests {
     let endpoints = addresses.joined(separator: ",")
     let put = try await ask(etcdctl, endpoints, "put", "at/the/gateway", "open")
     #expect(put.output == "OK\n", "\(put.errors)")
-    // What one member took, another one tells.
+    // A key written through one member is readable through another.
     let got = try await ask(etcdctl, addresses[2], "get", "at/the/gateway")
     #expect(got.output == "at/the/gateway\nopen\n", "\(got.errors)")
     let pods = try await ask(
@@ -119,13 +119,13 @@ private final class Server {
     return []
   }
 
-  /// As a shell tells it; nil where it does not end within a minute.
+  /// The exit code as a shell reports it, or nil if the process does not exit within a minute.
   func exitCode() async throws -> Int32? { try await process.exitCode(within: 60) }
 
   func remove() { process.send(SIGKILL) }
 }
 
-/// Reads a pseudo terminal without holding a thread of the pool, and sees what a person would.
+/// Reads a pseudo terminal into an emulator without blocking a thread of the concurrency pool.
 private final class Reader {
   private let pty: PseudoTerminal
   private var screen = VTScreen(width: 100, height: 30)
@@ -150,7 +150,7 @@ private final class Reader {
     return false
   }
 
-  /// The program's exit code; nil where it does not end.
+  /// The program's exit code, or nil if it does not exit.
   func exitCode() async throws -> Int? {
     for _ in 0..<400 where !isGone {
       read()
@@ -172,7 +172,7 @@ private final class Reader {
   }
 }
 
-/// Ports of loopback.
+/// Helpers for loopback ports.
 enum Port {
   static func number(of address: String) -> Int {
     address.split(separator: ":").last.flatMap { Int($0) } ?? 0
@@ -192,7 +192,7 @@ enum Port {
     }
   }
 
-  /// Whether somebody listens there.
+  /// Whether a process is listening on the port.
   static func isOpen(_ port: Int) -> Bool {
     let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
     defer { close(descriptor) }

@@ -11,9 +11,8 @@ import TestSupport
 @testable import EtcdGateway
 @testable import GatewayCore
 
-/// A client of etcd's gRPC API, the same for the real etcd and for a gateway: as much of gRPC as calls
-/// need, on NIO's HTTP/2. Unlike grpc-swift's client it never reconnects, so a test sees a
-/// dropped connection.
+/// A minimal etcd gRPC client on NIO's HTTP/2, used for both real etcd and the gateway. Unlike
+/// grpc-swift's client it never reconnects, so tests can see a dropped connection.
 struct WireClient: Sendable {
   private typealias Payload = HTTP2Frame.FramePayload
   private let streams: NIOHTTP2Handler.AsyncStreamMultiplexer<Void>
@@ -82,8 +81,8 @@ struct WireClient: Sendable {
     }
   }
 
-  /// Sends `requests` on one stream and hands each answer to `onMessage` until that says it has
-  /// had enough.
+  /// Sends `requests` on one stream and passes each response to `onMessage` until that signals it
+  /// is done.
   func stream<Request: Message, Response: Message>(
     _ service: String, _ method: String, _ requests: AsyncStream<Request>, _: Response.Type,
     onMessage: @escaping @Sendable (Response) async throws -> Bool
@@ -95,8 +94,7 @@ struct WireClient: Sendable {
     }
   }
 
-  /// One call on a stream of its own: sends what `requests` says, and throws what the other side
-  /// ends it with, unless that is OK.
+  /// Makes one call on its own stream and sends `requests`. Throws if the final status is not OK.
   func open<Request: Message, Response: Message>(
     _ service: String, _ method: String,
     requests:

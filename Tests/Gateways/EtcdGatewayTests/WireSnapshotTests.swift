@@ -7,7 +7,7 @@ import Testing
 @testable import EtcdGateway
 @testable import GatewayCore
 
-/// A backup that the system's etcdctl took at a gateway, and what becomes of it.
+/// Restoring a backup that the system's etcdctl took through the gateway.
 struct WireSnapshotTests {
   @Test(
     "A snapshot saved over the wire is restored, and the members serve its keys",
@@ -29,7 +29,7 @@ struct WireSnapshotTests {
       try #require(saved.exitCode == 0, "\(saved.errors)")
     }
 
-    // Another cluster, with a life of its own that the restore ends.
+    // Restore into a different cluster, replacing its existing state.
     func restore(_ world: inout World) throws {
       for line in [
         "etcdctl put k1 other", "etcdctl put mine 1", "etcdutl snapshot restore \(file.path)",

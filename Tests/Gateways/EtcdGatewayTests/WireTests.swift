@@ -13,7 +13,7 @@ import Testing
 @testable import EtcdGateway
 @testable import GatewayCore
 
-/// What passes over the wire whole, and what is refused there.
+/// Messages that cross the wire intact, and messages that the transport rejects.
 @Suite struct WireTests {
   @Test(
     "Values larger than any window come and go whole",
@@ -69,7 +69,7 @@ import Testing
     }
   }
 
-  /// A frame with a head that may be right, and anything in it.
+  /// Writes a frame with a possibly valid header and a random payload.
   private static func writeFrame(_ bytes: inout ByteBuffer, _ prng: inout PRNG) {
     let length = prng.index(below: 40)
     let claimed = prng.index(below: 8) == 0 ? prng.index(below: 70_000) : length
@@ -81,7 +81,7 @@ import Testing
     for _ in 0..<length { bytes.writeInteger(UInt8(prng.index(below: 256))) }
   }
 
-  /// Sends it all and hangs up, without a look at what comes back.
+  /// Sends the bytes and closes the connection without reading the response.
   private static func send(_ bytes: ByteBuffer, to port: Int) async throws {
     let channel = try await ClientBootstrap(
       group: MultiThreadedEventLoopGroup.singletonMultiThreadedEventLoopGroup

@@ -45,7 +45,7 @@ struct BadClientTests {
     try await ServedCluster.with { cluster in
       let token = try await HTTPSClient(cluster).newToken()
       let client = try await HTTPSClient(cluster, master: "master-1", user: nil)
-      // The second is the token as the seed determines it.
+      // The second candidate is only the part of the token that can be predicted from the seed.
       for (candidate, code) in [
         ("nonsense", 401), (String(token.dropLast(43)), 401), (token, 403),
       ] {

@@ -110,7 +110,7 @@ final class HTTPSClient {
     return response.json
   }
 
-  /// Watches from the present on.
+  /// Starts a watch at the current resource version.
   func watch(_ path: String) async throws {
     let revision = try await get(path).json.revision
     try #require(try await start(.GET, path + "?watch=true&resourceVersion=\(revision)") == 200)
@@ -131,7 +131,7 @@ func configMap(_ name: String, size: Int = 1) -> String {
 }
 
 extension JSONValue {
-  /// Of an object, or of the object in a watch event.
+  /// The name of an object, or of the object in a watch event.
   var objectName: String { (self["object"] ?? self)["metadata"]?.string("name") ?? "" }
   var revision: String { (self["object"] ?? self)["metadata"]?.string("resourceVersion") ?? "" }
 }

@@ -119,7 +119,7 @@ struct RealClientTests {
         """)
       try await cluster.inTerminal("kopf run --standalone -n default greeter.py") {
         try await greet("world")
-        // One of them carries the operator's watch.
+        // Power off each master in turn, since one of them serves the operator's watch.
         for master in ["master-1", "master-2", "master-3"] {
           try await cluster.powerOff(master)
           try await cluster.pass(seconds: 10)

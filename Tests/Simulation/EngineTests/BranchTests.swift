@@ -4,9 +4,9 @@ import Inspection
 import KubeAPI
 import Testing
 
-/// Other futures: acting in the past keeps the old one, and the two can be compared.
+/// An action in the past starts a new branch and keeps the old one. The two can be compared.
 struct BranchTests {
-  /// A minute in which worker-2 lost its power after ten seconds.
+  /// A one-minute timeline in which worker-2 loses power after ten seconds.
   private static func killed(
     masters: Int = 3, keyframes interval: Span = .seconds(5)
   ) throws -> (Timeline, fault: Tick) {
@@ -76,7 +76,7 @@ struct BranchTests {
     #expect(node.fields.contains { $0.path == "spec.unschedulable" && $0.new == "true" })
     #expect(
       node.fields.contains { $0.path == "status.conditions[Ready].status" && $0.old == "Unknown" })
-    // The cordon came first, a moment after the fork; nothing differs that nobody touched.
+    // The node first differs at the cordon, just after the fork. Untouched nodes do not differ.
     guard case .at(let since) = node.since else { throw WorldProblem("\(node.since)") }
     #expect(since > comparison.forkedAt && since < fault)
     #expect(node.cause?.branch == 1)
@@ -86,7 +86,7 @@ struct BranchTests {
     #expect(timeline.compare(0, 0) == nil)
   }
 
-  /// etcd compacts its history every five minutes; keyframes still have what it had.
+  /// etcd compacts its history every five minutes, but keyframes still hold the old revisions.
   @Test func sinceWhenIsKnownAfterACompaction() throws {
     var (timeline, fault) = try Self.killed(masters: 1, keyframes: .seconds(60))
     let end = fault + .minutes(12)
@@ -111,14 +111,14 @@ struct BranchTests {
       comparison.differences.first { $0.kind == .onlyInFirst && $0.object.kind == .pod })
     let replaced = pod.since.latest - fault
     #expect(replaced > .minutes(5) && replaced < .minutes(7), "\(replaced)")
-    // For minutes too few of its pods were ready, as they no longer are: what differs still is that
-    // some can't end, and that came with the evictions.
+    // The ready count differed for minutes but has recovered. The remaining difference is the pods
+    // stuck terminating, which dates from the evictions.
     let web = try #require(
       comparison.differences.first { $0.object.text == "deployment/default/web" })
     #expect(web.fields.contains { $0.path == "status.terminatingReplicas" })
     #expect(web.since.latest - fault > .minutes(5), "\(web.fields.map(\.text))")
 
-    // What is compared is the moment asked for.
+    // The comparison uses the state at the requested time.
     let early = try #require(timeline.compare(0, 1, at: fault + .seconds(20)))
     #expect(early.at == fault + .seconds(20))
     #expect(early.differences.map(\.object.text) == ["node/worker-2"])
@@ -166,7 +166,7 @@ struct BranchTests {
   /// An input given between two deliveries of one tick is replayed between the same two.
   @Test func anInputInTheMiddleOfATickReplaysThere() throws {
     var timeline = Timeline(try World.booted(seed: 21), interval: .seconds(5))
-    // The controllers of a new leader begin at one tick.
+    // A new leader starts all its controllers in the same tick.
     for host in ["master-1", "master-2", "master-3"] {
       try timeline.apply(.kill(host: host, process: "kube-controller-manager"))
     }

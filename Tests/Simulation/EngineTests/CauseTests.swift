@@ -4,8 +4,8 @@ import Inspection
 import KubeAPI
 import Testing
 
-/// Each record names what it follows from, though etcd's watches tell of a write before the API
-/// server that asked for it has its answer.
+/// Each trace record names its cause, even though etcd's watch event for a write can arrive before
+/// the writing API server gets its response.
 struct CauseTests {
   /// Pods of a deployment with a service, all up.
   private static func served() throws -> World {
@@ -30,15 +30,14 @@ struct CauseTests {
     }
   }
 
-  /// While its disk is slow, etcd lets an API server's requests time out, and carries them out all
-  /// the same.
+  /// With a slow disk, an API server's requests time out but etcd still executes them.
   @Test func whatEtcdCarriesOutUnheardIsRecorded() throws {
     var world = try World.booted(workers: 1, seed: 3)
     let before = world.etcdHealth.revision
     try world.apply(.fail(Fault(.disk("master-1"), .slow(.seconds(9)))))
     world.advance(to: world.now + .seconds(90))
     let after = world.etcdHealth.revision
-    // The API server hears of it from the member beside it, which is behind.
+    // The API server learns of the writes from its local etcd member, which is lagging.
     world.advance(to: world.now + .seconds(40))
     let lease = ObjectReference(.lease, ObjectKey(namespace: "kube-node-lease", name: "master-1"))
     let written = world.revisions(of: lease).filter { $0.revision > before && $0.revision <= after }
@@ -49,7 +48,7 @@ struct CauseTests {
     #expect(try #require(node.heartbeatAge) <= world.wallClock - renewed)
   }
 
-  /// What a controller decides at once may stand in the trace before the write that it heard of.
+  /// A controller's immediate reaction may appear in the trace before the write that triggered it.
   @Test func controllersFollowFromWritesAndNotFromWhatAnotherMachineDid() throws {
     let world = try Self.served()
     let decisions = world.trace.after(.none).filter {

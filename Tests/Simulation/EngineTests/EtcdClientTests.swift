@@ -7,9 +7,9 @@ import MVCC
 import SimulationKernel
 import Testing
 
-/// Clients of etcd members outside the cluster, as etcdctl is one.
+/// etcd clients outside the cluster, such as etcdctl.
 struct EtcdClientTests {
-  /// A world at rest, and a client of one of its members.
+  /// A converged world, and a client connected to one of its members.
   private func connected(
     to member: String = "master-1", masters: Int = 3
   ) throws -> (Timeline, UInt64) {
@@ -85,7 +85,7 @@ struct EtcdClientTests {
     }
     #expect(events.map(\.kind) == [.put, .put, .delete])
     #expect(events.last?.previous?.value.encoded() == Array("2".utf8))
-    // After a cancel nothing comes.
+    // No events arrive after a cancel.
     _ = try ask(&timeline, watcher, .watchCancel(id: 7))
     _ = try ask(&timeline, writer, .put(PutRequest(key: "/b/y", value: Blob("3"))))
     timeline.advance(to: timeline.now + .milliseconds(300))
@@ -147,7 +147,7 @@ struct EtcdClientTests {
   }
 
   @Test func whatACutLinkBetweenMembersMeansIsSeenFromOutside() throws {
-    // The person's way to the member is open; it has no quorum.
+    // The client can still reach the member, but the member has no quorum.
     var (timeline, client) = try connected(to: "master-3")
     for other in ["master-1", "master-2"] {
       try timeline.apply(.fail(Fault(.link(from: "master-3", to: other, isOneWay: false))))
@@ -166,7 +166,7 @@ struct EtcdClientTests {
     }
   }
 
-  /// Peers speak over TCP: what a follower hears it can't acknowledge, and soon hears no more.
+  /// Peers use TCP, so a follower that cannot send ACKs soon stops receiving too.
   @Test func aLinkThatIsCutOneWayCarriesNothingTheOther() throws {
     var world = try World.booted(workers: 0)
     let leader = try #require(world.leaders(of: "etcd").first)
@@ -180,8 +180,8 @@ struct EtcdClientTests {
     #expect(world.etcdKnowsLeader(follower))
   }
 
-  /// The log has its room beforehand, the database has not: what was logged is answered, and the
-  /// next commit of the backend ends the process.
+  /// The WAL is preallocated but the database is not. Logged requests still succeed, and the next
+  /// backend commit crashes the process.
   @Test func aFullDiskIsFoundOutByTheBackend() throws {
     var (timeline, client) = try connected(to: "master-1", masters: 1)
     try timeline.apply(.fail(Fault(.disk("master-1"), .full)))
@@ -250,7 +250,8 @@ struct EtcdClientTests {
     }
   }
 
-  /// A pod deleted past the API servers: what its kubelet then does has the person's line at its root.
+  /// If a pod is deleted directly in etcd, the kubelet's reaction is traced back to the user's
+  /// command.
   @Test func whyLeadsBackToTheLine() throws {
     var world = try World.booted(workers: 1)
     try world.create(yaml: World.web(replicas: 1))

@@ -2,15 +2,15 @@ import Basics
 import Engine
 import Testing
 
-/// How long etcd is without a leader in a world, with its network, disks and processes, after the
-/// leader's process was killed and kept from starting.
+/// Measures how long etcd has no leader after the leader is killed and kept down, in a full world
+/// with network, disks and processes.
 struct EtcdElectionTests {
   private func election(seed: UInt64) throws -> Span {
     var world = World(
       ClusterSpec(masters: 0, workers: 0, etcd: .external, etcdMembers: 3, seed: seed))
     world.powerOn()
-    // Not at the same point of every leader's second of ticks and heartbeats: 37 has no factor in
-    // common with 1000, so that no two of the seeds share a millisecond.
+    // Vary the kill time relative to ticks and heartbeats. 37 is coprime to 1000, so each seed gets
+    // a different millisecond.
     let part = Int64(seed * 37 % 1000)
     world.advance(to: world.now + Span(microseconds: 25_000_000 + part * 1000))
     let members = world.etcdHosts
@@ -25,12 +25,11 @@ struct EtcdElectionTests {
     return world.now - killed
   }
 
-  /// A follower waits 10 ticks of 100 ms since the last heartbeat, and at random up to as many more
-  /// (`randomizedElectionTimeout`): 1000 to 1990 ms. The first of two such followers comes before
-  /// 1 - 1/sqrt(2) = 29 % of the random part in half of the cases, 1290 ms; the last heartbeat was
-  /// up to 100 ms before the kill, and pre-vote and vote take a few milliseconds: a median of 1000
-  /// to 1400 ms. Both can draw
-  /// late, but 2 s is the end of it, unless they split the vote.
+  /// A follower campaigns 1000 to 1990 ms after the last heartbeat (`randomizedElectionTimeout`: 10
+  /// ticks of 100 ms plus a random part). For the earlier of two followers the median random part
+  /// is 1 - 1/sqrt(2) = 29%, which gives 1290 ms. The last heartbeat came up to 100 ms before the
+  /// kill, and pre-vote and vote take a few milliseconds, so expect a median of 1000 to 1400 ms.
+  /// The maximum is 2 s unless the vote is split.
   @Test func `A killed leader is replaced in little more than a second, in a whole world`() throws {
     var spans: [Span] = []
     for seed in 1...60 as ClosedRange<UInt64> { spans.append(try election(seed: seed)) }

@@ -7,8 +7,8 @@ import Testing
 @testable import Engine
 @testable import Inspection
 
-/// The index kept up with the writes finds what a walk over all Events finds, and so do the names of
-/// what components record.
+/// The incrementally updated index finds the same Events as a full scan, and so does a lookup by
+/// Event name.
 struct EventIndexTests {
   private func expectSame(
     _ index: EventIndex, _ world: World, sourceLocation: SourceLocation = #_sourceLocation
@@ -30,7 +30,7 @@ struct EventIndexTests {
     }
   }
 
-  /// Read a few at a time while the world goes on, it ends with what there is.
+  /// An index built a few Events at a time, while the world runs, ends up complete.
   @Test func itIsReadInPieces() throws {
     var world = World(ClusterSpec(masters: 1, workers: 2, seed: 5))
     world.powerOn()
@@ -59,7 +59,7 @@ struct EventIndexTests {
     let node = try #require(world.objects(.node).first { $0.key.name == "worker-1" })
     #expect(!index.about(.node, node.key, in: world).isEmpty)
 
-    // Events that go: what they are about has none left.
+    // Deleted Events are removed from the index.
     for event in world.objects(.event) {
       _ = try world.apply(
         .request(
@@ -71,7 +71,7 @@ struct EventIndexTests {
     #expect(
       index.about(.node, node.key, in: world).count < before.events(about: .node, node.key).count)
 
-    // A name that no recorder gives.
+    // An Event with a name that no recorder would generate.
     var odd = try #require(before.objects(.event).compactMap(\.event).first)
     odd.metadata = ObjectMeta()
     odd.resourceVersion = 0
@@ -90,7 +90,7 @@ struct EventIndexTests {
 
     expectSame(index, world)
 
-    // What it has not seen yet is compacted away.
+    // Compact away revisions that the index has not read yet.
     let client = try #require(try world.apply(.etcdOpen(member: "master-1")))
     world.advance(to: world.now + .seconds(30))
     let newest = try #require(world.store?.revision)
@@ -100,7 +100,8 @@ struct EventIndexTests {
     index.update(from: world)
     expectSame(index, world)
 
-    // Back in time, with the same past; in the middle of the first reading too.
+    // Rewind to an earlier state of the same history, including while the index is only partly
+    // built.
     index.update(from: before)
     expectSame(index, before)
     var partly = EventIndex()

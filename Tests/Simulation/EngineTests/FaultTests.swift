@@ -4,7 +4,7 @@ import Inspection
 import KubeAPI
 import Testing
 
-/// What can be done to a world, each with what it does and that it can be undone.
+/// The effect of each fault, and healing it.
 @Suite struct FaultTests {
   @Test("every effect of every target is written and read back")
   func words() throws {
@@ -32,7 +32,7 @@ import Testing
     }
   }
 
-  /// Time until somebody else leads etcd.
+  /// The time until another member becomes the etcd leader.
   private func leaderless(after input: Input, _ world: inout World, _ old: String) throws -> Span {
     let start = world.now
     try world.apply(input)
@@ -51,7 +51,8 @@ import Testing
     let missed = try leaderless(after: .fail(Fault(.host(leader))), &pulled, leader)
     var asked = world
     let handed = try leaderless(after: .fail(Fault(.host(leader), .shutdown)), &asked, leader)
-    // An election timeout of 1 s at least, since a heartbeat of at most 100 ms before.
+    // The election timeout is at least 1 s, counted from a heartbeat at most 100 ms before the
+    // fault.
     #expect(missed >= .milliseconds(900))
     #expect(handed < .milliseconds(200), "\(handed.text)")
     asked.advance(to: asked.now + .seconds(6))
@@ -155,7 +156,7 @@ import Testing
     }
     let atOnce = refused(of: asked, in: &world)
     #expect((40...100).contains(atOnce), "\(atOnce) of 450 were refused at once")
-    // Nobody waits for longer than a quarter of the 60 s that a request may take.
+    // No request waits longer than a quarter of the 60 s request timeout.
     world.advance(to: world.now + .seconds(15))
     let later = refused(of: asked, in: &world)
     #expect(atOnce + later > 440, "\(later) of 450 were refused later")
@@ -203,7 +204,7 @@ import Testing
     try world.apply(.fail(Fault(target, .probes(.readiness))))
     let ok4 = world.advance(to: world.now + .seconds(20)) { status($0)?.readyContainers == 0 }
     #expect(ok4)
-    // It goes on in the container that follows.
+    // The probe fault carries over to the restarted container.
     try world.apply(.fail(Fault(target, .crash(exitCode: 3))))
     world.advance(to: world.now + .minutes(2))
     #expect(status(world)?.readyContainers == 0 && (status(world)?.restarts ?? 0) >= 3)
@@ -230,8 +231,8 @@ import Testing
   }
 }
 
-/// The Event that tells of a new leader is the process's own. Its connection may be lost before the
-/// answer: it is sent again.
+/// A process sends its leader election Event itself, and resends it if the connection breaks before
+/// the response.
 @Suite struct OwnEventTests {
   @Test func aLeadersEventOutlivesTheConnection() throws {
     var world = World(ClusterSpec(workers: 1, seed: 3))
@@ -242,7 +243,7 @@ import Testing
       world.advance(to: world.now + .minutes(2), every: .microseconds(50)) {
         !$0.leaders(of: component).isEmpty
       })
-    // In the step in which it hears that it leads it sends the Event.
+    // The process sends the Event in the same step in which it becomes leader.
     #expect(
       world.advance(to: world.now + .seconds(1), every: .microseconds(20)) {
         $0.trace.newest(8).contains {

@@ -5,14 +5,14 @@ import Inspection
 import KubeAPI
 import Testing
 
-/// What components say while no API server can be reached comes when one can, with its own times.
+/// Events recorded while no API server is reachable are sent later, with their original timestamps.
 @Suite struct HeldEventsTests {
   private func events(_ world: World, _ reason: String, about name: String) -> [Event] {
     world.objects(.event).compactMap(\.event)
       .filter { $0.reason == reason && $0.involvedObject.name == name }
   }
 
-  /// A pod of worker-1's kubelet, of which no scheduler and no controller says anything.
+  /// A pod bound to worker-1, for which neither the scheduler nor a controller records Events.
   private static let lone = """
     apiVersion: v1
     kind: Pod
@@ -49,7 +49,8 @@ import Testing
     try world.apply(.heal(balancer))
     world.advance(to: world.now + .seconds(60))
 
-    // The same words again raise the count; the time is that of the restart, not of the healing.
+    // A repeated message increments the count. The timestamp is that of the restart, not of the
+    // healing.
     let started = try #require(events(world, "Started", about: "lone").first)
     #expect(before == [1] || before == [])
     #expect(started.count == 2)
@@ -61,7 +62,7 @@ import Testing
     var world = try World.booted()
     try world.create(yaml: Self.lone)
     let pod = ObjectReference(.pod, ObjectKey(namespace: "default", name: "lone"))
-    // Long enough for the kubelet to hear of it, too short for it to say anything.
+    // Long enough for the kubelet to see the pod, but too short for it to send an Event.
     world.advance(to: world.now + .milliseconds(20))
     try world.apply(.fail(Fault(.host("lb-1"))))
     world.advance(to: world.now + .seconds(70))

@@ -3,7 +3,7 @@ import Engine
 import KubeAPI
 import Testing
 
-/// What people hear through the load balancer when API servers are not there.
+/// What clients of the load balancer see when API servers are down.
 @Suite struct LoadBalancerTests {
   private var question: APIRequest {
     var request = APIRequest(.get, .namespace, name: "default")
@@ -11,7 +11,7 @@ import Testing
     return request
   }
 
-  /// Whichever master is lost: kubectl is answered, after the balancer's own time-out at worst.
+  /// Whichever master is lost, kubectl gets a response, at worst after the load balancer's timeout.
   @Test(arguments: [1, 2, 3], [true, false])
   func aLostMasterDelaysKubectlAndNoMore(master: Int, wasAskedBefore: Bool) throws {
     var world = try World.booted(workers: 1, seed: 3)
@@ -28,8 +28,8 @@ import Testing
     }
   }
 
-  /// A stopped server's kernel still accepts: the balancer notices nothing, and every third kubectl
-  /// waits in vain.
+  /// The kernel still accepts connections for a paused server, so health checks pass and every
+  /// third kubectl call times out.
   @Test func aPausedServerKeepsItsPlace() throws {
     var world = try World.booted(workers: 1, seed: 3)
     try world.apply(
@@ -47,8 +47,8 @@ import Testing
     #expect(answers.count { $0.isEmpty } == 4)
   }
 
-  /// A stopped balancer's kernel accepts too, and nothing gets through: workers fall silent, and
-  /// masters do not, whose kubelets ask the API server beside them.
+  /// A paused load balancer accepts connections but forwards nothing. Workers miss their
+  /// heartbeats; masters do not, because their kubelets use the local API server.
   @Test func aPausedBalancerPassesNothingOn() throws {
     var world = try World.booted(workers: 1, seed: 3)
     let target = Fault.Target.process(host: "lb-1", name: "load-balancer")
@@ -74,12 +74,12 @@ import Testing
     guard case .status(let status) = try world.ask(question) else { throw WorldProblem("answered") }
     #expect(status.isTransport && status.message == "net/http: TLS handshake timeout")
     #expect(world.now - asked < .milliseconds(10_100))
-    // The balancer has noticed by now, and closes at once.
+    // By now the load balancer has detected the failure, and closes connections immediately.
     guard case .status(let later) = try world.ask(question) else { throw WorldProblem("answered") }
     #expect(later.message == "EOF")
   }
 
-  /// The first thing a class types at a cluster that is just switched on.
+  /// Students often run kubectl right after powering the cluster on.
   @Test func atPowerOnKubectlIsRefused() throws {
     var world = World(ClusterSpec(workers: 1, seed: 3))
     world.powerOn()

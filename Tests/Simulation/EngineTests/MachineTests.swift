@@ -4,7 +4,7 @@ import Explain
 import KubeAPI
 import Testing
 
-/// What a cluster makes of its machines: their boots, their container runtimes, their roles.
+/// Machine boots, container runtimes and machine roles.
 @Suite struct MachineTests {
   private static let worker = ObjectKey(name: "worker-1")
 
@@ -31,7 +31,7 @@ import Testing
     #expect(reboots(world) == 1)
   }
 
-  /// The kubelet's own restart, earlier, has nothing to do with it.
+  /// The kubelet's earlier restart is not a cause.
   @Test func aNodeWithoutARuntimeLeadsToWhoStoppedThat() throws {
     var world = try World.booted(workers: 1)
     let kubelet = Fault.Target.process(host: "worker-1", name: "kubelet")
@@ -50,7 +50,7 @@ import Testing
     #expect(answer.steps.contains { $0.basis?.absence?.from == "containerd@worker-1" })
   }
 
-  /// It asks a runtime that stands still, gives that up after two minutes, and must ask again.
+  /// The kubelet's call to the paused runtime times out after two minutes and must be retried.
   @Test func aKubeletThatStartsBesideAStandingRuntimeComesBackWithIt() throws {
     var world = try World.booted(masters: 1, workers: 1)
     let runtime = Fault(.process(host: "worker-1", name: "containerd"), .pause)

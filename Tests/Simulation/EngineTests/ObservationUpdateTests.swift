@@ -6,7 +6,7 @@ import Testing
 @testable import Engine
 @testable import Inspection
 
-/// A look brought up to date is the look one would have taken.
+/// An incrementally updated observation equals a fresh one.
 @Suite struct ObservationUpdateTests {
   private func same(_ a: Observation, _ b: Observation) -> Bool {
     "\(Array(a.pods))" == "\(Array(b.pods))" && "\(a.nodes)" == "\(b.nodes)"
@@ -45,7 +45,8 @@ import Testing
     #expect(same(seen, world.observe()))
   }
 
-  /// The time in a Lease is by its holder's clock; a node was heard when its Lease was written.
+  /// A Lease's timestamp comes from its holder's clock, so the heartbeat time must come from when
+  /// the Lease was written.
   @Test func aClockThatIsOffSaysNothingOfWhenItsNodeWasHeard() throws {
     var world = World(ClusterSpec(masters: 1, workers: 2, seed: 7))
     world.powerOn()
@@ -69,8 +70,8 @@ import Testing
     }
   }
 
-  /// What somebody put under the pods' prefix and is no pod changes nothing, whatever the look
-  /// before has found.
+  /// A value under the pods prefix that is not a pod changes nothing, whatever the previous
+  /// observation contained.
   @Test func aMalformedKeyIsNoNews() throws {
     var world = World(ClusterSpec(masters: 1, workers: 2, seed: 7))
     world.powerOn()
@@ -85,7 +86,7 @@ import Testing
     for key in ["/registry/pods/foo", "/registry/pods/default/b"] {
       let put = PutRequest(key: Key(key), value: .bytes([UInt8]("x".utf8)))
       _ = try world.apply(.etcdRequest(client: client, .put(put)))
-      // Long enough that somebody renews its heartbeat, and the node's row is made anew.
+      // Long enough for a node to renew its lease, so that its row is rebuilt.
       world.advance(to: world.now + .seconds(12))
       world.update(&seen)
       #expect(same(seen, world.observe()), "after \(key)")
@@ -98,7 +99,8 @@ import Testing
     world.advance(to: .zero + .seconds(40))
     var seen = world.observe()
     for number in 0..<12 {
-      // Names on both sides of what is there, and a namespace that sorts oddly beside "default".
+      // Use names that sort before and after the existing ones, and a namespace that sorts
+      // awkwardly next to "default".
       try create("p\(number * 7 % 12)", in: &world)
       world.advance(to: world.now + .milliseconds(700))
       world.update(&seen)

@@ -4,12 +4,12 @@ import Testing
 
 @testable import Engine
 
-/// A member of etcd that is stopped (SIGSTOP) while its disk works hears of the fsync when it goes
-/// on, after all that came before it, at whatever instant that is.
+/// An etcd member paused (SIGSTOP) during an fsync sees the completion when it resumes, after all
+/// earlier events, regardless of when it resumes.
 struct PausedDiskTests {
-  /// When the member goes on, seen from the fsync that is under way as it is stopped.
+  /// When the member resumes, relative to the completion of the pending fsync.
   enum Moment: CaseIterable {
-    /// In its microsecond, before and after its word has come.
+    /// In the same microsecond as the completion, just before or just after it is delivered.
     case before, after
     /// A second later.
     case later
@@ -22,7 +22,8 @@ struct PausedDiskTests {
     let member = try #require(world.process(.etcd, on: host.id))
     try world.create(yaml: World.web(replicas: 3))
     for _ in 0..<20 {
-      // Stop it in the middle of a write, and see in a copy of the world when that would be done.
+      // Pause the member during a write, and use a copy of the world to find when the write
+      // completes.
       while world.etcd.disks[member.index].pendingWrites == 0, world.step() {}
       var copy = world
       while copy.etcd.disks[member.index].pendingWrites > 0, copy.step() {}
@@ -38,7 +39,7 @@ struct PausedDiskTests {
       let held = world.processes[member.id].backlog.count
       let events = world.events
       try world.apply(.heal(target))
-      // What was held has been handled, before anything that is due at this very instant.
+      // The backlog is handled before anything else that is due at this instant.
       #expect(world.processes[member.id].backlog.isEmpty)
       #expect(world.events == events + UInt64(held))
       world.advance(to: world.now + .milliseconds(50))

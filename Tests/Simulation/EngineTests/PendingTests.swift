@@ -4,12 +4,12 @@ import Inspection
 import KubeAPI
 import Testing
 
-/// What will happen next: every wait is listed with its owner and its time, and happens then.
+/// The list of pending events: each has an owner and a due time, and happens at that time.
 struct PendingTests {
   @Test func aSilentNodesGraceIsCountedDownAndEndsWhenItSays() throws {
     var world = try World.booted(seed: 5)
     try world.apply(.fail(Fault(.host("worker-2"))))
-    // At once: nobody in the cluster knows yet, but who asks what comes next does.
+    // The grace period is listed immediately, before any component has noticed the failure.
     world.advance(to: world.now + .seconds(1))
     let grace = try #require(
       world.pending().first { $0.topic == .grace && $0.subject?.key.name == "worker-2" })
@@ -18,7 +18,7 @@ struct PendingTests {
     #expect(grace.owner.hasPrefix("kube-controller-manager@master-"))
     world.advance(to: grace.due - .milliseconds(1))
     #expect(world.observe().nodes.first { $0.name == "worker-2" }?.ready == "True")
-    // The monitor looks each 5 s: it says so at the first look after.
+    // The node monitor runs every 5 s, so it marks the node on its first run after the deadline.
     world.advance(to: grace.due + .seconds(6))
     #expect(world.observe().nodes.first { $0.name == "worker-2" }?.ready == "Unknown")
   }
@@ -69,7 +69,7 @@ struct PendingTests {
     }
   }
 
-  /// Its timers are in line still, for a process that is no more.
+  /// The dead process's timers are still queued, but must not be listed.
   @Test func aDeadKubeletWaitsForNothing() throws {
     var world = try World.booted(seed: 5)
     try world.create(yaml: World.web(replicas: 4))
@@ -86,7 +86,7 @@ struct PendingTests {
 
   @Test func aRaftMessageThatIsDroppedNeverArrives() throws {
     var world = try World.booted(seed: 5)
-    // To the next append that carries entries.
+    // Advance to the next append message that carries entries.
     let message = try #require(
       Self.await(&world) { $0.topic == .raft && $0.words.contains("entries") })
     #expect(message.words.hasPrefix("MsgApp term "))
@@ -113,7 +113,7 @@ struct PendingTests {
     let id = try #require(message.id)
     try world.apply(.hold(id))
     #expect(world.pending().contains { $0.kind == .held && $0.id == id })
-    // Less than the 10 s after which the kubelet would dial anew.
+    // Less than the 10 s after which the kubelet would reconnect.
     world.advance(to: world.now + .seconds(8))
     let silent = world.observe().nodes.first { $0.name == "worker-1" }?.heartbeatAge
     #expect(try #require(silent) > .seconds(15))
@@ -151,7 +151,7 @@ struct PendingTests {
     #expect(timeline.world.digest() == digest)
   }
 
-  /// Steps until a message that is wanted is under way.
+  /// Steps until a matching message is in flight.
   private static func await(
     _ world: inout World, _ isWanted: (PendingItem) -> Bool
   ) -> PendingItem? {

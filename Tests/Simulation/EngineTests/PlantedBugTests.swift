@@ -3,11 +3,11 @@ import Engine
 import KubeAPI
 import Testing
 
-/// Every rule of the invariant monitor catches a bug of its kind, planted on purpose, within a few
-/// seeds; and without a bug the same runs break nothing.
+/// Each rule of the invariant monitor catches a matching planted bug within a few seeds. Without
+/// the bug, the same runs pass.
 @Suite(.enabled(if: PlantedBug.isCompiled))
 struct PlantedBugTests {
-  /// A bug, what brings it out, and the rule it breaks.
+  /// A bug, the scenario that triggers it, and the rule that it breaks.
   struct Case: Sendable, CustomTestStringConvertible {
     let rule: InvariantMonitor.Rule
     let bug: PlantedBug
@@ -141,7 +141,8 @@ struct PlantedBugTests {
     try goOn(&world)
   }
 
-  /// Members far from one another lose their leader again and again: votes cross on the way.
+  /// Forces repeated elections among members with slow links, so that vote requests cross in
+  /// flight.
   private static let contendForLeadership: @Sendable (inout World) throws -> Void = { world in
     let masters = world.spec.masters.map(\.name)
     for (index, one) in masters.enumerated() {
@@ -162,7 +163,8 @@ struct PlantedBugTests {
     }
   }
 
-  /// A member whose store went back would trap on its next new watch.
+  /// Stops at the first violation, because a member whose store rolled back would crash on its next
+  /// new watch.
   private static let goOnUntilABreach: @Sendable (inout World) throws -> Void = { world in
     for _ in 0..<600 where world.monitor.violations.isEmpty {
       world.advance(to: world.now + .milliseconds(100))
@@ -183,7 +185,7 @@ struct PlantedBugTests {
     world.advance(to: world.now + .minutes(2))
   }
 
-  /// The first time brings the bug into the members.
+  /// The first power cycle activates the bug in the members.
   private static let powerCycleAllMastersTwice: @Sendable (inout World) throws -> Void = { world in
     try powerCycleAllMasters(&world)
     try powerCycleAllMasters(&world)

@@ -5,13 +5,13 @@ import Explain
 import KubeAPI
 import Testing
 
-/// The questions that are asked in a class room (positive ones and negative ones), each with a
-/// world in which to ask it and a rule to take away: without the rule the answer is another.
+/// Typical classroom "why" and "why not" questions. Each has a world to ask it in, and a rule whose
+/// removal must change the answer.
 struct ListedQuestion: Sendable, CustomTestStringConvertible {
   let name: String
-  /// What the answer owes to the rule: said while it is in force, and not without it.
+  /// Text that the answer must contain with the rule, and must not contain without it.
   let mark: String
-  /// The world to ask in, with the rule or without.
+  /// Builds the world, with or without the rule.
   let world: @Sendable (_ hasRule: Bool) throws -> World
   let ask: @Sendable (World) throws -> Asked
 
@@ -66,7 +66,7 @@ enum Booted {
 
   private static let web = WhyTests.service + "\n---\n" + World.web(replicas: 4)
 
-  /// With `web`, running.
+  /// Adds a running `web` deployment.
   private static func served(_ world: World) throws -> World {
     var world = world
     try world.create(yaml: web)
@@ -79,7 +79,7 @@ enum Booted {
   static func shop() throws -> World { try shopMade.get() }
   static func patientShop() throws -> World { try patientShopMade.get() }
 
-  /// `web`, after worker-2 lost its power so long ago.
+  /// The world `span` after worker-2 lost power.
   static func killed(_ world: World, after span: Span) throws -> World {
     var world = world
     try world.apply(.fail(Fault(.host("worker-2"))))
@@ -88,7 +88,7 @@ enum Booted {
   }
   private static let missedMade = Result { try killed(shopMade.get(), after: .seconds(70)) }
   private static let replacedMade = Result { try killed(shopMade.get(), after: .seconds(370)) }
-  /// 70 and 370 s after the power went.
+  /// The worlds 70 s (`missed`) and 370 s (`replaced`) after the power loss.
   static func missed() throws -> World { try missedMade.get() }
   static func replaced() throws -> World { try replacedMade.get() }
 }
@@ -116,7 +116,7 @@ extension World {
     return leader
   }
 
-  /// Asks without waiting for the answer.
+  /// Creates the object without waiting for the response.
   fileprivate mutating func post(_ object: APIObject) throws {
     var request = APIRequest(.create, object.kind, namespace: "default")
     request.body = .object(object)
@@ -175,7 +175,7 @@ extension ListedQuestion {
 
     ListedQuestion("why is this pod here", mark: "odeUnschedulable") { hasRule in
       try Booted.plain.with { world in
-        // Cordoned, worker-2 is out of the choice.
+        // Cordoning removes worker-2 from the candidates.
         if hasRule { try world.apply(world.cordoned("worker-2")) }
         world.wait(2)
         try world.create(yaml: World.pod("one", World.sleeper))
@@ -257,7 +257,7 @@ extension ListedQuestion {
         world.wait(30)
       }
     } ask: { world in
-      // The first revision after the cluster had come to rest.
+      // The first revision after the cluster converged.
       .why(.revision((Booted.plain.store?.revision ?? 0) + 1))
     },
 
@@ -326,7 +326,7 @@ extension ListedQuestion {
       "why is the load balancer skipping master-1", mark: "is down after 3 failed checks"
     ) { hasRule in
       try Booted.plain.with { world in
-        // A supervisor that starts it again has it back before three checks fail.
+        // A killed server is restarted by its supervisor before three health checks fail.
         try world.apply(
           hasRule
             ? .fail(Fault(.process(host: "master-1", name: "kube-apiserver")))
@@ -361,7 +361,7 @@ extension ListedQuestion {
 
     ListedQuestion("why was this pod evicted first", mark: "tolerationSeconds = 10") { hasRule in
       try Booted.plain.with { world in
-        // Two pods on worker-2, one of them less patient.
+        // Two pods on worker-2, one with a shorter toleration.
         let own =
           "tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, "
           + "effect: NoExecute, tolerationSeconds: 10}]"
@@ -387,8 +387,8 @@ extension ListedQuestion {
     },
   ]
 
-  /// A snapshot, a config map made after it (with the rule that a snapshot knows no later things)
-  /// or before it, and the restore.
+  /// Takes a snapshot and restores it. The config map `new` is created after the snapshot if
+  /// `isAfter`, otherwise before it.
   private static func restored(_ isAfter: Bool) throws -> World {
     try Booted.plain.with { world in
       if !isAfter { try world.create(config("new")) }
@@ -436,7 +436,8 @@ extension ListedQuestion {
       try Booted.plain.with { world in
         try world.create(
           yaml: World.pod("one", probed("livenessProbe", port: hasRule ? 8080 : 80)))
-        // Between its restarts it runs, and counts as ready. The fifth has to wait.
+        // The container counts as ready between restarts, so wait for the back-off before the
+        // fifth.
         world.advance(to: world.now + .minutes(4), every: .seconds(1)) {
           $0.object(.pod, reference("one").key)?.pod.map { PodSummary($0).status }
             == "CrashLoopBackOff"
@@ -512,7 +513,8 @@ extension ListedQuestion {
     ListedQuestion("why no new controller manager", mark: "may take the lease") { hasRule in
       try Booted.plain.with { world in
         let old = try world.lead("kube-controller-manager")
-        // Asked to end it would hold the lease as long; started again it has it at once.
+        // Without the rule, stop an unrelated process. A graceful stop would hold the lease just as
+        // long, and a restart would regain it at once.
         try world.apply(
           hasRule
             ? .fail(Fault(.process(host: old, name: "kube-controller-manager")))
@@ -633,7 +635,7 @@ extension ListedQuestion {
           try world.apply(.fail(Fault(.process(host: host, name: "kube-scheduler"))))
         }
         world.wait(1)
-        // A pod that fits nowhere: only a scheduler would say so.
+        // An unschedulable pod, which only a running scheduler would report.
         try world.create(yaml: World.web(replicas: 1, cpu: "64"))
         world.wait(5)
       }
@@ -727,7 +729,7 @@ extension ListedQuestion {
   private static let pinned =
     "{nodeName: worker-2, containers: [{name: c, image: \"nginx:1.27\"}]}"
 
-  /// A server of port 80, called `http`, with a probe of `port`.
+  /// A container that serves port 80, named `http`, with a probe on `port`.
   private static func probed(_ probe: String, port: Int) -> String {
     "{containers: [{name: c, image: \"nginx:1.27\", ports: [{name: http, containerPort: 80}], "
       + "\(probe): {httpGet: {path: /, port: \(port)}, periodSeconds: 3}}]}"
@@ -743,7 +745,7 @@ extension Booted {
     world.advance(to: world.now + .minutes(3))
     return world
   }
-  /// Long after everything that was to be done is done.
+  /// A world that has been idle for a long time.
   static func quiet() throws -> World { try resting.get() }
 }
 

@@ -5,8 +5,8 @@ import Inspection
 import KubeAPI
 import Testing
 
-/// Every question of the list: its answer leads to inputs, faults or starts; every record it cites
-/// exists; it fits in six lines; and without the rule that it rests on it is another.
+/// For every listed question, the answer leads back to inputs, faults or process starts, cites only
+/// existing records, fits in six lines, and changes when its rule is removed.
 struct QuestionListTests {
   @Test(arguments: ListedQuestion.all)
   func everyAnswerRestsOnARule(_ question: ListedQuestion) throws {
@@ -68,7 +68,7 @@ struct QuestionListTests {
     return String(String.UnicodeScalarView(scalars))
   }
 
-  /// An answer in full, however it was asked for.
+  /// The full answer to either kind of question.
   struct Answer {
     let why: Explanation?
     let whyNot: WhyNot?
@@ -80,8 +80,8 @@ struct QuestionListTests {
       }
     }
 
-    /// What it rests on: steps and what is behind them, requirements and who is waited for. The
-    /// question's own words are none of it, nor is why the trace can't go on.
+    /// The text of the answer's reasoning. Excludes the question itself and any note on why the
+    /// trace ends.
     var reasons: String {
       var lines: [String] = []
       for step in why?.steps ?? [] { lines += [step.text] + (step.basis?.lines ?? []) }

@@ -6,7 +6,7 @@ import KubeAPI
 import MVCC
 import Testing
 
-/// Restoring a snapshot moves etcd back, and nothing else (teaching.md, M21 and M22).
+/// Restoring a snapshot rolls back etcd and nothing else.
 struct RestoreTests {
   private static func snapshot(_ world: World) throws -> [UInt8] {
     BackendFile.snapshot(of: try #require(world.etcdState(on: "master-1")))
@@ -41,7 +41,7 @@ struct RestoreTests {
     """
   }
 
-  /// `web` and `old` run; a snapshot; then `api` comes and `old` goes.
+  /// Takes a snapshot while `web` and `old` run, then creates `api` and deletes `old`.
   private static func prepared() throws -> (World, [UInt8]) {
     var world = try World.booted(workers: 2)
     try world.create(yaml: deployment("web", 3))
@@ -55,7 +55,8 @@ struct RestoreTests {
     return (world, bytes)
   }
 
-  /// The revisions before a restore are another history: nobody claims to know more than a limit.
+  /// A restore replaces the revision history, so a comparison gives only an upper bound for when a
+  /// difference began.
   @Test func whatARestoreTookAwayDiffersSinceBeforeTheEnd() throws {
     let (world, bytes) = try Self.prepared()
     var timeline = Timeline(world)
@@ -85,7 +86,7 @@ struct RestoreTests {
   @Test func everyObjectSurvivesTheFile() throws {
     let (world, _) = try Self.prepared()
     let file = try BackendFile(snapshot: try Self.snapshot(world))
-    // What an API server wrote is an object again, and not bytes that only look like one.
+    // Values that an API server wrote are restored as decoded objects, not raw bytes.
     for kv in file.revisions where !kv.isTombstone {
       guard let object = try? APIObject(decoding: kv.value.encoded()) else { continue }
       #expect(object.encoded() == kv.value.encoded(), "\(kv.key)")
@@ -115,7 +116,7 @@ struct RestoreTests {
     world.advance(to: world.now + .seconds(30))
     #expect(world.etcdHealth.healthy == 3)
     #expect(Self.pods(world, "api") == 0)
-    // The containers of `api` run on: no kubelet has heard that its pods are gone.
+    // The containers of `api` keep running, because no kubelet saw its pods being deleted.
     #expect(world.phantoms.count == 2, "\(world.phantoms)")
     #expect(world.monitor.violations.isEmpty, "\(world.monitor.violations)")
   }
@@ -138,8 +139,8 @@ struct RestoreTests {
     #expect(world.monitor.violations.isEmpty, "\(world.monitor.violations)")
   }
 
-  /// Every member is given the file, and that is one restore; a member that is given it once more
-  /// begins another, though nothing was written between them that it could lose.
+  /// Restoring every member once counts as one restore. Restoring a member again starts a second
+  /// one, even with no writes in between.
   @Test func eachRestoreIsReportedOnce() throws {
     var (world, bytes) = try Self.prepared()
     let cluster = world.etcdInitialCluster
@@ -150,7 +151,8 @@ struct RestoreTests {
       }
     }
     try restore("master-1", "master-2")
-    // The majority goes on meanwhile: what it writes is not lost with the third.
+    // The restored majority keeps writing, and restoring the third member does not lose those
+    // writes.
     world.advance(to: world.now + .seconds(20))
     let lease = ObjectReference(
       .lease, ObjectKey(namespace: "kube-system", name: "kube-scheduler"))
@@ -158,7 +160,7 @@ struct RestoreTests {
     #expect(recorded > 2)
     try restore("master-3")
     #expect(world.restores.count == 1)
-    // And what it wrote is not forgotten.
+    // The records of those writes are kept too.
     #expect(world.revisions(of: lease).count { $0.write != nil } == recorded)
     world.advance(to: world.now + .seconds(20))
     try restore("master-3", "master-1", "master-2")
@@ -206,7 +208,7 @@ struct RestoreTests {
       }
       return nil
     }
-    // With a third of three down, another can't be added before the dead one is gone (M23).
+    // With one of three members down, the dead member must be removed before another can be added.
     let newcomer = ClusterMember(id: 0, peerURLs: ["https://master-3:2390"])
     guard case .failure(.unhealthy)? = try ask(.memberAdd(newcomer)) else {
       Issue.record("strict reconfiguration let a fourth member in")

@@ -3,13 +3,14 @@ import Testing
 
 @testable import Engine
 
-/// Which write made a revision, while writes are noted out of order and the oldest are forgotten.
+/// Maps revisions to the writes that caused them, while writes are recorded out of order and old
+/// ones are dropped.
 @Suite struct RevisionCausesTests {
   private func record(_ revision: Int64) -> TraceID { TraceID(UInt64(revision) + 1000) }
 
   @Test func knowsTheNewestWhateverTheirOrder() {
     var causes = RevisionCauses(capacity: 400)
-    // Pairs that overtook each other, and gaps: not each revision is a write that was noted.
+    // Insert out-of-order pairs and leave gaps, since not every revision has a recorded write.
     for revision in stride(from: Int64(2), to: 4000, by: 3) {
       causes.insert(record(revision + 1), revision: revision + 1)
       causes.insert(record(revision), revision: revision)
@@ -29,7 +30,7 @@ import Testing
     causes.insert(.none, revision: 61)
     causes.insert(record(7), revision: 62)
     #expect(causes[61] == nil && causes[62] == record(7) && causes[60] == record(60))
-    // etcdutl's --bump-revision raises them by a billion.
+    // etcdutl's `--bump-revision` raises the revision by a billion.
     causes.insert(record(8), revision: 1_000_000_062)
     #expect(causes[1_000_000_062] == record(8) && causes[60] == record(60))
   }

@@ -3,7 +3,7 @@ import Engine
 import KubeAPI
 import Testing
 
-/// Every namespace has its default service account, and a token of it is a way in.
+/// Every namespace has a default service account, and its tokens authenticate.
 struct ServiceAccountTests {
   @Test func tokenIsUsable() throws {
     var world = try World.booted()

@@ -4,9 +4,9 @@ import Foundation
 import KubeAPI
 import Manifests
 
-/// Ways to drive a world as a person would, with requests only.
+/// Helpers that drive a world as a user would, through API requests only.
 extension World {
-  /// A cluster of this seed that has booted and come to rest.
+  /// A cluster with this seed that has booted and converged.
   static func booted(
     masters: Int = 3, workers: Int = 2, seed: UInt64 = 42
   ) throws -> World {
@@ -44,7 +44,7 @@ extension World {
     }
   }
 
-  /// Sets a deployment's replicas; the answer may come later.
+  /// Sets a deployment's replicas without waiting for the response.
   mutating func scale(_ name: String, to replicas: Int32) throws {
     var request = APIRequest(.patch, .deployment, namespace: "default", name: name)
     request.body = .patch(

@@ -3,7 +3,7 @@ import Engine
 import KubeAPI
 import Testing
 
-/// Going back, replaying, and branching: a past state is always the state that was.
+/// Rewinding, replaying and branching always reproduce past states exactly.
 struct TimelineTests {
   /// A timeline of a minute with faults and requests in it, and the digests at every 500 ms.
   private func eventful() throws -> (Timeline, [(Tick, Digest)]) {
@@ -39,8 +39,7 @@ struct TimelineTests {
     var (timeline, digests) = try eventful()
     #expect(timeline.keyframeCount >= 12)
     for (tick, digest) in digests.reversed() {
-      // An input at this very tick has happened by the time the digest was taken or has not yet:
-      // the digests were taken before.
+      // Skip ticks that have an input: the digest was taken before the input was applied.
       let hasInput = timeline.inputs.contains { $0.at == tick }
       if hasInput { continue }
       timeline.rewind(to: tick)
@@ -132,7 +131,7 @@ struct TimelineTests {
   }
 }
 
-/// The same specification, seed and inputs give the same world; another seed another.
+/// The same spec, seed and inputs give the same world. A different seed gives a different one.
 struct DeterminismTests {
   @Test func sameSeedSameDigest() throws {
     let one = try World.booted(seed: 5)

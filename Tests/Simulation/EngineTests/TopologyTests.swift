@@ -5,9 +5,10 @@ import KubeAPI
 import Manifests
 import Testing
 
-/// The same scenario with etcd elsewhere, as a branch beside the one that was played.
+/// Replaying a session with a different etcd topology, as a new branch.
 struct TopologyTests {
-  /// Masters with etcd, a deployment, and the second member stopped: from power-on.
+  /// A timeline from power-on with stacked etcd and a deployment, in which the second member is
+  /// then stopped.
   private static func played() throws -> Timeline {
     var world = World(ClusterSpec(masters: 3, workers: 2, seed: 11))
     world.powerOn()
@@ -61,7 +62,7 @@ struct TopologyTests {
     #expect(world.observe().pods.count { $0.key.name.hasPrefix("web-") && $0.isReady } == 3)
     #expect(world.monitor.violations.isEmpty, "\(world.monitor.violations)")
 
-    // A branch as any other: gone back to, replayed, compared, left.
+    // The new branch supports rewinding, replaying, comparing and switching like any other.
     let other = world.digest()
     timeline.rewind(to: .zero + .seconds(20))
     timeline.advance(to: begun.catchesUp)
@@ -72,7 +73,7 @@ struct TopologyTests {
     let isBack = timeline.switch(to: 0)
     #expect(isBack && timeline.world.digest() == digest)
 
-    // And there and back again is what it was.
+    // Converting back to stacked etcd restores the original hosts and fault.
     let isThere = timeline.switch(to: begun.branch)
     #expect(isThere)
     let stacked = timeline.begin(on: .stacked)

@@ -5,7 +5,7 @@ import KubeAPI
 import Testing
 
 struct TrafficTests {
-  /// Pods of the host's network have the node's own address, and listen on its ports.
+  /// `hostNetwork` pods use the node's address and listen on its ports.
   @Test func aServiceReachesPodsOfTheHostsNetwork() throws {
     var world = Booted.plain
     try world.create(

@@ -5,9 +5,9 @@ import KubeAPI
 import MVCC
 import Testing
 
-/// What a disk had not synced: kept where only etcd dies, lost where its machine does.
+/// Unsynced writes survive if only etcd dies, and are lost if its machine does.
 struct UnsyncedTests {
-  /// One member whose disk takes two seconds more, and a write on its way there.
+  /// Applies `fault` to a single member while a write is pending on a disk slowed by two seconds.
   private func written(_ fault: Input, seed: UInt64) throws -> (isKept: Bool, violations: Int) {
     var world = World(
       ClusterSpec(masters: 0, workers: 0, etcd: .external, etcdMembers: 1, seed: seed))
@@ -35,7 +35,7 @@ struct UnsyncedTests {
     }
   }
 
-  /// Of a write under way a part may have reached the disk: chance decides.
+  /// A random part of a pending write may have reached the disk.
   @Test func `Unsynced writes can be lost, by a fault of their own`() throws {
     var lost = 0
     for seed in 1...8 as ClosedRange<UInt64> {

@@ -6,7 +6,8 @@ import Inspection
 import KubeAPI
 import Testing
 
-/// What has not happened: each answer names what is missing, who would act, on what, and when.
+/// "Why not" questions. Each answer names the unmet condition, the component that would act, its
+/// trigger and the time.
 struct WhyNotTests {
   @Test func aPodThatFitsNowhereNamesEveryNodeAndPlugin() throws {
     var world = try World.booted(seed: 31)
@@ -16,7 +17,7 @@ struct WhyNotTests {
     let answer = world.whyNot(.running(pod.key))
     let unmet = try #require(answer.unmet)
     #expect(unmet.words == "no node fits the pod: Insufficient cpu")
-    // Each reason once, that of the most nodes first.
+    // Each reason appears once, ordered by the number of nodes that it affects.
     #expect(
       unmet.details == [
         "3 nodes, master-1, master-2, master-3: TaintToleration: "
@@ -49,7 +50,8 @@ struct WhyNotTests {
   @Test func anEvictionIsToldStepByStep() throws {
     var world = try WhyTests.killed(after: .seconds(20))
     let pod = try #require(WhyTests.pods(world).first { $0.spec.nodeName == "worker-2" })
-    // First the grace, then the toleration, then nobody.
+    // The eviction waits for the grace period, then for the toleration. The deletion then waits for
+    // the dead kubelet.
     let early = world.whyNot(.evicted(pod.key))
     #expect(early.unmet?.words == "worker-2 still counts as Ready")
     #expect(early.waiter?.item?.topic == .grace)
@@ -80,7 +82,7 @@ struct WhyNotTests {
     #expect(leader.unmet?.words == "etcd has no quorum (1 of 3 members available, 2 needed)")
     #expect(leader.unmet?.details.contains("etcd@master-1: FAULT master-1 loses power") == true)
     #expect(leader.waiter?.who == nil)
-    // With the first of them gone the cluster still wrote.
+    // The second failure is blamed, because writes still worked after the first.
     let blamed = leader.waiter?.suppressor?.text(in: world)
     #expect(blamed == "FAULT master-2 loses power")
     let ready = world.whyNot(.markedNotReady("master-2"))
@@ -97,7 +99,8 @@ struct WhyNotTests {
     #expect(world.whyNot(.committed).unmet == nil)
   }
 
-  /// A slow disk holds up writes only where the others are no majority, and no other fault is blamed.
+  /// Slow disks delay writes only if the healthy members are not a majority. No other fault is
+  /// blamed.
   @Test func slowDisksHoldUpWritesOnceTheyAreNeeded() throws {
     var world = try World.booted(seed: 31)
     try world.apply(.fail(Fault(.disk("master-1"))))
@@ -120,7 +123,8 @@ struct WhyNotTests {
     #expect(world.faultImpacts(to: etcd.id)[0].effect.contains("not a majority"))
   }
 
-  /// What it knew of its backends outlives it. A master's own components don't need it: they lead on.
+  /// The load balancer's last view of its backends is stale once it is down. Components on masters
+  /// bypass it and keep their leadership.
   @Test(arguments: [
     Fault(.host("lb-1")), Fault(.process(host: "lb-1", name: "load-balancer")),
   ])
@@ -146,7 +150,7 @@ struct WhyNotTests {
     #expect(answer.waiter?.suppressor?.text(in: world) == "FAULT master-5 loses power")
   }
 
-  /// The grace runs whatever keeps heartbeats away, or from counting.
+  /// The grace period runs whether heartbeats are blocked or arrive but are ignored.
   @Test(arguments: [
     Fault(.process(host: "lb-1", name: "load-balancer")),
     Fault(.clock("worker-1"), .offset(.minutes(-10))),
@@ -168,7 +172,7 @@ struct WhyNotTests {
     #expect(answer.waiter?.item?.topic == .grace)
   }
 
-  /// Its kubelet asks the API server beside it.
+  /// A master's kubelet uses the local API server.
   @Test func aMasterDoesWithoutTheLoadBalancer() throws {
     var world = try World.booted(seed: 31)
     try world.apply(.fail(Fault(.link(from: "lb-1", to: "master-1", isOneWay: false))))
@@ -180,7 +184,7 @@ struct WhyNotTests {
     }
   }
 
-  /// Probes come from the pod's own node: only clients elsewhere run into silence.
+  /// Probes come from the pod's own node, so only clients on other nodes time out.
   @Test func aCutBetweenWorkersIsNoticedByNobody() throws {
     var world = try Booted.shop()
     try world.apply(
@@ -197,8 +201,8 @@ struct WhyNotTests {
     #expect(answer.lines().count <= 6)
   }
 
-  /// With an alarm up no lease is renewed: nobody leads who could mark a node that is gone. Only
-  /// etcd's own ways end it.
+  /// An etcd alarm blocks lease renewals, so no controller manager leads and the dead node is never
+  /// marked. The alarm must be cleared in etcd.
   @Test func anAlarmOfEtcdKeepsADeadNodeReady() throws {
     var world = try World.booted(seed: 31)
     let client = try #require(try world.apply(.etcdOpen(member: "master-1")))
@@ -218,7 +222,7 @@ struct WhyNotTests {
     #expect(answer.lines().count <= 6)
   }
 
-  /// The kubelet runs and can do nothing: neither start a pod nor end one, and it says so itself.
+  /// The kubelet runs but cannot start or stop pods, and reports that itself.
   @Test(arguments: [Fault.Effect.stop, .pause])
   func withoutAContainerRuntimeNothingStartsOrEnds(_ effect: Fault.Effect) throws {
     var world = try Booted.shop()
@@ -287,12 +291,13 @@ struct WhyNotTests {
     #expect(early.waiter?.item?.topic == .grace)
     world.advance(to: world.now + .seconds(60))
     let late = world.whyNot(.unrouted(service: service, address: pod.status.podIP))
-    // The dead node's own rules are stale, and harm nobody.
+    // The dead node's own proxy rules are stale, but affect no traffic.
     #expect(late.requirements.count >= 3)
     for requirement in late.requirements.prefix(2) { #expect(requirement.isMet) }
   }
 
-  /// One letter is wrong, or the namespace: other pods say nothing of it.
+  /// For a selector with a typo or in the wrong namespace, the answer lists the closest matches
+  /// first.
   @Test func aSelectorThatFindsNothingIsToldTheNearestLabels() throws {
     var world = try Booted.shop()
     func service(_ namespace: String, _ app: String) -> String {

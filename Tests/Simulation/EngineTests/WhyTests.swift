@@ -5,10 +5,10 @@ import Inspection
 import KubeAPI
 import Testing
 
-/// The questions of a class room, each answered from what was recorded: every cited record is
-/// there, and every chain ends at a deed or a start.
+/// Typical classroom "why" questions, answered from the trace. Every cited record exists, and every
+/// causal chain ends at a user action or a process start.
 struct WhyTests {
-  /// A cluster with `web`, whose worker-2 lost its power `after` ago.
+  /// A cluster running `web`, the given time after worker-2 lost power.
   static func killed(after span: Span) throws -> World {
     var world = try World.booted(seed: 31)
     try world.create(yaml: World.web(replicas: 4))
@@ -30,7 +30,7 @@ struct WhyTests {
     ObjectReference(.node, ObjectKey(name: name))
   }
 
-  /// What holds of every answer.
+  /// Checks the invariants of every answer.
   static func check(_ answer: Explanation, in world: World, _ comment: Comment = "") throws {
     #expect(answer.gap == nil, comment)
     #expect(!answer.steps.isEmpty, comment)
@@ -54,8 +54,8 @@ struct WhyTests {
     world.objects(.pod).compactMap(\.pod).filter { $0.metadata.namespace == "default" }
   }
 
-  /// Other controllers write the node seconds later, and etcd forgets the write that counts: the
-  /// answer stays what it was at once.
+  /// The answer stays the same after other controllers update the node and etcd compacts the
+  /// relevant write.
   @Test func anUnknownNodeIsExplainedTheSameAfterCompactions() throws {
     let subject = WhySubject.field(Self.node("worker-2"), "status.conditions[Ready].status")
     var timeline = Timeline(try Self.killed(after: .zero))
@@ -68,7 +68,8 @@ struct WhyTests {
     #expect(late.roots == early.roots)
   }
 
-  /// What was called off when the node came back leaves nothing to the eviction that follows.
+  /// An eviction that was cancelled when the node came back is not part of the explanation of a
+  /// later one.
   @Test func anEvictionIsExplainedByTheLossBeforeIt() throws {
     var world = try Self.killed(after: .seconds(70))
     let first = try #require(world.recordedInputs.last).record
@@ -103,13 +104,14 @@ struct WhyTests {
     let basis = try #require(decision.basis)
     #expect(basis.parameters.first?.name == "node-monitor-grace-period")
     #expect(basis.parameters.first?.value == "50s" && basis.parameters.first?.isDefault == true)
-    // The lease it read is the last that was written before the power went.
+    // The controller read the last lease written before the power loss.
     let read = try #require(lines.first { $0.edge == .read })
     #expect(read.at < lines[lines.count - 1].at)
     #expect(world.trace[read.record]?.record.note.subject?.kind == .lease)
   }
 
-  /// A kubelet that was healed before has nothing to do with it, though its start is on the way.
+  /// An earlier kubelet fault that was healed is not a cause, although the kubelet's restart is in
+  /// the causal chain.
   @Test(arguments: [Fault.Effect.stop, .pause])
   func aNodeWithoutAContainerRuntimeLeadsToIt(_ effect: Fault.Effect) throws {
     var world = try World.booted(seed: 31)
@@ -128,7 +130,7 @@ struct WhyTests {
     #expect(answer.question.hasSuffix("not Ready?"))
     #expect(answer.roots == [loss], "\(answer.lines().map(\.text))")
 
-    // So does its return, once it is repaired.
+    // Likewise, the node's recovery is traced to the repair.
     try world.apply(.heal(runtime.target))
     let repair = try #require(world.recordedInputs.last).record
     world.advance(to: world.now + .seconds(20))
@@ -138,12 +140,12 @@ struct WhyTests {
     #expect(back.roots == [repair], "\(back.lines().map(\.text))")
   }
 
-  /// Its leases come all the while, by a clock that was set back.
+  /// The node keeps renewing its lease, but with timestamps from a clock that was set back.
   @Test func aNodeWhoseClockWasSetBackIsNotCalledSilent() throws {
     var world = try World.booted(seed: 31)
     try world.apply(.fail(Fault(.clock("worker-2"), .jump(.seconds(-600)))))
     let node = Self.node("worker-2")
-    // Its kubelet objects within 10 s.
+    // Poll often, because the kubelet sets the node back to Ready within 10 s.
     let isMarked = world.advance(to: world.now + .seconds(70), every: .milliseconds(100)) {
       $0.object(.node, node.key)?.node?.status.conditions["Ready"]?.status == "Unknown"
     }
@@ -171,7 +173,7 @@ struct WhyTests {
       let answer = world.why(.field(pod.reference, path))
       try Self.check(answer, in: world, "\(path)")
       #expect(answer.steps.last?.who == "you")
-      // Nothing of another pod is in this one's chain, but what made the set of them.
+      // The chain mentions other pods only in the step that created them all.
       let own = answer.steps.filter { world.trace[$0.record]?.record.note.subject?.kind == .pod }
       #expect(own.prefix(2).allSatisfy { $0.words.contains(pod.metadata.name) }, "\(path)")
     }
@@ -210,7 +212,7 @@ struct WhyTests {
     #expect(basis.parameters.first?.name == "tolerationSeconds")
     #expect(basis.inputs.first?.value.contains("node.kubernetes.io/unreachable:NoExecute") == true)
     #expect(answer.steps.last?.words == "FAULT worker-2 loses power")
-    // The pod that took its place is there because of the same fault.
+    // The replacement pod is traced to the same fault.
     let fresh = try #require(
       Self.pods(world).first {
         $0.metadata.creationTimestamp ?? .powerOn > .powerOn + .seconds(300)
@@ -299,13 +301,14 @@ struct WhyTests {
     let checked = try #require(timeline.butFor(fault, of: subject))
     #expect(checked.verdict == .yes)
     #expect(checked.actual == "Unknown" && checked.without == "True")
-    // The label had nothing to do with it.
+    // The label change is not a cause.
     let label = try #require(
       timeline.world.recordedInputs.first { !$0.isFault && $0.at > timeline.start })
     let other = try #require(timeline.butFor(label.record, of: subject))
     #expect(other.verdict == .no)
     #expect(timeline.butFor(answer.steps[0].record, of: subject) == nil, "no deed")
-    // Nor had it with how often anything else happened: luck is no shared stream.
+    // Nor did it change the timing of anything else, because components do not share a random
+    // stream.
     let renewals = try #require(
       timeline.butFor(label.record) { world in
         world.object(.lease, ObjectKey(namespace: "kube-node-lease", name: "worker-2"))
@@ -319,7 +322,8 @@ struct WhyTests {
     }
   }
 
-  /// With other delays the mark comes some milliseconds later: that is no other outcome.
+  /// Different delays shift the node's status change by a few milliseconds, which does not count as
+  /// a different outcome.
   @Test(arguments: [31, 32, 33, 34] as [UInt64])
   func theVeryMomentOfAnEffectCanBeCheckedToo(_ seed: UInt64) throws {
     var timeline = Timeline(try World.booted(seed: seed), interval: .seconds(20))
@@ -353,7 +357,7 @@ struct WhyTests {
     return request
   }
 
-  /// Take a rule away, and the answer is another: it is made of what happened.
+  /// Answers are derived from what happened, so changing a rule changes the answer.
   @Test func anotherGraceGivesAnotherAnswer() throws {
     var spec = ClusterSpec(workers: 2, seed: 31)
     spec.flags = [
@@ -392,7 +396,7 @@ struct WhyTests {
     #expect(answer.steps.last?.who == "you")
   }
 
-  /// The heartbeat that was due before the power went had failed to come already.
+  /// The kubelet had already missed a heartbeat before the power loss.
   @Test func theFirstThatSilencedAKubeletIsToBlame() throws {
     var world = try World.booted(seed: 31)
     try world.apply(.fail(Fault(.process(host: "worker-2", name: "kubelet"))))
@@ -407,8 +411,9 @@ struct WhyTests {
     #expect(answer.steps.last?.also == [loss])
   }
 
-  /// That a member of etcd ends a node's heartbeats needs the link between: a master's kubelet asks
-  /// one API server alone, and that one member. What befalls another server since has no part in it.
+  /// The answer must link the etcd member to the missed heartbeats: a master's kubelet uses only
+  /// the local API server, which uses only the local member. A later fault on another server is not
+  /// a cause.
   @Test func aMastersKubeletIsSilencedByTheEtcdBesideIt() throws {
     var world = try World.booted(seed: 31)
     let manager = world.leaders(of: "kube-controller-manager").first
@@ -443,7 +448,7 @@ struct WhyTests {
     #expect(start < end, "the effect comes first")
   }
 
-  /// Either of two causes would have done: both are told, and neither alone is to blame.
+  /// If either of two causes is sufficient, both are listed and neither is blamed alone.
   @Test func twoSufficientCausesAreBothNamed() throws {
     var timeline = Timeline(try World.booted(seed: 31), interval: .seconds(20))
     timeline.advance(to: timeline.now + .seconds(3))
@@ -464,8 +469,8 @@ struct WhyTests {
     #expect(both.text == "Yes: without these 2 actions worker-2 would be Ready")
   }
 
-  /// Without the first of them the repair has nothing to heal and leaves no record. The others, done
-  /// at the same moment, are left out all the same.
+  /// Without the first fault, the heal does nothing and leaves no record. The replay must still
+  /// omit the other faults applied at the same moment.
   @Test func aRepairAmongTheCausesHidesNoneOfThem() throws {
     var timeline = Timeline(try World.booted(seed: 31), interval: .seconds(20))
     timeline.advance(to: timeline.now + .seconds(3))
@@ -482,18 +487,19 @@ struct WhyTests {
     #expect(all.verdict == .yes && all.without == "True", "\(all.text)")
   }
 
-  /// The newest record whose words contain these.
+  /// The newest record whose text contains `words`.
   private static func newest(_ words: String, in world: World) throws -> TraceID {
     let found = world.trace.newest(1, scanning: .max) { $0.record.note.message.contains(words) }
     return try #require(found.first, "\(words)").id
   }
 
-  /// etcd finds out by a timer, or at whatever it was writing: neither is to blame.
+  /// etcd notices a fault through a timer or an unrelated write. The answer must blame the fault
+  /// instead of those.
   @Test func whatEtcdMissesLeadsToTheFaultThatKeptItAway() throws {
     var world = try World.booted(seed: 31)
     let leader = try #require(world.leaders(of: "etcd").first)
     let other = leader == "master-1" ? "master-2" : "master-1"
-    // Its etcd has started because of a repair since, which has nothing to do with what follows.
+    // This member was last started by a heal, which is unrelated to the later fault.
     try world.apply(.fail(Fault(.host(other))))
     world.advance(to: world.now + .seconds(10))
     try world.apply(.heal(.host(other)))
@@ -518,7 +524,7 @@ struct WhyTests {
     #expect(fsync.roots == [slowed], "\(fsync.lines().map(\.text))")
   }
 
-  /// That a snapshot has arrived should be heard from its receiver, whose link was cut meanwhile.
+  /// The receiver should acknowledge the snapshot, but its link is cut during the transfer.
   @Test func aSnapshotWithoutAnAnswerLeadsToTheCut() throws {
     var spec = ClusterSpec(masters: 3, workers: 0, seed: 31)
     spec.flags = [
@@ -530,11 +536,11 @@ struct WhyTests {
     let leader = try #require(world.leaders(of: "etcd").first)
     let other = leader == "master-1" ? "master-2" : "master-1"
     let link = Fault.Target.link(from: leader, to: other, isOneWay: false)
-    // So long that nobody's log has all that the other missed.
+    // Cut the link for so long that the follower needs a snapshot to catch up.
     try world.apply(.fail(Fault(link)))
     world.advance(to: world.now + .minutes(4))
     try world.apply(.heal(link))
-    // Slow enough for the second cut to come before the answer.
+    // Add enough delay for the second cut to come before the acknowledgement.
     try world.apply(.fail(Fault(link, .delay(.milliseconds(300)))))
     let isSent = world.advance(to: world.now + .seconds(20), every: .milliseconds(100)) {
       !$0.actions(1) { $0.message.contains(" sends snapshot ") }.isEmpty
@@ -549,8 +555,7 @@ struct WhyTests {
     #expect(failure.roots == [cut], "\(failure.lines().map(\.text))")
   }
 
-  /// Who looks every few seconds sees what others did or failed to do; that is the cause, and not
-  /// that it was started once.
+  /// The action of a polling loop is traced to what it observed, not to the start of its process.
   @Test func whatIsSeenAtALookLeadsToWhatHappened() throws {
     var world = try World.booted(seed: 31)
     let old = try #require(world.leaders(of: "kube-controller-manager").first)
@@ -576,7 +581,7 @@ struct WhyTests {
     #expect(back.roots == [repair], "\(back.lines().map(\.text))")
   }
 
-  /// What etcd has compacted and the trace has dropped is found in the keyframes.
+  /// History that etcd has compacted and the trace has dropped is recovered from keyframes.
   @Test func answersReachBeyondTheCompaction() throws {
     var world = World(ClusterSpec(masters: 1, workers: 1, seed: 31), traceCapacity: 400)
     world.powerOn()

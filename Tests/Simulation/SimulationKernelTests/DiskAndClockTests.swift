@@ -57,7 +57,7 @@ import Testing
 }
 
 extension HostClockTests {
-  /// What a component waits for has passed on its own clock when its timer wakes it.
+  /// When a timer fires, the full delay has passed on the component's own clock.
   @Test(arguments: [900_001, 999_999, 1_000_001, 1_093_750, 3_000_000] as [Int64])
   func noTimerWakesEarly(_ rate: Int64) {
     var clock = HostClock()
@@ -75,7 +75,7 @@ extension HostClockTests {
 }
 
 @Suite struct NetworkTests {
-  /// Luck belongs to a link and a moment: what else was sent does not shift it.
+  /// Random delays are keyed by link and time, so other traffic does not affect them.
   @Test func delaysDependOnLinkAndMomentOnly() {
     let one = Network(seed: 7)
     var delays: Set<Int64> = []
@@ -98,7 +98,7 @@ extension HostClockTests {
       })
   }
 
-  /// A tenth of the packets lost: as many are sent again, each after 200 ms at least.
+  /// With 10% packet loss, 10% of messages are retransmitted, each after at least 200 ms.
   @Test func lossesComeAtTheirRate() {
     var network = Network(seed: 3)
     var fault = Network.Fault()

@@ -3,7 +3,7 @@ import SimulationKernel
 import Testing
 
 @Suite struct TimingWheelTests {
-  /// The wheel against a sorted array, over seeds, with deadlines, copies and same-tick order.
+  /// Compares the wheel with a sorted array, covering deadlines, copies and ordering within a tick.
   @Test(arguments: 1...6) func agreesWithASortedArray(seed: UInt64) {
     var prng = PRNG(seed: seed)
     var wheel = TimingWheel<Int>()
@@ -33,7 +33,7 @@ import Testing
           now = first.tick
         } else {
           #expect(got == nil)
-          // Nothing more until the deadline: the present is the deadline.
+          // Nothing is due before the deadline, so time advances to it.
           now = max(now, deadline)
         }
       }
@@ -41,8 +41,8 @@ import Testing
     }
   }
 
-  /// Hundreds of entries in a slot, and copies that are kept: what is written to the wheel after a
-  /// copy is not in the copy, whether or not it gave back its empty room before.
+  /// With hundreds of entries per slot, later writes to the wheel do not affect a copy, whether or
+  /// not the wheel released its spare capacity first.
   @Test(arguments: 1...4) func copiesOfFullSlotsStayAsTheyWere(seed: UInt64) {
     var prng = PRNG(seed: seed)
     var wheel = TimingWheel<Int>()
@@ -86,11 +86,11 @@ import Testing
     #expect(got?.tick == Tick(microseconds: 1_000))
   }
 
-  /// What waits is looked at in the order in which it will be delivered, however far one looks.
+  /// A walk visits pending entries in delivery order, however far it goes.
   @Test(arguments: 1...4) func walksInOrder(seed: UInt64) {
     var prng = PRNG(seed: seed)
     var wheel = TimingWheel<Int>()
-    // Nearly all in few slots of the upper levels, and many at the same tick.
+    // Most entries land in a few upper-level slots, and many share a tick.
     let reaches: [UInt64] = [200, 9_000_000, 3_000_000_000, 1 << 43]
     for number in 0..<4_000 {
       let reach = reaches[prng.index(below: reaches.count)]
@@ -110,8 +110,8 @@ import Testing
     }
   }
 
-  /// What is alike is counted, its soonest met; all else is met in order, at the place by which it
-  /// can be taken out.
+  /// Entries of the same class are counted, and only the earliest is visited. All others are
+  /// visited in order, each with a position that identifies it.
   @Test(arguments: 1...4) func ofWhatIsAlikeOnlyTheSoonestIsMet(seed: UInt64) {
     var prng = PRNG(seed: seed)
     var wheel = TimingWheel<Int>()
@@ -120,7 +120,7 @@ import Testing
       let reach = reaches[prng.index(below: reaches.count)]
       wheel.schedule(number, at: Tick(microseconds: prng.below(reach) / 7 * 7))
     }
-    // Begun within the slot at hand.
+    // Consume some entries, so that the walk starts in the middle of a slot.
     for _ in 0..<50 { _ = wheel.next(through: .distantFuture) }
     func kind(_ payload: Int) -> Int? { payload % 5 == 0 ? nil : payload % 5 - 1 }
     var expected: [Int] = []
@@ -145,7 +145,7 @@ import Testing
     #expect(found == counts && isWhole)
     #expect(zip(places, met).allSatisfy { wheel.payload(at: $0.0, order: $0.1) == $1 })
 
-    // Not looked at whole: what was met is the beginning of it.
+    // A walk with a scan limit visits a prefix of the full result.
     met = []
     let (fewer, isAll) = wheel.walk(classes: 4, scanning: 60, classOf: kind) { _, payload, _ in
       met.append(payload)

@@ -17,8 +17,8 @@ import Testing
 }
 
 extension LookupTableTests {
-  /// Against a dictionary, over the sizes at which entries begin and cease to be hashed, with copies
-  /// that must stay as they were.
+  /// Compares with a dictionary, at sizes around the threshold where hashing starts and stops.
+  /// Copies must stay unchanged.
   @Test(arguments: 1...6) func agreesWithADictionary(seed: UInt64) {
     var prng = PRNG(seed: seed)
     var table = LookupTable<Int, [Int]>()

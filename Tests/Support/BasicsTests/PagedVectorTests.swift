@@ -2,7 +2,8 @@ import Basics
 import PersistentCollections
 import Testing
 
-/// `PagedVector` and `PersistentLog` against plain arrays, with copies looked at again later.
+/// Compares `PagedVector` and `PersistentLog` with plain arrays, and checks that copies stay
+/// unchanged.
 @Suite struct PagedVectorTests {
   @Test(arguments: 0..<6 as Range<UInt64>)
   func vectorAgreesWithAnArray(seed: UInt64) {

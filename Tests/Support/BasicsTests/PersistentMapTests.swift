@@ -2,9 +2,9 @@ import Basics
 import PersistentCollections
 import Testing
 
-/// `PersistentMap` against a sorted dictionary, with copies kept and looked at again later.
+/// Compares `PersistentMap` with a sorted dictionary, and checks that copies stay unchanged.
 @Suite struct PersistentMapTests {
-  /// Equal entries, and every way of asking agrees with the model.
+  /// Checks that the entries and every kind of query agree with the model.
   private func check(
     _ map: PersistentMap<Int, Int>, _ model: [Int: Int], probes: Int, _ random: inout PRNG
   ) {

@@ -3,9 +3,9 @@ import Testing
 
 @testable import PersistentCollections
 
-/// Replicas that take over each other's storage: they hold what they held, and hold it once.
+/// Replicas that share storage keep their contents, and store equal parts only once.
 @Suite struct SharingTests {
-  /// An object, so that equal values can be told from the very same.
+  /// A class, so that tests can distinguish identity from equality.
   private final class Box: Sendable {
     let number: Int
     init(_ number: Int) { self.number = number }
@@ -19,7 +19,8 @@ import Testing
     for step in 0..<4000 {
       let key = random.index(below: 600)
       let value = Box(step)
-      // Most writes reach both, as those of a quorum do; some reach one, and one has its own object.
+      // Most writes reach both replicas. Some reach only one, and some give a replica its own equal
+      // object.
       let reach = random.below(20)
       for replica in 0..<2 where reach != UInt64(replica) {
         if step % 5 == 0 {
@@ -49,7 +50,7 @@ import Testing
     #expect(maps[0].root !== maps[1].root)
     maps[1].share(with: maps[0]) { $0 === $1 }
     #expect(maps[0].root === maps[1].root)
-    // A write parts them again, by no more than the way to it.
+    // A write unshares only the path to the changed key.
     let new = Box(-1)
     for replica in 0..<2 { maps[replica][1500] = new }
     #expect(maps[0].root !== maps[1].root)
@@ -75,7 +76,7 @@ import Testing
         logs[replica].dropPrefix(before: logs[replica].startIndex + drop)
         models[replica].removeFirst(drop)
       case 1:
-        // What one lost it gets again, in objects of its own.
+        // One replica drops its tail and appends the same values as new objects.
         let cut = min(40, logs[1].count)
         let end = logs[1].endIndex
         logs[1].dropSuffix(from: end - cut)
@@ -100,8 +101,8 @@ import Testing
     for page in 0..<5 { #expect(logs[0].pages[page].hasStorage(of: logs[1].pages[page])) }
   }
 
-  /// A client's map beside a server's: other keys, the same objects, a little behind, and now and then
-  /// one that missed something.
+  /// A client's map and a server's map hold the same objects under different keys. The client lags
+  /// a little and sometimes misses an update.
   @Test(arguments: 0..<8 as Range<UInt64>)
   func valuesAreSharedBetweenMapsOfOtherKeys(seed: UInt64) {
     var random = PRNG(seed: seed)

@@ -35,7 +35,8 @@ private let isThorough =
       var lesson = whole
       lesson.scenes[index].setup.removeAll(where: \.isFault)
       lesson.scenes[index].steps.removeAll(where: \.isFault)
-      // A setup that waits for the effect of its fault throws.
+      // Without its fault, a scene must fail its check, or throw if its setup waits for the fault's
+      // effect.
       #expect((try? LessonCheck(lesson))?.passed != true, "scene \(index + 1)")
     }
   }

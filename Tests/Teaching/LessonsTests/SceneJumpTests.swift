@@ -3,7 +3,7 @@ import Lessons
 import Testing
 
 @Suite struct SceneJumpTests {
-  /// A jump skips the samples of a tracker only if no later scene uses its figure.
+  /// A jump skips a tracker's samples only if no later scene uses its value.
   @Test(arguments: ["Nothing tracked.", "It took $(longest)."])
   func aJumpOpensTheSameSceneAsPlaying(narration: String) throws {
     let text = """

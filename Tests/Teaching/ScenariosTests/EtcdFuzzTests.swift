@@ -5,8 +5,8 @@ import Linearizability
 import Scenarios
 import Testing
 
-/// Clients of etcd through faults: what they see is possible, and where a bug is planted, a check
-/// says so.
+/// The histories that etcd clients observe under faults are consistent, and the checks detect
+/// planted bugs.
 struct EtcdFuzzTests {
   @Test func `What clients see through faults is possible`() async {
     let results = await overSeeds(1...16) { EtcdFuzzer(seed: $0).run() }
@@ -14,7 +14,7 @@ struct EtcdFuzzTests {
       #expect(result.isGood, "\(result.text)")
       #expect(!result.isUndecided, "seed \(result.seed)")
     }
-    // The histories are worth something.
+    // Guard against trivial histories.
     #expect(results.reduce(0) { $0 + $1.history.count { $0.isAnswered } } > 12_000)
     #expect(results.reduce(0) { $0 + $1.history.count { $0.outcome == .unknown } } > 300)
     #expect(results.reduce(0) { $0 + $1.pastReads } > 800)
@@ -23,9 +23,10 @@ struct EtcdFuzzTests {
 
   @Test(
     arguments: [
-      // A member was elected while its disk was slow, and said so when another led a later term.
+      // A member elected while its disk is slow announces it after another already leads a later
+      // term.
       5179,
-      // A watch that a stopping member had refused was taken for one that is told nothing.
+      // A stopping member rejects a watch, which must not count as a watch that misses events.
       9266,
     ] as [UInt64])
   func `A seed that was once wrong is right`(_ seed: UInt64) {
@@ -58,7 +59,7 @@ struct EtcdFuzzTests {
       let result = EtcdFuzzer(seed: seed, bug: planted.bug).run()
       guard result.findings.contains(planted.check) else { continue }
       print("\(planted.testDescription), seed \(seed): \(result.text.prefix(700))")
-      // It was the bug that was found.
+      // The same seeds pass without the bug, so the bug caused the finding.
       for same in 1...seed {
         let clean = EtcdFuzzer(seed: same).run()
         #expect(clean.isGood, "\(clean.text)")

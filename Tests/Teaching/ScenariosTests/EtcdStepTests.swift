@@ -28,8 +28,8 @@ struct EtcdStepTests {
     return runner
   }
 
-  /// A member's death takes its API server out where they share a host, and nobody where API servers
-  /// know all members.
+  /// With stacked etcd, a dead member takes down the API server on its host. With external etcd,
+  /// API servers use the other members.
   @Test func topologiesDifferInWhatAMemberTakesWithIt() throws {
     _ = try run(
       """
@@ -65,7 +65,7 @@ struct EtcdStepTests {
       - expect: {etcd: {healthy: \(members), quorum: true}}
 
       """
-    // All that can be spared, and then one more.
+    // Fail as many members as the quorum tolerates, and then one more.
     for number in 1...max(1, members - quorum) where members > quorum {
       steps += "- fail: node/etcd-\(number)\n"
     }
@@ -101,7 +101,7 @@ struct EtcdStepTests {
       steps, cluster: "{masters: 2, workers: 1, etcd: external, etcdMembers: \(members), seed: 4}")
   }
 
-  /// A member that was removed is started again and again, and counts for no quorum meanwhile.
+  /// A removed member keeps being restarted, and never counts towards the quorum.
   @Test func aRemovedMemberIsOut() throws {
     let runner = try run(
       """
@@ -114,7 +114,7 @@ struct EtcdStepTests {
     let host = try #require(world.host(named: "etcd-3")?.id)
     let ends = world.actions(9) { $0.message.contains("permanently removed from the cluster") }
     #expect(ends.count > 2)
-    // Until its peers have told it, it runs.
+    // After each restart it runs until its peers tell it that it was removed.
     while world.process(.etcd, on: host)?.isRunning == false, world.step() {}
     #expect(world.etcdHealth.healthy == 2)
     world.advance(to: world.now + .seconds(1))

@@ -5,7 +5,7 @@ import KubeAPI
 import Manifests
 import Testing
 
-/// Takes one object of every registered kind, and a custom one, through its whole life.
+/// Takes one object of every registered kind, and a custom one, through its whole lifecycle.
 struct EveryKindTests {
   private static let pod = "{containers: [{name: c, image: nginx}]}"
   private static let template = "template: {metadata: {labels: {a: b}}, spec: \(pod)}"

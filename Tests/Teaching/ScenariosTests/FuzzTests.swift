@@ -2,21 +2,21 @@ import Basics
 import Scenarios
 import Testing
 
-/// Random faults on random clusters: nothing breaks meanwhile, and everything converges once it is
-/// healed. `orrery fuzz` does the same for as many seeds as one likes.
+/// Random faults on random clusters break no invariant, and everything converges after healing.
+/// `orrery fuzz` does the same for any number of seeds.
 struct FuzzTests {
   @Test func twentyFourSeeds() async {
     let results = await overSeeds(1...24) { Fuzzer(seed: $0, span: .minutes(4)).run() }
     for result in results { #expect(result.isGood, "\(result.text)") }
   }
 
-  /// Runs that once went wrong, each by a bug that is gone.
+  /// Regression seeds.
   @Test(
     arguments: [
-      // A timer on a clock of another rate woke a microsecond early, was armed again and woke at
-      // once, for ever.
+      // A timer on a drifting clock must not fire a microsecond early, or it is re-armed in an
+      // endless loop.
       1, 2, 8,
-      // A stream's progress was taken for the progress of watches that had ended.
+      // A stream's progress notification must not be applied to watches that have ended.
       1001, 1005, 1038,
     ] as [UInt64])
   func onceWrong(_ seed: UInt64) {

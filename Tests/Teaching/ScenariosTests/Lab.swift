@@ -20,7 +20,7 @@ enum DataFile {
 }
 
 extension World {
-  /// A cluster of this seed with the shop on it, at rest.
+  /// A converged cluster with this seed that runs the shop application.
   static func withShop(
     _ manifests: [ManifestDocument], masters: Int = 3, workers: Int = 3, seed: UInt64
   ) throws -> World {
@@ -38,7 +38,7 @@ extension World {
     return world
   }
 
-  /// kubectl, to its end; its exit code (nil: no answer in `span`) and all it printed.
+  /// Runs kubectl to completion. Returns its output and exit code, which is nil if `span` runs out.
   mutating func kubectl(
     _ line: String, for span: Span = .minutes(2)
   ) -> (exitCode: Int32?, text: String) {
@@ -47,7 +47,7 @@ extension World {
     return (invocation.exitCode, invocation.output + invocation.errorOutput)
   }
 
-  /// Lets time pass until `condition` holds and says how long that took.
+  /// Advances until `condition` holds, and returns the elapsed time.
   mutating func wait(
     atMost span: Span, every interval: Span = .milliseconds(10), for what: String,
     until condition: (World) -> Bool
@@ -75,7 +75,8 @@ extension World {
       .reduce(0) { $0 + $1.endpoints.count { $0.ready ?? true } }
   }
 
-  /// Rules that were never put to the test, or broke. The later rules need kinds that labs lack.
+  /// Invariants that were violated or never checked. Rules from `quotasKept` on may go unchecked,
+  /// because they need kinds that these clusters lack.
   func invariantProblems() -> [String] {
     monitor.violations.map { "\($0.rule.rawValue): \($0.evidence) at \($0.at.seconds) s" }
       + zip(InvariantMonitor.Rule.allCases, monitor.checks).prefix { $0.0 != .quotasKept }
@@ -90,7 +91,7 @@ struct LabProblem: Error, CustomStringConvertible {
   init(_ description: String) { self.description = description }
 }
 
-/// A running pod's identity and what must not change while only the control plane suffers.
+/// A running pod's identity, and the state that must not change during a control plane failure.
 struct Incarnation: Equatable {
   let uid: UID
   let node: String

@@ -4,8 +4,8 @@ import KubeAPI
 import Manifests
 import Testing
 
-/// A worker loses power, over many seeds: the times the real control plane has (measured 47.7 s to
-/// Unknown, 347.8 s to deletion), and who is left where.
+/// A worker loses power, over many seeds. Checks where the pods end up, and that timings match a
+/// real control plane (measured: 47.7 s to Unknown, 347.8 s to deletion).
 struct LoseAWorkerTests {
   struct Outcome: Sendable {
     var problems: [String] = []
@@ -131,7 +131,7 @@ struct LoseAWorkerTests {
     outcome.events = world.events
   }
 
-  /// The worker with the most pods of the shop; of several the first.
+  /// The worker with the most shop pods, or the first one if tied.
   private static func busiestWorker(_ world: World) -> String {
     let pods = world.pods(app: "shop")
     let workers = world.spec.workers.map(\.name)

@@ -62,7 +62,8 @@ struct LoseTheLeaderTests {
     try crown(first, &world)
     let before = incarnations(world)
 
-    // Writes from just before the loss until all have new leaders, each acknowledged or not.
+    // Keep writing from just before the failure until new leaders are elected, and record which
+    // writes are acknowledged.
     let witness = world.kubectl("create deployment witness --image=nginx:1.27 --replicas=1")
     check(witness.exitCode == 0, "witness: \(witness.text)")
     var writes = Writes()
@@ -109,11 +110,11 @@ struct LoseTheLeaderTests {
     outcome.acknowledged = writes.acknowledged.count
     outcome.refused = writes.sent - writes.acknowledged.count
 
-    // The second master: one member of three is no quorum.
+    // Lose a second master: one member of three is not a quorum.
     let full = incarnations(world)
     let second = world.spec.masters[Int((seed + 1 + seed / 3 % 2) % 3)].name
     try world.apply(.fail(Fault(.host(second))))
-    // Until the load balancer has taken it out too (three failed checks, 2 s apart).
+    // Wait until the load balancer has removed it too (three failed checks, 2 s apart).
     world.advance(to: world.now + .seconds(12))
     check(!world.etcdHealth.hasQuorum, "a quorum of one")
     let revision = world.etcdHealth.revision
@@ -185,7 +186,7 @@ struct LoseTheLeaderTests {
     guard world.converge(deadline: world.now + .minutes(5)) else {
       throw LabProblem("seed \(world.spec.seed): \(world.convergence().missing)")
     }
-    // Past the supervisors' and the leases' own times.
+    // Wait out the supervisors' restart delays and the lease durations.
     world.advance(to: world.now + .seconds(30))
     guard (["etcd"] + leases).allSatisfy({ world.leaders(of: $0) == [master] }) else {
       throw LabProblem("seed \(world.spec.seed): \(master) does not lead everything")

@@ -21,13 +21,13 @@ struct ManifestApplyTests {
     let again = world.kubectl("apply -f \(DataFile.path("shop.yaml"))")
     let lines = again.text.split(separator: "\n")
     #expect(again.exitCode == 0 && lines.count == 8)
-    // The server keeps no `stringData` to compare with: kubectl sends it each time.
+    // The server does not store `stringData`, so kubectl sees a difference and sends it every time.
     #expect(
       lines.filter { !$0.hasSuffix(" unchanged") } == ["secret/cart-key configured"],
       "\(again.text)")
   }
 
-  /// What comes with a scenario is applied once, so that the server may draw the names.
+  /// A scenario's manifests are applied only once, so they may use `generateName`.
   @Test func anObjectWithoutANameIsCreated() throws {
     let text = "{apiVersion: v1, kind: ConfigMap, metadata: {generateName: note-}}"
     let world = try World.withShop(try ManifestReader.read(text: text, file: "n.yaml"), seed: 3)

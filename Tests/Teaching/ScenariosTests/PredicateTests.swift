@@ -5,7 +5,7 @@ import Manifests
 import Scenarios
 import Testing
 
-/// Predicates asked of one world: what holds, what does not, and what they say they found.
+/// Evaluates predicates against one world, and checks their results and messages.
 struct PredicateTests {
   private static let world = Result {
     try World.withShop(try DataFile.manifests("shop.yaml"), seed: 42)
@@ -101,7 +101,7 @@ struct PredicateTests {
   }
 }
 
-/// A failed expectation says what it found and why; a refused step says where it stands.
+/// A failed expectation reports what it found and why. A rejected step reports its location.
 struct ScenarioRunnerTests {
   private func run(_ steps: String) throws -> ScenarioRunner {
     let file =
@@ -128,7 +128,7 @@ struct ScenarioRunnerTests {
     #expect(!failed.causes.isEmpty)
   }
 
-  /// What else happened lately is no cause of what was found.
+  /// Unrelated recent events are not reported as causes.
   @Test func causesAreOfWhatWasAskedAbout() throws {
     let runner = try run(
       """
@@ -169,7 +169,8 @@ struct ScenarioRunnerTests {
       runner.failed.first?.found == "Error from server (NotFound): pods \"nobody\" not found\n")
   }
 
-  /// A rollout has failed after ten minutes, and `wait` has a time of its own.
+  /// Steps have no timeout of their own here: a rollout fails after ten minutes, and `wait` has
+  /// `--timeout`.
   @Test func aCommandMayTakeAsLongAsItDoes() throws {
     let runner = try run(
       """
@@ -185,7 +186,7 @@ struct ScenarioRunnerTests {
     #expect(runner.isFinished && runner.outcomes.count == 2)
   }
 
-  /// As one kubectl leaves it to the next.
+  /// The context's namespace persists between commands, as it does in a kubeconfig.
   @Test func aNamespaceHoldsForTheStepsAfterIt() throws {
     let runner = try run(
       """
@@ -200,7 +201,8 @@ struct ScenarioRunnerTests {
     #expect(runner.world.userObjects(.deployment).map(\.metadata.namespace) == ["shop"])
   }
 
-  /// Nobody confirms that the pod is gone: a drain waits for ever. Its heir has no node to go to.
+  /// No kubelet confirms the pod's deletion, so the drain waits forever. The replacement pod has no
+  /// node to run on.
   @Test func aCommandThatDoesNotEndIsInterrupted() throws {
     let runner = try run(
       """
@@ -219,7 +221,7 @@ struct ScenarioRunnerTests {
     #expect(!runner.isFinished)
   }
 
-  /// Nobody can know the names of a deployment's pods before it runs.
+  /// A deployment's pod names are not known in advance.
   @Test func containersAreChosenByTheLabelsOfTheirPods() throws {
     let web = """
         - kubectl: create deployment web --image=nginx:1.27 --replicas=2

@@ -5,7 +5,7 @@ import Manifests
 import Scenarios
 import Testing
 
-/// What a scenario file may say, and the place and words of what it may not.
+/// Valid scenario files, and the locations and messages of errors in invalid ones.
 struct ScenarioReaderTests {
   private func read(_ text: String) throws(ManifestProblem) -> Scenario {
     try ScenarioReader.read(bytes: Array(text.utf8), file: "s.yaml")
@@ -247,7 +247,7 @@ struct ScenarioReaderTests {
   }
 }
 
-/// Texts of fault targets.
+/// Parsing and printing fault targets.
 struct FaultTargetTests {
   @Test(arguments: [
     "node/worker-2", "process/master-1/kube-scheduler", "link/master-1/master-2",

@@ -24,7 +24,7 @@ struct ServiceWaitTests {
 
     """
 
-  /// A name is there as soon as the service is; a connection takes a ready pod behind it.
+  /// A DNS lookup succeeds as soon as the service exists, but a connection needs a ready pod.
   @Test func aPodStaysInItsInitContainersUntilTheServicesAreThere() throws {
     try run(
       """

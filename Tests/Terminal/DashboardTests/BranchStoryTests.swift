@@ -3,7 +3,7 @@ import Testing
 
 @testable import Dashboard
 
-/// A worker that loses its power in one future and is drained in another, side by side.
+/// Compares a branch in which a worker loses power with one in which it is drained.
 @Suite struct BranchStoryTests {
   @Test("two branchs are compared at the moment shown, with what people look for first")
   func compared() throws {

@@ -7,13 +7,14 @@ import Themes
 @testable import Dashboard
 @testable import Session
 
-/// A dashboard without a terminal: keys by name, a clock that is moved by hand.
+/// A dashboard without a terminal. Tests press keys by name and advance the clock manually.
 struct Desk {
   var loop: DashboardLoop
   var width: Int
   var height: Int
   private(set) var now: UInt64 = 1_000_000
-  /// What a look at the clock takes: bounds what the world does in one frame.
+  /// The microseconds that pass with each clock read, which limits how much simulation fits in a
+  /// frame.
   var reading: UInt64 = 500
   private(set) var last = MainScreen.Frame(buffer: CellBuffer(width: 0, height: 0))
 
@@ -29,7 +30,7 @@ struct Desk {
     if !isPaused { press("space") }
   }
 
-  /// A dashboard from its first moment on.
+  /// A dashboard whose cluster has not booted yet.
   init(cold options: AppState.Options) {
     width = 80
     height = 24
@@ -73,10 +74,10 @@ struct Desk {
     now += 33_000
   }
 
-  /// Real time passes without a frame.
+  /// Advances real time without drawing a frame.
   mutating func sleep(microseconds: UInt64) { now += microseconds }
 
-  /// Presses keys by name, one a frame: `press("j j f")`.
+  /// Presses keys by name, one per frame: `press("j j f")`.
   mutating func press(_ names: String) {
     for name in names.split(separator: " ") {
       guard let key = Key(name: String(name)) else {
@@ -99,7 +100,7 @@ struct Desk {
     settle()
   }
 
-  /// Frames until a search or a command has come to its end.
+  /// Runs frames until the current search or command finishes.
   mutating func settle() {
     var frames = 0
     while state.isBusy, !state.isRunning, frames < 1000 {
@@ -109,18 +110,18 @@ struct Desk {
     frame()
   }
 
-  /// Frames for so many real seconds.
+  /// Runs frames for this many seconds of real time.
   mutating func watch(seconds: Int) {
     for _ in 0..<(seconds * 30) { frame() }
   }
 
-  /// The line of the screen that has `text` in its first column of panes.
+  /// The first screen line that has `text` within its first 14 characters.
   func line(with text: String) -> String {
     lines.first { $0.prefix(14).contains(text) } ?? ""
   }
 }
 
-/// Compares a picture with the file of that name; `RECORD=1` writes it instead.
+/// Compares a screen with the golden file of that name. `RECORD=1` writes the file instead.
 func expectGolden(_ text: String, _ name: String, _ location: SourceLocation = #_sourceLocation) {
   expectGolden(text, path: "Golden/\(name).txt", location)
 }

@@ -6,9 +6,9 @@ import Testing
 
 @testable import Dashboard
 
-/// What a person who sees the program for the first time ran into.
+/// Problems that a first-time user is likely to hit.
 @Suite struct FirstSessionTests {
-  /// The whole answer of `w` about a row.
+  /// The full answer that the `w` key gives for a row.
   private func why(_ row: RowID, _ desk: Desk) -> String {
     desk.state.whyAnswer(about: row).map { $0.runs.map(\.text).joined() }.joined(separator: "\n")
   }

@@ -1,11 +1,11 @@
 import TerminalCore
 
-/// One picture in all colour modes as a text that can be reviewed: the picture, the ASCII picture by
-/// what differs, then the style of every cell, with what each style is in each mode.
+/// Renders one screen in all colour modes as reviewable text: the screen, the differences in ASCII
+/// mode, each cell's style, and each style's definition in each mode.
 enum GoldenModes {
   static let depths: [ColorDepth] = [.trueColor, .ansi16, .mono]
 
-  /// - Parameter buffers: the picture at each of `depths`.
+  /// - Parameter buffers: the screen at each of `depths`.
   static func text(_ buffers: [CellBuffer], ascii: [String]) -> String {
     guard let first = buffers.first else { return "" }
     var text = first.plainText()
@@ -21,7 +21,7 @@ enum GoldenModes {
     text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
   }
 
-  /// Rows that other colours show with other characters.
+  /// The rows whose characters differ between two colour modes.
   private static func differences(_ text: String, from other: String, _ title: String) -> String {
     let rows = zip(lines(text), lines(other)).enumerated().filter { $0.element.0 != $0.element.1 }
     guard !rows.isEmpty else { return "" }
@@ -29,7 +29,8 @@ enum GoldenModes {
       + rows.map { "\($0.offset): \($0.element.0)\n" }.joined()
   }
 
-  /// What each character becomes; rows where the same one becomes another, in full.
+  /// The ASCII substitute for each character, plus in full any row that does not follow that
+  /// mapping.
   private static func substitutions(_ rows: [String], _ ascii: [String]) -> String {
     var known: [Character: Character] = [:]
     var odd = ""
@@ -48,7 +49,7 @@ enum GoldenModes {
     return pairs.map { "\($0.key)\($0.value)" }.joined(separator: " ") + "\n" + odd
   }
 
-  /// A line for each row: how many cells of which style, by letters; then the letters.
+  /// Each row's styles, run-length encoded with one letter per style, followed by a legend.
   private static func styles(_ buffers: [CellBuffer]) -> String {
     let letters = Array("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ")
     func name(_ index: Int) -> String {

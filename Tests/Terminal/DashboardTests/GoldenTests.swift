@@ -3,7 +3,7 @@ import Testing
 
 @testable import Dashboard
 
-/// Pictures of the screen, from a fixed seed and a stopped clock.
+/// Golden screenshots, with a fixed seed and a stopped clock.
 @Suite struct GoldenTests {
   /// Every view at every size in every colour mode, one file a view and size.
   @Test(arguments: Screen.allCases, [(80, 24), (120, 40), (200, 60)])

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Dashboard
 
-/// What the screen must not leave unsaid.
+/// Information that the screen must not omit.
 @Suite struct HonestyTests {
   @Test("a change is where it was, however fast one went past it")
   func changesDoNotDependOnTheFrames() {
@@ -128,7 +128,7 @@ import Testing
     var desk = Desk(cold: options)
     let start = desk.state.timeline.now
     for _ in 0..<5_000 where desk.state.isBooting || desk.state.isRunning { desk.frame() }
-    // Time stands at the moment of the check, which fails.
+    // The simulation is paused at the failed check.
     #expect(desk.state.timeline.now > start && !desk.state.isRunning)
     #expect(desk.text.contains("check failed: "))
     desk.press("esc x")

@@ -1,7 +1,7 @@
 import Dashboard
 import TerminalCore
 
-/// Nobody types, until the time is up.
+/// A terminal that delivers no input until its time runs out.
 final class IdleTerminal: DashboardTerminal {
   private(set) var now: UInt64
   private(set) var pictures = 0

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Dashboard
 
-/// kubectl's verbs on the line behind `:`.
+/// kubectl commands typed at the `:` prompt.
 struct KubectlLineTests {
   @Test(arguments: [
     ("rollo", ["rollout"]), ("ann", ["annotate"]), ("rollout st", ["status"]),

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Dashboard
 
-/// What the views say is there to be read: in full where there is room, and in the right order.
+/// The views' text is readable: untruncated if there is space, and in the right order.
 @Suite struct LegibilityTests {
   @Test("the trace explains its shapes, and the help its lanes", arguments: [(80, 24), (120, 40)])
   func legend(size: (width: Int, height: Int)) {

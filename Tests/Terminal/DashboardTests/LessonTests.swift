@@ -8,7 +8,7 @@ import Testing
 @testable import Dashboard
 @testable import Session
 
-/// What a teacher shows with the program, and a student should take from it.
+/// Classroom demonstrations, and what a student must be able to see in them.
 @Suite struct LessonTests {
   @Test("slow motion leaves each decisive sentence long enough to be read")
   func sentences() {

@@ -8,7 +8,7 @@ import Testing
 @testable import Dashboard
 @testable import Session
 
-/// Small things that are only noticed where they are wrong.
+/// Small details of the dashboard's behaviour.
 @Suite struct MannerTests {
   @Test("a list is where it was left after a look at another view")
   func listKeepsItsPlace() {
@@ -68,7 +68,7 @@ import Testing
     desk.command("goto 60s")
     #expect(desk.state.timeline.branches.count == 2)
     #expect(desk.state.bookmarksHere.map(\.name) == ["shared"])
-    // The list has both, and leads back into the other future.
+    // The list shows the bookmarks of both branches, and selecting one switches to its branch.
     desk.press("esc '")
     #expect(desk.text.contains("lost") && desk.text.contains("in main"))
     desk.press("end enter")
@@ -265,7 +265,8 @@ import Testing
     desk.frame(keys: [.mouse(MouseEvent(.drag, at: at(track.width / 2)))])
     let second = desk.microseconds
     #expect(second < first && second > end / 3)
-    // The hand need not be steady, and a drag that began elsewhere is none.
+    // A drag continues if the pointer leaves the track. A drag that starts off the track is
+    // ignored.
     desk.frame(keys: [.mouse(MouseEvent(.drag, at: Point(x: 500, y: track.y - 9)))])
     desk.settle()
     #expect(desk.microseconds > first)
@@ -403,7 +404,7 @@ import Testing
       desk.press("enter")
       #expect(desk.state.filter == name)
     }
-    // Enter alone keeps it, and an editing key goes on with it.
+    // Enter alone keeps the previous filter, and an editing key edits it.
     desk.press("/ enter")
     #expect(desk.state.filter == "worker-2")
     desk.press("/ backspace")
@@ -462,7 +463,7 @@ import Testing
     desk.command("fail node/\(others[1])")
     #expect(desk.text.contains("Quorum will be lost"))
     desk.press("esc")
-    // The same link by its other name is the same fault.
+    // Naming the link in the opposite direction refers to the same fault.
     desk.command("heal link/\(others[0])/\(leader)")
     #expect(desk.state.observation.faults.isEmpty)
   }

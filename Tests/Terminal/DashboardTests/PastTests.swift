@@ -5,10 +5,11 @@ import Testing
 
 @testable import Dashboard
 
-/// What is shown of the past is what happened, and in this future: however fast it went by, and
-/// whichever view was open.
+/// The history shown is what happened on the current branch, regardless of the speed or of which
+/// view was open.
 @Suite struct PastTests {
-  /// The seconds up to the one shown in which requests to `cache` failed, once its pods had started.
+  /// The seconds, up to the displayed time, in which requests to `cache` failed after its pods had
+  /// started.
   private func outage(_ desk: Desk) -> [Int] {
     let failed = desk.state.track.traffic.series(
       of: ObjectReference(.service, ObjectKey(namespace: "default", name: "cache")),
@@ -16,7 +17,7 @@ import Testing
     return failed.indices.dropFirst(30).filter { failed[$0] > 0 }
   }
 
-  /// One of the two pods of `cache` is lost at 1m; it is 3m.
+  /// A dashboard at 3m, after one of the two `cache` pods was lost at 1m.
   private func afterALoss() -> Desk {
     var desk = Desk(width: 120, height: 40)
     for line in ["goto 1m", "fail node/worker-2", "goto 3m"] { desk.command(line) }

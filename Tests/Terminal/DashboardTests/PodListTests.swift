@@ -7,7 +7,7 @@ import Testing
 
 @testable import Dashboard
 
-/// The pods' view brought up to date pod by pod shows what one that is read anew would.
+/// An incrementally updated pod list equals one built from scratch.
 @Suite struct PodListTests {
   private func texts(_ list: PodList) -> [String] {
     (0..<(list.count(.pods) ?? 0)).map { row in

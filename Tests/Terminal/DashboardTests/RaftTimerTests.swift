@@ -5,7 +5,7 @@ import Testing
 
 @testable import Dashboard
 
-/// The timers of etcd's view run out when they say.
+/// The timers in the etcd view expire at the time that they show.
 @Suite struct RaftTimerTests {
   @Test("the leader's heartbeats leave when its bar has run out")
   func heartbeat() throws {

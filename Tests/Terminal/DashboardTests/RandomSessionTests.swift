@@ -9,10 +9,11 @@ import Testing
 
 @testable import Dashboard
 
-/// Whatever is typed, clicked, dragged, pasted, said on the command line, at whatever size, in
-/// whatever world: it must not trap, hang, or get stuck in a mode.
+/// Random keys, clicks, drags, pastes and commands, at any size and in any world, must not crash
+/// the dashboard, hang it or leave it stuck in a mode.
 ///
-/// `ORRERY_RANDOM_KEYS=200000` makes it long, `ORRERY_RANDOM_SEED=17` begins with that world.
+/// `ORRERY_RANDOM_KEYS=200000` makes the run longer, and `ORRERY_RANDOM_SEED=17` sets the first
+/// seed.
 @Suite struct RandomSessionTests {
   typealias Dice = RandomTests.Dice
 
@@ -53,7 +54,7 @@ import Testing
   }
 }
 
-/// Somebody who presses whatever there is.
+/// A simulated user who presses random keys.
 struct Monkey {
   private var dice: RandomTests.Dice
   private var desk: Desk
@@ -82,7 +83,7 @@ struct Monkey {
       etcd: dice.roll(3) == 0 ? .external : .stacked, seed: seed)
     desk = Desk(cold: options)
     desk.reading = 3_000
-    // Those that end the session are pressed at its end.
+    // Quit and suspend are pressed only at the end of the session.
     var all = KeyMap.entries.filter { $0.id != "suspend" && $0.id != "quit" }.flatMap(\.keys)
     all += [
       .enter, .enter, .tab, .escape, .escape, .backspace, .char("é"), .char("y"), .up, .down,
@@ -98,7 +99,7 @@ struct Monkey {
       + "\(files) files, \(branches) branches, up to \(clockText(latest))"
   }
 
-  /// A few keys and a frame; how many keys.
+  /// Presses a few keys and runs a frame. Returns the number of keys.
   mutating func play() -> Int {
     var pressed: [Key] = []
     switch dice.roll(14) {
@@ -109,7 +110,7 @@ struct Monkey {
     default: for _ in 0..<(1 + dice.roll(8)) { pressed.append(key()) }
     }
     frame(pressed)
-    // A line that makes one wait is waited for, now and then.
+    // Sometimes let a long-running command make progress.
     if dice.roll(4) == 0 { for _ in 0..<dice.roll(20) { frame([]) } }
     return pressed.count
   }
@@ -166,7 +167,7 @@ struct Monkey {
 
   private mutating func pick(_ choices: [String]) -> String { choices[dice.roll(choices.count)] }
 
-  /// On, to where the cluster stands: back is where most keys lead.
+  /// Jumps forward in time, because most random keys rewind.
   private mutating func forward() -> Int {
     let keys: [Key] = [
       .escape, .escape, .char(":"), .paste("goto \(40 + 10 * dice.roll(12))s"), .enter,
@@ -177,7 +178,7 @@ struct Monkey {
     return keys.count
   }
 
-  /// Something out of the harm menu, of whatever is selected.
+  /// Keys that pick a random entry from the selection's fault menu.
   private mutating func fault() -> [Key] {
     var keys: [Key] = [.escape, .char("F")]
     for _ in 0..<dice.roll(8) { keys.append(.down) }
@@ -185,7 +186,7 @@ struct Monkey {
     return keys
   }
 
-  /// Back, forward, to another future.
+  /// Keys that rewind, advance or switch branches.
   private mutating func travel() -> [Key] {
     switch dice.roll(5) {
     case 0: [.escape, .char("<"), .char("f")]
@@ -196,7 +197,7 @@ struct Monkey {
     }
   }
 
-  /// A line that means something.
+  /// A random meaningful command line.
   private mutating func line() -> String {
     let node = pick(["worker-1", "worker-2", "worker-9", "master-1", "master-2", "etcd-1"])
     let pod =
@@ -283,7 +284,7 @@ struct Monkey {
     #expect(replay.outcomes.map(\.holds) == [true], "seed \(seed)")
   }
 
-  /// Esc leads out of everything, and then keys mean what they always mean.
+  /// Checks that Esc leaves every mode, and that keys then have their normal meaning.
   mutating func expectWayOut() {
     let old = (desk.width, desk.height)
     (desk.width, desk.height) = (80, 24)
@@ -295,7 +296,7 @@ struct Monkey {
     frame([.escape])
     // A lesson's scene pauses by itself when it ends.
     if !desk.state.isBooting, desk.state.lesson?.phase != .running {
-      // Time passes and stands still again.
+      // Check that the simulation can be resumed and paused.
       let was = desk.state.isRunning
       frame([.char(" ")])
       #expect(desk.state.isRunning != was)

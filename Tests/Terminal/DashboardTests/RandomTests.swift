@@ -3,7 +3,7 @@ import Testing
 
 @testable import Dashboard
 
-/// Whatever is typed at whatever size: it must not trap, and keep its promises.
+/// Random input at any terminal size must not cause a crash or break an invariant.
 @Suite struct RandomTests {
   struct Dice {
     var state: UInt64

@@ -3,9 +3,9 @@ import Testing
 
 @testable import Dashboard
 
-/// One message or timer a key, one reconcile a key.
+/// Single-stepping: each key press advances by one message or timer, or by one reconcile.
 @Suite struct SmallStepTests {
-  /// What the line at the bottom says after each of so many presses.
+  /// The status line after each of `count` presses.
   private func steps(_ key: String, _ count: Int, on desk: inout Desk) -> [String] {
     (0..<count).map { _ in
       desk.press(key)

@@ -6,7 +6,7 @@ import Testing
 @testable import Dashboard
 @testable import Session
 
-/// What a person does with keys, and sees.
+/// Typical user sessions: key presses and the resulting screens.
 @Suite struct StoryTests {
   @Test("the first frame comes at once; a cold start shows the boot at its own speed")
   func coldStart() {
@@ -266,7 +266,7 @@ import Testing
       desk.press("esc")
       desk.command(line)
     }
-    // Each is stored with itself in an annotation, as kubectl leaves it: 400 kB.
+    // Each object takes 400 kB, because kubectl stores a copy in the last-applied annotation.
     func big(_ number: Int) -> String {
       "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: big-\(number)}\ndata: {x: "
         + String(repeating: "x", count: 200_000) + "}\n"

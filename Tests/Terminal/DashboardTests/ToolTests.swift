@@ -10,7 +10,7 @@ import Themes
 @testable import Dashboard
 @testable import Session
 
-/// Configuration, recordings, exports, the palette: what one works with.
+/// Configuration, recordings, exports and the command palette.
 @Suite struct ToolTests {
   static func folder() throws -> URL {
     let url = FileManager.default.temporaryDirectory.appendingPathComponent(
@@ -26,7 +26,7 @@ import Themes
     let path = folder.appendingPathComponent("mine.yaml").path
     var desk = Desk()
     desk.loop.record(to: path)
-    // A search stops between two deliveries of one tick: the recording must too.
+    // A search stops between two deliveries of one tick, and the recording must stop there too.
     desk.press("f n")
     desk.settle()
     desk.press(":")
@@ -35,7 +35,7 @@ import Themes
     desk.settle()
     desk.press("esc j j f N")
     desk.settle()
-    // Another future: the file holds the way to what is seen.
+    // Start a new branch. The recording must hold the inputs that lead to the displayed state.
     desk.press("<")
     desk.press("5 f . . .")
     desk.loop.keepUp(nil, now: 0)
@@ -48,7 +48,7 @@ import Themes
     #expect(runner.world.digest().hexadecimal == digest)
     #expect(runner.failed.isEmpty && !runner.outcomes.isEmpty)
     #expect(runner.world.now == desk.state.timeline.now)
-    // What ran was recorded as it ran, too: the recording of a replay is the recording.
+    // Recording the replay produces the same file again.
     #expect(runner.recordingText == (try String(contentsOfFile: path, encoding: .utf8)))
   }
 
@@ -121,7 +121,7 @@ import Themes
     ]
     for subject in subjects {
       for item in Desk().state.faultItems(subject) {
-        // What is over at once is not listed, and there is nothing to heal.
+        // Momentary faults are not listed and need no healing.
         guard case .fault(let fault) = item.act, !fault.isMomentary else { continue }
         var desk = Desk()
         desk.loop.state.run([.apply(.fail(fault), notice: "")])
@@ -297,7 +297,7 @@ import Themes
     var total = 0
     for _ in 0..<40 {
       let before = desk.last.buffer
-      // A quarter of a second between two pictures.
+      // A quarter of a second between two frames.
       for _ in 0..<7 { desk.frame() }
       encoder.draw(desk.last.buffer, over: before)
       total += encoder.take().count

@@ -3,17 +3,18 @@ import Testing
 
 @testable import Dashboard
 
-/// Keys that come while time is still on its way to a moment: what they do must not depend on how far
-/// the machine has come.
+/// Keys pressed while the simulation is still seeking must have the same effect however far the
+/// seek has got.
 @Suite struct TypeAheadTests {
-  /// A machine so slow that a frame brings 100 ms of virtual time.
+  /// A machine so slow that each frame advances only 100 ms of virtual time.
   private func slowDesk() -> Desk {
     var desk = Desk(width: 120, height: 40)
     desk.reading = DashboardLoop.worldBudget
     return desk
   }
 
-  /// A worker is lost, and the same with etcd external has only just begun.
+  /// Fails a worker, then starts replaying the session with external etcd. The replay has not
+  /// caught up yet.
   private func catchingUp() -> Desk {
     var desk = slowDesk()
     desk.command("fail node/worker-2")

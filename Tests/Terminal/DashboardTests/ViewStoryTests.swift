@@ -6,7 +6,7 @@ import Testing
 
 @testable import Dashboard
 
-/// What a person sees and does in the views.
+/// Typical user sessions in each view.
 @Suite struct ViewStoryTests {
   @Test("a cordoned node's status is seen in full", arguments: [(80, 24), (120, 40), (200, 60)])
   func status(size: (width: Int, height: Int)) {
@@ -177,7 +177,7 @@ import Testing
   func flights() {
     var desk = Desk(width: 120, height: 40)
     desk.press("2")
-    // A heartbeat of the leader is under way in one instant of a hundred: look at many.
+    // A leader heartbeat is in flight only 1% of the time, so sample many instants.
     var seen = 0
     for _ in 0..<40 {
       desk.loop.edit { state in
@@ -229,7 +229,8 @@ import Testing
       desk.press(".")
     }
     #expect(desk.text.contains("timed out"))
-    // One scale for all: the errors of a service that lost one pod of six stay low.
+    // All graphs share one scale, so the error graph of a service that lost one of six pods stays
+    // low.
     let graphs = desk.line(with: "web").split { !"▁▂▃▄▅▆▇█".contains($0) }
     #expect(graphs.map { $0.contains("▇") } == [true, false], "\(desk.text)")
   }

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Dashboard
 
-/// Questions as a person asks them: by words, and by `w` on what is selected.
+/// "Why" questions, typed as text or asked with `w` on the selection.
 @Suite struct WhyStoryTests {
   @Test("w names the harm that was just done, and what it does")
   func fault() throws {
@@ -172,7 +172,7 @@ import Testing
     #expect(why.contains("The node's status cannot be updated because etcd has no quorum"))
     let blamed = why.split(separator: "\n").first { $0.contains("cause: ") } ?? ""
     #expect(blamed.hasSuffix("FAULT master-2 loses power"), "\(why)")
-    // One that is well has nothing to be marked for.
+    // For a healthy node, the question is not why it still counts as ready.
     let other = text(desk.state.whyAnswer(about: .node("worker-1")))
     #expect(other.contains("why are writes not committed?"), "\(other)")
     #expect(!other.contains("still count as ready?"))
@@ -239,7 +239,7 @@ import Testing
     #expect(desk.text.contains("No: without the cut it would be the same"))
     #expect(desk.text.contains("With all 2 left out:"))
     #expect(desk.text.contains("Yes: without these 2 actions worker-2 would be Ready"))
-    // The figures below are those of the last answer.
+    // The values shown belong to the last answer.
     let without = desk.lines.first { $0.contains("Without  ") } ?? ""
     #expect(without.contains("True"), "\(desk.text)")
   }
@@ -257,7 +257,7 @@ import Testing
     desk.press(keys)
     #expect(desk.text.contains("Did that cause it? FAULT worker-2 loses power"), "\(desk.text)")
     #expect(desk.text.contains("Yes: without the power loss worker-2 would be Ready"))
-    // What is on top now offers nothing of the kind.
+    // The sheet now on top has no replay action.
     desk.press("r")
     #expect(desk.text.contains("Press w, then r to replay without the cause"))
   }

@@ -41,12 +41,12 @@ struct BufferTests {
     var buffer = CellBuffer(width: 4, height: 1)
     buffer.text("漢字", x: 0, y: 0)
     #expect(buffer[0, 0].width == 2 && buffer[1, 0].width == 0)
-    // Its left half goes: the right half turns into a blank, and the other way round.
+    // Overwriting either half of a wide character blanks the other half.
     buffer.text("x", x: 0, y: 0)
     #expect(buffer[1, 0] == .blank)
     buffer.text("y", x: 3, y: 0)
     #expect(buffer.plainText() == "x  y\n")
-    // At the edge there is no room for it.
+    // A wide character does not fit in the last column.
     buffer.text("漢", x: 3, y: 0)
     #expect(buffer[3, 0].width == 1)
   }
@@ -79,7 +79,7 @@ struct BufferTests {
 
   @Test func widthsAreThoseOfTheSystem() {
     var differences: [String] = []
-    // glibc 2.36 is the reference; another libc may know more characters, never other widths.
+    // glibc 2.36 is the reference. Another libc may know more characters, but must agree on widths.
     for value in UInt32(1)..<0x30000 where !(0xD800..<0xE000).contains(value) {
       let system = Terminal.systemWidth(of: value)
       let ours = TextWidth.of(value)

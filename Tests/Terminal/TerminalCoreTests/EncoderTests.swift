@@ -2,7 +2,7 @@ import TerminalCore
 import Testing
 
 struct EncoderTests {
-  /// What the encoder writes, drawn by the emulator, is the buffer again.
+  /// Feeding the encoder's output to the emulator reproduces the buffer.
   @Test(arguments: [ColorDepth.trueColor, .indexed256, .ansi16, .mono])
   func differencesDrawTheSamePicture(depth: ColorDepth) {
     for (width, height) in [(80, 24), (7, 3), (1, 1)] {
@@ -39,7 +39,7 @@ struct EncoderTests {
   }
 
   @Test func dimColorsAreNeverReducedToBlackOnBlack() {
-    // What the nearest of sixteen colours would do to a dark theme's border.
+    // The nearest of the 16 colours to a dark theme's border is black, which would be invisible.
     #expect(Color.rgb(0x45475A).reduced(to: .ansi16) == .terminal)
     #expect(Color.rgb(0x45475A).reduced(to: .indexed256) == .slot(239))
     #expect(Color.rgb(0xFF0000).reduced(to: .indexed256) == .slot(196))

@@ -6,7 +6,7 @@ import Testing
 
 /// ncurses keeps its state per process, so these run one after the other.
 @Suite(.serialized) struct NcursesTests {
-  /// A picture with every kind of cell; different for each `seed`.
+  /// A buffer with every kind of cell, different for each `seed`.
   static func picture(
     width: Int, height: Int, seed: Int, attributes: Bool = true
   ) -> CellBuffer {
@@ -46,7 +46,7 @@ import Testing
     return result
   }
 
-  /// The first difference that shows, as text; ink of a bare space does not show.
+  /// Describes the first visible difference. The foreground style of a plain space is ignored.
   static func difference(_ wanted: CellBuffer, _ got: CellBuffer) -> String? {
     for y in 0..<wanted.height {
       for x in 0..<wanted.width {
@@ -83,7 +83,7 @@ import Testing
       #expect(screen.terminal.depth == depth)
       #expect(screen.terminal.size == (width, height))
       for seed in 1...(width > 200 ? 4 : 10) {
-        // Others have only some attributes, or none together with a colour.
+        // Other terminal types support only some attributes, or none combined with colour.
         let wanted = Self.picture(
           width: width, height: height, seed: seed,
           attributes: type.hasPrefix("xterm") || type.hasPrefix("tmux"))
@@ -116,7 +116,7 @@ import Testing
     let (before, moved) = (screen.bytesRead, list(from: 110 + move.rows))
     screen.terminal.present(moved)
     #expect(Self.difference(moved, try #require(screen.after { $0.buffer })) == nil)
-    // The other way takes 2,400 and more.
+    // The wrong choice between scrolling and redrawing costs at least 2,400 bytes.
     #expect(screen.bytesRead - before < 1000)
   }
 
@@ -129,7 +129,7 @@ import Testing
     let before = screen.bytesRead
     screen.terminal.present(picture)
     _ = screen.after { _ in }
-    // The mark alone.
+    // Only the test's synchronisation marker was written.
     #expect(screen.bytesRead - before < 12)
     screen.finish()
   }
@@ -247,7 +247,7 @@ import Testing
         if case .mouse(let mouse) = key { #expect(mouse.position.x >= 0) }
       }
     }
-    // A paste that was left open ends by itself, and then keys are keys again.
+    // An unterminated paste times out, and later input is parsed as keys again.
     while screen.terminal.nextEvent(timeoutMilliseconds: 700) != nil {}
     screen.pty.type("q")
     #expect(screen.key() == .char("q"))

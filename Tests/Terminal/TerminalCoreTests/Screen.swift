@@ -3,7 +3,7 @@ import Ncurses
 import Synchronization
 import TerminalCore
 
-/// A terminal on a pseudo terminal, with everything it draws read by a thread of its own.
+/// A terminal on a pseudo terminal, whose output is read on a separate thread.
 final class Screen {
   let pty: PseudoTerminal
   let terminal: Terminal
@@ -49,7 +49,7 @@ final class Screen {
 
   private var marks = 0
 
-  /// Waits until everything written so far was read, then answers from the screen.
+  /// Waits until all output so far has been read, then calls `ask` with the emulated screen.
   func after<R: Sendable>(_ ask: (VTScreen) -> R) -> R? {
     marks += 1
     let mark = "777;\(marks)"

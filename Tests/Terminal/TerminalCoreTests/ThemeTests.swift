@@ -23,7 +23,7 @@ struct ThemeTests {
         == ThemeLibrary.names)
   }
 
-  /// Contrast, few colours, and every kind of colour vision.
+  /// Checks contrast, terminals with few colours, and every kind of colour vision.
   @Test(arguments: ThemeLibrary.names)
   func theCheckFindsNothingInTheBuiltInThemes(name: String) throws {
     let definition = try #require(ThemeLibrary.theme(named: name))
@@ -48,7 +48,7 @@ struct ThemeTests {
   @Test func contrastIsThatOfWCAG() {
     func contrast(_ a: UInt32, _ b: UInt32) -> Int? { Color.rgb(a).contrast(with: .rgb(b)) }
     #expect(contrast(0x000000, 0xFFFFFF) == 2100)
-    // The grey that is known to be the lightest of 4.5:1 on white.
+    // #767676 is the lightest grey that reaches 4.5:1 contrast on white.
     #expect(contrast(0x767676, 0xFFFFFF) == 454)
     #expect(contrast(0x777777, 0xFFFFFF) == 447)
   }
@@ -66,7 +66,7 @@ struct ThemeTests {
 
   @Test func visionsSeeWhatTheyShould() {
     #expect(ColorVision.full.seen(0x89B4FA) == 0x89B4FA)
-    // Red and green of equal lightness fall together without green cones, blue stays apart.
+    // With deuteranopia, red and green of equal lightness look alike, but blue stays distinct.
     let deuteranopia = ColorVision.deuteranopia
     #expect(
       deuteranopia.distance(0xC04040, 0x708030) < ColorVision.full.distance(0xC04040, 0x708030) / 2)

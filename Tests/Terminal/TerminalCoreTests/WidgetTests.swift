@@ -145,7 +145,7 @@ struct WidgetTests {
     #expect(
       broken("status.conditions[Ready].status", 28) == ["status.conditions[Ready].", "status"])
     #expect(broken("/registry/pods/default/web-1", 20) == ["/registry/pods/", "default/web-1"])
-    // Nothing to break at, or only far from the end: the line is filled.
+    // If there is no break point near the end of the line, the text is broken at the full width.
     #expect(broken("abcdefghij", 4) == ["abcd", "efgh", "ij"])
     #expect(broken("a.bcdefghij", 6) == ["a.bcde", "fghij"])
   }
@@ -178,7 +178,7 @@ struct WidgetTests {
     #expect(text == "::###=-\n==\n")
   }
 
-  /// Every widget, in every small size and some large ones, in both alphabets.
+  /// Every widget, in every small size and some large ones, in Unicode and ASCII.
   @Test func noSizeMakesAWidgetTrap() {
     let bindings = (0..<9).map {
       KeyBinding("c\($0)", "Command \($0)", group: "Group \($0 % 3)", keys: [.function($0 + 1)])

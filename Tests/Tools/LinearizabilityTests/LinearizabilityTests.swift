@@ -2,8 +2,8 @@ import Basics
 import Linearizability
 import Testing
 
-/// What the checker accepts and what it rejects: histories by hand, histories of a register that
-/// works, and of one that does not.
+/// Runs the checker on handwritten histories, and on generated histories of a correct and a faulty
+/// register.
 struct LinearizabilityTests {
   /// An operation on key `x`, from `call` to `end` in milliseconds.
   static func op(
@@ -46,7 +46,7 @@ struct LinearizabilityTests {
       ]
       #expect(Self.verdict(history) == .linearizable)
     }
-    // A read beside a write sees it or not.
+    // A read concurrent with a write may or may not see it.
     for seen in [nil, "a"] {
       let history = [Self.op(1, .put("a"), .put, 0, 10), Self.op(2, .get, .got(seen), 5, 6)]
       #expect(Self.verdict(history) == .linearizable)
@@ -69,7 +69,8 @@ struct LinearizabilityTests {
   }
 
   @Test func `A read that goes back behind another is rejected`() {
-    // Either may be seen beside the write, but not the new value before the old one.
+    // Reads concurrent with the write may see either value, but not the new one and then the old
+    // one.
     let history = [
       Self.op(1, .put("a"), .put, 0, 1), Self.op(1, .put("b"), .put, 2, 20),
       Self.op(2, .get, .got("b"), 4, 5), Self.op(3, .get, .got("a"), 6, 7),
@@ -110,14 +111,14 @@ struct LinearizabilityTests {
     #expect(Self.verdict([lost, read(nil, 5), read(nil, 1000)]) == .linearizable)
     #expect(Self.verdict([lost, read(nil, 5), read("a", 1000)]) == .linearizable)
     #expect(Self.isViolation([lost, read(nil, 5), read("a", 10), read(nil, 1000)]))
-    // Not before it was asked for.
+    // A write cannot take effect before it was called.
     let late = Self.op(1, .put("a"), .unknown, 10, 0)
     #expect(Self.isViolation([late, read("a", 5)]))
-    // Nobody saw the write, but what was deleted must have been there.
+    // No read saw the write, but the successful delete proves that it happened.
     let delete = Self.op(2, .delete, .deleted(true), 5, 6)
     #expect(Self.verdict([lost, delete]) == .linearizable)
     #expect(Self.isViolation([delete]))
-    // One that was refused has no effect.
+    // A failed write has no effect.
     #expect(Self.isViolation([Self.op(1, .put("a"), .failed, 0, 1), read("a", 5)]))
   }
 
@@ -167,7 +168,7 @@ struct LinearizabilityTests {
       case .linearizable, .undecided: break
       }
     }
-    // A flaw may hide where nobody looks before the key is written anew.
+    // A flaw goes undetected if the key is overwritten before it is read.
     #expect(rejected >= 20, "\(flaw): \(rejected) of 30")
   }
 
@@ -182,7 +183,7 @@ struct LinearizabilityTests {
     #expect(counts.yes > 400 && counts.no > 400, "\(counts)")
   }
 
-  /// A short history with random answers, right or wrong.
+  /// A short history with random responses, right or wrong.
   private static func anything(seed: UInt64) -> [Operation] {
     var prng = PRNG(seed: seed)
     let values: [String?] = [nil, "v0", "v1", "v2", "v3", "v4"]
@@ -222,7 +223,7 @@ struct LinearizabilityTests {
     let second = Self.op(2, .put("b"), .put, 2, 3, key: "y")
     #expect(RevisionOrder.breach(in: [first, at(second, 8)]) == nil)
     #expect(RevisionOrder.breach(in: [first, at(second, 7)]) != nil)
-    // Concurrent ones may come either way, but not as one.
+    // Concurrent writes may be ordered either way, but must not share a revision.
     let beside = Self.op(3, .put("c"), .put, 0, 5, key: "z")
     #expect(RevisionOrder.breach(in: [first, at(beside, 6)]) == nil)
     #expect(RevisionOrder.breach(in: [first, at(beside, 7)])?.contains("same revision") == true)

@@ -1,11 +1,12 @@
 import Basics
 import Linearizability
 
-/// What clients of a simulated register see: each operation takes effect at one moment between its
-/// call and its answer, or, where the answer is lost, later or never. With a flaw it does not.
+/// Generates the client history of a simulated register. Each operation takes effect at one instant
+/// between its call and its response; if the response is lost, later or never. An injected flaw
+/// breaks this rule.
 struct RegisterHistory {
   enum Flaw: CaseIterable {
-    /// A read answers what the key held some writes ago.
+    /// A read returns the value from several writes ago.
     case staleRead
     /// A write is acknowledged and has no effect.
     case lostWrite
@@ -14,7 +15,7 @@ struct RegisterHistory {
   }
 
   private(set) var operations: [Operation] = []
-  /// Whether the flaw had an occasion.
+  /// Whether the flaw was triggered.
   private(set) var isFlawed = false
 
   private struct Planned {
@@ -81,7 +82,7 @@ struct RegisterHistory {
         if flaw == .lostWrite, isOccasion {
           isFlawed = true
         } else if flaw == .reorderedWrites, isOccasion, postponed == nil {
-          // The answer goes out, and the write comes later than others asked for after it.
+          // Acknowledge the write now, but apply it after writes that are called later.
           postponed = (key, value, operation.end + .milliseconds(100))
         } else {
           state[key] = value
@@ -97,7 +98,7 @@ struct RegisterHistory {
         outcome = .deleted(before != nil)
         state[key] = nil
       case .compareAndSwap(_, let value):
-        // Half of them know what the key holds.
+        // Half of the swaps expect the key's current value.
         let expected = prng.index(below: 2) == 0 ? before : past[key]?.randomOld(&prng) ?? nil
         operation.action = .compareAndSwap(expected: expected, value: value)
         outcome = expected == before ? .swapped : .notSwapped(found: before)
@@ -116,8 +117,9 @@ extension [String?] {
   }
 }
 
-/// The definition, word for word: some order of all operations, and of any of those without an
-/// answer, that respects time and explains every answer. For short histories.
+/// A brute-force check of the definition, for short histories. It searches for an order of all
+/// completed operations, plus any subset of the others, that respects real time and explains every
+/// response.
 enum AnyOrder {
   private struct State {
     let value: String?
@@ -128,7 +130,7 @@ enum AnyOrder {
   private static func search(_ left: [Operation], _ state: State) -> Bool {
     if left.allSatisfy({ !$0.isAnswered }) { return true }
     for (position, operation) in left.enumerated() where operation.outcome != .failed {
-      // Nothing may come before an operation that was answered before it was called.
+      // An operation cannot precede one that completed before it was called.
       let isTooEarly = left.contains { $0.isAnswered && $0.end < operation.call }
       guard !isTooEarly, let after = step(operation, state) else { continue }
       var rest = left
