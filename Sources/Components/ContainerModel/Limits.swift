@@ -2,7 +2,7 @@ import Basics
 
 /// The bounds that keep any script cheap to run. The manual page `containers.md` lists them.
 enum Limits {
-  /// Of a script, a variable, a pipe or a file.
+  /// The maximum size of a script, a variable, a pipe or a file.
   static let textBytes: Int = 64 << 10
   static let nesting: Int = 24
   static let frames: Int = 200
@@ -20,6 +20,7 @@ enum Limits {
   static let shortestSleep: Span = .milliseconds(100)
   /// A little less than the API server's request timeout.
   static let execTime: Span = .seconds(55)
-  /// How often a loop repeats on assumed results in a command that is expected to finish.
+  /// The maximum iterations of a loop that depends on assumed results, in a command that is
+  /// expected to finish.
   static let assumedIterations: Int = 5
 }

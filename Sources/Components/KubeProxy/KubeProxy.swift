@@ -4,13 +4,13 @@ import KubeAPI
 
 /// kube-proxy on one node, in iptables mode: turns services and endpoint slices into rules.
 ///
-/// Changes are gathered for at least 1 s between syncs, and each sync rewrites only the services
-/// that changed; everything is rewritten once an hour. The rules are the kernel's: they stay when
-/// the control plane or the process goes away. Not modelled: topology hints and zones, session
-/// affinity, source ranges, health-check node ports.
+/// Syncs are at least 1 s apart, and each rewrites only the services that changed; everything is
+/// rewritten once an hour. The rules live in the kernel, so they survive an outage of the control
+/// plane or of this process. Not modelled: topology hints and zones, session affinity, source
+/// ranges, health-check node ports.
 ///
-/// At rest it hears nothing but bookmarks. They lie in a box, and behind them in another all the rest,
-/// which copies of the world share.
+/// An idle proxy receives only watch bookmarks. The rest of its state is boxed separately from
+/// them, so that copies of the world can keep sharing it.
 public struct KubeProxy: Sendable {
   public struct Config: Sendable {
     public var nodeName: String
@@ -24,7 +24,8 @@ public struct KubeProxy: Sendable {
       self.seed = seed
     }
 
-    /// Sets a flag by its real name; false where there is none of it or the value is no number.
+    /// Sets a flag by its upstream name. Returns false if the flag is unknown or the value is
+    /// invalid.
     public mutating func set(flag name: String, to value: String) -> Bool {
       guard let number = Int(value), number > 0 else { return false }
       switch name {
@@ -51,12 +52,12 @@ public struct KubeProxy: Sendable {
   var bookmarks: Bookmarks { state.bookmarks }
   var work: KubeProxyWork { _read { yield state.work } }
 
-  /// `rules` are what the kernel still holds from a process before this one.
+  /// `rules` are the rules that the previous process left in the kernel.
   public init(config: Config, rules: RuleTable? = nil) {
     state = State(work: KubeProxyWork(config: config, rules: rules))
   }
 
-  /// The one door.
+  /// Handles one event.
   public mutating func step(_ event: ClientEvent, at time: HostTime, into effects: inout Effects) {
     if case .watch(let id, let events) = event,
       let bookmark = Bookmark(events, at: time.monotonic)
@@ -76,30 +77,29 @@ public struct KubeProxy: Sendable {
     state.work.step(event, at: time, into: &effects)
   }
 
-  /// What the proxy was started with.
   public var config: Config { work.config }
-  /// The node's rules as of the last sync. They outlive the process: hand them to the next one.
+  /// The node's rules as of the last sync. They outlive the process: pass them to the next one.
   public var rules: RuleTable { work.rules }
 
-  /// Where a new connection from this node to `frontend` goes; see `RuleTable.route`.
+  /// Picks the backend for a new connection from this node to `frontend`; see `RuleTable.route`.
   public func route(
     to frontend: Frontend, isNodeAddress: Bool = false, using prng: inout PRNG
   ) -> Backend? {
     work.route(to: frontend, isNodeAddress: isNodeAddress, using: &prng)
   }
 
-  /// What the proxy shows a dashboard.
+  /// A snapshot of the proxy for the dashboard.
   public func view(at now: Tick) -> KubeProxyView { work.view(at: now) }
 
-  /// What a timer in line for this proxy is for; nil where it ignores it when it comes.
+  /// Describes a pending timer; nil if the proxy will ignore it when it fires.
   public func purpose(of timer: TimerID) -> Deadline? { work.purpose(of: timer) }
 
-  /// The topic of a routine timer that every proxy has in line all the time; nil for any other.
+  /// The topic of a routine timer that every proxy always has pending; nil for any other timer.
   public static func standingTopic(of timer: TimerID) -> Deadline.Topic? {
     timer.tag == KubeProxyWork.Timer.fullSync ? .sync : nil
   }
 
-  /// What this proxy's caches hold of an object; nil where it does not watch the kind.
+  /// The informer cache's entry for an object; nil if the proxy does not watch its kind.
   public func cached(_ reference: ObjectReference) -> CachedObject? {
     work.services.cached(reference)?.after(bookmarks.services)
       ?? work.slices.cached(reference)?.after(bookmarks.slices)

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// The rules of one node for people.
+/// One node's rules, for display.
 public struct KubeProxyView: Sendable {
   public struct Service: Sendable {
     public var key: ObjectKey
@@ -13,7 +13,7 @@ public struct KubeProxyView: Sendable {
   /// How old the rules are; nil before the first sync of this process.
   public var sinceSync: Span?
   public var syncs: UInt64
-  /// Services that changed since.
+  /// The number of services that changed since the last sync.
   public var pending: Int
   public var isWatching: Bool
   public var services: [Service]

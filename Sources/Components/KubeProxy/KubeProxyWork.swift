@@ -3,7 +3,7 @@ import ControllerRuntime
 import KubeAPI
 import PersistentCollections
 
-/// All that a kube-proxy knows and does; its bookmarks are kept beside it.
+/// All of kube-proxy's state and logic except its latest watch bookmarks, which `KubeProxy` holds.
 struct KubeProxyWork: Sendable {
   enum Call: Sendable {
     case services(Informer.Call)
@@ -20,15 +20,15 @@ struct KubeProxyWork: Sendable {
     static let eventRetry: UInt8 = 6
   }
 
-  // In boxes, so that what a step leaves as it is copies of the world share.
+  // Boxed, so that copies of the world share the fields that a step does not change.
   @Shared private(set) var config: KubeProxy.Config
-  /// The node's rules as of the last sync. They outlive the process: hand them to the next one.
+  /// The node's rules as of the last sync. They outlive the process: pass them to the next one.
   private(set) var rules: RuleTable
   @Shared private(set) var client: APIClient<Call>
   @Shared private(set) var events: EventSeriesBroadcaster
   @Shared private(set) var services: Informer
   @Shared private(set) var slices: Informer
-  /// The slices by service, kept as they come.
+  /// EndpointSlices indexed by service, updated on each watch event.
   private(set) var slicesOf = PersistentMap<ObjectKey, PersistentMap<String, APIObject>>()
   private var dirty = LookupSet<ObjectKey>()
   private(set) var dirtyOrder: [ObjectKey] = []
@@ -36,7 +36,7 @@ struct KubeProxyWork: Sendable {
   private var lastSync: Tick?
   private var syncs: UInt64 = 0
 
-  /// `rules` are what the kernel still holds from a process before this one.
+  /// `rules` are the rules that the previous process left in the kernel.
   init(config: KubeProxy.Config, rules: RuleTable? = nil) {
     self.config = config
     self.rules = rules ?? RuleTable(nodeName: config.nodeName)
@@ -75,7 +75,7 @@ struct KubeProxyWork: Sendable {
           call, response, now: now, seed: config.seed)
         servicesChanged(deltas, now, &effects)
         follow(next, isServices: true, now, &effects)
-        // The first sync needs both lists, even where they are empty.
+        // The first sync needs both lists, even if they are empty.
         scheduleSync(now, &effects)
       case .slices(let call):
         let (deltas, next) = _slices.wrappedValue.answered(
@@ -158,7 +158,7 @@ struct KubeProxyWork: Sendable {
 
   // MARK: Events
 
-  /// The one thing a proxy tells people.
+  /// Records `Starting`, the only Event that kube-proxy emits.
   private mutating func sayStarting(at time: HostTime, _ effects: inout Effects) {
     var target = TargetReference()
     target.kind = "Node"
@@ -222,7 +222,8 @@ struct KubeProxyWork: Sendable {
 
   // MARK: Syncs
 
-  /// At once, or when the minimum since the last sync is over (`BoundedFrequencyRunner`).
+  /// Syncs now, or once the minimum interval since the last sync has passed
+  /// (`BoundedFrequencyRunner`).
   private mutating func scheduleSync(_ now: Tick, _ effects: inout Effects) {
     guard !isSyncArmed, services.hasSynced, slices.hasSynced else { return }
     guard lastSync == nil || !dirtyOrder.isEmpty else { return }
@@ -236,7 +237,7 @@ struct KubeProxyWork: Sendable {
   private mutating func sync(_ now: Tick, _ effects: inout Effects) {
     guard lastSync == nil || !dirtyOrder.isEmpty else { return }
     if lastSync == nil {
-      // Rules of services that went away while no proxy ran.
+      // Also remove the rules of services that were deleted while no proxy was running.
       for key in rules.services.keys { mark(key) }
     }
     let changed = dirtyOrder
@@ -252,7 +253,7 @@ struct KubeProxyWork: Sendable {
         .syncedRules(services: rules.services.count, endpoints: rules.endpointCount)))
   }
 
-  /// Services without a cluster address of their own have no rules.
+  /// Services without a cluster IP have no rules.
   private func wantedRules(_ key: ObjectKey) -> ServiceRules? {
     guard let object = services.store[key], let spec = object.service?.spec,
       spec.type != "ExternalName", !spec.clusterIP.isEmpty, spec.clusterIP != "None"

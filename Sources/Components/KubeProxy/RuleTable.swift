@@ -2,7 +2,7 @@ import Basics
 import KubeAPI
 import PersistentCollections
 
-/// Where packets can be sent: an address and a port of one protocol.
+/// A destination for packets: IP address, port and protocol.
 public struct Frontend: Hashable, Comparable, Sendable, Digestible {
   public var ip: String
   public var port: Int32
@@ -36,7 +36,7 @@ public struct Backend: Hashable, Sendable {
   public var ip: String
   public var port: Int32
   public var nodeName: String
-  /// The pod, where the endpoint names one.
+  /// The pod, if the endpoint names one.
   public var target: ObjectKey?
 
   public init(ip: String, port: Int32, nodeName: String = "", target: ObjectKey? = nil) {
@@ -47,19 +47,20 @@ public struct Backend: Hashable, Sendable {
   }
 }
 
-/// The rules of one service as of the last sync: the objects themselves, shared with every cache
-/// that holds them. Who the backends are is worked out when somebody asks, so that 1,000 proxies
-/// can take over a change of 100 endpoints without copying them 1,000 times.
+/// The rules of one service as of the last sync, stored as references to the API objects. Backends
+/// are computed on demand, so that 1,000 proxies can apply a change to 100 endpoints without
+/// copying them 1,000 times.
 public struct ServiceRules: Sendable {
   public var service: APIObject
   public var slices: [APIObject]
-  /// Endpoints that take traffic.
+  /// The number of endpoints that receive traffic.
   public var endpointCount: Int
 }
 
-/// The kernel's rules of one node: what kube-proxy wrote, and what stays while it is away.
+/// The rules that kube-proxy wrote to one node's kernel. They stay in effect while kube-proxy is
+/// down.
 public struct RuleTable: Sendable {
-  /// What a service port is reached at.
+  /// The kind of address through which a service port is reached.
   enum Scope: UInt8, Sendable { case cluster, node, external }
   struct Entry: Sendable {
     var service: ObjectKey
@@ -69,21 +70,21 @@ public struct RuleTable: Sendable {
 
   public internal(set) var services = PersistentMap<ObjectKey, ServiceRules>()
   var frontends = PersistentMap<Frontend, Entry>()
-  /// Node ports answer on every address of the node.
+  /// Node ports are open on every address of the node.
   var nodePorts = PersistentMap<Frontend, Entry>()
   public internal(set) var endpointCount = 0
   public let nodeName: String
 
   public init(nodeName: String) { self.nodeName = nodeName }
 
-  /// Replaces the rules of one service; nil takes them away.
+  /// Replaces the rules of one service; nil removes them.
   mutating func set(_ key: ObjectKey, _ rules: ServiceRules?) {
     let old = services[key]
     endpointCount += (rules?.endpointCount ?? 0) - (old?.endpointCount ?? 0)
     services[key] = rules
     let before = old?.service
     let after = rules?.service
-    // The frontends hang on the service alone.
+    // Frontends depend only on the Service object.
     if let before, let after, before === after { return }
     if let spec = before?.service.map({ ($0.spec, $0.status) }) {
       each(spec.0, spec.1) { table, frontend, _, _ in
@@ -124,8 +125,8 @@ public struct RuleTable: Sendable {
     }
   }
 
-  /// The backends that `frontend` leads to, in the order of their rules; nil where no service has
-  /// it. `isNodeAddress` says that the address is one of this node's own, where node ports answer.
+  /// The backends of `frontend`, in rule order; nil if no service has that frontend.
+  /// `isNodeAddress` means that the address belongs to this node, so node ports apply.
   public func backends(of frontend: Frontend, isNodeAddress: Bool = false) -> [Backend]? {
     let port = Frontend(ip: "", port: frontend.port, protocolName: frontend.protocolName)
     guard let entry = frontends[frontend] ?? (isNodeAddress ? nodePorts[port] : nil),
@@ -137,27 +138,27 @@ public struct RuleTable: Sendable {
       .backends(onlyOn: policy == "Local" ? nodeName : nil)
   }
 
-  /// The chance of rule `index` of `count` to take a packet that the rules before it let pass:
-  /// 1/(n − i), so that each backend gets the same share (`iptables/proxier.go`).
+  /// The probability that rule `index` of `count` matches a packet that no earlier rule matched:
+  /// 1/(n − i), so that each backend gets an equal share (`iptables/proxier.go`).
   public static func probability(ofRule index: Int, of count: Int) -> Ratio {
     precondition(index >= 0 && index < count, "rule \(index) of \(count)")
     return Ratio(1, UInt64(count - index))
   }
 
-  /// Where a new connection to `frontend` goes; nil where no service has it, or it has no
-  /// endpoints and the packet is rejected.
+  /// Picks the backend for a new connection to `frontend`. Nil if no service has that frontend, or
+  /// if it has no endpoints and the packet is rejected.
   public func route(
     to frontend: Frontend, isNodeAddress: Bool = false, using prng: inout PRNG
   ) -> Backend? {
     guard let list = backends(of: frontend, isNodeAddress: isNodeAddress), !list.isEmpty else {
       return nil
     }
-    // Rule after rule, each with its chance, gives every backend the same; so does one draw.
+    // The chain of rules gives every backend an equal share, so one uniform draw is equivalent.
     return list[prng.index(below: list.count)]
   }
 }
 
-/// Which endpoints of a service's slices take traffic (`proxy/topology.go`).
+/// Selects the endpoints of a service that receive traffic (`proxy/topology.go`).
 package struct EndpointChoice {
   private let slices: [EndpointSlice]
   private let portName: String
@@ -167,7 +168,7 @@ package struct EndpointChoice {
     self.portName = portName
   }
 
-  /// The ready ones; where there are none, those that still serve while they terminate.
+  /// The ready endpoints or, if there are none, those that are terminating but still serving.
   package func backends(onlyOn node: String?) -> [Backend] {
     let ready = list(onlyOn: node) { $0.ready ?? true }
     return ready.isEmpty
@@ -188,8 +189,8 @@ package struct EndpointChoice {
     return backends
   }
 
-  /// How many endpoints of these slices take traffic at one of the service's ports. Pods that lack a
-  /// named `targetPort` stand in slices without that port.
+  /// Counts the endpoints that receive traffic on any of the service's ports. Pods that lack a
+  /// named `targetPort` are listed in slices without that port.
   static func count(_ slices: [APIObject], at ports: [ServicePort]) -> Int {
     var ready = 0
     var terminating = 0
@@ -210,7 +211,7 @@ package struct EndpointChoice {
 }
 
 extension EndpointSlice {
-  /// Where its endpoints listen for the service's port of this name; nil where they don't.
+  /// The endpoints' port number for the named service port; nil if the slice lacks that port.
   fileprivate func port(named name: String) -> Int32? {
     ports.first { ($0.name ?? "") == name }?.port
   }

@@ -2,9 +2,9 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-// What the scheduler waits for, read off its state: nothing here changes anything.
+// Read-only descriptions of the scheduler's pending timers and deadlines.
 extension SchedulerProcess {
-  /// What a timer in line for this process is for; nil where it ignores it when it comes.
+  /// Describes a pending timer; nil if the scheduler will ignore it when it fires.
   public func purpose(of timer: TimerID) -> Deadline? {
     switch timer.tag {
     case TimerTag.client: return client.purpose(of: timer)
@@ -19,7 +19,7 @@ extension SchedulerProcess {
         .backoff, "lists or watches \(informers[index].kind.plural) again after its back-off")
     case TimerTag.election:
       return elector.retryPurpose
-    // The pods that back off are told one by one by `deadlines`.
+    // `deadlines` lists the pods in back-off individually.
     case TimerTag.renewDeadline, TimerTag.backoff: return nil
     case TimerTag.cycle:
       guard isLeading, queue.hasNext else { return nil }
@@ -52,8 +52,8 @@ extension SchedulerProcess {
     }
   }
 
-  /// The times kept in mind: the lease, pods that back off, and pods that are tried again after
-  /// five minutes whatever happens; the first `limit` of each.
+  /// The deadlines of the lease, of pods in back-off, and of unschedulable pods that are retried
+  /// after five minutes. Lists at most `limit` pods per queue.
   public func deadlines(limit: Int = 100) -> [Deadline] {
     var all = elector.deadline.map { [$0] } ?? []
     guard isLeading else { return all }
@@ -80,7 +80,7 @@ extension SchedulerProcess {
 }
 
 extension SchedulerProcess {
-  /// What its informers hold of an object; nil where none of them watches its kind.
+  /// The informer cache's entry for an object; nil if no informer watches its kind.
   public func cached(_ reference: ObjectReference) -> CachedObject? {
     informers.first { $0.kind == reference.kind }.flatMap { $0.cached(reference) }
   }

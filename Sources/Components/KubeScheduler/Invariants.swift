@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// A broken promise of the scheduler's state, in words.
+/// Describes a violated invariant of the scheduler's state.
 public struct SchedulerInvariantViolation: Error, Equatable, Sendable {
   public var message: String
 }
@@ -18,7 +18,7 @@ extension SchedulerProcess {
 }
 
 extension SchedulerCache {
-  /// The sums of every node are those of its pods, and every pod is in its class.
+  /// Checks that each node's totals match its pods, and that every pod is in its class.
   func checkInvariants() throws(SchedulerInvariantViolation) {
     var total = 0
     var lowest: Int32?
@@ -61,7 +61,8 @@ extension SchedulerCache {
 }
 
 extension SchedulingQueue {
-  /// Every pod is in exactly the place it says, and gated pods are not in line.
+  /// Checks that each pod is in the queue that its `place` names, and that gated pods are only in
+  /// the unschedulable pool.
   func checkInvariants() throws(SchedulerInvariantViolation) {
     let listed = activeCount + backoffCount + unschedulableCount
     if listed != count { throw .init(message: "\(count) pods wait, \(listed) are in line") }

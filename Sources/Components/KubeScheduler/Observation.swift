@@ -2,33 +2,34 @@ import Basics
 import KubeAPI
 
 extension SchedulerProcess {
-  /// What there is to see of the scheduler, in plain values.
+  /// A snapshot of the scheduler for display.
   public struct Observation: Sendable {
     public struct Waiting: Sendable, Equatable {
       public var pod: ObjectKey
       public var priority: Int32
       public var attempts: Int
-      /// Since when it waits.
+      /// When the pod entered the queue.
       public var since: Tick
       /// When its back-off ends.
       public var until: Tick?
-      /// The plugins that refused it last, that of the most nodes first.
+      /// The plugins that rejected the last attempt, starting with the one that rejected the most
+      /// nodes.
       public var rejectors: [Plugin]
-      /// The plugin that keeps it out, as SchedulingGates.
+      /// The PreEnqueue plugin that gates the pod, such as SchedulingGates.
       public var gate: Plugin?
     }
     public var isLeader = false
     public var leader = ""
     public var hasSynced = false
     public var nodeCount = 0
-    /// Pods with a node, those on their way there included.
+    /// The number of pods with a node, including assumed pods.
     public var podCount = 0
     public var activeCount = 0
     public var backoffCount = 0
     public var unschedulableCount = 0
-    /// Requests for bindings that are not answered yet.
+    /// The number of binding requests in flight.
     public var bindingCount = 0
-    /// Requests held back by the client's limit.
+    /// The number of requests delayed by the client's rate limit.
     public var heldBack = 0
     public var boundCount = 0
     public var failedCount = 0
@@ -36,14 +37,14 @@ extension SchedulerProcess {
     public var backoff: [Waiting] = []
     public var unschedulable: [Waiting] = []
     public var lastDecisionAt: Tick?
-    /// The last cycle in full.
+    /// The full result of the last cycle.
     public var lastDecision: Decision?
   }
 
-  /// A look at the scheduler, with the first `limit` pods of each queue.
+  /// Takes a snapshot of the scheduler, with the first `limit` pods of each queue.
   ///
-  /// - Parameter earlier: a look at this scheduler, whose table of all nodes serves again where it is
-  ///   of the same cycle.
+  /// - Parameter earlier: a previous snapshot, whose node table is reused if no cycle has run
+  ///   since.
   public func observe(limit: Int = 20, after earlier: Observation? = nil) -> Observation {
     var view = Observation()
     view.isLeader = isLeading
@@ -90,8 +91,8 @@ extension SchedulerProcess {
     return decision
   }
 
-  /// What a scheduling cycle for this pod would say now of every node, on the scheduler's own
-  /// cache; nil where it knows no such pod or the pod has a node. Changes nothing.
+  /// Dry-runs a scheduling cycle for this pod against the scheduler's cache. Nil if the pod is
+  /// unknown or already has a node.
   public func verdicts(for key: ObjectKey) -> Decision? {
     guard let pod = informers[InformerIndex.pods].store[key]?.pod, pod.spec.nodeName.isEmpty else {
       return nil
@@ -108,7 +109,7 @@ extension SchedulerProcess {
     return decision
   }
 
-  /// A pod in the queue: where and why.
+  /// The queue status of a waiting pod.
   public func waiting(_ uid: UID) -> Observation.Waiting? {
     queue[uid].map(Observation.Waiting.init)
   }

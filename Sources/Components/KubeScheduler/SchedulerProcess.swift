@@ -6,19 +6,19 @@ import PersistentCollections
 /// kube-scheduler as a process: informers, leader election, the queue, and a loop that takes one
 /// pod after another and binds it to a node.
 public struct SchedulerProcess: Sendable {
-  /// The user by whose name it asks.
+  /// The user name for its API requests.
   public static let user = "system:kube-scheduler"
   public static let schedulerName = "default-scheduler"
 
   public struct Config: Sendable {
-    /// Host name and a UUID, as the lease shows the holder.
+    /// The lease's holder identity: the host name and a UUID.
     public var identity: String
-    /// How long one scheduling cycle keeps the loop busy. The real one needs about a millisecond;
-    /// 0 schedules everything that waits in one step.
+    /// How long one scheduling cycle keeps the loop busy. The real scheduler needs about a
+    /// millisecond. With 0, all pending pods are scheduled in one step.
     public var cycleTime = Span.milliseconds(1)
     /// `percentageOfNodesToScore`; 0 adapts to the size of the cluster.
     public var percentageOfNodesToScore = 0
-    /// The client's limits (`pkg/scheduler/apis/config/v1/defaults.go`).
+    /// The client's rate limits (`pkg/scheduler/apis/config/v1/defaults.go`).
     public var qps = 50
     public var burst = 100
     /// `leaderElect`.
@@ -29,17 +29,17 @@ public struct SchedulerProcess: Sendable {
     public init(identity: String) { self.identity = identity }
   }
 
-  /// What a request was for.
+  /// The purpose of an API request.
   enum Call: Sendable {
     case inform(Int, Informer.Call)
     case elect(LeaderElector.Call)
     case bind(UID)
     case bindVolume(UInt64)
-    // In a box: it is large, and most requests are none.
+    // Boxed, because the payload is large and this case is rare.
     indirect case setStatus(StatusPatch)
     case recordEvent(UInt64)
     case recordLeadership
-    /// The second step of a preemption, after the victim's condition.
+    /// The second step of a preemption, after the victim's condition is set.
     case deleteVictim(Victim)
   }
 
@@ -61,13 +61,13 @@ public struct SchedulerProcess: Sendable {
     static let volumes: UInt8 = 14
   }
 
-  /// A pod on its way to a node.
+  /// A pod whose binding is in progress.
   struct Binding: Sendable {
     var pod: QueuedPod
     var node: String
   }
 
-  /// What became of the last pod that was tried; the tables are those of the algorithm.
+  /// The outcome of the last scheduling attempt. The algorithm holds its tables.
   struct LastCycle: Sendable {
     var pod: PodInfo
     var node: String?
@@ -77,15 +77,15 @@ public struct SchedulerProcess: Sendable {
   }
 
   public let config: Config
-  /// What its luck is drawn from, each pod's too.
+  /// The seed of all random choices, including those for each pod.
   let seed: UInt64
-  // Separate clients, each with its own limit, as kube-scheduler makes them.
+  // Separate clients, each with its own rate limit, as in kube-scheduler.
   var client: APIClient<Call>
   var eventClient: APIClient<Call>
   var electionClient: APIClient<Call>
   var informers: [Informer]
   var elector: LeaderElector
-  /// What it says of pods, by the newer API, and of its leadership, by the older.
+  /// Pod Events use `events.k8s.io/v1`; leader election Events use the core API.
   var events: EventSeriesBroadcaster
   var leadershipEvents = EventBroadcaster(component: SchedulerProcess.schedulerName)
   var cache = SchedulerCache()
@@ -95,7 +95,7 @@ public struct SchedulerProcess: Sendable {
   var lastNewPod: PodInfo?
   var algorithm = SchedulingAlgorithm()
   var bindings = LookupTable<UID, Binding>()
-  /// By the number of their timer.
+  /// Keyed by timer number.
   var volumeWaits: PersistentMap<UInt64, VolumeWait> = PersistentMap()
   var volumeWaitCount: UInt64 = 0
   /// The non-essential built-in kinds that have had objects. The owner only appends to it.
@@ -103,16 +103,16 @@ public struct SchedulerProcess: Sendable {
   var kindsSeen: Int = 0
   /// Scheduling pauses for a late informer's first list, which a real scheduler would have had.
   var isAwaitingLists: Bool = false
-  /// Victims on their way out, by preemptor, in the order of the preemptions.
+  /// The preemptions in progress, oldest first.
   var preemptions: [Preemption] = []
-  /// Changes of statuses that are sent again in a moment, by the number of their timer.
+  /// Status patches waiting for a retry, keyed by timer number.
   var heldPatches = LookupTable<UInt64, StatusPatch>()
   var heldPatchCount: UInt64 = 0
   var lastCycle: LastCycle?
   /// Whether it has won the election, as far as it knows.
   public internal(set) var isLeading = false
   var hasBegunElection = false
-  /// Since when it leads, and schedules.
+  /// When it became leader and started scheduling.
   var loopBeganAt = Tick.zero
   var busyUntil = Tick.zero
   var isCycleArmed = false
@@ -121,7 +121,7 @@ public struct SchedulerProcess: Sendable {
   var boundCount = 0
   var failedCount = 0
 
-  /// - Parameter seed: what its luck is drawn from.
+  /// - Parameter seed: the seed of all random choices.
   public init(_ config: Config, seed: UInt64) {
     self.config = config
     self.seed = seed
@@ -142,7 +142,7 @@ public struct SchedulerProcess: Sendable {
         leaseName: "kube-scheduler", identity: config.identity, timing: config.election))
   }
 
-  /// Lets the cache of a kind take over the storage of an API server's objects.
+  /// Makes the informer cache for `kind` share storage with an API server's objects.
   public mutating func share<Key: Comparable & Sendable>(
     _ kind: ResourceKind, with objects: PersistentMap<Key, APIObject>
   ) {
@@ -151,7 +151,7 @@ public struct SchedulerProcess: Sendable {
     }
   }
 
-  /// The process's one door.
+  /// Handles one event.
   public mutating func step(
     _ event: ClientEvent, at time: HostTime, into effects: inout Effects
   ) {

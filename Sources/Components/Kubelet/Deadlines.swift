@@ -2,7 +2,7 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-// What a kubelet and its container runtime wait for, read off their states.
+// Read-only descriptions of the pending timers of a kubelet and its container runtime.
 
 extension KubeletWork {
   func purpose(of timer: TimerID, _ heartbeat: Heartbeat) -> Deadline? {
@@ -174,7 +174,7 @@ extension KubeletWork {
 }
 
 extension ContainerRuntime {
-  /// What a timer in line for this runtime is for; nil where it ignores it when it comes.
+  /// Describes a pending timer; nil if the runtime will ignore it when it fires.
   public func purpose(of timer: TimerID) -> Deadline? {
     if timer.tag == Self.podTimer { return purpose(ofPodTimer: timer.payload) }
     if timer.tag == Self.operationTimer {
@@ -249,8 +249,8 @@ extension KubeletWork {
     case .node where reference.key.name == config.nodeName: nodes.cached(reference)
     case .pod:
       pods.cached(reference).flatMap { cached in
-        // Asked of thousands of kubelets, most of which know nothing of it: `forEach` is the way
-        // through the map that allocates nothing.
+        // This runs for thousands of kubelets, most of which do not have the pod. `forEach`
+        // iterates the map without allocating.
         cached.object == nil
           && workers.forEach { _, worker in worker.wrappedValue.key != reference.key }
           ? nil : cached

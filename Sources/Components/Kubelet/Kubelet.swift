@@ -2,22 +2,18 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// The kubelet of one node: registers it and keeps its lease and status fresh, runs the pods bound
-/// to it through the container runtime, and tells the API how they do.
+/// The kubelet of one node. It registers the node, renews its lease, updates its status, runs its
+/// pods through the container runtime and reports their status.
 ///
-/// A kubelet without work costs a timer each 10 s, for its lease. Four of the real one's loops are
-/// driven by events here, with the same outcome at the same time:
-/// - The node's status is computed each 10 s. Here computations that can't find anything new are left
-///   out.
-/// - The generic PLEG lists all containers each second. Here the runtime says what changed, and the
-///   kubelet looks at it at the next of these seconds.
-/// - The runtime is asked for its status each 5 s. Here the kubelet is told when it falls silent, and
-///   asks from then on.
-/// - Each pod is synced again after 60 to 90 s. In this model nothing can have changed unseen, so
-///   that sync, which would do nothing, is left out.
+/// An idle kubelet costs one lease timer every 10 s. Four polling loops of the real kubelet are
+/// event-driven here, with the same results and timing:
+/// - Node status, computed every 10 s: computations that cannot find a change are skipped.
+/// - The generic PLEG's relist, every second: the runtime reports changes for the next relist.
+/// - The runtime status check, every 5 s: polling starts only when the runtime stops responding.
+/// - The pod resync, every 60 to 90 s: omitted, because no change goes unnoticed in this model.
 ///
-/// Its heartbeat lies in a box, and behind it in others all the rest: in a cluster at rest nothing but
-/// heartbeats changes, and copies of the world share what does not.
+/// In an idle cluster only heartbeats change. The rest of the state is boxed separately from the
+/// heartbeat, so that copies of the world can keep sharing it.
 public struct Kubelet: Sendable {
   @Shared var heartbeat: Heartbeat
   var work: KubeletWork { _read { yield heartbeat.work } }
@@ -28,8 +24,8 @@ public struct Kubelet: Sendable {
       work: Shared(wrappedValue: KubeletWork(config: config)))
   }
 
-  /// The one door. `runtime` gets the calls to send to the container runtime, in order. False where
-  /// nothing but the heartbeat went on.
+  /// Handles one event, and appends the calls for the container runtime to `runtime`, in order.
+  /// Returns false if only the heartbeat changed.
   @discardableResult
   public mutating func step(
     _ event: KubeletEvent, at time: HostTime, into effects: inout Effects,
@@ -54,23 +50,23 @@ public struct Kubelet: Sendable {
     return !isDone
   }
 
-  /// The work is looked at where it lies: whoever changes it copies it first.
+  /// Tries the heartbeat fast path. It reads `KubeletWork` in place, to avoid a copy.
   private static func keepsBeating(_ event: KubeletEvent, _ step: inout Step) -> Bool {
     step.heartbeat.workBox.withPointer { step.keepsBeating(event, $0) }
   }
 
-  /// What the kubelet was started with.
   public var config: KubeletConfig { work.config }
   /// When the lease was last renewed, on the host's monotonic clock.
   public var leaseRenewedAt: Tick? { heartbeat.leaseRenewedAt }
-  /// The timer for the refresh of the first of the pods' tokens; nil while none waits for it.
+  /// The timer for the next service account token refresh; nil if no refresh is scheduled.
   public var tokens: TimerID? { heartbeat.workBox.withPointer { $0.pointee.tokens } }
 
-  /// What a timer in line for this kubelet is for; nil where it ignores it when it comes.
+  /// Describes a pending timer; nil if the kubelet will ignore it when it fires.
   public func purpose(of timer: TimerID) -> Deadline? { work.purpose(of: timer, heartbeat) }
 
-  /// The topic of a routine timer that every kubelet has in line all the time; nil for any other.
-  /// Needs no look at the kubelet, if it is the same that armed it.
+  /// The topic of a routine timer that every kubelet always has pending; nil for any other timer.
+  /// It reads no state, so it is only valid if the kubelet has not restarted since it armed the
+  /// timer.
   public static func standingTopic(of timer: TimerID) -> Deadline.Topic? {
     switch timer.tag {
     case KubeletWork.Timer.lease: .heartbeat
@@ -79,34 +75,34 @@ public struct Kubelet: Sendable {
     }
   }
 
-  /// Whether the timer ends a rest from computing the node's status: routine, and known without the
-  /// closer look that `purpose(of:)` takes.
+  /// Whether the timer resumes the periodic node status computation. This check is cheaper than
+  /// `purpose(of:)`.
   public func isStatusWake(_ timer: TimerID) -> Bool {
     timer.tag == KubeletWork.Timer.statusWake && heartbeat.seldom.isWoken
   }
 
-  /// Whether it is a timer for the refresh of tokens, of which `tokens` is the one that counts.
+  /// Whether this is a token refresh timer. All but the one in `tokens` are obsolete.
   public static func isTokenTimer(_ timer: TimerID) -> Bool {
     timer.tag == KubeletWork.Timer.tokens
   }
 
-  /// What this kubelet knows of an object; nil for kinds it does not watch, and for pods and nodes
-  /// that are not its own.
+  /// The kubelet's cached copy of an object; nil for kinds it does not watch, and for other nodes
+  /// and their pods.
   public func cached(_ reference: ObjectReference) -> CachedObject? {
     work.cached(reference)?.after(
       reference.kind == .pod ? heartbeat.podsBookmark : heartbeat.nodeBookmark)
   }
 
-  /// The pods in the order they came, with their containers.
+  /// A snapshot for display, with the pods in order of arrival.
   public func view(at now: Tick) -> KubeletView { work.view(at: now, heartbeat) }
 
-  /// Until when the spam filter swallows what this kubelet says about an object; nil where it lets
-  /// it pass.
+  /// When the spam filter stops dropping this kubelet's Events about an object; nil if it is not
+  /// dropping them.
   public func eventsHeldUntil(about object: APIObject, at now: Tick) -> Tick? {
     work.events.heldUntil(about: object, at: now)
   }
 
-  /// How many Events it has not got rid of, and how often it tried the first of them in vain.
+  /// The number of undelivered Events, and the failed attempts to send the first of them.
   public var heldEvents: (count: Int, failures: Int) {
     (work.events.count, work.events.failures)
   }
@@ -120,7 +116,7 @@ extension Kubelet: Digestible {
   }
 }
 
-/// One call of `Kubelet.step`: its time and its effects, and the heartbeat that it may move on.
+/// The context of one `Kubelet.step` call: the time, the effects and the mutable heartbeat.
 struct Step: Sendable {
   let time: HostTime
   @Shared var heartbeat: Heartbeat

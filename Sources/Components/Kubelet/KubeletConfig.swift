@@ -2,7 +2,7 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// How a kubelet is started: `KubeletConfiguration` with its defaults, and its host.
+/// A kubelet's settings: `KubeletConfiguration` with its defaults, and the properties of its host.
 public struct KubeletConfig: Sendable {
   public var nodeName: String
   public var seed: UInt64
@@ -12,25 +12,25 @@ public struct KubeletConfig: Sendable {
     "cpu": Quantity(4), "memory": Quantity(16 << 30, format: .binarySI),
     "ephemeral-storage": Quantity(100 << 30, format: .binarySI),
   ]
-  /// `--node-labels`. Zone and region are the cloud's to set.
+  /// `--node-labels`. The cloud provider sets zone and region.
   public var labels = StringMap()
   /// `--register-with-taints`.
   public var registerWithTaints: [Taint] = []
-  /// `--cloud-provider=external`: the node comes with the uninitialized taint and without
-  /// addresses of the kubelet's own finding.
+  /// `--cloud-provider=external`: the node registers with the uninitialized taint, and the kubelet
+  /// does not detect its addresses.
   public var isCloudProviderExternal = false
-  /// `--pod-cidr`; where empty, the node object says it.
+  /// `--pod-cidr`. If empty, the Node object's value is used.
   public var podCIDR = ""
   public var version = "v1.36.2"
-  /// Which power-on of the host this is: what the kernel makes its boot ID of.
+  /// Counts the host's boots. The boot ID is derived from it.
   public var bootNumber: UInt64 = 1
 
   public var maxPods: Int64 = 110
   public var nodeStatusUpdateFrequency = Span.seconds(10)
   public var nodeStatusReportFrequency = Span.minutes(5)
   public var nodeLeaseDurationSeconds: Int32 = 40
-  /// Whether computations of the status that can't find anything new are left out. False only to
-  /// compare: what the API server hears is the same.
+  /// Whether to skip node status computations that cannot find a change. Set to false only for
+  /// comparison: the API server receives the same requests either way.
   var restsBetweenReports = true
   public var kubeAPIQPS = 50
   public var kubeAPIBurst = 100
@@ -44,8 +44,8 @@ public struct KubeletConfig: Sendable {
     self.seed = seed
   }
 
-  /// Sets the flag `name` (`node-status-update-frequency`, …); false where there is no such flag
-  /// or the value is none of it.
+  /// Sets the flag `name` (`node-status-update-frequency`, …). Returns false if the flag is unknown
+  /// or the value is invalid.
   public mutating func set(flag name: String, to value: String) -> Bool {
     switch name {
     case "max-pods":
@@ -79,7 +79,7 @@ public struct KubeletConfig: Sendable {
   /// `leaseDuration` × 0.25 (`nodeLeaseRenewIntervalFraction`).
   var leaseRenewInterval: Span { .seconds(Int(nodeLeaseDurationSeconds)) / 4 }
 
-  /// Everything of the host.
+  /// `capacity` plus the `pods` limit.
   var fullCapacity: ResourceList {
     var list = capacity
     list["pods"] = Quantity(maxPods)

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// What a kubelet shows a dashboard.
+/// A snapshot of a kubelet for the dashboard.
 public struct KubeletView: Sendable {
   public struct Container: Sendable {
     public var name: String
@@ -9,10 +9,10 @@ public struct KubeletView: Sendable {
     public var state: ContainerState
     public var isReady: Bool
     public var restartCount: Int32
-    /// The back-off a next failure is held to.
+    /// The restart back-off that applies to the next failure.
     public var backoff: Span
-    /// What its last failed probe has found: `HTTP probe failed with statuscode: 404`. Nil once it
-    /// passes. Where the last instance was killed for a failed liveness probe, what that one found.
+    /// The last probe failure, such as `HTTP probe failed with statuscode: 404`; nil once the probe
+    /// passes. If a liveness probe killed the previous instance, this is that probe's failure.
     public var probeProblem: String?
     /// Whether its last instance that ended was killed for a failed liveness probe.
     public var wasKilledByLiveness: Bool
@@ -49,7 +49,7 @@ public struct KubeletView: Sendable {
   public var problems: [String]
   public var leaseRenewedAt: Tick?
   public var statusReportedAt: Tick?
-  /// The pull under way and how many wait behind it.
+  /// The image being pulled, and the number of queued pulls.
   public var pulling: String
   public var pullsWaiting: Int
   public var pods: [Pod]

@@ -3,21 +3,21 @@ import ControllerRuntime
 import KubeAPI
 import PersistentCollections
 
-/// What reaches a kubelet.
+/// An input to a kubelet.
 public enum KubeletEvent: Sendable {
   case client(ClientEvent)
   indirect case host(HostReport)
   indirect case call(KubeletCall)
   case runtime(CRIMessage)
-  /// The runtime's socket is gone: every call under way is lost.
+  /// The runtime's socket has closed, and all calls in flight are lost.
   case runtimeConnectionLost
-  /// The runtime does not answer any more, though its socket is there: calls wait.
+  /// The runtime has stopped responding but its socket is open, so calls hang.
   case runtimeSilent
 }
 
-/// All that a kubelet knows and does but its heartbeat.
+/// All of a kubelet's state and logic except its heartbeat.
 struct KubeletWork: Sendable {
-  /// What a request to the API is for.
+  /// The purpose of an API request.
   enum Call: Sendable {
     case pods(Informer.Call)
     case node(Informer.Call)
@@ -35,14 +35,14 @@ struct KubeletWork: Sendable {
     case event
   }
 
-  /// What a call of the runtime is for.
+  /// The purpose of a runtime call.
   enum RuntimeCall: Sendable {
     case worker(UInt64)
-    /// One of the containers a worker kills, by its place in the pod.
+    /// Kills one of a worker's containers, identified by its index in the pod.
     case kill(UInt64, Int)
     case pull
     case status, list, network
-    /// The containers of a pod that nobody knows.
+    /// Stops a container of an orphaned pod.
     case orphanContainer(SandboxID)
     case orphanSandbox(SandboxID)
     case hook(LifecycleHook.Kind, ContainerID)
@@ -50,10 +50,10 @@ struct KubeletWork: Sendable {
     case collect
   }
 
-  /// A call of the runtime under way.
+  /// A runtime call in flight.
   struct PendingRuntimeCall: Sendable {
     let purpose: RuntimeCall
-    /// When it fails for want of an answer; nil for one that may take as long as it does.
+    /// When the call times out; nil if it has no timeout.
     let deadline: Tick?
   }
 
@@ -87,16 +87,17 @@ struct KubeletWork: Sendable {
     static let refresh: UInt8 = 30
   }
 
-  /// What its luck is about: each matter has its own, whatever else happens at that moment.
+  /// Keys for random values. Each purpose has its own, so simultaneous events do not affect each
+  /// other.
   enum Purpose: UInt64 {
     case leaseRenewal = 1
     case nodeStatus, statusDelay, podSync, tokenRefresh
   }
 
-  // In boxes, so that what a step leaves as it is copies of the world share.
+  // Boxed, so that copies of the world share the fields that a step does not change.
   @Shared private(set) var config: KubeletConfig
-  /// Three clients with three limits, as the real one: everything, heartbeats (no limit), events.
-  /// The heartbeats' is the `Heartbeat`'s.
+  /// Like the real kubelet, this one has three separately rate-limited clients: general, Events and
+  /// heartbeats (unlimited). `Heartbeat` holds the last.
   @Shared var client: APIClient<Call>
   @Shared var eventClient: APIClient<Call>
   @Shared var events: EventBroadcaster
@@ -104,26 +105,26 @@ struct KubeletWork: Sendable {
   @Shared var nodes: Informer
   var startedAt = Tick.zero
 
-  /// The part of every pod's status that says where it is.
+  /// The host IP fields, shared by every pod's status.
   let hostIPs: Carried
 
   var node = NodeState()
   var components: ComponentState = ComponentState()
   @Shared var pressure: NodePressure = NodePressure()
 
-  /// Boxed: most are left alone while one is changed.
+  /// Boxed, so that changing one worker does not copy the others.
   var workers = PersistentMap<UInt64, Shared<PodWorker>>()
   var numbers = LookupTable<UID, UInt64>()
   var nextNumber: UInt64 = 1
-  /// Sums over the pods that count against the node.
+  /// The total requests of the pods that count against the node.
   @Shared var used = PodRequests()
   var usedPods: Int64 = 0
-  /// Pods to look at in the next second's relist.
+  /// The pods to inspect in the next relist.
   var relist: [(number: UInt64, cause: TraceID)] = []
   var isRelistArmed = false
   var isStatusBatchArmed = false
   var isRefreshArmed: Bool = false
-  /// Answers to API servers that have not been sent yet.
+  /// Responses to API servers that have not been sent yet.
   var replies: [(KubeletCall, KubeletResponse)] = []
 
   var runtimeCalls = LookupTable<UInt64, PendingRuntimeCall>()
@@ -136,9 +137,9 @@ struct KubeletWork: Sendable {
   var checkedImage: String?
   @Shared var pulls = PullQueue()
   @Shared var objects = ObjectCache()
-  /// When the first of the pods' tokens is to be refreshed.
+  /// When the next service account token refresh is due.
   var tokenWake: Tick?
-  /// The timer for that; nil while none waits to be refreshed.
+  /// The timer for `tokenWake`; nil if no refresh is scheduled.
   var tokens: TimerID?
   var tokenTimers: UInt64 = 0
 
@@ -163,7 +164,7 @@ struct KubeletWork: Sendable {
     Draws(config.wrappedValue.seed, purpose.rawValue, now.microseconds)
   }
 
-  /// The luck of one pod in such a matter.
+  /// Random values keyed by pod, purpose and the current time.
   func draws(_ purpose: Purpose, _ pod: UID, _ now: Tick) -> Draws {
     Draws(config.seed ^ pod.low, purpose.rawValue, now.microseconds)
   }
@@ -274,7 +275,7 @@ struct KubeletWork: Sendable {
     handle(lost.1.tag, .status(.transport("context deadline exceeded")), &step)
   }
 
-  /// The answer to a request; a lost one counts as a failure of the transport.
+  /// The error in a response; nil on success.
   func isFailure(_ response: APIResponse) -> APIStatus? {
     if case .status(let status) = response, status.code != 200 { return status }
     return nil
@@ -330,8 +331,8 @@ struct KubeletWork: Sendable {
     }
   }
 
-  /// Everything in flight is lost. Nothing that runs is touched: the kubelet goes on with what it
-  /// knows.
+  /// Fails all requests in flight. Running pods are unaffected, and the kubelet continues with its
+  /// cached state.
   mutating func disconnected(_ reason: String, _ step: inout Step) {
     let lost = client.takeLost() + step.heartbeat.client.takeLost() + eventClient.takeLost()
     for (_, pending) in lost {

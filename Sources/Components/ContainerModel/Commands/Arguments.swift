@@ -46,7 +46,7 @@ struct Arguments: Sendable {
     options.entries.allSatisfy { $0.key.count == 1 && $0.key.allSatisfy(letters.contains) }
   }
 
-  /// `5`, `0.5` or `2m`. Anything above a year is a year.
+  /// Parses `5`, `0.5` or `2m`. The result is capped at one year.
   static func duration(_ text: String?) -> Span? {
     guard let text, let last: Character = text.last else { return nil }
     let unit: Double? = ["s": 1, "m": 60, "h": 3600, "d": 86_400][last]

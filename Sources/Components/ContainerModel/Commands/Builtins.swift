@@ -83,7 +83,8 @@ extension Shell {
       }
     case "wait":
       let jobs: [Int] = container.processes.values.filter { $0.parent == process.id }.map(\.id)
-      // Without operands the status is zero, as for a process that does not exist.
+      // Without operands, `wait` returns 0. Waiting last for the nonexistent process 0 gives that
+      // status.
       let awaited: [Int] = rest.isEmpty ? jobs + [0] : rest.compactMap { Int($0) }
       push(.join(awaited, deadline: nil, isInterruptible: true))
     case "kill": return kill(rest)

@@ -115,7 +115,7 @@ extension Shell {
     return 0
   }
 
-  /// A program has run that may have created any file.
+  /// Marks the file listing as incomplete, after running a program that may have created any file.
   private mutating func forgetFiles() {
     switch session?.kind {
     case .main?, .hook?: files.markIncomplete()
@@ -123,7 +123,7 @@ extension Shell {
     }
   }
 
-  /// Takes an unknown program to succeed. It may also be the container's server.
+  /// Assumes that an unknown program succeeds. It may also be the container's server.
   mutating func runUnknown(_ subject: String) {
     assume(subject)
     writeUnknown(subject, to: process.streams[1])

@@ -47,7 +47,7 @@ final class ImageLibrary: Sendable {
   }
 }
 
-/// Well-known programs that the shell skips, by what they might have done.
+/// Well-known programs that the shell skips, grouped by their possible side effects.
 struct Utilities: Sendable {
   let harmless: [String]
   let installers: [String]
@@ -91,7 +91,7 @@ final class ImageProfile: Sendable {
   }
 }
 
-/// The program that an image is made for.
+/// An image's main program.
 final class ImageProgram: Sendable {
   let names: [String]
   let ports: [Int32]
@@ -145,7 +145,7 @@ extension JSONValue {
 }
 
 extension String {
-  /// Whether the name of an image, tag or program says in whole words that it does not exist.
+  /// Whether the name of an image, tag or program contains a marker word such as `nonexistent`.
   public var isMarkedAbsent: Bool {
     let words: [Substring] = split { !$0.isLetter }
     return words.indices.contains { start in

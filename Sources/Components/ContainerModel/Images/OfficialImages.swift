@@ -1,8 +1,9 @@
-/// Docker's official images that manifests name most, and what their tags look like: without a
-/// registry to ask, what does not exist is told by its spelling.
+/// The most common Docker official images and the forms of their tags. There is no registry to
+/// query, so missing images are recognized by their spelling.
 ///
-/// Names and words are those of `docker-library/official-images`; of the 114,869 tags that these
-/// images ever had there, `isTag` refuses five (`amazonlinux:with-sources`, `node:docs`).
+/// The names and words come from `docker-library/official-images`. Of the 114,869 tags that these
+/// images have had there, `isTag` rejects five (such as `amazonlinux:with-sources` and
+/// `node:docs`).
 public enum OfficialImages {
   private static let names = [
     "adminer", "almalinux", "alpine", "amazonlinux", "archlinux", "bash", "busybox", "cassandra",
@@ -13,10 +14,12 @@ public enum OfficialImages {
     "ruby", "sonarqube", "telegraf", "tomcat", "traefik", "ubuntu", "wordpress", "zookeeper",
   ]
 
-  /// One letter from `mongo`, and no mistake: an official image of old, and a fruit of sample shops.
+  /// Valid names that look like typos of `mongo`: a former official image, and a name used in
+  /// sample apps.
   private static let lookalikes = ["mango", "mono"]
 
-  /// What a tag without a number begins with: a channel, a variant or a base, or a release's name.
+  /// The words that a non-numeric tag can start with: a channel, variant, base image or release
+  /// name.
   private static let words = [
     "alpha", "beta", "current", "edge", "experimental", "innovation", "latest", "lts", "mainline",
     "oldoldstable", "oldstable", "production", "rawhide", "rc", "rolling", "stable", "testing",
@@ -38,28 +41,27 @@ public enum OfficialImages {
     "heisenbug",
   ]
 
-  /// Images whose versions are far below 50 and whose minor ones below 100, the highest being
-  /// `mysql:26`: nobody waits for `nginx:99`, nor for the `nginx:1.161` by which Kubernetes' guide
-  /// to Deployments shows a rollout that gets stuck.
+  /// Images whose major versions are far below 50 (the highest is `mysql:26`) and whose minor
+  /// versions are below 100. This rejects `nginx:99`, and the `nginx:1.161` that the Kubernetes
+  /// Deployment guide uses to show a stuck rollout.
   private static let lowNumbered = ["busybox", "httpd", "mysql", "nginx", "postgres", "redis"]
 
-  /// The `USER` of those that have one (`docker-library/repo-info`); the others start as root.
+  /// The `USER` of the images that set one (`docker-library/repo-info`). The others start as root.
   private static let users = [
     "adminer": "adminer", "elasticsearch": "1000", "haproxy": "haproxy", "kibana": "1000",
     "logstash": "1000", "memcached": "memcache", "sonarqube": "sonarqube",
   ]
 
-  /// Under whom the official image `name` starts; nil for images that are not known.
+  /// The user that the official image `name` starts as; nil for unknown images.
   public static func user(of name: String) -> String? { isKnown(name) ? users[name] ?? "0" : nil }
 
-  /// Whether `name` is an official image's with one typing error. Other names that are not known
-  /// may be somebody's own.
+  /// Whether `name` is one typo away from an official image. Other unknown names may be custom
+  /// images.
   public static func isMisspelt(_ name: String) -> Bool {
     if names.contains(name) || lookalikes.contains(name) { return false }
     return names.contains { isSlip(name, of: $0) }
   }
 
-  /// Whether it is the name of one of them.
   static func isKnown(_ name: String) -> Bool { names.contains(name) }
 
   /// Whether the image `name` can have this tag; images that are not known can have any.
@@ -87,8 +89,9 @@ public enum OfficialImages {
     return zip(numbers, [50, name == "nginx" ? 60 : 100]).contains { $0 >= $1 }
   }
 
-  /// Whether `typed` is `word` with two letters swapped, or with one letter more, less or other.
-  /// The latter makes other words of short ones (`node`, `code`) and counts from five letters on.
+  /// Whether `typed` is `word` with two adjacent letters swapped, or with one letter added, removed
+  /// or replaced. Words under five letters only match swaps, because other edits often give real
+  /// words (`node`, `code`).
   static func isSlip(_ typed: String, of word: String) -> Bool {
     if abs(typed.utf8.count - word.utf8.count) > 1 { return false }
     let (a, b) = (Array(typed.utf8), Array(word.utf8))

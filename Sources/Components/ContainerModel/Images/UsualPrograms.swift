@@ -1,19 +1,19 @@
-/// Programs that manifests name most. Without a file system to look into, what an image does not
-/// hold is told by its spelling, as in `OfficialImages`.
+/// The programs that manifests use most often. Image contents are not available, so missing
+/// programs are recognized by their spelling, as in `OfficialImages`.
 enum UsualPrograms {
   private static let names = [
     "bash", "cat", "curl", "echo", "java", "nginx", "node", "python", "python3", "sleep", "tail",
     "wget",
   ]
 
-  /// One letter from `python`, `python3` or `sleep`, or `cat` with two swapped, and no mistake.
+  /// Real programs that look like typos of `python`, `python3`, `sleep` or `cat`.
   private static let lookalikes = [
     "act", "bpython", "bpython3", "cython", "cython3", "ipython", "ipython3", "jython", "python2",
     "usleep",
   ]
 
-  /// Whether `program` is a usual one's name with one typing error, and the image an official one:
-  /// in somebody's own there may be such a program.
+  /// Whether `program` is one typo away from a common program. Applies only to official images,
+  /// because a custom image may really contain it.
   static func isMisspelt(_ program: String, in image: String) -> Bool {
     let parts = program.split(separator: "/")
     let folder = parts.dropLast().joined(separator: "/")

@@ -7,7 +7,7 @@ public enum BehaviorSource: Sendable, Equatable {
   case annotation
   case shell
   case profile(String)
-  /// With what is not simulated.
+  /// The container is assumed to be healthy. The value names the part that is not simulated.
   case assumed(String)
 
   public var text: String {
@@ -36,7 +36,7 @@ struct ContainerInstance: Sendable {
   var log: ContainerLog = ContainerLog()
 
   var processes: PersistentMap<Int, ShellProcess> = PersistentMap()
-  /// Recent exits that nobody has waited for.
+  /// Recent exits that no process has waited for.
   var exited: [(id: Int, status: Int32)] = []
   var pipes: PersistentMap<Int, Pipe> = PersistentMap()
   var sessions: PersistentMap<Int, Session> = PersistentMap()
@@ -56,7 +56,7 @@ struct ContainerInstance: Sendable {
   var probes: [ProbeState] = []
   var reported: ContainerReport = ContainerReport()
 
-  /// What the log has already said is not simulated.
+  /// The "not simulated" notices that have already been logged.
   var remarks: [String] = []
   var hasUnknownProgram: Bool = false
   var hasInstalledPackages: Bool = false

@@ -4,7 +4,7 @@ import KubeAPI
 extension ContainerSetup {
   static let defaultPath: String = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
-  /// What the manifest sets.
+  /// The variables that the manifest sets.
   private var declaredVariables: StringMap {
     var variables: StringMap = [
       "KUBERNETES_SERVICE_HOST": "10.96.0.1", "KUBERNETES_SERVICE_PORT": "443",
@@ -41,7 +41,7 @@ extension ContainerSetup {
     let words: [String] = expanded(spec.command + spec.args)
     guard spec.command.isEmpty else { return words }
     guard let image else {
-      // An entry point that is handed a shell or `sleep` runs it, if there is one at all.
+      // Assume that a shell or `sleep` in the arguments gets run, with or without an entry point.
       return ["sh", "bash", "sleep"].contains(words.first?.baseName) ? words : []
     }
     if words.isEmpty { return image.entrypoint + image.command }

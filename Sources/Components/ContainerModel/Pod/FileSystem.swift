@@ -74,7 +74,7 @@ struct Mount: Sendable {
   func inner(_ absolute: String) -> String { subPath + absolute.dropFirst(path.count) }
 }
 
-/// What one container sees. It exists only in memory, so no path can reach the host.
+/// One container's view of its files. It exists only in memory, so no path can reach the host.
 struct FileSystem {
   static let notFound: String = "No such file or directory"
 

@@ -10,7 +10,7 @@ public struct NetworkRequest: Sendable {
   public var hostHeader: String?
   var agent: String = "-"
 
-  /// What wget calls the downloaded file.
+  /// The name under which wget saves the download.
   var fileName: String { path?.last == "/" ? "index.html" : path?.baseName ?? "" }
 }
 
@@ -47,7 +47,7 @@ public struct NetworkResponse: Sendable {
   var address: String { addresses.first ?? "" }
 }
 
-/// What a server answers.
+/// A server's response.
 public struct Page: Sendable, Equatable {
   var status: Int
   /// Nil if it is not simulated.

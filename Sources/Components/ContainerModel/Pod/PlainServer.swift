@@ -1,6 +1,6 @@
 import KubeAPI
 
-// Most pods only run their image's server. They need no machine until someone looks inside.
+// Most pods only run their image's server. They need no `PodMachine` until they are inspected.
 extension ContainerSetup {
   /// Whether `PodMachine.restore` gives the same container as `start` would.
   public var isPlainServer: Bool {
@@ -21,7 +21,7 @@ extension ContainerSetup {
     return program.isSteady && program.requiredVariables == nil && program.portVariables.isEmpty
   }
 
-  /// The ports of a container without a machine; nil for any.
+  /// The ports of a container without a machine; nil means any port.
   public var plainPorts: [Int32]? {
     isPlainServer ? ImageLibrary.shared.profile(of: spec.image)?.program?.ports : nil
   }

@@ -130,7 +130,7 @@ public struct PodMachine: Sendable {
     probedVersion = -1
   }
 
-  /// Ends every container without telling anyone.
+  /// Ends every container without emitting any action.
   public mutating func losePower() {
     for container in containers { stop(container.id, at: .powerOn + (lastRun - Tick.zero)) }
     actions = []
@@ -176,7 +176,7 @@ public struct PodMachine: Sendable {
       at: time)
   }
 
-  /// Takes over new annotations, labels, ConfigMaps and Secrets. Environments do not change.
+  /// Applies new annotations, labels, ConfigMaps and Secrets. Environment variables do not change.
   public mutating func update(_ metadata: ObjectMeta, objects: [APIObject]) {
     for index in containers.indices where containers[index].isRunning {
       containers[index].setup.update(metadata, objects: objects)

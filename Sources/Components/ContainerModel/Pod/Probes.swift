@@ -19,7 +19,7 @@ public enum ProbeResult: Sendable, Equatable {
   case failure(String)
   /// The probe could not be made, which says nothing about the container.
   case error(String)
-  /// The command has not finished for the first time.
+  /// The command's first run has not finished yet.
   case pending
 }
 
@@ -28,7 +28,7 @@ struct ProbeState: Sendable {
   let probe: Probe
   let firstRun: Tick
   var result: ProbeResult = .pending
-  /// Set for a probe that has to be repeated, because more than the pod's own state decides it.
+  /// Set for a probe that has to be repeated, because its result depends on state outside the pod.
   var nextRun: Tick?
 
   init?(_ kind: ProbeKind, of container: Container, startedAt: Tick) {

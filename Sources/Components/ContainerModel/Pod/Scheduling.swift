@@ -133,7 +133,7 @@ extension PodMachine {
     switch session.kind {
     case .main: break
     case .exec(let token):
-      // The user must not take an assumed result for a real one.
+      // Fail, so that the user does not mistake an assumed result for a real one.
       if session.hasAssumed { output.exitCode = 126 }
       if hasTimedOut {
         output.stderr += "[orrery] exec is limited to \(Limits.execTime.brief)\n"
@@ -146,7 +146,8 @@ extension PodMachine {
     }
   }
 
-  /// An exit that rests on an assumption is not believed: the container stays up or succeeds.
+  /// Handles the main process's exit. If the exit depends on an assumed result, the container stays
+  /// up or succeeds instead.
   private mutating func endMain(_ session: Session, in index: Int, at time: HostTime) {
     let container: ContainerInstance = containers[index]
     let mayBeServer: Bool =

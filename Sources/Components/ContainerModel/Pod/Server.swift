@@ -7,7 +7,7 @@ struct Server: Sendable {
   enum Content: Sendable {
     case unknown
     case text(String)
-    /// What `nc -l` was given, perhaps with HTTP headers.
+    /// The input of `nc -l`, which may include HTTP headers.
     case raw(String)
     /// `isComplete` is false if the configuration may serve other paths.
     case files(root: String, isComplete: Bool)

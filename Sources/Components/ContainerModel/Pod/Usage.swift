@@ -2,7 +2,8 @@ import Basics
 import KubeAPI
 import PersistentCollections
 
-/// What a kubelet would find by probing and measuring a container. The default is a healthy, idle one.
+/// A container's probe results and resource usage. The default value describes a healthy, idle
+/// container.
 public struct ContainerReport: Sendable, Equatable {
   /// By the raw value of `ProbeKind`; empty if all succeed.
   fileprivate var results: [ProbeResult] = []

@@ -222,7 +222,7 @@ struct Parser {
     return true
   }
 
-  /// Cuts the document out of the lines that follow this one.
+  /// Extracts a here-document from the lines that follow this one.
   private mutating func hereDocument() throws -> Word? {
     let stripsTabs: Bool = take("-")
     skipBlanks()

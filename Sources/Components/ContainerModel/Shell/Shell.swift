@@ -97,7 +97,7 @@ struct Shell {
     "[orrery] not simulated: \(subject.prefix(200))\n"
   }
 
-  /// Tells whoever reads the output that something is not simulated.
+  /// Writes a notice that something is not simulated.
   mutating func remark(_ subject: String) {
     let line: String = Self.remarkLine(subject)
     if isUserCommand {

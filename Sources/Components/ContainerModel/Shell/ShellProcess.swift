@@ -33,7 +33,7 @@ struct ShellProcess: Sendable {
 
   var isInCondition: Bool { frames.contains { if case .condition = $0 { true } else { false } } }
 
-  /// When it next acts without being prompted.
+  /// When the process next wakes by itself.
   func wakeTime(after now: Tick) -> Tick? {
     switch frames.last {
     case .sleep(let end)?, .join(_, let end, _)?, .follow(_, _, let end)?: end

@@ -60,7 +60,7 @@ extension Shell {
     }
   }
 
-  /// Opens a file for writing, or reports why it cannot be, after `context`.
+  /// Opens a file for writing. On failure, prints the error prefixed with `context`.
   mutating func open(_ name: String, appends: Bool, context: String) -> Stream? {
     let path: String = resolve(name)
     switch path {
@@ -138,7 +138,7 @@ extension Shell {
     return true
   }
 
-  /// What is waiting on standard input, and whether that is all.
+  /// The pending text on standard input, and whether the input has ended.
   var input: (text: String, isComplete: Bool) {
     guard case .pipe(let id) = process.streams[0], let pipe: Pipe = container.pipes[id] else {
       return ("", process.streams[0] != .terminal)

@@ -53,7 +53,7 @@ extension Parser {
     return .substitution(substitutions.count - 1)
   }
 
-  /// What follows a `$`.
+  /// Parses the expansion after a `$`.
   private mutating func expansion() throws -> WordPart.Content {
     if take("((") { return .arithmetic(try arithmetic()) }
     if take("(") { return substitute(try list(until: ")")) }

@@ -1,9 +1,9 @@
 import KubeAPI
 
-/// A pod affinity term with its namespaces worked out (`framework.AffinityTerm`).
+/// A pod affinity term with its namespaces resolved (`framework.AffinityTerm`).
 struct AffinityTerm: Sendable, Equatable {
   var namespaces: [String]
-  /// Nil matches nothing, an empty one everything.
+  /// Nil matches nothing; an empty selector matches everything.
   var namespaceSelector: LabelSelector?
   /// Nil matches nothing.
   var selector: LabelSelector?
@@ -11,7 +11,7 @@ struct AffinityTerm: Sendable, Equatable {
   /// 0 for a required term.
   var weight: Int64
 
-  /// `namespace` is that of the pod which has the term.
+  /// `namespace` is the namespace of the pod that declares the term.
   init(_ term: PodAffinityTerm, namespace: String, weight: Int32 = 0) {
     namespaces = term.namespaces
     if term.namespaces.isEmpty && term.namespaceSelector == nil { namespaces = [namespace] }
@@ -21,7 +21,7 @@ struct AffinityTerm: Sendable, Equatable {
     self.weight = Int64(weight)
   }
 
-  /// Whether a pod is meant by the term; `namespaceLabels` are those of the pod's namespace.
+  /// Whether the term matches a pod. `namespaceLabels` are the labels of the pod's namespace.
   func matches(namespace: String, labels: StringMap, namespaceLabels: StringMap) -> Bool {
     guard let selector else { return false }
     guard
@@ -30,8 +30,8 @@ struct AffinityTerm: Sendable, Equatable {
     return selector.matches(labels)
   }
 
-  /// The term with its namespace selector replaced by the names of the namespaces it selects, as
-  /// is done with the terms of the pod that is being scheduled.
+  /// Replaces the namespace selector with the names of the namespaces it selects. Used for the
+  /// terms of the pod being scheduled.
   func merged(with namespaces: NamespaceTable) -> AffinityTerm {
     guard let selector = namespaceSelector, !selector.isEmpty else { return self }
     var copy = self
@@ -42,7 +42,7 @@ struct AffinityTerm: Sendable, Equatable {
 }
 
 extension [AffinityTerm] {
-  /// Whether a pod is meant by all terms; no terms mean nobody.
+  /// Whether all terms match a pod; false if there are no terms.
   func allMatch(namespace: String, labels: StringMap, namespaceLabels: StringMap) -> Bool {
     !isEmpty
       && allSatisfy {

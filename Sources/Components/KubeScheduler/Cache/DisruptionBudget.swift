@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// What preemption reads of a PodDisruptionBudget.
+/// The fields of a PodDisruptionBudget that preemption reads.
 public struct DisruptionBudget: Sendable, Equatable {
   public var namespace: String
   /// Nil or empty matches no pod.

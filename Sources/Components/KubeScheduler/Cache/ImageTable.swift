@@ -4,9 +4,9 @@ import KubeAPI
 /// Which nodes have which images (`ImageStateSummary`).
 struct ImageTable: Sendable {
   struct Image: Sendable {
-    /// As the first node reported it.
+    /// The size reported by the first node that had the image.
     var sizeBytes: Int64
-    /// Ascending.
+    /// The slots of the nodes that have the image, ascending.
     var slots: [Int32]
   }
 

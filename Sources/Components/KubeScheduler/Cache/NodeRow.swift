@@ -1,7 +1,7 @@
 import KubeAPI
 
-/// The numbers of one node that filters and scores read for every node and pod (`NodeInfo`): kept
-/// incrementally, and without a reference in it, so that a thousand of them are one flat array.
+/// The per-node numbers that filters and scores read for every pod (`NodeInfo`), updated
+/// incrementally. A row holds no references, so all rows form one flat array.
 struct NodeRow: Sendable, Equatable {
   var allocatableMilliCPU: Int64 = 0
   var allocatableMemory: Int64 = 0
@@ -11,19 +11,19 @@ struct NodeRow: Sendable, Equatable {
   var requestedMemory: Int64 = 0
   var requestedEphemeralStorage: Int64 = 0
   var podCount: Int64 = 0
-  /// With the defaults for containers that request nothing (`NonZeroRequested`).
+  /// Includes the default requests of containers that specify none (`NonZeroRequested`).
   var nonZeroMilliCPU: Int64 = 0
   var nonZeroMemory: Int64 = 0
-  /// Which set of taints (`TaintTable`).
+  /// The node's set of taints, as an index into `TaintTable`.
   var taints: Int32 = 0
-  /// NodeResourcesBalancedAllocation's measure of the node as it is; −1 until somebody asks.
+  /// The node's cached NodeResourcesBalancedAllocation balance; −1 until it is computed.
   var balance: Int32 = -1
   var isUnschedulable = false
-  /// False for a ghost: pods are on it, but there is no Node object.
+  /// False for a ghost node: pods are bound to it, but there is no Node object.
   var exists = false
 }
 
-/// The rest of a node, read only where a pod asks for it.
+/// The remaining data of a node, read only for pods that need it.
 struct NodeDetail: Sendable {
   var name: String
   var images: [ContainerImage] = []
@@ -34,7 +34,7 @@ struct NodeDetail: Sendable {
   var requested = ResourceAmounts()
   var ports: [HostPort] = []
   var pods: [PodInfo] = []
-  /// The zone list of `NodeTree` that the node is in; nil for a ghost.
+  /// The node's zone key in `NodeTree`; nil for a ghost node.
   var zone: String?
 
   func allocatable(_ name: String) -> Int64 {
@@ -43,12 +43,12 @@ struct NodeDetail: Sendable {
   }
 }
 
-/// The distinct sets of taints that nodes have, by number; 0 is no taints. Few: what a pod
-/// tolerates is worked out once a set instead of once a node.
+/// The distinct sets of taints on nodes, numbered; 0 is the empty set. There are few sets, so
+/// tolerations are checked once per set instead of once per node.
 struct TaintTable: Sendable {
   private(set) var sets: [[Taint]] = [[]]
 
-  /// The number of this set; times do not count.
+  /// The number of this set. Taint timestamps are ignored.
   mutating func handle(of taints: [Taint]) -> Int32 {
     if taints.isEmpty { return 0 }
     let plain = taints.map { Taint(key: $0.key, value: $0.value, effect: $0.effect) }

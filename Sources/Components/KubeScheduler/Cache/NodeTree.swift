@@ -1,17 +1,17 @@
 import KubeAPI
 
-/// The order in which nodes are looked at: one of each zone in turn (`backend/cache/node_tree.go`).
+/// The order in which nodes are evaluated: round-robin across zones (`backend/cache/node_tree.go`).
 struct NodeTree: Sendable {
   private struct Zone: Sendable {
     var key: String
     var slots: [Int32]
   }
   private var zones: [Zone] = []
-  /// The nodes' slots, zones taking turns.
+  /// The nodes' slots, interleaved by zone.
   private(set) var order: [Int32] = []
   private var isStale = false
 
-  /// Region and zone as one word.
+  /// Combines the region and zone labels into one key.
   static func zoneKey(_ labels: StringMap) -> String {
     let region =
       labels["topology.kubernetes.io/region"] ?? labels["failure-domain.beta.kubernetes.io/region"]

@@ -1,10 +1,10 @@
 import Basics
 import KubeAPI
 
-/// What selects pods: services, and the controllers that own them. Spreading by default follows
-/// their selectors (`helper.DefaultSelector`).
+/// The selectors of services and of the controllers that own pods. The default topology spread
+/// constraints use them (`helper.DefaultSelector`).
 struct OwnerTable: Sendable {
-  /// `v1/ReplicationController`, `apps/v1/ReplicaSet`, `apps/v1/StatefulSet` and a name.
+  /// Identifies a ReplicationController, ReplicaSet or StatefulSet.
   struct Key: Hashable, Sendable {
     var apiVersion: String
     var kind: String
@@ -39,7 +39,7 @@ struct OwnerTable: Sendable {
     controllers[key] = selector
   }
 
-  /// Everything a pod's services and controller say about its like; an empty one is no statement.
+  /// The combined selector of the pod's services and controller; empty if it has none.
   func selector(for pod: Pod) -> LabelSelector {
     let metadata = pod.metadata
     var result = LabelSelector()
@@ -52,7 +52,8 @@ struct OwnerTable: Sendable {
       apiVersion: owner.apiVersion, kind: owner.kind, namespace: metadata.namespace,
       name: owner.name)
     guard let other = controllers[key] else { return result }
-    // Not merged: a selector of the owner that contradicts must not replace the services'.
+    // Append instead of merging, so that a conflicting label of the owner cannot overwrite a
+    // service's.
     for label in other.matchLabels.entries {
       result.matchExpressions.append(
         SelectorRequirement(key: label.key, operatorName: "In", values: [label.value]))

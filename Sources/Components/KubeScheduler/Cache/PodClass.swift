@@ -1,12 +1,12 @@
 import Basics
 import KubeAPI
 
-/// Pods that selectors cannot tell apart: one namespace, the same labels, the same affinity terms,
-/// as the replicas of one template are. Spreading and affinity ask a class once, not each pod.
+/// A group of pods with the same namespace, labels and affinity terms, such as the replicas of one
+/// template. Topology spread and affinity match a class once instead of matching each pod.
 struct PodClass: Sendable {
   struct Placement: Sendable, Equatable {
     var slot: Int32
-    /// Pods that are not marked for deletion, and those that are.
+    /// The counts of pods that are not terminating and of those that are.
     var live: Int32
     var terminating: Int32
   }
@@ -14,7 +14,7 @@ struct PodClass: Sendable {
   var namespace: String
   var labels: StringMap
   var terms: AffinityTerms
-  /// Where the pods are, by slot.
+  /// The nodes that the pods are on, by slot.
   var placements: [Placement] = []
 
   mutating func change(_ slot: Int32, live: Int32, terminating: Int32) {
@@ -30,7 +30,7 @@ struct PodClass: Sendable {
     }
   }
 
-  /// The live pods on one node.
+  /// The number of non-terminating pods on one node.
   func live(on slot: Int32) -> Int32 {
     let at = lowerBound(slot)
     return at < placements.count && placements[at].slot == slot ? placements[at].live : 0
@@ -66,7 +66,7 @@ struct PodClassTable: Sendable {
 
   func inNamespace(_ name: String) -> [Int32] { byNamespace[name] ?? [] }
 
-  /// The class of a pod, made where it has none yet.
+  /// Returns the number of a pod's class, creating the class if needed.
   mutating func number(of info: PodInfo) -> Int32 {
     let key = Key(namespace: info.namespace, labels: info.labels)
     for number in numbers[key] ?? [] where classes[Int(number)].terms == info.terms {

@@ -1,8 +1,8 @@
 import Basics
 import KubeAPI
 
-/// What scheduling knows about a pod, worked out once (`framework.PodInfo`): immutable, and shared
-/// by queue, cache and cycle.
+/// Precomputed scheduling data for a pod (`framework.PodInfo`). It is immutable, and shared by the
+/// queue, the cache and the cycle.
 final class PodInfo: Sendable {
   let pod: Pod
   let key: ObjectKey
@@ -12,7 +12,8 @@ final class PodInfo: Sendable {
   /// True when the pod was marked for deletion.
   let isTerminating: Bool
 
-  /// - Parameter sibling: another pod. If both ask for the same, as replicas do, they share it.
+  /// - Parameter sibling: another pod. If both have the same `Demand`, as replicas do, they share
+  ///   it.
   init(_ pod: Pod, sibling: PodInfo? = nil) {
     self.pod = pod
     let metadata = pod.metadata
@@ -28,8 +29,8 @@ final class PodInfo: Sendable {
     }
   }
 
-  /// A newer state of the pod that `old` describes; what it asks for is taken over where nothing
-  /// that it depends on changed, which is nearly always.
+  /// Describes a newer revision of the pod in `old`. Reuses its `Demand` if the relevant fields are
+  /// unchanged, which is nearly always the case.
   convenience init(_ pod: Pod, replacing old: PodInfo) {
     if Self.asksTheSame(pod, old.pod) {
       self.init(pod, like: old)
@@ -51,21 +52,21 @@ final class PodInfo: Sendable {
     guard new.metadata.uid == old.metadata.uid, !isResizing(new), !isResizing(old) else {
       return false
     }
-    // Nearly every update is one of the status.
+    // Most updates change only the status.
     if new.$spec.isIdentical(to: old.$spec) { return true }
     let (a, b) = (new.spec, old.spec)
     return a.containers == b.containers && a.initContainers == b.initContainers
       && a.affinity == b.affinity && a.overhead == b.overhead && a.carried == b.carried
   }
 
-  /// Whether a status says what a container was given: then that counts too.
+  /// Whether a container status reports resources, which then affect the pod's requests.
   private static func isResizing(_ pod: Pod) -> Bool {
     func isResized(_ status: ContainerStatus) -> Bool { status.carried["resources"] != nil }
     return pod.status.containerStatuses.contains(where: isResized)
       || pod.status.initContainerStatuses.contains(where: isResized)
   }
 
-  /// Whether two states count the same on a node, and to every selector.
+  /// Whether two revisions are equivalent for node accounting and for selectors.
   func countsLike(_ other: PodInfo) -> Bool {
     priority == other.priority && demand == other.demand
       && isTerminating == other.isTerminating && labels == other.labels
@@ -82,21 +83,21 @@ final class PodInfo: Sendable {
   var nominatedNodeName: String { pod.status.nominatedNodeName }
   var reference: ObjectReference { ObjectReference(.pod, key) }
 
-  /// When it started; a pod that has not is taken to start at `now`.
+  /// The pod's start time, or `now` if it has not started.
   func startTime(at now: Timestamp) -> Timestamp { pod.status.startTime ?? now }
 
-  /// More important is the higher priority, then the earlier start (`util.MoreImportantPod`).
+  /// Orders by higher priority, then by earlier start time (`util.MoreImportantPod`).
   func isMoreImportant(than other: PodInfo, at now: Timestamp) -> Bool {
     priority != other.priority
       ? priority > other.priority : startTime(at: now) < other.startTime(at: now)
   }
 }
 
-/// What a pod asks of a node and of its neighbours.
+/// A pod's requirements on its node and on other pods.
 private struct Demand: Sendable, Equatable {
-  /// What it asks for, as counted on a node.
+  /// The requests that are counted against a node.
   let requests: ResourceAmounts
-  /// The same with the defaults for containers without a request: what scoring counts.
+  /// The requests used for scoring, with defaults for containers that specify none.
   let nonZeroMilliCPU: Int64
   let nonZeroMemory: Int64
   let hostPorts: [HostPort]
@@ -125,7 +126,7 @@ private struct Demand: Sendable, Equatable {
   }
 }
 
-/// What a container without a request counts for when nodes are scored: 0.1 core and 200 MiB
+/// The requests that scoring assumes for a container without any: 0.1 core and 200 MiB
 /// (`pkg/scheduler/util/pod_resources.go`).
 enum ScoredRequests {
   static let defaultMilliCPU: Int64 = 100

@@ -32,8 +32,8 @@ struct ResourceAmounts: Sendable, Equatable {
     }
   }
 
-  /// A pebibyte, or as many thousandths of a core, is as good as any more: sums and hundredfolds
-  /// of amounts stay within 64 bits whatever a manifest asks for.
+  /// Clamps an amount to 2⁵⁰ (1 PiB, or as many millicores), so that sums and multiplications by
+  /// 100 fit in 64 bits for any manifest.
   static func bounded(_ amount: Int64) -> Int64 { min(max(amount, 0), 1 << 50) }
 
   subscript(scalar name: String) -> Int64 {
@@ -41,7 +41,7 @@ struct ResourceAmounts: Sendable, Equatable {
     return 0
   }
 
-  /// Adds `other` `sign` times.
+  /// Adds `other` multiplied by `sign`.
   mutating func add(_ other: ResourceAmounts, sign: Int64) {
     milliCPU += sign * other.milliCPU
     memory += sign * other.memory
@@ -58,7 +58,7 @@ struct ResourceAmounts: Sendable, Equatable {
     }
   }
 
-  /// Extended resources, huge pages, attachable volumes and names of kubernetes.io
+  /// True for extended resources, huge pages, attachable volumes and `kubernetes.io` resource names
   /// (`schedutil.IsScalarResourceName`).
   static func isScalar(_ name: String) -> Bool {
     if name.hasPrefix("hugepages-") || name.hasPrefix("attachable-volumes-") { return true }

@@ -2,15 +2,15 @@ import Basics
 import KubeAPI
 import PersistentCollections
 
-/// The scheduler's picture of nodes and the pods on them, assumed ones included
-/// (`backend/cache/cache.go`). Nodes have slots: dense numbers by which everything else is kept.
+/// The scheduler's view of nodes and their pods, including assumed pods (`backend/cache/cache.go`).
+/// Each node has a slot: a dense index into all per-node arrays.
 struct SchedulerCache: Sendable {
-  /// A pod that counts on a node.
+  /// A pod that is counted against a node.
   struct PodState: Sendable {
     var info: PodInfo
     var slot: Int32
     var podClass: Int32
-    /// Bound here but not yet seen bound.
+    /// This scheduler chose the node, but has not yet observed the binding.
     var isAssumed: Bool
   }
 
@@ -35,15 +35,15 @@ struct SchedulerCache: Sendable {
   /// How many Node objects there are.
   var nodeCount: Int { tree.order.count }
   var podCount: Int { pods.count }
-  /// The priority of the least important pod; nil without pods.
+  /// The lowest priority of any pod; nil if there are no pods.
   var lowestPriority: Int32? { priorities.first?.priority }
   func slot(of name: String) -> Int? { slots[name].map(Int.init) }
   func pod(_ uid: UID) -> PodState? { pods[uid] }
 
-  /// The nodes in the order in which they are looked at; call before a cycle.
+  /// Updates the order in which nodes are evaluated. Call it before a cycle.
   mutating func refresh() { tree.refresh() }
 
-  /// A pod as it is on its node: one that is only assumed there does not name the node itself.
+  /// Returns a cached pod with `spec.nodeName` filled in, which an assumed pod lacks.
   func located(_ uid: UID) -> PodInfo? {
     guard let state = pods[uid] else { return nil }
     if !state.info.nodeName.isEmpty { return state.info }
@@ -54,7 +54,7 @@ struct SchedulerCache: Sendable {
 
   // MARK: Nodes
 
-  /// Adds a node or replaces what is known of it.
+  /// Adds or updates a node.
   mutating func setNode(_ node: Node) {
     let name = node.metadata.name
     let slot = Int(makeSlot(name))
@@ -68,13 +68,13 @@ struct SchedulerCache: Sendable {
     row.taints = taints.handle(of: node.spec.taints)
     row.isUnschedulable = node.spec.unschedulable
     row.exists = true
-    // A heartbeat changes none of it, and then nothing is written: the table is big.
+    // Write only on a change: heartbeats change nothing here, and the table is big.
     if row != rows[slot] {
       row.balance = -1
       rows[slot] = row
     }
 
-    // Nor is more of what follows written than changed.
+    // Likewise, write the remaining fields only if they changed.
     if old.zone == nil || old.images != node.status.images {
       images.remove(Int32(slot), old.images)
       images.add(Int32(slot), node.status.images)
@@ -127,7 +127,7 @@ struct SchedulerCache: Sendable {
     return slot
   }
 
-  /// A node that is gone keeps its slot until its last pod is.
+  /// A deleted node keeps its slot until its last pod is removed.
   private mutating func dropIfEmpty(_ slot: Int) {
     guard !rows[slot].exists, details[slot].pods.isEmpty else { return }
     slots.removeValue(forKey: details[slot].name)
@@ -136,19 +136,19 @@ struct SchedulerCache: Sendable {
 
   // MARK: Pods
 
-  /// Counts a pod on its node; one that was assumed is confirmed.
+  /// Counts a pod against its node, or confirms an assumed pod.
   mutating func addPod(_ info: PodInfo) {
     if pods.contains(info.uid) { removePod(info.uid) }
     insert(info, on: info.nodeName, isAssumed: false)
   }
 
-  /// Counts a pod on `node` before its binding is known.
+  /// Counts a pod against `node` before its binding is confirmed.
   mutating func assume(_ info: PodInfo, on node: String) {
     precondition(!pods.contains(info.uid), "\(info.key.text) is in the cache already")
     insert(info, on: node, isAssumed: true)
   }
 
-  /// Takes an assumed pod back; false where it is none (any more).
+  /// Removes an assumed pod. Returns false if the pod is not currently assumed.
   @discardableResult
   mutating func forget(_ uid: UID) -> Bool {
     guard let state = pods[uid], state.isAssumed else { return false }
@@ -191,7 +191,8 @@ struct SchedulerCache: Sendable {
     if priorities[at].count == 0 { priorities.remove(at: at) }
   }
 
-  /// A newer state of a pod that asks for the same: swaps the object and leaves the sums alone.
+  /// Stores a newer revision of a pod with the same requirements, leaving the node's totals
+  /// unchanged.
   mutating func replacePod(_ info: PodInfo) {
     guard let state = pods[info.uid] else { return }
     let slot = Int(state.slot)
@@ -203,8 +204,8 @@ struct SchedulerCache: Sendable {
     }
   }
 
-  /// Adds a pod's requests and ports to a node's sums, or with `sign` −1 takes them away. Also used
-  /// to try what a node would be like with or without a pod.
+  /// Adds a pod's requests and ports to a node's totals, or subtracts them if `sign` is −1. Also
+  /// used to simulate a node with or without a pod.
   mutating func count(_ info: PodInfo, on slot: Int, sign: Int64) {
     rows[slot].requestedMilliCPU += sign * info.requests.milliCPU
     rows[slot].requestedMemory += sign * info.requests.memory
@@ -225,7 +226,7 @@ struct SchedulerCache: Sendable {
 
   // MARK: What cycles look up
 
-  /// The column of a topology key, made at the first use of the key.
+  /// The column of a topology key, created on first use.
   mutating func column(of key: String) -> Int {
     if let at = columns.firstIndex(where: { $0.key == key }) { return at }
     var column = TopologyColumn(key: key, slots: rows.count)

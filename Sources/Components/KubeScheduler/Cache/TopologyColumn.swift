@@ -1,13 +1,13 @@
 import Basics
 import KubeAPI
 
-/// Which domain of one topology key each node is in, as small numbers: `topology.kubernetes.io/zone`
-/// by slot is 0, 1, 0, 2, … with −1 for a node without the label.
+/// Maps each node to a small domain number for one topology key, such as
+/// `topology.kubernetes.io/zone`. A node without the label has −1.
 struct TopologyColumn: Sendable {
   let key: String
-  /// By slot.
+  /// Indexed by node slot.
   private(set) var domains: [Int32]
-  /// How many domains there ever were.
+  /// The number of domains seen so far, including those that are now empty.
   private(set) var domainCount = 0
   private var numbers = LookupTable<String, Int32>()
 

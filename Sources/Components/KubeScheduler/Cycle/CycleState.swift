@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// What the filters hold for one pod during one cycle (PreFilter's results).
+/// The filters' state for one pod during one cycle (the PreFilter results).
 struct CycleState {
   let info: PodInfo
   private(set) var nodeUnschedulable: NodeUnschedulable
@@ -29,7 +29,7 @@ struct CycleState {
     nodeDeclaredFeatures = NodeDeclaredFeatures(info)
   }
 
-  /// The plugins whose PreFilter said that they have nothing to do.
+  /// The plugins whose PreFilter returned Skip.
   var skippedFilters: [Plugin] {
     var skipped: [Plugin] = []
     if nodeAffinity == nil { skipped.append(.nodeAffinity) }
@@ -40,8 +40,8 @@ struct CycleState {
     return skipped
   }
 
-  /// All filters over some nodes, one plugin after another: `verdicts` by slot, which are feasible
-  /// to begin with.
+  /// Runs all filters over `slots`, one plugin at a time. `verdicts` is indexed by slot, and the
+  /// entries for these nodes must start as feasible.
   func sweep(_ slots: ArraySlice<Int32>, _ cache: SchedulerCache, _ verdicts: inout [Verdict]) {
     Self.sweep(nodeUnschedulable, slots, cache, &verdicts)
     if let nodeName { Self.sweep(nodeName, slots, cache, &verdicts) }
@@ -64,7 +64,7 @@ struct CycleState {
     }
   }
 
-  /// All filters on one node.
+  /// Runs all filters on one node.
   func verdict(_ slot: Int, _ cache: SchedulerCache) -> Verdict {
     var verdict = nodeUnschedulable.filter(slot, cache)
     if verdict.isFeasible, let nodeName { verdict = nodeName.filter(slot, cache) }
@@ -83,8 +83,8 @@ struct CycleState {
     return verdict
   }
 
-  /// Counts a pod on a node (`sign` 1) or no longer (−1), for a trial: in the cache's sums and in
-  /// what the filters counted before.
+  /// Simulates adding a pod to a node (`sign` 1) or removing it (−1), updating the cache's totals
+  /// and the filters' precomputed counts.
   mutating func count(
     _ other: PodInfo, on slot: Int, sign: Int64, _ cache: inout SchedulerCache
   ) {
@@ -94,7 +94,7 @@ struct CycleState {
     interPodAffinity?.update(other, on: slot, sign: sign, &cache)
   }
 
-  /// The words for a refusal, in the plugin's order.
+  /// The messages for a rejection, in the plugin's order.
   func texts(_ verdict: Verdict) -> [String] {
     switch verdict.plugin {
     case .nodeUnschedulable: [NodeUnschedulable.reason]

@@ -1,23 +1,23 @@
 import KubeAPI
 
-/// The tables of one scheduling cycle, kept until the next one fills them anew: they are what the
-/// cycle works with, so that to have them for display costs nothing.
+/// The working tables of one scheduling cycle. They are kept until the next cycle overwrites them,
+/// so the dashboard can show them at no extra cost.
 struct CycleTable: Sendable {
   struct ScoreColumn: Sendable {
     var plugin: Plugin
-    /// By position in `feasible`.
+    /// Indexed by position in `feasible`.
     var raw: [Int64] = []
     var normalized: [Int64] = []
   }
 
-  /// By slot.
+  /// Indexed by node slot.
   var verdicts: [Verdict] = []
   /// The slots of the feasible nodes, in the order in which they were found.
   var feasible: [Int32] = []
   var columns: [ScoreColumn] = []
   /// The weighted sums, by position in `feasible`.
   var totals: [Int64] = []
-  /// How many nodes were looked at.
+  /// The number of nodes evaluated.
   var evaluated = 0
   var skippedScores: [Plugin] = []
   var nominatedNodeUsed = false

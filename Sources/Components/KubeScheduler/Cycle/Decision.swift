@@ -1,7 +1,7 @@
 import KubeAPI
 
-/// One scheduling decision in full, in plain values: what the filters said about every node, every
-/// score, and what came of it. Made on demand from the tables of a cycle.
+/// One complete scheduling decision: every node's filter verdict and scores, and the outcome. It is
+/// built on demand from the tables of a cycle.
 public struct Decision: Sendable, Equatable {
   /// `Unschedulable`: removing pods may help; `UnschedulableAndUnresolvable`: it does not.
   public enum Code: String, Sendable {
@@ -10,7 +10,7 @@ public struct Decision: Sendable, Equatable {
     case unschedulableAndUnresolvable = "UnschedulableAndUnresolvable"
   }
 
-  /// One plugin's opinion of a node.
+  /// One plugin's score for a node.
   public struct PluginScore: Sendable, Equatable {
     public var plugin: Plugin
     public var raw: Int64
@@ -19,22 +19,22 @@ public struct Decision: Sendable, Equatable {
     public var weighted: Int64 { normalized * plugin.weight }
   }
 
-  /// What became of one node.
+  /// The filter result and scores of one node.
   public struct NodeVerdict: Sendable, Equatable {
     public var name: String
-    /// False where the search ended before it.
+    /// False if the search stopped before reaching this node.
     public var isEvaluated: Bool
     public var isFeasible: Bool
     /// The first plugin that refuses the node.
     public var plugin: Plugin?
     public var code: Code
     public var reasons: [String]
-    /// Of a feasible node.
+    /// Only feasible nodes have scores.
     public var scores: [PluginScore] = []
     public var total: Int64 = 0
   }
 
-  /// What preemption found, where no node fits.
+  /// The result of preemption, which runs if no node fits.
   public struct Preemption: Sendable, Equatable {
     public struct Candidate: Sendable, Equatable {
       public var node: String
@@ -46,26 +46,26 @@ public struct Decision: Sendable, Equatable {
     public var ineligible: String?
     /// Sorted by node.
     public var candidates: [Candidate] = []
-    /// The nodes left after all rules, sorted.
+    /// The nodes that remain after all tie-breaking rules, sorted.
     public var best: [String] = []
   }
 
   public var pod: ObjectKey
   /// Why the pod may not enter the queue (PreEnqueue).
   public var gate: String?
-  /// The node taken; of several best ones, the one drawn.
+  /// The selected node. Ties are broken at random.
   public var node: String?
   /// All nodes with the highest total, sorted.
   public var bestNodes: [String] = []
   /// Sorted by name.
   public var nodes: [NodeVerdict] = []
-  /// Why PreFilter refused the pod as a whole.
+  /// Why PreFilter rejected the pod for all nodes.
   public var preFilterReason: String?
   public var skippedFilters: [Plugin] = []
   public var skippedScores: [Plugin] = []
   public var nominatedNodeUsed = false
   public var preemption: Preemption?
-  /// The text of the PodScheduled condition where the pod found no node, else empty.
+  /// The message of the PodScheduled condition if no node fits; otherwise empty.
   public var message = ""
 
   public init(pod: ObjectKey) { self.pod = pod }

@@ -1,6 +1,7 @@
-/// The text of a scheduling failure (`framework.FitError`): how many nodes say what, sorted as text.
+/// Builds the message of a scheduling failure (`framework.FitError`): the number of nodes rejected
+/// for each reason, sorted as strings.
 struct FitError {
-  /// Refusals and how many nodes have each.
+  /// Each rejection reason and its number of nodes.
   private var counts: [(text: String, count: Int)] = []
   let nodeCount: Int
 
@@ -27,7 +28,7 @@ struct FitError {
     return postFilter.isEmpty ? message : message + " " + postFilter
   }
 
-  /// What the verdicts of a cycle say.
+  /// Counts the rejection reasons of a cycle.
   init(_ table: CycleTable, _ state: CycleState, _ cache: SchedulerCache) {
     self.init(nodeCount: cache.nodeCount)
     var words: [(verdict: Verdict, count: Int)] = []

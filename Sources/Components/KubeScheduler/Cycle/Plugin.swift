@@ -1,4 +1,4 @@
-/// The plugins of the default profile that decide or score, in the order in which their filters run
+/// The plugins of the default profile, in the order in which their filters run
 /// (`default_plugins.go`).
 public enum Plugin: UInt8, CaseIterable, Sendable, Comparable {
   case schedulingGates
@@ -44,7 +44,7 @@ public enum Plugin: UInt8, CaseIterable, Sendable, Comparable {
     }
   }
 
-  /// What a normalized score counts for; 0 for a plugin that does not score.
+  /// The multiplier of the plugin's normalized score; 0 for a plugin that does not score.
   public var weight: Int64 {
     switch self {
     case .taintToleration: 3
@@ -61,7 +61,6 @@ public enum Plugin: UInt8, CaseIterable, Sendable, Comparable {
   ]
 }
 
-/// A set of plugins.
 public struct PluginSet: OptionSet, Hashable, Sendable {
   public let rawValue: UInt32
   public init(rawValue: UInt32) { self.rawValue = rawValue }

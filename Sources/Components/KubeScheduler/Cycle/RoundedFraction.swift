@@ -1,9 +1,9 @@
 /// A fraction between 0 and 1 with the precision and the rounding of an IEEE 754 double, in integer
 /// arithmetic.
 ///
-/// kube-scheduler computes some scores in `float64` and cuts them to whole numbers: 0.57 × 100 is
-/// 56.99… there and scores 56. Scores must agree with it to the point, and no floating point may
-/// take part in a decision here: this rounds where a double rounds.
+/// kube-scheduler computes some scores in `float64` and truncates them: 0.57 × 100 is 56.99… and
+/// scores 56. The simulator must give exactly the same scores but may not use floating point in
+/// decisions, so this type reproduces a double's rounding.
 struct RoundedFraction: Equatable, Sendable {
   /// The value is `significand` × 2^`exponent`; the significand has 53 bits, or is 0.
   private var significand: UInt64
@@ -35,8 +35,8 @@ struct RoundedFraction: Equatable, Sendable {
     }
   }
 
-  /// `value` × 2^`exponent` rounded to 53 bits, ties to even; `isExact` false means that the value
-  /// is a little more.
+  /// Rounds `value` × 2^`exponent` to 53 bits, ties to even. If `isExact` is false, the true value
+  /// is slightly greater than `value`.
   private init(rounding value: UInt64, isExact: Bool = true, exponent: Int) {
     guard value != 0 else {
       self = .zero
@@ -59,7 +59,7 @@ struct RoundedFraction: Equatable, Sendable {
     }
   }
 
-  /// The same of a wide value: what its low bits hold beyond a trace does not matter.
+  /// Rounds a 128-bit value. For the bits below the top 64, it only matters whether any is set.
   private init(rounding value: UInt128, exponent: Int) {
     guard value > UInt128(UInt64.max) else {
       self.init(rounding: UInt64(value), exponent: exponent)
@@ -77,7 +77,7 @@ struct RoundedFraction: Equatable, Sendable {
     if other.significand == 0 { return self }
     let (large, small) = isLess(than: other) ? (other, self) : (self, other)
     let gap = large.exponent - small.exponent
-    // So far apart, the smaller one is less than half of the larger one's last bit.
+    // With this gap, the smaller value is less than half of the larger value's last bit.
     if gap > 56 { return large }
     if gap <= 10 {
       return RoundedFraction(
@@ -92,12 +92,12 @@ struct RoundedFraction: Equatable, Sendable {
       ? significand < other.significand : exponent < other.exponent
   }
 
-  /// Half of it, exactly.
+  /// Exactly half of the value.
   var halved: RoundedFraction {
     significand == 0 ? .zero : RoundedFraction(significand: significand, exponent: exponent - 1)
   }
 
-  /// `self` × `factor` as doubles, cut to a whole number.
+  /// `self` × `factor` with a double's rounding, truncated to an integer.
   func times(_ factor: Int64) -> Int64 {
     precondition(factor >= 0 && factor < 1 << 53, "\(factor) is no whole double")
     let (high, low) = significand.multipliedFullWidth(by: UInt64(factor))
@@ -113,8 +113,8 @@ struct RoundedFraction: Equatable, Sendable {
   }
 }
 
-/// A natural logarithm in units of 2⁻⁴⁰, for the weights of PodTopologySpread. Those are
-/// irrational: rounding a sum of them never meets a tie.
+/// A natural logarithm in units of 2⁻⁴⁰, for the weights of PodTopologySpread. The weights are
+/// irrational, so rounding a sum of them never has to break a tie.
 func naturalLogarithm(_ n: Int) -> Int64 {
   precondition(n > 0, "the logarithm of \(n)")
   let width = Int.bitWidth - n.leadingZeroBitCount

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// A cluster as the scheduler would see it: what `schedule(_:on:seed:)` decides about.
+/// A cluster as the scheduler would see it; the input of `schedule(_:on:seed:)`.
 public struct ClusterSnapshot: Sendable {
   /// A controller that owns pods and selects them: a ReplicaSet, StatefulSet or
   /// ReplicationController.
@@ -23,15 +23,15 @@ public struct ClusterSnapshot: Sendable {
   }
 
   public var nodes: [Node] = []
-  /// Those with `spec.nodeName` count on their node, those with `status.nominatedNodeName` are
-  /// nominated, others do not matter.
+  /// Pods with `spec.nodeName` count against their node, and pods with `status.nominatedNodeName`
+  /// are nominated. All others are ignored.
   public var pods: [Pod] = []
   public var namespaces: [Namespace] = []
   public var services: [Service] = []
   public var controllers: [Controller] = []
   public var disruptionBudgets: [DisruptionBudget] = []
   fileprivate var storage: StorageTable = StorageTable()
-  /// The time by which a pod that has not started yet counts as started.
+  /// The start time assumed for pods that have not started.
   public var now = Timestamp.powerOn
 
   public init() {}
@@ -57,8 +57,8 @@ public struct ClusterSnapshot: Sendable {
   }
 }
 
-/// What kube-scheduler would decide about `pod`: every node's verdict and scores. All nodes are
-/// looked at. `seed` draws among equally good nodes.
+/// Computes kube-scheduler's decision for `pod`, with the verdict and scores of every node. `seed`
+/// breaks ties between equally good nodes.
 public func schedule(_ pod: Pod, on cluster: ClusterSnapshot, seed: UInt64 = 0) -> Decision {
   var decision = Decision(pod: pod.key)
   if let gate = SchedulingGates.reason(pod.spec) {
@@ -82,7 +82,7 @@ public func schedule(_ pod: Pod, on cluster: ClusterSnapshot, seed: UInt64 = 0) 
   case .noNodes: decision.message = FitError.noNodes
   case .rejected(_, let reason):
     decision.preFilterReason = reason
-    // PostFilter of DynamicResources fails where its PreFilter did not run.
+    // The PostFilter of DynamicResources fails if its PreFilter did not run.
     decision.message = FitError(nodeCount: world.cache.nodeCount).message(
       preFilter: reason, postFilter: "not found")
   case .unschedulable:
@@ -113,7 +113,7 @@ extension ClusterSnapshot {
     for node in nodes { cache.setNode(node) }
     for (index, pod) in pods.enumerated() {
       var pod = pod
-      // A manifest has no identity yet, but pods are told apart by it.
+      // A manifest has no UID yet, but the scheduler identifies pods by UID.
       if pod.metadata.uid.isNone { pod.metadata.uid = UID(high: .max, low: UInt64(index)) }
       let info = PodInfo(pod)
       if !info.nodeName.isEmpty {

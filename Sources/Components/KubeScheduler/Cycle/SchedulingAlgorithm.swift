@@ -3,7 +3,7 @@ import KubeAPI
 
 /// The scheduling algorithm: find nodes that fit, score them, take the best (`schedule_one.go`).
 struct SchedulingAlgorithm: Sendable {
-  /// How many nodes to find at least before the search may stop (`minFeasibleNodesToFind`).
+  /// The search does not stop early before it has found this many nodes (`minFeasibleNodesToFind`).
   static let minFeasibleNodesToFind = 100
   /// The share of nodes to score in a very large cluster (`minFeasibleNodesPercentageToFind`).
   static let minFeasibleNodesPercentageToFind = 5
@@ -11,7 +11,7 @@ struct SchedulingAlgorithm: Sendable {
   enum Outcome {
     case fits(slot: Int32, total: Int64)
     case noNodes
-    /// PreFilter refused the pod as a whole.
+    /// PreFilter rejected the pod for all nodes.
     case rejected(Plugin, reason: String)
     case unschedulable
   }
@@ -22,7 +22,8 @@ struct SchedulingAlgorithm: Sendable {
   private(set) var nextStart = 0
   private(set) var table = CycleTable()
 
-  /// Runs the cycle for the pod of `state`. Nominated pods count where their priority is not lower.
+  /// Runs the cycle for the pod in `state`, taking nominated pods of equal or higher priority into
+  /// account.
   mutating func run(
     _ state: inout CycleState, _ cache: inout SchedulerCache, _ nominator: Nominator,
     prng: inout PRNG
@@ -49,7 +50,7 @@ struct SchedulingAlgorithm: Sendable {
     return pick(prng: &prng)
   }
 
-  /// The first plugin whose PreFilter refuses the pod as a whole.
+  /// The first plugin whose PreFilter rejects the pod for all nodes.
   private static func refusal(
     _ state: CycleState, _ narrowing: NodeAffinity.Narrowing
   ) -> (plugin: Plugin, reason: String)? {
@@ -62,7 +63,8 @@ struct SchedulingAlgorithm: Sendable {
     return Int32(slot)
   }
 
-  /// The nominated node alone if it still fits, else the nodes from where the last search ended.
+  /// Finds feasible nodes. Uses only the nominated node if it still fits; otherwise continues from
+  /// where the last search ended.
   private mutating func find(
     _ nodes: [Int32], _ state: inout CycleState, _ cache: inout SchedulerCache,
     _ nominator: Nominator
@@ -92,7 +94,7 @@ struct SchedulingAlgorithm: Sendable {
     let order = start == 0 ? nodes : Array(nodes[start...] + nodes[..<start])
     var next = 0
     while next < order.count, table.feasible.count < wanted {
-      // As many as are still wanted at once: no node is looked at in vain.
+      // A batch is no larger than the number of nodes still needed, so no extra node is evaluated.
       let chunk = order[next..<min(order.count, next + wanted - table.feasible.count)]
       for slot in chunk { table.verdicts[Int(slot)] = .feasible }
       state.sweep(chunk, cache, &table.verdicts)
@@ -105,7 +107,8 @@ struct SchedulingAlgorithm: Sendable {
     table.evaluated = next
   }
 
-  /// `numFeasibleNodesToFind`: all of up to 100; else 50 % − n / 125, at least 5 % and 100 nodes.
+  /// `numFeasibleNodesToFind`: all nodes if there are up to 100; otherwise (50 − n / 125) %, but at
+  /// least 5 % and at least 100 nodes.
   static func nodesToFind(of count: Int, percentage: Int = 0) -> Int {
     if count < minFeasibleNodesToFind { return count }
     let adaptive = max(50 - count / 125, minFeasibleNodesPercentageToFind)
@@ -113,7 +116,7 @@ struct SchedulingAlgorithm: Sendable {
     return max(count * percentage / 100, minFeasibleNodesToFind)
   }
 
-  /// A node that others are nominated to must pass with them on it too.
+  /// A node must also pass the filters with its nominated pods added.
   private mutating func recheck(
     _ slot: Int, _ state: inout CycleState, _ cache: inout SchedulerCache, _ nominator: Nominator
   ) {
@@ -121,8 +124,8 @@ struct SchedulingAlgorithm: Sendable {
     table.verdicts[slot] = filter(slot, &state, &cache, nominator)
   }
 
-  /// `RunFilterPluginsWithNominatedPods`: with the nominated pods of no lower priority, and then
-  /// without them.
+  /// `RunFilterPluginsWithNominatedPods`: filters first with the nominated pods of equal or higher
+  /// priority, then without them.
   func filter(
     _ slot: Int, _ state: inout CycleState, _ cache: inout SchedulerCache, _ nominator: Nominator
   ) -> Verdict {
@@ -203,7 +206,8 @@ struct SchedulingAlgorithm: Sendable {
     table.columns.append(column)
   }
 
-  /// `DefaultNormalizeScore`: hundredths of the highest; reversed, the lowest is best.
+  /// `DefaultNormalizeScore`: scales scores so that the highest is 100. With `reversed`, the lowest
+  /// raw score is best.
   static func normalized(_ raw: [Int64], reversed: Bool) -> [Int64] {
     let most = raw.max() ?? 0
     if most == 0 {
@@ -215,7 +219,7 @@ struct SchedulingAlgorithm: Sendable {
     }
   }
 
-  /// One of the nodes with the highest total, each with the same chance.
+  /// Picks uniformly among the nodes with the highest total.
   private func pick(prng: inout PRNG) -> Outcome {
     let best = table.best
     var skip = best.count == 1 ? 0 : prng.index(below: best.count)
@@ -228,7 +232,8 @@ struct SchedulingAlgorithm: Sendable {
 }
 
 extension SchedulingAlgorithm {
-  /// The verdicts on all nodes, for display, after a cycle that looked at the nominated one only.
+  /// Computes the verdicts of all nodes, for display, after a cycle that evaluated only the
+  /// nominated node.
   mutating func complete(
     _ state: inout CycleState, _ cache: inout SchedulerCache, _ nominator: Nominator
   ) {

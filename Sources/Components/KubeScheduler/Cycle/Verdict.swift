@@ -1,11 +1,12 @@
-/// What the filters say about one node, in a word: feasible, or the plugin that refused it and why.
+/// The filter result for one node, packed into an integer: either feasible, or the rejecting plugin
+/// and its reasons.
 ///
-/// Equal words mean equal texts for one pod, so that a thousand refusals are counted before any
-/// text is made.
+/// For a given pod, equal verdicts have equal messages, so rejections can be counted before any
+/// string is built.
 struct Verdict: Hashable, Sendable {
   private(set) var rawValue: UInt32
 
-  /// The node was not looked at.
+  /// The node was not evaluated.
   static let unknown = Verdict(rawValue: 0)
   static let feasible = Verdict(rawValue: 1)
   /// The node is not among those that PreFilter narrowed the search to.
@@ -13,8 +14,8 @@ struct Verdict: Hashable, Sendable {
 
   private init(rawValue: UInt32) { self.rawValue = rawValue }
 
-  /// A refusal. `reasons` are bits that the plugin turns into texts; `isResolvable` tells whether
-  /// removing pods may help (`Unschedulable` against `UnschedulableAndUnresolvable`).
+  /// A rejection. `reasons` are bits that the plugin turns into messages. `isResolvable` means that
+  /// removing pods may help (`Unschedulable` rather than `UnschedulableAndUnresolvable`).
   init(_ plugin: Plugin, reasons: UInt16 = 1, isResolvable: Bool) {
     rawValue =
       0x8000_0000 | UInt32(plugin.rawValue) << 20 | (isResolvable ? 1 << 18 : 0)
@@ -31,7 +32,8 @@ struct Verdict: Hashable, Sendable {
   }
 }
 
-/// A filter: what it needs of the pod is in its fields, set up once a cycle (PreFilter).
+/// A filter plugin. Its fields hold the data it needs about the pod, computed once per cycle
+/// (PreFilter).
 protocol FilterPlugin {
   /// Whether the node in `slot` can take the pod.
   func filter(_ slot: Int, _ cache: SchedulerCache) -> Verdict

@@ -1,10 +1,10 @@
 import Basics
 import KubeAPI
 
-/// Finds the pods of lower priority whose removal would let a pod in, at the least harm
+/// Finds the least disruptive set of lower-priority pods whose removal lets a pod fit
 /// (`defaultpreemption`, `framework/preemption`).
 struct DefaultPreemption {
-  /// A node and who would have to go, the most important first.
+  /// A node and its victims, most important first.
   struct Candidate {
     var slot: Int32
     var victims: [PodInfo]
@@ -12,12 +12,12 @@ struct DefaultPreemption {
   }
 
   struct Result {
-    /// Why the pod may not preempt; nil where it may.
+    /// Why the pod may not preempt; nil if it may.
     var ineligible: String?
     var candidates: [Candidate] = []
-    /// The best candidates: more than one where all rules leave a tie.
+    /// The best candidates; more than one if they tie on every rule.
     var best: [Candidate] = []
-    /// What PostFilter adds to the failure's text; empty where there is a candidate.
+    /// The text that PostFilter appends to the failure message; empty if there is a candidate.
     var message = ""
   }
 
@@ -28,7 +28,8 @@ struct DefaultPreemption {
   let budgets: [DisruptionBudget]
   let now: Timestamp
 
-  /// What to do for a pod that no node took. `table` holds the filters' verdicts.
+  /// Runs preemption for a pod that fits no node, using the filter verdicts in the algorithm's
+  /// table.
   func run(
     _ state: inout CycleState, _ algorithm: SchedulingAlgorithm, _ cache: inout SchedulerCache,
     _ nominator: Nominator, prng: inout PRNG
@@ -41,7 +42,7 @@ struct DefaultPreemption {
     }
     var error = FitError(nodeCount: cache.nodeCount)
     let potential = cache.tree.order.filter { algorithm.table.verdicts[Int($0)].isResolvable }
-    // Where nobody at all is less important, it is known what every node would say.
+    // If no pod has a lower priority, no node has victims, so skip the search.
     guard let lowest = cache.lowestPriority, lowest < state.info.priority else {
       if !potential.isEmpty { error.add(Self.noVictims, potential.count) }
       result.message = Self.refusal(error, tried: potential.count, cache)
@@ -75,11 +76,12 @@ struct DefaultPreemption {
     return result
   }
 
-  /// DynamicResources' PostFilter runs before and says that it cannot help either.
+  /// The PostFilter of DynamicResources runs first and adds its own failure message.
   private static let notice = "no new claims to deallocate, preemption: "
   private static let noVictims = "No preemption victims found for incoming pod"
 
-  /// What is said where no removal helps; `error` is what the nodes said that were tried.
+  /// The message for when preemption cannot help. `error` holds the reasons from the nodes that
+  /// were tried.
   private static func refusal(_ error: FitError, tried: Int, _ cache: SchedulerCache) -> String {
     var error = error
     let others = cache.nodeCount - tried
@@ -93,7 +95,7 @@ struct DefaultPreemption {
     if info.pod.spec.preemptionPolicy == "Never" {
       return "not eligible due to preemptionPolicy=Never."
     }
-    // Where the node is gone, its victims may linger: there is nothing to wait for.
+    // Victims on a deleted node may never terminate, so do not wait for them.
     let nominated = info.nominatedNodeName
     guard !nominated.isEmpty, let slot = cache.slot(of: nominated), cache.rows[slot].exists else {
       return nil
@@ -120,8 +122,8 @@ struct DefaultPreemption {
     case refused(Verdict)
   }
 
-  /// `SelectVictimsOnNode`: takes all lower pods away, then gives back as many as fit, the more
-  /// important first, and among those the ones that a budget protects.
+  /// `SelectVictimsOnNode`: removes all lower-priority pods, then adds back as many as fit. Pods
+  /// protected by a budget are added back first, and each group in order of importance.
   private func select(
     on slot: Int, _ state: inout CycleState, _ algorithm: SchedulingAlgorithm,
     _ cache: inout SchedulerCache, _ nominator: Nominator
@@ -171,8 +173,9 @@ struct DefaultPreemption {
     return (violating, others)
   }
 
-  /// `pickOneNodeForPreemption`: fewest budget violations, lowest highest priority, smallest sum of
-  /// priorities, fewest victims, latest start of the most important.
+  /// `pickOneNodeForPreemption`. Prefers, in order: the fewest budget violations, the lowest
+  /// maximum victim priority, the smallest sum of priorities, the fewest victims, and the latest
+  /// `earliestStart`.
   private static func pick(_ candidates: [Candidate], now: Timestamp) -> [Candidate] {
     let rules: [(Candidate) -> Int64] = [
       { Int64($0.violations) },

@@ -1,7 +1,7 @@
 import KubeAPI
 
-/// Prefers nodes that have the pod's images: the sum of their sizes, each weighed by the share of
-/// nodes that have it, between 23 MiB and 1000 MiB a container.
+/// Prefers nodes that have the pod's images. It sums the image sizes, each weighted by the fraction
+/// of nodes that have the image, and clamps the sum between 23 MiB and 1000 MiB per container.
 struct ImageLocality {
   private static let mebibyte: Int64 = 1024 * 1024
   private static let minimum = 23 * mebibyte

@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// How many pods a term meets, by domain of its topology key.
+/// The number of pods that match a term, per domain of its topology key.
 struct DomainCounts {
   let column: Int
   var counts: [Int64]
@@ -15,15 +15,15 @@ struct DomainCounts {
     if domain >= 0 { counts[domain] += amount }
   }
 
-  /// Nil where the node has no such label.
+  /// Nil if the node lacks the topology label.
   func count(_ slot: Int, _ cache: SchedulerCache) -> Int64? {
     let domain = Int(cache.columns[column].domains[slot])
     return domain < 0 ? nil : counts[domain]
   }
 }
 
-/// Refuses nodes in domains where the pod's required affinity meets nobody, or its required
-/// anti-affinity somebody, or that of a pod there meets this one.
+/// Rejects nodes that would violate the pod's required affinity or anti-affinity, or the required
+/// anti-affinity of an existing pod.
 struct InterPodAffinity: FilterPlugin {
   private static let affinityBit: UInt16 = 1
   private static let antiAffinityBit: UInt16 = 2
@@ -41,14 +41,15 @@ struct InterPodAffinity: FilterPlugin {
   private let namespaceLabels: StringMap
   private let affinityTerms: [AffinityTerm]
   private let antiAffinityTerms: [AffinityTerm]
-  /// By term; two terms of one key share what they count, as pods are counted by key and value.
+  /// One entry per term. Terms with the same topology key share their counts, because pods are
+  /// counted by key and value.
   private var affinity: [DomainCounts] = []
   private var antiAffinity: [DomainCounts] = []
   private var existing: [DomainCounts] = []
-  /// Whether the pod's own required affinity terms mean itself.
+  /// Whether the pod matches its own required affinity terms.
   private let meansItself: Bool
 
-  /// Nil (Skip) where neither the pod nor those on the nodes require anything of each other.
+  /// Nil (Skip) if the pod has no required terms and no existing pod's anti-affinity matches it.
   init?(_ info: PodInfo, _ cache: inout SchedulerCache) {
     self.info = info
     namespaceLabels = cache.namespaces.labels(of: info.namespace)
@@ -76,7 +77,7 @@ struct InterPodAffinity: FilterPlugin {
     return list.count - 1
   }
 
-  /// Pods on nodes that require to be apart from this one.
+  /// Counts the existing pods whose required anti-affinity matches this pod.
   private mutating func countExisting(_ cache: inout SchedulerCache) {
     for number in cache.classes.withRequiredAntiAffinity {
       for term in cache.classes[number].terms.requiredAntiAffinity
@@ -93,7 +94,7 @@ struct InterPodAffinity: FilterPlugin {
     }
   }
 
-  /// Pods on nodes that this one requires to be with or apart from.
+  /// Counts the existing pods that match this pod's required affinity and anti-affinity.
   private mutating func countIncoming(_ cache: SchedulerCache) {
     for podClass in cache.classes.classes where !podClass.placements.isEmpty {
       let together = matchesAffinity(podClass.namespace, podClass.labels)
@@ -155,11 +156,11 @@ struct InterPodAffinity: FilterPlugin {
       if count <= 0 { hasAll = false }
     }
     if hasAll { return true }
-    // The first of a series whose members want each other must go somewhere.
+    // Allow the first pod of a group with affinity to itself, or none could ever be scheduled.
     return meansItself && affinity.allSatisfy { $0.counts.allSatisfy { $0 == 0 } }
   }
 
-  /// What adding (`sign` 1) or removing (−1) a pod on a node changes.
+  /// Updates the counts for a pod that is added to a node (`sign` 1) or removed (−1).
   mutating func update(_ other: PodInfo, on slot: Int, sign: Int64, _ cache: inout SchedulerCache) {
     for term in other.terms.requiredAntiAffinity
     where term.matches(

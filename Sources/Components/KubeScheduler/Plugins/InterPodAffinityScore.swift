@@ -1,12 +1,12 @@
 import KubeAPI
 
-/// Prefers domains by the preferred terms of the pod and of those already there, and by the
-/// required affinity terms of those already there (weight 1).
+/// Scores domains by the preferred terms of the pod and of existing pods, and by the required
+/// affinity terms of existing pods (weight 1).
 struct InterPodAffinityScore {
   private var sums: [DomainCounts] = []
   private static let hardPodAffinityWeight: Int64 = 1
 
-  /// Nil (Skip) where no term meets a pod on a labelled node.
+  /// Nil (Skip) if no term matches a pod on a node with the topology label.
   init?(_ info: PodInfo, _ cache: inout SchedulerCache) {
     let namespaceLabels = cache.namespaces.labels(of: info.namespace)
     let affinity = info.terms.preferredAffinity.map { $0.merged(with: cache.namespaces) }
@@ -67,7 +67,7 @@ struct InterPodAffinityScore {
     }
   }
 
-  /// From the least to the most, spread over 0 to 100 as `float64` would.
+  /// Maps the range of scores linearly onto 0 to 100, with `float64` rounding.
   func normalize(_ scores: inout [Int64]) {
     guard let least = scores.min(), let most = scores.max() else { return }
     for index in scores.indices {

@@ -7,7 +7,7 @@ struct NodeAffinity: FilterPlugin {
   static let conflict = "pod affinity terms conflict"
   private let required: RequiredNodeAffinity
 
-  /// Nil (Skip) where the pod asks nothing of nodes' labels.
+  /// Nil (Skip) if the pod has no node selector and no required node affinity.
   init?(_ info: PodInfo) {
     let required = RequiredNodeAffinity(info.pod.spec)
     if required.isEmpty { return nil }
@@ -20,11 +20,11 @@ struct NodeAffinity: FilterPlugin {
       ? .feasible : Verdict(.nodeAffinity, isResolvable: false)
   }
 
-  /// What PreFilter makes of affinity to nodes by name.
+  /// The PreFilter result for affinity terms that select nodes by name.
   enum Narrowing: Equatable {
     case allNodes
     case names([String])
-    /// The terms want different names at once.
+    /// The terms require conflicting node names.
     case conflict
   }
 
@@ -46,11 +46,11 @@ struct NodeAffinity: FilterPlugin {
   }
 }
 
-/// The preferred terms of a pod, which score.
+/// Scores nodes by the pod's preferred terms.
 struct PreferredNodeAffinity {
   private let terms: [(weight: Int64, term: ParsedNodeSelectorTerm)]
 
-  /// Nil (Skip) where the pod has none.
+  /// Nil (Skip) if the pod has no preferred terms.
   init?(_ info: PodInfo) {
     guard let preferred = info.pod.spec.affinity?.nodeAffinity?.preferred, !preferred.isEmpty
     else { return nil }

@@ -1,12 +1,12 @@
 import KubeAPI
 
 /// Refuses nodes whose kubelet does not declare a feature that the pod needs
-/// (`status.declaredFeatures`). Two features of 1.36 decide about scheduling.
+/// (`status.declaredFeatures`). In 1.36, two features affect scheduling.
 struct NodeDeclaredFeatures: FilterPlugin {
   static let reason = "node(s) didn't match Pod's required features"
   private let required: [String]
 
-  /// Nil (Skip) where the pod needs none.
+  /// Nil (Skip) if the pod needs no declared feature.
   init?(_ info: PodInfo) {
     required = Self.required(by: info.pod.spec)
     if required.isEmpty { return nil }

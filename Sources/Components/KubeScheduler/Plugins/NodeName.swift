@@ -3,7 +3,7 @@ struct NodeName: FilterPlugin {
   static let reason = "node(s) didn't match the requested node name"
   private let slot: Int?
 
-  /// Nil where the pod names none.
+  /// Nil if the pod names no node.
   init?(_ info: PodInfo, _ cache: SchedulerCache) {
     if info.nodeName.isEmpty { return nil }
     slot = cache.slot(of: info.nodeName)

@@ -1,11 +1,11 @@
 import KubeAPI
 
-/// Refuses nodes where a port of the host that the pod wants is taken.
+/// Refuses nodes on which one of the pod's host ports is in use.
 struct NodePorts: FilterPlugin {
   static let reason = "node(s) didn't have free ports for the requested pod ports"
   private let wanted: [HostPort]
 
-  /// Nil (Skip) where the pod wants none.
+  /// Nil (Skip) if the pod has no host ports.
   init?(_ info: PodInfo) {
     if info.hostPorts.isEmpty { return nil }
     wanted = info.hostPorts

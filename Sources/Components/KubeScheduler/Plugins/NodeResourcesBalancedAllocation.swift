@@ -1,20 +1,20 @@
-/// Prefers nodes whose shares of cpu and memory in use the pod brings closer together:
-/// `50 + (50 + with − without) / 2`, where each measure is 100 less the standard deviation of the
-/// two shares.
+/// Prefers nodes on which the pod brings cpu and memory utilization closer together. The score is
+/// `50 + (50 + with − without) / 2`, using the node's balance with and without the pod. Balance is
+/// 100 minus the standard deviation of the two utilizations, in percent.
 struct NodeResourcesBalancedAllocation {
   private let milliCPU: Int64
   private let memory: Int64
 
-  /// Nil (Skip) where the pod requests neither.
+  /// Nil (Skip) if the pod requests neither cpu nor memory.
   init?(_ info: PodInfo) {
     milliCPU = info.requests.milliCPU
     memory = info.requests.memory
     if milliCPU == 0 && memory == 0 { return nil }
   }
 
-  /// The measure without the pod is the node's own: it is kept in the cache until the node changes.
+  /// The balance without the pod depends only on the node, so it is cached until the node changes.
   func score(_ nodes: [Int32], _ cache: inout SchedulerCache, into raw: inout [Int64]) {
-    // Nodes of one size fill evenly: what was worked out for the last is often true of the next.
+    // Nodes of equal size fill evenly, so the previous node's result can often be reused.
     var last = NodeRow()
     var with = Self.balance(last, plusMilliCPU: milliCPU, plusMemory: memory)
     for slot in nodes {
@@ -50,7 +50,7 @@ struct NodeResourcesBalancedAllocation {
 }
 
 extension NodeRow {
-  /// The same sums on the same amounts, as far as balance goes.
+  /// Whether both nodes have the same allocatable and requested cpu and memory.
   fileprivate func isFilled(like other: NodeRow) -> Bool {
     requestedMilliCPU == other.requestedMilliCPU && requestedMemory == other.requestedMemory
       && allocatableMilliCPU == other.allocatableMilliCPU

@@ -1,7 +1,7 @@
 import KubeAPI
 
-/// Refuses nodes without room for what the pod requests, and prefers those with the most room left
-/// (LeastAllocated over cpu and memory, weight 1 each).
+/// Refuses nodes without enough free capacity for the pod's requests, and prefers those with the
+/// most left (LeastAllocated over cpu and memory, weight 1 each).
 struct NodeResourcesFit: FilterPlugin {
   private let requests: ResourceAmounts
   private let scoredMilliCPU: Int64
@@ -11,7 +11,8 @@ struct NodeResourcesFit: FilterPlugin {
 
   init(_ info: PodInfo) {
     podSlots = info.key.podSlots
-    // What was worked out when the pod came holds, unless a kubelet or the pod as a whole has a say.
+    // The precomputed requests are valid unless the pod has container statuses or pod-level
+    // requests.
     let isPlain =
       info.pod.status.containerStatuses.isEmpty && info.pod.status.initContainerStatuses.isEmpty
       && !PodResources.hasPodLevelRequests(info.pod)
@@ -27,8 +28,8 @@ struct NodeResourcesFit: FilterPlugin {
     var defaults = ResourceList()
     defaults["cpu"] = Quantity(milliValue: ScoredRequests.defaultMilliCPU)
     defaults["memory"] = Quantity(ScoredRequests.defaultMemory)
-    // The scorer of Fit is set up without the gate for requests of pods as a whole: it counts the
-    // containers' (`noderesources/fit.go`, `NewFit`).
+    // Upstream creates the Fit scorer without the pod-level resources feature gate, so it counts
+    // only container requests (`noderesources/fit.go`, `NewFit`).
     let scored = PodResources.requests(
       of: info.pod, PodResources.Options(defaults: defaults, skipsPodLevel: true))
     scoredMilliCPU = ResourceAmounts.bounded(scored.cpuMilli)
@@ -84,7 +85,7 @@ struct NodeResourcesFit: FilterPlugin {
     return texts
   }
 
-  /// How much of cpu and memory would be left, in hundredths, and the mean of both.
+  /// The mean percentage of cpu and memory that would remain free.
   func score(_ nodes: [Int32], _ cache: SchedulerCache, into raw: inout [Int64]) {
     for slot in nodes {
       let row = cache.rows[Int(slot)]

@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// Refuses cordoned nodes, unless the pod tolerates the taint that goes with it.
+/// Refuses cordoned nodes, unless the pod tolerates the `unschedulable` taint.
 struct NodeUnschedulable: FilterPlugin {
   static let reason = "node(s) were unschedulable"
   private let toleratesCordon: Bool

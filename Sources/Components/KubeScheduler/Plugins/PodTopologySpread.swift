@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// One constraint with its selector worked out (`topologySpreadConstraint`).
+/// One constraint with its selector resolved (`topologySpreadConstraint`).
 struct SpreadConstraint {
   let maxSkew: Int64
   let isHostname: Bool
@@ -12,8 +12,9 @@ struct SpreadConstraint {
   let honorsAffinity: Bool
   let honorsTaints: Bool
 
-  /// The constraints of a pod with this answer to a skew: its own, or by default those of the
-  /// system (hostname 3, zone 5, both soft) with the selector of what owns the pod.
+  /// The pod's constraints with the given `whenUnsatisfiable`. A pod without constraints gets the
+  /// system defaults (`maxSkew` 3 for hostname and 5 for zone, both soft), with the selector of its
+  /// services and controller.
   static func constraints(
     of info: PodInfo, whenUnsatisfiable: String, _ cache: inout SchedulerCache
   ) -> [SpreadConstraint] {
@@ -65,8 +66,8 @@ struct SpreadConstraint {
 
   func matches(_ labels: StringMap) -> Bool { selector?.matches(labels) ?? false }
 
-  /// Calls `body` with the class numbers of the pods in `namespace` that count. An empty selector
-  /// counts nobody, though it matches everybody (`countPodsMatchSelector`).
+  /// Calls `body` with the number of each matching pod class in `namespace`. An empty selector
+  /// counts no pods, although it matches all of them (`countPodsMatchSelector`).
   func forEachClass(in namespace: String, _ cache: SchedulerCache, _ body: (Int32) -> Void) {
     guard let selector, !selector.isEmpty else { return }
     for number in cache.classes.inNamespace(namespace)
@@ -111,7 +112,7 @@ struct PodTopologySpread: FilterPlugin {
   private struct Hard {
     var constraint: SpreadConstraint
     var matchesItself: Bool
-    /// Matching pods by domain; −1 where no node of the domain counts.
+    /// The number of matching pods per domain; −1 if the domain has no eligible node.
     var counts: [Int64]
     var domainCount = 0
     var minimum = Int64(Int32.max)
@@ -126,7 +127,7 @@ struct PodTopologySpread: FilterPlugin {
   private let inclusion: NodeInclusion
   private var hard: [Hard] = []
 
-  /// Nil (Skip) where the pod has no hard constraint.
+  /// Nil (Skip) if the pod has no hard constraint.
   init?(_ info: PodInfo, _ cache: inout SchedulerCache) {
     let constraints = SpreadConstraint.constraints(
       of: info, whenUnsatisfiable: "DoNotSchedule", &cache)
@@ -187,7 +188,7 @@ struct PodTopologySpread: FilterPlugin {
     return .feasible
   }
 
-  /// What adding (`sign` 1) or removing (−1) a pod on a node changes.
+  /// Updates the counts for a pod that is added to a node (`sign` 1) or removed (−1).
   mutating func update(_ other: PodInfo, on slot: Int, sign: Int64, _ cache: SchedulerCache) {
     guard other.namespace == info.namespace, hasAllKeys(slot, cache) else { return }
     for index in hard.indices {

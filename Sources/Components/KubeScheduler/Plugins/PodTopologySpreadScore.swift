@@ -4,10 +4,11 @@ import KubeAPI
 struct PodTopologySpreadScore {
   private let info: PodInfo
   private let constraints: [SpreadConstraint]
-  /// The system's default constraints do not ask that a node has every key.
+  /// False for the system default constraints, which do not require a node to have every topology
+  /// key.
   private let requiresAllKeys: Bool
 
-  /// Nil (Skip) where the pod has no soft constraint.
+  /// Nil (Skip) if the pod has no soft constraint.
   init?(_ info: PodInfo, _ cache: inout SchedulerCache) {
     constraints = SpreadConstraint.constraints(
       of: info, whenUnsatisfiable: "ScheduleAnyway", &cache)
@@ -16,15 +17,15 @@ struct PodTopologySpreadScore {
     requiresAllKeys = !info.pod.spec.topologySpreadConstraints.isEmpty
   }
 
-  /// True where a node misses a key: it scores 0 in the end.
+  /// True if the node lacks a required topology key. Its final score is then 0.
   func isIgnored(_ slot: Int, _ cache: SchedulerCache) -> Bool {
     guard requiresAllKeys else { return false }
     for item in constraints where cache.columns[item.column].domains[slot] < 0 { return true }
     return false
   }
 
-  /// For each constraint, matching pods times a weight that grows with the number of domains (in
-  /// units of 2⁻⁴⁰, rounded in the end), and `maxSkew` − 1.
+  /// Sums, over all constraints, matching pods × weight + `maxSkew` − 1. The weight grows with the
+  /// number of domains. The sum is computed in units of 2⁻⁴⁰ and rounded at the end.
   func score(_ nodes: [Int32], _ cache: SchedulerCache, into raw: inout [Int64]) {
     let inclusion = NodeInclusion(info, cache)
     var sums = Array(repeating: Int64(0), count: nodes.count)
@@ -67,7 +68,7 @@ struct PodTopologySpreadScore {
     _ cache: SchedulerCache, _ sums: inout [Int64]
   ) {
     let column = cache.columns[constraint.column]
-    // Domain −1, nodes without the label, counts as one too; it is kept last.
+    // Nodes without the label (domain −1) form one extra domain, stored last.
     let none = column.domainCount
     var counts = Array(repeating: Int64(-1), count: none + 1)
     var size = 0

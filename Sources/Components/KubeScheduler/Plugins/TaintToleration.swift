@@ -4,7 +4,7 @@ import KubeAPI
 /// those with few PreferNoSchedule taints that it does not tolerate.
 public struct TaintToleration: FilterPlugin {
   static let reason = "node(s) had untolerated taint(s)"
-  /// By set of taints.
+  /// Indexed by taint set (`TaintTable`).
   private var isTolerated: [Bool]
   private var intolerable: [Int64]
 
@@ -25,7 +25,7 @@ public struct TaintToleration: FilterPlugin {
     firstUntolerated(tolerations, taints) == nil
   }
 
-  /// The first of `taints` that does (`FindMatchingUntoleratedTaint`).
+  /// The first taint that keeps the pod from being scheduled (`FindMatchingUntoleratedTaint`).
   public static func firstUntolerated(_ tolerations: [Toleration], _ taints: [Taint]) -> Taint? {
     taints.first { taint in
       (taint.effect == "NoSchedule" || taint.effect == "NoExecute")
@@ -38,7 +38,7 @@ public struct TaintToleration: FilterPlugin {
       ? .feasible : Verdict(.taintToleration, isResolvable: false)
   }
 
-  /// The number of taints that are only put up with.
+  /// Counts each node's untolerated PreferNoSchedule taints.
   func score(_ nodes: [Int32], _ cache: SchedulerCache, into raw: inout [Int64]) {
     for slot in nodes { raw.append(intolerable[Int(cache.rows[Int(slot)].taints)]) }
   }

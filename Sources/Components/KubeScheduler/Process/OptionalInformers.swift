@@ -44,7 +44,8 @@ extension SchedulerProcess {
       cache.owners.setController(key, selector)
     default:
       cache.storage[object.kind, object.key] = current
-      // An attachment helps by going away, everything else by appearing or changing.
+      // Deleting a VolumeAttachment can make a pod schedulable. For other kinds, adding or updating
+      // can.
       if (current == nil) == (object.kind == .volumeAttachment) {
         queue.move(.storageChanged(object), now: now, cause: cause)
       }

@@ -2,9 +2,9 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// Leader election: only the holder of the lease schedules, and whoever loses it ends.
+/// Leader election: only the lease holder schedules, and it exits if it loses the lease.
 extension SchedulerProcess {
-  /// The election begins when the informers know the cluster.
+  /// The election begins once the informers have synced.
   mutating func beginElectionIfSynced(at time: HostTime, into effects: inout Effects) {
     guard !hasBegunElection, informers.allSatisfy(\.hasSynced) else { return }
     hasBegunElection = true
@@ -84,8 +84,8 @@ extension SchedulerProcess {
     }
   }
 
-  /// SIGTERM: gives the lease up before it ends, as kube-scheduler does and the controller managers
-  /// do not.
+  /// Handles SIGTERM. kube-scheduler releases its lease before exiting; the controller managers do
+  /// not.
   public mutating func terminate(at time: HostTime, into effects: inout Effects) {
     if let request = elector.release(time) {
       effects.note(.leadership, elector.leaseReference, .leaseReleased(identity: config.identity))

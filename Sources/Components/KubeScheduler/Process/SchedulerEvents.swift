@@ -2,8 +2,8 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// What the scheduler tells people: of pods by `events.k8s.io/v1`, of its own leadership by the
-/// older API, as the real one does.
+/// The scheduler's Events. As upstream, pod Events use `events.k8s.io/v1` and leader election
+/// Events use the core API.
 extension SchedulerProcess {
   /// Makes an Event about a pod. `action` is what the scheduler was doing.
   mutating func record(
@@ -90,7 +90,7 @@ extension SchedulerProcess {
       into: &effects)
   }
 
-  /// How many Events it has not got rid of, and how often one of them was tried in vain.
+  /// The number of undelivered Events, and the failed attempts to send one of them.
   public var heldEvents: (count: Int, failures: Int) {
     (events.count + leadershipEvents.count, max(events.failures, leadershipEvents.failures))
   }

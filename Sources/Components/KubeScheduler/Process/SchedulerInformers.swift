@@ -2,10 +2,10 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// The scheduler's informers and what their news does to cache and queue
+/// The scheduler's informers, and the handlers that apply watch events to the cache and the queue
 /// (`pkg/scheduler/eventhandlers.go`).
 extension SchedulerProcess {
-  /// The places of the informers in the list.
+  /// Indexes into `informers`.
   enum InformerIndex {
     static let pods = 0
     static let nodes = 1
@@ -15,7 +15,7 @@ extension SchedulerProcess {
   }
 
   static func makeInformers() -> [Informer] {
-    // Pods that have ended take no room: the scheduler does not even ask for them.
+    // Terminal pods use no resources, so the scheduler does not watch them.
     let live = FieldSelector([
       FieldSelector.Requirement("status.phase", isEqual: false, "Succeeded"),
       FieldSelector.Requirement("status.phase", isEqual: false, "Failed"),
@@ -103,7 +103,7 @@ extension SchedulerProcess {
 
   private mutating func applyReplicaSet(_ delta: Delta) {
     guard let set = delta.object.replicaSet else { return }
-    // Its status changes with every pod; its selector never.
+    // Ignore updates: the status changes often, but the selector is immutable.
     if case .updated = delta { return }
     let key = OwnerTable.Key(
       apiVersion: ResourceKind.replicaSet.apiVersion, kind: ResourceKind.replicaSet.kind,
@@ -119,7 +119,7 @@ extension SchedulerProcess {
 
   private static func isOurs(_ pod: Pod) -> Bool { pod.spec.schedulerName == schedulerName }
 
-  /// A pod that has ended takes no room (the informer's selector keeps it out where it can).
+  /// A terminal pod uses no resources. The informer's field selector normally filters it out.
   private static func hasEnded(_ pod: Pod) -> Bool {
     pod.status.phase == "Succeeded" || pod.status.phase == "Failed"
   }
@@ -144,7 +144,7 @@ extension SchedulerProcess {
     case .updated(let old, let new):
       guard let old = old.pod, let new = new.pod else { return }
       if new.metadata.uid != old.metadata.uid {
-        // Deleted and made anew between two looks.
+        // The pod was deleted and recreated between two observations.
         remove(old, now: now, cause: cause)
         applyPod(.added(new.boxed), now: now, cause: cause)
       } else if !old.spec.nodeName.isEmpty {
@@ -214,7 +214,7 @@ extension SchedulerProcess {
     let before = queue[uid]?.info ?? PodInfo(old)
     let info = PodInfo(new, replacing: before)
     let nominated = info.nominatedNodeName
-    // A nomination made a moment ago stands until the object shows another one.
+    // Keep the in-memory nomination, which may be newer, until the pod's nominated node changes.
     if nominated != old.status.nominatedNodeName {
       if nominated.isEmpty { nominator.remove(uid) } else { nominator.add(info, node: nominated) }
     } else if let node = nominator.node(of: uid) {
@@ -247,7 +247,7 @@ extension SchedulerProcess {
     }
   }
 
-  /// An assumed pod gives its room back.
+  /// Releases the resources of an assumed pod.
   mutating func forget(_ uid: UID, now: Tick, cause: TraceID) {
     guard let info = cache.located(uid), cache.forget(uid) else { return }
     queue.move(.podDeleted(info), now: now, cause: cause)

@@ -2,14 +2,14 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// The victims of one preemption that are not on their way out yet.
+/// The victims of one preemption that are not terminating yet.
 struct Preemption: Sendable {
   var preemptor: UID
   var victims: [UID]
 }
 
-/// Carrying a preemption out: mark each victim, delete it, and keep the preemptor out of the queue
-/// until all are on their way (`framework/preemption/executor.go`).
+/// Executes a preemption: marks each victim, deletes it, and gates the preemptor until all victims
+/// are terminating (`framework/preemption/executor.go`).
 extension SchedulerProcess {
   mutating func evict(
     _ victims: [PodInfo], for preemptor: PodInfo, on node: String, at time: HostTime,
@@ -38,7 +38,7 @@ extension SchedulerProcess {
     }
   }
 
-  /// Pods of lower priority that wait for the same node look elsewhere.
+  /// Clears the nominations of lower-priority pods to the same node.
   private mutating func clearNominations(
     below preemptor: PodInfo, on node: String, at time: HostTime, into effects: inout Effects
   ) {
@@ -82,7 +82,7 @@ extension SchedulerProcess {
       into: &effects)
   }
 
-  /// A victim that is gone already is as good as deleted; other failures let the preemptor try anew.
+  /// NotFound counts as a successful deletion. Any other failure requeues the preemptor.
   private mutating func victimRefused(
     _ victim: Victim, _ status: APIStatus, into effects: inout Effects
   ) {
@@ -93,7 +93,8 @@ extension SchedulerProcess {
     queue.activate(victim.preemptor.uid, cause: effects.cause)
   }
 
-  /// A pod is deleted or about to be: those who wait for that wait no longer.
+  /// Records that a pod is deleted or terminating, and ungates preemptors that have no victims
+  /// left.
   mutating func victimIsGoing(_ uid: UID) {
     if preemptions.isEmpty { return }
     for index in preemptions.indices { preemptions[index].victims.removeAll { $0 == uid } }

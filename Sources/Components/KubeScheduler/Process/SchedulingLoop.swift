@@ -2,7 +2,7 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// The loop: one pod after another through a scheduling cycle, and its binding
+/// The main loop: runs a scheduling cycle for one pod at a time, then binds it
 /// (`pkg/scheduler/schedule_one.go`).
 extension SchedulerProcess {
   /// Runs cycles while there are pods and the loop is not busy with the last one.
@@ -32,8 +32,8 @@ extension SchedulerProcess {
     }
   }
 
-  /// The next look through the unschedulable pods after `time`: they come at even intervals from
-  /// the loop's begin (`PriorityQueue.Run`), whenever a pod was refused.
+  /// The first flush of the unschedulable pods after `time`. Flushes run at fixed intervals from
+  /// the start of the loop (`PriorityQueue.Run`), regardless of when a pod was rejected.
   func unschedulableFlush(after time: Tick) -> Tick {
     let period = SchedulingQueue.unschedulableFlushPeriod
     let passed = (time - loopBeganAt).microseconds / period.microseconds
@@ -78,7 +78,7 @@ extension SchedulerProcess {
     }
   }
 
-  /// Each try of each pod has its own: that another pod was there does not shift it.
+  /// A separate generator per pod and attempt, so that other pods do not affect the random choices.
   private func randomSource(of queued: QueuedPod) -> PRNG {
     var digest = Digest()
     digest.combine(queued.info.key.namespace)
@@ -86,7 +86,7 @@ extension SchedulerProcess {
     return PRNG(seed: seed ^ digest.value, stream: UInt64(queued.attempts))
   }
 
-  /// No node fits: looks for pods to remove, and says why none took the pod.
+  /// Handles a pod that fits no node: tries preemption and reports the failure.
   private mutating func preempt(
     _ queued: QueuedPod, _ state: inout CycleState, at time: HostTime, into effects: inout Effects
   ) {
@@ -106,7 +106,7 @@ extension SchedulerProcess {
         queued, rejectors: rejectors, message: message, nomination: node, basis: basis, at: time,
         into: &effects)
     } else {
-      // Not eligible keeps the nomination; eligible but nobody to remove takes it back.
+      // An ineligible pod keeps its nomination. An eligible pod that found no victims loses it.
       fail(
         queued, rejectors: rejectors, message: message,
         nomination: result.ineligible == nil ? "" : nil, basis: basis, at: time, into: &effects)
@@ -157,8 +157,8 @@ extension SchedulerProcess {
     client.call(request, tag: .bind(info.uid), now: time.monotonic, into: &effects)
   }
 
-  /// The node taken, the best of the others, and who refused the rest. In a large cluster the
-  /// refusals are left out: all verdicts can be had again by re-execution.
+  /// Explains a binding: the chosen node, the runners-up and the rejections. In a large cluster the
+  /// rejections are omitted, because re-execution can recover them.
   private func bindingBasis(_ node: String, _ total: Int64, _ state: CycleState) -> Basis {
     let table = algorithm.table
     let chosen = cache.slot(of: node)
@@ -187,7 +187,7 @@ extension SchedulerProcess {
     Basis("schedulingCycle", alternatives: refusals(state))
   }
 
-  /// Each refusal and on how many nodes.
+  /// Groups the rejected nodes by verdict.
   private func refusals(_ state: CycleState) -> [Basis.Alternative] {
     let table = algorithm.table
     var words: [(verdict: Verdict, count: Int, first: Int)] = []
@@ -207,7 +207,7 @@ extension SchedulerProcess {
     }
   }
 
-  /// What is said before the API server has been asked to bind the pod.
+  /// Summarizes the choice of node for the trace, before the binding request is sent.
   private func choice(_ node: String, score: Int64) -> Note.NodeChoice {
     Note.NodeChoice(
       node: node, feasible: algorithm.table.feasible.count, evaluated: algorithm.table.evaluated,
@@ -215,7 +215,7 @@ extension SchedulerProcess {
       wasNominated: algorithm.table.nominatedNodeUsed)
   }
 
-  /// The answer to a binding.
+  /// Handles the response to a binding request.
   mutating func bound(
     _ uid: UID, _ response: APIResponse, at time: HostTime, into effects: inout Effects
   ) {
@@ -248,8 +248,9 @@ extension SchedulerProcess {
 
   // MARK: Failure
 
-  /// The pod goes back to the queue; event and condition say why. `nomination` nil leaves the
-  /// nominated node as it is, empty takes it back (`handleSchedulingFailure`).
+  /// Requeues the pod and reports the reason in an Event and a condition
+  /// (`handleSchedulingFailure`). A nil `nomination` keeps the nominated node; an empty one clears
+  /// it.
   private mutating func fail(
     _ queued: QueuedPod, rejectors: PluginSet, message: String, reason: String = "Unschedulable",
     nomination: String?, basis: Basis? = nil, at time: HostTime, into effects: inout Effects

@@ -2,25 +2,24 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// A pod that goes to make room for another.
+/// A pod that is being preempted.
 struct Victim: Sendable {
   var info: PodInfo
   var preemptor: PodInfo
   var node: String
 }
 
-/// A change of a pod's status that is on its way, kept in case it must be sent again.
+/// A pod status patch in flight, kept for retries.
 struct StatusPatch: Sendable {
-  /// How often it is sent at most (`retry.DefaultBackoff`).
+  /// The maximum number of attempts (`retry.DefaultBackoff`).
   static let maxTries = 4
 
   var request: APIRequest
-  /// The victim that it marks; nil for a word on a pod that waits.
+  /// The victim that the patch marks; nil if it reports on a pending pod.
   var victim: Victim?
   var tries = 0
 
-  /// The wait before it is sent again: 10 ms, then five times as long each time, and up to a tenth
-  /// more.
+  /// The retry delay: 10 ms, multiplied by five for each retry, plus up to 10 % jitter.
   func wait(seed: UInt64, number: UInt64) -> Span {
     var wait: UInt64 = 10_000
     for _ in 1..<tries { wait *= 5 }
@@ -28,16 +27,16 @@ struct StatusPatch: Sendable {
     return Span(microseconds: Int64(wait + draws.below(wait / 10)))
   }
 
-  /// Whether the server may do better a moment later (`util.Retriable`).
+  /// Whether the error is transient (`util.Retriable`).
   static func isWorthAnotherTry(_ status: APIStatus) -> Bool {
     status.code == 500 || status.code == 503 || status.isConflict
       || status.isTransport && status.message.hasSuffix("connection refused")
   }
 }
 
-/// What the scheduler writes into the statuses of pods (`util.PatchPodStatus`).
+/// The scheduler's writes to pod status (`util.PatchPodStatus`).
 extension SchedulerProcess {
-  /// PodScheduled=False and the nominated node, written only where they differ from what is there.
+  /// Writes PodScheduled=False and the nominated node, if they differ from the current status.
   mutating func patchStatus(
     _ info: PodInfo, reason: String, message: String, nomination: String?, at time: HostTime,
     into effects: inout Effects
@@ -55,8 +54,8 @@ extension SchedulerProcess {
     patch(info, status: JSONObject(fields), at: time, into: &effects)
   }
 
-  /// What a patch says to give a pod a condition (`podutil.UpdatePodCondition`): the time only
-  /// where the condition turns. Nil where the pod has it already.
+  /// The patch that sets a pod condition (`podutil.UpdatePodCondition`). The transition time
+  /// changes only if the condition's status does. Nil if the pod already has the condition.
   static func conditions(_ new: Condition, of pod: Pod, at time: HostTime) -> JSONValue? {
     let old = pod.status.conditions[new.type]
     if let old, old.status == new.status, old.reason == new.reason, old.message == new.message {
@@ -74,7 +73,7 @@ extension SchedulerProcess {
     return .array([.object(JSONObject(fields))])
   }
 
-  /// Sends a change of a pod's status; with `victim`, that one is deleted when it is written.
+  /// Patches a pod's status. If `victim` is set, deletes it once the patch succeeds.
   mutating func patch(
     _ info: PodInfo, status: JSONObject, marking victim: Victim? = nil, at time: HostTime,
     into effects: inout Effects
@@ -106,7 +105,8 @@ extension SchedulerProcess {
         TimerID(tag: TimerTag.statusRetry, payload: heldPatchCount),
         after: patch.wait(seed: seed, number: heldPatchCount))
     } else if let victim = patch.victim {
-      // On a pod that waits nobody waits for it: the next failure writes the status again.
+      // Only a victim's patch needs a follow-up. A pending pod's status is rewritten on its next
+      // failure.
       victimMarked(victim, response, at: time, into: &effects)
     }
   }

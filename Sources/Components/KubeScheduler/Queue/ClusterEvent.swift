@@ -1,22 +1,21 @@
 import KubeAPI
 
-/// Something that happened in the cluster and may let a pod in that found no node before
-/// (`fwk.ClusterEvent`).
+/// A change in the cluster that may make an unschedulable pod schedulable (`fwk.ClusterEvent`).
 enum ClusterEvent: Sendable {
   case nodeAdded(Node)
   case nodeUpdated(old: Node, new: Node, NodeChange)
   case nodeDeleted(Node)
-  /// A pod that has a node appeared there.
+  /// A pod with an assigned node was added.
   case podAdded(PodInfo)
   case podUpdated(old: PodInfo, new: PodInfo, PodChange)
-  /// A pod that had a node, or was to have one, is gone.
+  /// An assigned, assumed or nominated pod is gone.
   case podDeleted(PodInfo)
   /// An object of one of `StorageTable.kinds` changed.
   case storageChanged(APIObject)
-  /// The pod waited for five minutes, or somebody wants it tried at once.
+  /// Forces a retry: the pod has waited five minutes, or was activated explicitly.
   case wildcard
 
-  /// The plugins that want to hear of it (their `EventsToRegister`).
+  /// The plugins that registered for this event (`EventsToRegister`).
   var interest: PluginSet {
     switch self {
     case .nodeAdded: Self.nodeAddedInterest
@@ -42,7 +41,7 @@ enum ClusterEvent: Sendable {
     PluginSet(.nodeVolumeLimits),
   ]
 
-  /// The words of the scheduler's metrics and logs (`ClusterEvent.Label`).
+  /// The event's name in the scheduler's metrics and logs (`ClusterEvent.Label`).
   var label: String {
     switch self {
     case .nodeAdded: "NodeAdd"
@@ -57,7 +56,7 @@ enum ClusterEvent: Sendable {
   }
 }
 
-/// What about a node changed that matters to scheduling (`NodeSchedulingPropertiesChange`).
+/// The changes to a node that affect scheduling (`NodeSchedulingPropertiesChange`).
 struct NodeChange: OptionSet, Sendable {
   let rawValue: UInt8
   static let allocatable = NodeChange(rawValue: 1)
@@ -78,9 +77,9 @@ struct NodeChange: OptionSet, Sendable {
     }
   }
 
-  /// The plugins that ask for new nodes and not for taints hear of taints all the same, and then
-  /// try the pod without a look at the node (`buildQueueingHintMap`): a new node may have been
-  /// passed over for the taints that it came with.
+  /// Plugins that register for added nodes but not for taint changes. A taint change still requeues
+  /// their pods, without a hint (`buildQueueingHintMap`), because a new node may have been skipped
+  /// for its initial taints.
   static let wokenByTaints = ClusterEvent.nodeAddedInterest.subtracting([
     PluginSet(.nodeUnschedulable), PluginSet(.taintToleration), PluginSet(.podTopologySpread),
   ])
@@ -101,7 +100,7 @@ struct NodeChange: OptionSet, Sendable {
   }
 }
 
-/// What about a pod changed that matters to scheduling (`PodSchedulingPropertiesChange`).
+/// The changes to a pod that affect scheduling (`PodSchedulingPropertiesChange`).
 struct PodChange: OptionSet, Sendable {
   let rawValue: UInt8
   static let labels = PodChange(rawValue: 1)

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// The pods that wait for a node which preemption made room on (`backend/queue/nominator.go`).
+/// Tracks the pods that preemption has nominated to a node (`backend/queue/nominator.go`).
 struct Nominator: Sendable {
   private var byNode = LookupTable<String, [PodInfo]>()
   private var nodes = LookupTable<UID, String>()

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// A pod in the scheduling queue, with what its tries so far came to (`QueuedPodInfo`).
+/// A pod in the scheduling queue, with the results of its earlier attempts (`QueuedPodInfo`).
 struct QueuedPod: Sendable {
   enum Place: UInt8, Sendable {
     case active, backoff, errorBackoff, unschedulable
@@ -10,22 +10,21 @@ struct QueuedPod: Sendable {
   var info: PodInfo
   /// When it was put into the queue (again).
   var timestamp: Tick
-  /// Tells apart what came at one time.
+  /// Breaks ties between equal timestamps.
   var sequence: UInt64
   var place = Place.active
-  /// How often it was tried.
   var attempts = 0
-  /// How often it was refused, and how often in a row something went wrong.
+  /// The number of unschedulable attempts, and the number of consecutive errors.
   var unschedulableCount = 0
   var consecutiveErrors = 0
-  /// The plugins that refused it in the last try, and the one that gates it.
+  /// The plugins that rejected the pod in its last attempt.
   var rejectors: PluginSet = []
-  /// Of these the one that refused the most nodes.
+  /// The plugin in `rejectors` that rejected the most nodes.
   var mainRejector: Plugin?
   var gate: Plugin?
-  /// When its back-off is over, once worked out.
+  /// When its back-off ends; nil until computed.
   var backoffUntil: Tick?
-  /// Why it is in the queue.
+  /// The trace record that caused it to be queued.
   var cause: TraceID
 
   init(_ info: PodInfo, timestamp: Tick, sequence: UInt64, cause: TraceID) {
@@ -54,7 +53,8 @@ struct ActiveKey: Comparable, Sendable {
   }
 }
 
-/// The order of the back-off queues: the window in which it ends, then as the active queue.
+/// The order of the back-off queues: by the window in which the back-off ends, then as in the
+/// active queue.
 struct BackoffKey: Comparable, Sendable {
   var until: Tick
   var active: ActiveKey

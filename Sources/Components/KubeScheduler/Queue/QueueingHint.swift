@@ -1,7 +1,7 @@
 import KubeAPI
 
-/// Whether an event is worth another try of a pod that a plugin refused: each plugin's
-/// `QueueingHintFn`. True is Queue, false QueueSkip.
+/// Each plugin's `QueueingHintFn`: whether an event justifies retrying a pod that the plugin
+/// rejected. True is Queue, false is QueueSkip.
 enum QueueingHint {
   /// `pod` was refused by `plugin`, which is interested in `event`.
   static func isWorthIt(_ plugin: Plugin, _ pod: PodInfo, _ event: ClusterEvent) -> Bool {
@@ -24,7 +24,7 @@ enum QueueingHint {
     case (.nodeResourcesFit, _): nodeResourcesFit(pod, event)
     case (.podTopologySpread, _): podTopologySpread(pod, event)
     case (.interPodAffinity, _): interPodAffinity(pod, event)
-    // Preemption leaves it to the plugins whose refusal it resolves.
+    // Preemption relies on the hints of the filter plugins that rejected the pod.
     case (.defaultPreemption, _): false
     default: false
     }
@@ -76,7 +76,7 @@ enum QueueingHint {
     }
   }
 
-  /// A pod that took room: it was on a node or nominated to one.
+  /// Whether the pod held capacity, by being assigned or nominated to a node.
   private static func occupied(_ pod: PodInfo) -> Bool {
     !pod.nodeName.isEmpty || !pod.nominatedNodeName.isEmpty
   }
@@ -108,7 +108,7 @@ enum QueueingHint {
     return frees(pod, ResourceAmounts(after), ResourceAmounts(before))
   }
 
-  /// Whether something that the pod requests is more in `large` than in `small`.
+  /// Whether `large` exceeds `small` in any resource that the pod requests.
   private static func frees(
     _ pod: PodInfo, _ large: ResourceAmounts, _ small: ResourceAmounts
   ) -> Bool {

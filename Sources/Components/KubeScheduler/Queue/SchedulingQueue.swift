@@ -2,16 +2,16 @@ import Basics
 import KubeAPI
 import PersistentCollections
 
-/// The pods that wait for a node (`backend/queue`): ready ones in order, those that back off, and
-/// those for which an event must come first.
+/// The pods that wait for a node (`backend/queue`): the active queue, the back-off queues, and the
+/// unschedulable pods, which wait for a cluster event.
 struct SchedulingQueue: Sendable {
   /// Back-off of a pod that was refused: 1 s × 2ⁿ, at most 10 s, in windows of 1 s.
   static let initialBackoff = Span.seconds(1)
   static let maxBackoff = Span.seconds(10)
   static let window = Span.seconds(1)
-  /// After this long in the unschedulable pods one is tried again whatever happens.
+  /// An unschedulable pod is retried after this long, even without an event.
   static let maxInUnschedulablePods = Span.minutes(5)
-  /// How often the unschedulable pods are looked through for such.
+  /// How often unschedulable pods are checked against `maxInUnschedulablePods`.
   static let unschedulableFlushPeriod = Span.seconds(30)
 
   private var pods = PersistentMap<UID, QueuedPod>()
@@ -19,7 +19,8 @@ struct SchedulingQueue: Sendable {
   private var backoff = PersistentMap<BackoffKey, UID>()
   private var errorBackoff = PersistentMap<BackoffKey, UID>()
   private var unschedulable = PersistentMap<UInt64, UID>()
-  /// How many unschedulable pods each plugin refused: events that none of these wants are cheap.
+  /// How many unschedulable pods each plugin rejected. Used to skip events that cannot help any
+  /// pod.
   private var rejections = [Int](repeating: 0, count: Plugin.allCases.count)
   /// The pods whose victims are being removed: DefaultPreemption gates them.
   private var preempting = LookupSet<UID>()
@@ -33,12 +34,12 @@ struct SchedulingQueue: Sendable {
   var backoffCount: Int { backoff.count + errorBackoff.count }
   var unschedulableCount: Int { unschedulable.count }
   var count: Int { pods.count }
-  /// True when `pop` would give a pod.
+  /// True if `pop` would return a pod.
   var hasNext: Bool { !active.isEmpty || !backoff.isEmpty }
   func contains(_ uid: UID) -> Bool { pods.contains(uid) }
   subscript(uid: UID) -> QueuedPod? { pods[uid] }
 
-  /// The first pods of one place, in order.
+  /// The first `limit` pods of one sub-queue, in order.
   func list(_ place: QueuedPod.Place, limit: Int) -> [QueuedPod] {
     var found: [QueuedPod] = []
     func take(_ uid: UID) -> Bool {
@@ -55,26 +56,27 @@ struct SchedulingQueue: Sendable {
     return found
   }
 
-  /// When the earliest back-off is over for good; nil where nobody backs off.
+  /// When the next pod can leave back-off; nil if no pod is backing off.
   func nextBackoffFlush(after now: Tick) -> Tick? {
     guard
       let first = [backoff.first?.key.until, errorBackoff.first?.key.until].compactMap({ $0 })
         .min()
     else { return nil }
-    // A pod still backs off in the window in which its time ends.
+    // A back-off lasts until the end of the window in which it expires.
     return max(Self.aligned(first) + Self.window, Self.aligned(now) + Self.window)
   }
 
   // MARK: Changes
 
-  /// A pod that is new, or no longer on its way.
+  /// Adds a pod to the active queue, unless it is gated.
   mutating func add(_ info: PodInfo, now: Tick, cause: TraceID) {
     sequence += 1
     let pod = QueuedPod(info, timestamp: now, sequence: sequence, cause: cause)
     moveToActive(pod)
   }
 
-  /// A newer state of a pod that waits. True where it moved nearer to a try.
+  /// Stores a newer revision of a queued pod, and requeues it if the change may make it
+  /// schedulable.
   mutating func update(from old: PodInfo, to new: PodInfo, now: Tick, cause: TraceID) {
     guard var pod = pods[new.uid] else {
       add(new, now: now, cause: cause)
@@ -100,7 +102,7 @@ struct SchedulingQueue: Sendable {
     preempting.remove(uid)
   }
 
-  /// Takes the next pod to try: from the active queue, or if that is empty from those that back off
+  /// Takes the next pod from the active queue or, if that is empty, from the back-off queue
   /// (`SchedulerPopFromBackoffQ`).
   mutating func pop() -> QueuedPod? {
     guard let uid = active.first?.value ?? backoff.first?.value, var pod = pods[uid] else {
@@ -112,8 +114,8 @@ struct SchedulingQueue: Sendable {
     return pod
   }
 
-  /// A pod that was tried in vain comes back. `rejectors` are the plugins that refused it; none
-  /// means that something went wrong.
+  /// Returns a pod to the queue after a failed attempt. `rejectors` are the plugins that rejected
+  /// it; an empty set means that the attempt ended in an error.
   mutating func addUnschedulable(_ tried: QueuedPod, rejectors: PluginSet, now: Tick) {
     precondition(!pods.contains(tried.info.uid), "\(tried.info.key.text) waits already")
     var pod = tried
@@ -131,7 +133,7 @@ struct SchedulingQueue: Sendable {
     }
   }
 
-  /// Tries again the unschedulable pods that an event may help. `isAllowed` narrows them down.
+  /// Requeues the unschedulable pods that an event may help and that pass `isAllowed`.
   mutating func move(
     _ event: ClusterEvent, now: Tick, cause: TraceID,
     where isAllowed: (PodInfo) -> Bool = { _ in true }
@@ -147,7 +149,7 @@ struct SchedulingQueue: Sendable {
     }
   }
 
-  /// True where some unschedulable pod was refused by a plugin that wants to hear of the event.
+  /// True if a plugin that rejected some unschedulable pod has registered for the event.
   private func wants(_ event: ClusterEvent) -> Bool {
     if unschedulable.isEmpty { return false }
     let interest = event.interest
@@ -166,7 +168,7 @@ struct SchedulingQueue: Sendable {
     }
   }
 
-  /// Moves to the active queue at once, as after a preemption that failed.
+  /// Moves a pod to the active queue immediately, for example after a failed preemption.
   mutating func activate(_ uid: UID, cause: TraceID) {
     guard var pod = pods[uid], pod.place != .active else { return }
     take(pod)
@@ -174,7 +176,7 @@ struct SchedulingQueue: Sendable {
     moveToActive(pod)
   }
 
-  /// The pods whose back-off is over become ready.
+  /// Moves pods whose back-off has expired to the active queue.
   mutating func flushBackoff(now: Tick) {
     let window = Self.aligned(now)
     while let (key, uid) = backoff.first, key.until < window, let pod = pods[uid] {
@@ -187,7 +189,7 @@ struct SchedulingQueue: Sendable {
     }
   }
 
-  /// The pods that have been unschedulable for five minutes are tried again; time opens no gate.
+  /// Requeues pods that have been unschedulable for five minutes, unless they are gated.
   mutating func flushUnschedulable(now: Tick) {
     for (_, uid) in unschedulable {
       guard let pod = pods[uid], pod.gate == nil,
@@ -200,13 +202,14 @@ struct SchedulingQueue: Sendable {
 
   // MARK: Preemption
 
-  /// Keeps a pod out while its victims are being removed.
+  /// Gates a pod while its victims are being removed.
   mutating func beginPreemption(_ uid: UID) { preempting.insert(uid) }
   mutating func endPreemption(_ uid: UID) { preempting.remove(uid) }
 
   // MARK: Places
 
-  /// Back-off first where it is due, else the active queue.
+  /// Moves a pod to a back-off queue if its back-off has not expired, otherwise to the active
+  /// queue.
   private mutating func requeue(_ pod: QueuedPod, now: Tick) {
     var pod = pod
     guard let until = backoffTime(of: &pod), until >= Self.aligned(now) else {
@@ -237,7 +240,7 @@ struct SchedulingQueue: Sendable {
     if let gate = pod.gate { pod.rejectors.insert(gate) }
   }
 
-  /// When the pod's back-off ends; nil for one that has not been tried in vain.
+  /// When the pod's back-off ends; nil if it has no failed attempts.
   private func backoffTime(of pod: inout QueuedPod) -> Tick? {
     let count = pod.consecutiveErrors > 0 ? pod.consecutiveErrors : pod.unschedulableCount
     guard count > 0 else { return nil }

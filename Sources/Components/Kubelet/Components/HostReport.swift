@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// What a kubelet finds on its machine besides ordinary containers.
+/// The state of a kubelet's host, apart from ordinary containers.
 public struct HostReport: Sendable {
   public var components: [ComponentStatus] = []
   /// The resources that something outside all pods has used up.
@@ -39,7 +39,7 @@ public struct ComponentCommand: Sendable {
 }
 
 extension Kubelet {
-  /// The requests that the last step made, once.
+  /// Returns and clears the requests that the last step made.
   public mutating func takeComponentCommands() -> [ComponentCommand] {
     let commands: [ComponentCommand] = heartbeat.workBox.withPointer {
       $0.pointee.components.commands

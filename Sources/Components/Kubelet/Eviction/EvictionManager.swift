@@ -63,7 +63,8 @@ extension KubeletWork {
     updateConditions(found, &step)
     if pressure.victim.flatMap({ workers[$0.number] })?.wrappedValue.hasRunning != true {
       pressure.victim = chooseVictim(found.first, &step)
-      // A timer carries the decision's record on as the cause of the kill.
+      // Kill from a zero-delay timer, so that the trace shows the decision as the cause of the
+      // kill.
       if pressure.victim != nil { step.effects.arm(TimerID(tag: Timer.eviction), after: .zero) }
     }
     step.effects.because(cause)

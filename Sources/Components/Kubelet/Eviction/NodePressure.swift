@@ -15,7 +15,7 @@ public enum NodeResource: String, Sendable, CaseIterable {
     self == .memory ? usage.memoryBytes : usage.diskBytes
   }
 
-  /// What the condition and its event say.
+  /// The reason and message of the condition and its Event.
   func report(isShort: Bool) -> (reason: String, message: String) {
     switch (self, isShort) {
     case (.memory, false): ("HasSufficientMemory", "kubelet has sufficient memory available")
@@ -51,7 +51,7 @@ struct NodePressure: Sendable {
     NodeResource.allCases.allSatisfy { status.conditions.isTrue($0.condition) == isShort(of: $0) }
   }
 
-  /// Memory pressure alone turns away only BestEffort pods that do not tolerate it.
+  /// Memory pressure alone rejects only BestEffort pods that do not tolerate it.
   func rejection(of pod: Pod) -> Rejection? {
     guard !conditions.isEmpty, !pod.isCritical else { return nil }
     let taint: Taint = Taint(key: Taint.memoryPressure, effect: "NoSchedule")

@@ -1,17 +1,17 @@
 import ContainerModel
 import Basics
 
-/// What the world's image registries hold: every image there is, with a size that depends on its
-/// name only, and the names that fail.
+/// The simulated image registries. Every image exists, with a size derived from its name, except in
+/// these cases.
 ///
-/// Rule for failures: a registry host that ends in `.invalid` does not resolve; a repository whose
-/// name has the word `does-not-exist`, `nonexistent`, `no-such` or `invalid` is refused as Docker Hub
-/// refuses a repository that is private or absent; a tag that contains one of these is not found.
-/// Misspelt official images and tags they can't have (`OfficialImages`) fail in the same ways.
+/// A registry host that ends in `.invalid` does not resolve. A repository whose name has the word
+/// `does-not-exist`, `nonexistent`, `no-such` or `invalid` gets Docker Hub's error for a private or
+/// missing repository. A tag that contains one of these words is not found. Misspelt official
+/// images and their impossible tags (`OfficialImages`) fail in the same ways.
 public enum ImageCatalogue {
   private static let hub = "docker.io/"
 
-  /// Compressed sizes of images people use, rounded, in bytes.
+  /// The approximate compressed sizes of popular images, in bytes.
   private static let sizes: [(name: String, bytes: Int64)] = [
     ("pause", 320_448), ("busybox", 2_211_200), ("alpine", 3_800_738), ("hello-world", 10_072),
     ("nginx", 72_404_038), ("httpd", 58_985_174), ("redis", 45_006_722),
@@ -40,7 +40,7 @@ public enum ImageCatalogue {
     return tag(of: name) == nil && !name.utf8.contains(at) ? name + ":latest" : name
   }
 
-  /// The tag as `latest` of `nginx:latest`; nil where none is written.
+  /// The tag, such as `latest` in `nginx:latest`; nil if there is none.
   static func tag(of image: String) -> String? {
     let last: Substring.UTF8View = image.utf8[
       (image.utf8.lastIndex(of: slash) ?? image.startIndex)...]
@@ -69,13 +69,13 @@ public enum ImageCatalogue {
     return repository.hasPrefix(library) ? String(repository.dropFirst(library.count)) : ""
   }
 
-  /// The user that the image's program runs under, by name or number; nil where that isn't known.
+  /// The name or UID of the user that the image runs as; nil if unknown.
   static func user(of image: String) -> String? {
     OfficialImages.user(of: officialName(of: repository(of: normalized(image))))
   }
 
-  /// The image of this name, or what pulling it fails with: the texts of containerd 2.2, whose
-  /// transfer service pulls (`core/transfer/local/pull.go`, `core/remotes/docker/resolver.go`).
+  /// Returns the image or its pull error. The messages are those of containerd 2.2's transfer
+  /// service (`core/transfer/local/pull.go`, `core/remotes/docker/resolver.go`).
   public static func resolve(_ image: String) -> Result<ImageInfo, CRIError> {
     let reference = normalized(image)
     let repository = repository(of: reference)
@@ -115,8 +115,8 @@ public enum ImageCatalogue {
     return OfficialImages.isTag(tag, of: official)
   }
 
-  /// A known image's size, a third of it for `alpine` and `slim` tags; 5 to 155 MB by a stable
-  /// hash for all others.
+  /// Known images have their listed size, or a third of it for `alpine` and `slim` tags. Others get
+  /// 5 to 155 MB from a stable hash.
   private static func size(of reference: String) -> Int64 {
     let base = baseName(of: reference)
     let known = sizes.first { $0.name == base }?.bytes

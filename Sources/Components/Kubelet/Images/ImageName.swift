@@ -1,9 +1,9 @@
-/// The check of an image's name that the kubelet makes before it asks for the image
-/// (`pkg/util/parsers/parsers.go`), with the grammar and the words of `distribution/reference`.
+/// The kubelet's validation of an image name before a pull (`pkg/util/parsers/parsers.go`), with
+/// the grammar and error messages of `distribution/reference`.
 enum ImageName {
   private static let malformed = "invalid reference format"
 
-  /// What is wrong with `image`; nil where it can be the name of an image.
+  /// The validation error for `image`; nil if the name is valid.
   static func problem(_ image: String) -> String? {
     if image.utf8.count == 64, image.allSatisfy({ isHexadecimal($0) && !$0.isUppercase }) {
       return "invalid repository name (\(image)), cannot specify 64-byte hexadecimal strings"
@@ -24,7 +24,7 @@ enum ImageName {
       ? "repository name must not be more than 255 characters" : nil
   }
 
-  /// The registry, which is Docker Hub where none is written, and what follows it.
+  /// Splits off the registry, which defaults to Docker Hub.
   private static func split(_ image: String) -> (registry: String, rest: String) {
     let hub = "docker.io"
     let first = String(image.prefix { $0 != "/" })
@@ -37,9 +37,9 @@ enum ImageName {
     return (isHub ? hub : first, isHub && !rest.contains("/") ? "library/" + rest : rest)
   }
 
-  /// A name or an address, and perhaps a port.
+  /// A host name or IP address, with an optional port.
   private static func isHost(_ text: String) -> Bool {
-    // Nobody mistypes an address of IPv6 here: it is taken as it is.
+    // IPv6 addresses are accepted without validation.
     if text.hasPrefix("[") { return true }
     let name = text.prefix { $0 != ":" }
     let port = text.dropFirst(name.count)
@@ -52,7 +52,8 @@ enum ImageName {
     }
   }
 
-  /// Small letters and digits, between which stand one point, one or two underscores, or dashes.
+  /// Lowercase letters and digits, separated by one dot, one or two underscores, or any number of
+  /// dashes.
   private static func isPathComponent(_ text: Substring) -> Bool {
     func isWord(_ character: Character) -> Bool {
       isDigit(character) || isLetter(character) && character.isLowercase
@@ -74,7 +75,7 @@ enum ImageName {
     }
   }
 
-  /// What is wrong with the digest behind the `@` (`opencontainers/go-digest`).
+  /// The validation error for the digest after the `@` (`opencontainers/go-digest`).
   private static func digestProblem(_ text: Substring) -> String? {
     let parts = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
     guard parts.count == 2, let first = parts[0].first, isLetter(first),
@@ -87,7 +88,7 @@ enum ImageName {
     return parts[1].contains(where: \.isUppercase) ? "invalid checksum digest format" : nil
   }
 
-  // Of ASCII only: other alphabets have letters and digits too.
+  // Matches ASCII only, unlike the Unicode-aware properties of `Character`.
   private static func isLetter(_ character: Character) -> Bool {
     character.isASCII && character.isLetter
   }

@@ -2,7 +2,7 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// Pulls waiting for their turn: one at a time on a node (`serializeImagePulls`).
+/// Queued image pulls. A node pulls one image at a time (`serializeImagePulls`).
 struct PullQueue: Sendable {
   struct Item: Sendable {
     var number: UInt64
@@ -16,11 +16,11 @@ struct PullQueue: Sendable {
   var waiting: [Item] = []
 }
 
-// Images (`images/image_manager.go`). Whether an image is present is answered from the list the
-// kubelet got at its start and from its own pulls, where the real one asks the runtime each time.
+// The image manager (`images/image_manager.go`). The real kubelet asks the runtime each time
+// whether an image is present. This one uses the list it got at startup, plus its own pulls.
 extension KubeletWork {
-  /// Goes on to make the container if its image is there, else asks for the image. False where
-  /// the container can't be started now.
+  /// Continues creating the container if its image is present; otherwise requests a pull. Returns
+  /// false if the container can't be started now.
   mutating func ensureImage(_ worker: inout PodWorker, _ at: Int, _ step: inout Step) -> Bool {
     let spec = worker.spec(at)
     if spec.image != checkedImage, let problem = ImageName.problem(spec.image) {
@@ -67,7 +67,7 @@ extension KubeletWork {
     return true
   }
 
-  /// The container's image has no valid name.
+  /// Reports that the container's image name is invalid.
   private mutating func refuse(
     _ problem: String, _ worker: inout PodWorker, _ at: Int, _ step: inout Step
   ) {
@@ -90,7 +90,7 @@ extension KubeletWork {
     call(.pullImage(item.image), .pull, &step)
   }
 
-  /// A worker no longer wants its image. A pull under way goes on, for whoever is next.
+  /// Cancels a worker's pull request. A pull in progress continues, for later pods to use.
   mutating func dropPull(of number: UInt64, _ step: inout Step) {
     pulls.waiting.removeAll { $0.number == number }
   }
@@ -149,8 +149,8 @@ extension KubeletWork {
 }
 
 extension CRIResponse.Result {
-  /// The error of a pull. The kubelet's client strips the code `Unknown` from this call's errors
-  /// alone (`PullImage` in `cri-client/pkg/remote_image.go`).
+  /// The error message of a pull. The kubelet's CRI client strips the code `Unknown` only from pull
+  /// errors (`PullImage` in `cri-client/pkg/remote_image.go`).
   fileprivate var pullProblem: String {
     if case .failure(let error) = self, error.code == "Unknown" { return error.message }
     return problem

@@ -2,30 +2,31 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// What keeps a node alive in the eyes of the cluster: its lease and its status, and the requests
-/// for them.
+/// The state of a node's heartbeats: its lease, its status reports and the requests for both.
 struct Heartbeat: Sendable {
   typealias Client = APIClient<KubeletWork.Call>
 
-  /// Requests of heartbeats have numbers of their own.
+  /// Heartbeat requests use a separate range of IDs.
   static let firstID: RequestID = 1 << 40
 
-  // Five words, as each renewal makes copies of the world hold them anew.
+  // Keep this struct to five machine words: a renewal copies it if a copy of the world shares it.
 
-  /// How many requests there were.
+  /// The number of requests sent.
   private var requests: UInt32 = 0
-  /// Which of them is the call for the lease that is under way, counted from 1; 0 for none.
+  /// The 1-based number of the lease request in flight; 0 for none.
   private var leaseCall: UInt32 = 0
   private var pending = Client.PendingCalls()
-  /// All that a renewal changes of the lease as it is kept; the rest is in `seldom`.
+  /// The lease's resource version, the only stored part that a renewal changes. The rest is in
+  /// `seldom`.
   private var leaseVersion: Int64 = 0
   @PackedTick var leaseRenewedAt: Tick?
-  /// What a renewal that goes well leaves as it is: in a box, as all kubelets renew all the time.
+  /// The state that a successful renewal does not change. It is boxed so that renewals do not copy
+  /// it.
   @Shared private var rest: Rest
 
   private struct Rest: Sendable {
     let terms: Client.Terms
-    /// All that the kubelet is beside its heartbeat.
+    /// The kubelet's state apart from its heartbeat.
     @Shared var work: KubeletWork
     @PackedBookmark var podsBookmark: Bookmark?
     @PackedBookmark var nodeBookmark: Bookmark?
@@ -37,7 +38,7 @@ struct Heartbeat: Sendable {
     }
   }
 
-  /// Without a limit; its time-out is the renewal interval.
+  /// The heartbeat client. It has no rate limit, and its timeout is the renewal interval.
   var client: Client {
     get { Client(rest.terms, nextID: Self.firstID + UInt64(requests), pending: pending) }
     _modify {
@@ -52,8 +53,8 @@ struct Heartbeat: Sendable {
     }
   }
 
-  /// Bookmarks of its watches that their informers are not told of yet: they come about as often as
-  /// the lease is renewed, and change as little.
+  /// Watch bookmarks not yet passed to the informers. They are kept here because they arrive about
+  /// as often as lease renewals, and change nothing else.
   var podsBookmark: Bookmark? {
     get { rest.podsBookmark }
     set { rest.podsBookmark = newValue }
@@ -68,24 +69,25 @@ struct Heartbeat: Sendable {
   }
 
   struct Seldom: Sendable {
-    /// The lease, perhaps as an earlier renewal left it.
+    /// The lease, possibly with the version and time of an earlier renewal.
     fileprivate var lease: Lease?
     var leaseTry = 0
     var leaseBackoff = Span.milliseconds(100)
     @PackedTick var statusReportedAt: Tick?
-    /// Added to the report frequency after a change, so that nodes don't report in step.
+    /// Added to the report frequency after a change, so that nodes don't all report at once.
     var statusDelay = Span.zero
     var isStatusInFlight = false
-    /// The status in which nothing but times had changed when it was last computed with everything
-    /// in order: computed again in the same state, nothing has changed again.
+    /// The node status, if the last computation on a healthy node changed only its timestamps.
+    /// Recomputing it from the same state would find no change either.
     var unchanged: Shared<NodeStatus>?
-    /// Since when nothing is to be told, while the next computation is the one for the next report.
+    /// Since when status computations have been skipped. The timer is then set for the next
+    /// periodic report.
     @PackedTick var restingSince: Tick?
-    /// Something may have changed meanwhile: the status is computed each 10 s again.
+    /// Something may have changed, so the status is computed every 10 s again.
     var isWoken = false
   }
 
-  /// The lease as the API server answered last; the time in it may be that of an earlier renewal.
+  /// The lease from the last API response. Its `renewTime` may be that of an earlier renewal.
   var lease: Lease? {
     get {
       guard var lease = seldom.lease else { return nil }
@@ -105,7 +107,7 @@ struct Heartbeat: Sendable {
     set { leaseCall = newValue.map { UInt32(truncatingIfNeeded: $0 - Self.firstID) + 1 } ?? 0 }
   }
 
-  /// The lease is renewed, and what had gone wrong before is over.
+  /// Records a successful renewal and resets the retry state.
   mutating func renewed(_ lease: Lease?, at now: Tick) {
     self.lease = lease
     leaseRenewedAt = now
@@ -113,17 +115,17 @@ struct Heartbeat: Sendable {
     if seldom.leaseBackoff != .milliseconds(100) { seldom.leaseBackoff = .milliseconds(100) }
   }
 
-  /// In the place of work that is lent out.
+  /// A placeholder for `work` between `takeWork` and `putBack`.
   private static let noWork = Shared(
     wrappedValue: KubeletWork(config: KubeletConfig(nodeName: "", seed: 0)))
-  /// In the place of a heartbeat that is lent to a step.
+  /// A placeholder for a heartbeat that has been moved into a `Step`.
   static let none = Shared(wrappedValue: Heartbeat(user: "", work: noWork))
 
   var work: KubeletWork { _read { yield rest.work } }
-  /// The work where it lies, to be looked at.
+  /// The box around `work`, for reading it without a copy.
   var workBox: Shared<KubeletWork> { rest.$work }
 
-  /// Lends out the work, to be changed where it lies.
+  /// Moves `work` out, so that it can be changed in place. Return it with `putBack`.
   mutating func takeWork() -> Shared<KubeletWork> {
     var taken = Self.noWork
     swap(&taken, &rest.$work)
@@ -140,7 +142,7 @@ struct Heartbeat: Sendable {
 }
 
 extension Step {
-  /// The heartbeats' client, and where what it does goes.
+  /// Runs `body` with the heartbeat client and the step's effects.
   mutating func heartbeatClient<Result>(
     _ body: (inout APIClient<KubeletWork.Call>, inout Effects) -> Result
   ) -> Result {
@@ -158,11 +160,11 @@ extension Step {
 }
 
 extension Step {
-  /// Handles what moves the heartbeat on and leaves all else as it is: a renewal, its answer, its
-  /// time-out after the answer, the computation of a status that stays the same, a bookmark. False,
-  /// and nothing is done, where it may be more than that.
+  /// The fast path for events that affect only the heartbeat: a lease renewal, its response, its
+  /// obsolete timeout, an unchanged node status, or a bookmark. For any other event it does nothing
+  /// and returns false.
   ///
-  /// `work` is looked at where it lies, field by field: a method called on it would be handed a copy.
+  /// `work` is read field by field through a pointer, because calling a method on it would copy it.
   mutating func keepsBeating(_ event: KubeletEvent, _ work: UnsafePointer<KubeletWork>) -> Bool {
     guard case .client(let event) = event else { return false }
     let config = work.pointee.$config
@@ -205,7 +207,7 @@ extension Step {
 }
 
 extension RuntimeState {
-  /// Nothing that a node's status is computed from is about to change.
+  /// Whether the runtime is healthy and has no pending change to the node's status.
   var isSettled: Bool { hasStatus && lostAt == nil && isNetworkReady && !imagesChanged }
 }
 

@@ -2,9 +2,10 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-// What a node's status says (`nodestatus/setters.go`).
+// Computes the node's status (`nodestatus/setters.go`).
 extension KubeletWork {
-  /// Overwrites the parts of the status that are the kubelet's; conditions of others stay.
+  /// Overwrites the status fields that the kubelet owns, and keeps conditions set by other
+  /// components.
   mutating func setNodeStatus(_ object: inout Node, _ step: inout Step) {
     var status = object.status
     let capacity = config.fullCapacity
@@ -34,7 +35,7 @@ extension KubeletWork {
     object.status = status
   }
 
-  /// A pressure condition.
+  /// Sets a pressure condition.
   private mutating func setCondition(
     _ status: inout NodeStatus, _ type: String, _ isShort: Bool,
     _ report: (reason: String, message: String), _ step: inout Step
@@ -58,7 +59,7 @@ extension KubeletWork {
     let now = step.wall.truncatedToSeconds
     let problems = readyProblems(step.now)
     let old = status.conditions["Ready"]
-    // What stays the same is shared with the condition before.
+    // Start from the old condition, so that unchanged fields share its storage.
     var ready = old ?? Condition(type: "Ready", status: "")
     ready.status = problems.isEmpty ? "True" : "False"
     ready.reason = problems.isEmpty ? "KubeletReady" : "KubeletNotReady"
@@ -80,8 +81,8 @@ extension KubeletWork {
     put(ready, &status)
   }
 
-  /// What a change of readiness rests on where the runtime is down, or was until now; nil where
-  /// it has no part in it.
+  /// Explains a readiness change caused by the runtime going down or recovering; nil if the runtime
+  /// is not the cause.
   private func runtimeBasis(_ now: Tick) -> Basis? {
     let longestWait = Basis.Parameter("maxWaitForContainerRuntime", RuntimeState.longestWait.brief)
     if let lostAt = runtime.lostAt {
@@ -172,7 +173,8 @@ extension KubeletWork {
     var target = TargetReference()
     target.kind = "Node"
     target.name = config.nodeName
-    // The kubelet names its node by name: the UID in its events is no UID and stays empty here.
+    // The real kubelet puts the node's name in the UID field of its Events. Here the UID stays
+    // empty.
     target.apiVersion = "v1"
     let turn = events.record(
       target, type: type, reason: reason, message: message, at: step.time,
@@ -182,6 +184,6 @@ extension KubeletWork {
 }
 
 extension [String] {
-  /// Errors as Go prints an aggregate of them.
+  /// The errors in the format of a Go aggregate error.
   var aggregated: String { count == 1 ? self[0] : "[" + joined(separator: ", ") + "]" }
 }

@@ -2,20 +2,20 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-// The heartbeat (component-helpers' lease controller): one Lease in kube-node-lease, renewed each
-// 10 s with jitter 0.04. A failed renewal is tried five times at once; then the lease is looked for,
-// with waits of 100 ms doubling up to 7 s, and its renewal tried five times more. What fails then
-// waits for the next renewal.
+// The lease controller from component-helpers. It renews one Lease in kube-node-lease every 10 s,
+// with jitter 0.04. An update is tried five times without delay. The controller then fetches the
+// lease, with a back-off from 100 ms to 7 s, and tries five more times. If that fails too, it waits
+// for the next renewal.
 extension KubeletWork {
   static let leaseNamespace = "kube-node-lease"
-  /// Tries in a row (`maxUpdateRetries`).
+  /// The maximum number of consecutive attempts (`maxUpdateRetries`).
   private static let leaseTries: Int = 5
 
   private func armLease(_ step: inout Step) { step.armLease($config) }
 
   mutating func leaseDue(_ step: inout Step) {
     if let id = step.heartbeat.leaseCallID {
-      // The heartbeat client's own time-out is the renewal interval, and this is its end.
+      // The previous request has timed out: the client's timeout equals the renewal interval.
       step.heartbeatClient { $0.cancel(id, into: &$1) }
       step.heartbeat.leaseCallID = nil
       hangUp(&step)
@@ -30,8 +30,8 @@ extension KubeletWork {
     armLease(&step)
   }
 
-  /// Two failed heartbeats in a row close the connection, so that the next one dials anew
-  /// (`onRepeatedHeartbeatFailure`). What was in flight on it is lost.
+  /// Closes the connection after two consecutive heartbeat failures, so that the next heartbeat
+  /// reconnects (`onRepeatedHeartbeatFailure`). Requests in flight are lost.
   mutating func hangUp(_ step: inout Step) {
     step.effects.hangUp()
     disconnected("http2: client connection force closed via ClientConn.Close", &step)
@@ -47,7 +47,7 @@ extension KubeletWork {
   private func renewLease(_ step: inout Step) { step.renewLease($config, of: node.object) }
 
   private mutating func createLease(_ step: inout Step) {
-    // Without a node there is no owner, and without an owner no lease.
+    // The lease needs the Node as its owner.
     guard node.object != nil else { return leaseFailed(&step) }
     var lease = Lease(name: config.nodeName, namespace: Self.leaseNamespace)
     step.fill(&lease, $config, of: node.object)
@@ -91,10 +91,11 @@ extension KubeletWork {
   }
 }
 
-// The usual heartbeat, apart from the kubelet's work, which it only looks at.
+// The normal renewal path, which does not modify `KubeletWork`.
 extension Step {
   mutating func armLease(_ config: Shared<KubeletConfig>) {
-    // By the moment, as the node's status: the pods of the node don't shift its heartbeats.
+    // Key the jitter by time, as for the node status, so that pod activity does not shift
+    // heartbeats.
     var draws = KubeletWork.draws(config, .leaseRenewal, now)
     effects.arm(
       TimerID(tag: KubeletWork.Timer.lease),
@@ -114,7 +115,8 @@ extension Step {
     heartbeat.renewed(object.lease, at: now)
   }
 
-  /// What a kubelet writes into its lease: the time, and once who it is.
+  /// Sets the lease's renewal time, holder and duration, and its owner reference if that is
+  /// missing.
   func fill(_ lease: inout Lease, _ config: Shared<KubeletConfig>, of node: Node?) {
     lease.spec.renewTime = wall
     let name = config.wrappedValue.nodeName

@@ -6,7 +6,7 @@ import KubeAPI
 struct NodeState: Sendable {
   var isRegistered = false
   var registrationStep = Span.milliseconds(100)
-  /// The newest node object seen, in the informer or in an answer.
+  /// The newest Node object seen, from the informer or from a response.
   var object: Node?
   var isFastDone = false
   var isFastArmed = false
@@ -49,7 +49,7 @@ extension KubeletWork {
     }
   }
 
-  /// A node that was there before keeps everything but the labels and annotations a kubelet owns.
+  /// Updates only the kubelet's own labels and annotations on an existing Node.
   private mutating func reconcile(_ existing: Node, _ step: inout Step) {
     var wanted = existing
     wanted.metadata.labels.merge(defaultLabels)
@@ -70,7 +70,7 @@ extension KubeletWork {
     reconcileComponents(&step)
   }
 
-  /// Takes over a node object that is newer than the one held.
+  /// Stores a Node object if it is newer than the current one.
   mutating func adopt(_ object: Node) {
     if let held = node.object, held.resourceVersion >= object.resourceVersion,
       held.metadata.uid == object.metadata.uid
@@ -110,12 +110,12 @@ extension KubeletWork {
     return fresh
   }
 
-  /// The informer's view of the own node changed.
+  /// Handles watch events for the kubelet's own Node.
   mutating func nodeChanged(_ deltas: [Delta], _ step: inout Step) {
     for delta in deltas {
       guard let object = delta.object.node else { continue }
       if case .deleted = delta {
-        // As in the real kubelet, a node that somebody deleted comes back with the next start.
+        // As in the real kubelet, a deleted Node is registered again only after a restart.
         node.object = nil
         continue
       }

@@ -2,12 +2,11 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-// The node's status (`kubelet_node_status.go`): computed each 10 s, posted when it changed or when
-// 5 minutes have passed, with up to five tries.
+// Node status updates (`kubelet_node_status.go`). The status is computed every 10 s, and posted if
+// it changed or 5 minutes have passed, with up to five attempts.
 //
-// Most computations find what the one before found. Those are left out: a kubelet with nothing to
-// tell rests until its next report is due, and what could change the status wakes it for the next of
-// its computations. They come at the same moments as if none had been left out.
+// Most computations find no change, so an idle kubelet skips them until its next report is due. Any
+// event that could change the status resumes them, at the same times as if none had been skipped.
 extension KubeletWork {
   func armNodeStatus(_ step: inout Step) { step.armNodeStatus($config) }
 
@@ -19,7 +18,7 @@ extension KubeletWork {
     syncNodeStatus(&step)
   }
 
-  /// A computation between two of the timer for reports.
+  /// Computes the status between two periodic reports.
   mutating func statusWakeDue(_ step: inout Step) {
     guard step.heartbeat.seldom.isWoken else { return }
     step.heartbeat.seldom.isStatusInFlight = false
@@ -32,7 +31,7 @@ extension KubeletWork {
     }
   }
 
-  /// `syncNodeStatus`: from the informer's copy first, from the API when that is stale.
+  /// `syncNodeStatus`: uses the informer's copy first, and reads from the API if that is stale.
   mutating func syncNodeStatus(_ step: inout Step) {
     guard node.isRegistered, !step.heartbeat.seldom.isStatusInFlight, let current = node.object
     else {
@@ -52,7 +51,7 @@ extension KubeletWork {
         runtime.isSettled && areVolumesReported(in: current.status) ? current.$status : nil
       return
     }
-    // `calculateDelay`: ±50 % after a change, none after a report that was due.
+    // `calculateDelay`: ±50 % after a change, and no delay after a periodic report.
     var draws = draws(.statusDelay, step.now)
     step.heartbeat.seldom.statusDelay =
       isChanged || !wasReported
@@ -72,7 +71,7 @@ extension KubeletWork {
       step.heartbeat.seldom.statusReportedAt = step.now
       if let object = object.node {
         adopt(object)
-        // What was just posted is what would be computed now, unless the runtime has come up meanwhile.
+        // The posted status is still current, unless the runtime has come up in the meantime.
         let isCurrent =
           runtime.isSettled && object.status.conditions.isTrue("Ready")
           && areVolumesReported(in: object.status)
@@ -100,8 +99,8 @@ extension KubeletWork {
     post(current, tryNumber: tryNumber, &step)
   }
 
-  /// `fastStatusUpdateOnce`: after the start a node that becomes ready says so within 100 ms
-  /// instead of at the next 10 s.
+  /// `fastStatusUpdateOnce`: after startup, the node reports Ready within 100 ms instead of waiting
+  /// for the next 10 s update.
   mutating func armFastStatus(_ step: inout Step) {
     guard !node.isFastDone, !node.isFastArmed, node.isRegistered else { return }
     node.isFastArmed = true
@@ -127,20 +126,20 @@ extension Step {
       TimerID(tag: KubeletWork.Timer.nodeStatus), after: nextComputation(config, after: now) - now)
   }
 
-  /// When the status is computed the next time after a computation.
+  /// The time of the status computation that follows the one at `tick`.
   private func nextComputation(_ config: Shared<KubeletConfig>, after tick: Tick) -> Tick {
     var draws = KubeletWork.draws(config, .nodeStatus, tick)
     return tick + draws.jitter(config.wrappedValue.nodeStatusUpdateFrequency, by: Ratio(4, 100))
   }
 
-  /// True too where none was ever reported.
+  /// Also true if the status was never reported.
   func isStatusOverdue(_ config: Shared<KubeletConfig>, at tick: Tick) -> Bool {
     let wait = config.wrappedValue.nodeStatusReportFrequency + heartbeat.seldom.statusDelay
     return heartbeat.seldom.statusReportedAt.map { tick - $0 >= wait } ?? true
   }
 
-  /// Whether a computation now would find what the last one found. Looked at where it lies, field by
-  /// field: a method called on `work` would be handed a copy.
+  /// Whether computing the status now would find no change. `work` is read field by field through a
+  /// pointer, because calling a method on it would copy it.
   func hasNothingToTell(_ work: UnsafePointer<KubeletWork>) -> Bool {
     guard work.pointee.node.isRegistered, !heartbeat.seldom.isStatusInFlight,
       let current = work.pointee.node.object, let last = heartbeat.seldom.unchanged
@@ -148,7 +147,7 @@ extension Step {
     return current.$status.isIdentical(to: last) && work.pointee.$runtime.wrappedValue.isSettled
   }
 
-  /// Leaves out the computations until a report is due.
+  /// Skips status computations until the next report is due.
   mutating func restUntilReport(_ config: Shared<KubeletConfig>) {
     guard config.wrappedValue.restsBetweenReports else { return armNodeStatus(config) }
     var next = nextComputation(config, after: now)
@@ -158,7 +157,8 @@ extension Step {
     heartbeat.seldom.isWoken = false
   }
 
-  /// After anything but a heartbeat: whether the kubelet rests and has something to tell now.
+  /// Resumes status computations if the status may have changed. Called after every non-heartbeat
+  /// event.
   mutating func wakeIfNeeded(_ work: UnsafePointer<KubeletWork>) {
     guard heartbeat.seldom.restingSince != nil, !heartbeat.seldom.isWoken, !hasNothingToTell(work)
     else { return }

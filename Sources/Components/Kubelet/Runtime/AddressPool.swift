@@ -1,7 +1,7 @@
 import Basics
 
-/// The pod addresses of one node (the CNI plugin `host-local`): handed out in a ring, so that an
-/// address that was just freed is the last to come back.
+/// The pod IPs of one node (the CNI plugin `host-local`). They are allocated round-robin, so a
+/// freed address is not reused immediately.
 struct AddressPool: Sendable {
   let cidr: String
   private let first: UInt32
@@ -9,8 +9,8 @@ struct AddressPool: Sendable {
   private var next: UInt32
   private var used = LookupSet<UInt32>()
 
-  /// The pool of an IPv4 network such as `10.244.1.0/24`. The network's first host address is the
-  /// bridge's.
+  /// The pool of an IPv4 network such as `10.244.1.0/24`. The first host address is reserved for
+  /// the bridge.
   init?(cidr: String) {
     let parts = cidr.split(separator: "/")
     guard parts.count == 2, let base = Self.parse(String(parts[0])), let bits = Int(parts[1]),
@@ -26,7 +26,7 @@ struct AddressPool: Sendable {
 
   var usedCount: Int { used.count }
 
-  /// A free address; nil where there is none.
+  /// Allocates an address; nil if none is free.
   mutating func take() -> UInt32? {
     guard used.count <= Int(last - first) else { return nil }
     while used.contains(next) { advance() }
@@ -36,7 +36,7 @@ struct AddressPool: Sendable {
     return address
   }
 
-  /// An address that is in use already.
+  /// Marks an address as in use.
   mutating func reserve(_ address: UInt32) {
     if (first...last).contains(address) { used.insert(address) }
   }
@@ -60,7 +60,7 @@ struct AddressPool: Sendable {
     return value
   }
 
-  /// As `host-local` says it.
+  /// The error message of `host-local` for an exhausted pool.
   var exhausted: String {
     "failed to allocate for range 0: no IP addresses available in range set: "
       + Self.text(first - 1) + "-" + Self.text(last)

@@ -2,8 +2,8 @@ import ContainerModel
 import Basics
 import KubeAPI
 
-/// A pod sandbox of one container runtime. The number fits a timer's payload; `text` is the name
-/// people see.
+/// Identifies a pod sandbox within one runtime. The number fits in a timer's payload; `text` is the
+/// displayed ID.
 @frozen
 public struct SandboxID: Hashable, Comparable, Sendable {
   public var rawValue: UInt64
@@ -13,7 +13,7 @@ public struct SandboxID: Hashable, Comparable, Sendable {
   public var text: String { Hexadecimal.text(rawValue ^ 0x5A5A_0000_0000_0000) }
 }
 
-/// A container of one container runtime.
+/// Identifies a container within one runtime.
 @frozen
 public struct ContainerID: Hashable, Comparable, Sendable {
   public var rawValue: UInt64
@@ -23,7 +23,7 @@ public struct ContainerID: Hashable, Comparable, Sendable {
   public var text: String { Hexadecimal.text(rawValue) }
 }
 
-/// What a sandbox is made for (`PodSandboxConfig`).
+/// The parameters for creating a sandbox (`PodSandboxConfig`).
 public struct SandboxConfig: Sendable {
   public var pod: ObjectKey
   public var uid: UID
@@ -32,7 +32,7 @@ public struct SandboxConfig: Sendable {
   public var attempt: Int32
 }
 
-/// What a container is made of (`ContainerConfig`).
+/// The parameters for creating a container (`ContainerConfig`).
 public struct ContainerConfig: Sendable {
   var setup: ContainerSetup
   /// How often this container was started before.
@@ -40,7 +40,7 @@ public struct ContainerConfig: Sendable {
 
   var name: String { setup.spec.name }
   var image: String { setup.spec.image }
-  /// What the container gets if its pod turns out to be an orphan.
+  /// The grace period to use if the pod becomes an orphan.
   var gracePeriodSeconds: Int64 { setup.podSpec.terminationGracePeriodSeconds ?? 30 }
 }
 
@@ -57,10 +57,11 @@ public struct CRIRequest: Sendable {
     case removePodSandbox(SandboxID)
     case createContainer(SandboxID, ContainerConfig)
     case startContainer(ContainerID)
-    /// SIGTERM now, SIGKILL after `timeout`. Answered when the container has exited.
+    /// Sends SIGTERM now and SIGKILL after `timeout`. The response comes when the container has
+    /// exited.
     case stopContainer(ContainerID, timeout: Span)
     case removeContainer(ContainerID)
-    /// `ListPodSandbox`, `ListContainers` and `ListImages` in one consistent answer.
+    /// `ListPodSandbox`, `ListContainers` and `ListImages` in one consistent response.
     case list
     case pullImage(String)
     indirect case inspect(Inspection)
@@ -79,18 +80,18 @@ public struct CRIRequest: Sendable {
 
   public var id: UInt64
   public var call: Call
-  /// The record that made the kubelet ask.
+  /// The trace record that caused the call.
   public var cause: TraceID
-  /// Until when the kubelet waits for the answer, on the host's monotonic clock; nil for as long as
-  /// it takes. gRPC tells the runtime, too.
+  /// The call's deadline on the host's monotonic clock; nil for no timeout. gRPC passes it on to
+  /// the runtime.
   var deadline: Tick?
 
   func isAwaited(at now: Tick) -> Bool { deadline.map { now < $0 } ?? true }
 }
 
 extension CRIRequest.Call {
-  /// How long the kubelet waits for an answer (`runtimeRequestTimeout`, and what
-  /// `cri-client/pkg/remote_runtime.go` makes of it); nil for a pull, which may take its time.
+  /// The call's timeout (`runtimeRequestTimeout`, as applied by
+  /// `cri-client/pkg/remote_runtime.go`); nil for a pull, which has none.
   var timeout: Span? {
     let usual = Span.minutes(2)
     switch self {
@@ -102,7 +103,6 @@ extension CRIRequest.Call {
   }
 }
 
-/// The one answer to a `CRIRequest`.
 public struct CRIResponse: Sendable {
   public enum Result: Sendable {
     case done
@@ -120,18 +120,18 @@ public struct CRIResponse: Sendable {
   public var result: Result
 }
 
-/// What the runtime tells the kubelet without being asked (`GetContainerEvents`).
+/// An event that the runtime pushes to the kubelet (`GetContainerEvents`).
 public enum ContainerEvent: Sendable {
   case exited(ContainerID, ContainerExit)
   case sandboxStopped(SandboxID)
-  /// The container answers its probes otherwise from now on. The real kubelet finds out by
-  /// probing; see `Prober` for why it is told here.
+  /// The container's injected probe faults have changed. The real kubelet finds out by probing;
+  /// `Prober.swift` explains why this one is notified.
   case probesChanged(ContainerID, ProbeFaults)
   /// Its probe results or its usage have changed.
   case changed(ContainerID, ContainerReport)
 }
 
-/// What reaches the kubelet from the runtime's socket.
+/// A message from the runtime to the kubelet.
 public enum CRIMessage: Sendable {
   case response(CRIResponse)
   case event(ContainerEvent)
@@ -176,7 +176,7 @@ public struct ContainerExit: Sendable, Equatable {
   public var finishedAt: Timestamp
 }
 
-/// Which probes of a container fail because somebody made them fail.
+/// The probes of a container that fail because of an injected fault.
 public struct ProbeFaults: OptionSet, Sendable, Hashable {
   public let rawValue: UInt8
   public init(rawValue: UInt8) { self.rawValue = rawValue }
@@ -185,7 +185,7 @@ public struct ProbeFaults: OptionSet, Sendable, Hashable {
   public static let startup = ProbeFaults(rawValue: 4)
 }
 
-/// Everything a container runtime knows, as one value.
+/// A snapshot of a container runtime's state.
 public struct RuntimeSnapshot: Sendable {
   public struct Sandbox: Sendable {
     public var id: SandboxID
@@ -210,15 +210,15 @@ public struct RuntimeSnapshot: Sendable {
     var report: ContainerReport
     public var gracePeriodSeconds: Int64
   }
-  /// By creation.
+  /// In order of creation.
   public var sandboxes: [Sandbox] = []
-  /// By creation.
+  /// In order of creation.
   public var containers: [Container] = []
   public var images: [ImageInfo] = []
   public init() {}
 }
 
-/// Digits of names that stand for hashes.
+/// Generates deterministic IDs that look like hashes.
 enum Hexadecimal {
   /// 64 digits that depend on `seed` only.
   static func text(_ seed: UInt64) -> String {

@@ -13,7 +13,7 @@ public struct ContainerRuntime: Sendable {
   public struct Config: Sendable {
     public var nodeName: String
     public var seed: UInt64
-    /// Bytes a second from the registries.
+    /// The download speed from registries, in bytes per second.
     public var pullBandwidth: Int64 = 50_000_000
     public init(nodeName: String, seed: UInt64) {
       self.nodeName = nodeName
@@ -36,16 +36,17 @@ public struct ContainerRuntime: Sendable {
     var state = RuntimeSnapshot.State.created
     var startedAt: Timestamp?
     var exit: ContainerExit?
-    /// When the process ends, by itself or because it was told, and with what.
+    /// When the process will exit, by itself or on a signal, and with which code.
     var exitAt: Tick?
     var exitCode: Int32 = 0
-    /// False for a plain server, which nobody has looked into.
+    /// Whether a `PodMachine` simulates the container. False for a plain server that has not been
+    /// inspected.
     var hasMachine: Bool = false
     var isOutOfMemory: Bool = false
     var probeFaults = ProbeFaults()
     /// `StopContainer` calls that wait for the exit.
     var stops: [UInt64] = []
-    /// Why it will end, for the trace.
+    /// The trace record that causes the exit.
     var cause = TraceID.none
 
     var podNumber: UInt64 { config.setup.metadata.uid.podNumber }
@@ -67,7 +68,7 @@ public struct ContainerRuntime: Sendable {
   /// The pod that each live timer wakes.
   var podTimers: PersistentMap<UInt64, UInt64> = PersistentMap()
   var lastPodTimer: UInt64 = 0
-  /// The volumes that outlive pods. The world lends them for the length of a step.
+  /// The volumes that outlive pods. The world owns them and moves them here during a step.
   public var disks: VolumeStore = VolumeStore()
   var addresses: AddressPool?
   private var sequence: UInt64 = 0
@@ -75,11 +76,11 @@ public struct ContainerRuntime: Sendable {
 
   public init(config: Config) {
     self.config = config
-    // Names must differ from node to node: 24 bits of the seed in front of a counter.
+    // IDs must differ between nodes, so they are 24 bits of the seed followed by a counter.
     salt = (Hexadecimal.hash(config.nodeName) ^ config.seed) & 0xFF_FFFF
   }
 
-  /// The one door.
+  /// Handles one event.
   public mutating func step(
     _ event: RuntimeEvent, at time: HostTime, into effects: inout RuntimeEffects
   ) {
@@ -89,7 +90,7 @@ public struct ContainerRuntime: Sendable {
       if isInTime(request, time, &effects) { accept(request, time, &effects) }
     case .fault(let fault): inflict(fault, time, &effects)
     case .timer(let timer) where timer.tag == Self.operationTimer:
-      // A number that is not there belongs to a call from before a restart.
+      // An unknown number belongs to a call from before a restart.
       guard let request = operations.removeValue(forKey: timer.payload) else { return }
       effects.because(request.cause)
       guard isInTime(request, time, &effects) else { return }
@@ -112,8 +113,8 @@ public struct ContainerRuntime: Sendable {
     }
   }
 
-  /// Whether a call is still waited for. After a pause many are not: they are neither begun nor
-  /// completed.
+  /// Whether a call's deadline is still ahead. Calls that expired, for example during a pause, are
+  /// neither started nor completed.
   private func isInTime(
     _ request: CRIRequest, _ time: HostTime, _ effects: inout RuntimeEffects
   ) -> Bool {
@@ -139,12 +140,14 @@ public struct ContainerRuntime: Sendable {
     }
   }
 
-  /// The calls that were under way are lost with the process; what ended meanwhile is found ended.
+  /// Recovers after a restart: drops the calls in flight, and records the containers that exited in
+  /// the meantime.
   private mutating func started(_ time: HostTime, _ effects: inout RuntimeEffects) {
     operations.removeAll()
     podTimers.removeAll()
     for pod in pods.keys { runPod(pod, time, &effects) }
-    // What a power loss ended is taken to have ended when that is found out (`loadContainer`).
+    // A container killed by a power loss gets the time of discovery as its exit time
+    // (`loadContainer`).
     for (number, container) in containers
     where container.state == .exited && container.exit == nil {
       containers.modify(number) {

@@ -2,10 +2,10 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-// The pod lifecycle event generator. The real one lists all containers each second and hands what
-// changed to the pod workers; a worker's next sync waits for a list that is newer than its last
-// sync. Here a change arms a timer for the next of these seconds: the workers see it when they
-// would, and a second in which nothing changed costs nothing.
+// The pod lifecycle event generator (PLEG). The real one lists all containers every second and
+// passes changes to the pod workers; a worker's next sync waits for a list newer than its last
+// sync. Here a change arms a timer for the next relist time, so workers see it at the same moment,
+// and idle seconds cost nothing.
 extension KubeletWork {
   private static let period = Span.seconds(1)
   /// An estimate for the few runtime calls that inspect one pod.
@@ -31,7 +31,7 @@ extension KubeletWork {
 
   mutating func relistDue(_ step: inout Step) {
     isRelistArmed = false
-    // With the runtime gone there is nothing to list; its return looks at every pod.
+    // Skip the relist while the runtime is unreachable. Every pod is checked when it returns.
     guard runtime.lostAt == nil else {
       relist.removeAll()
       return
@@ -66,9 +66,9 @@ extension KubeletWork {
     }
   }
 
-  /// Syncs the worker as soon as it is free and the pod cache is newer than its last sync. The cache
-  /// stays as old as it is while the runtime is away: no pod is synced twice then, and none at all
-  /// once that counts as down (`syncLoop`).
+  /// Syncs the worker as soon as it is idle and the pod cache is newer than its last sync. The
+  /// cache is not refreshed while the runtime is unreachable, so each pod syncs at most once then.
+  /// No pod syncs once the runtime counts as down (`syncLoop`).
   mutating func requestSync(_ worker: inout PodWorker, _ step: inout Step) {
     guard worker.operation == .none, !runtime.isDown(at: step.now) else {
       worker.needsSync = true

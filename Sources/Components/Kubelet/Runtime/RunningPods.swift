@@ -3,11 +3,11 @@ import Basics
 import KubeAPI
 
 extension ContainerRuntime {
-  /// Holds a sandbox and running containers for `pod`, as if this runtime had started them when its
-  /// status says: for a world that begins while its applications run.
+  /// Adds a sandbox and running containers for `pod`, as if this runtime had started them at the
+  /// times in its status. Used for a world that starts with running applications.
   ///
-  /// - Returns: the pod with its containers' IDs in this runtime; unchanged where its status names no
-  ///   running container.
+  /// - Returns: the pod with this runtime's container IDs, or unchanged if it has no running
+  ///   container.
   public mutating func hold(_ pod: Pod, at now: Timestamp) -> Pod {
     guard pod.status.containerStatuses.contains(where: { $0.state.isRunning }) else { return pod }
     var pod = pod

@@ -6,7 +6,7 @@ import KubeAPI
 extension ContainerRuntime {
   static let networkNotReady = "Network plugin returns error: cni plugin not initialized"
 
-  /// A call arrives: answered at once, or after the time the work takes.
+  /// Accepts a call, and responds either at once or after its simulated duration.
   mutating func accept(
     _ request: CRIRequest, _ time: HostTime, _ effects: inout RuntimeEffects
   ) {
@@ -30,7 +30,7 @@ extension ContainerRuntime {
     }
   }
 
-  /// The work of a call is done.
+  /// Completes a call whose simulated duration has passed.
   mutating func complete(
     _ request: CRIRequest, _ time: HostTime, _ effects: inout RuntimeEffects
   ) {
@@ -64,13 +64,14 @@ extension ContainerRuntime {
       networkMessage: addresses == nil ? Self.networkNotReady : "")
   }
 
-  /// Addresses in use stay in use where the new network holds them.
+  /// Allocated addresses stay reserved if the new network contains them.
   private mutating func setNetwork(_ cidr: String) {
     addresses = AddressPool(cidr: cidr)
     for (_, sandbox) in sandboxes where sandbox.isReady { addresses?.reserve(sandbox.address) }
   }
 
-  /// How long the work of a call takes; its luck is that of the pod, or of the image, at this moment.
+  /// The simulated duration of a call. Its random part is keyed by the pod or image and the current
+  /// time.
   private func workTime(_ call: CRIRequest.Call, _ time: HostTime) -> Span {
     switch call {
     case .runPodSandbox(let sandbox):
@@ -92,8 +93,8 @@ extension ContainerRuntime {
     }
   }
 
-  /// A manifest lookup of 0.3 to 0.8 s, the layers over the wire, and unpacking at about twice the
-  /// wire's speed; an image that is there needs the lookup only.
+  /// A pull takes a manifest lookup of 0.3 to 0.8 s, the download, and unpacking at about twice the
+  /// download speed. A cached image needs only the lookup.
   private func pullTime(_ image: String, _ time: HostTime) -> Span {
     var draws = Draws(
       config.seed ^ Hexadecimal.hash(image), Purpose.pull.rawValue, time.monotonic.microseconds)
@@ -151,7 +152,7 @@ extension ContainerRuntime {
     return .sandbox(SandboxID(rawValue: number), ip: ip)
   }
 
-  /// Ends what still runs in it, without grace, and frees its address.
+  /// Kills the sandbox's remaining containers without a grace period, and frees its address.
   private mutating func stop(
     sandbox number: UInt64, _ time: HostTime, _ effects: inout RuntimeEffects
   ) {
@@ -264,7 +265,7 @@ extension ContainerRuntime {
     if isScript { runPod(container.podNumber, time, &effects) }
   }
 
-  /// The process has ended.
+  /// Records the exit of a container's process.
   mutating func exit(
     _ number: UInt64, code: Int32, reason: String, finishedAt: Timestamp? = nil, _ time: HostTime,
     _ effects: inout RuntimeEffects
@@ -311,7 +312,7 @@ extension ContainerRuntime {
 
   // MARK: Faults
 
-  /// What somebody does to a container; nothing where it doesn't run.
+  /// Injects a fault into a container. Does nothing if it is not running.
   mutating func inflict(
     _ fault: ContainerFault, _ time: HostTime, _ effects: inout RuntimeEffects
   ) {
@@ -327,7 +328,7 @@ extension ContainerRuntime {
     }
   }
 
-  /// The probes that fail in a running container; nil where it doesn't run.
+  /// The probes that fail in a running container; nil if it is not running.
   public func probeFaults(of pod: ObjectKey, container: String) -> ProbeFaults? {
     running(container, of: pod).flatMap { containers[$0]?.probeFaults }
   }

@@ -4,24 +4,25 @@ import KubeAPI
 
 /// What the kubelet knows about its container runtime.
 struct RuntimeState: Sendable {
-  /// How long nothing may be heard of it before it counts as down (`maxWaitForContainerRuntime`).
+  /// How long the runtime may be unresponsive before it counts as down
+  /// (`maxWaitForContainerRuntime`).
   static let longestWait = Span.seconds(30)
 
-  /// A `Status` was answered since the start.
+  /// A `Status` call has succeeded since the kubelet started.
   var hasStatus = false
-  /// The pods that were there at the start are known.
+  /// The runtime's pods have been listed since the kubelet started.
   var hasList = false
   var isNetworkReady = false
   var networkMessage = ContainerRuntime.networkNotReady
-  /// Since when nothing is heard of it; nil while it answers.
+  /// When the runtime stopped responding; nil while it responds.
   var lostAt: Tick?
-  /// Its socket is gone, too: what is asked of it fails at once.
+  /// The runtime's socket is closed, so calls fail immediately.
   var isGone = false
-  /// How long it had been down when it answered again; nil once the node counts as ready again.
+  /// The length of the outage that just ended; nil once the node is ready again.
   var downtime: Span?
   var podCIDR = ""
   var imagesChanged = false
-  /// What the start's list held, until the pods of the API are known.
+  /// The runtime's initial list, kept until the pod informer has synced.
   var found: RuntimeSnapshot?
 
   func isDown(at now: Tick) -> Bool { lostAt.map { now - $0 >= Self.longestWait } ?? false }
@@ -49,7 +50,7 @@ extension KubeletWork {
   }
 
   mutating func handle(_ response: CRIResponse, _ step: inout Step) {
-    // A call that nobody waits for any more was given up with the connection.
+    // An unknown ID belongs to a call that was abandoned when the connection was lost.
     guard let pending = runtimeCalls.removeValue(forKey: response.id) else { return }
     switch pending.purpose {
     case .worker(let number): workerAnswered(number, response, &step)
@@ -113,7 +114,7 @@ extension KubeletWork {
     _ body: (inout KubeletWork, inout PodWorker, inout Step) -> Void
   ) {
     guard var worker = workers[number]?.wrappedValue else { return }
-    // Most steps change its containers: the list is moved out, or the first change would copy it.
+    // Move the container list out of the map, so that changing it does not copy it.
     workers.modify(number) { $0.wrappedValue.containers = [] }
     body(&self, &worker, &step)
     if worker.state == .terminated && worker.isGone {
@@ -138,7 +139,7 @@ extension KubeletWork {
 
   // MARK: Loss and return
 
-  /// Nothing is heard of the runtime from now on: it is asked each second until it answers.
+  /// Marks the runtime as unresponsive, and polls it every second until it responds.
   mutating func missRuntime(_ step: inout Step) {
     runtime.podCIDR = ""
     guard runtime.lostAt == nil else { return }
@@ -146,7 +147,8 @@ extension KubeletWork {
     step.effects.arm(TimerID(tag: Timer.runtimeCheck), after: .seconds(1))
   }
 
-  /// The runtime is gone, or still is. What was asked of it fails; containers run on.
+  /// Handles a lost or refused connection to the runtime. Pending calls fail; containers keep
+  /// running.
   mutating func runtimeLost(_ step: inout Step) {
     let problem = runtime.isGone ? Self.noConnection : Self.brokenConnection
     runtime.isGone = true
@@ -156,7 +158,7 @@ extension KubeletWork {
       switch runtimeCalls[id]?.purpose {
       case .worker?, .kill?, .pull?, .hook?, .serving?:
         handle(CRIResponse(id: id, result: .failure(problem)), &step)
-      // All else is asked again on its return.
+      // Other calls are repeated when the runtime returns.
       default: runtimeCalls.removeValue(forKey: id)
       }
     }
@@ -169,7 +171,8 @@ extension KubeletWork {
     "connection error: desc = \"transport: Error while dialing: dial unix "
       + "/run/containerd/containerd.sock: connect: connection refused\"")
 
-  /// The relist of each second goes on until the runtime is back: it fails, or waits for its answer.
+  /// Runs every second until the runtime is back: times out expired calls, and sends a list call
+  /// unless one is pending.
   mutating func checkRuntime(_ step: inout Step) {
     guard runtime.lostAt != nil else { return }
     for id in runtimeCalls.sortedKeys {
@@ -212,7 +215,7 @@ extension KubeletWork {
     }
   }
 
-  /// After a gap: what the runtime says replaces what was known, and every pod is looked at.
+  /// After an outage, replaces the cached state with the runtime's snapshot and checks every pod.
   private mutating func compare(_ snapshot: RuntimeSnapshot, _ step: inout Step) {
     var sandboxes = LookupTable<SandboxID, RuntimeSnapshot.Sandbox>()
     for sandbox in snapshot.sandboxes { sandboxes[sandbox.id] = sandbox }

@@ -3,7 +3,7 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// What reaches a container runtime.
+/// An input to a container runtime.
 public enum RuntimeEvent: Sendable {
   /// The process has just started. Its containers may have run on without it.
   case started
@@ -12,7 +12,7 @@ public enum RuntimeEvent: Sendable {
   /// The answer to an `OutboundRequest`.
   indirect case response(PodMachine.Caller, NetworkResponse)
   indirect case inbound(InboundRequest)
-  /// Something is done to a container from outside the world.
+  /// A fault injected from outside the simulation.
   case fault(ContainerFault)
 }
 
@@ -37,7 +37,7 @@ public struct InboundRequest: Sendable {
   }
 }
 
-/// Harm done to one container of a pod.
+/// A fault injected into one container of a pod.
 public struct ContainerFault: Sendable {
   public enum Kind: Sendable, Equatable {
     /// The process ends with this code.
@@ -58,7 +58,7 @@ public struct ContainerFault: Sendable {
   }
 }
 
-/// One thing a container runtime wants done.
+/// An output of a container runtime's step.
 public enum RuntimeEffect: Sendable {
   case respond(CRIResponse)
   /// To the kubelet, if it is connected; lost otherwise.
@@ -68,7 +68,7 @@ public enum RuntimeEffect: Sendable {
   /// The answer to an `InboundRequest`.
   case served(Page)
   case note(Note)
-  /// What follows is caused by an earlier record, not by the event in hand.
+  /// Attributes the following effects to an earlier trace record instead of the current event.
   case because(TraceID)
 }
 
@@ -76,7 +76,8 @@ public enum RuntimeEffect: Sendable {
 public struct RuntimeEffects: Sendable {
   public private(set) var list: [RuntimeEffect] = []
   public private(set) var cause: TraceID
-  // A note becomes the cause of what follows it, and its number is not known here.
+  // A note becomes the cause of later effects. Its trace ID is not known here, so `cause` is then
+  // stale.
   private var hasNoted = false
 
   public init(cause: TraceID = .none) { self.cause = cause }

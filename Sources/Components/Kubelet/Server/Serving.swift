@@ -3,14 +3,14 @@ import ContainerModel
 import KubeAPI
 import PersistentCollections
 
-// What a connection to a pod's address meets.
+// Handles incoming connections to pods.
 extension ContainerRuntime {
   public func accepts(connectionsTo ip: String, port: Int32) -> Bool {
     listener(at: ip, port: port) != nil
   }
 
-  /// Whether a pod on the host's network listens on this port. A program whose ports are unknown
-  /// counts only in the pod that is meant.
+  /// Whether a host-network pod listens on this port. A program whose ports are unknown counts only
+  /// if it runs in `pod`.
   public func accepts(connectionsToNodeAt port: Int32, meaning pod: ObjectKey?) -> Bool {
     listener(onNodeAt: port, meaning: pod) != nil
   }

@@ -7,7 +7,7 @@ import KubeAPI
 extension PodWorker {
   /// What a container uses; nothing unless it is running.
   func usage(_ at: Int) -> ResourceUsage {
-    // The first report arrives just before the news that the container has started.
+    // The first report arrives just before the response that says the container has started.
     guard [.created, .running].contains(containers[at].state) else { return ResourceUsage() }
     return containers[at].report.usage ?? spec(at).idleUsage
   }

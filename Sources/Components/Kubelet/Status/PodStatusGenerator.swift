@@ -2,7 +2,7 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-// What a pod's status says (`generateAPIPodStatus`, `convertToAPIContainerStatuses`, `getPhase`,
+// Computes a pod's status (`generateAPIPodStatus`, `convertToAPIContainerStatuses`, `getPhase`,
 // `status/generate.go`).
 extension KubeletWork {
   mutating func generateStatus(
@@ -38,7 +38,7 @@ extension KubeletWork {
       status.message = failure.message
     }
     status.hostIP = config.nodeIP
-    // A stopped sandbox has no address any more; what was shown before stays.
+    // A stopped sandbox has no IP, so the status keeps the previous one.
     status.podIP =
       pod.spec.hostNetwork
       ? config.nodeIP
@@ -59,7 +59,7 @@ extension KubeletWork {
     return worker.carriedIPs
   }
 
-  /// What the status of every pod of the node carries.
+  /// The `hostIPs` field, which is the same for every pod on the node.
   static func hostIPs(_ ip: String) -> Carried {
     ip.isEmpty ? Carried() : Carried(JSONObject([("hostIPs", list(ip))]))
   }
@@ -82,20 +82,20 @@ extension KubeletWork {
       status.imageID = image.repoDigest
     }
     status.containerID = record.fullID
-    // A container is shown once the sync that started it is over; that waits for its hook.
+    // A container is not reported as running until its postStart hook has finished.
     switch worker.operation == .postStart(at) ? .created : record.state {
     case .none, .created:
       status.state = .waiting(
         reason: worker.initCount > 0 ? "PodInitializing" : "ContainerCreating", message: "")
     case .running:
       status.state = .running(startedAt: record.startedAt?.truncatedToSeconds)
-      // Of an init container that is no sidecar only its success counts (`UpdatePodStatus`).
+      // A non-sidecar init container is ready only after it has succeeded (`UpdatePodStatus`).
       status.ready = record.isReady && (!record.isInit || record.isSidecar)
     case .exited:
       if let end = record.termination { status.state = .terminated(end) }
       status.ready = record.isInit && !record.isSidecar && record.exit?.exitCode == 0
     }
-    // An init container that ended well is shown so, even a sidecar that will be started again.
+    // A successful init container is reported as terminated, even a sidecar that will be restarted.
     let hasSucceeded = record.isInit && record.state == .exited && record.exit?.exitCode == 0
     if let waiting = record.waiting, record.state != .running, !hasSucceeded,
       shouldStart(worker, at)
@@ -108,7 +108,7 @@ extension KubeletWork {
 
   // MARK: Phase
 
-  /// `getPhase`. A container that waits counts by how its last instance ended.
+  /// `getPhase`. A waiting container is classified by how its last instance terminated.
   private func phase(_ worker: PodWorker, _ status: PodStatus, _ isTerminal: Bool) -> String {
     func canRestart(_ at: Int, _ end: ContainerTermination) -> Bool {
       worker.spec(at).isToRestart(after: end.exitCode, in: worker.pod.spec)
@@ -156,7 +156,7 @@ extension KubeletWork {
     return stopped == succeeded ? "Succeeded" : "Failed"
   }
 
-  /// How the container ended, now or the last time.
+  /// The container's current termination state, or else its last one.
   private static func end(of status: ContainerStatus) -> ContainerTermination? {
     if case .terminated(let end) = status.state { return end }
     if status.state.isRunning { return nil }

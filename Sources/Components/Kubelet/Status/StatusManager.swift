@@ -2,19 +2,19 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-// The status manager: keeps the status each pod should show, and gets it to the API.
+// The status manager, which writes each pod's status to the API.
 //
-// The real one does a GET and a PATCH per change. This one puts the status with the revision it
-// last saw and asks for the newest revision only after a conflict: the same writes with half of the
-// requests. Conditions of others are taken from that revision, so none is lost. What failed is
-// tried again at the next of the 10 s batches.
+// The real one does a GET and a PATCH per change. This one sends an update based on the last
+// revision it saw, and does a GET only after a conflict, so it makes the same writes with half the
+// requests. Conditions set by other components are copied from that revision. Failed writes are
+// retried in the next 10 s batch.
 extension KubeletWork {
   private static let batchPeriod = Span.seconds(10)
   static let ownedConditions = [
     "PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady", "PodScheduled",
   ]
 
-  /// Takes a new status; sends it when it differs from the last.
+  /// Stores a new status, and sends it if it differs from the last one.
   mutating func setStatus(
     _ worker: inout PodWorker, _ status: PodStatus, _ step: inout Step
   ) {
@@ -27,7 +27,8 @@ extension KubeletWork {
       let before = old.conditions[status.conditions[at].type]
       status.conditions[at].lastTransitionTime =
         before?.status == status.conditions[at].status ? before?.lastTransitionTime : now
-      // Most conditions are unchanged, or changed together with an earlier one.
+      // Share storage with the previous condition, or with another one that changed at the same
+      // time.
       if let before, status.conditions[at].share(with: before) { continue }
       for earlier in 0..<at {
         if status.conditions[at].share(with: status.conditions[earlier]) { break }
@@ -40,7 +41,7 @@ extension KubeletWork {
     sendStatus(&worker, &step)
   }
 
-  /// `isPodStatusByKubeletEqual`: the conditions of others don't count.
+  /// `isPodStatusByKubeletEqual`: ignores conditions that the kubelet does not own.
   private static func isEqualByKubelet(_ a: PodStatus, _ b: PodStatus) -> Bool {
     guard a.phase == b.phase, a.reason == b.reason, a.message == b.message, a.podIP == b.podIP,
       a.hostIP == b.hostIP, a.observedGeneration == b.observedGeneration,
@@ -54,7 +55,7 @@ extension KubeletWork {
     }
   }
 
-  /// Sends the newest status unless one is on its way, or the deletion once that is due.
+  /// Sends the newest status unless a write is in flight, or deletes the pod if that is due.
   mutating func sendStatus(_ worker: inout PodWorker, _ step: inout Step) {
     guard !worker.isGone, !worker.isSending, !worker.isDeleting else { return }
     guard worker.ackedVersion < worker.version else { return deleteIfDone(&worker, &step) }
@@ -73,8 +74,8 @@ extension KubeletWork {
       into: &step.effects)
   }
 
-  /// `mergePodStatus`: conditions of others from the API, ours from here; a final phase is held
-  /// back while containers may still run.
+  /// `mergePodStatus`: combines the kubelet's conditions with all others from the API. A terminal
+  /// phase is withheld while containers may still be running.
   private func merged(_ worker: PodWorker) -> Shared<PodStatus> {
     let status = worker.status
     let shown = worker.pod.status
@@ -83,7 +84,7 @@ extension KubeletWork {
     let isFinal = status.phase == "Succeeded" || status.phase == "Failed"
     let wasFinal = shown.phase == "Succeeded" || shown.phase == "Failed"
     let isHeldBack = isFinal && !wasFinal && worker.hasRunning
-    // As a rule there is nothing to merge, and what is sent is what is kept.
+    // Usually there is nothing to merge, so the request can share the stored status.
     guard
       !others.isEmpty || !areAllOwn || isHeldBack
         || status.nominatedNodeName != shown.nominatedNodeName
@@ -120,7 +121,7 @@ extension KubeletWork {
         kubelet.client.call(
           get, tag: .podForStatus(number), now: step.now, into: &step.effects)
       case .status(let status) where status.isNotFound:
-        // The informer will say so too, or has a pod of that name with another identity.
+        // The informer will report the deletion, or a new pod with the same name.
         worker.ackedVersion = max(worker.ackedVersion, version)
       default:
         kubelet.armStatusBatch(&step)
@@ -137,14 +138,14 @@ extension KubeletWork {
         if kubelet.isFailure(response)?.isNotFound != true { kubelet.armStatusBatch(&step) }
         return
       }
-      // Another identity under the name: this pod is gone.
+      // A different UID means that this pod was deleted and its name reused.
       guard object.metadata.uid == worker.uid else { return }
       worker.take(object)
       kubelet.sendStatus(&worker, &step)
     }
   }
 
-  /// The last act: the pod shows its final status, so the API may forget it.
+  /// Deletes the pod from the API once its final status has been written.
   private mutating func deleteIfDone(_ worker: inout PodWorker, _ step: inout Step) {
     let phase = worker.pod.status.phase
     guard worker.isFinished,
@@ -168,7 +169,7 @@ extension KubeletWork {
     }
   }
 
-  /// Somebody else wrote the pod's status: at the next batch it is put right (`needsReconcile`).
+  /// If another client changed the pod's status, corrects it in the next batch (`needsReconcile`).
   mutating func compareStatus(_ worker: inout PodWorker, _ step: inout Step) {
     guard worker.status.startTime != nil, !worker.isSending, worker.ackedVersion == worker.version,
       worker.object.resourceVersion != worker.writtenVersion,
@@ -178,8 +179,8 @@ extension KubeletWork {
     armStatusBatch(&step)
   }
 
-  /// Batches come each 10 s from the kubelet's start; one is waited for only when there is
-  /// something in it.
+  /// Batches run every 10 s, counted from the kubelet's start. The timer is armed only if there is
+  /// work to do.
   mutating func armStatusBatch(_ step: inout Step) {
     guard !isStatusBatchArmed else { return }
     isStatusBatchArmed = true

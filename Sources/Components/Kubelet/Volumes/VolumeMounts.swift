@@ -2,22 +2,21 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-// Volumes made from the API: ConfigMaps, Secrets and the service account token.
+// Volumes whose contents come from the API: ConfigMaps, Secrets and the service account token.
 //
 // A real kubelet opens one watch per object that its pods refer to, and posts one TokenRequest per
-// pod. Here the token is asked for in the same way; the objects are fetched by GET when they are
-// needed, and shared by all pods of the node that need them within a second. `kube-root-ca.crt` is
-// shared for a minute: a controller keeps it as it is, and 10,000 pods that mount it so cost one GET
-// a node and minute in which pods start.
+// pod. Tokens work the same way here, but objects are fetched by GET on demand and cached per node
+// for one second. `kube-root-ca.crt` is cached for a minute, because a controller keeps it constant
+// and every pod mounts it.
 extension KubeletWork {
-  /// Whether what was read of an object lately will do for `need`.
+  /// Whether the cached copy of an object is recent enough and satisfies `need`.
   func isKnown(_ need: VolumeNeeds.Object, _ reference: ObjectReference, _ now: Tick) -> Bool {
     guard let entry = objects.entries[reference], entry.isPresent, entry.missingKey(of: need) == nil
     else { return false }
     return now - entry.fetchedAt < (need.name == "kube-root-ca.crt" ? .minutes(1) : .seconds(1))
   }
 
-  /// True when all the pod needs is here; otherwise what is missing was asked for.
+  /// Returns true if all of the pod's volumes are ready; otherwise requests whatever is missing.
   mutating func mount(_ worker: inout PodWorker, _ step: inout Step) -> Bool {
     if worker.isMounted { return true }
     if let problem = worker.volumes.problems.first {
@@ -40,8 +39,8 @@ extension KubeletWork {
     return isComplete
   }
 
-  /// The volumes are there: the sync goes on, after a word about the Secrets for the image registry
-  /// that aren't (`getPullSecretsForPod`).
+  /// Continues the sync once the volumes are mounted, after reporting any missing image pull
+  /// secrets (`getPullSecretsForPod`).
   mutating func continueMounted(_ worker: inout PodWorker, _ step: inout Step) {
     if worker.volumes.hasPullSecrets { missPullSecrets(worker, &step) }
     continueSync(&worker, &step)
@@ -53,7 +52,7 @@ extension KubeletWork {
         && objects.entries[reference(need, worker.key.namespace)]?.isPresent == false
     }
     guard !missing.isEmpty else { return }
-    // The next sync knows whether they have come.
+    // Fetch them again, so that the next sync sees whether they exist.
     for need in missing {
       fetch(reference(need, worker.key.namespace), for: worker.number, &step)
     }
@@ -72,7 +71,7 @@ extension KubeletWork {
     _ reference: ObjectReference, for number: UInt64, _ step: inout Step
   ) {
     let isAsked = objects.waiters.contains(reference)
-    // A pod may name an object many times, and is told once.
+    // A pod may refer to an object several times, but is notified only once.
     if objects.waiters[reference]?.last != number {
       objects.waiters[reference, default: []].append(number)
     }
@@ -125,7 +124,7 @@ extension KubeletWork {
     resumeMount(&worker, &step)
   }
 
-  /// What `MakePayload` of the volume's plugin says of a key that isn't there.
+  /// The error from the volume plugin's `MakePayload` for a missing key.
   private func missingKey(of need: VolumeNeeds.Object, _ reference: ObjectReference) -> String? {
     guard let key = objects.entries[reference]?.missingKey(of: need) else { return nil }
     return need.kind == .secret
@@ -133,17 +132,17 @@ extension KubeletWork {
       : "configmap references non-existent config key: \(key)"
   }
 
-  /// Goes on when everything has been answered; what an optional volume lacks does not hold the pod
-  /// back.
+  /// Continues mounting once all responses have arrived. A missing optional object or key does not
+  /// block the pod.
   private mutating func resumeMount(_ worker: inout PodWorker, _ step: inout Step) {
     for need in worker.volumes.mounts {
       let reference = reference(need, worker.key.namespace)
-      // What other pods ask for again is no concern of this one.
+      // Wait only for this pod's own requests, not for later ones by other pods.
       if objects.waiters[reference]?.contains(worker.number) ?? false { return }
       guard let entry = objects.entries[reference],
         need.isOptional || (entry.isPresent && entry.missingKey(of: need) == nil)
       else {
-        // The question was lost, or the object went while others were asked for.
+        // The request was lost, or the object was deleted while others were being fetched.
         if worker.mountDue == nil { retryMount(&worker, &step) }
         return
       }
@@ -176,8 +175,8 @@ extension KubeletWork {
     step.effects.arm(TimerID(tag: Timer.mount, payload: worker.number), after: span)
   }
 
-  /// A volume can't be mounted here. What its plugin can't do is tried again; for all else the sync
-  /// waits: until it looks again, or for as long as it ever does (`WaitForAttachAndMount`).
+  /// Handles a volume that can't be mounted. A plugin's setup failure is retried with back-off.
+  /// Otherwise the sync waits for the next poll or for the timeout of `WaitForAttachAndMount`.
   private mutating func hold(
     _ worker: inout PodWorker, _ problem: VolumeProblem, _ step: inout Step
   ) {
@@ -192,7 +191,7 @@ extension KubeletWork {
     _ worker: inout PodWorker, _ problem: VolumeProblem, _ step: inout Step
   ) {
     let message = "Unable to attach or mount volumes: " + problem.text
-    // Of a wait that took too long the kubelet posts no event.
+    // The kubelet records no Event when the wait times out.
     if problem.kind != .unattached {
       record(worker, "FailedMount", message, type: "Warning", &step)
     }
@@ -230,7 +229,8 @@ extension KubeletWork {
   mutating func tokenAnswered(_ number: UInt64, _ response: APIResponse, _ step: inout Step) {
     update(number, &step) { kubelet, worker, step in
       if case .token = response {
-        // Refreshed when 80 % of its life is over, with up to 10 s of jitter (`token_manager.go`).
+        // The token is refreshed after 80 % of its lifetime, with up to 10 s of jitter
+        // (`token_manager.go`).
         let lifetime = Span.seconds(Int(worker.volumes.tokenSeconds)) * 8 / 10
         var draws = kubelet.draws(.tokenRefresh, worker.uid, step.now)
         let wait = lifetime - draws.span(.zero, .seconds(10))
@@ -242,16 +242,16 @@ extension KubeletWork {
         kubelet.mountFailed(
           &worker, worker.volumes.tokenVolume, "failed to fetch token: " + problem, &step)
       } else if worker.state != .terminated {
-        // A refresh that failed: the old token still has a fifth of its life.
+        // After a failed refresh, the old token still has 20 % of its lifetime left.
         worker.tokenDue = step.now + .seconds(60)
       }
       if let due = worker.tokenDue { kubelet.armTokens(for: due, &step) }
     }
   }
 
-  /// One timer for all the pods' tokens, set for the first of them: hundreds of thousands that wait
-  /// for most of an hour would be a burden for the queue. One that is due a little sooner waits for
-  /// it, as in the real kubelet, which looks at a token when it syncs its pod.
+  /// Arms one timer for the node's earliest token refresh, because a timer per pod would flood the
+  /// event queue. A token due up to 10 s before the armed timer waits for it; the real kubelet also
+  /// refreshes late, when it next syncs the pod.
   private mutating func armTokens(for due: Tick, _ step: inout Step) {
     if let wake = tokenWake, wake <= due + .seconds(10) { return }
     tokenWake = due
@@ -261,8 +261,7 @@ extension KubeletWork {
     step.effects.arm(timer, after: due - step.now)
   }
 
-  /// A pod that is over needs its token no more; where it was the last that had one, the timer is
-  /// of no use.
+  /// Stops refreshing a terminated pod's token, and cancels the timer if no other pod needs it.
   mutating func dropToken(of worker: inout PodWorker) {
     worker.tokenDue = nil
     let number = worker.number
@@ -273,7 +272,7 @@ extension KubeletWork {
   }
 
   mutating func tokensDue(_ timer: TimerID, _ step: inout Step) {
-    // An older one was armed before a sooner one was needed.
+    // Ignore a timer that was superseded by an earlier refresh.
     guard timer == tokens else { return }
     (tokenWake, tokens) = (nil, nil)
     var next: Tick?
@@ -293,7 +292,7 @@ extension KubeletWork {
 }
 
 extension PodWorker {
-  /// All of its volumes are there.
+  /// Records that all of the pod's volumes are mounted.
   fileprivate mutating func mounted() {
     isMounted = true
     mountProblem = nil

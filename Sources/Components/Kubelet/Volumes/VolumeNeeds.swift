@@ -1,21 +1,21 @@
 import Basics
 import KubeAPI
 
-/// What a pod needs from the API before its containers can start: what its volumes are made of.
+/// The API objects that a pod's volumes need before its containers can start.
 struct VolumeNeeds: Sendable {
   struct Object: Sendable {
-    /// Empty for what no volume is made of.
+    /// Empty if the object is not a volume source.
     var volume: String
     var kind: ResourceKind
     var name: String
     var isOptional: Bool
-    /// What must be in it: the `items` of a volume, the key of a variable.
+    /// The keys that the object must contain: a volume's `items`, or a variable's key.
     var keys: [String] = []
   }
-  /// The volume with the service account token; empty where none is projected.
+  /// The volume with the service account token; empty if no token is projected.
   var tokenVolume = ""
   var tokenSeconds: Int64 = 3607
-  /// ConfigMaps and Secrets that volumes are made of, and the Secrets for the image registry.
+  /// The ConfigMaps and Secrets used by volumes, and the image pull secrets.
   var mounts: [Object] = []
   var hasPullSecrets = false
   /// Volumes that this node can't mount.
@@ -43,8 +43,8 @@ struct VolumeNeeds: Sendable {
     }
   }
 
-  /// One source of a volume, as a volume of its own or as a part of a projected one. The name of
-  /// the object is `secretName` in a secret volume and `name` everywhere else.
+  /// Adds a volume source, standalone or part of a projected volume. The object's name is in
+  /// `secretName` for a secret volume and in `name` everywhere else.
   private mutating func add(_ volume: String, _ source: JSONValue) {
     if let token = source["serviceAccountToken"] {
       tokenVolume = volume
@@ -91,10 +91,10 @@ struct VolumeNeeds: Sendable {
 /// ConfigMaps and Secrets that pods of this node refer to.
 struct ObjectCache: Sendable {
   struct Entry: Sendable {
-    /// Nil where the API has none.
+    /// Nil if the object does not exist.
     var object: APIObject?
     var fetchedAt: Tick
-    /// When a container's environment was made of it last.
+    /// When the object was last used for a container's environment.
     var usedAt = Tick.zero
     var isPresent: Bool { object != nil }
     var lastUse: Tick { max(fetchedAt, usedAt) }
@@ -105,14 +105,14 @@ struct ObjectCache: Sendable {
       return need.keys.first { !Self.has($0, object, isFile: !need.volume.isEmpty) }
     }
 
-    /// Binary data makes files, not variables.
+    /// `binaryData` keys are available to volumes, but not to environment variables.
     private static func has(_ key: String, _ object: APIObject, isFile: Bool) -> Bool {
       guard let map: ConfigMap = object.configMap else { return object.secret?.data[key] != nil }
       return map.data[key] != nil || (isFile && map.binaryData[key] != nil)
     }
   }
   var entries = LookupTable<ObjectReference, Entry>()
-  /// Workers that wait for an answer, by object.
+  /// The workers that wait for a response, by object.
   var waiters = LookupTable<ObjectReference, [UInt64]>()
   /// Whether any pod has needed an attached volume since the kubelet started.
   var hasAttachableVolumes: Bool = false

@@ -4,7 +4,7 @@ import KubeAPI
 /// for the disks of real clouds.
 struct VolumeProblem: Sendable {
   enum Kind: Sendable {
-    /// Its plugin tries and fails, again and again.
+    /// The plugin's setup fails on every retry.
     case setUp
     /// The kubelet has no plugin for it (`cmd/kubelet/app/plugins.go`).
     case unknown
@@ -41,7 +41,7 @@ struct VolumeProblem: Sendable {
       text =
         "unmounted volumes=[\(name)], unattached volumes=[], failed to process volumes=[\(name)]: "
         + "failed to get Plugin from volumeSpec for volume \"\(name)\" err=no volume plugin matched"
-    // Left to CSI drivers by now (`csi-translation-lib`).
+    // These in-tree types have been migrated to CSI drivers (`csi-translation-lib`).
     case "awsElasticBlockStore", "azureDisk", "azureFile", "cinder", "gcePersistentDisk",
       "portworxVolume", "vsphereVolume":
       kind = .unattached
@@ -54,7 +54,7 @@ struct VolumeProblem: Sendable {
 }
 
 extension PodSpec {
-  /// Whether a container of the pod uses the volume: what none does is not mounted.
+  /// Whether any container uses the volume. Unused volumes are not mounted.
   func mounts(_ volume: String) -> Bool {
     (initContainers + containers).contains { container in
       ["volumeMounts", "volumeDevices"].contains { field in
@@ -64,8 +64,8 @@ extension PodSpec {
   }
 }
 
-/// What a new node has in its file system. Without one to look into, a path is judged by the folder
-/// it begins with.
+/// Approximates a new node's file system. Whether a path exists is guessed from its leading
+/// directory.
 private enum HostFiles {
   /// Folders that are full of files from the start; `/home`, `/mnt`, `/tmp` and the like are empty.
   private static let full = [
@@ -79,7 +79,7 @@ private enum HostFiles {
     "/var/lib/kubelet/pod-resources/kubelet.sock",
   ]
 
-  /// What the check of a `hostPath` volume's type finds (`checkTypeInternal`).
+  /// The error from checking a `hostPath` volume's type (`checkTypeInternal`).
   static func problem(of source: JSONValue) -> String? {
     guard let path = source["path"]?.text, let type = source["type"]?.text else { return nil }
     let parts = path.split(separator: "/").map(String.init)
@@ -101,7 +101,7 @@ private enum HostFiles {
     case "CharDevice", "BlockDevice":
       if parts.first == "dev" { return nil }
       kind = type == "CharDevice" ? "a character device" : "a block device"
-    // All others are made where they are missing, or taken as they are.
+    // The other types create a missing path, or do not check it.
     default: return nil
     }
     return "hostPath type check failed: \(path) is not \(kind)"
