@@ -1,8 +1,8 @@
-/// A bbolt database as a value: buckets by name, each with its pairs in the order of their keys.
+/// A bbolt database as a value: named buckets, each with its key-value pairs in key order.
 ///
-/// bbolt is the file format of etcd's backend, and so of its snapshots: pages of a B+tree, two meta
-/// pages of which the newer valid one counts, and a list of free pages. Written here are one level
-/// of buckets, which is all etcd has, and no free pages.
+/// bbolt is the file format of etcd's backend and snapshots. A file has B+tree pages, a free list,
+/// and two meta pages, of which the newer valid one is used. This implementation writes no free
+/// pages and no nested buckets; etcd does not nest them.
 public struct BoltDatabase: Sendable, Equatable {
   public struct Pair: Sendable, Equatable {
     public var key: [UInt8]
@@ -35,7 +35,7 @@ public struct BoltDatabase: Sendable, Equatable {
   }
 }
 
-/// What is wrong with bytes that should be a database, in bbolt's words where it has some.
+/// Why a file is not a valid database. Uses bbolt's error text if there is one.
 public struct BoltProblem: Error, Sendable, Equatable, CustomStringConvertible {
   public let description: String
   init(_ description: String) { self.description = description }
@@ -49,14 +49,14 @@ enum BoltFormat {
   static let pageHeader = 16
   static let elementSize = 16
   static let bucketHeader = 16
-  /// Where the checksum stands in a meta page, counted from the end of its header.
+  /// The offset of the checksum in a meta page, counted from the end of the page header.
   static let checksumOffset = 56
 
   static let branchFlag: UInt16 = 0x01
   static let leafFlag: UInt16 = 0x02
   static let metaFlag: UInt16 = 0x04
   static let freelistFlag: UInt16 = 0x10
-  /// In a leaf element: its value is a bucket.
+  /// Marks a leaf element whose value is a bucket.
   static let bucketFlag: UInt32 = 0x01
 
   /// FNV-1a of 64 bits, the meta page's checksum.

@@ -1,6 +1,6 @@
 extension BoltDatabase {
-  /// Reads a file written by bbolt or by `encoded()`. Every page is looked at with suspicion: a
-  /// damaged file is refused, never trapped on.
+  /// Reads a file written by bbolt or by `encoded()`. Every page is validated, so a damaged file
+  /// throws an error and never crashes.
   public init(decoding bytes: [UInt8]) throws(BoltProblem) {
     let reader = try BoltReader(bytes)
     var buckets: [Bucket] = []
@@ -89,7 +89,7 @@ private struct BoltReader {
     guard value.count >= BoltFormat.bucketHeader else { throw BoltProblem("a bucket cut short") }
     let root = value[..<8].reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
     if root != 0 { return try entries(of: root) }
-    // A small bucket lies within its value.
+    // A small bucket is stored inline in its value.
     var found: [Entry] = []
     let page = Array(value[BoltFormat.bucketHeader...])
     try Self.leaf(page, at: 0, limit: page.count, into: &found)

@@ -36,7 +36,8 @@ private struct BoltWriter {
     return bytes
   }
 
-  /// A bucket's value in the root: its root page, or an empty page within the value itself.
+  /// Encodes a bucket's value in the root bucket: its root page number, or an inline page if it is
+  /// empty.
   private mutating func bucket(_ bucket: BoltDatabase.Bucket) -> [UInt8] {
     var header: [UInt8] = []
     guard !bucket.pairs.isEmpty else {
@@ -54,7 +55,7 @@ private struct BoltWriter {
     return header
   }
 
-  /// Writes leaves and, level by level, their parents; answers with the root's page.
+  /// Writes the leaves and then each level of parents. Returns the root's page number.
   private mutating func tree(_ pairs: [Element]) -> UInt64 {
     var level = pack(pairs, isLeaf: true)
     while level.count > 1 { level = pack(level, isLeaf: false) }
@@ -68,7 +69,7 @@ private struct BoltWriter {
     while start < elements.count {
       var end = start
       var size = BoltFormat.pageHeader
-      // A branch of one child would be no branch: two at least, however large their keys.
+      // A branch page takes at least two children, however large their keys are.
       while end < elements.count {
         let element = elements[end]
         let more = BoltFormat.elementSize + element.key.count + element.value.count
@@ -89,7 +90,7 @@ private struct BoltWriter {
     var body: [UInt8] = []
     var offset = elements.count * BoltFormat.elementSize
     for (i, element) in elements.enumerated() {
-      // A position counts from the element's own place.
+      // The position is relative to the element's own offset.
       let position = UInt32(offset - i * BoltFormat.elementSize)
       if isLeaf {
         append(element.isBucket ? BoltFormat.bucketFlag : 0, to: &body)
@@ -111,7 +112,7 @@ private struct BoltWriter {
       isLeaf ? BoltFormat.leafFlag : BoltFormat.branchFlag, count: elements.count, body: body)
   }
 
-  /// Appends a page, with as many that overflow as its body needs.
+  /// Appends a page, plus as many overflow pages as the body needs.
   private mutating func page(_ flag: UInt16, count: Int, body: [UInt8]) -> UInt64 {
     let id = nextPage
     let size = BoltFormat.pageHeader + body.count

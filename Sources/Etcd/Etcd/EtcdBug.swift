@@ -1,13 +1,12 @@
 import Raft
 
-/// A bug put into a member on purpose, to show that a check catches its kind. Nothing but a test puts
-/// one there.
+/// A bug planted in a member to prove that a check detects it. Only tests set one.
 public enum EtcdBug: Sendable, Hashable {
   case raft(RaftBug)
   /// Hard state is written without the vote.
   case votesNotWritten
-  /// A compaction takes the revision it should keep with it.
+  /// A compaction also removes the revision that it should keep.
   case compactsOneTooFar
-  /// What a watch is told to catch up lacks its last event.
+  /// A watch that catches up from history misses the last event of the response.
   case watchGap
 }

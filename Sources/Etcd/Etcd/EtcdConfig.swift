@@ -1,9 +1,9 @@
 import Basics
 
-/// A member of the cluster as its members know it.
+/// An entry in the cluster's member list.
 public struct ClusterMember: Hashable, Sendable {
   public let id: UInt64
-  /// Empty until the member has started and said so.
+  /// Empty until the member has started and published its name.
   public var name: String
   public var peerURLs: [String]
   public var clientURLs: [String]
@@ -30,15 +30,15 @@ extension ClusterMember: Digestible {
   }
 }
 
-/// What a member is started with: the flags of the `etcd` command, with etcd 3.6's defaults.
+/// A member's configuration: the flags of the `etcd` command, with etcd 3.6's defaults.
 public struct EtcdConfig: Sendable {
   public var id: UInt64
   public var name: String
   public var clusterID: UInt64
   public var peerURLs: [String]
   public var clientURLs: [String]
-  /// `--initial-cluster`: who founds the cluster. Of no meaning once there is something on disk,
-  /// or for a member that joins.
+  /// `--initial-cluster`: the founding members. Ignored if the disk has data, or if the member
+  /// joins an existing cluster.
   public var initialCluster: [ClusterMember]
   /// `--initial-cluster-token`.
   public var clusterToken = "etcd-cluster"
@@ -50,7 +50,7 @@ public struct EtcdConfig: Sendable {
   public var electionTicks = 10
   public var heartbeatTicks = 1
   public var preVote = true
-  /// `--initial-election-tick-advance`: the first election comes fast.
+  /// `--initial-election-tick-advance`: shortens the wait for the first election.
   public var initialElectionTickAdvance = true
   /// Applied entries between two snapshots on disk.
   public var snapshotCount: UInt64 = 10_000
@@ -59,10 +59,10 @@ public struct EtcdConfig: Sendable {
   /// 1.5 MiB.
   public var maximumRequestBytes = 1_572_864
   public var maximumTxnOps = 128
-  /// 2 GiB, past which the NOSPACE alarm goes off.
+  /// 2 GiB. Exceeding it raises the NOSPACE alarm.
   public var quotaBackendBytes = 2_147_483_648
   public var strictReconfigCheck = true
-  /// For tests of what looks for bugs.
+  /// Set only by tests of the bug checkers.
   public var plantedBug: EtcdBug?
   /// `--corrupt-check-time`: how often the leader compares hashes; nil for never, the default.
   public var corruptCheckTime: Span?
@@ -83,7 +83,7 @@ public struct EtcdConfig: Sendable {
     clientURLs = own?.clientURLs ?? []
   }
 
-  /// The version members run: what kubeadm 1.36 installs.
+  /// The etcd version that kubeadm 1.36 installs.
   public static let version = "3.6.8"
 
   public var electionTimeout: Span { tick * electionTicks }

@@ -2,18 +2,17 @@ import Basics
 import MVCC
 import Raft
 
-/// One etcd member: Raft, a write-ahead log, the store, watches and leases behind one door.
+/// One etcd member: Raft, a write-ahead log, the store, watches and leases, all driven by `step`.
 ///
-/// The member does no I/O: it is told what happened (`EtcdEvent`) and says what it wants done
-/// (`EtcdEffect`). Its owner carries messages and keeps the disk, delivers each `tick` when the
-/// timer armed last is due, and after a crash makes the member anew with `crash()` and a `start`
-/// that holds what the disk kept.
+/// The member does no I/O. It receives `EtcdEvent`s and emits `EtcdEffect`s. Its owner delivers
+/// messages, keeps the disk, and sends `tick` when the latest timer fires. To restart it after a
+/// crash, the owner calls `crash()` and then sends `start` with the disk's contents.
 public struct EtcdMember: Sendable {
   /// Boxed, so that a member is two words to copy.
   @Shared public private(set) var config: EtcdConfig
   /// The running process; nil before `start` and after a crash.
   ///
-  /// In a box: its hundreds of words stay where they are while one is read or a step is taken.
+  /// Boxed, so that reads and steps do not copy its hundreds of words.
   var running: Shared<EtcdServer>?
 
   public init(config: EtcdConfig) { self.config = config }
@@ -21,7 +20,7 @@ public struct EtcdMember: Sendable {
   public var id: UInt64 { config.id }
   public var isRunning: Bool { running != nil }
 
-  /// The process is gone with everything that was not on disk.
+  /// Kills the process. All state that is not on disk is lost.
   public mutating func crash() { running = nil }
 
   /// Takes one event. All but `start` are ignored while the process is not running.
@@ -30,7 +29,8 @@ public struct EtcdMember: Sendable {
   ) {
     if case .start(let disk) = event {
       precondition(running == nil, "member \(id) is started twice")
-      // A torn tail is cut off; bits that rotted within are refused (storage/wal, ReadAll).
+      // A torn tail is truncated, but corruption in the middle of the log is fatal (storage/wal,
+      // ReadAll).
       if disk.corruptRecord != nil {
         effects.append(.exit("failed to read WAL, cannot be repaired: walpb: crc mismatch"))
         return
@@ -48,7 +48,7 @@ public struct EtcdMember: Sendable {
     if running?.wrappedValue.hasEnded ?? false { running = nil }
   }
 
-  /// The same in a cluster whose members share the revisions they write.
+  /// Handles one event, sharing new revisions with the other members through `recent`.
   public mutating func step(
     _ event: EtcdEvent, now: Tick, sharing recent: inout RecentRevisions,
     into effects: inout [EtcdEffect]
@@ -59,16 +59,15 @@ public struct EtcdMember: Sendable {
     running?.wrappedValue.state.store.exchange(&recent)
   }
 
-  /// Replaces what this member has applied by what another had. No working member does so: for
-  /// tests that plant a bug.
+  /// Replaces this member's applied state with another's. Only for tests that plant a bug.
   public mutating func takeStore(of other: EtcdMember) {
     if let store = other.running?.wrappedValue.state.store {
       running?.wrappedValue.state.store = store
     }
   }
 
-  /// Takes over the storage of another member wherever both hold the same, in the store and in Raft's
-  /// log: what this one holds does not change.
+  /// Saves memory by sharing the equal parts of the store and the Raft log with another member. The
+  /// contents do not change.
   public mutating func share(with other: EtcdMember) {
     guard running != nil, let theirs = other.running else { return }
     theirs.withPointer {
@@ -77,21 +76,21 @@ public struct EtcdMember: Sendable {
     }
   }
 
-  /// Lets Raft's log tell applied puts by the revisions that they made.
+  /// Saves memory by replacing applied put requests in the Raft log with the revisions they
+  /// created.
   ///
   /// - Parameter index: the last entry that every running member has applied.
   public mutating func settle(through index: UInt64) {
     running?.wrappedValue.settle(through: index)
   }
 
-  /// Gives back the room of buffers that hold nothing, before a copy is made that is to last.
+  /// Frees the capacity of empty buffers. Call it before making a long-lived copy.
   public mutating func releaseCapacity() { running?.wrappedValue.releaseCapacity() }
 
-  /// Makes one value on this member, in memory and on disk, another than the cluster wrote; answers
-  /// with its key. For faults: no working member does so.
+  /// Injects a fault: corrupts one value on this member, in memory and on disk. Returns its key.
   public mutating func corruptValue() -> Key? { running?.wrappedValue.corruptValue() }
 
-  /// Traps where the member contradicts itself. Walks the store: for tests.
+  /// Traps if the member's state is inconsistent. Scans the whole store, so it is for tests only.
   public func checkInvariants() { running?.wrappedValue.checkInvariants() }
 }
 

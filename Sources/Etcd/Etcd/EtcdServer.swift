@@ -13,25 +13,25 @@ struct EtcdServer: Sendable {
   var leaseClock = LeaseClock()
 
   // The disk, see Persisting.swift.
-  /// Appends whose write is under way, and those that wait for the next.
+  /// The appends being written, and those waiting for the next write.
   var writing: [Message] = []
   var waiting: [Message] = []
-  /// Records of the server's own that go with the next write.
+  /// Records from the server itself, not from Raft, to include in the next write.
   var ownRecords: [WALRecord] = []
   var isWriting = false
   var writeID: UInt64 = 0
   var writeStarted = Tick.zero
   /// A tick came while Raft waited for the disk.
   private var hasMissedTick = false
-  /// When the leader's last heartbeats went out; nil on the others.
+  /// When the leader last sent heartbeats; nil on other members.
   var heartbeatSentAt: Tick?
   /// A commit index that needs no sync of its own: it goes with the next write.
   var lazyHardState: HardState?
   var lastHardState: HardState
-  /// The last one that went to disk in this life of the process.
+  /// The last hard state written to disk since the process started.
   var writtenHardState: HardState?
   var marks: WALMarks
-  /// The index of the snapshot in the write under way, and the number of its record.
+  /// The index of the snapshot being written, and the position of its WAL record.
   var snapshotInWrite: (index: UInt64, record: Int)?
   var diskSnapshotIndex: UInt64
   var memorySnapshotIndex: UInt64
@@ -40,39 +40,38 @@ struct EtcdServer: Sendable {
   // Requests, see Proposing.swift and Reading.swift.
   private let firstID: UInt64
   private var idCount: UInt64 = 0
-  /// Who waits for which proposal to be applied; the oldest first.
+  /// The requesters waiting for their proposals to be applied, by request ID, oldest first.
   var proposals = PersistentMap<UInt64, ProposalWaiter>()
-  /// Proposals made while nobody led.
+  /// Proposals made while there was no leader.
   var held: [(id: UInt64, proposal: Proposal)] = []
   var readQueue: [ReadWaiter] = []
   var readRound: ReadRound?
   /// Requests passed to the leader outside of Raft.
   var forwarded = PersistentMap<UInt64, Forwarded>()
   var transfer: LeaderTransfer?
-  /// Applied puts whose entries in the log still hold the request, with what each wrote; see
+  /// Applied puts whose log entries still hold the request, each with the revision it created. See
   /// `settle(through:)`.
   var settling: [(index: UInt64, written: KeyValue)] = []
 
   var peers: PeerTable
-  /// Who leads as Raft said last; 0 is nobody.
+  /// The leader that Raft last reported; 0 if none.
   var leader: UInt64 = 0
-  /// When it last ceased to know one.
+  /// When this member last lost its leader.
   var leaderLostAt: Tick?
   /// When this member last became leader.
   var electedAt: Tick?
   var ticks: UInt64 = 0
   var hasAdvancedElection: Bool
-  /// Streams that want to know when there is no leader.
+  /// Watch streams that require a leader.
   var leaderStreams = LookupSet<UInt64>()
   var leaderlessChecks = 0
   var publishID: UInt64?
-  /// The backend's rebuilding under way.
+  /// The defragmentation in progress.
   var defragmentation: Defragmentation?
-  /// The comparison of hashes under way.
+  /// The corruption check in progress.
   var corruptCheck: CorruptCheck?
-  /// Asked to stop: new requests are refused, and leadership is handed over first.
+  /// Set during shutdown, when the member rejects new requests and transfers leadership.
   var isStopping = false
-  /// The process is over.
   var hasEnded = false
 
   init(config: EtcdConfig, disk: DiskContents, now: Tick) throws(RaftError) {
@@ -95,7 +94,7 @@ struct EtcdServer: Sendable {
       prng: PRNG(seed: config.seed, stream: config.id ^ (now.microseconds << 16)))
     raft.applied = state.index
     raft.asyncStorageWrites = true
-    // 1 MiB a message, 512 under way (server/etcdserver/raft.go).
+    // At most 1 MiB per message and 512 messages in flight (server/etcdserver/raft.go).
     raft.maxSizePerMessage = 1 << 20
     raft.maxInflightMessages = 512
     raft.checkQuorum = true
@@ -113,7 +112,8 @@ struct EtcdServer: Sendable {
       ownRecords += recovered.entries.map { .entry($0) }
       if !recovered.hardState.isEmpty { ownRecords.append(.hardState(recovered.hardState)) }
     }
-    // As etcd's idutil: the member, the time of its start in milliseconds, a counter.
+    // As in etcd's idutil, a request ID combines the member ID, the start time in milliseconds and
+    // a counter.
     let milliseconds = (now.microseconds / 1000) & 0xFF_FFFF_FFFF
     firstID = (config.id & 0xFFFF) << 48 | milliseconds << 8
     peers = PeerTable(config.initialCluster.map(\.id).filter { $0 != config.id })
@@ -121,13 +121,13 @@ struct EtcdServer: Sendable {
     hasAdvancedElection = !config.initialElectionTickAdvance
   }
 
-  /// A number no other request of the cluster has, growing on this member.
+  /// Returns a request ID that is unique in the cluster and increasing on this member.
   mutating func nextID() -> UInt64 {
     idCount += 1
     return firstID + idCount
   }
 
-  /// Whether this member made the request's number since it started.
+  /// Whether this member issued the request ID since it started.
   func isOwn(_ id: UInt64) -> Bool { id > firstID && id <= firstID + idCount }
 
   var isLeader: Bool { node.role == .leader }
@@ -144,7 +144,8 @@ struct EtcdServer: Sendable {
     for peer in peers.ids { send(.ping, to: peer, &effects) }
     if config.initialCorruptCheck, !state.members.isEmpty { askHashes(isInitial: true, &effects) }
     pump(now, &effects)
-    // A member alone waits for nobody (server/etcdserver/server.go, adjustTicks).
+    // A single-member cluster skips the election timeout (server/etcdserver/server.go,
+    // adjustTicks).
     if state.members.count == 1, !hasAdvancedElection {
       advanceElection(by: config.electionTicks - 1, &effects)
       pump(now, &effects)
@@ -193,8 +194,8 @@ struct EtcdServer: Sendable {
     effects.append(.exit(reason))
   }
 
-  /// The log or a peer says that this member is out. It ends so at every start, until its data
-  /// directory is removed (server/etcdserver/server.go, run).
+  /// Exits because the log or a peer reports that this member was removed. This repeats at every
+  /// start until the data directory is deleted (server/etcdserver/server.go, run).
   mutating func failAsRemoved(_ effects: inout [EtcdEffect]) {
     fail(
       "the member has been permanently removed from the cluster; data-dir used by this member must "
@@ -204,8 +205,9 @@ struct EtcdServer: Sendable {
   private mutating func tick(_ now: Tick, _ effects: inout [EtcdEffect]) {
     effects.append(.arm(after: config.tick))
     ticks += 1
-    // The loop that drives Raft also writes its log (server/etcdserver/raft.go, start): while it waits
-    // for the disk no heartbeat leaves and no election comes nearer. Of the ticks missed one is kept.
+    // etcd's Raft loop also writes the log (server/etcdserver/raft.go, start), so heartbeat and
+    // election timers stall while it waits for the disk. At most one missed tick is delivered
+    // afterwards.
     if isWriting { hasMissedTick = true } else { node.tick() }
     keepPeers(now, &effects)
     expireRequests(now, &effects)
@@ -261,7 +263,7 @@ struct EtcdServer: Sendable {
 }
 
 extension RecoveredLog {
-  /// The log every founding member begins with: the members' additions, committed in term 1.
+  /// Creates a founding member's initial log: one entry per added member, committed in term 1.
   fileprivate mutating func found(_ members: [ClusterMember]) {
     for (i, member) in members.sorted(by: { $0.id < $1.id }).enumerated() {
       let change = ConfChange.v1(

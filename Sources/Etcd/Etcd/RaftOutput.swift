@@ -2,11 +2,11 @@ import Basics
 import MVCC
 import Raft
 
-// What Raft decides, turned into effects: messages to send, entries to write and to apply, reads to
+// Turns Raft's output into effects: messages to send, entries to write and apply, and reads to
 // answer.
 
 extension EtcdServer {
-  /// Does what Raft wants done until it wants nothing more, or until the disk has to be waited for.
+  /// Processes Raft's output until there is none left or the member must wait for the disk.
   mutating func pump(_ now: Tick, _ effects: inout [EtcdEffect]) {
     guard !hasEnded else { return }
     do throws(RaftError) {
@@ -60,8 +60,8 @@ extension EtcdServer {
     effects.append(.send(to: peer, PeerMessage(from: config.id, content)))
   }
 
-  /// Sends a message of Raft's. A snapshot is not the one Raft knows of, which is but a place in the
-  /// log, but the state as it is now (server/etcdserver/snapshot_merge.go).
+  /// Sends a Raft message. Raft's snapshot is only a log position, so a snapshot message gets the
+  /// current applied state instead (server/etcdserver/snapshot_merge.go).
   mutating func send(_ draft: Message, _ now: Tick, _ effects: inout [EtcdEffect]) {
     if draft.type == .heartbeat { noteHeartbeat(now, &effects) }
     guard draft.type == .snap else { return send(.raft(draft), to: draft.to, &effects) }
@@ -76,10 +76,10 @@ extension EtcdServer {
     send(.raft(message), to: draft.to, &effects)
   }
 
-  /// A leader that is twice as late with its heartbeats as it may be says so
+  /// Logs a warning if the gap between heartbeats exceeds twice their interval
   /// (server/etcdserver/raft.go, processMessages).
   private mutating func noteHeartbeat(_ now: Tick, _ effects: inout [EtcdEffect]) {
-    // They go to all members at once.
+    // Heartbeats go to all members at once, so check only the first.
     guard heartbeatSentAt != now else { return }
     let limit = config.tick * (2 * config.heartbeatTicks)
     if let last = heartbeatSentAt, now - last > limit {

@@ -1,12 +1,12 @@
 import Basics
 import PersistentCollections
 
-// The store as etcd's backend holds it: revisions in order, each under a key of its own. Snapshots
-// are made of this, and stores out of snapshots.
+// Conversion between a store and etcd's backend layout, in which each revision has its own key.
+// Used to save and restore snapshots.
 
 extension Store {
-  /// The store that a backend holds: `revisions` in order, the last compacted one (-1 for none), and
-  /// leases by ID and TTL. Keys are attached to those leases that are there.
+  /// Builds a store from a backend's contents: `revisions` in order, the compact revision (-1 for
+  /// none), and lease IDs with TTLs. Keys are attached only to leases that exist.
   public init(
     revisions: [KeyValue], compactRevision: Int64, leases: [(id: Int64, ttl: Int64)]
   ) {
@@ -25,7 +25,7 @@ extension Store {
 
   private mutating func take(_ kv: KeyValue, _ compactRevision: Int64) {
     let previous = live.removeValue(forKey: kv.key) ?? graves.removeValue(forKey: kv.key)
-    // etcd leaves a deletion that lies exactly at the compacted revision; nobody can ask for it.
+    // etcd keeps a tombstone at exactly the compacted revision, but no read can return it.
     let isOver = kv.isTombstone && kv.modRevision <= compactRevision
     if !kv.isTombstone {
       live.updateValue(kv, forKey: kv.key)
@@ -36,17 +36,16 @@ extension Store {
       kv, previous: previous, inHistory: kv.modRevision >= compactRevision, isKept: !isOver)
   }
 
-  /// Goes on at a revision so much later, as if something had been written there: watchers that
-  /// have seen what a snapshot does not know must not take new revisions for old ones
-  /// (`etcdutl snapshot restore --bump-revision`).
+  /// Raises the revision by `amount`, as `etcdutl snapshot restore --bump-revision` does. Watchers
+  /// that saw revisions newer than the snapshot then cannot mistake new revisions for old ones.
   public mutating func bump(by amount: Int64) {
     settle(revision: revision + max(0, amount), compactRevision)
   }
 }
 
 extension Store {
-  /// Makes one value another than was written: the newest change that replaced something is undone,
-  /// its revision kept; without one a bit is turned. Answers with the key. For faults.
+  /// Injects a fault: reverts the most recently overwritten key to its previous value, keeping its
+  /// revision. If there is no such key, flips a bit in a value. Returns the key.
   public mutating func corruptOne() -> Key? {
     var position = history.endIndex
     while position > history.startIndex {
@@ -73,8 +72,8 @@ extension Store {
 }
 
 extension KeyValue {
-  /// The key under which the revision lies in the backend: main and sub revision, and a mark for a
-  /// tombstone (server/storage/mvcc/revision.go).
+  /// The backend key of this revision: the main and sub revision, plus a marker for a tombstone
+  /// (server/storage/mvcc/revision.go).
   public var revisionKey: [UInt8] {
     var key: [UInt8] = []
     withUnsafeBytes(of: modRevision.bigEndian) { key.append(contentsOf: $0) }
@@ -84,7 +83,7 @@ extension KeyValue {
     return key
   }
 
-  /// The revision that lies under `revisionKey` as protobuf; nil where the bytes are none.
+  /// Decodes a revision from its backend key and protobuf value; nil if they are malformed.
   public convenience init?(
     revisionKey: [UInt8], protobuf: [UInt8], box: (Key, [UInt8]) -> Blob = { .bytes($1) }
   ) {
@@ -109,12 +108,13 @@ extension KeyValue {
   }
 }
 
-/// The fields of a flat protobuf message: varints and byte strings, the last of each number.
+/// The varint and byte-string fields of a flat protobuf message. If a field repeats, the last value
+/// wins.
 public struct Protobuf {
   private var numbers = LookupTable<UInt64, UInt64>()
   private var strings = LookupTable<UInt64, [UInt8]>()
 
-  /// Nil where the bytes are no such message.
+  /// Nil if the bytes are malformed.
   public init?(_ bytes: [UInt8]) {
     var at = 0
     func varint() -> UInt64? {

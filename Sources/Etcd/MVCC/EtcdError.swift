@@ -1,4 +1,4 @@
-/// A refusal as an etcd client sees it: a gRPC code and etcd's text, word for word
+/// An error as an etcd client sees it: a gRPC code and etcd's exact text
 /// (api/v3rpc/rpctypes/error.go).
 public struct EtcdError: Error, Hashable, Sendable {
   /// The gRPC status codes etcd uses.

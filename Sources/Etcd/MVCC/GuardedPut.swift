@@ -1,17 +1,18 @@
 import Basics
 
-/// A put that holds only while the key is as it was, answered with what the key holds where it is
-/// not: the transaction of every API server's write (storage/etcd3, `GuaranteedUpdate`).
+/// A put that succeeds only if the key is still at the expected revision, and otherwise returns the
+/// current value. The API server writes with this transaction (storage/etcd3, `GuaranteedUpdate`).
 ///
-/// As a `TxnRequest` it is three arrays and two boxes, and a member's log keeps thousands.
+/// This is a compact form: a `TxnRequest` needs three arrays and two boxes, and a log keeps
+/// thousands.
 public struct GuardedPut: Sendable {
   public let key: Key
-  /// The key's last revision as the writer knows it; 0 where it must not exist.
+  /// The mod revision that the writer expects; 0 if the key must not exist.
   public let expected: Int64
   public let value: Blob
   public let lease: Int64
 
-  /// Nil where the transaction is another one.
+  /// Nil if the transaction is not a guarded put.
   public init?(_ txn: TxnRequest) {
     guard txn.compare.count == 1, txn.success.count == 1, txn.failure.count == 1,
       case .put(let put) = txn.success[0], case .range(let range) = txn.failure[0]
@@ -35,7 +36,7 @@ public struct GuardedPut: Sendable {
     lease = written.lease
   }
 
-  /// The same as etcd's words have it.
+  /// The equivalent etcd transaction.
   public var txn: TxnRequest {
     TxnRequest(
       compare: [Compare(key: key, .equal, .mod(expected))],
@@ -45,7 +46,7 @@ public struct GuardedPut: Sendable {
 }
 
 extension RangeRequest {
-  /// One key at the newest revision, without any option.
+  /// Whether this reads one key at the newest revision, with no options.
   var isPlainGet: Bool {
     rangeEnd.isEmpty && limit == 0 && revision == 0 && sortOrder == .none && sortTarget == .key
       && !serializable && !keysOnly && !countOnly && !hasRevisionFilters

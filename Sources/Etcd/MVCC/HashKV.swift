@@ -16,13 +16,14 @@ extension Store {
     let at = asked == 0 ? revision : asked
     var crc = CRC32C()
     crc.update(Array("key".utf8))
-    // Of what compaction left only what a read at `at` still sees; all of it where that is nothing:
-    // etcd takes having nothing to keep for not having been told what to keep.
+    // At or below the compact revision, hash only the values still visible at `at`. If nothing is
+    // visible, hash them all, because etcd treats an empty keep set as no filter.
     let keepsAny = revisions.contains { $0.modRevision <= at && isSeen($0, at: at) }
     for kv in revisions where kv.modRevision <= at {
       let isLeftOver = kv.modRevision <= compactRevision
       if isLeftOver, keepsAny, !isSeen(kv, at: at) { continue }
-      // A tombstone at the compacted revision: older members of a cluster have dropped theirs.
+      // Skip a tombstone at the compacted revision, because members of older versions have dropped
+      // it.
       if kv.isTombstone, kv.modRevision == compactRevision { continue }
       crc.update(kv)
     }
@@ -31,7 +32,7 @@ extension Store {
 }
 
 extension Store {
-  /// Whether a read at `revision` answers with this very value.
+  /// Whether a read at `revision` returns `kv`.
   private func isSeen(_ kv: KeyValue, at revision: Int64) -> Bool {
     !kv.isTombstone && get(kv.key, at: revision) === kv
   }
@@ -56,7 +57,7 @@ public struct CRC32C: Sendable {
     }
   }
 
-  /// A revision as it lies in the backend: its 17-byte key, 't' added for a tombstone, and its
+  /// Hashes a revision as the backend stores it: the 17-byte key, 't' for a tombstone, and the
   /// protobuf.
   mutating func update(_ kv: KeyValue) {
     update(kv.revisionKey)
@@ -88,7 +89,7 @@ extension KeyValue {
       varint(UInt64(bitPattern: value))
     }
     bytes(1, key.bytes)
-    // A deletion is stored as nothing but its key.
+    // A tombstone stores only its key.
     guard !isTombstone else { return out }
     number(2, createRevision)
     number(3, modRevision)

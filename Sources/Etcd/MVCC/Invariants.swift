@@ -1,5 +1,5 @@
 extension Store {
-  /// Traps where the store contradicts itself. Walks everything: for tests.
+  /// Traps if the store is inconsistent. Scans the whole store, so it is for tests only.
   public func checkInvariants() {
     precondition(openChanges == 0, "a transaction was left open")
     precondition(compactRevision <= revision, "compacted \(compactRevision) of \(revision)")

@@ -15,10 +15,10 @@ public struct Key: Sendable {
 
   @inlinable public var count: Int { bytes.count }
   @inlinable public var isEmpty: Bool { bytes.isEmpty }
-  /// The bytes as UTF-8, for people; what is no UTF-8 is replaced.
+  /// The key as UTF-8 text for display, with invalid bytes replaced.
   public var text: String { String(decoding: bytes, as: UTF8.self) }
 
-  /// The first key after every key that starts with this one: a prefix's range end.
+  /// The range end for this prefix: the first key after all keys that start with it.
   public var prefixEnd: Key {
     guard let last = bytes.lastIndex(where: { $0 < 0xFF }) else { return .fromKey }
     var end = Array(bytes[...last])
@@ -35,7 +35,7 @@ public struct Key: Sendable {
 }
 
 extension Key: Comparable, Hashable {
-  // Eight bytes at a time: keys of one store share long prefixes ("/registry/pods/default/…").
+  // Compares eight bytes at a time, because keys share long prefixes ("/registry/pods/default/…").
   @inlinable public static func < (a: Key, b: Key) -> Bool {
     a.bytes.withUnsafeBytes { left in
       b.bytes.withUnsafeBytes { right in
@@ -66,7 +66,8 @@ extension Key: Digestible {
   public func digest(into digest: inout Digest) { digest.combine(bytes: bytes) }
 }
 
-/// What a request's key and range end mean together: one key, or the keys from `low` below `high`.
+/// The keys that a request's key and range end select: one key, or all keys with `low` <= key <
+/// `high`.
 @frozen
 public struct KeyRange: Hashable, Sendable {
   public let low: Key
@@ -74,7 +75,8 @@ public struct KeyRange: Hashable, Sendable {
   public let high: Key?
   public let isSingle: Bool
 
-  /// As etcd reads a request: no end is the key alone, an end of one zero byte is no upper end.
+  /// As in etcd, an empty `rangeEnd` selects only `key`, and a single zero byte means no upper
+  /// bound.
   public init(key: Key, rangeEnd: Key) {
     low = key
     isSingle = rangeEnd.isEmpty
@@ -87,7 +89,7 @@ public struct KeyRange: Hashable, Sendable {
 
   public init(prefix: Key) { self.init(key: prefix, rangeEnd: prefix.prefixEnd) }
 
-  /// Nothing lies in it: its end is at or before its start.
+  /// Whether the range ends at or before its start.
   public var isEmpty: Bool { high.map { !(low < $0) } ?? false }
 
   public func contains(_ key: Key) -> Bool {

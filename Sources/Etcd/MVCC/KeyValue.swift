@@ -1,14 +1,15 @@
 import Basics
 
-/// One revision of one key, immutable: shared by the index, the history, watch events and answers, and
-/// by the log, where it stands for the put that made it.
+/// One immutable revision of one key. It is shared by the index, the history, watch events and
+/// responses, and by the Raft log, where it replaces the put that created it.
 ///
-/// The revision that deletes a key is one too, with nothing but the key and the revision.
+/// A deletion is a revision too: a tombstone with only the key and the revision number.
 public final class KeyValue: BlobContent, @unchecked Sendable {
-  /// What the revisions of a key have in common while it exists and keeps its lease: etcd's word for
-  /// its time from creation to deletion (server/storage/mvcc/key_index.go).
+  /// The fields that a key's revisions share until it is deleted or changes its lease. In etcd, a
+  /// generation is a key's span from creation to deletion (server/storage/mvcc/key_index.go).
   ///
-  /// Apart, as a renewed lease of a node is a revision each ten seconds.
+  /// Stored separately to save memory, because each node's Lease gets a new revision every ten
+  /// seconds.
   private final class Generation: Sendable {
     let key: Key
     let createRevision: Int64
@@ -24,24 +25,24 @@ public final class KeyValue: BlobContent, @unchecked Sendable {
   private let generation: Generation
   /// The main revision of the transaction that wrote this.
   public let modRevision: Int64
-  /// In half a word, as a key is not written four thousand million times.
+  /// 32 bits are enough, because no key is written four billion times.
   private let shortVersion: UInt32
-  /// How far back the revision lies that this one replaced; 0 for none.
+  /// `modRevision` minus the key's previous revision; 0 if there is none.
   private let distance: UInt32
-  /// As who reads it sees it: an object is at this revision.
+  /// The value that readers get. An API object already carries this revision.
   public let value: Blob
-  /// The place of this write within its transaction.
+  /// The position of this write within its transaction.
   public let subRevision: Int32
-  /// Asked for by each member that writes this, and again by compaction; an object estimates its
-  /// own size.
+  /// Cached, because every member and each compaction needs it. For a boxed object it is an
+  /// estimate.
   private let valueSize: UInt32
 
   public var key: Key { generation.key }
-  /// How many writes the key has had since it came into being; 0 for a deletion.
+  /// The number of writes since the key was created; 0 for a deletion.
   public var version: Int64 { Int64(shortVersion) }
-  /// The revision that the key was at before this write; 0 where it did not exist.
+  /// The key's revision before this write; 0 if it did not exist.
   public var replacedRevision: Int64 { distance == 0 ? 0 : modRevision - Int64(distance) }
-  /// The revision at which the key came into being, this time.
+  /// The revision at which the key was most recently created.
   public var createRevision: Int64 { isTombstone ? 0 : generation.createRevision }
   /// The lease the key is attached to, 0 for none.
   public var lease: Int64 { isTombstone ? 0 : generation.lease }
@@ -56,8 +57,8 @@ public final class KeyValue: BlobContent, @unchecked Sendable {
         value: value, lease: lease, subRevision: subRevision))
   }
 
-  /// - Parameter previous: the revision of the same key before, if it exists, to share what is the
-  ///   same.
+  /// - Parameter previous: the key's previous revision, if any, with which to share unchanged
+  ///   fields.
   init(_ fields: KeyValueFields, after previous: KeyValue? = nil) {
     if let previous,
       fields.version == 0
@@ -85,15 +86,15 @@ public final class KeyValue: BlobContent, @unchecked Sendable {
 
   public var isTombstone: Bool { version == 0 }
 
-  /// About what this revision takes in the backend: a 17-byte revision key, the protobuf, and the
-  /// page's element header.
+  /// The approximate size in the backend: a 17-byte revision key, the protobuf, and the page's
+  /// element header.
   public var storedSize: Int { key.count + valueByteCount + 17 + 24 + 16 }
 
-  /// The size of the value, as far as an object can tell it.
+  /// The size of the value; an estimate for a boxed object.
   public var valueByteCount: Int { Int(valueSize) }
 
-  /// The size of the transaction that made it, as a request for it counts in the log: a compare, the
-  /// put, and a range for the case that the compare fails.
+  /// The size in the log of the transaction that created this revision: a compare, the put, and a
+  /// range request for the failure case.
   public override var byteCount: Int { 24 + 3 * (key.count + 16) + valueByteCount }
 
   public override func encoded() -> [UInt8] { protobuf }
@@ -108,7 +109,7 @@ public final class KeyValue: BlobContent, @unchecked Sendable {
     value.digest(into: &digest)
   }
 
-  /// The same without its value, for an answer with keys only.
+  /// A copy without the value, for keys-only responses.
   var withoutValue: KeyValue {
     KeyValue(
       key: key, createRevision: createRevision, modRevision: modRevision, version: version,
@@ -122,14 +123,14 @@ extension KeyValue: CustomStringConvertible {
   }
 }
 
-/// A change, as the store's history keeps it and a watcher is told of it.
+/// A change to one key, as stored in the history and sent to watchers.
 public struct Event: Sendable {
   public enum Kind: Hashable, Sendable { case put, delete }
 
-  /// What was written; for a deletion only the key and the revision mean something.
+  /// The new revision. For a deletion, only its key and revision number are meaningful.
   public let kv: KeyValue
-  /// The revision of the key before this one, a deletion too. By these the store finds what a key
-  /// held in the past.
+  /// The key's previous revision, which may be a tombstone. Reads at past revisions follow these
+  /// links.
   let before: KeyValue?
 
   public init(kv: KeyValue, previous: KeyValue?) {
@@ -137,7 +138,7 @@ public struct Event: Sendable {
     before = previous
   }
 
-  /// What the key held before, where the watcher asked for it and it still exists.
+  /// The key's previous value, if the watcher requested it and it is still available.
   public var previous: KeyValue? {
     guard let before, !before.isTombstone else { return nil }
     return before

@@ -1,12 +1,12 @@
 import Basics
 import PersistentCollections
 
-/// A lease as every member knows it. When it runs out is the leader's business (`LeaseClock`).
+/// The replicated state of a lease. Only the leader tracks its expiry (`LeaseClock`).
 public struct Lease: Sendable, Equatable, Digestible {
   public let id: Int64
   /// Seconds, at least the cluster's minimum.
   public let grantedTTL: Int64
-  /// The keys attached to it, in order; the value means nothing.
+  /// The attached keys, in order. The map's values are unused.
   public internal(set) var keys = PersistentMap<Key, Bool>()
 
   /// Seconds: server/lease/lessor.go, MaxLeaseTTL.
@@ -47,7 +47,8 @@ extension Store {
   }
 }
 
-/// When leases run out: kept by the leader alone, in its own time, and lost with its leadership.
+/// Lease expiry times. Only the leader keeps them, by its own clock, and it discards them when it
+/// steps down.
 public struct LeaseClock: Sendable {
   private struct Deadline: Comparable, Sendable {
     let at: Tick
@@ -58,39 +59,39 @@ public struct LeaseClock: Sendable {
   private struct Entry: Sendable {
     /// When the lease runs out.
     var expiry: Tick
-    /// When it is looked at next: its expiry, and then every 3 s until it is gone.
+    /// When the lease is next checked: at its expiry, and then every 3 s until it is revoked.
     var queued: Tick
   }
 
-  /// Whether this member decides; the leader does.
+  /// Whether this member expires leases. Only the leader does.
   public private(set) var isPrimary = false
   private var entries = PersistentMap<Int64, Entry>()
   private var queue = PersistentMap<Deadline, Int64>()
 
-  /// server/lease/lessor.go: half of 1000 a second, as expiry is looked at twice a second.
+  /// 1000 revocations per second, at two checks per second (server/lease/lessor.go).
   public static let revokeLimit = 500
-  /// How often expiry is looked at.
+  /// The time between expiry checks.
   public static let interval = Span.milliseconds(500)
-  /// After this an expired lease that is still there is reported again.
+  /// An expired lease that still exists after this long is reported again.
   static let retry = Span.seconds(3)
 
   public init() {}
 
-  /// Takes over: every lease gets its whole TTL again, and `extend` on top.
+  /// Starts tracking expiry on a new leader. Every lease gets its full TTL plus `extend`.
   public mutating func promote(leases: PersistentMap<Int64, Lease>, extend: Span, now: Tick) {
     demote()
     isPrimary = true
     for (id, lease) in leases { start(id, ttl: lease.grantedTTL, from: now + extend) }
   }
 
-  /// Leaves it to another member.
+  /// Stops tracking expiry when the leader steps down.
   public mutating func demote() {
     isPrimary = false
     entries = PersistentMap()
     queue = PersistentMap()
   }
 
-  /// Starts lease `id`, or starts it anew, for `ttl` seconds. Nothing on a member not primary.
+  /// Sets lease `id` to expire in `ttl` seconds. Does nothing unless this member is the primary.
   public mutating func renew(_ id: Int64, ttl: Int64, now: Tick) {
     if isPrimary { start(id, ttl: ttl, from: now) }
   }
@@ -100,10 +101,10 @@ public struct LeaseClock: Sendable {
     queue.removeValue(forKey: Deadline(at: entry.queued, id: id))
   }
 
-  /// What is left of lease `id`, below zero once it has run out; nil where this clock does not know.
+  /// The time left on lease `id`, negative after expiry; nil if this clock does not track it.
   public func remaining(_ id: Int64, now: Tick) -> Span? { entries[id].map { $0.expiry - now } }
 
-  /// The first leases to run out; empty on a member that does not count their time.
+  /// The next leases to expire; empty unless this member is the primary.
   public func next(_ limit: Int) -> [(id: Int64, at: Tick)] {
     var found: [(id: Int64, at: Tick)] = []
     queue.forEach { deadline, id in
@@ -134,7 +135,7 @@ public struct LeaseClock: Sendable {
 
   private mutating func start(_ id: Int64, ttl: Int64, from now: Tick) {
     remove(id)
-    // A TTL of 285 years, the most that is granted, fits a span of 292,000.
+    // The maximum TTL is 285 years and a `Span` holds 292,000 years, so this cannot overflow.
     let at = now + Span(microseconds: max(0, ttl) * 1_000_000)
     entries[id] = Entry(expiry: at, queued: at)
     queue[Deadline(at: at, id: id)] = id

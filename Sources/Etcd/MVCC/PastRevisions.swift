@@ -1,16 +1,15 @@
-// What keys held in the past. etcd keeps an index of each key's revisions beside a tree of values by
-// revision. Here each change in the history knows the revision it replaced, so that the way back
-// from a key's newest revision needs no records of its own: a lease is renewed dozens of times
-// between two compactions, and each renewal would be one more.
+// Reads at past revisions. etcd keeps an index of each key's revisions. Here each change in the
+// history links to the revision it replaced, so no index is needed. That saves memory, because a
+// Lease object is updated dozens of times between two compactions.
 
 extension Store {
-  /// The newest revision of `key`, a deletion perhaps; nil where nothing of it is kept.
+  /// The newest revision of `key`, which may be a tombstone; nil if the store has none.
   func newest(_ key: Key) -> KeyValue? { live[key] ?? graves[key] }
 
-  /// The revision of the same key before `kv`, as far as a read can still ask for it.
+  /// The key's revision before `kv`; nil if there is none or it was compacted.
   func revision(before kv: KeyValue) -> KeyValue? {
-    // What a read at the compacted revision sees is the oldest that is kept; nobody can ask what was
-    // before it, nor sees that a key was deleted by then.
+    // Compaction keeps only the values visible at the compacted revision. Older values and
+    // tombstones up to that revision cannot be read.
     guard kv.modRevision > compactRevision, let before = change(of: kv)?.before,
       !before.isTombstone || before.modRevision > compactRevision
     else { return nil }
@@ -20,8 +19,8 @@ extension Store {
   /// The change that made `kv`.
   private func change(of kv: KeyValue) -> Event? {
     var place = firstPosition(atOrAfter: kv.modRevision)
-    // The changes of one revision lie in the order of their places in it, each at its own, unless a
-    // compaction under way had taken some out of the snapshot that the store was made of.
+    // A change is normally at the offset given by its sub revision. It may be earlier if the store
+    // was restored from a snapshot taken during a compaction.
     let own = place + Int(max(0, kv.subRevision))
     if own < history.endIndex, history[own].kv === kv { return history[own] }
     while place < history.endIndex, history[place].kv.modRevision == kv.modRevision {
@@ -31,14 +30,15 @@ extension Store {
     return nil
   }
 
-  /// What a key whose newest revision is `newest` held at `revision`; nil where it did not exist.
+  /// The key's value at `revision`, found by going back from `newest`; nil if it did not exist
+  /// then.
   func value(of newest: KeyValue, at revision: Int64) -> KeyValue? {
     var found: KeyValue? = newest
     while let kv = found, kv.modRevision > revision { found = self.revision(before: kv) }
     return found.flatMap { $0.isTombstone ? nil : $0 }
   }
 
-  /// Every revision of `key` that is not compacted, the oldest first; a deletion is one too.
+  /// Every uncompacted revision of `key`, including tombstones, oldest first.
   public func revisions(of key: Key) -> [KeyValue] {
     var found: [KeyValue] = []
     var next = newest(key)

@@ -1,7 +1,7 @@
 import Basics
 
 extension Store {
-  /// What the range holds, filtered, sorted and cut as asked.
+  /// Reads a range, applying the request's filters, sort order and limit.
   public func range(_ request: RangeRequest) throws(EtcdError) -> RangeResponse {
     let current = readRevision
     guard request.revision <= current else { throw .futureRevision }
@@ -14,8 +14,8 @@ extension Store {
     if request.countOnly {
       return RangeResponse(revision: current, count: count(range, at: at))
     }
-    // Sorting and filtering come before the limit, so they need the whole range. Not so where a
-    // target is given without an order: etcd then sorts no more than the limit and one lets through
+    // Sorting and filtering happen before the limit, so they need the whole range. The exception is
+    // a sort target without an order: etcd then reads and sorts only limit + 1 keys
     // (server/etcdserver/txn, executeRange).
     let isSorted = !request.isDefaultOrder
     let whole = isSorted && request.sortOrder != .none || request.hasRevisionFilters
@@ -78,8 +78,8 @@ extension Store {
     return count
   }
 
-  /// Visits in key order what `range` held at the past revision `at`: the keys that exist now and
-  /// those that do not any more, merged.
+  /// Visits the contents of `range` at the past revision `at` in key order, merging live keys with
+  /// keys deleted since.
   private func walk(_ range: KeyRange, at: Int64, _ visit: (KeyValue) -> Bool) {
     var dead = graves.range(from: range.low, to: range.high).makeIterator()
     var grave = dead.next()
@@ -107,7 +107,7 @@ extension RangeRequest {
       && (minCreateRevision == 0 || kv.createRevision >= minCreateRevision)
   }
 
-  /// Equal ones stay in key order.
+  /// Ties stay in key order.
   func sort(_ kvs: inout [KeyValue]) {
     func ordered(_ before: (KeyValue, KeyValue) -> Bool) {
       if sortOrder == .descend {

@@ -1,20 +1,21 @@
-/// Which of many watched ranges hold a key, without asking each.
+/// Finds the watched ranges that contain a key, without testing each one.
 ///
-/// Prefixes and single keys are nested in one another or apart, never half overlapping. Sorted by
-/// start (wider first), each range then has at most one narrowest range around it, and the ranges
-/// that hold a key are the last one that starts at or before it and those around that one:
+/// Prefixes and single keys are either nested or disjoint, so each range has at most one narrowest
+/// enclosing range. The ranges are sorted by start, wider first. A lookup finds the last range that
+/// starts at or before the key, and follows the `around` links to its enclosing ranges:
 /// ```
 ///   /registry/            around: none
 ///     /registry/pods/     around: /registry/
 ///     /registry/nodes/    around: /registry/
 /// ```
-/// A range that half overlaps another is kept aside and asked every time.
+/// A range that partly overlaps another is kept separately and tested on every lookup.
 struct RangeIndex: Sendable {
-  // Of the nested ranges, in order. Columns rather than rows: the search touches the starts alone.
+  // The nested ranges, in order. They are stored as parallel arrays, because the search reads only
+  // the starts.
   private var lows: [Key] = []
   private var highs: [Key?] = []
   private var items: [Int] = []
-  /// The place of the narrowest range around each one, -1 for none.
+  /// The index of each range's narrowest enclosing range; -1 for none.
   private var around: [Int] = []
   private var aside: [(range: KeyRange, item: Int)] = []
 

@@ -1,27 +1,28 @@
 import Basics
 
-/// The revisions that some member of a cluster wrote last, so that the others, who write the very
-/// same, can share them: a revision is immutable, and three copies of each are two too many.
+/// A cache of the cluster's latest revisions. All members write the same immutable revisions, so
+/// they can share one object for each.
 ///
-/// It decides nothing: a store that finds nothing here makes its own.
+/// It only saves memory: on a miss, a store creates its own object.
 public struct RecentRevisions: Sendable {
   private struct Made: Sendable {
     let kv: KeyValue
-    /// What the transaction wrote; the revision's own value may be that at its revision.
+    /// The value that the transaction wrote. `kv.value` may differ, because it carries the
+    /// revision.
     let written: Blob
   }
 
-  /// By revision, the first change of each.
+  /// The first change of each revision, indexed by revision modulo `capacity`.
   private var ring: [Made?] = []
-  /// How far a member may lag behind the first and still share.
+  /// How many revisions a member may lag behind the fastest one and still get cache hits.
   private static let capacity = 64
 
   public init() {}
 
   private static func slot(_ revision: Int64) -> Int { Int(revision & Int64(capacity - 1)) }
 
-  /// The revision that is `kv` in every field, if somebody has made it; one of its own otherwise,
-  /// which shares with the revision of the key before it what is the same.
+  /// Returns the cached revision that equals `kv`, or creates one that shares its unchanged fields
+  /// with `previous`.
   mutating func shared(_ kv: KeyValueFields, after previous: KeyValue? = nil) -> KeyValue {
     if kv.subRevision == 0, !ring.isEmpty, let twin = ring[Self.slot(kv.modRevision)],
       twin.kv.replacedRevision == previous?.modRevision ?? 0,
@@ -38,7 +39,7 @@ public struct RecentRevisions: Sendable {
   }
 }
 
-/// What a revision of a key consists of.
+/// The fields from which a `KeyValue` is built.
 struct KeyValueFields {
   var key: Key
   var createRevision: Int64

@@ -1,6 +1,6 @@
 import Basics
 
-/// What to read: a key, or the keys of a range.
+/// Reads one key or a range of keys.
 public struct RangeRequest: Sendable {
   public enum SortOrder: Int, Sendable { case none, ascend, descend }
   public enum SortTarget: Int, Sendable { case key, version, create, mod, value }
@@ -14,7 +14,7 @@ public struct RangeRequest: Sendable {
   public var revision: Int64
   public var sortOrder = SortOrder.none
   public var sortTarget = SortTarget.key
-  /// Read what this member has, without asking the quorum.
+  /// Read from this member's local state, without consulting a quorum.
   public var serializable: Bool
   public var keysOnly = false
   public var countOnly = false
@@ -40,7 +40,7 @@ public struct RangeRequest: Sendable {
       serializable: serializable)
   }
 
-  // Keys come in ascending order by themselves.
+  // Whether the request wants ascending key order, which needs no sort.
   var isDefaultOrder: Bool {
     sortOrder == .none && sortTarget == .key || sortTarget == .key && sortOrder == .ascend
   }
@@ -50,13 +50,13 @@ public struct RangeRequest: Sendable {
   }
 }
 
-/// What to write under one key.
+/// Writes one key.
 public struct PutRequest: Sendable {
   public var key: Key
   public var value: Blob
   /// The lease to attach the key to, 0 for none.
   public var lease: Int64
-  /// Answer with what the key held before.
+  /// Return the key's previous value.
   public var previousKV: Bool
   /// Keep the key's value: the key must exist.
   public var ignoreValue = false
@@ -71,7 +71,7 @@ public struct PutRequest: Sendable {
   }
 }
 
-/// What to delete: a key, or the keys of a range.
+/// Deletes one key or a range of keys.
 public struct DeleteRangeRequest: Sendable {
   public var key: Key
   public var rangeEnd: Key
@@ -116,7 +116,7 @@ public indirect enum RequestOp: Sendable {
   case txn(TxnRequest)
 }
 
-/// Compares, then one of two lists of operations, as one revision.
+/// A transaction: evaluates the compares, then runs one of two lists of operations as one revision.
 public struct TxnRequest: Sendable {
   public var compare: [Compare]
   public var success: [RequestOp]
@@ -128,7 +128,7 @@ public struct TxnRequest: Sendable {
     self.failure = failure
   }
 
-  /// Nothing but reads, whichever way it goes.
+  /// Whether both branches contain only reads.
   public var isReadOnly: Bool {
     func isRead(_ op: RequestOp) -> Bool {
       if case .range = op { return true }
@@ -137,7 +137,7 @@ public struct TxnRequest: Sendable {
     return success.allSatisfy(isRead) && failure.allSatisfy(isRead)
   }
 
-  /// Nothing but serializable reads.
+  /// Whether both branches contain only serializable reads.
   public var isSerializable: Bool {
     func isLocalRead(_ op: RequestOp) -> Bool {
       if case .range(let range) = op { return range.serializable }

@@ -1,11 +1,10 @@
-/// What a range holds.
 public struct RangeResponse: Sendable {
   /// The store's revision when it was read.
   public var revision: Int64
   public var kvs: [KeyValue] = []
-  /// The limit cut the answer short.
+  /// Whether the limit truncated the result.
   public var more = false
-  /// How many keys the range has, whatever the limit.
+  /// The number of keys in the range, ignoring the limit.
   public var count = 0
 
   public init(revision: Int64, kvs: [KeyValue] = [], more: Bool = false, count: Int = 0) {

@@ -1,14 +1,15 @@
 import Basics
 import PersistentCollections
 
-/// etcd's multi-version store as a value: every write makes a revision, and what was true at an
-/// earlier one can be read until it is compacted.
+/// etcd's multi-version store as a value. Every write creates a revision, and earlier revisions can
+/// be read until they are compacted.
 ///
-/// A pure state machine: the same requests in the same order give the same store on every member.
+/// It is a pure state machine: the same requests in the same order give the same store on every
+/// member.
 public struct Store: Sendable {
   /// The keys that exist now, each with its newest revision.
   var live = PersistentMap<Key, KeyValue>()
-  /// The keys that do not exist now, and did at some revision not compacted yet: their deletions.
+  /// The tombstones of deleted keys, kept until they are compacted.
   var graves = PersistentMap<Key, KeyValue>()
   /// Every change since the last compaction in the order of revisions; the changes of the
   /// compacted revision itself are still here, as a watch may start at it.
@@ -18,10 +19,10 @@ public struct Store: Sendable {
   public private(set) var revision: Int64 = 1
   /// The last compacted revision; -1 before the first compaction.
   public private(set) var compactRevision: Int64 = -1
-  /// Writes of the transaction under way; 0 outside of one.
+  /// The number of writes in the open transaction; 0 outside a transaction.
   private(set) var openChanges: Int32 = 0
 
-  /// What other members wrote last, lent for the length of a step; see `exchange`.
+  /// The cluster's shared revision cache, borrowed for one step. See `exchange`.
   private var recent = RecentRevisions()
 
   public internal(set) var leases = PersistentMap<Int64, Lease>()
@@ -30,7 +31,7 @@ public struct Store: Sendable {
   public private(set) var sizeInUse = Store.emptySize
   /// Bytes of the backend's file: it grows, and shrinks only when defragmented.
   public private(set) var size = Store.emptySize
-  /// A fresh bbolt file with etcd's buckets.
+  /// The size of a new bbolt file with etcd's buckets.
   static let emptySize = 20_480
   static let pageSize = 4096
 
@@ -39,10 +40,10 @@ public struct Store: Sendable {
   /// How many keys exist.
   public var keyCount: Int { live.count }
 
-  /// The revision reads of the open transaction see.
+  /// The revision that reads in the open transaction see.
   var readRevision: Int64 { openChanges > 0 ? revision + 1 : revision }
 
-  /// The newest revision of `key`; nil where it does not exist.
+  /// The newest revision of `key`; nil if it does not exist.
   public func get(_ key: Key) -> KeyValue? { live[key] }
 
   /// `key` as it was at `revision`, which must not be compacted.
@@ -50,16 +51,15 @@ public struct Store: Sendable {
     newest(key).flatMap { value(of: $0, at: revision) }
   }
 
-  /// Swaps the revisions that can be shared for others: a cluster lends them to one member after
-  /// the other.
+  /// Swaps the revision cache with `other`. A cluster lends its cache to each member in turn.
   public mutating func exchange(_ other: inout RecentRevisions) { swap(&recent, &other) }
 
-  /// Takes over the storage of another member's store wherever both hold the same.
+  /// Saves memory by sharing storage with another member's store wherever the contents are equal.
   public mutating func share(with other: Store) {
     live.share(with: other.live) { $0 === $1 }
     graves.share(with: other.graves) { $0 === $1 }
     history.share(with: other.history) { $0.kv === $1.kv && $0.before === $1.before }
-    // One lease holds all recent Events, so its keys are shared piece by piece.
+    // One lease holds all recent Kubernetes Events, so share the equal parts of its large key map.
     for (id, theirs) in other.leases where leases[id]?.keys.isIdentical(to: theirs.keys) == false {
       leases.modify(id) { $0.keys.share(with: theirs.keys) { _, _ in true } }
     }
@@ -68,15 +68,15 @@ public struct Store: Sendable {
 
   // MARK: Writing
 
-  /// Ends the open transaction: what it wrote becomes one revision.
+  /// Commits the open transaction's writes as one revision.
   mutating func commit() {
     guard openChanges > 0 else { return }
     revision += 1
     openChanges = 0
   }
 
-  /// Writes `value` under `key` in the open transaction. With `expected`, only over that revision of
-  /// the key, 0 for none; false where it is at another.
+  /// Writes `value` to `key` in the open transaction. If `expected` is given and is not the key's
+  /// mod revision (0 for an absent key), writes nothing and returns false.
   @discardableResult
   mutating func write(
     key: Key, value: Blob, lease: Int64, over expected: Int64? = nil
@@ -139,13 +139,13 @@ public struct Store: Sendable {
 
   // MARK: Restoring
 
-  /// Takes a revision of a backend into the books.
+  /// Adds a restored revision to the history and to the size in use.
   mutating func restored(_ kv: KeyValue, previous: KeyValue?, inHistory: Bool, isKept: Bool) {
     if inHistory { history.append(Event(kv: kv, previous: previous)) }
     if isKept { sizeInUse += kv.storedSize }
   }
 
-  /// Where a store made of a backend stands.
+  /// Sets the revisions and the file size of a restored store.
   mutating func settle(revision: Int64, _ compactRevision: Int64) {
     self.revision = revision
     self.compactRevision = compactRevision
@@ -154,13 +154,13 @@ public struct Store: Sendable {
 
   // MARK: Compaction
 
-  /// Forgets what only reads before `revision` could see. Refused for a revision compacted already
-  /// and for one not reached yet.
+  /// Discards the data that only reads before `revision` could see. Throws if `revision` is already
+  /// compacted or in the future.
   public mutating func compact(_ revision: Int64) throws(EtcdError) {
     guard revision > compactRevision else { throw .compacted }
     guard revision <= self.revision else { throw .futureRevision }
-    // What was replaced by then goes, and so does every deletion; what was written before the last
-    // compaction was dealt with then.
+    // Free the values replaced up to `revision`, and the tombstones. The previous compaction has
+    // already handled older changes.
     for position in firstPosition(
       atOrAfter: compactRevision + 1)..<firstPosition(
         atOrAfter: revision + 1)
@@ -180,11 +180,11 @@ public struct Store: Sendable {
     size = (sizeInUse + Store.pageSize - 1) / Store.pageSize * Store.pageSize
   }
 
-  /// The place in `history` of the first change at or after `revision`.
+  /// The index in `history` of the first change at or after `revision`.
   public func firstPosition(atOrAfter revision: Int64) -> Int {
     var low = history.startIndex
     var high = history.endIndex
-    // Who asks wants the newest, as a rule.
+    // Fast path: most callers want a recent revision.
     if high - low > 8, history[high - 8].kv.modRevision < revision { low = high - 7 }
     while low < high {
       let middle = (low + high) >> 1

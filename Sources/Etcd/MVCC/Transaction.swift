@@ -1,8 +1,8 @@
 import Basics
 
 extension Store {
-  /// Writes one key. Refused where the lease does not exist, or where the key must exist and does
-  /// not.
+  /// Writes one key. Throws if the lease does not exist, or if the request needs an existing key
+  /// and there is none.
   public mutating func put(_ request: PutRequest) throws(EtcdError) -> PutResponse {
     try check(request)
     let response = execute(request)
@@ -10,15 +10,15 @@ extension Store {
     return response
   }
 
-  /// Deletes what of the range exists; without any, no revision is made.
+  /// Deletes the keys in the range. Creates no revision if there are none.
   public mutating func deleteRange(_ request: DeleteRangeRequest) -> DeleteRangeResponse {
     let response = execute(request)
     commit()
     return response
   }
 
-  /// Compares, then runs one of the two lists, as one revision. A refusal leaves nothing behind:
-  /// everything that can be refused is checked before the first write.
+  /// Evaluates the compares, then runs one of the two lists as one revision. All checks happen
+  /// before the first write, so an error leaves the store unchanged.
   public mutating func txn(_ request: TxnRequest) throws(EtcdError) -> TxnResponse {
     // The path is chosen, nested transactions included, before anything is written.
     let path = choose(request)
@@ -28,7 +28,7 @@ extension Store {
     return response
   }
 
-  /// A transaction of reads alone, which leaves the store as it is.
+  /// Runs a read-only transaction.
   public func readOnlyTxn(_ request: TxnRequest) throws(EtcdError) -> TxnResponse {
     precondition(request.isReadOnly, "a transaction with writes taken for one without")
     var copy = self
@@ -37,7 +37,7 @@ extension Store {
 
   // MARK: Choosing
 
-  /// Which way a transaction goes, and each one nested in the list it takes.
+  /// The branch that a transaction takes, and the branches of the transactions nested in it.
   private final class Path {
     let succeeded: Bool
     let nested: [Path]
@@ -54,7 +54,7 @@ extension Store {
     for case .txn(let inner) in ops {
       nested.append(choose(inner) ?? Path(succeeded: true, nested: []))
     }
-    // The usual transaction succeeds and nests nothing: it needs no path.
+    // Nil represents the common case: success with no nested transactions.
     return succeeded && nested.isEmpty ? nil : Path(succeeded: succeeded, nested: nested)
   }
 
@@ -80,7 +80,8 @@ extension Store {
       switch op {
       case .range(let range):
         if range.revision > revision { throw .futureRevision }
-        // Below zero means the newest too, but for this test (server/etcdserver/txn, checkRange).
+        // A negative revision also means the newest, but etcd still applies this check to it
+        // (server/etcdserver/txn, checkRange).
         if range.revision != 0, range.revision < compactRevision { throw .compacted }
       case .put(let put): try check(put)
       case .deleteRange: break

@@ -1,4 +1,4 @@
-/// What a member refuses at its door, before anything is proposed (api/v3rpc/key.go).
+/// The checks that a member runs on a request before proposing it (api/v3rpc/key.go).
 extension RangeRequest {
   public func validate() throws(EtcdError) {
     if key.isEmpty { throw .emptyKey }
@@ -25,7 +25,7 @@ extension TxnRequest {
 
   public func validate(maximumOperations: Int = maximumOperations) throws(EtcdError) {
     try validate(remaining: maximumOperations)
-    // One put that is alone overlaps nothing.
+    // A single operation cannot overlap another, so it needs no check.
     if success.count > 1 || failure.count > 1 || !success.isFlat || !failure.isFlat {
       _ = try TxnIntervals(success)
       _ = try TxnIntervals(failure)
@@ -64,8 +64,8 @@ private struct TxnIntervals {
   var deletes: [KeyRange] = []
 
   init(_ ops: [RequestOp]) throws(EtcdError) {
-    // Here, and here alone, etcd takes a range end of one zero byte at its word, an end before every
-    // start (pkg/adt, StringAffineComparable): a put beside such a deletion is not refused.
+    // In this check only, etcd treats a range end of one zero byte literally, which makes the range
+    // empty (pkg/adt, StringAffineComparable). A put that overlaps such a deletion is accepted.
     for case .deleteRange(let delete) in ops where delete.rangeEnd != .fromKey {
       deletes.append(KeyRange(key: delete.key, rangeEnd: delete.rangeEnd))
     }

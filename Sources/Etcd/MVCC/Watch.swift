@@ -1,13 +1,12 @@
-/// A watch as a client asked for it.
 public struct WatchRequest: Sendable {
   public enum Filter: Hashable, Sendable { case noPut, noDelete }
 
   public var key: Key
   public var rangeEnd: Key
-  /// The first revision wanted; 0 for what comes from now on.
+  /// The first revision to send; 0 for future changes only.
   public var startRevision: Int64
   public var previousKV: Bool
-  /// Tell where the store is when there was nothing to tell for ten minutes.
+  /// Send the store's revision after ten minutes without events.
   public var progressNotify: Bool
   public var filters: [Filter]
 
@@ -32,7 +31,7 @@ public struct WatchRequest: Sendable {
   }
 }
 
-/// Names a watch: the stream it came on, and the client's number for it there.
+/// Identifies a watch by its stream and its ID within that stream.
 public struct WatchID: Hashable, Comparable, Sendable {
   public let stream: UInt64
   public let id: Int64
@@ -47,17 +46,18 @@ public struct WatchID: Hashable, Comparable, Sendable {
   }
 }
 
-/// What a watch is told. Without events it is a progress notice, or with `compactRevision` the end
-/// of a watch whose start is compacted.
+/// A message to a watcher. Without events it is a progress notification or, if `compactRevision` is
+/// set, a cancellation.
 public struct WatchResponse: Sendable {
   public let watch: WatchID
   public let events: [Event]
-  /// The store's revision this answer brings the watch up to.
+  /// The store revision that the watch has reached with this response.
   public let revision: Int64
-  /// Not 0 where the watch is over because what it wants before this revision is gone.
+  /// Nonzero if the watch was cancelled because it needs events from before this compacted
+  /// revision.
   public let compactRevision: Int64
 
-  /// The same with an event missing: for tests of what looks for bugs.
+  /// A copy without the last event, for planting a bug in tests.
   public var withoutLast: WatchResponse {
     WatchResponse(
       watch: watch, events: events.dropLast(), revision: revision, compactRevision: compactRevision)

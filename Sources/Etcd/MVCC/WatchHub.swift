@@ -1,8 +1,8 @@
 import Basics
 import PersistentCollections
 
-/// The watches of one member: told of changes as they are applied, or from history until they have
-/// caught up.
+/// The watches of one member. Synced watches get changes as they are applied; the others catch up
+/// from history.
 public struct WatchHub: Sendable {
   fileprivate struct Watcher: Sendable {
     let id: WatchID
@@ -22,15 +22,16 @@ public struct WatchHub: Sendable {
   private var slots = LookupTable<WatchID, Int>()
   private var index = RangeIndex()
   private var isIndexStale = false
-  /// The first place in the store's history that synced watches were not told of.
+  /// The index in the store's history of the first change not yet sent to synced watches.
   private var position = 0
   public private(set) var unsyncedCount = 0
 
-  /// The most watches brought up to date in one go.
+  /// The maximum number of watches that catch up in one `resync`.
   public static let resyncLimit = 512
-  /// The most revisions in one answer from history (watcher_group.go, watchBatchMaxRevs).
+  /// The maximum number of revisions in one catch-up response (watcher_group.go,
+  /// watchBatchMaxRevs).
   static let batchRevisions = 1000
-  /// Silence after which a watch that asked for it is told the revision (api/v3rpc/watch.go).
+  /// How long a watch must be idle before it gets a progress notification (api/v3rpc/watch.go).
   public static let progressInterval = Span.minutes(10)
 
   public init() {}
@@ -38,7 +39,7 @@ public struct WatchHub: Sendable {
   public var count: Int { watchers.count }
   public func contains(_ id: WatchID) -> Bool { slots.contains(id) }
 
-  /// Adds a watch. One that starts in the past is answered by `resync`; nothing when `id` exists.
+  /// Adds a watch, unless `id` exists. A watch that starts in the past catches up in `resync`.
   public mutating func add(_ id: WatchID, _ request: WatchRequest, store: Store, now: Tick) {
     guard !slots.contains(id) else { return }
     if watchers.isEmpty { position = store.history.endIndex }
@@ -58,7 +59,7 @@ public struct WatchHub: Sendable {
     isIndexStale = true
   }
 
-  /// Ends a watch; false where there is none.
+  /// Removes a watch. Returns false if it does not exist.
   @discardableResult
   public mutating func remove(_ id: WatchID) -> Bool {
     guard let slot = slots.removeValue(forKey: id) else { return false }
@@ -88,7 +89,7 @@ public struct WatchHub: Sendable {
 
   // MARK: Telling
 
-  /// Tells the synced watches of what was applied since the last call.
+  /// Sends the changes applied since the last call to the synced watches.
   public mutating func notify(_ store: Store, now: Tick, into answers: inout [WatchResponse]) {
     guard !watchers.isEmpty else { return }
     if isIndexStale {
@@ -110,7 +111,8 @@ public struct WatchHub: Sendable {
     }
   }
 
-  /// The usual case, a revision of one change: watches that want the same share the same events.
+  /// Fast path for a revision with one change. Watches with the same options share one array of
+  /// events.
   private mutating func tell(_ event: Event, now: Tick, into answers: inout [WatchResponse]) {
     let revision = event.kv.modRevision
     var withPrevious: [Event]?
@@ -227,7 +229,8 @@ public struct WatchHub: Sendable {
 
   // MARK: Progress
 
-  /// Tells the revision to watches that asked for it and heard nothing for ten minutes.
+  /// Sends a progress notification to watches that requested them and have been idle for ten
+  /// minutes.
   public mutating func progress(_ store: Store, now: Tick, into answers: inout [WatchResponse]) {
     for slot in watchers.indices where watchers[slot].progressNotify && watchers[slot].isSynced {
       guard now - watchers[slot].lastAnswer >= WatchHub.progressInterval,
@@ -240,8 +243,8 @@ public struct WatchHub: Sendable {
     }
   }
 
-  /// A client's own question where the stream is; nil while one of its watches lags behind. The
-  /// answer carries the watch ID -1, for all of them.
+  /// Answers a client's progress request; nil while one of the stream's watches lags behind. The
+  /// response has watch ID -1, which means all watches.
   public func progress(stream: UInt64, _ store: Store) -> WatchResponse? {
     for watcher in watchers where watcher.id.stream == stream {
       guard watcher.isSynced, store.revision >= watcher.startRevision else { return nil }
@@ -253,7 +256,7 @@ public struct WatchHub: Sendable {
 }
 
 extension WatchHub.Watcher {
-  /// Whether a change just applied is told to this watch.
+  /// Whether this watch should receive a newly applied change.
   fileprivate func wants(_ event: Event) -> Bool {
     isSynced && event.kv.modRevision >= nextRevision && wants(past: event)
   }
@@ -262,7 +265,8 @@ extension WatchHub.Watcher {
     event.kv.isTombstone ? !noDelete : !noPut
   }
 
-  /// The event as this watch wants it; what a key held before a compacted revision is gone.
+  /// The event in the form that this watch requested. The previous value is omitted if it was
+  /// compacted.
   fileprivate func form(_ event: Event, compactRevision: Int64) -> Event {
     if previousKV, event.kv.modRevision > compactRevision { return event }
     return Event(kv: event.kv, previous: nil)

@@ -1,7 +1,7 @@
 import Basics
 
-// Texts in the form of etcd's raft, so that a trace reads alike here and there. Only for people and
-// tests: nothing on the way of a message makes a string.
+// Descriptions in the format of etcd's raft, so that traces can be compared. They are for display
+// and tests only; message handling builds no strings.
 
 extension MessageType: CustomStringConvertible {
   public var description: String {
@@ -136,7 +136,7 @@ extension Message: CustomStringConvertible {
 }
 
 extension Ready: CustomStringConvertible {
-  /// One line for each thing to do; `<empty Ready>` where there is none.
+  /// One line per item of work; `<empty Ready>` if there is none.
   public var description: String {
     var lines: [String] = []
     if let softState { lines.append("\(softState)") }
@@ -172,7 +172,7 @@ enum Quoted {
     return text + "\""
   }
 
-  /// The scalar value at the head of `bytes` and its length; nil where they are not UTF-8.
+  /// The scalar value at the start of `bytes` and its length; nil if they are not UTF-8.
   private static func scalar(_ bytes: ArraySlice<UInt8>) -> (Unicode.Scalar, Int)? {
     var decoder = UTF8()
     var iterator = bytes.makeIterator()

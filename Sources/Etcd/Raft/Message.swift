@@ -28,12 +28,12 @@ public enum MessageType: UInt8, Sendable, Hashable, CaseIterable {
   }
 }
 
-/// What a few messages carry beside their fields.
+/// Extra data that some message types carry.
 public enum MessageContext: Hashable, Sendable {
   case none
   /// On a heartbeat and its answer: confirms every read up to this position of the leader's queue.
   case readPosition(UInt64)
-  /// On a vote request: the leader itself asked for this election, so its lease is no objection.
+  /// On a vote request: the leader requested this election, so voters ignore its lease.
   case campaignTransfer
 }
 
@@ -54,7 +54,7 @@ public struct Message: Sendable {
   /// On a rejected append: the last index at which the logs may still agree.
   public var rejectHint: UInt64
   public var snapshot: Snapshot?
-  // Nil where empty: messages are copied often, and copying retains even an empty array.
+  // Nil if empty, because messages are copied often and even an empty array costs a retain.
   private var storedEntries: [Entry]?
   private var storedResponses: [Message]?
 
@@ -62,7 +62,7 @@ public struct Message: Sendable {
     get { storedEntries ?? [] }
     set { storedEntries = newValue.isEmpty ? nil : newValue }
   }
-  /// On `storageAppend` and `storageApply`: what to deliver once the work is done.
+  /// On `storageAppend` and `storageApply`: the messages to deliver once the work is done.
   public var responses: [Message] {
     get { storedResponses ?? [] }
     set { storedResponses = newValue.isEmpty ? nil : newValue }
@@ -92,9 +92,9 @@ public struct Message: Sendable {
 
   /// No member: an unknown leader, an uncast vote.
   public static let nobody: UInt64 = 0
-  /// Addressee of `storageAppend`: whoever writes this member's log and hard state.
+  /// The recipient of `storageAppend`: the code that writes this member's log and hard state.
   public static let appendThread: UInt64 = .max
-  /// Addressee of `storageApply`: whoever applies this member's committed entries.
+  /// The recipient of `storageApply`: the code that applies this member's committed entries.
   public static let applyThread: UInt64 = .max - 1
 
   public static func isStorageThread(_ id: UInt64) -> Bool { id >= applyThread }
@@ -105,8 +105,8 @@ public struct Message: Sendable {
     return type == .storageAppend && !state.isEmpty ? state : nil
   }
 
-  /// Bytes on a wire, to the accuracy a bandwidth model needs: 24 for the fixed fields, plus
-  /// entries as protobuf encodes them, plus the snapshot's data.
+  /// The approximate size on the wire, for the bandwidth model: 24 bytes for the fixed fields, plus
+  /// the encoded entries and the snapshot's data.
   public var byteCount: UInt64 {
     24 + entries.encodedSize + (snapshot.map { UInt64($0.data.count) + 32 } ?? 0)
   }

@@ -1,10 +1,9 @@
-/// A bug put into a member on purpose, to show that a check catches its kind. Nothing but a test puts
-/// one there.
+/// A bug planted in a member to prove that a check detects it. Only tests set one.
 public enum RaftBug: Sendable, Hashable, CaseIterable {
-  /// A leader commits what a majority has even where it is of an older term (against Raft thesis
-  /// §3.6.2): another leader may still overwrite it.
+  /// A leader commits an entry from an older term once a majority stores it, violating Raft thesis
+  /// §3.6.2. Another leader may still overwrite that entry.
   case commitsOlderTerms
-  /// Pre-votes are granted without a look at the leader's lease or the candidate's log.
+  /// Pre-votes are granted without checking the leader's lease or the candidate's log.
   case grantsEveryPreVote
   /// A leader answers reads without asking whether it still leads.
   case readsWithoutQuorum

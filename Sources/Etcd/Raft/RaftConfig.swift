@@ -8,12 +8,12 @@ public enum ReadOnlyOption: UInt8, Sendable, Hashable {
   case leaseBased
 }
 
-/// The parameters of one member. Those not given have the values of etcd's raft examples.
+/// The parameters of one member. The defaults are those of etcd's raft examples.
 public struct RaftConfig: Sendable {
-  /// This member's id; never 0, nor one of the storage threads'.
+  /// This member's ID. It must not be 0 or the ID of a storage thread.
   public var id: UInt64
-  /// Ticks without word from a leader after which a member may campaign. Each member waits this
-  /// many plus a random number below it.
+  /// How many ticks a member waits without hearing from a leader before it may campaign. Each
+  /// member adds a random number below this value.
   public var electionTicks: Int
   /// Ticks between a leader's heartbeats; fewer than `electionTicks`.
   public var heartbeatTicks: Int
@@ -24,19 +24,19 @@ public struct RaftConfig: Sendable {
   public var applied: UInt64 = 0
   /// The membership at `applied`, where that is newer than the one in the stored snapshot.
   public var confState: ConfState?
-  /// Whether `Ready` hands the writing over as messages; see `RaftNode`.
+  /// Whether `Ready` delivers storage writes as messages. See `RaftNode`.
   public var asyncStorageWrites = false
-  /// Encoded bytes of the entries of one append message; 0 is one entry a message.
+  /// The maximum encoded size of the entries in one append message; 0 means one entry per message.
   public var maxSizePerMessage: UInt64 = .max
-  /// Encoded bytes of committed entries handed out and not yet applied; nil is
+  /// The maximum encoded size of committed entries handed out but not yet applied. Defaults to
   /// `maxSizePerMessage`.
   public var maxCommittedSizePerReady: UInt64?
   /// Payload bytes of a leader's uncommitted entries, beyond which proposals are dropped; 0 is no
   /// limit.
   public var maxUncommittedEntriesSize: UInt64 = 0
-  /// Append messages under way to one follower.
+  /// The maximum number of append messages in flight to one follower.
   public var maxInflightMessages = 256
-  /// Payload bytes under way to one follower; 0 is no limit.
+  /// The maximum payload bytes in flight to one follower; 0 means no limit.
   public var maxInflightBytes: UInt64 = 0
   /// Whether a leader that hears from no majority for an election timeout steps down, and members
   /// that hear from a leader refuse to vote.
@@ -44,16 +44,18 @@ public struct RaftConfig: Sendable {
   /// Whether a member asks who would vote for it before it raises its term (Raft thesis §9.6).
   public var preVote = false
   public var readOnlyOption = ReadOnlyOption.safe
-  /// Whether a leader that was removed from a group of which one voter remains answers reads alone,
-  /// as etcd's raft does. It may then miss what that voter has committed as the new leader.
+  /// Whether a removed leader answers reads without confirmation if only one voter remains, as
+  /// etcd's raft does. Such reads may miss entries that the remaining voter has committed as the
+  /// new leader.
   public var removedLeaderAnswersReads = false
   /// Whether followers drop proposals instead of passing them to the leader.
   public var disableProposalForwarding = false
-  /// Whether a leader appends a configuration change even where it does not fit the current one.
+  /// Whether a leader appends a configuration change even if it is invalid for the current
+  /// configuration.
   public var disableConfChangeValidation = false
   /// Whether a leader that is removed or demoted steps down.
   public var stepDownOnRemoval = false
-  /// For tests of what looks for bugs.
+  /// Set only by tests of the bug checkers.
   public var plantedBug: RaftBug?
 
   public init(id: UInt64, electionTicks: Int = 10, heartbeatTicks: Int = 1, prng: PRNG) {
@@ -63,7 +65,7 @@ public struct RaftConfig: Sendable {
     self.prng = prng
   }
 
-  /// Throws `invalidConfig` naming the first contradiction.
+  /// Throws `invalidConfig` for the first invalid setting.
   func validate() throws(RaftError) {
     if id == Message.nobody { throw .invalidConfig("cannot use none as id") }
     if Message.isStorageThread(id) { throw .invalidConfig("cannot use local target as id") }

@@ -1,7 +1,7 @@
 /// Why the core refused an input. The texts are those of etcd's raft.
 public enum RaftError: Error, Hashable, Sendable {
   case proposalDropped(ProposalDropReason)
-  /// A message that never crosses the network came from outside.
+  /// A local-only message arrived from the network.
   case cannotStepLocalMessage
   /// A response came from someone who is not a member.
   case peerNotFound
@@ -9,17 +9,18 @@ public enum RaftError: Error, Hashable, Sendable {
   case compacted
   /// The snapshot offered is not newer than the one in place.
   case snapshotOutOfDate
-  /// The log does not reach to the index asked for.
+  /// The log ends before the requested index.
   case unavailable
   case invalidConfig(String)
   case confChange(ConfChangeError)
-  /// An entry's data is no configuration change.
+  /// An entry's data is not a valid configuration change.
   case malformedConfChange
-  /// A membership that no changes lead to: someone is voter and learner, or staged out of turn.
+  /// An impossible membership: a node is both voter and learner, or `learnersNext` is inconsistent.
   case malformedConfState
   /// A proposal without entries.
   case emptyProposal
-  /// No member could have sent this: a vote of no term, entries that do not follow one another.
+  /// No correct member sends this message, such as a vote without a term or non-consecutive
+  /// entries.
   case malformedMessage
 
   // The rest mean that this member's disk no longer holds what it once confirmed. The owner must

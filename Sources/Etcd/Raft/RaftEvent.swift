@@ -1,5 +1,5 @@
-/// Something a member decided, with its reason: what a display shows as "why". Drained with
-/// `takeEvents()`; nothing in the protocol depends on it.
+/// A member's decision and its reason, for display. Drained with `takeEvents()`. The protocol does
+/// not depend on events.
 public struct RaftEvent: Hashable, Sendable {
   /// The member's term when it happened.
   public var term: UInt64
@@ -10,7 +10,7 @@ public struct RaftEvent: Hashable, Sendable {
     case becamePreCandidate(CampaignReason)
     case becameCandidate(CampaignReason)
     case becameLeader
-    /// A follower learnt, or forgot (0), who leads.
+    /// A follower learnt of a leader, or forgot it (0).
     case leaderChanged(to: UInt64)
     case voteGranted(to: UInt64, preVote: Bool)
     case voteRejected(candidate: UInt64, preVote: Bool, reason: VoteRejection)
@@ -29,9 +29,9 @@ public struct RaftEvent: Hashable, Sendable {
     case started
     /// A message of a higher term arrived.
     case higherTerm(from: UInt64, MessageType)
-    /// A leader of this member's own term made itself known to a candidate.
+    /// A candidate heard from a leader of its own term.
     case leaderFound
-    /// Too many refused their vote.
+    /// Too many voters rejected the candidate.
     case electionLost
     /// CheckQuorum: no majority was heard from for an election timeout.
     case quorumLost
@@ -42,13 +42,13 @@ public struct RaftEvent: Hashable, Sendable {
   }
 
   public enum CampaignReason: Hashable, Sendable {
-    /// Ticks without word from a leader.
+    /// No leader made contact for this many ticks.
     case electionTimeout(ticks: Int)
     /// The owner asked for it.
     case requested
     /// The majority granted the pre-vote.
     case preVoteWon
-    /// The leader hands over (Raft thesis §3.10).
+    /// The leader is transferring leadership (Raft thesis §3.10).
     case transfer(from: UInt64)
   }
 
@@ -63,7 +63,7 @@ public struct RaftEvent: Hashable, Sendable {
     case leaderKnown(UInt64)
     /// The candidate's log ends before this member's.
     case logBehind(candidate: EntryID, own: EntryID)
-    /// Leader stickiness: word from a leader is younger than an election timeout.
+    /// Leader stickiness: this member has heard from a leader within the election timeout.
     case leaderLease(leader: UInt64, remainingTicks: Int)
     case lowerTerm(UInt64)
   }

@@ -2,19 +2,19 @@ import Basics
 
 /// One member of a Raft group: a value that turns inputs into a `Ready`.
 ///
-/// It does no I/O and knows no time but `tick()`. Inputs are `tick`, `step` (a message from
-/// another member), `propose`, `readIndex` and the like; after any input the owner asks:
+/// It does no I/O, and its only clock is `tick()`. Inputs include `tick`, `step` (a message from
+/// another member), `propose` and `readIndex`. After any input, the owner runs this loop:
 ///
 ///     while node.hasReady {
 ///       let ready = node.ready()
 ///       // write ready.snapshot, ready.entries, ready.hardState; sync if ready.mustSync
 ///       try node.storage.write(ready)
-///       // send ready.messages, apply ready.committedEntries (applyConfChange for those that are)
+///       // send ready.messages, apply ready.committedEntries (applyConfChange for conf changes)
 ///       node.advance()
 ///     }
 ///
-/// That is the synchronous mode: nothing goes on while the disk works. With
-/// `asyncStorageWrites` the writing is itself a message, and the member goes on at once:
+/// That is the synchronous mode, in which the member blocks while the disk writes. With
+/// `asyncStorageWrites`, each write is a message and the member continues immediately:
 ///
 ///     while node.hasReady {
 ///       for message in node.ready().messages {
@@ -30,43 +30,46 @@ import Basics
 ///     // when the entries of the first of applyQueue are applied:
 ///     try node.applied(applyQueue.removeFirst())
 ///
-/// `persisted` updates `storage` and answers what may be sent only now (votes, acknowledgements);
-/// a `storageAppend` that carries no responses needs no sync. Neither call may be made out of
-/// order, and a member that crashes loses what is still queued: it starts again from what its disk
-/// holds. After either call, as after any input, `hasReady` may be true again.
+/// `persisted` updates `storage` and returns the votes and acknowledgements that were waiting for
+/// the write. A `storageAppend` without responses needs no sync. Both calls must be made in queue
+/// order, and `hasReady` may be true again after either. A member that crashes loses its queues and
+/// restarts from its disk.
 ///
-/// In both modes: a snapshot may overtake committed entries handed out before it, so skip entries
-/// at or below the index installed. Send a `snap` message with the state as it is, and tell with
-/// `reportSnapshot` how that ended. A member that learns of its removal should be stopped. Of a
-/// message passed on for another member `from` is that one, not the sender.
+/// In both modes:
+/// - A snapshot may overtake committed entries that were handed out earlier, so skip entries at or
+///   below the installed index.
+/// - Send each `snap` message with the current state, and report the outcome with `reportSnapshot`.
+/// - Stop a member that learns of its removal.
+/// - In a forwarded message, `from` is the original sender.
 ///
-/// Copying a node is a snapshot of it. Equal inputs lead to equal outputs: the only chance in it,
-/// the election timeout, comes from `RaftConfig.prng`.
+/// A copy of a node captures its whole state. The node is deterministic: its only random value, the
+/// election timeout, comes from `RaftConfig.prng`.
 public struct RaftNode: Sendable {
   public let config: RaftConfig
   public var id: UInt64 { config.id }
 
-  // Persistent state (thesis figure 3.1), beside the log.
+  // Persistent state, in addition to the log (thesis figure 3.1).
   public internal(set) var term: UInt64 = 0
   public internal(set) var vote: UInt64 = Message.nobody
   var log: RaftLog
 
-  // The role, and what counts its time.
+  // The role and its timers.
   public internal(set) var role = RaftRole.follower
-  /// Who leads in this term, as far as known; 0 is nobody.
+  /// The known leader of this term; 0 if none.
   public internal(set) var leader: UInt64 = Message.nobody
   public internal(set) var isLearner = false
-  /// Ticks since word from a leader, since the campaign began, or since the last CheckQuorum.
+  /// Ticks since the last message from a leader, the start of the campaign, or the last
+  /// CheckQuorum.
   public internal(set) var electionElapsed = 0
   /// A leader's ticks since its last heartbeats.
   public internal(set) var heartbeatElapsed = 0
-  /// In `electionTicks ..< 2 * electionTicks`, drawn anew with each change of role.
+  /// A random value in `electionTicks ..< 2 * electionTicks`, chosen again at each change of role.
   public internal(set) var randomizedElectionTimeout = 0
   var prng: PRNG
 
   // A leader's state.
   var tracker: ProgressTracker
-  /// Whom leadership is being handed to; 0 is nobody.
+  /// The target of the leadership transfer in progress; 0 if none.
   public internal(set) var leadTransferee: UInt64 = Message.nobody
   /// No configuration change may be proposed until this index is applied.
   var pendingConfIndex: UInt64 = 0
@@ -76,20 +79,20 @@ public struct RaftNode: Sendable {
   /// Reads that came before the leader had committed anything in its term.
   var pendingReads: [Message] = []
 
-  // What the next Ready hands out.
+  // Output for the next Ready.
   var messages: [Message] = []
-  /// Messages that promise something: they wait until everything unstable now is on disk.
+  /// Votes and acknowledgements, which are held until the current unstable state is on disk.
   var messagesAfterAppend: [Message] = []
   var readStates: [ReadState] = []
   var previousSoftState: SoftState
   var previousHardState: HardState
-  // What `advance()` then takes in, in the synchronous mode.
+  // In synchronous mode, the messages to itself that `advance()` processes.
   var stepsOnAdvance: [Message] = []
   var stableOnAdvance: StableNotice?
   var appliedOnAdvance: AppliedNotice?
   var events: [RaftEvent] = []
 
-  /// A member that goes on from what `storage` holds; fresh storage makes one that knows nobody.
+  /// Creates a member that resumes from `storage`. With empty storage, it knows no members.
   public init(config: RaftConfig, storage: MemoryStorage) throws(RaftError) {
     try config.validate()
     self.config = config
@@ -116,7 +119,7 @@ public struct RaftNode: Sendable {
     previousHardState = hardState
   }
 
-  /// The stable storage. The owner writes to it what is durable, compacts it, and makes snapshots.
+  /// The stable storage. The owner writes durable state to it, compacts it, and creates snapshots.
   public var storage: MemoryStorage {
     _read { yield log.storage }
     _modify { yield &log.storage }
@@ -129,9 +132,9 @@ public struct RaftNode: Sendable {
   public var lastIndex: UInt64 { log.lastIndex }
   public var firstIndex: UInt64 { log.firstIndex }
 
-  /// The term of the entry at `index`; nil where it is compacted away or not yet there.
+  /// The term of the entry at `index`; nil if it is compacted or beyond the end of the log.
   public func term(at index: UInt64) -> UInt64? { log.term(at: index) }
-  /// The entry at `index`; nil where this log does not hold it.
+  /// The entry at `index`; nil if the log does not have it.
   public func entry(at index: UInt64) -> Entry? {
     guard index >= log.firstIndex, index <= log.lastIndex else { return nil }
     return log.entries(from: index, fitting: 1)?.first
@@ -139,7 +142,7 @@ public struct RaftNode: Sendable {
 
   // MARK: Inputs
 
-  /// Passes one tick of the owner's clock.
+  /// Advances the member's logical clock by one tick.
   public mutating func tick() {
     if role == .leader { tickHeartbeat() } else { tickElection() }
   }
@@ -155,8 +158,8 @@ public struct RaftNode: Sendable {
     try receive(message)
   }
 
-  /// Asks for `data` to be appended to the log; a follower passes it to the leader. Not thrown is
-  /// not yet committed: the entry may still be lost with the leader.
+  /// Proposes appending `data` to the log. A follower forwards it to the leader. Success does not
+  /// mean that it is committed: the entry may be lost if the leader fails.
   public mutating func propose(_ data: Blob) throws(RaftError) {
     try receive(Message(.prop, from: id, entries: [Entry(data: data)]))
   }
@@ -166,8 +169,8 @@ public struct RaftNode: Sendable {
     try receive(Message(.prop, from: id, entries: data.map { Entry(data: $0) }))
   }
 
-  /// Proposes a change of membership. One that does not fit the current membership turns into an
-  /// empty entry on the leader (an event tells why).
+  /// Proposes a membership change. The leader replaces an invalid change with an empty entry, and
+  /// records an event with the reason.
   public mutating func proposeConfChange(_ change: ConfChange) throws(RaftError) {
     try receive(Message(.prop, entries: [change.entry]))
   }
@@ -189,24 +192,24 @@ public struct RaftNode: Sendable {
   /// Forgets who leads, so that this follower may vote for another at once.
   public mutating func forgetLeader() { receiveOwn(Message(.forgetLeader)) }
 
-  /// Tells that the last message to `id` could not be delivered.
+  /// Reports that the last message to `id` could not be delivered.
   public mutating func reportUnreachable(_ id: UInt64) {
     receiveOwn(Message(.unreachable, from: id))
   }
 
-  /// Tells how the transmission of a snapshot to `id` ended; without it, the leader sends that
-  /// member nothing more until it acknowledges something.
+  /// Reports the outcome of sending a snapshot to `id`. Until then, the leader sends that member
+  /// nothing more unless it acknowledges something.
   public mutating func reportSnapshot(_ id: UInt64, failed: Bool) {
     receiveOwn(Message(.snapStatus, from: id, reject: failed))
   }
 
-  /// Hands over what was decided since the last call, oldest first.
+  /// Returns and clears the events since the last call, oldest first.
   public mutating func takeEvents() -> [RaftEvent] {
     defer { events = [] }
     return events
   }
 
-  /// Sets the election timeout drawn last, for tests that need a certain order.
+  /// Overrides the randomized election timeout, for tests that need a specific order.
   public mutating func setRandomizedElectionTimeout(_ ticks: Int) {
     precondition(ticks > 0, "an election timeout of \(ticks) ticks")
     randomizedElectionTimeout = ticks
@@ -214,12 +217,13 @@ public struct RaftNode: Sendable {
 
   // MARK: Helpers
 
-  /// Takes an input that cannot break anything: a refusal is not of interest.
+  /// Handles a locally generated message, ignoring non-fatal errors.
   mutating func receiveOwn(_ message: Message) {
     takeOwn { node throws(RaftError) in try node.receive(message) }
   }
 
-  /// Takes what comes from this member itself, as its own writing: nothing in it can break the log.
+  /// Runs `take` for a locally generated input. Ignores non-fatal errors; a fatal one is a bug and
+  /// traps.
   mutating func takeOwn(_ take: (inout RaftNode) throws(RaftError) -> Void) {
     do {
       try take(&self)
@@ -230,7 +234,7 @@ public struct RaftNode: Sendable {
 
   static let maxEvents = 1024
 
-  /// Notes an event; of an owner that never drains them only the latest are kept.
+  /// Records an event. If the owner never drains them, only the latest are kept.
   mutating func note(_ kind: RaftEvent.Kind) {
     if events.count == Self.maxEvents { events.removeFirst(Self.maxEvents / 2) }
     events.append(RaftEvent(term: term, kind: kind))
@@ -255,19 +259,20 @@ public struct RaftNode: Sendable {
     }
   }
 
-  /// Queues a message, filling in sender and term.
+  /// Queues a message, filling in the sender and term.
   ///
-  /// Owned: a message is a dozen words and three references, and this is where most of them pass.
+  /// The parameter is consumed to avoid copying a dozen words and three references on this hot
+  /// path.
   mutating func send(_ draft: consuming Message) {
     var message = draft
     if message.from == Message.nobody { message.from = id }
     switch message.type {
     case .vote, .voteResp, .preVote, .preVoteResp:
-      // A campaign speaks of the term it is for, which need not be the sender's. Only a member that
-      // never was in any term refuses a pre-vote in none.
+      // Vote messages carry the campaign's term, which may differ from the sender's. It is 0 only
+      // if a member still in term 0 rejects a pre-vote.
       precondition(message.term != 0 || message.reject, "no term on \(message.type)")
     case .prop, .readIndex:
-      // Passed on for someone else, in whatever term the leader is in.
+      // Forwarded requests carry no term, so that the leader accepts them in any term.
       precondition(message.term == 0, "term \(message.term) on \(message.type)")
     default:
       precondition(message.term == 0, "term \(message.term) on \(message.type)")
@@ -275,7 +280,7 @@ public struct RaftNode: Sendable {
     }
     switch message.type {
     case .appResp, .voteResp, .preVoteResp:
-      // Room for the word that all is on disk, which follows: see `addStorageMessages`.
+      // Reserve a slot for the `storageAppendResp` that `addStorageMessages` appends.
       if messagesAfterAppend.isEmpty { messagesAfterAppend.reserveCapacity(2) }
       messagesAfterAppend.append(message)
     default:

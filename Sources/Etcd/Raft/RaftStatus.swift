@@ -1,13 +1,13 @@
-/// What a member knows of itself and, as leader, of the others.
+/// A member's state and, on a leader, the progress of the other members.
 public struct RaftStatus: Sendable {
   public var id: UInt64
   public var hardState: HardState
   public var softState: SoftState
   public var applied: UInt64
-  /// Whom leadership is being handed to; 0 is nobody.
+  /// The target of the leadership transfer in progress; 0 if none.
   public var leadTransferee: UInt64
   public var membership: Membership
-  /// Of each member by ascending id; empty unless this one leads.
+  /// Each member's progress, by ascending ID; empty unless this member is the leader.
   public var progress: [(id: UInt64, progress: Progress)]
 }
 

@@ -1,10 +1,11 @@
 import Basics
 
-/// What there is to do after an input: to write, to send, to apply.
+/// The work that the owner must do after an input: state to write, messages to send and entries to
+/// apply.
 public struct Ready: Sendable {
-  /// Who leads and in which role this member is, where that changed.
+  /// The leader and this member's role; nil if unchanged.
   public var softState: SoftState?
-  /// Hard state to write before `messages` are sent, where it changed.
+  /// The hard state to write before `messages` are sent; nil if unchanged.
   public var hardState: HardState?
   /// Reads that may be served once their index is applied.
   public var readStates: [ReadState] = []
@@ -14,15 +15,15 @@ public struct Ready: Sendable {
   public var snapshot: Snapshot?
   /// Entries to apply, in order.
   public var committedEntries: [Entry] = []
-  /// What to send; with asynchronous writes also what to hand to the storage threads.
+  /// The messages to send. With asynchronous writes, this includes those for the storage threads.
   public var messages: [Message] = []
-  /// Whether the write of entries and hard state must be durable before messages are sent; that of
-  /// a snapshot always must.
+  /// Whether entries and hard state must be synced before messages are sent. A snapshot must always
+  /// be synced.
   public var mustSync = false
 }
 
 extension MemoryStorage {
-  /// Does the writing a `Ready` asks for.
+  /// Writes the snapshot, entries and hard state of a `Ready`.
   public mutating func write(_ ready: Ready) throws(RaftError) {
     if let state = ready.hardState { setHardState(state) }
     if let snapshot = ready.snapshot, !snapshot.isEmpty { try applySnapshot(snapshot) }
@@ -31,7 +32,7 @@ extension MemoryStorage {
 }
 
 extension RaftNode {
-  /// Whether `ready()` has anything to say.
+  /// Whether `ready()` would return any work.
   public var hasReady: Bool {
     if !messages.isEmpty || !messagesAfterAppend.isEmpty { return true }
     if log.unstable.hasNextEntries || log.hasNextCommitted(allowUnstable: appliesUnstable) {
@@ -41,8 +42,8 @@ extension RaftNode {
     return log.unstable.nextSnapshot != nil || !readStates.isEmpty
   }
 
-  /// Hands out what there is to do. In the synchronous mode it must be done and followed by
-  /// `advance()` before the next call.
+  /// Returns the pending work. In synchronous mode, the owner must complete it and call `advance()`
+  /// before calling this again.
   public mutating func ready() -> Ready {
     precondition(
       stepsOnAdvance.isEmpty && stableOnAdvance == nil && appliedOnAdvance == nil,
@@ -51,7 +52,7 @@ extension RaftNode {
     ready.entries = log.unstable.nextEntries
     ready.committedEntries = log.nextCommitted(allowUnstable: appliesUnstable)
     ready.snapshot = log.unstable.nextSnapshot
-    // Handed over, not shared: what is shared is copied when more is added to it.
+    // Swap instead of assigning, because appending to a shared array would copy it.
     swap(&ready.messages, &messages)
     swap(&ready.readStates, &readStates)
     let soft = softState
@@ -70,14 +71,14 @@ extension RaftNode {
     return ready
   }
 
-  /// Takes back the room of a Ready's messages, once they are dealt with.
+  /// Takes back the message buffer of a processed Ready, to reuse its capacity.
   public mutating func reuse(_ buffer: inout [Message]) {
     guard messages.isEmpty, buffer.capacity <= 64 else { return }
     buffer.removeAll(keepingCapacity: true)
     swap(&messages, &buffer)
   }
 
-  /// Gives back the room of buffers that hold nothing, before a copy is made that is to last.
+  /// Frees the capacity of empty buffers. Call it before making a long-lived copy.
   public mutating func releaseCapacity() {
     if messages.isEmpty { messages = [] }
     if messagesAfterAppend.isEmpty { messagesAfterAppend = [] }
@@ -87,7 +88,7 @@ extension RaftNode {
     }
   }
 
-  /// Tells, in the synchronous mode, that the last Ready is dealt with.
+  /// In synchronous mode, reports that the last Ready has been processed.
   public mutating func advance() {
     precondition(!config.asyncStorageWrites, "advance() with asynchronous storage writes")
     var steps: [Message] = []
@@ -107,15 +108,15 @@ extension RaftNode {
     }
   }
 
-  /// Tells, in the asynchronous mode, that a `storageAppend` is durable: updates `storage`, and
-  /// answers the messages to other members that waited for it.
+  /// In asynchronous mode, reports that a `storageAppend` is durable. Updates `storage`, and
+  /// returns the messages to other members that were waiting for the write.
   public mutating func persisted(_ append: Message) throws(RaftError) -> [Message] {
     var others: [Message] = []
     try persisted(append) { others.append($0) }
     return others
   }
 
-  /// The same, handing each answer to `send`.
+  /// Like `persisted(_:)`, but passes each message to `send`.
   public mutating func persisted(
     _ append: Message, _ send: (Message) -> Void
   ) throws(RaftError) {
@@ -123,7 +124,7 @@ extension RaftNode {
     try deliver(append.responses, send)
   }
 
-  /// Tells, in the asynchronous mode, that the entries of a `storageApply` are applied.
+  /// In asynchronous mode, reports that the entries of a `storageApply` are applied.
   public mutating func applied(_ apply: Message) throws(RaftError) {
     precondition(apply.type == .storageApply, "\(apply.type) is nothing to apply")
     try deliver(apply.responses) { _ in
@@ -144,8 +145,8 @@ extension RaftNode {
     }
   }
 
-  /// Whether entries may be applied that are committed but not yet on this member's own disk: in
-  /// the synchronous mode writing comes first in any case.
+  /// Whether committed entries may be applied before they are on this member's disk. That is safe
+  /// in synchronous mode, because the owner writes before it applies.
   private var appliesUnstable: Bool { !config.asyncStorageWrites }
 
   // MARK: Building
@@ -177,7 +178,7 @@ extension RaftNode {
     if others == 0 {
       swap(&stepsOnAdvance, &messagesAfterAppend)
     } else if others == messagesAfterAppend.count, ready.messages.isEmpty {
-      // A follower's answer: handed over whole.
+      // The usual case on a follower: all responses go to other members, so move the whole array.
       swap(&ready.messages, &messagesAfterAppend)
     } else {
       for message in messagesAfterAppend {
@@ -199,12 +200,12 @@ extension RaftNode {
     }
   }
 
-  /// What says that everything unstable now is on disk.
+  /// The response that confirms that the current unstable state is on disk.
   ///
-  /// It names the log's last entry even when this Ready writes none, and this term: the answer is
-  /// ignored once the term has changed, because entries of another leader may by then be on their
-  /// way over these, and the same entries on their way over those (A, B, A). The write that a new
-  /// term causes then brings the answer that counts.
+  /// It carries the current term and the log's last entry, even if this Ready writes no entries. It
+  /// is ignored if the term has changed by then, because pending writes could replace these entries
+  /// and later restore them (the ABA problem). A new term causes another write, whose response is
+  /// used instead.
   private func stableResponse(_ ready: Ready) -> Message? {
     guard log.hasUnstableEntries || ready.snapshot != nil else { return nil }
     var response = Message(
@@ -218,7 +219,8 @@ extension RaftNode {
     return response
   }
 
-  /// What says that the committed entries are applied; committed entries belong to no term.
+  /// The response that confirms that the committed entries are applied. It has no term, because
+  /// committed entries are valid in every term.
   private func appliedResponse(_ ready: Ready) -> Message? {
     if ready.committedEntries.isEmpty { return nil }
     return Message(

@@ -10,7 +10,7 @@ public struct ListenAddress: Sendable, Equatable {
   /// Clients must have a certificate of one of these authorities.
   public var trustedCAFile: String?
 
-  /// What is wrong with an address or its keys, in a line.
+  /// A one-line error about an address or its TLS files.
   public struct Problem: Error, Sendable, Equatable, CustomStringConvertible {
     public let description: String
 
@@ -56,7 +56,7 @@ public struct ListenAddress: Sendable, Equatable {
   public var isSecure: Bool { certFile != nil }
   /// The scheme of the members' URLs.
   public var scheme: String { isSecure ? "https" : "http" }
-  /// The host as a URL and a client's `--endpoints` have it.
+  /// The host as written in a URL or in `--endpoints`.
   public var hostText: String { host.contains(":") ? "[\(host)]" : host }
 
   private func check() throws(Problem) {

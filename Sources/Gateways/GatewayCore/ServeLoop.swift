@@ -6,16 +6,16 @@ public struct ServeLoop: Sendable {
   public private(set) var timeline: Timeline
   private var dispatcher: any ClientGateway
   private let wakeup: Wakeup
-  /// Virtual microseconds per 1000 real ones; nil for as fast as it goes.
+  /// Virtual microseconds per 1000 real microseconds; nil for maximum speed.
   private let perMille: Int?
-  /// Time passes only as far as a question needs it.
+  /// If set, virtual time advances only as far as requests need it to.
   private let isPaused: Bool
-  /// Virtual time owed, in thousandths of a microsecond below one.
+  /// The fraction of a virtual microsecond carried over to the next iteration, in thousandths.
   private var remainder: UInt64 = 0
 
-  /// Where the machine falls behind, no more than this of real time is made up for.
+  /// The maximum real time, in microseconds, that the loop catches up on after falling behind.
   private static let mostBehind: UInt64 = 250_000
-  /// Real microseconds between two looks while nothing is asked.
+  /// The polling interval in real microseconds while no request is waiting.
   private static let idleWait = 10_000
 
   public init(
@@ -29,11 +29,11 @@ public struct ServeLoop: Sendable {
     self.isPaused = isPaused
   }
 
-  /// Runs until `isOver`, then ends what is under way.
+  /// Runs until `isOver` returns true, then shuts down the gateway.
   ///
   /// - Parameters:
   ///   - clock: real microseconds.
-  ///   - isOver: looked at between any two turns; whoever makes it true calls `Wakeup.signal`.
+  ///   - isOver: checked on every iteration. Call `Wakeup.signal` after making it true.
   ///   - eachTurn: may give the timeline other inputs, such as faults.
   public mutating func run(
     clock: () -> UInt64, until isOver: () -> Bool, eachTurn: (inout Timeline) -> Void = { _ in }
@@ -86,11 +86,11 @@ public struct ServeLoop: Sendable {
       dispatcher.receiveRequests(&timeline)
       if isOver() || clock() > start + Self.mostBehind { break }
     }
-    // What came meanwhile enters at the present.
+    // Requests that arrived meanwhile enter at the current virtual time.
     dispatcher.receiveRequests(&timeline)
   }
 
-  /// Real microseconds until it is worth looking again.
+  /// How long to sleep before the next iteration, in real microseconds.
   private var pause: Int {
     guard dispatcher.isWaiting(at: timeline.now), let perMille, let next = timeline.nextTick
     else { return Self.idleWait }

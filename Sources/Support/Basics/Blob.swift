@@ -1,5 +1,5 @@
-/// What a Raft entry or a key-value pair carries: bytes, or a shared immutable object that turns
-/// into bytes only at the edges of the world (files, doors).
+/// The payload of a Raft entry or a key-value pair: either bytes, or a shared immutable object that
+/// is encoded only when it leaves the simulation (through a file or a gateway).
 public enum Blob: Sendable {
   case bytes([UInt8])
   case boxed(BlobContent)
@@ -8,7 +8,7 @@ public enum Blob: Sendable {
 
   public init(_ text: String) { self = .bytes(Array(text.utf8)) }
 
-  /// The size in bytes as stored; for a boxed object what its content says, in constant time.
+  /// The stored size in bytes. Takes constant time: a boxed object reports its own size.
   public var count: Int {
     switch self {
     case .bytes(let bytes): bytes.count
@@ -18,7 +18,7 @@ public enum Blob: Sendable {
 
   public var isEmpty: Bool { count == 0 }
 
-  /// The bytes themselves, encoded now where the content is boxed.
+  /// The bytes. Boxed content is encoded on each call.
   public func encoded() -> [UInt8] {
     switch self {
     case .bytes(let bytes): bytes
@@ -28,14 +28,14 @@ public enum Blob: Sendable {
 }
 
 extension Blob {
-  /// The same as who reads it from a store sees it, where it was written at `revision`.
+  /// The value that a reader gets from a store if this blob was written at `revision`.
   public func written(at revision: Int64) -> Blob {
     guard case .boxed(let content) = self else { return self }
     let seen = content.written(at: revision)
     return seen === content ? self : .boxed(seen)
   }
 
-  /// Whether both are the same bytes, or one and the same object.
+  /// Whether both hold equal bytes or refer to the same object.
   public func isIdentical(to other: Blob) -> Bool {
     switch (self, other) {
     case (.boxed(let a), .boxed(let b)): a === b
@@ -56,19 +56,19 @@ extension Blob: Digestible {
 
 /// An immutable object shared by reference between log entries, revisions and caches.
 ///
-/// A class and no protocol, as a reference to a class takes one word and one to "any" of a protocol
-/// two: an hour's keyframes at 1,000 nodes hold more than a million of them. Each subclass says all of
-/// what is asked here.
+/// This is a class because a class reference takes one word and a protocol existential takes two.
+/// An hour of keyframes at 1,000 nodes holds more than a million references. Subclasses override
+/// the members below.
 open class BlobContent: Digestible, @unchecked Sendable {
   public init() {}
 
   /// The size of `encoded()`, or a stated estimate of it, in constant time.
   open var byteCount: Int { encoded().count }
 
-  /// The bytes as they would lie on a real disk.
+  /// The bytes that a real disk would store.
   open func encoded() -> [UInt8] { [] }
 
-  /// The same as who reads it from a store sees it, where it was written at `revision`.
+  /// The value that a reader gets from a store if this content was written at `revision`.
   open func written(at revision: Int64) -> BlobContent { self }
 
   open func digest(into digest: inout Digest) { digest.combine(bytes: encoded()) }

@@ -1,4 +1,4 @@
-/// A first-in first-out queue with a capacity; a full queue refuses.
+/// A first-in first-out queue with a fixed capacity.
 @frozen
 public struct BoundedQueue<Element: Sendable>: Sendable {
   @usableFromInline var elements: [Element?] = []
@@ -14,7 +14,7 @@ public struct BoundedQueue<Element: Sendable>: Sendable {
   @inlinable public var isEmpty: Bool { count == 0 }
   @inlinable public var first: Element? { isEmpty ? nil : elements[head] }
 
-  /// False, and nothing changed, when the queue is full.
+  /// Returns false, and adds nothing, if the queue is full.
   @inlinable @discardableResult
   public mutating func push(_ element: Element) -> Bool {
     guard count < capacity else { return false }

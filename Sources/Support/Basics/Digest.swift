@@ -42,8 +42,8 @@ public struct Digest: Hashable, Sendable {
   }
 }
 
-/// What can be folded into a digest of the world.
+/// A value that contributes to the digest of the world's state.
 public protocol Digestible {
-  /// Folds everything that decides this value's future into `digest`.
+  /// Adds all state that affects this value's later behaviour to `digest`.
   func digest(into digest: inout Digest)
 }

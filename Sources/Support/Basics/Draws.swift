@@ -1,10 +1,8 @@
-/// Chance that belongs to who decides and to what about, not to how much was decided before
-/// (SplitMix64 over a seed and two keys).
+/// Random values that depend only on a seed and two keys (SplitMix64), not on earlier draws.
 ///
-/// Where a shared generator hands out one number after another, leaving one event out shifts the
-/// luck of everything that follows. Drawn from keys (a link and the moment, a pod and its try),
-/// the luck of everything else stays as it was: two runs that differ in one input can be compared.
-/// It has no state between decisions, so it costs no memory either.
+/// With a shared generator, removing one event changes every later random value. With keys (a link
+/// and the time, or a pod and its attempt number), all other values stay the same, so two runs that
+/// differ in one input can be compared. No state is kept between decisions.
 @frozen
 public struct Draws: RandomSource, Sendable {
   @usableFromInline var state: UInt64

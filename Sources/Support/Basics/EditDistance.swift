@@ -1,9 +1,11 @@
 extension String {
-  /// How many letters must be changed, added or taken away to get `other` (Levenshtein's distance).
+  /// The Levenshtein distance: how many characters must be replaced, inserted or deleted to get
+  /// `other`.
   public func editDistance(to other: String) -> Int {
     if self == other { return 0 }
     let letters = Array(other.utf8)
-    // What it costs to get from the letters of this text so far to the first so many of `other`.
+    // `costs[i]` is the distance from the characters read so far to the first `i` characters of
+    // `other`.
     var costs = Array(0...letters.count)
     for (row, letter) in utf8.enumerated() {
       var diagonal = costs[0]

@@ -1,4 +1,4 @@
-/// What a host's clocks read when a step is taken on it.
+/// The readings of a host's clocks during one simulation step.
 @frozen
 public struct HostTime: Hashable, Sendable {
   /// The monotonic clock. It runs at the host's rate.

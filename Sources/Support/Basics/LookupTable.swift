@@ -1,15 +1,14 @@
-/// A table that can be asked but not walked: it is no `Sequence`, so that hash order, which differs
-/// between processes, cannot reach a decision or an output.
+/// A dictionary that cannot be iterated. Hash order differs between processes, so it must not
+/// affect a decision or an output.
 ///
-/// Up to eight entries lie side by side and are compared one by one; more are hashed. Most tables of
-/// a cluster's thousand components hold one entry or two, and each copy of a world that is written
-/// to copies them: of an hour's keyframes at 1,000 nodes hash tables were 9 % (live bytes by call
-/// stack, `orrery bench timeline`).
+/// Up to eight entries are stored in an array and searched linearly; larger tables are hashed. Most
+/// tables hold one or two entries, and are copied when a copy of the world is modified. Hash tables
+/// took 9 % of the memory of an hour of keyframes at 1,000 nodes (`orrery bench timeline`).
 @frozen
 public struct LookupTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
   @usableFromInline typealias Few = ContiguousArray<(key: Key, value: Value)>
 
-  /// A dictionary in a box: beside a plain one the enum would take a second word for its case.
+  /// Boxed, because with a plain dictionary the enum would need a second word for its tag.
   @usableFromInline typealias Many = Shared<[Key: Value]>
 
   @usableFromInline enum Storage: Sendable {
@@ -21,9 +20,9 @@ public struct LookupTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
 
   @inlinable public init() {}
 
-  /// The most entries that lie side by side.
+  /// The maximum number of entries in the array representation.
   @inlinable static var fewLimit: Int { 8 }
-  /// With so few left a hash table is given up again.
+  /// A hash table that shrinks to this size becomes an array again.
   @inlinable static var manyLimit: Int { 4 }
 
   @inlinable public var count: Int {
@@ -34,7 +33,7 @@ public struct LookupTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
   }
   @inlinable public var isEmpty: Bool { count == 0 }
 
-  /// Gives back the room of a table that holds nothing: copies of the world would keep it.
+  /// Frees the capacity of an empty table, so that copies of the world do not retain it.
   @inlinable public mutating func releaseCapacity() {
     if isEmpty { storage = .few([]) }
   }
@@ -49,7 +48,7 @@ public struct LookupTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     _modify {
       switch take() {
       case .few(var entries):
-        // Taken out while it is changed, so that nothing else refers to it.
+        // Move the value out while it is modified, so that it is uniquely referenced.
         var value: Value?
         if let place = Self.place(of: key, in: entries) {
           entries.swapAt(place, entries.count - 1)
@@ -110,11 +109,11 @@ public struct LookupTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     }
   }
 
-  /// Changes the value of `key` in place; false, and `body` not called, where there is none. Unlike
-  /// `table[key]?.field = …` it allocates nothing.
+  /// Modifies the value of `key` in place. Returns false without calling `body` if the key is
+  /// absent. Unlike `table[key]?.field = …`, it does not allocate.
   @inlinable @discardableResult
   public mutating func modify(_ key: Key, _ body: (inout Value) -> Void) -> Bool {
-    // Taken out first, or looking would refer to it a second time; what is not there is not written.
+    // Move the storage out first, so that it is uniquely referenced. A missing key causes no write.
     switch take() {
     case .few(var entries):
       defer { storage = .few(entries) }
@@ -156,8 +155,8 @@ public struct LookupTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
 
   @inlinable public mutating func removeAll() { storage = .few([]) }
 
-  /// Where the entry of `key` lies. Entries are looked at in place: handed out one by one, each would
-  /// be copied with its value.
+  /// The index of the entry for `key`. Uses a buffer pointer, because iterating would copy each
+  /// entry and its value.
   @inlinable static func place(of key: Key, in entries: Few) -> Int? {
     entries.withUnsafeBufferPointer { entries in
       var place = 0
@@ -169,7 +168,7 @@ public struct LookupTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     }
   }
 
-  /// Takes the storage out, so that what is written to it is not shared with `self`.
+  /// Moves the storage out of `self`, so that it can be modified without a copy.
   @inlinable mutating func take() -> Storage {
     var taken = Storage.few([])
     swap(&taken, &storage)
@@ -197,7 +196,7 @@ public struct LookupTable<Key: Hashable & Sendable, Value: Sendable>: Sendable {
 }
 
 extension LookupTable where Key: Comparable {
-  /// The keys in ascending order: the one way to walk the table. Costs a sort.
+  /// The keys in ascending order. This is the only way to iterate, and it sorts on each call.
   public var sortedKeys: [Key] {
     switch storage {
     case .few(let entries): entries.map { $0.key }.sorted()
@@ -206,7 +205,7 @@ extension LookupTable where Key: Comparable {
   }
 }
 
-/// A set that can be asked but not walked, for the same reason.
+/// A set that cannot be iterated, so that hash order cannot affect the simulation.
 @frozen
 public struct LookupSet<Element: Hashable & Sendable>: Sendable {
   @usableFromInline var table = LookupTable<Element, Void>()

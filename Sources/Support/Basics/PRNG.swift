@@ -48,7 +48,8 @@ public struct PRNG: RandomSource, Sendable {
   }
 }
 
-/// A fraction of whole numbers: what probabilities and factors are, so that no libm decides.
+/// An integer fraction. Used for probabilities and factors, so that results do not depend on the
+/// platform's math library.
 @frozen
 public struct Ratio: Hashable, Sendable {
   public let numerator: UInt64

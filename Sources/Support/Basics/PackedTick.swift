@@ -1,8 +1,8 @@
-/// A tick that may be absent, in eight bytes: a `Tick?` takes sixteen, and copies of the world hold
-/// hundreds of thousands of them.
+/// An optional tick in eight bytes. A `Tick?` takes sixteen, and copies of the world hold hundreds
+/// of thousands of them.
 @propertyWrapper @frozen
 public struct PackedTick: Sendable, Equatable {
-  /// The greatest of all numbers stands for none: no world lives so long.
+  /// `UInt64.max` means nil; no simulation runs that long.
   @usableFromInline var microseconds = UInt64.max
 
   @inlinable public init() {}

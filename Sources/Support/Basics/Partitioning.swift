@@ -1,6 +1,6 @@
 extension RandomAccessCollection {
-  /// The first index whose element satisfies `predicate`, where all that do come last; the end where
-  /// none does. Costs a logarithm of looks.
+  /// Binary search for the first element that satisfies `predicate`; `endIndex` if none does. All
+  /// matching elements must come after the others.
   @inlinable
   public func partitioningIndex(where predicate: (Element) -> Bool) -> Index {
     var low = startIndex

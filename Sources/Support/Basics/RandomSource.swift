@@ -1,7 +1,7 @@
-/// Whatever gives chance: a generator that goes on, or the draws of one decision.
+/// A source of random numbers: a sequential generator (`PRNG`) or keyed values (`Draws`).
 ///
-/// What is made of the numbers is the same for all of them; every use knows which it has, so that
-/// the compiler makes one copy of each function for each.
+/// The helper methods are shared. Callers use concrete types, so that the compiler can specialise
+/// them.
 public protocol RandomSource {
   /// 64 random bits.
   mutating func next() -> UInt64

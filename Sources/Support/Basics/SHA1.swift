@@ -1,5 +1,5 @@
-/// SHA-1 (FIPS 180-4), of which etcd makes the IDs of members and clusters. Not for anything that
-/// an adversary could gain by.
+/// SHA-1 (FIPS 180-4), which etcd uses to derive member and cluster IDs. Do not use it for
+/// security.
 public enum SHA1 {
   /// The 20 bytes of the hash.
   public static func hash(_ message: [UInt8]) -> [UInt8] {
@@ -17,7 +17,7 @@ public enum SHA1 {
     }
   }
 
-  /// The first eight bytes as a number: an ID of etcd's.
+  /// The first eight bytes of the hash as a number, which etcd uses as an ID.
   public static func identity(_ message: [UInt8]) -> UInt64 {
     hash(message)[..<8].reduce(0) { $0 << 8 | UInt64($1) }
   }

@@ -1,5 +1,5 @@
-/// SHA-256 (FIPS 180-4), by which a snapshot file is checked. A library of cryptography takes longer
-/// to compile than all the rest; nothing secret depends on this.
+/// SHA-256 (FIPS 180-4), for the checksum of snapshot files. Implemented here because a
+/// cryptography library is slow to compile and no secret depends on this code.
 public enum SHA256 {
   /// The 32 bytes of the hash.
   public static func hash(_ message: [UInt8]) -> [UInt8] {

@@ -1,11 +1,11 @@
-/// A value kept in a box that copies share until one of them writes (copy on write).
+/// A copy-on-write box.
 ///
-/// Revisions of an object share what did not change: an object whose status was updated still
-/// shares its metadata and its spec with the revision before.
+/// It lets revisions of an object share their unchanged parts: after a status update, the object
+/// still shares its metadata and spec with the previous revision.
 @propertyWrapper
 public struct Shared<Value: Sendable>: @unchecked Sendable {
   @usableFromInline final class Box {
-    // Written only while one value alone refers to the box.
+    // Modified only while the box is uniquely referenced.
     @exclusivity(unchecked) @usableFromInline var value: Value
     @usableFromInline init(_ value: Value) { self.value = value }
   }
@@ -22,19 +22,19 @@ public struct Shared<Value: Sendable>: @unchecked Sendable {
     }
   }
 
-  /// Looks at the value where it lies. A method called on `wrappedValue` may be given a copy, and of
-  /// a value with many references that is dear.
+  /// Reads the value in place. Calling a method on `wrappedValue` may copy it, which is expensive
+  /// for a value that holds many references.
   @inlinable public func withPointer<Result>(_ body: (UnsafePointer<Value>) -> Result) -> Result {
     withUnsafePointer(to: &box.value, body)
   }
 
-  /// The wrapper itself, to ask whether two values share storage, or to let them.
+  /// The wrapper itself, for checking whether two values share storage or for making them share it.
   @inlinable public var projectedValue: Shared<Value> {
     get { self }
     set { self = newValue }
   }
 
-  /// True when both are one and the same box, and so certainly equal.
+  /// Whether both use the same box, which implies that they are equal.
   @inlinable public func isIdentical(to other: Shared<Value>) -> Bool { box === other.box }
 }
 

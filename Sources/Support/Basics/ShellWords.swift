@@ -1,4 +1,4 @@
-/// Lines of words, as a shell reads them.
+/// Shell-style word splitting.
 public enum ShellWords {
   /// Splits a line at blanks, with quotes and backslashes as in a shell.
   public static func split(_ line: String) -> [String] {

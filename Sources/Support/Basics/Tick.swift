@@ -10,7 +10,7 @@ public struct Tick: Hashable, Comparable, Sendable {
 
   @inlinable public static func < (a: Tick, b: Tick) -> Bool { a.microseconds < b.microseconds }
 
-  /// The tick `span` later; a negative span never reaches before power-on.
+  /// The tick `span` later. A negative span is clamped at power-on.
   @inlinable public static func + (a: Tick, span: Span) -> Tick {
     let sum = Int64(bitPattern: a.microseconds) + span.microseconds
     return Tick(microseconds: sum < 0 ? 0 : UInt64(bitPattern: sum))
@@ -26,7 +26,7 @@ public struct Tick: Hashable, Comparable, Sendable {
     Span(microseconds: Int64(bitPattern: a.microseconds) - Int64(bitPattern: b.microseconds))
   }
 
-  /// Seconds since power-on, for people.
+  /// Seconds since power-on, for display.
   public var seconds: Double { Double(microseconds) / 1e6 }
 }
 
@@ -66,6 +66,6 @@ public struct Span: Hashable, Comparable, Sendable {
 
   /// Whole seconds, rounded towards zero.
   @inlinable public var wholeSeconds: Int { Int(microseconds / 1_000_000) }
-  /// Seconds, for people.
+  /// Seconds, for display.
   public var seconds: Double { Double(microseconds) / 1e6 }
 }

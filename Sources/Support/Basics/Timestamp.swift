@@ -7,7 +7,7 @@ public struct Timestamp: Hashable, Comparable, Sendable {
 
   @inlinable public init(microseconds: Int64) { self.microseconds = microseconds }
 
-  /// The wall-clock reading of a true clock at power-on: 2026-01-01T00:00:00Z.
+  /// The time that an accurate wall clock shows at power-on: 2026-01-01T00:00:00Z.
   public static let powerOn = Timestamp(microseconds: 1_767_225_600_000_000)
 
   @inlinable public static func < (a: Timestamp, b: Timestamp) -> Bool {
@@ -49,7 +49,7 @@ public struct Timestamp: Hashable, Comparable, Sendable {
     return out + "Z"
   }
 
-  /// Reads RFC 3339 with any fraction and offset; nil where the text is not of that form.
+  /// Parses RFC 3339 with any fraction and offset; nil if the text is malformed.
   public init?(rfc3339 text: String) {
     let bytes = Array(text.utf8)
     func number(_ from: Int, _ count: Int) -> Int64? {

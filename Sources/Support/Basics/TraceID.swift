@@ -1,11 +1,11 @@
-/// The number of a record in the trace: what a later step names as its cause. Numbers grow with
-/// the order in which the records came.
+/// Identifies a trace record, so that later steps can refer to it as their cause. IDs increase in
+/// the order of recording.
 @frozen
 public struct TraceID: Hashable, Comparable, Sendable {
   public var rawValue: UInt64
   @inlinable public init(_ rawValue: UInt64) { self.rawValue = rawValue }
 
-  /// No cause: what an outside input and the world's power-on have.
+  /// No cause. Used for external inputs and for power-on.
   public static let none = TraceID(0)
 
   @inlinable public static func < (a: TraceID, b: TraceID) -> Bool { a.rawValue < b.rawValue }
@@ -14,12 +14,12 @@ public struct TraceID: Hashable, Comparable, Sendable {
 // MARK: Writes whose record is still to come
 
 extension TraceID {
-  /// The write that made `revision`, which may have no record yet: etcd's watches can tell of it
-  /// before the API server that asked for it has its answer. Whoever keeps the trace finds the
-  /// record when it is wanted, and takes `otherwise` where there never is one.
+  /// Refers to the write that created `revision`. That write may have no record yet, because a
+  /// watch can deliver it before the writing API server gets its response. The trace resolves the
+  /// reference on demand, and falls back to `otherwise` if the write is never recorded.
   ///
-  /// Both numbers share one word with a mark, so that a cause stays as small and as cheap to hand on
-  /// as ever; of numbers too large for that `otherwise` alone is left.
+  /// Both numbers and a tag bit are packed into one word. If they do not fit, only `otherwise` is
+  /// kept.
   @inlinable public init(writeOf revision: Int64, otherwise: TraceID) {
     let known = otherwise.awaited?.otherwise ?? otherwise
     let limit = 0x8000_0000
@@ -28,7 +28,7 @@ extension TraceID {
     self.init(fits ? pair | 0x4000_0000_0000_0000 : known.rawValue)
   }
 
-  /// What `init(writeOf:otherwise:)` was given; nil for a record's own number.
+  /// The arguments of `init(writeOf:otherwise:)`; nil for an ordinary record ID.
   @inlinable public var awaited: (revision: Int64, otherwise: TraceID)? {
     guard rawValue >> 62 == 1 else { return nil }
     let half: UInt64 = 0x7FFF_FFFF

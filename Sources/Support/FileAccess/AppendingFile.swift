@@ -37,7 +37,7 @@ public final class AppendingFile {
   }
 
   private func truncate() {
-    // Both calls fail on a stream, which cannot take anything back.
+    // Both calls fail on a stream, which cannot be truncated or rewound.
     _ = ftruncate(descriptor.number, end)
     _ = lseek(descriptor.number, end, SEEK_SET)
   }

@@ -40,7 +40,7 @@ public struct OutputFile: Sendable {
       try stage(beside: target).commit(bytes, to: target, shown: path)
     case .file(let old) where access(Paths.folder(of: target), W_OK) == 0:
       let staged: TemporaryFile = try stage(beside: target)
-      // Only root may give a file away, so this is allowed to fail.
+      // Only root may change a file's owner, so this is allowed to fail.
       _ = fchown(staged.descriptor.number, old.owner, old.group)
       _ = fchmod(staged.descriptor.number, old.mode)
       try staged.commit(bytes, to: target, shown: path)

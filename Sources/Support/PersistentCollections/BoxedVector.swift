@@ -1,7 +1,7 @@
 import Basics
 
-/// A dense vector of large elements, each in a box of its own: what a copy of the vector writes to
-/// first is one element, where a `PagedVector` would copy its fifteen neighbours too.
+/// A dense vector of large elements, each boxed separately. The first write after a copy duplicates
+/// one element, whereas a `PagedVector` duplicates a leaf of sixteen.
 @frozen
 public struct BoxedVector<Element: Sendable>: Sendable {
   @usableFromInline var boxes = PagedVector<Shared<Element>>()
@@ -12,7 +12,6 @@ public struct BoxedVector<Element: Sendable>: Sendable {
     for element in elements { append(element) }
   }
 
-  /// Adds `element` at the end.
   @inlinable public mutating func append(_ element: Element) {
     boxes.append(Shared(wrappedValue: element))
   }

@@ -1,6 +1,6 @@
-/// The most entries of a leaf and the most children of an inner node.
+/// The maximum number of entries in a leaf, and of children in an inner node.
 @usableFromInline let mapNodeCapacity = 32
-/// Below this a node is merged with, or filled from, a neighbour.
+/// A node smaller than this is merged with a neighbour, or takes entries from it.
 @usableFromInline let mapNodeMinimum = 12
 
 /// A node of a `PersistentMap`'s B+tree.
@@ -10,7 +10,7 @@
 /// A node reachable from two maps is never written: it is copied first (`isKnownUniquelyReferenced`).
 @usableFromInline
 final class MapNode<Key: Comparable, Value> {
-  // Unchecked, as a node is written by the one map that alone reaches it.
+  // Exclusivity checks are off, because a node is modified only while a single map refers to it.
   @exclusivity(unchecked) @usableFromInline var keys: ContiguousArray<Key>
   @exclusivity(unchecked) @usableFromInline var values: ContiguousArray<Value>
   @exclusivity(unchecked) @usableFromInline var children: ContiguousArray<MapNode>
@@ -57,7 +57,7 @@ final class MapNode<Key: Comparable, Value> {
     return low
   }
 
-  /// Makes `children[i]` writable, copying it where another map shares it.
+  /// Makes `children[i]` writable, copying it if another map shares it.
   @inlinable func ownChild(_ i: Int) {
     if !isKnownUniquelyReferenced(&children[i]) { children[i] = children[i].copy() }
   }
@@ -103,10 +103,10 @@ extension MapNode {
       insert(key, value, at: i)
       return nil
     }
-    // Split first: an array that took one more than fits would double its room for good.
+    // Split before inserting, because overfilling the array would permanently double its capacity.
     //
     // Keys that arrive in ascending order (revisions, generated names) would leave every node half
-    // full after even splits; a split caused by an append leaves the left one full.
+    // full after even splits, so a split caused by an append leaves the left node full.
     let isAppended = i == keys.count
     let right = splitLeaf(at: isAppended ? keys.count : keys.count / 2)
     if !isAppended, i <= keys.count {
@@ -153,7 +153,8 @@ extension MapNode {
     return Split(bound: bound, right: right)
   }
 
-  /// Removes `key` from this node, which must be unshared, and evens out what became too small.
+  /// Removes `key` from this node, which must be unshared, and rebalances a child that becomes too
+  /// small.
   @inlinable
   func remove(_ key: Key) -> Value? {
     if isLeaf {
@@ -171,7 +172,8 @@ extension MapNode {
     return old
   }
 
-  /// Merges the small child `i` with a neighbour, or shares the two's entries evenly.
+  /// Merges the undersized child `i` with a neighbour, or divides their entries evenly between
+  /// them.
   @inlinable func refill(_ i: Int) {
     let left = i > 0 ? i - 1 : i
     ownChild(left)

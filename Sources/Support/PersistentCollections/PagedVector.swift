@@ -1,10 +1,10 @@
 import Basics
 
-/// A dense vector whose copies are cheap to make and cheap to diverge: arrays of arrays of arrays,
-/// 16 elements a leaf and 64 leaves a page.
+/// A dense vector that is cheap to copy and to modify after a copy. It uses three levels of arrays,
+/// with 16 elements per leaf and 64 leaves per page.
 ///
-/// A copy shares everything; the first write after it copies one leaf, one page's list of leaves
-/// and the list of pages, about 2 µs at 150,000 elements, where a plain array copies it all.
+/// The first write after a copy duplicates one leaf, one page and the list of pages. That takes
+/// about 2 µs at 150,000 elements; a plain array would copy every element.
 @frozen
 public struct PagedVector<Element: Sendable>: Sendable {
   // pages[i >> 10][(i >> 4) & 63][i & 15]; only the last leaf of the last page may be short.
@@ -22,7 +22,6 @@ public struct PagedVector<Element: Sendable>: Sendable {
     for _ in 0..<count { append(element) }
   }
 
-  /// Adds `element` at the end.
   @inlinable public mutating func append(_ element: Element) {
     if length & 1023 == 0 { pages.append([]) }
     if length & 15 == 0 {
@@ -36,7 +35,7 @@ public struct PagedVector<Element: Sendable>: Sendable {
     length += 1
   }
 
-  /// Takes the last element away; the vector must not be empty.
+  /// Removes the last element. The vector must not be empty.
   @inlinable @discardableResult
   public mutating func removeLast() -> Element {
     precondition(length > 0, "removeLast of an empty vector")

@@ -39,7 +39,7 @@ public struct PersistentLog<Element: Sendable>: Sendable {
     guard bound > start else { return }
     let gonePages = (bound >> 10) - firstPage
     if gonePages > 0 {
-      // The page that `bound` begins does not exist yet when the log is dropped to its very end.
+      // If the whole log is dropped, the page that starts at `bound` does not exist yet.
       pages.removeFirst(Swift.min(gonePages, pages.count))
       firstPage += gonePages
     }
@@ -51,8 +51,8 @@ public struct PersistentLog<Element: Sendable>: Sendable {
     start = bound
   }
 
-  /// Gives the elements new numbers, the first of them `start`, as if those before it had been
-  /// dropped. Copies them all.
+  /// Renumbers the elements from `start`, as if earlier ones had been dropped. Copies every
+  /// element.
   public mutating func renumber(from start: Int) {
     precondition(start >= 0, "an element number \(start)")
     guard let first else { return }
@@ -62,7 +62,7 @@ public struct PersistentLog<Element: Sendable>: Sendable {
     new.end = start
     if start & 1023 != 0 {
       var page = [[Element]](repeating: [], count: (start >> 4) & 63)
-      // Places of one leaf can't be empty.
+      // A leaf cannot have gaps, so pad the slots before `start`.
       if start & 15 != 0 { page.append([Element](repeating: first, count: start & 15)) }
       new.pages = [page]
     }

@@ -1,9 +1,9 @@
 import Basics
 
-/// An ordered map as a value: a B+tree whose copies share every node until one of them writes.
+/// An ordered map with value semantics, implemented as a copy-on-write B+tree.
 ///
-/// Copying costs nothing; a write costs O(log n), in place where no copy shares the path to the
-/// entry, and copies that path where one does. Iteration is in the order of the keys.
+/// Copying is O(1). A write is O(log n), and copies only the shared nodes on the path to the entry.
+/// Iteration is in key order.
 public struct PersistentMap<Key: Comparable & Sendable, Value: Sendable>: @unchecked Sendable {
   @usableFromInline typealias Node = MapNode<Key, Value>
   @usableFromInline var root: Node?
@@ -30,7 +30,7 @@ public struct PersistentMap<Key: Comparable & Sendable, Value: Sendable>: @unche
     }
   }
 
-  /// What `body` makes of the value of `key`, which is not copied; nil where there is none.
+  /// Calls `body` with the value of `key` without copying it. Returns nil if the key is absent.
   @inlinable public func read<Result>(_ key: Key, _ body: (Value) -> Result) -> Result? {
     guard var node = root else { return nil }
     while !node.isLeaf { node = node.children[node.childIndex(key)] }
@@ -39,7 +39,7 @@ public struct PersistentMap<Key: Comparable & Sendable, Value: Sendable>: @unche
     return body(node.values[i])
   }
 
-  /// The value of `key`, set to `fallback` first where there is none, to be changed in place.
+  /// In-place access to the value of `key`, which is first set to `fallback` if it is absent.
   @inlinable
   public subscript(key: Key, default fallback: @autoclosure () -> Value) -> Value {
     get { self[key] ?? fallback() }
@@ -50,7 +50,7 @@ public struct PersistentMap<Key: Comparable & Sendable, Value: Sendable>: @unche
     }
   }
 
-  /// The key of the map that equals `key`, so that who keeps it shares its storage with the map.
+  /// The stored key that equals `key`. A caller that keeps it shares its storage with the map.
   @inlinable public func storedKey(_ key: Key) -> Key? {
     guard var node = root else { return nil }
     while !node.isLeaf { node = node.children[node.childIndex(key)] }
@@ -66,7 +66,7 @@ public struct PersistentMap<Key: Comparable & Sendable, Value: Sendable>: @unche
     return i < node.keys.count && !(key < node.keys[i])
   }
 
-  /// Sets `key` to `value` and gives back what it replaces.
+  /// Sets `key` to `value` and returns the old value.
   @inlinable @discardableResult
   public mutating func updateValue(_ value: Value, forKey key: Key) -> Value? {
     guard root != nil else {
@@ -85,7 +85,7 @@ public struct PersistentMap<Key: Comparable & Sendable, Value: Sendable>: @unche
     return old
   }
 
-  /// Takes `key` away and gives back its value. Copies nothing where the key is absent.
+  /// Removes `key` and returns its value. Copies nothing if the key is absent.
   @inlinable @discardableResult
   public mutating func removeValue(forKey key: Key) -> Value? {
     guard contains(key) else { return nil }
@@ -100,8 +100,8 @@ public struct PersistentMap<Key: Comparable & Sendable, Value: Sendable>: @unche
     return old
   }
 
-  /// Changes the value of `key` in place; false, and `body` not called, where there is none.
-  /// One descent: the path is made writable before it is known whether the key is there.
+  /// Modifies the value of `key` in place. Returns false without calling `body` if the key is
+  /// absent. It descends only once, so it copies shared nodes on the path even for an absent key.
   @inlinable @discardableResult
   public mutating func modify(_ key: Key, _ body: (inout Value) -> Void) -> Bool {
     guard root != nil else { return false }
@@ -118,7 +118,7 @@ public struct PersistentMap<Key: Comparable & Sendable, Value: Sendable>: @unche
     if !isKnownUniquelyReferenced(&root), let shared = root { root = shared.copy() }
   }
 
-  /// The leaf that holds `key`, or would hold it, writable. The map must not be empty.
+  /// Makes the leaf for `key` writable and returns it. The map must not be empty.
   @inlinable mutating func ownLeaf(_ key: Key) -> Node {
     ownRoot()
     guard var node = root else { preconditionFailure("no leaf in an empty map") }

@@ -1,7 +1,7 @@
 extension PersistentMap: Sequence {
   public typealias Element = (key: Key, value: Value)
 
-  /// Walks entries in ascending order, holding one step per level of the tree.
+  /// Iterates in ascending order, keeping one position per level of the tree.
   public struct Iterator: IteratorProtocol {
     // The inner nodes above `leaf`, each with the child to visit next.
     @usableFromInline var path: [(node: Node, next: Int)] = []
@@ -61,7 +61,7 @@ extension PersistentMap: Sequence {
   @inlinable public func makeIterator() -> Iterator { Iterator(root: root, from: nil, end: nil) }
   @inlinable public var underestimatedCount: Int { count }
 
-  /// The entries of a half-open range of keys, walked as they are asked for.
+  /// A lazy sequence of the entries in a half-open key range.
   public struct Slice: Sequence {
     @usableFromInline let map: PersistentMap
     @usableFromInline let from: Key?
@@ -77,7 +77,7 @@ extension PersistentMap: Sequence {
       Iterator(root: map.root, from: from, end: to)
     }
 
-    /// How many entries the range has: O(log n), without a walk.
+    /// The number of entries in the range, computed in O(log n).
     @inlinable public var count: Int {
       let low = from.map { map.rank(of: $0) } ?? 0
       let high = to.map { map.rank(of: $0) } ?? map.count
@@ -90,8 +90,8 @@ extension PersistentMap: Sequence {
     Slice(map: self, from: from, to: to)
   }
 
-  /// Calls `body` for each entry with `from` <= key < `to` in order, until it answers false.
-  /// Allocates nothing. False when `body` stopped it.
+  /// Calls `body` for each entry with `from` <= key < `to`, in order and without allocating. Stops
+  /// and returns false as soon as `body` returns false.
   @inlinable @discardableResult
   public func forEach(
     from: Key? = nil, to: Key? = nil, _ body: (Key, Value) throws -> Bool

@@ -1,13 +1,13 @@
-// Replicas of one state hold equal contents, each in storage of its own. Here one takes over the
-// storage of another wherever it holds the very same, so that copies of all of them keep it once.
-// What a collection holds does not change by it. What was taken over before is known by its address,
-// so that it costs no more than a look at what was written since the last time.
+// Deduplicates the storage of replicas. A collection adopts another's storage wherever their
+// contents are equal, so that copies of both keep the data only once. The contents do not change.
+// Parts that are already shared are recognised by address, so the cost is proportional to the
+// writes since the last call.
 
 extension PersistentMap {
-  /// Whether both have the same storage, and so certainly the same entries.
+  /// Whether both use the same storage, which implies equal entries.
   @inlinable public func isIdentical(to other: PersistentMap) -> Bool { root === other.root }
 
-  /// Takes over the storage of `other` for the entries of which `isSame` says so.
+  /// Adopts the storage of `other` for entries that are equal according to `isSame`.
   @inlinable
   public mutating func share(
     with other: PersistentMap, where isSame: (Value, Value) -> Bool
@@ -18,11 +18,11 @@ extension PersistentMap {
 }
 
 extension PersistentMap {
-  /// Takes over the storage of the values of a map with keys of its own kind, leaf by leaf, where both
-  /// hold the same in the same order: a client's cache holds what a server's does.
+  /// Adopts, leaf by leaf, the value storage of a map that has another key type but the same values
+  /// in the same order. For example, a client's cache holds the same objects as the server's.
   ///
-  /// Leaves end at the same entries only where both maps came about in the same way. Where they don't,
-  /// this map is built anew so that they do, which costs a walk over it.
+  /// Leaf boundaries match only if both maps were built the same way. If they differ, this map is
+  /// rebuilt to match, which takes O(n).
   @inlinable
   public mutating func shareValues<OtherKey: Comparable & Sendable>(
     with other: PersistentMap<OtherKey, Value>, where isSame: (Value, Value) -> Bool
@@ -48,7 +48,8 @@ extension MapNode {
     for child in children { child.forEachLeaf(body) }
   }
 
-  /// This node, or one with the same entries that has the values' storage of `leaves` from `place` on.
+  /// Returns an equivalent node that uses the value arrays in `leaves`, starting at `place`,
+  /// wherever they are equal to its own.
   @inlinable
   func sharingValues(
     of leaves: [ContiguousArray<Value>], from place: inout Int, _ isSame: (Value, Value) -> Bool
@@ -69,7 +70,7 @@ extension MapNode {
     return merged.map { MapNode(keys: keys, values: [], children: $0, total: total) } ?? self
   }
 
-  /// The entries of `other` in leaves of these sizes, which add up to all of them.
+  /// Copies the entries of `other` into leaves of the given sizes, which must add up to its total.
   @inlinable
   convenience init(_ other: MapNode, leaves sizes: [Int]) {
     var keys = ContiguousArray<Key>()
@@ -98,7 +99,7 @@ extension MapNode {
     self.init(over: nodes[...])
   }
 
-  /// An inner node over these, or the only one's own contents.
+  /// Creates a parent of `nodes`, or a copy of the node if there is only one.
   @inlinable
   convenience init(over nodes: ArraySlice<(first: Key, node: MapNode)>) {
     if nodes.count == 1, let only = nodes.first?.node {
@@ -113,7 +114,7 @@ extension MapNode {
 }
 
 extension MapNode {
-  /// This node, or one with the same entries that is, or has more of, `other`.
+  /// Returns a node with the same entries that shares as much storage as possible with `other`.
   @inlinable
   func shared(with other: MapNode, _ isSame: (Value, Value) -> Bool) -> MapNode {
     if self === other { return self }
@@ -140,8 +141,8 @@ extension MapNode {
 }
 
 extension PersistentLog {
-  /// Takes over the storage of `other` for the elements of which `isSame` says so. Only logs that
-  /// began at the same index can share.
+  /// Adopts the storage of `other` for elements that are equal according to `isSame`. Does nothing
+  /// unless both logs began at the same index.
   @inlinable
   public mutating func share(with other: PersistentLog, where isSame: (Element, Element) -> Bool) {
     guard origin == other.origin else { return }
@@ -151,7 +152,7 @@ extension PersistentLog {
       let theirs = other.pages[number - other.firstPage]
       if mine.hasStorage(of: theirs) { return }
       pages[number - firstPage] = mine.shared(with: theirs, isSame)
-      // Before a leaf that both had already there is nothing new.
+      // If this leaf was already shared, earlier pages have nothing new to share.
       if let first = mine.first, let other = theirs.first, first.hasStorage(of: other) { return }
       number -= 1
     }
@@ -159,7 +160,7 @@ extension PersistentLog {
 }
 
 extension Array {
-  /// These leaves, with those of `other` in the place of the ones that hold the same.
+  /// These leaves, each replaced by the corresponding leaf of `other` if their contents are equal.
   @inlinable func shared<Item>(
     with other: [[Item]], _ isSame: (Item, Item) -> Bool
   ) -> [[Item]] where Element == [Item] {
@@ -173,7 +174,7 @@ extension Array {
 }
 
 extension RandomAccessCollection where Index == Int {
-  /// Whether both lie at one place in memory, and so certainly hold the same.
+  /// Whether both use the same buffer, which implies equal contents.
   @inlinable func hasStorage(of other: Self) -> Bool {
     count == other.count
       && withContiguousStorageIfAvailable { $0.baseAddress }

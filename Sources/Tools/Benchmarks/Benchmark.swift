@@ -6,7 +6,7 @@ import KubeAPI
 import Kubectl
 import SimulationKernel
 
-/// A benchmark: a name, and a run that says what work was done and what it took.
+/// A named benchmark. Running it reports the work done and its cost.
 package struct Benchmark: Sendable {
   package let name: String
   package let run: @Sendable () -> Figures
@@ -31,7 +31,7 @@ package struct Benchmark: Sendable {
     private static let gateway: [Benchmark] = []
   #endif
 
-  /// The wheel alone: 150,000 timers wait, each delivery arms another.
+  /// Measures the timing wheel with 150,000 pending timers. Each one that fires schedules another.
   static let kernel = Benchmark(name: "kernel-event") {
     var prng = PRNG(seed: 1)
     var wheel = TimingWheel<UInt64>()
@@ -68,7 +68,7 @@ package struct Benchmark: Sendable {
       ])
   }
 
-  /// Has kubectl create so many Deployments.
+  /// Creates Deployments with kubectl.
   static func deploy(_ world: inout World, deployments: Int, replicas: Int) {
     for index in 0..<deployments {
       var invocation = KubectlInvocation(

@@ -4,8 +4,8 @@ import Engine
 import KubeAPI
 import Kubectl
 
-/// A cluster as it would be long after 150,000 pods were scheduled: scheduling them takes longer than
-/// anybody wants to wait for a measurement, so etcd is given the objects that would be there.
+/// A cluster with 150,000 pods already scheduled. Scheduling them would take too long for a
+/// benchmark, so etcd is preloaded with the objects.
 struct BigCluster {
   let workers: Int
   let pods: Int
@@ -21,7 +21,7 @@ struct BigCluster {
       var world = try World(spec, holding: objects(spec), containersRun: true)
       world.powerOn()
       world.advance(to: world.now + .seconds(60))
-      // One that is really scheduled: the control plane's view has a table of all nodes to show.
+      // Schedule one pod normally, so that the control plane view has a table of all nodes to show.
       var create = KubectlInvocation(line: "create deployment late --image=nginx:1.27")
       world.run(&create, for: .minutes(1))
       let nodes = world.objects(.node).count
@@ -34,7 +34,7 @@ struct BigCluster {
     }
   }
 
-  /// Objects are made after those of a small cluster, so that they have all that real ones have.
+  /// Copies the objects of a small cluster as templates, so that they have all the usual fields.
   private func objects(_ spec: ClusterSpec) -> [APIObject] {
     var small = World(ClusterSpec(masters: 1, workers: 1, seed: 1))
     small.powerOn()

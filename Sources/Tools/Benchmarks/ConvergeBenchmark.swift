@@ -3,9 +3,9 @@ import Engine
 import KubeAPI
 
 extension Benchmark {
-  /// The client limits with which Kubernetes' own scale tests start the control plane
-  /// (kubemark and the 5,000-node jobs of kubernetes/test-infra); with the defaults, 20 and 50
-  /// requests a second, most of the time is spent waiting for one's turn.
+  /// The client rate limits of Kubernetes' own scale tests (kubemark and the 5,000-node jobs of
+  /// kubernetes/test-infra). With the defaults of 20 and 50 requests per second, throttling
+  /// dominates the run time.
   private static let scaleFlags: [ClusterSpec.ComponentFlag] = [
     .init(component: "kube-controller-manager", name: "kube-api-qps", value: "100"),
     .init(component: "kube-controller-manager", name: "kube-api-burst", value: "100"),

@@ -3,7 +3,8 @@ import Engine
 import KubeAPI
 
 extension Benchmark {
-  /// Three members in a world, their leader killed: virtual time until another leads, over seeds.
+  /// Kills the leader of three members and measures the virtual time until a new one is elected,
+  /// over many seeds.
   static let etcdElection = Benchmark(name: "etcd-election") {
     let stopwatch = Stopwatch()
     let seeds = 400
@@ -25,12 +26,12 @@ extension Benchmark {
       ])
   }
 
-  /// Nil where nobody leads before or within ten seconds after.
+  /// Nil if there is no initial leader, or no new one within ten seconds.
   private static func electionTime(seed: UInt64) -> Span? {
     var world = World(
       ClusterSpec(masters: 0, workers: 0, etcd: .external, etcdMembers: 3, seed: seed))
     world.powerOn()
-    // At any moment of the leader's heartbeats.
+    // Vary the time of the kill relative to the leader's heartbeats.
     let part = Int64(seed * 37 % 1000)
     world.advance(to: world.now + Span(microseconds: 25_000_000 + part * 1000))
     let members = world.etcdHosts

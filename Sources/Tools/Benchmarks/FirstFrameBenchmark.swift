@@ -23,7 +23,7 @@ extension Benchmark {
   /// Nil if the dashboard does not start, or has not booted after a minute.
   private static func measureBoot(width: Int, height: Int) -> Boot? {
     guard let program: String = CommandLine.arguments.first else { return nil }
-    // The user's configuration and history stay out of it.
+    // Keep the user's configuration and history from affecting the run.
     let command: [String] = [
       "/usr/bin/env", "TERM=xterm-256color", "LC_ALL=C.UTF-8", "XDG_CONFIG_HOME=/dev/null",
       "XDG_STATE_HOME=/dev/null", program, "--paused",
@@ -41,7 +41,7 @@ extension Benchmark {
     while stopwatch.wallSeconds < 60, let bytes: [UInt8] = terminal.read(timeoutMilliseconds: 100) {
       let arrival: Double = stopwatch.wallSeconds
       screen.feed(bytes)
-      // The header says so only once the cluster and its application are up.
+      // The header shows PAUSE only once the cluster and its application are up.
       if screen.buffer.row(0).map(\.character).joined().contains("PAUSE") {
         return (arrival, Stopwatch.peakMemoryMiB(of: terminal.child))
       }

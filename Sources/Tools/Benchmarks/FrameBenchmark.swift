@@ -34,7 +34,7 @@ extension Benchmark {
       ] + ViewFigures(loop).fields)
   }
 
-  /// Each view of a running cluster at 200x60, so many virtual seconds after it has started.
+  /// Measures each view at 200x60, `seconds` of virtual time after the cluster has started.
   private static func views(_ name: String, workers: Int, seconds: Int = 0) -> Benchmark {
     Benchmark(name: name) {
       let stopwatch = Stopwatch()
@@ -48,8 +48,8 @@ extension Benchmark {
     }
   }
 
-  /// Pictures of a running cluster at 200x60: the whole turn, in which the world goes on by 33 ms,
-  /// and the drawing alone.
+  /// Measures frames of a running cluster at 200x60: the whole loop iteration, which advances the
+  /// world by 33 ms, and the drawing alone.
   private static func frame(_ name: String, workers: Int) -> Benchmark {
     Benchmark(name: name) {
       var loop = warm(workers: workers, isPaused: false)
@@ -78,7 +78,7 @@ extension Benchmark {
 
   // MARK: Turns
 
-  /// Pictures that `warm` draws.
+  /// The number of frames that `warm` draws.
   private static let warmUp = 900
 
   /// The dashboard some time after its start: a small cluster runs the demo application, a large
@@ -99,7 +99,7 @@ extension Benchmark {
     return loop
   }
 
-  /// The picture of this number, 33 ms after the one before.
+  /// Runs frame `number`, 33 ms after the previous one.
   private static func turn(_ loop: inout DashboardLoop, _ number: Int) {
     _ = loop.frame(keys: [], width: 200, height: 60) { UInt64(number) * 33_000 }
   }

@@ -5,7 +5,7 @@ import MVCC
 extension Benchmark {
   static let mvccFamily = [mvccPuts, mvccRanges, mvccWatchFanout, mvccMemory]
 
-  /// Keys shaped as Kubernetes' are, in a fixed shuffled order.
+  /// Kubernetes-style keys in a fixed shuffled order.
   private static func shuffledKeys(_ count: Int) -> [Key] {
     var prng = PRNG(seed: 3)
     var keys = (0..<count).map { number in
@@ -97,7 +97,7 @@ extension Benchmark {
       ])
   }
 
-  /// A thousand watches of namespaces and one of everything: the events told in a second.
+  /// Measures events delivered per second to 1,000 namespace watches and one watch of all keys.
   static let mvccWatchFanout = Benchmark(name: "mvcc-watch-fanout") {
     let keys = shuffledKeys(10_000)
     var store = filled(keys)
@@ -128,12 +128,12 @@ extension Benchmark {
       ])
   }
 
-  /// What a key takes in memory beside its value, with one revision kept, and another revision.
+  /// Measures the memory overhead of a key with one revision, and of each additional revision.
   static let mvccMemory = Benchmark(name: "mvcc-memory") {
     let keys = shuffledKeys(400_000)
     let stopwatch = Stopwatch()
     let before = Stopwatch.residentBytes
-    // Keys of the store's own: those of the list would count for nothing.
+    // Give the store its own copy of each key; keys shared with the list would not be counted.
     var store = Store()
     for key in keys { put(Key(key.text), into: &store) }
     do throws(EtcdError) {

@@ -93,7 +93,8 @@ private struct RaftGroup {
     } while !isIdle
   }
 
-  /// In place: a copy of a node, as asking an array's element is, costs as much as a proposal.
+  /// Takes the node `inout`, because reading it from the array would copy it, which costs as much
+  /// as a proposal.
   private static func handle(
     _ node: inout RaftNode, _ applied: inout Int, sendingTo queue: inout [Message]
   ) {

@@ -4,8 +4,9 @@ import Lessons
 import TerminalCore
 
 extension Benchmark {
-  /// Every scene of every built-in lesson. `next` is from PgDn to the frame, after the previous
-  /// scene was played. `jump` also reads the file and plays the scenes that this one continues.
+  /// Measures how long each scene of each built-in lesson takes to open. `next` is the time from
+  /// PgDn to the frame, after the previous scene was played. `jump` also includes reading the file
+  /// and playing the scenes that this one builds on.
   static let sceneOpening: Benchmark = Benchmark(name: "lesson-scene") {
     let stopwatch: Stopwatch = Stopwatch()
     var next: [SceneTime] = []
@@ -18,7 +19,8 @@ extension Benchmark {
           let jumping: Stopwatch = Stopwatch()
           _ = try openScene(index, of: id)
           jump.append((jumping.cpuMicroseconds, name))
-          // Run, skip ahead, turn any pages, go on.
+          // Press keys to run the scene, skip ahead and page through its text until the next scene
+          // opens.
           for _ in 0..<10 where loop.state.lesson?.index != index {
             let time: Double = Stopwatch.time {
               _ = loop.frame(keys: [.pageDown], width: 80, height: 24) { 1 }

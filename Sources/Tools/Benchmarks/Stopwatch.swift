@@ -41,14 +41,14 @@ struct Stopwatch {
     #endif
   }
 
-  /// The peak memory of a running process; nil where the system does not say.
+  /// The peak memory of a running process; nil if the system does not report it.
   static func peakMemoryMiB(of process: pid_t) -> Int64? {
     let status: String? = try? String(contentsOfFile: "/proc/\(process)/status", encoding: .utf8)
     let line: Substring? = status?.split(separator: "\n").first { $0.hasPrefix("VmHWM:") }
     return line.flatMap { Int64($0.filter(\.isNumber)) }.map { $0 >> 10 }
   }
 
-  /// What this process holds in memory now; 0 where the system does not say.
+  /// This process's resident memory; 0 if the system does not report it.
   static var residentBytes: Int64 {
     guard let text = try? String(contentsOfFile: "/proc/self/statm", encoding: .utf8) else {
       return 0
@@ -58,7 +58,8 @@ struct Stopwatch {
     return pages * Int64(sysconf(Int32(_SC_PAGESIZE)))
   }
 
-  /// Lets the allocator return what it holds unused; glibc's header for it is not in the module.
+  /// Asks the allocator to return unused memory to the system. The Glibc module lacks the header
+  /// for this call.
   static func giveBack() {
     guard let symbol = dlsym(nil, "malloc_trim") else { return }
     _ = unsafeBitCast(symbol, to: (@convention(c) (Int) -> Int32).self)(0)

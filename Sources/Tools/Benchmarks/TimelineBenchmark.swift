@@ -5,8 +5,8 @@ import Inspection
 import KubeAPI
 
 extension Benchmark {
-  /// An hour of virtual time at 1,000 nodes: what it costs to go back to any moment of it, to begin
-  /// a branch, and to keep the keyframes.
+  /// Simulates an hour at 1,000 nodes, and measures the cost of rewinding, starting a branch and
+  /// keeping the keyframes.
   static let timeline = timeline("timeline", workers: 1000, deployments: 30, span: .hours(1))
   static let timelineSmall = timeline(
     "timeline-100", workers: 100, deployments: 3, span: .minutes(10))
@@ -56,10 +56,10 @@ extension Benchmark {
   }
 }
 
-/// What is measured, in microseconds.
+/// The measurements. Times are in microseconds.
 extension Timeline {
-  /// Going back to the worst moments, which are those just before a keyframe: to each three times,
-  /// with all others in between. Its median counts, as a pause that the machine makes is none of ours.
+  /// Times rewinds to the slowest targets, which are just before a keyframe. Each target is timed
+  /// in three interleaved rounds, and the median is used to filter out machine noise.
   fileprivate mutating func rewindTimes() -> (mean: Double, worst: Double) {
     let moments = worstMoments(64)
     var times = [[Double]](repeating: [], count: moments.count)
@@ -72,7 +72,7 @@ extension Timeline {
     return (medians.reduce(0, +) / Double(max(1, medians.count)), medians.max() ?? 0)
   }
 
-  /// Beginning a branch half-way, and comparing the two after ten seconds.
+  /// Times starting a branch half-way, and comparing the two branches ten seconds later.
   fileprivate mutating func branchTimes() -> (apply: Double, compare: Double, differences: Int) {
     rewind(to: start + (now - start) / 2)
     let apply = Stopwatch.time { _ = try? self.apply(.fail(Fault(.host("worker-1")))) }
@@ -84,7 +84,7 @@ extension Timeline {
     return (apply, compare, differences)
   }
 
-  /// What the process holds less once only the last world is left.
+  /// The memory freed by discarding everything except the latest world.
   fileprivate mutating func keyframeBytes() -> Int64 {
     let with = Stopwatch.residentBytes
     var last = world
@@ -95,7 +95,7 @@ extension Timeline {
     return with - without
   }
 
-  /// The slowest of some answers to "why?" and "why not?".
+  /// The time of the slowest of several "why?" and "why not?" queries.
   fileprivate func slowestAnswer() -> Double {
     let node = ObjectReference(.node, ObjectKey(name: "worker-1"))
     let pod = world.objects(.pod).first { $0.metadata.namespace == "default" }?.reference

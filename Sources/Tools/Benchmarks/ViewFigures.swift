@@ -5,8 +5,8 @@ import Ncurses
 import Synchronization
 import TerminalCore
 
-/// What each view costs, looked at while the world goes on by a quarter of a second between two
-/// pictures, as it does with four pictures a second.
+/// Measures the cost of each view at four frames per second, advancing the world by 250 ms per
+/// frame.
 struct ViewFigures {
   let fields: [(String, JSONValue)]
 
@@ -34,7 +34,7 @@ struct ViewFigures {
   ) -> [(String, JSONValue)] {
     let opened = Stopwatch()
     loop.take(screen.keyStroke)
-    // Taken away once it is shown, as in the main loop.
+    // Optional, so that the frame is released once it is shown, as in the main loop.
     var frame = Optional(draw(&loop))
     let open = opened.cpuMicroseconds
     _ = frame.take().map { wire?.present($0) }
@@ -52,7 +52,7 @@ struct ViewFigures {
         bytes += sent.bytes
         presents.append(sent.microseconds)
       }
-      // A step down the list, and back: what a person does most.
+      // Move down the list and back up, which is the most common interaction.
       keys.append(
         Stopwatch.time {
           loop.take(turn % 2 == 0 ? .char("j") : .char("k"))
@@ -77,7 +77,7 @@ struct ViewFigures {
     return fields
   }
 
-  /// What a slow link has to carry all the time, while nobody touches a key.
+  /// The terminal output while no key is pressed, which a slow link must sustain.
   private static func steadyBytes(_ loop: inout DashboardLoop, _ wire: Wire) -> Int {
     var bytes = 0
     for _ in 0..<steadyFrames {
@@ -92,7 +92,7 @@ struct ViewFigures {
     loop.draw(width: size.width, height: size.height)
   }
 
-  /// Bytes of the heap after 10,000 pictures of a cluster at rest, less those before.
+  /// The heap growth in bytes over 10,000 frames of an idle cluster.
   private static func growth(_ loop: inout DashboardLoop) -> [(String, JSONValue)] {
     for _ in 0..<200 { _ = draw(&loop) }
     let before = Heap.bytesInUse
@@ -105,13 +105,15 @@ struct ViewFigures {
   }
 }
 
-/// A real terminal's way: ncurses writes into a pseudo terminal, whose other end is read and counted.
+/// Measures real terminal output: ncurses writes to a pseudo-terminal, and the bytes are counted at
+/// the other end.
 private final class Wire {
   private let terminal: Terminal
   private let pty: PseudoTerminal
   private let counter = Counter()
 
-  /// Counts bytes up to a bell, which no picture holds: waiting for silence miscounts under load.
+  /// Counts bytes up to a bell character, which no frame contains. Waiting for silence instead
+  /// would miscount under load.
   private final class Counter: Sendable {
     static let bell: UInt8 = 7
     private let count = Atomic(0)
@@ -122,7 +124,7 @@ private final class Wire {
       if bytes.last == Self.bell { rung.signal() }
     }
 
-    /// Waits for the bell: the bytes since the one before.
+    /// Waits for the next bell and returns the number of bytes since the previous one.
     func take() -> Int {
       rung.wait()
       return count.exchange(0, ordering: .relaxed) - 1
@@ -148,7 +150,7 @@ private final class Wire {
     do throws(TerminalError) { try terminal.open() } catch { return nil }
   }
 
-  /// What came out at the other end for this picture, and the time it took to write it.
+  /// Writes a frame, and returns the bytes sent and the time taken.
   func present(_ frame: MainScreen.Frame) -> (bytes: Int, microseconds: Double) {
     let stopwatch = Stopwatch()
     terminal.present(frame.buffer, cursor: frame.cursor)
@@ -163,9 +165,9 @@ private final class Wire {
   }
 }
 
-/// What malloc has handed out.
+/// Statistics from malloc.
 enum Heap {
-  /// From `malloc_info`: what the system gave less what lies free.
+  /// From `malloc_info`: the memory obtained from the system, minus free blocks.
   static var bytesInUse: Int {
     guard let symbol = dlsym(nil, "malloc_info") else { return 0 }
     typealias Info = @convention(c) (Int32, UnsafeMutablePointer<FILE>) -> Int32

@@ -1,12 +1,12 @@
 import Basics
 
-/// The search for an order of one key's operations, after Wing and Gong (1993) with Lowe's cache
-/// (2017): from the empty order, append any operation that was called before the first answer not
-/// yet in the order; go back where none fits; never visit the same set of operations with the same
+/// Searches for a valid order of one key's operations, following Wing and Gong (1993) with Lowe's
+/// cache (2017). It repeatedly appends an operation that was called before the earliest remaining
+/// response, and backtracks if none fits. It never visits the same set of operations with the same
 /// state twice.
 ///
-/// Operations of unknown outcome may come at any place after their call, or never: they have no
-/// answer that would have to be explained, and are tried last.
+/// An operation with an unknown outcome may take effect at any time after its call, or never. These
+/// operations have no response to check, and are tried last.
 struct KeySearch {
   private enum Effect {
     case put(Int)
@@ -18,14 +18,14 @@ struct KeySearch {
     case notSwapped(from: Int, found: Int)
   }
 
-  /// Values by number; 0 is a key that does not exist.
+  /// The values, indexed by state number. State 0 means that the key does not exist.
   private var values: [String?] = [nil]
   private var operations: [Operation] = []
   private var effects: [Effect] = []
   private let budget: Int
 
-  // Calls and answers in the order of time, as a list from which operations are lifted out when
-  // they are put in order: entry 0 is the head, 1 the end.
+  // A linked list of calls and responses in time order. An operation is unlinked when it is placed
+  // in the order. Entry 0 is the head and entry 1 is the end.
   private var next: [Int] = []
   private var previous: [Int] = []
   private var operationAt: [Int] = []
@@ -41,9 +41,9 @@ struct KeySearch {
 
   private struct Placed {
     let operation: Int
-    /// The state before it.
+    /// The state before the operation.
     let state: Int
-    /// It changed nothing, so that no order is lost by having it here.
+    /// The operation changed nothing, so no alternative needs to be tried when backtracking.
     let isForced: Bool
   }
 
@@ -66,8 +66,9 @@ struct KeySearch {
     link()
   }
 
-  /// Leaves out what explains nothing: failures, reads without an answer, and writes of unknown
-  /// outcome that nobody ever saw, where no deletion could have met them.
+  /// Drops operations that cannot affect the verdict: failures, unanswered reads, and writes with
+  /// an unknown outcome whose value was never observed. Those writes are kept if any delete found a
+  /// key.
   private static func relevant(_ history: [Operation]) -> [Operation] {
     var seen = LookupSet<String>()
     var isDeleted = false
@@ -108,7 +109,7 @@ struct KeySearch {
     }
   }
 
-  /// The state after an operation; nil where its answer is not what this state gives.
+  /// The state after an operation; nil if its response contradicts `state`.
   private func state(after operation: Int, from state: Int) -> Int? {
     switch effects[operation] {
     case .put(let value): value
@@ -172,9 +173,9 @@ struct KeySearch {
 
   // MARK: Searching
 
-  /// Which operations are tried in a pass over those that may come next.
+  /// The search tries the candidates for the next position in these passes.
   private enum Pass: Int {
-    /// Those that change nothing: where one fits, it may as well come now.
+    /// Operations that change nothing. If one fits, it can safely be placed immediately.
     case forced
     case answered
     case pending
@@ -194,7 +195,7 @@ struct KeySearch {
 
     while left > 0 {
       guard !isAnswer[entry] else {
-        // The first answer not in the order: what was called after it cannot come before it.
+        // This is the earliest remaining response. Operations called after it are not candidates.
         if let following = Pass(rawValue: pass.rawValue + 1) {
           pass = following
           entry = next[0]
@@ -204,7 +205,7 @@ struct KeySearch {
         if best.map({ answered > $0.ordered }) ?? true {
           best = (answered, order.map(\.operation), state, operationAt[entry])
         }
-        // Back to the last choice.
+        // Backtrack to the last choice.
         var undone: Placed?
         while let last = order.popLast() {
           unlift(last.operation)
@@ -246,9 +247,9 @@ struct KeySearch {
     return .linearizable
   }
 
-  /// Whether some operation that may come next needs the state that one of unknown outcome would
-  /// make. Where none does, what comes next either overwrites that state or does not need it, and
-  /// the operation may as well never have taken effect.
+  /// Whether any candidate for the next position needs the state `after`, which an operation with
+  /// an unknown outcome would produce. If none does, the search can assume that the operation has
+  /// not taken effect.
   private func isNeeded(_ after: Int, insteadOf state: Int) -> Bool {
     if after == state { return false }
     var entry = next[0]
@@ -284,7 +285,7 @@ struct KeySearch {
 }
 
 extension Operation {
-  /// The values an operation speaks of.
+  /// The values that appear in the operation's request or response.
   fileprivate var values: [String] {
     var values: [String] = []
     switch action {

@@ -10,16 +10,17 @@ public struct LinearizabilityChecker: Sendable {
   public enum Verdict: Sendable, Equatable {
     case linearizable
     case violation(Violation)
-    /// The budget was used up on this key: nothing is said about it, and no other key is wrong.
+    /// The search for this key exceeded the budget, so its result is unknown. No other key has a
+    /// violation.
     case undecided(key: String)
   }
 
-  /// Why no order explains a key's answers: how far the best attempt came.
+  /// Describes a key with no valid order, by showing how far the best attempt got.
   public struct Violation: Sendable, Equatable {
     public let key: String
     /// The operation that fits nowhere after the best attempt.
     public let stuck: Operation
-    /// What the key holds there.
+    /// The key's value at that point.
     public let state: String?
     /// How many operations the best attempt put in order, and the last of them.
     public let ordered: Int
@@ -38,7 +39,7 @@ public struct LinearizabilityChecker: Sendable {
     }
   }
 
-  /// Steps the search may take for one key; a step is an operation tried at one place.
+  /// The maximum number of search steps per key. A step tries one operation at one position.
   public var budget: Int
 
   public init(budget: Int = 3_000_000) {
@@ -46,7 +47,7 @@ public struct LinearizabilityChecker: Sendable {
     self.budget = budget
   }
 
-  /// The first key, in order, that is wrong; else the first that could not be decided.
+  /// Reports the first key with a violation or, if there is none, the first undecided key.
   public func check(_ history: [Operation]) -> Verdict {
     var undecided: String?
     var last: String?

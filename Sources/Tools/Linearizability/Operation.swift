@@ -1,9 +1,9 @@
 import Basics
 
-/// What one client asked of one key, and how it ended: a line of a history.
+/// One entry of a history: a client's request on one key, and its outcome.
 ///
-/// Values are unique within a history: no two operations write the same one. A key's state then
-/// names the write it comes from, and a compare on a revision is a compare on a value.
+/// No two operations in a history write the same value. A value therefore identifies its write, and
+/// comparing revisions is equivalent to comparing values.
 public struct Operation: Sendable, Equatable {
   public enum Action: Sendable, Equatable {
     case put(String)
@@ -14,30 +14,31 @@ public struct Operation: Sendable, Equatable {
   }
 
   public enum Outcome: Sendable, Equatable {
-    /// No answer, or one that leaves it open: it may have taken effect, may do so yet, or never.
+    /// There was no response, or an ambiguous one. The operation may take effect at any time, or
+    /// never.
     case unknown
-    /// Refused for certain: it had no effect, and will have none.
+    /// The operation definitely failed and will never take effect.
     case failed
     case put
-    /// What the key held; nil where it did not exist.
+    /// The value read; nil if the key did not exist.
     case got(String?)
     /// Whether there was anything to delete.
     case deleted(Bool)
     case swapped
-    /// The compare did not hold: the key held this.
+    /// The comparison failed, because the key had this value.
     case notSwapped(found: String?)
   }
 
-  /// Who asked. A client has one operation under way at a time.
+  /// A client has one operation in flight at a time.
   public var client: Int
   public var key: String
   public var action: Action
   public var outcome: Outcome
-  /// When it was asked.
+  /// When the request was sent.
   public var call: Tick
-  /// When the answer was there; of no meaning where the outcome is unknown.
+  /// When the response arrived; meaningless if the outcome is unknown.
   public var end: Tick
-  /// The store's revision the answer speaks of; 0 where it speaks of none.
+  /// The store revision in the response; 0 if it has none.
   public var revision: Int64
 
   public init(
@@ -53,7 +54,7 @@ public struct Operation: Sendable, Equatable {
     self.revision = revision
   }
 
-  /// Whether the answer came, and says what happened.
+  /// Whether the operation completed with a definite result.
   public var isAnswered: Bool { outcome != .unknown && outcome != .failed }
 
   /// Whether it is known to have changed the key.
@@ -66,7 +67,7 @@ public struct Operation: Sendable, Equatable {
 }
 
 extension Operation: CustomStringConvertible {
-  /// One line for people: `client 3: get k2 = "v17" [12.034117 s, 12.035201 s] revision 40`.
+  /// One line for display: `client 3: get k2 = "v17" [12.034117 s, 12.035201 s] revision 40`.
   public var description: String {
     func quoted(_ value: String?) -> String { value.map { "\"\($0)\"" } ?? "nothing" }
     var words =

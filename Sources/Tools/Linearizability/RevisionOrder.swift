@@ -1,11 +1,10 @@
 import Basics
 
-/// What etcd's revisions promise beyond each key's own order: they grow with every write of the
-/// whole store, so that an answer speaks of no older state than any answer that was there before it
-/// was asked. With it a history of many keys is not only linearizable key by key, which by locality
-/// it would be anyway, but in the one order that the revisions give.
+/// Checks etcd's ordering guarantee across keys. Revisions increase with every write to the store,
+/// so a response must not have an older revision than any response received before its request was
+/// sent. This shows that the whole history is linearizable in revision order, not only key by key.
 public enum RevisionOrder {
-  /// The first breach, in the order of calls, in words; nil where there is none.
+  /// Describes the first violation in call order; nil if there is none.
   public static func breach(in history: [Operation]) -> String? {
     let answered = history.filter { $0.isAnswered && $0.revision > 0 }
     let byEnd = answered.sorted { ($0.end, $0.revision) < ($1.end, $1.revision) }

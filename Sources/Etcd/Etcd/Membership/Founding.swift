@@ -2,17 +2,17 @@ import Basics
 import MVCC
 import Raft
 
-// The identities of members and clusters, and the data directory that a restore leaves behind.
+// Member and cluster IDs, and the data directory that a restore creates.
 
 extension ClusterMember {
-  /// The ID that etcd computes for a member from its addresses, the cluster's token, and for one
-  /// that is added later the time (api/membership/member.go).
+  /// Computes a member ID as etcd does: from the peer URLs, the cluster token and, for a member
+  /// added later, the time (api/membership/member.go).
   public static func identity(peerURLs: [String], token: String, seconds: UInt64? = nil) -> UInt64 {
     let text = peerURLs.sorted().joined() + token + (seconds.map(String.init) ?? "")
     return SHA1.identity(Array(text.utf8))
   }
 
-  /// The members that found a cluster, in the order given.
+  /// The initial members of a new cluster, in the order given.
   public static func founding(
     _ cluster: [(name: String, peerURLs: [String])], token: String
   ) -> [ClusterMember] {
@@ -22,7 +22,7 @@ extension ClusterMember {
     }
   }
 
-  /// The ID of the cluster that these members found.
+  /// The ID of a cluster with these initial members.
   public static func clusterIdentity(_ members: [UInt64]) -> UInt64 {
     var bytes: [UInt8] = []
     for id in members.sorted() {
@@ -32,7 +32,7 @@ extension ClusterMember {
   }
 }
 
-/// What `etcdutl snapshot restore` makes of a snapshot: the beginning of a new cluster.
+/// The initial state of the new cluster that `etcdutl snapshot restore` creates.
 public struct RestoredCluster: Sendable {
   /// `--initial-cluster`, by ascending ID.
   public let members: [ClusterMember]
@@ -41,8 +41,8 @@ public struct RestoredCluster: Sendable {
 
   /// - Parameters:
   ///   - cluster: names and peer URLs, in the order given.
-  ///   - bump: `--bump-revision`; with it the bumped revision counts as compacted
-  ///     (`--mark-compacted`), so that every watch from before is refused and starts over.
+  ///   - bump: `--bump-revision`. The new revision is also marked as compacted
+  ///     (`--mark-compacted`), so that every earlier watch fails and has to start over.
   public init(
     _ file: BackendFile, cluster: [(name: String, peerURLs: [String])], token: String,
     bump: UInt64 = 0
@@ -58,7 +58,7 @@ public struct RestoredCluster: Sendable {
     try self.init(store, alarms: file.alarms, cluster: cluster, token: token)
   }
 
-  /// The same of a store that no file has to be read for.
+  /// Restores from a store in memory instead of a file.
   public init(
     _ store: Store, alarms: [Alarm] = [], cluster: [(name: String, peerURLs: [String])],
     token: String
@@ -71,7 +71,7 @@ public struct RestoredCluster: Sendable {
     clusterID = ClusterMember.clusterIdentity(members.map(\.id))
     var state = AppliedState()
     state.store = store
-    // One entry a member, applied in term 1: where a founded cluster stands before its first election.
+    // As in any new cluster, term 1 has one applied entry per member.
     state.index = UInt64(members.count)
     state.term = 1
     state.confState = ConfState(voters: members.map(\.id))
@@ -80,7 +80,8 @@ public struct RestoredCluster: Sendable {
     self.state = state
   }
 
-  /// What `--force-new-cluster` leaves: the member's data and ID, and every other member removed.
+  /// The result of `--force-new-cluster`: the member keeps its data and ID, and all others are
+  /// removed.
   public init(forcing member: ClusterMember, from old: AppliedState, clusterID: UInt64) {
     var voter: ClusterMember = member
     voter.isLearner = false

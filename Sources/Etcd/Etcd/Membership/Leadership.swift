@@ -8,8 +8,8 @@ struct LeaderTransfer: Sendable {
   let since: Tick
 }
 
-// Handing leadership over, when a client asks for it and when the process is stopped
-// (server/etcdserver/server.go, MoveLeader and TryTransferLeadershipOnShutdown).
+// Leadership transfer, on a client's request or at shutdown (server/etcdserver/server.go,
+// MoveLeader and TryTransferLeadershipOnShutdown).
 
 extension EtcdServer {
   mutating func moveLeader(
@@ -22,7 +22,7 @@ extension EtcdServer {
     transfer = LeaderTransfer(requester: requester, to: target, since: now)
   }
 
-  /// Looked at each tick, as etcd polls.
+  /// Checks on each tick whether the transfer has finished or timed out. etcd polls too.
   mutating func watchTransfer(_ now: Tick, _ effects: inout [EtcdEffect]) {
     guard let transfer else { return }
     if leader == transfer.to {
@@ -37,7 +37,7 @@ extension EtcdServer {
     if isStopping { end(&effects) }
   }
 
-  /// The voter heard from for the longest time without a break.
+  /// The voter that has been connected the longest.
   var transferTarget: UInt64? {
     guard isLeader else { return nil }
     let others = state.members.filter { !$0.isLearner && $0.id != config.id }
@@ -52,7 +52,7 @@ extension EtcdServer {
     transfer = LeaderTransfer(requester: .nobody, to: target, since: now)
   }
 
-  /// Whoever still waits is told, and the process is over.
+  /// Fails all pending proposals and reads, and ends the process.
   private mutating func end(_ effects: inout [EtcdEffect]) {
     for waiter in proposals.values { answer(waiter.requester, .failure(.stopped), &effects) }
     let reads = readQueue + (readRound?.waiters ?? [])

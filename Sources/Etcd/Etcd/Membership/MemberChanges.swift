@@ -2,8 +2,8 @@ import Basics
 import MVCC
 import Raft
 
-// Adding, removing and promoting members, and what the server guards against
-// (server/etcdserver/server.go, mayAddMember and its like).
+// Adding, removing and promoting members, with etcd's safety checks (server/etcdserver/server.go,
+// mayAddMember and related functions).
 
 extension EtcdServer {
   /// How long members must have been connected before a change that could cost the quorum.
@@ -49,7 +49,7 @@ extension EtcdServer {
     try propose(id, .change(.v1(id: id, change, context: context)), requester, now)
   }
 
-  /// The newcomer with the ID that its addresses, the cluster and the time make.
+  /// Assigns the new member an ID derived from its peer URLs, the cluster and the time.
   private func named(_ member: ClusterMember, _ now: Tick) -> ClusterMember {
     let id = ClusterMember.identity(
       peerURLs: member.peerURLs, token: config.clusterToken, seconds: now.microseconds / 1_000_000)
@@ -65,7 +65,7 @@ extension EtcdServer {
     return members.count { $0.id == config.id || peers.isConnected($0.id, since: since) }
   }
 
-  /// The newcomer counts as down until it shows up.
+  /// The quorum check counts the new member as down, because it has not started yet.
   private func mayAdd(_ member: ClusterMember, _ now: Tick) throws(EtcdError) {
     if state.member(member.id) != nil || state.removed.contains(member.id) { throw .memberExists }
     guard config.strictReconfigCheck else { return }
@@ -73,7 +73,7 @@ extension EtcdServer {
     if !member.isLearner {
       let started = voters.count { !$0.name.isEmpty }
       let quorum = (voters.count + 1) / 2 + 1
-      // A cluster of one may always grow, or it never could.
+      // A single-member cluster is exempt; otherwise it could never grow.
       if voters.count > 1, started < quorum { throw .memberNotEnoughStarted }
     }
     if state.members.count > 1, connected(voters, now) < (voters.count + 1) / 2 + 1 {
@@ -87,7 +87,7 @@ extension EtcdServer {
     let voters = self.voters
     let started = voters.count { !$0.name.isEmpty && $0.id != id }
     if started < (voters.count - 1) / 2 + 1 { throw .memberNotEnoughStarted }
-    // One that is down is no part of the quorum that works.
+    // Removing a member that is down does not reduce the active quorum.
     if id != config.id, peers.activeSince(id) == nil { return }
     if connected(voters, now) - 1 < 1 + (voters.count - 1) / 2 { throw .unhealthy }
   }

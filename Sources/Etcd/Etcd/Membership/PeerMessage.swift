@@ -2,26 +2,26 @@ import Basics
 import MVCC
 import Raft
 
-/// What members say to one another: Raft's messages, and the few things etcd sends beside them.
-/// Immutable and boxed, so that it moves through the network's queues as one word.
+/// A message between members: a Raft message or one of etcd's own peer requests. Immutable and
+/// boxed, so that it takes one word in the network's queues.
 public final class PeerMessage: Sendable {
   public enum Content: Sendable {
     case raft(Message)
-    /// Is anybody there? Keeps the streams between members known to work.
+    /// A keep-alive that checks the stream between two members.
     case ping
     case pong
-    /// The answer to whatever a removed member says: 410 Gone.
+    /// The response to any message from a removed member: 410 Gone.
     case removed
-    /// Lease renewals and questions do not go through Raft: a follower passes them to the leader.
+    /// Lease renewals and TTL queries bypass Raft: a follower forwards them to the leader.
     case leaseRenew(sequence: UInt64, lease: Int64)
     case leaseTimeToLive(sequence: UInt64, lease: Int64, keys: Bool)
     case leaseAnswer(sequence: UInt64, EtcdResponse)
-    /// The member asked is not the leader: ask again.
+    /// The recipient is not the leader, so the sender must retry.
     case leaseNotLeader(sequence: UInt64)
-    /// A promotion is decided by the leader, who alone knows whether the learner is in sync.
-    /// The hash of everything up to a revision, for comparison.
+    /// Requests the hash of the store up to a revision, for the corruption check.
     case hash(sequence: UInt64, revision: Int64)
     case hashAnswer(sequence: UInt64, HashKV?)
+    /// Forwarded to the leader, because only it knows whether the learner is in sync.
     case promote(sequence: UInt64, member: UInt64)
   }
 
@@ -33,7 +33,7 @@ public final class PeerMessage: Sendable {
     self.content = content
   }
 
-  /// Bytes on the wire, to the accuracy a bandwidth model needs.
+  /// The approximate size on the wire in bytes, for the bandwidth model.
   public var byteCount: Int {
     if case .raft(let message) = content { return Int(message.byteCount) }
     return 64

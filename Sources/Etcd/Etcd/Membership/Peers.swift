@@ -1,17 +1,17 @@
 import Basics
 import Raft
 
-/// When the other members were heard from.
+/// Tracks which peers are connected, and since when.
 struct PeerTable: Sendable {
   private struct Peer: Sendable {
     let id: UInt64
-    /// Heard from without a break since; nil while silent.
+    /// The start of the current uninterrupted connection; nil while the peer is silent.
     var activeSince: Tick?
     var lastHeard = Tick.zero
   }
 
   private var peers: [Peer] = []
-  /// Silence after which a stream counts as broken (rafthttp, ConnReadTimeout).
+  /// A stream counts as broken after this much silence (rafthttp, ConnReadTimeout).
   static let timeout = Span.seconds(5)
 
   init(_ ids: [UInt64]) { peers = ids.sorted().map { Peer(id: $0) } }
@@ -46,12 +46,12 @@ struct PeerTable: Sendable {
 
   func activeSince(_ id: UInt64) -> Tick? { peers.first { $0.id == id }?.activeSince }
 
-  /// Whether `id` has been heard from without a break since before `start`.
+  /// Whether `id` has been continuously connected since before `start`.
   func isConnected(_ id: UInt64, since start: Tick) -> Bool {
     activeSince(id).map { $0 < start } ?? false
   }
 
-  /// Of `ids` the one heard from for the longest time.
+  /// The member of `ids` that has been connected the longest.
   func longestConnected(_ ids: [UInt64]) -> UInt64? {
     peers.filter { ids.contains($0.id) && $0.activeSince != nil }
       .min { ($0.activeSince ?? .zero, $0.id) < ($1.activeSince ?? .zero, $1.id) }?.id
@@ -69,7 +69,7 @@ extension PeerTable: Digestible {
 }
 
 extension EtcdServer {
-  /// The streams' own heartbeats, three in the time after which silence is a break.
+  /// Ticks between pings, so that three pings fit into `PeerTable.timeout`.
   private static let pingTicks: UInt64 = 16
   /// How long a member waits for its peers to answer before it gives up on a fast election.
   private static let adjustTicks: UInt64 = 50
@@ -90,8 +90,8 @@ extension EtcdServer {
     effects.append(.note(.snapshotSendFailed(to: peer, after: waited)))
   }
 
-  /// Once several peers answer after a start, nearly a whole election time-out is skipped: a leader
-  /// that lives would have been heard of.
+  /// Skips most of the election timeout once several peers respond after a start. If there were a
+  /// leader, it would have made contact by then.
   mutating func advanceElectionIfConnected(_ effects: inout [EtcdEffect]) {
     guard !hasAdvancedElection, ticks <= EtcdServer.adjustTicks, peers.activeCount > 1 else {
       return

@@ -1,13 +1,13 @@
 import MVCC
 
-/// What a server refuses with, beside the store's own refusals (api/v3rpc/rpctypes/error.go and
+/// The server's errors, in addition to those of the store (api/v3rpc/rpctypes/error.go and
 /// server/etcdserver/errors).
 extension EtcdError {
   public static let noLeader = EtcdError(.unavailable, "etcdserver: no leader")
   public static let notLeader = EtcdError(.failedPrecondition, "etcdserver: not leader")
   public static let leaderChanged = EtcdError(.unavailable, "etcdserver: leader changed")
   public static let stopped = EtcdError(.unavailable, "etcdserver: server stopped")
-  /// gRPC's own word for a call whose time is over. clientv3 asks again, also for a write.
+  /// gRPC's generic timeout error. clientv3 retries after it, even for a write.
   public static let deadlineExceeded = EtcdError(.deadlineExceeded, "context deadline exceeded")
   public static let timeout = EtcdError(.unavailable, "etcdserver: request timed out")
   public static let timeoutDueToLeaderFail = EtcdError(
@@ -44,6 +44,6 @@ extension EtcdError {
   public static let emptyWatchRange = EtcdError(.unknown, "mvcc: watcher range is empty")
   public static let duplicateWatchID = EtcdError(
     .unknown, "mvcc: duplicate watch ID provided on the WatchStream")
-  /// The leader is handing over and takes nothing in meanwhile.
+  /// The leader accepts no proposals while it transfers leadership.
   public static let proposalDropped = EtcdError(.unknown, "raft proposal dropped")
 }

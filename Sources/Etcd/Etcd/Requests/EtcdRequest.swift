@@ -1,8 +1,8 @@
 import Basics
 import MVCC
 
-/// What a client asks of a member: the RPCs of etcd's v3 API. Cases with large payloads are boxed,
-/// so that a request moves through queues as one word.
+/// A client request: one of the RPCs of etcd's v3 API. Cases with large payloads are boxed, so that
+/// a request takes one word in a queue.
 public enum EtcdRequest: Sendable {
   indirect case range(RangeRequest)
   indirect case put(PutRequest)
@@ -18,8 +18,8 @@ public enum EtcdRequest: Sendable {
   /// `requireLeader` ends the watch when the member has had no leader for three election time-outs.
   indirect case watchCreate(id: Int64, WatchRequest, requireLeader: Bool)
   case watchCancel(id: Int64)
-  /// Asks where the stream is; the answer is a progress notice with watch ID -1, or nothing while
-  /// one of its watches lags behind.
+  /// Requests the stream's progress. The response is a progress notification with watch ID -1.
+  /// There is no response while one of the stream's watches lags behind.
   case watchProgress
   case status
   case memberList(linearizable: Bool)
@@ -33,15 +33,14 @@ public enum EtcdRequest: Sendable {
   case defragment
   case alarmList
   case alarmActivate(Alarm)
-  /// Member 0 is every member.
+  /// Member ID 0 means all members.
   case alarmDeactivate(Alarm)
-  /// Every alarm there is, as `etcdctl alarm disarm`.
+  /// Clears all alarms, as `etcdctl alarm disarm` does.
   case alarmDisarm
-  /// The backend as it is now on this member.
+  /// Requests a snapshot of this member's current backend.
   case snapshot
 }
 
-/// A member's answer.
 public enum EtcdResponse: Sendable {
   case range(RangeResponse)
   case put(PutResponse)
@@ -51,7 +50,7 @@ public enum EtcdResponse: Sendable {
   case leaseGrant(id: Int64, ttl: Int64)
   case leaseRevoke(revision: Int64)
   case leaseKeepAlive(id: Int64, ttl: Int64)
-  /// TTL -1 where there is no such lease.
+  /// The TTL is -1 if the lease does not exist.
   indirect case leaseTimeToLive(id: Int64, ttl: Int64, grantedTTL: Int64, keys: [Key])
   case leases([Int64])
   case watchCreated(id: Int64, revision: Int64)
@@ -61,7 +60,7 @@ public enum EtcdResponse: Sendable {
   case leaderMoved
   case hashKV(HashKV)
   case defragmented
-  /// The alarms there are; after a disarming, those that were disarmed.
+  /// The active alarms, or, in response to a disarm request, the alarms that were cleared.
   case alarms([Alarm])
   indirect case snapshot(AppliedState)
   indirect case failure(EtcdError)
@@ -83,7 +82,7 @@ public struct StatusResponse: Sendable {
   public var errors: [String]
 }
 
-/// A standing complaint of the whole cluster, until it is disarmed.
+/// A cluster-wide alarm, which stays active until it is disarmed.
 public struct Alarm: Hashable, Sendable {
   public enum Kind: Int, Hashable, Sendable {
     case noSpace = 1

@@ -1,8 +1,8 @@
 import Basics
 import MVCC
 
-/// What a Raft entry of etcd carries, in etcd's words an InternalRaftRequest: one operation, and the
-/// number by which the member that took it finds who waits for the answer.
+/// The payload of a Raft entry (etcd's InternalRaftRequest): one operation, and the ID that the
+/// proposing member uses to find the waiting client.
 public final class InternalRequest: BlobContent, @unchecked Sendable {
   public enum Operation: Sendable {
     indirect case put(PutRequest)
@@ -11,12 +11,12 @@ public final class InternalRequest: BlobContent, @unchecked Sendable {
     case compact(revision: Int64)
     case leaseGrant(id: Int64, ttl: Int64)
     case leaseRevoke(id: Int64)
-    /// A member has started and tells its name and where clients reach it.
+    /// Publishes the name and client URLs of a member that has started.
     indirect case memberAttributes(ClusterMember)
     case alarm(Alarm, isRaised: Bool)
   }
 
-  /// The operation as it lies in the log: the most frequent one has a shape of its own.
+  /// The operation as stored in the log. The most frequent one, a guarded put, has a compact form.
   enum Content: Sendable {
     indirect case guardedPut(GuardedPut)
     indirect case other(Operation)
@@ -45,7 +45,7 @@ public final class InternalRequest: BlobContent, @unchecked Sendable {
 
   public override var byteCount: Int { size }
 
-  /// The number names the request within the cluster for good, so it stands for the content.
+  /// The ID is unique in the cluster and never reused, so the digest can omit the content.
   public override func digest(into digest: inout Digest) {
     digest.combine(id)
     digest.combine(byteCount)
@@ -60,7 +60,7 @@ public final class InternalRequest: BlobContent, @unchecked Sendable {
 }
 
 extension InternalRequest.Operation {
-  /// About the size of its protobuf.
+  /// The approximate size of the protobuf encoding.
   var byteCount: Int {
     switch self {
     case .put(let put): put.byteCount
@@ -122,7 +122,7 @@ extension TxnRequest {
   }
 }
 
-/// Writes a request as bytes that are the same everywhere: tagged, with lengths before what varies.
+/// Encodes a request deterministically, with tags and length prefixes.
 private struct RequestEncoder {
   var bytes: [UInt8] = []
 

@@ -11,8 +11,8 @@ struct Forwarded: Sendable {
   var sentAt: Tick?
 }
 
-// Leases are granted and revoked through the log. Renewing one is not: the leader alone counts
-// time, and a new leader grants every lease its whole TTL again.
+// Grants and revocations go through the log, but renewals do not. Only the leader tracks expiry,
+// and a new leader resets every lease to its full TTL.
 
 extension EtcdServer {
   private static let forwardRetry = Span.milliseconds(500)
@@ -29,8 +29,8 @@ extension EtcdServer {
     forward(request, requester, now, &effects)
   }
 
-  /// The first to run out first (server/lease/lessor.go, Leases). On a member that does not count
-  /// their time none runs out, and they come by ID.
+  /// Sorted by expiry, soonest first (server/lease/lessor.go, Leases). Members other than the
+  /// leader do not track expiry, and sort by ID.
   var leaseIDs: [Int64] {
     guard leaseClock.isPrimary else { return Array(state.store.leases.keys) }
     return leaseClock.next(.max).sorted { ($0.at, $0.id) < ($1.at, $1.id) }.map(\.id)
@@ -42,7 +42,7 @@ extension EtcdServer {
       guard let lease = state.store.leases[id],
         let remaining = leaseClock.remaining(id, now: now), remaining > .zero
       else {
-        // An expired lease is on its way out: etcd waits for that, and then says the same.
+        // For an expired lease, etcd waits until it is revoked and then also returns a TTL of 0.
         return .leaseKeepAlive(id: id, ttl: 0)
       }
       leaseClock.renew(id, ttl: lease.grantedTTL, now: now)
@@ -98,13 +98,13 @@ extension EtcdServer {
     }
   }
 
-  /// The leader revokes what has run out, through the log like everything else.
+  /// The leader proposes the revocation of expired leases.
   mutating func expireLeases(_ now: Tick, _ effects: inout [EtcdEffect]) {
     guard isLeader, leaseClock.isPrimary else { return }
     for id in leaseClock.expired(now: now) {
       effects.append(.note(.leaseExpired(id: id)))
       let request = InternalRequest(id: nextID(), .leaseRevoke(id: id))
-      // Where it fails, the lease is reported again in three seconds.
+      // If the proposal fails, the lease is reported as expired again in three seconds.
       try? node.propose(.boxed(request))
     }
   }

@@ -2,7 +2,7 @@ import Basics
 import MVCC
 import Raft
 
-/// Who is to be answered.
+/// The recipient of a response.
 enum Requester: Sendable {
   case client(token: UInt64, requestID: UInt64)
   case peer(UInt64, UInt64)
@@ -79,8 +79,8 @@ extension EtcdServer {
     case .hashKV(let revision):
       answer(requester, .hashKV(try state.store.hashKV(revision: revision)), &effects)
     case .defragment: defragment(requester, now)
-    // It goes through the log (server/etcdserver/v3_server.go, Alarm), so that without a quorum nobody
-    // answers; a read that the leader confirms is as good and leaves no entry.
+    // etcd sends this request through the log (server/etcdserver/v3_server.go, Alarm), so it needs
+    // a quorum. A linearizable read has the same effect and adds no entry.
     case .alarmList: try read(request, isSerializable: false, requester, now, &effects)
     case .alarmActivate(let alarm):
       try propose(.alarm(alarm, isRaised: true), requester, now, &effects)
@@ -121,7 +121,7 @@ extension EtcdServer {
     try propose(request.id, .normal(.boxed(request)), requester, now)
   }
 
-  /// Hands a proposal to Raft; one made while nobody leads waits for a leader.
+  /// Passes a proposal to Raft, or holds it until there is a leader.
   mutating func propose(
     _ id: UInt64, _ proposal: Proposal, _ requester: Requester, _ now: Tick
   ) throws(EtcdError) {
@@ -141,7 +141,7 @@ extension EtcdServer {
     }
   }
 
-  /// There is a leader again.
+  /// Submits the held proposals once there is a leader again.
   mutating func proposeHeld(_ effects: inout [EtcdEffect]) {
     guard !held.isEmpty else { return }
     let queue = held
@@ -160,7 +160,7 @@ extension EtcdServer {
     }
   }
 
-  /// One proposal a kind of alarm; the last one is answered.
+  /// Makes one proposal per kind of alarm, and responds when the last one is applied.
   private mutating func disarmAll(
     _ requester: Requester, _ now: Tick, _ effects: inout [EtcdEffect]
   ) throws(EtcdError) {
@@ -173,7 +173,7 @@ extension EtcdServer {
     }
   }
 
-  /// Proposes the cluster-wide alarm; nobody waits for it.
+  /// Proposes the NOSPACE alarm without waiting for the result.
   private mutating func raiseNoSpace() {
     guard !state.has(.noSpace) else { return }
     let alarm = Alarm(memberID: config.id, kind: .noSpace)
@@ -181,7 +181,7 @@ extension EtcdServer {
     try? node.propose(.boxed(request))
   }
 
-  /// Tells the cluster this member's name and address, until the cluster knows.
+  /// Proposes this member's name and client URLs, unless the member list already has them.
   mutating func publish(_ now: Tick) {
     guard publishID == nil, leader != Message.nobody, let known = state.member(config.id),
       known.name != config.name || known.clientURLs != config.clientURLs
@@ -207,7 +207,7 @@ extension EtcdServer {
       if wasHeld { held.removeAll { $0.id == id } }
       if publishID == id { publishID = nil }
       guard case .nobody = waiter.requester else {
-        // What Raft never took has no reason of etcd's own (v3_server.go,
+        // A proposal that never reached Raft fails with gRPC's generic timeout (v3_server.go,
         // processInternalRaftRequestOnce).
         let error = wasHeld ? EtcdError.deadlineExceeded : timeoutReason(since: waiter.since)
         effects.append(.note(.requestTimedOut(error)))
@@ -217,7 +217,8 @@ extension EtcdServer {
     }
   }
 
-  /// What a proposal's time-out is put down to (server/etcdserver/server.go, parseProposeCtxErr).
+  /// Chooses the error that explains why a proposal timed out (server/etcdserver/server.go,
+  /// parseProposeCtxErr).
   private func timeoutReason(since start: Tick) -> EtcdError {
     if let electedAt, start > electedAt - config.electionTimeout * 2, start < electedAt {
       return .timeoutDueToLeaderFail
@@ -236,7 +237,7 @@ extension EtcdServer {
 }
 
 extension EtcdRequest {
-  /// A learner answers only what it can by itself.
+  /// A learner serves only requests that it can answer locally.
   fileprivate var isServedByLearner: Bool {
     switch self {
     case .range(let range): range.serializable

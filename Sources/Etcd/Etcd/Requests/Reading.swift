@@ -7,20 +7,19 @@ struct ReadWaiter: Sendable {
   let request: EtcdRequest
 }
 
-/// One question to the leader where the log stands, on behalf of every read that waited when it was
-/// asked.
+/// One ReadIndex request to the leader, shared by all reads that were waiting when it was sent.
 struct ReadRound: Sendable {
-  /// The question's numbers: it is asked again while no answer comes.
+  /// The request IDs, one per attempt. The request is retried until a response arrives.
   var ids: [UInt64]
   let waiters: [ReadWaiter]
   let since: Tick
   var askedAt: Tick
-  /// The answer: reads may be served once this is applied.
+  /// The read index. The reads can be served once it is applied.
   var index: UInt64?
 }
 
-// Linearizable reads do not write to the log: the leader confirms that it still leads, and tells
-// its commit index (server/etcdserver/read).
+// Linearizable reads do not write to the log. The leader confirms its leadership and returns its
+// commit index (server/etcdserver/read).
 
 extension EtcdServer {
   /// server/etcdserver/v3_server.go, readIndexRetryTime.
@@ -54,8 +53,9 @@ extension EtcdServer {
   }
 
   private mutating func ask(_ id: UInt64) {
-    // Before it has committed in its term a leader does not know all that is committed; Raft waits
-    // for that except where the leader is alone, so it is waited for here. Asked again then.
+    // A leader does not know the commit index until it has committed an entry in its term. Raft
+    // skips that wait in a single-member cluster, so wait here. `firstCommitInTerm` retries the
+    // request.
     if isLeader, node.term(at: node.committed) != node.term { return }
     node.readIndex(.bytes((0..<8).map { UInt8(truncatingIfNeeded: id >> UInt64(56 - $0 * 8)) }))
   }
@@ -70,12 +70,12 @@ extension EtcdServer {
 
   mutating func confirm(_ read: ReadState) {
     let id = read.context.encoded().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
-    // An answer to a question given up meanwhile is ignored.
+    // Ignore the response to an abandoned request.
     guard readRound?.ids.contains(id) ?? false, readRound?.index == nil else { return }
     readRound?.index = read.index
   }
 
-  /// Answers the reads whose index is applied; true where that made a new round begin.
+  /// Serves the reads whose index is applied. Returns true if that started a new round.
   mutating func serveReads(_ now: Tick, _ effects: inout [EtcdEffect]) -> Bool {
     guard let round = readRound, let index = round.index, index <= state.index else {
       return false
@@ -92,7 +92,7 @@ extension EtcdServer {
     return readRound != nil
   }
 
-  /// Ends a round that still waits for the leader's word.
+  /// Fails the current round if it is still waiting for the leader's response.
   mutating func failReads(_ error: EtcdError, _ effects: inout [EtcdEffect]) {
     guard let round = readRound, round.index == nil else { return }
     readRound = nil

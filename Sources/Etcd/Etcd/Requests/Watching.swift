@@ -2,7 +2,7 @@ import Basics
 import MVCC
 import Raft
 
-// The watch stream of a client: its connection's token names the stream.
+// Watch streams. Each client has one, identified by its connection's token.
 
 extension EtcdServer {
   mutating func watch(
@@ -21,7 +21,7 @@ extension EtcdServer {
         throw .emptyWatchRange
       }
       var wanted = watch
-      // No key at all is every key (server/etcdserver/api/v3rpc/watch.go).
+      // An empty key means all keys (server/etcdserver/api/v3rpc/watch.go).
       if wanted.key.isEmpty { wanted.key = .fromKey }
       hub.add(name, wanted, store: state.store, now: now)
       answer(requester, .watchCreated(id: id, revision: state.store.revision), &effects)
@@ -47,8 +47,8 @@ extension EtcdServer {
     }
   }
 
-  /// Ends the watches that want a leader once there was none at three checks, an election time-out
-  /// apart (server/etcdserver/api/v3rpc/interceptor.go, monitorLeader).
+  /// Cancels the watches that require a leader after three checks without one. The checks are one
+  /// election timeout apart (server/etcdserver/api/v3rpc/interceptor.go, monitorLeader).
   mutating func checkLeaderStreams(_ effects: inout [EtcdEffect]) {
     guard leader == Message.nobody else {
       leaderlessChecks = 0

@@ -3,7 +3,8 @@ import MVCC
 import PersistentCollections
 import Raft
 
-/// Everything the log decides, as of one index: the same on every member that has applied so far.
+/// The state that results from applying the log up to one index. It is identical on every member at
+/// that index.
 public struct AppliedState: Sendable {
   public internal(set) var index: UInt64 = 0
   public internal(set) var term: UInt64 = 0
@@ -11,7 +12,7 @@ public struct AppliedState: Sendable {
   public internal(set) var confState = ConfState()
   /// By ascending ID.
   public internal(set) var members: [ClusterMember] = []
-  /// Members that were removed: their IDs never come back.
+  /// The IDs of removed members, which can never be reused.
   public internal(set) var removed: [UInt64] = []
   public internal(set) var alarms: [Alarm] = []
 
@@ -47,7 +48,7 @@ extension AppliedState: Digestible {
   }
 }
 
-/// The applied state as a snapshot carries it: by reference inside the world.
+/// The applied state as a snapshot's payload. Inside the simulation it is passed by reference.
 final class StateBox: BlobContent, @unchecked Sendable {
   let state: AppliedState
 
@@ -56,7 +57,7 @@ final class StateBox: BlobContent, @unchecked Sendable {
   override var byteCount: Int { state.store.size }
 
   override func digest(into digest: inout Digest) {
-    // The index of a committed state says what it holds.
+    // The index and term determine a committed state, so the digest can omit its content.
     digest.combine(state.index)
     digest.combine(state.term)
   }
@@ -67,7 +68,7 @@ final class StateBox: BlobContent, @unchecked Sendable {
   }
 }
 
-/// A member as a change of membership carries it through the log.
+/// The encoding of a member in the context of a configuration change.
 extension ClusterMember {
   private static let separator: UInt8 = 0x1F
 

@@ -2,7 +2,7 @@ import Basics
 import MVCC
 import Raft
 
-// Committed entries become state, in order and on every member alike.
+// Applies committed entries to the state, in the same order on every member.
 
 extension EtcdServer {
   mutating func apply(
@@ -41,7 +41,8 @@ extension EtcdServer {
     }
     guard case .boxed(let content) = entry.data else { return }
     if let written = content as? KeyValue {
-      // A put that was settled, as a member finds it that starts, or gets it late.
+      // `settle(through:)` replaced this put with its revision. A member sees such entries when it
+      // restarts or catches up.
       _ = try? state.store.guardedPut(GuardedPut(of: written))
       return
     }
@@ -79,7 +80,7 @@ extension EtcdServer {
       case .deleteRange(let delete): return .deleteRange(state.store.deleteRange(delete))
       case .txn(let txn): return .txn(try state.store.txn(txn))
       case .compact(let revision):
-        // Watches must hear of what is applied before it is forgotten.
+        // Deliver pending events to watches before the compaction removes them.
         notifyWatches(now, &effects)
         #if PlantedBugs
           let revision: Int64 =
@@ -126,11 +127,11 @@ extension EtcdServer {
 
   // MARK: Settled puts
 
-  /// Tells the puts in the log, up to an entry, by the revisions that they made: the store holds those
-  /// anyway, and the requests can go.
+  /// Saves memory by replacing the put requests in the log with the revisions they created, which
+  /// the store holds anyway.
   ///
-  /// - Parameter index: what every running member has applied. Who waits for an answer knows its
-  ///   request by the number in it.
+  /// - Parameter index: the last entry that every running member has applied. Later entries keep
+  ///   their request, because its ID identifies the waiting client.
   mutating func settle(through index: UInt64) {
     let end = settling.partitioningIndex { $0.index > index }
     guard end > 0 else { return }
@@ -161,7 +162,7 @@ extension EtcdServer {
     }
   }
 
-  /// Why a change of membership is not carried out, on any member
+  /// The reason to reject a membership change, which is the same on every member
   /// (api/membership/cluster.go, ValidateConfigurationChange).
   private func refusal(of change: ConfChangeSingle, _ member: ClusterMember) -> EtcdError? {
     let known = state.member(change.nodeID)
@@ -199,7 +200,7 @@ extension EtcdServer {
       } else {
         state.set(member)
         if change.nodeID != config.id { peers.add(change.nodeID) }
-        // The founders' additions are no news.
+        // Do not log the addition of the initial members.
         if node.committed > UInt64(state.members.count) {
           effects.append(.note(.memberAdded(member)))
         }

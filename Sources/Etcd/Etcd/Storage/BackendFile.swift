@@ -3,30 +3,30 @@ import Bolt
 import MVCC
 import Raft
 
-/// etcd's backend as a file: a bbolt database with etcd's buckets, as `etcdctl snapshot save` writes
-/// it, with its SHA-256 behind it. What other tools of etcd read, and what `etcdutl` restores from.
+/// A snapshot file as `etcdctl snapshot save` writes it: a bbolt database with etcd's buckets,
+/// followed by its SHA-256. `etcdutl` and other etcd tools can read and restore it.
 ///
-/// The values of API objects are their JSON here, where a real API server's are protobuf.
+/// API objects are stored as JSON here, whereas a real API server stores protobuf.
 public struct BackendFile: Sendable {
-  /// What is wrong with a file, in etcdutl's words.
+  /// Why a file is invalid, with etcdutl's error text.
   public struct Problem: Error, Sendable, Equatable, CustomStringConvertible {
     public let description: String
     public init(_ description: String) { self.description = description }
   }
 
   public private(set) var revisions: [KeyValue] = []
-  /// -1 where nothing was compacted.
+  /// -1 if nothing was compacted.
   public private(set) var compactRevision: Int64 = -1
   public private(set) var leases: [(id: Int64, ttl: Int64)] = []
   public private(set) var alarms: [Alarm] = []
-  /// Length of the database alone.
+  /// The size of the database without the checksum.
   public private(set) var databaseBytes = 0
 
   private static let hashBytes = 32
 
   // MARK: Writing
 
-  /// The file that `etcdctl snapshot save` makes of a member's state.
+  /// Encodes a member's state as the file that `etcdctl snapshot save` writes.
   public static func snapshot(of state: AppliedState) -> [UInt8] {
     let database = database(of: state).encoded()
     return database + SHA256.hash(database)
@@ -116,8 +116,8 @@ public struct BackendFile: Sendable {
 
   // MARK: Reading
 
-  /// Reads a snapshot for a restore: its hash must be there and fit, unless that is skipped.
-  /// - Parameter box: turns a key's bytes into what the store shall hold.
+  /// Reads a snapshot for a restore. It must have a valid hash unless `skipHashCheck` is set.
+  /// - Parameter box: converts a key's stored bytes to the value that the store will hold.
   public init(
     snapshot bytes: [UInt8], skipHashCheck: Bool = false,
     box: (Key, [UInt8]) -> Blob = { .bytes($1) }
@@ -138,7 +138,7 @@ public struct BackendFile: Sendable {
     databaseBytes = database.count
   }
 
-  /// Bytes as Go prints a slice of them.
+  /// Formats bytes as Go prints a byte slice.
   private static func list(_ bytes: [UInt8]) -> String {
     "[" + bytes.map(String.init).joined(separator: " ") + "]"
   }
@@ -176,7 +176,7 @@ public struct BackendFile: Sendable {
 
   // MARK: Status
 
-  /// What `etcdutl snapshot status` says of a file.
+  /// The output of `etcdutl snapshot status`.
   public struct Status: Sendable, Equatable {
     public var hash: UInt32
     public var revision: Int64
@@ -187,7 +187,7 @@ public struct BackendFile: Sendable {
     public var version: String
   }
 
-  /// Looks at every page and every key; the SHA-256 behind the database is the restore's business.
+  /// Reads every page and key. The trailing SHA-256 is checked only by a restore.
   public static func status(of bytes: [UInt8]) throws(Problem) -> Status {
     let database = try open(bytes)
     var crc = CRC32C()
@@ -218,7 +218,7 @@ public struct BackendFile: Sendable {
 }
 
 extension Alarm {
-  /// An `AlarmMember` as it lies in the alarm bucket.
+  /// The `AlarmMember` encoding used in the alarm bucket.
   fileprivate var protobuf: [UInt8] {
     BackendFile.message([(1, Int64(bitPattern: memberID)), (2, Int64(kind.rawValue))])
   }

@@ -9,7 +9,7 @@ struct CorruptCheck: Sendable {
   let isInitial: Bool
 }
 
-// Members that should hold the same compare what they hold; by default nobody does
+// Members compare hashes of their stores to detect corruption. This is off by default
 // (server/etcdserver/corrupt.go).
 
 extension EtcdServer {
@@ -32,7 +32,7 @@ extension EtcdServer {
     _ sequence: UInt64, _ hash: HashKV?, of peer: UInt64, _ now: Tick,
     _ effects: inout [EtcdEffect]
   ) {
-    // Hashes after different compactions can't be compared; a peer that lags has none.
+    // Hashes are comparable only at the same compact revision. A lagging peer returns no hash.
     guard let check = corruptCheck, check.sequence == sequence, let hash,
       hash.compactRevision == check.own.compactRevision, hash.hash != check.own.hash
     else { return }
@@ -50,7 +50,7 @@ extension EtcdServer {
   /// For faults: see `EtcdMember.corruptValue`.
   mutating func corruptValue() -> Key? {
     guard let key = state.store.corruptOne() else { return nil }
-    // What is on disk is what was read from it: a snapshot goes with the next write.
+    // Save a snapshot with the next write, so that the corruption is on disk too.
     saveState()
     return key
   }

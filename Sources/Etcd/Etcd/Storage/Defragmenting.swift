@@ -2,17 +2,17 @@ import Basics
 import MVCC
 import Raft
 
-/// A backend that is being rebuilt: nothing is read from it or applied to it until it is done, while
-/// Raft goes on (server/storage/backend/backend.go, defrag).
+/// A defragmentation in progress. It blocks backend reads and applies, but Raft keeps running
+/// (server/storage/backend/backend.go, defrag).
 struct Defragmentation: Sendable {
   let until: Tick
   let requester: Requester
-  /// What waits for the backend, in order.
+  /// The work that is waiting for the backend, in order.
   var entries: [Message] = []
   var requests: [(request: EtcdRequest, requester: Requester)] = []
 
-  /// Bytes rebuilt in a microsecond: about 100 MB a second on a data-centre SSD. A model's figure,
-  /// as is the time it takes at least.
+  /// Bytes rewritten per microsecond: about 100 MB/s on a data-centre SSD. This rate and the
+  /// minimum duration are modelling assumptions.
   static let rate: Int64 = 100
   static let least = Span.milliseconds(5)
 }
@@ -24,14 +24,14 @@ extension EtcdServer {
       until: now + max(span, Defragmentation.least), requester: requester)
   }
 
-  /// True where a request has to wait for the backend.
+  /// Returns true if the request has to wait for the backend.
   mutating func holds(_ request: EtcdRequest, _ requester: Requester, _ now: Tick) -> Bool {
     guard defragmentation != nil, request.touchesBackend else { return false }
     defragmentation?.requests.append((request, requester))
     return true
   }
 
-  /// The new file is in place: what waited is done now.
+  /// Ends the defragmentation and runs the work that was waiting for it.
   mutating func finishDefragmentation(
     _ now: Tick, _ effects: inout [EtcdEffect]
   ) throws(RaftError) {
@@ -45,7 +45,7 @@ extension EtcdServer {
 }
 
 extension EtcdRequest {
-  /// Whether it is answered from the backend at once, without the log.
+  /// Whether the request is served directly from the backend, without going through the log.
   fileprivate var touchesBackend: Bool {
     switch self {
     case .range, .hashKV, .snapshot, .defragment, .watchCreate: true

@@ -8,15 +8,15 @@ struct OutgoingSnapshot: Sendable {
   let sentAt: Tick
   let bytes: Int
 
-  /// How long to wait for a sign of its arrival: a slow link carries 10 MB a second.
+  /// How long to wait for the acknowledgement, assuming a slow link of 10 MB/s.
   var timeout: Span { .seconds(10) + .microseconds(bytes / 10) }
 }
 
-// One write at a time is under way; what Raft wants written meanwhile goes together into the next,
-// with one sync for all, as etcd's loop collects while it waits for the disk.
+// Only one write is in progress at a time. As in etcd, appends that arrive meanwhile are batched
+// into the next write and share one sync.
 
 extension EtcdServer {
-  /// Takes what Raft wants written.
+  /// Queues a `storageAppend` message from Raft for writing.
   mutating func append(_ message: Message, _ effects: inout [EtcdEffect]) throws(RaftError) {
     let hard = message.hardState
     let needsSync =
@@ -28,7 +28,7 @@ extension EtcdServer {
       return
     }
     if let hard { lazyHardState = hard }
-    // It needs no sync of its own, but its turn comes after what was asked for before it.
+    // This message needs no sync, but it must be acknowledged after the earlier ones.
     if !waiting.isEmpty {
       waiting.append(message)
     } else if isWriting {
@@ -38,8 +38,8 @@ extension EtcdServer {
     }
   }
 
-  /// Sends what waited for the write. Of several answers to appends only the last goes out, as it
-  /// speaks for those before it (server/etcdserver/raft.go, processMessages).
+  /// Sends the responses that were waiting for the write. Only the last append response is sent,
+  /// because it covers the earlier ones (server/etcdserver/raft.go, processMessages).
   private mutating func acknowledge(
     _ message: Message, _ effects: inout [EtcdEffect]
   ) throws(RaftError) {
@@ -77,11 +77,11 @@ extension EtcdServer {
       #if PlantedBugs
         if config.plantedBug == .votesNotWritten { hard.vote = Message.nobody }
       #endif
-      // After a snapshot in full, as what was written before it goes.
+      // After a snapshot, write the full hard state, because the earlier records will be released.
       records.end(with: hard, before: snapshotInWrite == nil ? writtenHardState : nil)
       writtenHardState = hard
     }
-    // The room of the write before goes to what comes next.
+    // Swap to reuse the previous write's buffer.
     swap(&writing, &waiting)
     ownRecords = []
     lazyHardState = nil
@@ -92,7 +92,7 @@ extension EtcdServer {
     effects.append(.write(writeID: writeID, records))
   }
 
-  /// The write is durable: what waited for it may be said now.
+  /// Handles a completed write by sending the responses that were waiting for it.
   mutating func persisted(
     _ id: UInt64, _ now: Tick, _ effects: inout [EtcdEffect]
   ) throws(RaftError) {
@@ -119,7 +119,7 @@ extension EtcdServer {
 
   // MARK: Snapshots
 
-  /// The leader's snapshot is on disk and takes the place of everything applied so far.
+  /// Replaces the applied state with the leader's snapshot, once that is on disk.
   private mutating func install(_ snapshot: Snapshot, _ effects: inout [EtcdEffect]) {
     guard case .boxed(let content) = snapshot.data, let box = content as? StateBox,
       snapshot.index > state.index
@@ -134,16 +134,17 @@ extension EtcdServer {
       .note(.snapshotInstalled(index: snapshot.index, revision: state.store.revision)))
   }
 
-  /// Every hundred entries Raft's log in memory is cut to what followers may still need; every ten
-  /// thousand the state is written to disk (server/etcdserver/server.go).
+  /// Compacts the in-memory Raft log every 100 entries, keeping enough for lagging followers.
+  /// Writes a snapshot to disk every `snapshotCount` entries (server/etcdserver/server.go).
   mutating func snapshotIfNeeded() {
     let due = state.index - diskSnapshotIndex > config.snapshotCount
     guard due || state.index > memorySnapshotIndex + 100 else { return }
     memorySnapshotIndex = state.index
-    // Where nobody asks for them to be settled they go on as they are.
+    // Bound the list if the owner never calls `settle(through:)`. Those entries keep their
+    // requests.
     if settling.count > Int(config.snapshotCatchUpEntries) { settling = [] }
     _ = try? node.storage.createSnapshot(at: state.index, confState: state.confState, data: .empty)
-    // While a snapshot is under way, the follower will want what comes after it.
+    // Do not compact while a snapshot is in flight: the follower will need the entries after it.
     if outgoingSnapshots.isEmpty, state.index > config.snapshotCatchUpEntries {
       try? node.storage.compact(to: state.index - config.snapshotCatchUpEntries)
     }
@@ -162,7 +163,7 @@ extension EtcdServer {
         installed: false))
   }
 
-  /// Tells Raft of snapshots that led to nothing, so that it tries again.
+  /// Reports timed-out snapshots to Raft, so that it retries them.
   mutating func watchSnapshots(_ now: Tick, _ effects: inout [EtcdEffect]) {
     guard !outgoingSnapshots.isEmpty else { return }
     var kept: [OutgoingSnapshot] = []

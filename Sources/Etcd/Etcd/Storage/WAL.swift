@@ -1,22 +1,22 @@
 import Basics
 import Raft
 
-/// One record of a member's disk. A write of several may be torn between two, never inside one.
+/// One record of the write-ahead log. A write may be torn between records, but never inside one.
 public enum WALRecord: Sendable {
-  /// The first record: whose log it is.
+  /// The first record, which identifies the member and cluster.
   ///
-  /// Indirect, as what is not an entry: there are few of them, and of entries tens of thousands.
+  /// The rare cases are indirect, to keep the tens of thousands of entry records small.
   indirect case metadata(memberID: UInt64, clusterID: UInt64)
   case entry(Entry)
-  /// An entry and a hard state after it, as nearly each write ends: the one written before, but for
-  /// the commit index, which is so far behind the entry. Two records in the room of one.
+  /// A compact form of an entry followed by a hard state, which is how most writes end. The term
+  /// and vote are unchanged, and the commit index is the entry's index minus `behind`.
   case committing(Entry, behind: UInt16)
   indirect case hardState(HardState)
-  /// The applied state at one index. One that was `installed` came from the leader and replaces the
-  /// log before it; a member's own leaves its log as it is.
+  /// The applied state at one index. An `installed` snapshot came from the leader and replaces the
+  /// earlier log. A local snapshot leaves the log unchanged.
   indirect case snapshot(Snapshot, installed: Bool)
 
-  /// Whether the backend's file has to take something in with it.
+  /// Whether this record also makes the backend file grow.
   public var growsBackend: Bool {
     switch self {
     case .entry, .committing, .snapshot: true
@@ -24,7 +24,7 @@ public enum WALRecord: Sendable {
     }
   }
 
-  /// About what it takes on disk.
+  /// The approximate size on disk.
   public var byteCount: Int {
     switch self {
     case .metadata: 24
@@ -35,12 +35,12 @@ public enum WALRecord: Sendable {
     }
   }
 
-  /// What of it can reach the disk one after the other when the power fails.
+  /// The parts of this record that reach the disk in sequence. A power failure may keep only the
+  /// first.
   public var parts: [WALRecord] {
     if case .committing(let entry, _) = self { [.entry(entry), self] } else { [self] }
   }
 
-  /// The entry that it holds.
   var entry: Entry? {
     switch self {
     case .entry(let entry), .committing(let entry, _): entry
@@ -48,11 +48,11 @@ public enum WALRecord: Sendable {
     }
   }
 
-  /// Whether its entry lies beyond `index`.
+  /// Whether the record holds an entry after `index`.
   public func isBeyond(_ index: UInt64) -> Bool { entry.map { $0.index > index } ?? false }
 
-  /// The same record with its entry's data as the member's log has it by now, where that is another
-  /// object; nil where there is nothing to replace.
+  /// This record with its entry's data replaced by the object now in `log`; nil if there is nothing
+  /// to replace.
   public func settled(by log: MemoryStorage) -> WALRecord? {
     guard let entry, let known = log.entry(at: entry.index), known.isNamesake(of: entry),
       !known.data.isIdentical(to: entry.data)
@@ -61,7 +61,7 @@ public enum WALRecord: Sendable {
     return .entry(known)
   }
 
-  /// Whether both are the same record, and hold one and the same object.
+  /// Whether both records are equal and refer to the same payload object.
   public func isIdentical(to other: WALRecord) -> Bool {
     switch (self, other) {
     case (.entry(let a), .entry(let b)): a.isIdentical(to: b)
@@ -73,7 +73,8 @@ public enum WALRecord: Sendable {
 }
 
 extension [WALRecord] {
-  /// Ends a write with a hard state, in short where it follows from the one written `before`.
+  /// Appends a hard state. Uses the compact `committing` form if only the commit index differs from
+  /// `before`.
   mutating func end(with state: HardState, before: HardState?) {
     if let before, before.term == state.term, before.vote == state.vote,
       case .entry(let entry)? = last, entry.index >= state.commit,
@@ -86,7 +87,7 @@ extension [WALRecord] {
   }
 }
 
-/// What a member's disk amounts to, read back after a start.
+/// The state recovered from the write-ahead log at startup.
 struct RecoveredLog: Sendable {
   var snapshot = Snapshot.empty
   var hardState = HardState()
@@ -98,8 +99,8 @@ struct RecoveredLog: Sendable {
 
   /// Reads records in the order they were written; later ones replace earlier ones.
   ///
-  /// A snapshot counts only where the hard state written with it survived too: of a torn write the
-  /// log before it still stands, as `ValidSnapshotEntries` of etcd's WAL has it.
+  /// A snapshot is valid only if the hard state written with it also survived. Otherwise the
+  /// earlier log is used, as in `ValidSnapshotEntries` of etcd's WAL.
   init(_ records: [WALRecord]) {
     isFresh = records.isEmpty
     for record in records {
@@ -121,7 +122,7 @@ struct RecoveredLog: Sendable {
         entries = installed ? [] : entries.filter { $0.index > snapshot.index }
       }
     }
-    // A torn write may have left a hard state that speaks of entries which are not there.
+    // After a torn write, the hard state may refer to entries that are missing.
     let last = entries.last?.index ?? snapshot.index
     hardState.commit = min(hardState.commit, last)
   }
@@ -138,7 +139,7 @@ struct RecoveredLog: Sendable {
   }
 }
 
-/// Knows which records of the log are needed no more once a snapshot is durable.
+/// Tracks which WAL records can be released once a snapshot is durable.
 struct WALMarks: Sendable {
   /// Before record `position` no entry beyond `lastIndex` was written.
   private struct Mark: Sendable {
@@ -166,8 +167,8 @@ struct WALMarks: Sendable {
     }
   }
 
-  /// The first record needed once a snapshot at `index` is durable in record `record`; nil where
-  /// nothing can go.
+  /// The first record still needed once the snapshot at `index` is durable at position `record`;
+  /// nil if no record can be released.
   mutating func release(snapshot index: UInt64, record: Int) -> Int? {
     guard let i = marks.lastIndex(where: { $0.lastIndex <= index && $0.position <= record })
     else { return nil }

@@ -2,7 +2,7 @@ import Basics
 import Raft
 
 extension EtcdNote {
-  /// One line for a log, in the manner of etcd's own; `name` turns a member's ID into a name.
+  /// A log line in etcd's style. `name` maps a member ID to its name.
   public func text(_ name: (UInt64) -> String) -> String {
     switch self {
     case .started(let term, let snapshot, let commit, let last):

@@ -2,7 +2,7 @@ import Basics
 import MVCC
 import Raft
 
-/// What a display shows of a member: plain values, read off a running server.
+/// The state of a running member as plain values, for display.
 public struct EtcdView: Sendable {
   /// How the leader sees one follower.
   public struct Follower: Sendable {
@@ -21,9 +21,9 @@ public struct EtcdView: Sendable {
   public let role: RaftRole
   public let isLearner: Bool
   public let term: UInt64
-  /// Whom it voted for in this term; 0 is nobody.
+  /// The candidate it voted for in this term; 0 if none.
   public let vote: UInt64
-  /// 0 is nobody.
+  /// 0 if there is no leader.
   public let leader: UInt64
   public let committed: UInt64
   public let applied: UInt64
@@ -53,11 +53,11 @@ extension EtcdMember {
   /// Nil while the process is not running.
   public var view: EtcdView? { running?.wrappedValue.view }
 
-  /// The state the log decided, for comparison between members and for `etcdctl`; nil while the
-  /// process is not running.
+  /// The applied state, for comparing members and for `etcdctl`; nil while the process is not
+  /// running.
   public var state: AppliedState? { running?.wrappedValue.state }
 
-  /// The store as this member has it.
+  /// This member's copy of the store.
   public var store: Store? { running?.wrappedValue.state.store }
 
   /// The first leases to run out, by the leader's clock; empty on every other member.
@@ -65,14 +65,14 @@ extension EtcdMember {
     running?.wrappedValue.leaseClock.next(limit) ?? []
   }
 
-  /// Whom a leader that is stopped would hand over to: the voter heard from for the longest time.
+  /// The member that would become leader if this one shut down: the longest-connected voter.
   public var transferTarget: UInt64? { running?.wrappedValue.transferTarget }
 }
 
 extension EtcdServer {
-  /// The last entry given out to be applied: what etcd takes for committed
-  /// (server/etcdserver/raft.go, updateCommittedIndex). Raft may know of more while its loop waits
-  /// for the disk.
+  /// The last entry handed over to be applied, which etcd reports as committed
+  /// (server/etcdserver/raft.go, updateCommittedIndex). Raft's own commit index may be higher while
+  /// its loop waits for the disk.
   var committedIndex: UInt64 {
     defragmentation?.entries.last?.entries.last?.index ?? state.index
   }

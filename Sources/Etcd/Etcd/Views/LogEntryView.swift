@@ -2,7 +2,7 @@ import Basics
 import MVCC
 import Raft
 
-/// Entries and leases of a member as a display shows them.
+/// A member's log entries and leases, for display.
 extension EtcdMember {
   public struct LogEntry: Sendable {
     private let entry: Entry
@@ -24,17 +24,17 @@ extension EtcdMember {
     public let id: Int64
     /// Seconds.
     public let grantedTTL: Int64
-    /// Nil where this member does not count the leases' time.
+    /// Nil if this member does not track lease expiry.
     public let remaining: Span?
     public let keys: Int
   }
 
-  /// The entry at `index`; nil where the member does not hold it, or does not run.
+  /// The entry at `index`; nil if the member does not have it or is not running.
   public func entry(at index: UInt64) -> LogEntry? { entries(index...index)[0] }
 
-  /// The entries of a range, each nil where the member does not hold it, or does not run.
+  /// The entries in a range. Each is nil if the member does not have it or is not running.
   public func entries(_ range: ClosedRange<UInt64>) -> [LogEntry?] {
-    // Taken out once: each call on it where it lies would be handed a copy.
+    // Copy the node once; otherwise each call below would copy it.
     let node = running?.wrappedValue.node
     return range.map { node?.entry(at: $0).map(LogEntry.init) }
   }
@@ -51,8 +51,7 @@ extension EtcdMember {
     return (content as? InternalRequest)?.text ?? ""
   }
 
-  /// The leases, the soonest to run out first; in the order of their numbers where this member does
-  /// not count their time.
+  /// The leases, soonest to expire first. Sorted by ID if this member does not track expiry.
   public func leases(at now: Tick, limit: Int) -> [LeaseView] {
     guard let server = running?.wrappedValue else { return [] }
     let views = server.state.store.leases.map { id, lease in

@@ -6,12 +6,12 @@ public enum EntryType: UInt8, Sendable, Hashable {
   case normal
   /// A protobuf-encoded `ConfChange`.
   case confChange
-  /// A protobuf-encoded `ConfChangeV2`; without data, the order to leave a joint configuration.
+  /// A protobuf-encoded `ConfChangeV2`. Without data, it leaves a joint configuration.
   case confChangeV2
 }
 
-/// Names one entry of a log: no two entries of one log share it, and two logs that share one agree
-/// on everything before it (Raft thesis §3.5, Log Matching).
+/// Uniquely identifies a log entry. Two logs that contain the same ID agree on all earlier entries
+/// (Raft thesis §3.5, Log Matching).
 @frozen
 public struct EntryID: Hashable, Sendable {
   public var term: UInt64
@@ -25,11 +25,10 @@ public struct EntryID: Hashable, Sendable {
 
 /// One entry of the replicated log.
 public struct Entry: Sendable {
-  // The small fields come last, so that a record of the write-ahead log takes no more room than its
-  // entry.
+  // The small fields come last, so that a WAL record is no larger than its entry.
   public private(set) var data: Blob
   public var index: UInt64
-  /// An election takes a second: nobody lives to see so many.
+  /// 32 bits are enough, because an election takes about a second.
   private var term32: UInt32
   public private(set) var type: EntryType
   /// Which optional fields a protobuf encoding would carry: size limits are in encoded bytes.
@@ -39,7 +38,7 @@ public struct Entry: Sendable {
     case neither, type, data, both
   }
 
-  /// An entry with data; a proposal has neither term nor index until a leader gives it them.
+  /// An entry with data. A proposal has no term or index until a leader assigns them.
   public init(term: UInt64 = 0, index: UInt64 = 0, type: EntryType = .normal, data: Blob) {
     term32 = UInt32(clamping: term)
     self.index = index
@@ -61,15 +60,15 @@ public struct Entry: Sendable {
     set { term32 = UInt32(clamping: newValue) }
   }
 
-  /// What a new leader appends first, so that it can commit something in its own term.
+  /// The entry that a new leader appends first, so that it can commit in its own term.
   public static let empty = Entry(type: .normal, encodedFields: .neither)
-  /// What takes the place of a configuration change that the leader refused.
+  /// Replaces a configuration change that the leader rejected.
   static let refusedConfChange = Entry(type: .normal, encodedFields: .type)
-  /// The order to leave a joint configuration: without data, so that no size limit refuses it.
+  /// Leaves a joint configuration. It has no data, so no size limit can reject it.
   static let leaveJoint = Entry(type: .confChangeV2, encodedFields: .type)
 
-  /// An entry as a log keeps it, in whose place its index lies: there are tens of thousands in each
-  /// copy of a cluster.
+  /// An entry without its index, which its position in the log implies. This saves memory, because
+  /// each copy of a cluster holds tens of thousands.
   struct Stored: Sendable {
     var data: Blob
     private let term32: UInt32
@@ -93,7 +92,7 @@ public struct Entry: Sendable {
       return entry
     }
 
-    /// Whether both say the same, and carry one and the same object.
+    /// Whether both are equal and refer to the same payload object.
     func isIdentical(to other: Stored) -> Bool {
       term32 == other.term32 && type == other.type && encodedFields == other.encodedFields
         && data.isIdentical(to: other.data)
@@ -102,22 +101,22 @@ public struct Entry: Sendable {
 
   public var id: EntryID { EntryID(term: term, index: index) }
 
-  /// Whether both are the same entry, and carry one and the same object.
+  /// Whether both are equal and refer to the same payload object.
   public func isIdentical(to other: Entry) -> Bool {
     isNamesake(of: other) && data.isIdentical(to: other.data)
   }
 
-  /// Whether both are of one index and term: in one log they are the same entry.
+  /// Whether both have the same index and term, which makes them the same log entry.
   public func isNamesake(of other: Entry) -> Bool {
     index == other.index && term == other.term && type == other.type
       && encodedFields == other.encodedFields
   }
 
-  /// Bytes of the payload alone: what the limit on uncommitted entries counts.
+  /// The payload size in bytes, which counts towards the limit on uncommitted entries.
   public var payloadSize: UInt64 { UInt64(data.count) }
 
-  /// Bytes of the entry as protobuf would encode it: what the limits per message and per Ready
-  /// count. Each field has a tag of one byte.
+  /// The size of the protobuf encoding, which counts towards the limits per message and per Ready.
+  /// Each field has a one-byte tag.
   public var encodedSize: UInt64 {
     var size = 2 + Varint.size(term) + Varint.size(index)
     if encodedFields == .type || encodedFields == .both { size += 2 }
@@ -134,8 +133,8 @@ extension Entry: Digestible {
     digest.combine(term)
     digest.combine(index)
     digest.combine(UInt64(type.rawValue) << 8 | UInt64(encodedFields.rawValue))
-    // By index and term an entry is known. What it carries may be told by another object once it is
-    // applied, of the same size.
+    // Index and term identify the entry. Digest only the size of a boxed payload, because an
+    // equivalent object of the same size may replace it once it is applied.
     if case .bytes(let bytes) = data {
       digest.combine(bytes: bytes)
     } else {
@@ -159,7 +158,7 @@ extension [Entry] {
 }
 
 extension Collection where Element == Entry {
-  /// How many of the first entries fit into `limit` encoded bytes; the first always does, or an
+  /// How many leading entries fit into `limit` encoded bytes. The first always counts; otherwise an
   /// entry larger than the limit would never be sent.
   func prefixCount(fitting limit: UInt64) -> Int {
     if limit == .max { return count }

@@ -1,13 +1,13 @@
 import Basics
 import PersistentCollections
 
-/// A run of consecutive entries, of which copies share what neither has written since.
+/// A sequence of consecutive entries. Copies share their unmodified storage.
 struct EntryLog: Sendable {
   private var entries: PersistentLog<Entry.Stored>
 
   init(firstIndex: UInt64) { entries = PersistentLog(startIndex: Int(firstIndex)) }
 
-  /// The index of the first entry kept, or of the next to come.
+  /// The index of the first entry, or of the next one if the log is empty.
   var firstIndex: UInt64 { UInt64(entries.startIndex) }
   /// The index the next entry gets.
   var endIndex: UInt64 { UInt64(entries.endIndex) }
@@ -22,7 +22,7 @@ struct EntryLog: Sendable {
     entries.append(Entry.Stored(entry))
   }
 
-  /// Puts other data into an entry, which must stand for the same.
+  /// Replaces an entry's data with an equivalent representation.
   mutating func replaceData(at index: UInt64, by data: Blob) { entries[Int(index)].data = data }
 
   /// Forgets the entries from `index` on.
@@ -31,7 +31,7 @@ struct EntryLog: Sendable {
   /// Forgets the entries before `index`.
   mutating func dropPrefix(to index: UInt64) { entries.dropPrefix(before: Int(index)) }
 
-  /// Takes over the storage of another member's log for the entries that are the same.
+  /// Saves memory by sharing the storage of identical entries with another member's log.
   mutating func share(with other: EntryLog) {
     entries.share(with: other.entries) { $0.isIdentical(to: $1) }
   }

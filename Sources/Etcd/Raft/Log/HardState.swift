@@ -1,10 +1,10 @@
 import Basics
 
-/// What a member must have on disk before it answers anyone (Raft thesis §3.8).
+/// The state that a member must have on disk before it sends a response (Raft thesis §3.8).
 @frozen
 public struct HardState: Hashable, Sendable {
   public var term: UInt64
-  /// Whom this member voted for in `term`; 0 is nobody.
+  /// The candidate that this member voted for in `term`; 0 if none.
   public var vote: UInt64
   public var commit: UInt64
 
@@ -30,10 +30,10 @@ public enum RaftRole: UInt8, Sendable, Hashable {
   case follower, candidate, leader, preCandidate
 }
 
-/// What needs no disk: who leads, and in which role this member is.
+/// The state that is not persisted: the leader and this member's role.
 @frozen
 public struct SoftState: Hashable, Sendable {
-  /// 0 is nobody.
+  /// 0 if there is no leader.
   public var leader: UInt64
   public var role: RaftRole
 
@@ -47,7 +47,7 @@ public struct SoftState: Hashable, Sendable {
 /// when it was asked for (Raft thesis §6.4).
 public struct ReadState: Sendable {
   public var index: UInt64
-  /// What the request carried, to tell requests apart.
+  /// The request's context, which identifies it.
   public var context: Blob
 }
 

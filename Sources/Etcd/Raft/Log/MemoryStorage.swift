@@ -1,9 +1,9 @@
 import Basics
 
-/// What a member has on stable storage: hard state, the latest snapshot, and the log after it.
+/// A member's stable storage: the hard state, the latest snapshot, and the log after it.
 ///
-/// A value: copying it shares everything. It is `RaftNode.storage`, and its owner writes to it what
-/// a `Ready` (or a `storageAppend` message) says once that is durable.
+/// It is a value type, and copies share their data. The owner of a `RaftNode` writes each `Ready`
+/// (or `storageAppend` message) to `RaftNode.storage` once it is durable.
 public struct MemoryStorage: Sendable {
   public private(set) var hardState = HardState()
   /// The snapshot that the log continues from, or a later one made by `createSnapshot`.
@@ -12,14 +12,14 @@ public struct MemoryStorage: Sendable {
   private var base: EntryID
   private var log: EntryLog
 
-  /// What to send to a follower that needs a snapshot, where that is not `snapshot`. Keep it fresh,
-  /// or put the state as it is now into the `snap` message before sending it (as etcd does): a
-  /// member that joined after the snapshot was made ignores one that does not know it.
+  /// The snapshot to send to followers instead of `snapshot`. Keep it up to date, or put the
+  /// current state into each `snap` message as etcd does: a member ignores a snapshot taken before
+  /// it joined.
   public var outgoingSnapshot: Snapshot?
-  /// False while no snapshot can be had; a leader then waits and asks again.
+  /// False while no snapshot is available. A leader then retries later.
   public var isSnapshotAvailable = true
 
-  /// Storage that begins after `snapshot`; with the empty one, a fresh member's.
+  /// Creates storage that begins after `snapshot`. The empty snapshot gives a new member's storage.
   public init(startingFrom snapshot: Snapshot = .empty) {
     self.snapshot = snapshot
     base = snapshot.id
@@ -40,20 +40,20 @@ public struct MemoryStorage: Sendable {
     log.count == 0 ? base : EntryID(term: log.term(at: lastIndex), index: lastIndex)
   }
 
-  /// The term of the entry at `index`; nil where that is compacted away or not yet there.
+  /// The term of the entry at `index`; nil if it is compacted or beyond the end of the log.
   public func term(at index: UInt64) -> UInt64? {
     if index == base.index { return base.term }
     guard index >= firstIndex, index <= lastIndex else { return nil }
     return log.term(at: index)
   }
 
-  /// The entry at `index`; nil where that is compacted away or not yet there.
+  /// The entry at `index`; nil if it is compacted or beyond the end of the log.
   public func entry(at index: UInt64) -> Entry? {
     index >= firstIndex && index <= lastIndex ? log[index] : nil
   }
 
-  /// Puts other data into an entry, if it is still there: data that stands for the same in less room,
-  /// and counts as many bytes.
+  /// Replaces an entry's data, if the entry still exists. The new data must be equivalent and
+  /// report the same size; it only takes less memory.
   public mutating func replaceData(at index: UInt64, by data: Blob) {
     guard index >= firstIndex, index <= lastIndex else { return }
     log.replaceData(at: index, by: data)
@@ -91,8 +91,8 @@ public struct MemoryStorage: Sendable {
     log.dropPrefix(to: index + 1)
   }
 
-  /// Notes that the applied state at `index` is saved as `data`; the log stays until `compact`.
-  /// Without `confState` the membership is that of the snapshot before.
+  /// Records `data` as the snapshot of the applied state at `index`. The log is kept until
+  /// `compact`. Without `confState`, the previous snapshot's membership is used.
   @discardableResult
   public mutating func createSnapshot(
     at index: UInt64, confState: ConfState?, data: Blob
@@ -114,11 +114,10 @@ public struct MemoryStorage: Sendable {
     log = EntryLog(firstIndex: snapshot.index + 1)
   }
 
-  /// Takes over the storage of another member's log for the entries that are the same: what this one
-  /// holds does not change.
+  /// Saves memory by sharing the storage of identical entries with another member's log.
   public mutating func share(with other: MemoryStorage) { log.share(with: other.log) }
 
-  /// Does what a `storageAppend` message asks for.
+  /// Writes the contents of a `storageAppend` message.
   public mutating func write(_ message: Message) throws(RaftError) {
     precondition(message.type == .storageAppend, "cannot write \(message.type)")
     if let state = message.hardState { setHardState(state) }

@@ -43,7 +43,7 @@ struct RaftLog: Sendable {
 
   func matches(_ id: EntryID) -> Bool { term(at: id.index) == id.term }
 
-  /// Whether a log that ends with `id` holds everything this one may have committed (§3.6.1).
+  /// Whether a log that ends with `id` is at least as up to date as this one (§3.6.1).
   func isUpToDate(_ id: EntryID) -> Bool {
     let own = lastID
     return id.term > own.term || id.term == own.term && id.index >= own.index
@@ -51,7 +51,7 @@ struct RaftLog: Sendable {
 
   // MARK: Growing
 
-  /// Appends entries that follow `previous`, if this log has that; answers the last index covered.
+  /// Appends entries after `previous`, if this log contains it. Returns the last index covered.
   mutating func append(
     _ entries: [Entry], after previous: EntryID, leaderCommit: UInt64
   ) throws(RaftError) -> UInt64? {
@@ -78,16 +78,16 @@ struct RaftLog: Sendable {
     unstable.append(entries)
   }
 
-  /// Appends entries of this member's own, as a leader.
+  /// Appends entries that this member created as leader.
   mutating func append(own entries: [Entry]) {
     guard let first = entries.first else { return }
     precondition(first.index > committed, "append \(first.index) at or before commit \(committed)")
     unstable.append(entries)
   }
 
-  /// The best guess at where this log and one that has `term` at `index` part: the last index not
-  /// above `index` whose term is at most `term`, and its term (0 when unknown). One round trip
-  /// then skips a whole term of mismatches.
+  /// Estimates where this log diverges from one that has `term` at `index`. Returns the last index
+  /// up to `index` whose term is at most `term`, and its term (0 if unknown). One round trip can
+  /// then skip a whole term of mismatches.
   func findConflict(byTerm term: UInt64, at index: UInt64) -> (index: UInt64, term: UInt64) {
     var index = index
     while index > 0 {
@@ -132,7 +132,8 @@ struct RaftLog: Sendable {
     isApplyingPaused = applyingSize >= maxApplyingSize
   }
 
-  /// Notes that entries up to `index` were handed out; pauses where the limit cut them short.
+  /// Records that entries up to `index` were handed out. Pauses applying if the size limit was
+  /// reached.
   mutating func acceptApplying(_ index: UInt64, size: UInt64, allowUnstable: Bool) {
     precondition(index <= committed, "applying \(index) beyond commit \(committed)")
     applying = index
@@ -147,7 +148,7 @@ struct RaftLog: Sendable {
   }
 
   func hasNextCommitted(allowUnstable: Bool) -> Bool {
-    // A snapshot to install comes first, or the order of the two would be in doubt.
+    // A pending snapshot must be installed before more entries are applied.
     !isApplyingPaused && unstable.snapshot == nil
       && applying < maxAppliableIndex(allowUnstable: allowUnstable)
   }
@@ -161,7 +162,7 @@ struct RaftLog: Sendable {
     return entries
   }
 
-  /// Whether a configuration change waits between applied and committed.
+  /// Whether a configuration change is committed but not yet applied.
   var hasUnappliedConfChange: Bool {
     var index = applied + 1
     while index <= committed {
@@ -176,7 +177,7 @@ struct RaftLog: Sendable {
 
   // MARK: Reading
 
-  /// The entries from `index` to the end that fit into `limit`; nil where they are compacted.
+  /// The entries from `index` on that fit into `limit`; nil if they are compacted.
   func entries(from index: UInt64, fitting limit: UInt64) -> [Entry]? {
     let end = lastIndex + 1
     return index >= end ? [] : slice(index..<end, fitting: limit)
@@ -203,7 +204,7 @@ struct RaftLog: Sendable {
     return entries
   }
 
-  /// What to send to a follower that is too far behind; nil while there is none.
+  /// The snapshot for a follower that is too far behind; nil if none is available.
   var snapshot: Snapshot? {
     if let snapshot = unstable.snapshot { return snapshot }
     guard storage.isSnapshotAvailable else { return nil }

@@ -1,9 +1,9 @@
 import Basics
 
-/// Who belongs to the group: the membership as it is stored with a snapshot and answered by
-/// `applyConfChange`. Ids are in ascending order.
+/// The group's membership, as stored in a snapshot and returned by `applyConfChange`. IDs are in
+/// ascending order.
 public struct ConfState: Hashable, Sendable {
-  /// The voters of the only, or in a joint configuration of the incoming, majority.
+  /// The voters. In a joint configuration, those of the incoming majority.
   public var voters: [UInt64]
   public var learners: [UInt64]
   /// The voters of the outgoing majority; empty unless the configuration is joint.
@@ -24,7 +24,7 @@ public struct ConfState: Hashable, Sendable {
     self.autoLeave = autoLeave
   }
 
-  /// The same with ids in ascending order, each once.
+  /// A copy with the IDs sorted and deduplicated.
   var normalized: ConfState {
     ConfState(
       voters: MajorityConfig(voters).ids, learners: MajorityConfig(learners).ids,
@@ -36,7 +36,8 @@ public struct ConfState: Hashable, Sendable {
     voters.isEmpty && learners.isEmpty && votersOutgoing.isEmpty && learnersNext.isEmpty
   }
 
-  /// Whether `id` takes part; one of `learnersNext` is always in `votersOutgoing` too.
+  /// Whether `id` is a member. `learnersNext` needs no check, because it is a subset of
+  /// `votersOutgoing`.
   public func contains(_ id: UInt64) -> Bool {
     voters.contains(id) || learners.contains(id) || votersOutgoing.contains(id)
   }
@@ -76,7 +77,7 @@ public struct Snapshot: Sendable {
     box = Box(index: index, term: term, confState: confState, data: data)
   }
 
-  /// The snapshot of a group that has not begun: index 0, nobody in it.
+  /// The snapshot of a new group: index 0 and no members.
   public static let empty = Snapshot(index: 0, term: 0, confState: ConfState())
 
   public var index: UInt64 { box.index }

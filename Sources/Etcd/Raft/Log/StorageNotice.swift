@@ -1,11 +1,11 @@
 import Basics
 
-/// That a member's entries and snapshot are on its own disk: what a `storageAppendResp` says, and
-/// in the synchronous mode `advance()`, which needs no message for it.
+/// Confirms that entries and a snapshot are on the member's disk. It comes from a
+/// `storageAppendResp`, or from `advance()` in synchronous mode.
 struct StableNotice: Sendable {
-  /// The term in which the write was asked for; 0 marks none.
+  /// The term in which the write was requested; 0 if none.
   let term: UInt64
-  /// The last of the entries; nil where there were none.
+  /// The last entry written; nil if there were none.
   let last: EntryID?
   let snapshot: Snapshot?
 }
@@ -18,18 +18,18 @@ extension StableNotice {
   }
 }
 
-/// That committed entries are applied: what a `storageApplyResp` says.
+/// Confirms that committed entries are applied: the content of a `storageApplyResp`.
 struct AppliedNotice: Sendable {
-  /// The last of them.
+  /// The index of the last applied entry.
   let index: UInt64
-  /// Their encoded bytes.
+  /// The encoded size of the entries in bytes.
   let size: UInt64
-  /// The bytes of their payloads.
+  /// The size of their payloads in bytes.
   let payload: UInt64
 }
 
 extension AppliedNotice {
-  /// Nil where nothing was applied.
+  /// Nil if nothing was applied.
   init?(_ message: Message) {
     guard let last = message.entries.last else { return nil }
     index = last.index

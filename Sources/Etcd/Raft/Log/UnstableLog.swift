@@ -51,8 +51,8 @@ struct UnstableLog: Sendable {
     if snapshot != nil { snapshotInProgress = true }
   }
 
-  /// Lets go of the entries up to `id`, which are on stable storage, unless another entry has taken
-  /// its place in the meantime.
+  /// Drops the entries up to `id`, which are now on stable storage. Does nothing if that entry has
+  /// since been overwritten.
   mutating func stable(to id: EntryID) {
     guard id.index >= offset, term(at: id.index) == id.term else { return }
     let count = Int(id.index + 1 - offset)
@@ -81,7 +81,7 @@ struct UnstableLog: Sendable {
     precondition(
       more[more.count - 1].index == first.index + UInt64(more.count) - 1,
       "gap after \(first.index)")
-    // Mostly nothing else waits: the array, which messages share, is taken over whole.
+    // Usually there are no other entries, so share the message's array instead of copying it.
     if entries.isEmpty { entries = more } else { entries += more }
   }
 
@@ -102,7 +102,7 @@ struct UnstableLog: Sendable {
   func slice(_ range: Range<UInt64>, fitting limit: UInt64) -> [Entry] {
     let part = entries[Int(range.lowerBound - offset)..<Int(range.upperBound - offset)]
     let count = part.prefixCount(fitting: limit)
-    // The whole tail is what a leader sends most: share the array instead of copying it.
+    // A leader usually sends the whole tail, so share the array instead of copying it.
     return count == entries.count ? entries : Array(part.prefix(count))
   }
 }

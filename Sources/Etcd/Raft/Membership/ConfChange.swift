@@ -18,22 +18,22 @@ public struct ConfChangeSingle: Hashable, Sendable {
 
 /// How a change of several members passes through joint consensus (Raft thesis §4.3).
 public enum ConfChangeTransition: UInt8, Sendable, Hashable {
-  /// Simple where one operation suffices, else joint and left by the leader itself.
+  /// Use a simple change for one operation. Otherwise use joint consensus and leave it
+  /// automatically.
   case auto
-  /// Joint, and left by the leader itself.
+  /// Use joint consensus and leave it automatically.
   case jointImplicit
-  /// Joint, and left by a second, empty proposal.
+  /// Use joint consensus and leave it with a second, empty proposal.
   case jointExplicit
 }
 
 /// A configuration change, either in the single-operation form etcd proposes or in the general one.
 public enum ConfChange: Sendable {
-  /// One operation, with the id etcd uses to find who waits for it.
+  /// One operation, with the request ID that etcd uses to find the waiting client.
   case v1(id: UInt64 = 0, ConfChangeSingle, context: Blob? = nil)
-  /// Any operations; none at all leaves a joint configuration.
+  /// Any number of operations. An empty list leaves a joint configuration.
   case v2([ConfChangeSingle], transition: ConfChangeTransition = .auto, context: Blob? = nil)
 
-  /// The order to leave a joint configuration.
   public static let leaveJoint = ConfChange.v2([])
 
   public var changes: [ConfChangeSingle] {
@@ -60,13 +60,13 @@ public enum ConfChange: Sendable {
   /// Whether it leaves a joint configuration.
   var leavesJoint: Bool { transition == .auto && changes.isEmpty }
 
-  /// Whether it enters a joint configuration.
+  /// Whether the change enters a joint configuration.
   ///
-  /// More changes could do without than those of a single operation, but it would depend on the
-  /// configuration they meet.
+  /// Some multi-operation changes would be safe without one, but that depends on the current
+  /// configuration.
   var entersJoint: Bool { transition != .auto || changes.count > 1 }
 
-  /// Whether the leader leaves the joint configuration it enters by itself.
+  /// Whether the leader leaves the joint configuration automatically.
   var leavesByItself: Bool { transition != .jointExplicit }
 }
 
@@ -87,7 +87,7 @@ extension ConfChange {
     return parts.joined(separator: " ")
   }
 
-  /// Reads `v1 l2 r3 u4`; nil where a word is not of that form.
+  /// Parses `v1 l2 r3 u4`; nil if a word is malformed.
   public static func changes(_ text: String) -> [ConfChangeSingle]? {
     var changes: [ConfChangeSingle] = []
     for word in text.split(whereSeparator: \.isWhitespace) {

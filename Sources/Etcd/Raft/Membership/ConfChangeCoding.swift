@@ -1,7 +1,7 @@
 import Basics
 
-// The protobuf encoding of configuration changes, as etcd's raftpb writes them: they lie in the log
-// as bytes, and count in those bytes against the size limits.
+// The protobuf encoding of configuration changes, matching etcd's raftpb. The log stores these
+// bytes, and they count towards its size limits.
 
 extension ConfChange {
   /// The entry that proposes this change.

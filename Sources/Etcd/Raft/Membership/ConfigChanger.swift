@@ -21,8 +21,8 @@ extension ConfChangeError: CustomStringConvertible {
   }
 }
 
-/// Computes the membership a change leads to, or refuses it; what it is called on keeps the old one
-/// when it throws.
+/// Computes the membership that results from a change. If it throws, the node keeps its old
+/// membership.
 struct ConfigChanger: Sendable {
   var membership: Membership
   var progress: ProgressMap
@@ -51,7 +51,8 @@ struct ConfigChanger: Sendable {
     autoLeave: Bool, _ changes: [ConfChangeSingle]
   ) throws(ConfChangeError) {
     if membership.voters.isJoint { throw .alreadyJoint }
-    // Nodes may be added to nothing, which is how a group begins, but not by a joint step.
+    // A simple change may add nodes to an empty configuration to bootstrap a group, but a joint
+    // change may not.
     if membership.voters.incoming.isEmpty { throw .zeroVoters }
     var changed = self
     changed.membership.voters.outgoing = membership.voters.incoming
@@ -61,7 +62,7 @@ struct ConfigChanger: Sendable {
     checkInvariants()
   }
 
-  /// The left half alone remains, and the staged learners become learners.
+  /// Drops the outgoing voters, and turns `learnersNext` into learners.
   mutating func leaveJoint() throws(ConfChangeError) {
     guard membership.voters.isJoint else { throw .notJoint }
     for id in membership.learnersNext.ids {
@@ -92,7 +93,8 @@ struct ConfigChanger: Sendable {
     checkInvariants()
   }
 
-  /// Builds the membership a snapshot or a restart states, through the same steps.
+  /// Rebuilds the membership in `state` by applying ordinary changes. Used for snapshots and
+  /// restarts.
   mutating func restore(_ state: ConfState) throws(ConfChangeError) {
     let incoming =
       state.votersOutgoing.map { ConfChangeSingle(.removeNode, $0) }
@@ -108,7 +110,7 @@ struct ConfigChanger: Sendable {
   }
 
   private mutating func carryOut(_ changes: [ConfChangeSingle]) throws(ConfChangeError) {
-    // etcd sets the id to 0 where it decided, after the entry was committed, not to do it.
+    // etcd sets the ID to 0 to cancel a change that is already committed.
     for change in changes where change.nodeID != 0 {
       switch change.type {
       case .addNode: makeVoter(change.nodeID)
@@ -136,7 +138,7 @@ struct ConfigChanger: Sendable {
     if known.isLearner { return }
     remove(id)
     progress[id] = known
-    // No one is voter and learner at once: while the outgoing half still counts it, it waits.
+    // A node cannot be both voter and learner, so an outgoing voter waits in `learnersNext`.
     if membership.voters.outgoing.contains(id) {
       membership.learnersNext.insert(id)
     } else {
@@ -154,10 +156,11 @@ struct ConfigChanger: Sendable {
   }
 
   private mutating func addProgress(_ id: UInt64, isLearner: Bool) {
-    // Probing begins at the end of the log; the first rejection tells where the newcomer's ends.
+    // Start probing at the end of the log. The first rejection reveals where the new member's log
+    // ends.
     var added = Progress(
       match: 0, next: max(lastIndex, 1), inflights: newInflights, isLearner: isLearner)
-    // Or CheckQuorum might depose the leader before the newcomer had a chance to answer.
+    // Otherwise CheckQuorum might depose the leader before the new member can respond.
     added.isRecentlyActive = true
     progress[id] = added
   }

@@ -1,11 +1,11 @@
 import Basics
 
-// Changes of membership take effect when they are applied, on each member for itself.
+// A membership change takes effect on each member when that member applies it.
 
 extension RaftNode {
-  /// Makes a committed change of membership effective, and answers the membership it leads to, which
-  /// belongs into the next snapshot. The owner calls this for each committed entry that is a change,
-  /// unless it decides, as every member must, not to carry it out.
+  /// Applies a committed membership change and returns the new membership, which belongs in the
+  /// next snapshot. The owner calls this for each committed change, unless it rejects the change.
+  /// All members must make the same decision.
   @discardableResult
   public mutating func applyConfChange(_ change: ConfChange) throws(RaftError) -> ConfState {
     var changer = ConfigChanger(tracker, lastIndex: log.lastIndex)
@@ -21,7 +21,7 @@ extension RaftNode {
     adopt(try changer(restoring: state, lastIndex: log.lastIndex))
   }
 
-  /// The change that leads from nobody to the membership `state`.
+  /// A changer that has built the membership `state` from an empty configuration.
   func changer(restoring state: ConfState, lastIndex: UInt64) throws(RaftError) -> ConfigChanger {
     let tracker = ProgressTracker(
       maxInflightMessages: config.maxInflightMessages, maxInflightBytes: config.maxInflightBytes)
@@ -55,7 +55,7 @@ extension RaftNode {
     if state.voters.isEmpty { return state }
 
     if maybeCommit() {
-      // A smaller majority may already have more.
+      // With a smaller quorum, more entries may now be committed.
       broadcastAppend()
     } else {
       // Newcomers need not wait for the next heartbeat.

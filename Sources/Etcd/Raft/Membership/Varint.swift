@@ -14,7 +14,7 @@ enum Varint {
     bytes.append(UInt8(rest))
   }
 
-  /// Reads one and moves `position` past it; nil where the bytes end or run on too long.
+  /// Reads a varint and advances `position`; nil if it is truncated or too long.
   static func read(_ bytes: [UInt8], at position: inout Int, end: Int) -> UInt64? {
     var value: UInt64 = 0
     var shift: UInt64 = 0

@@ -26,7 +26,7 @@ extension RaftNode {
       becomeLeader()
       broadcastAppend()
     case .lost:
-      // A pre-vote response may speak of a later term than this member's; its own term stays.
+      // A pre-vote response may carry a future term, so keep the current one.
       becomeFollower(term: term, leader: Message.nobody, reason: .electionLost)
     case .pending: break
     }
@@ -51,7 +51,7 @@ extension RaftNode {
     case .transferLeader, .readIndex:
       if leader != Message.nobody, leader != id { forward(message) }
     case .forgetLeader:
-      // With leases, the leader relies on not being forgotten.
+      // Lease-based reads are safe only if followers do not forget the leader.
       if config.readOnlyOption == .leaseBased || leader == Message.nobody { return }
       leader = Message.nobody
       note(.leaderChanged(to: Message.nobody))
@@ -73,7 +73,7 @@ extension RaftNode {
   private mutating func forward(_ message: Message) {
     var copy = message
     copy.to = leader
-    // What comes from another member may carry a term; as forwarded it gets this member's own.
+    // A message from another member may carry a term. Clear it, because `send` requires that.
     copy.term = 0
     send(copy)
   }
@@ -82,14 +82,15 @@ extension RaftNode {
 
   private mutating func receiveAppend(_ message: Message) throws(RaftError) {
     if message.index < log.committed {
-      // Old news: everything up to the commit index matches in any case.
+      // A stale append: the logs already match up to the commit index.
       return send(Message(.appResp, to: message.from, index: log.committed))
     }
     let previous = EntryID(term: message.logTerm, index: message.index)
     if let last = try log.append(message.entries, after: previous, leaderCommit: message.commit) {
       return send(Message(.appResp, to: message.from, index: last))
     }
-    // Tell where the logs may still agree: entries of later terms than the leader's cannot.
+    // Hint where the logs may still match. Entries with a later term than the leader's entry
+    // cannot.
     let hint = log.findConflict(
       byTerm: message.logTerm, at: min(message.index, log.lastIndex))
     send(
@@ -107,8 +108,8 @@ extension RaftNode {
         .appResp, to: message.from, index: restored ? log.lastIndex : log.committed))
   }
 
-  /// Replaces log and membership by a snapshot; false where it is old, not meant for this member,
-  /// or only repeats what its log already says.
+  /// Replaces the log and membership with a snapshot. Returns false if the snapshot is stale, does
+  /// not list this member, or is already covered by the log.
   private mutating func restore(_ snapshot: Snapshot) throws(RaftError) -> Bool {
     guard snapshot.index > log.committed else { return false }
     guard role == .follower else {

@@ -12,14 +12,14 @@ extension RaftNode {
     case .forgetLeader: return
     default: break
     }
-    // All others concern one member; of those that left nothing is needed.
+    // The remaining types concern one member. Ignore them if it has been removed.
     guard let peer = tracker.progress.position(of: message.from) else { return }
     switch message.type {
     case .appResp: try receiveAppendResponse(message, peer)
     case .heartbeatResp: receiveHeartbeatResponse(message, peer)
     case .snapStatus: receiveSnapshotStatus(failed: message.reject, peer)
     case .unreachable:
-      // Much may be lost: go back to asking where the follower's log ends.
+      // Messages may have been lost, so go back to probing.
       if tracker.progress[at: peer].state == .replicate {
         tracker.progress[at: peer].becomeProbe()
       }
@@ -60,8 +60,8 @@ extension RaftNode {
     return nil
   }
 
-  /// Appends entries in this term; false where they would exceed the limit on uncommitted ones. An
-  /// empty tail takes a proposal of any size, and entries without data are never refused.
+  /// Appends entries in this term. Returns false if they would exceed the limit on uncommitted
+  /// entries. The limit does not apply if nothing is uncommitted, or to entries without data.
   mutating func append(own entries: [Entry]) -> Bool {
     let payload = entries.payloadSize
     let limit = config.maxUncommittedEntriesSize
@@ -103,19 +103,19 @@ extension RaftNode {
       sendAppend(to: peer)
     }
     guard message.from != id else { return }
-    // The acknowledgement may have made room for several messages.
+    // The acknowledgement may have freed several in-flight slots.
     while maybeSendAppend(to: peer, evenIfEmpty: false) {}
     if message.from == leadTransferee, tracker.progress[at: peer].match == log.lastIndex {
       send(Message(.timeoutNow, to: message.from))
     }
   }
 
-  /// Moves a follower's sending on after it acknowledged `index`.
+  /// Updates a follower's replication state after it acknowledged `index`.
   private mutating func settle(_ peer: Int, acknowledged index: UInt64) {
     switch tracker.progress[at: peer].state {
     case .probe: tracker.progress[at: peer].becomeReplicate()
     case .snapshot:
-      // From here on the log suffices, whichever snapshot brought the follower so far.
+      // The follower can now catch up from the log, whichever snapshot it installed.
       if tracker.progress[at: peer].match + 1 >= log.firstIndex {
         tracker.progress[at: peer].becomeProbe()
         tracker.progress[at: peer].becomeReplicate()
@@ -141,7 +141,7 @@ extension RaftNode {
   private mutating func receiveHeartbeatResponse(_ message: Message, _ peer: Int) {
     tracker.progress[at: peer].isRecentlyActive = true
     tracker.progress[at: peer].isAppendPaused = false
-    // Also when the pipeline is full: an empty append finds out whether what was sent was lost.
+    // Send even if the in-flight window is full: an empty append detects lost messages.
     if tracker.progress[at: peer].match < log.lastIndex
       || tracker.progress[at: peer].state == .probe
     {
@@ -158,7 +158,7 @@ extension RaftNode {
     guard tracker.progress[at: peer].state == .snapshot else { return }
     if failed { tracker.progress[at: peer].pendingSnapshot = 0 }
     tracker.progress[at: peer].becomeProbe()
-    // After success wait for the follower's word, after failure for the next heartbeat.
+    // Wait for the follower's response after a success, or for the next heartbeat after a failure.
     tracker.progress[at: peer].isAppendPaused = true
   }
 

@@ -22,7 +22,7 @@ struct ReadOnlyQueue: Sendable {
     unconfirmed.append(Request(message: message, index: commit))
   }
 
-  /// What a heartbeat sent now confirms.
+  /// The context for the next heartbeat, which covers all queued reads.
   var heartbeatContext: MessageContext {
     unconfirmed.isEmpty ? .none : .readPosition(confirmedCount + UInt64(unconfirmed.count))
   }
@@ -36,7 +36,7 @@ struct ReadOnlyQueue: Sendable {
     }
   }
 
-  /// Takes out the reads that a majority's answers confirm.
+  /// Removes and returns the reads that a majority has confirmed.
   mutating func takeConfirmed(_ voters: JointConfig) -> [Request] {
     let confirmed = voters.committedIndex { id in acks.first { $0.id == id }?.position }
     guard confirmed > confirmedCount, confirmed != .max else { return [] }

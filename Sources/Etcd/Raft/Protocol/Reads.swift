@@ -4,13 +4,13 @@ import Basics
 
 extension RaftNode {
   mutating func receiveRead(_ request: Message) {
-    // Alone it need ask nobody.
+    // A single voter needs no confirmation.
     if tracker.isSingleton,
       tracker.membership.voters.contains(id) || config.removedLeaderAnswersReads
     {
       return answerRead(request, index: log.committed)
     }
-    // Before it has committed in its own term, a leader does not know all that is committed.
+    // A leader does not know the commit index until it has committed an entry in its own term.
     guard hasCommittedInTerm else { return pendingReads.append(request) }
     startRead(request)
   }
@@ -37,7 +37,7 @@ extension RaftNode {
     }
   }
 
-  /// Answers the member that asked, or this one's owner.
+  /// Sends the read index to the requesting member, or to the owner for a local request.
   mutating func answerRead(_ request: Message, index: UInt64) {
     if request.from == Message.nobody || request.from == id {
       guard let entry = request.entries.first else { return }

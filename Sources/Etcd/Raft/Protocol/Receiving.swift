@@ -26,11 +26,11 @@ extension RaftNode {
     }
   }
 
-  /// Takes over a higher term, or answers false where the message is to be ignored.
+  /// Adopts a message's higher term. Returns false if the message must be ignored.
   private mutating func enterTerm(of message: Message) -> Bool {
     let isVoteRequest = message.type == .vote || message.type == .preVote
     if isVoteRequest, message.context != .campaignTransfer, isInLease, !ignoresObjections(message) {
-      // Leader stickiness (Raft thesis §4.2.3): whoever was removed cannot disturb the rest.
+      // Leader stickiness (Raft thesis §4.2.3) keeps a removed member from disrupting the group.
       let remaining = config.electionTicks - electionElapsed
       note(
         .voteRejected(
@@ -38,7 +38,7 @@ extension RaftNode {
           reason: .leaderLease(leader: leader, remainingTicks: remaining)))
       return false
     }
-    // A pre-vote asks about a term nobody has entered yet, and a grant answers in it.
+    // A pre-vote and its grant carry a future term, so they do not change the current one.
     if message.type == .preVote || (message.type == .preVoteResp && !message.reject) {
       return true
     }
@@ -58,7 +58,7 @@ extension RaftNode {
     #endif
   }
 
-  /// Whether word from a leader is younger than an election timeout.
+  /// Whether this member has heard from a leader within the election timeout.
   private var isInLease: Bool {
     config.checkQuorum && leader != Message.nobody && electionElapsed < config.electionTicks
   }
@@ -66,12 +66,12 @@ extension RaftNode {
   private mutating func receiveOld(_ message: Message) throws(RaftError) {
     switch message.type {
     case .heartbeat, .app:
-      // A leader of an old term, which votes may not reach because of leases: an answer in the
-      // present term makes it step down, so that this member is not stuck beyond it.
+      // The sender leads an old term, and its lease may make it ignore this member's vote requests.
+      // A response with the current term makes it step down, so that this member can rejoin.
       if config.checkQuorum || config.preVote { send(Message(.appResp, to: message.from)) }
     case .preVote:
-      // Answered, or two members with long and short logs could deadlock while PreVote is
-      // being switched on in a group.
+      // Reject explicitly. Otherwise two members with logs of different length could deadlock while
+      // PreVote is being enabled in a group.
       note(.voteRejected(candidate: message.from, preVote: true, reason: .lowerTerm(message.term)))
       send(Message(.preVoteResp, to: message.from, term: term, reject: true))
     case .vote:
@@ -84,8 +84,8 @@ extension RaftNode {
   }
 
   mutating func receive(_ notice: StableNotice) throws(RaftError) {
-    // In an old term the entries may have been overwritten since, and that write may be under way:
-    // only the snapshot, being committed, is still good.
+    // If the notice is from an old term, a write in progress may be overwriting its entries, so
+    // ignore them. Its snapshot is committed, and so remains valid.
     if let last = notice.last, notice.term == 0 || notice.term >= term { log.stable(to: last) }
     if let snapshot = notice.snapshot { try didInstall(snapshot) }
   }
@@ -104,9 +104,11 @@ extension RaftNode {
       send(Message(response, to: request.from, term: term, reject: true))
       return
     }
-    // Learners vote too: one that is asked has been promoted and does not know it yet.
+    // Learners vote too: a learner that gets a vote request has been promoted but does not know it
+    // yet.
     note(.voteGranted(to: request.from, preVote: isPreVote))
-    // In the request's term: a pre-candidate ignores answers from before the term it asks about.
+    // Respond with the request's term, because a pre-candidate ignores responses from earlier
+    // terms.
     send(Message(response, to: request.from, term: request.term))
     if !isPreVote {
       electionElapsed = 0
@@ -114,7 +116,7 @@ extension RaftNode {
     }
   }
 
-  /// Why not to vote as asked; nil is none (Raft thesis §3.4 and §3.6.1).
+  /// The reason to reject the vote request; nil to grant it (Raft thesis §3.4 and §3.6.1).
   private func objection(
     to request: Message, _ candidate: EntryID
   ) -> RaftEvent.VoteRejection? {
@@ -134,7 +136,7 @@ extension RaftNode {
     guard tracker.membership.autoLeave, role == .leader, applied >= pendingConfIndex else {
       return
     }
-    // Refused while leadership is being transferred; asked again with each applied entry.
+    // This is dropped during a leadership transfer, and retried after each applied entry.
     receiveOwn(Message(.prop, entries: [.leaveJoint]))
   }
 

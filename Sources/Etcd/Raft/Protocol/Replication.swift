@@ -11,15 +11,16 @@ extension RaftNode {
 
   mutating func sendAppend(to peer: Int) { _ = maybeSendAppend(to: peer, evenIfEmpty: true) }
 
-  /// Sends the next entries to a follower, or a snapshot where they are gone; false when nothing
-  /// was sent. An append without entries still tells the commit index.
+  /// Sends the next entries to a follower, or a snapshot if they are compacted. Returns false if
+  /// nothing was sent. An empty append still carries the commit index.
   mutating func maybeSendAppend(to peer: Int, evenIfEmpty: Bool) -> Bool {
     if tracker.progress[at: peer].isPaused { return false }
     let next = tracker.progress[at: peer].next
     guard let previousTerm = log.term(at: next - 1) else { return maybeSendSnapshot(to: peer) }
 
     var entries: [Entry] = []
-    // Past a full pipeline only empty appends go, or messages that were all lost would stall it.
+    // If the in-flight window is full, send an empty append. Otherwise replication would stall if
+    // all in-flight messages were lost.
     if tracker.progress[at: peer].state != .replicate
       || !tracker.progress[at: peer].inflights.isFull
     {
@@ -40,7 +41,7 @@ extension RaftNode {
   }
 
   private mutating func maybeSendSnapshot(to peer: Int) -> Bool {
-    // A silent follower would only keep the network busy.
+    // Do not waste bandwidth on a snapshot for an unresponsive follower.
     guard tracker.progress[at: peer].isRecentlyActive, let snapshot = log.snapshot else {
       return false
     }
@@ -54,7 +55,7 @@ extension RaftNode {
   mutating func broadcastHeartbeat() {
     let context = readOnly.heartbeatContext
     for peer in 0..<tracker.progress.count where tracker.progress.ids[peer] != id {
-      // Never beyond what the follower has: it could not tell committed from conflicting.
+      // Cap the commit index at the follower's match index, because its later entries may conflict.
       let commit = min(tracker.progress[at: peer].match, log.committed)
       tracker.progress[at: peer].sent(commit: commit)
       send(
@@ -62,7 +63,8 @@ extension RaftNode {
     }
   }
 
-  /// Commits what a majority has, if its last entry is of this term (Raft thesis §3.6.2).
+  /// Commits up to the highest index stored on a majority, if that entry is from this term (Raft
+  /// thesis §3.6.2).
   mutating func maybeCommit() -> Bool {
     let index = tracker.committed
     #if PlantedBugs

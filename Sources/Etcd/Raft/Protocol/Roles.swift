@@ -1,6 +1,6 @@
 import Basics
 
-// The roles, and the clocks that drive a member from one to the next.
+// Role transitions, and the timers that trigger them.
 
 extension RaftNode {
   // MARK: Transitions
@@ -22,7 +22,7 @@ extension RaftNode {
     note(.becameCandidate(reason))
   }
 
-  /// Changes neither term nor vote: a pre-vote binds nobody.
+  /// A pre-vote changes neither the term nor the vote.
   mutating func becomePreCandidate(_ reason: RaftEvent.CampaignReason) {
     precondition(role != .leader, "a leader cannot campaign: term=\(term)")
     tracker.resetVotes()
@@ -40,8 +40,8 @@ extension RaftNode {
       tracker.progress[at: own].becomeReplicate()
       tracker.progress[at: own].isRecentlyActive = true
     }
-    // There may be an unapplied change somewhere in the log; waiting for all of it is safe, and
-    // cheaper than looking for it.
+    // The log may hold an unapplied configuration change. Waiting for the whole log to be applied
+    // is safe, and cheaper than searching it.
     pendingConfIndex = log.lastIndex
     note(.becameLeader)
     let accepted = append(own: [.empty])
@@ -71,7 +71,7 @@ extension RaftNode {
     readOnly = ReadOnlyQueue(option: config.readOnlyOption)
   }
 
-  /// Raft thesis §3.4: a random part keeps members from campaigning at once time after time.
+  /// Randomises the timeout to avoid repeated split votes (Raft thesis §3.4).
   private mutating func drawElectionTimeout() {
     randomizedElectionTimeout =
       config.electionTicks + prng.index(below: config.electionTicks)
@@ -99,7 +99,7 @@ extension RaftNode {
     if electionElapsed >= config.electionTicks {
       electionElapsed = 0
       if config.checkQuorum { checkQuorum() }
-      // A transfer that takes longer than an election is given up, and proposals are taken again.
+      // Abort a transfer that exceeds the election timeout, and accept proposals again.
       if role == .leader { abortTransfer() }
     }
     guard role == .leader, heartbeatElapsed >= config.heartbeatTicks else { return }
@@ -107,7 +107,7 @@ extension RaftNode {
     broadcastHeartbeat()
   }
 
-  /// Steps down unless a majority was heard from since the last time (Raft thesis §6.2).
+  /// Steps down unless a majority has responded since the last check (Raft thesis §6.2).
   mutating func checkQuorum() {
     if !tracker.isQuorumActive {
       becomeFollower(term: term, leader: Message.nobody, reason: .quorumLost)
@@ -125,12 +125,13 @@ extension RaftNode {
     return !tracker.progress[at: own].isLearner && !log.hasPendingSnapshot
   }
 
-  /// Begins an election, with the pre-vote first where that is configured. A transfer needs none:
-  /// the leader asked for it.
+  /// Starts an election, with a pre-vote first if that is enabled. A leadership transfer skips the
+  /// pre-vote.
   mutating func startCampaign(_ reason: RaftEvent.CampaignReason) {
     if role == .leader { return }
     guard isPromotable else { return note(.campaignRefused(.unpromotable)) }
-    // A voter that has not applied a change might count a majority that is none any more.
+    // With an unapplied configuration change, this member might count votes against an outdated
+    // quorum.
     guard !log.hasUnappliedConfChange else {
       return note(.campaignRefused(.unappliedConfChange))
     }
@@ -138,7 +139,7 @@ extension RaftNode {
       elect(reason)
     } else if config.preVote {
       becomePreCandidate(reason)
-      // Asks about the next term, without entering it.
+      // Request pre-votes for the next term without entering it.
       requestVotes(.preVote, response: .preVoteResp, term: term + 1, context: .none)
     } else {
       elect(reason)

@@ -1,8 +1,8 @@
 import Basics
 
-/// The append messages under way to one follower, limited in number and in bytes.
+/// The append messages in flight to one follower, limited in number and in bytes.
 ///
-/// The limit in bytes is soft: the message that crosses it is still let out.
+/// The byte limit is soft: the message that crosses it is still sent.
 public struct Inflights: Sendable {
   private struct Append: Sendable {
     /// The last index in the message.
@@ -11,7 +11,7 @@ public struct Inflights: Sendable {
   }
 
   private var appends: [Append] = []
-  /// Acknowledged ones at the head of `appends`.
+  /// The number of acknowledged messages at the start of `appends`.
   private var head = 0
   public private(set) var bytes: UInt64 = 0
   let maxCount: Int
@@ -48,7 +48,7 @@ public struct Inflights: Sendable {
     }
   }
 
-  /// Gives back the room of what is acknowledged.
+  /// Frees the capacity used by acknowledged messages.
   mutating func releaseCapacity() {
     appends = Array(appends[head...])
     head = 0

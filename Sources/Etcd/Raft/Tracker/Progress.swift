@@ -2,7 +2,7 @@ import Basics
 
 /// How a leader sends to one follower.
 public enum ProgressState: UInt8, Sendable, Hashable {
-  /// One append a heartbeat interval at most, until the follower says where its log ends.
+  /// At most one append per heartbeat interval, until the follower reports where its log ends.
   case probe
   /// Appends follow one another without waiting for answers.
   case replicate
@@ -19,9 +19,9 @@ public struct Progress: Sendable {
   /// The highest commit index sent.
   private var sentCommit: UInt64 = 0
   public private(set) var state = ProgressState.probe
-  /// The index of the snapshot under way, in `snapshot`.
+  /// In the `snapshot` state, the index of the snapshot in flight.
   public internal(set) var pendingSnapshot: UInt64 = 0
-  /// Whether anything was heard since the last CheckQuorum.
+  /// Whether the member has responded since the last CheckQuorum.
   public internal(set) var isRecentlyActive = false
   /// Set when no append may be sent until the follower answers something.
   var isAppendPaused = false
@@ -45,7 +45,7 @@ public struct Progress: Sendable {
   }
 
   mutating func becomeProbe() {
-    // A snapshot just sent is taken as received: probing goes on behind it.
+    // Assume that the pending snapshot arrived, and probe from the entry after it.
     let base = state == .snapshot ? max(match, pendingSnapshot) : match
     reset(to: .probe)
     next = base + 1
@@ -71,7 +71,8 @@ public struct Progress: Sendable {
         next += UInt64(entries)
         inflights.add(index: next - 1, bytes: bytes)
       }
-      // When full, a heartbeat's answer lets one empty append out, lest lost ones stall the rest.
+      // While the window is full, each heartbeat response allows one empty append, so that lost
+      // messages cannot stall replication.
       isAppendPaused = inflights.isFull
     case .probe:
       if entries > 0 { isAppendPaused = true }
@@ -82,10 +83,11 @@ public struct Progress: Sendable {
 
   mutating func sent(commit: UInt64) { sentCommit = commit }
 
-  /// Whether telling the follower of commit `index` would move its own.
+  /// Whether sending commit index `index` could advance the follower's commit index.
   func canBumpCommit(_ index: UInt64) -> Bool { index > sentCommit && sentCommit < next - 1 }
 
-  /// Notes that the follower has everything up to `index`; false for old news.
+  /// Records that the follower has all entries up to `index`. Returns false for a stale
+  /// acknowledgement.
   mutating func update(match index: UInt64) -> Bool {
     guard index > match else { return false }
     match = index
@@ -94,7 +96,8 @@ public struct Progress: Sendable {
     return true
   }
 
-  /// Steps back after the follower rejected an append behind `rejected`; false for old news.
+  /// Lowers `next` after the follower rejected the append that follows index `rejected`. Returns
+  /// false for a stale rejection.
   mutating func decrease(rejected: UInt64, hint: UInt64) -> Bool {
     if state == .replicate {
       guard rejected > match else { return false }

@@ -27,7 +27,8 @@ extension Membership: CustomStringConvertible {
   }
 }
 
-/// Every member's progress, by ascending id. Groups are a handful: a scan beats a table.
+/// Every member's progress, by ascending ID. Groups are small, so a linear scan is faster than
+/// hashing.
 struct ProgressMap: Sendable {
   private(set) var ids: [UInt64] = []
   private var values: [Progress] = []
@@ -69,7 +70,7 @@ struct ProgressMap: Sendable {
   }
 }
 
-/// Membership, progress and votes in one place: what quorum decisions are made from.
+/// The membership, progress and votes that quorum decisions are based on.
 struct ProgressTracker: Sendable {
   var membership = Membership()
   var progress = ProgressMap()
@@ -90,7 +91,7 @@ struct ProgressTracker: Sendable {
 
   /// The highest index that the voters' majority has.
   var committed: UInt64 {
-    // Mostly all are voters of one majority.
+    // Fast path: every member is a voter and the configuration is not joint.
     if !membership.voters.isJoint, membership.voters.incoming.ids == progress.ids {
       return progress.committed
     }

@@ -1,11 +1,10 @@
 import Basics
 
-/// How an election stands.
 public enum VoteResult: UInt8, Sendable, Hashable {
   case pending, lost, won
 }
 
-/// Voters of whom more than half decide.
+/// A set of voters that decides by majority.
 public struct MajorityConfig: Hashable, Sendable {
   /// In ascending order, each once.
   public private(set) var ids: [UInt64]
@@ -26,13 +25,13 @@ public struct MajorityConfig: Hashable, Sendable {
 
   mutating func remove(_ id: UInt64) { ids.removeAll { $0 == id } }
 
-  /// The highest index that a majority has acknowledged; without voters every index is, so that an
-  /// empty half of a joint configuration never holds the other back.
+  /// The highest index that a majority has acknowledged. With no voters it is the maximum index, so
+  /// that an empty half of a joint configuration never blocks the other.
   public func committedIndex(acked: (UInt64) -> UInt64?) -> UInt64 {
     quorumIndex(of: ids.count) { acked(ids[$0]) ?? 0 }
   }
 
-  /// How an election stands when `vote` tells each voter's answer, nil while there is none.
+  /// Tallies an election. `vote` returns each voter's vote, or nil if it has not voted.
   public func result(vote: (UInt64) -> Bool?) -> VoteResult {
     if ids.isEmpty { return .won }
     let quorum = ids.count / 2 + 1
@@ -95,9 +94,9 @@ extension JointConfig: CustomStringConvertible {
   }
 }
 
-/// The highest index that more than half of `count` voters have; `.max` where there is none of them.
+/// The highest index that more than half of `count` voters have; `.max` if there are no voters.
 ///
-/// Counting for each voter costs n² of a handful, and no allocation.
+/// The algorithm is O(n²), but n is small and it does not allocate.
 @inline(__always)
 func quorumIndex(of count: Int, match: (Int) -> UInt64) -> UInt64 {
   if count == 0 { return .max }

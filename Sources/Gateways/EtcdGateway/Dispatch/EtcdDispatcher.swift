@@ -16,13 +16,14 @@ public struct EtcdDispatcher: ClientGateway {
   private let mailbox: Mailbox
   private let gateway: EtcdListeners?
   private var connections: [Connection] = []
-  /// In the order they were opened: hash order must not reach the world.
+  /// Kept in the order they were opened, because hash order must not affect the simulation.
   private var streams: [(id: UInt64, stream: WatchStream)] = []
   private var runningMembers: [String]?
   private var lastNow: Tick = .zero
   private var lastResponseAt: Tick = .zero
 
-  /// The longest that one request drives a paused world. A member's own timeout is 7 s.
+  /// The maximum virtual time by which one request advances a paused world. A member's own timeout
+  /// is 7 s.
   static let responseTimeout: Span = .seconds(10)
 
   public init(_ gateway: EtcdListeners?, mailbox: Mailbox) {

@@ -1,7 +1,7 @@
 import GatewayCore
 import Synchronization
 
-/// What the network side asks of the main loop.
+/// A message from the network threads to the main loop.
 enum Post: Sendable {
   case call(UnaryCall)
   case openStream(UInt64, WatchStream)

@@ -35,7 +35,7 @@ struct WatchStream: Sendable {
   private(set) var client: UInt64?
   private var nextID: Int64 = 0
   private var active: [Int64: Watch] = [:]
-  /// By request number.
+  /// The watches being created, by request ID.
   private var creating: [UInt64: Watch] = [:]
   /// The IDs that were asked for and have not been cancelled.
   private var usedIDs: Set<Int64> = []

@@ -2,8 +2,8 @@ import Basics
 import Platform
 import MVCC
 
-// What came over the wire, in the store's own terms. Throws what a member refuses
-// before the request is looked at any further (api/v3rpc/key.go).
+// Converts protobuf requests to the store's types. Throws the errors of etcd's initial request
+// validation (api/v3rpc/key.go).
 
 extension Key {
   init(_ data: Data) { self.init(bytes: [UInt8](data)) }
@@ -69,8 +69,8 @@ extension Compare {
 }
 
 extension EtcdError {
-  /// A compare by something that etcd does not know: etcd takes it for one that holds, the gateway
-  /// for a mistake.
+  /// A compare with an unknown operator or target. etcd treats it as true, but the gateway rejects
+  /// it.
   static let invalidCompare = EtcdError(.invalidArgument, "etcdserver: invalid compare")
 }
 
@@ -78,7 +78,7 @@ extension TxnRequest {
   init(_ wire: WireTxnRequest) throws(EtcdError) { try self.init(wire, depth: 0) }
 
   private init(_ wire: WireTxnRequest, depth: Int) throws(EtcdError) {
-    // Deeper than the most operations a transaction may have: refused for their number anyway.
+    // Nesting deeper than the operation limit would exceed that limit anyway.
     guard depth <= Self.maximumOperations else { throw .tooManyOps }
     var compare: [Compare] = []
     compare.reserveCapacity(wire.compare.count)
@@ -99,7 +99,7 @@ extension TxnRequest {
       case .requestPut(let put): ops.append(.put(PutRequest(put)))
       case .requestDeleteRange(let delete): ops.append(.deleteRange(DeleteRangeRequest(delete)))
       case .requestTxn(let txn): ops.append(.txn(try TxnRequest(txn, depth: depth + 1)))
-      // An operation that is none: etcd's word for it.
+      // etcd returns this error for an empty operation.
       case nil: throw .keyNotFound
       }
     }

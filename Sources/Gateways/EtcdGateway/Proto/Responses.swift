@@ -4,11 +4,10 @@ import Etcd
 import Platform
 import MVCC
 
-// The store's answers, as they go over the wire.
+// Converts the store's responses to protobuf.
 
 extension WireResponseHeader {
-  /// - Parameter revision: the answer's own; nil where it has none, and the member's present one
-  ///   is told.
+  /// - Parameter revision: the response's revision; nil to use the member's current revision.
   init(_ header: EtcdHeader?, revision: Int64? = nil) {
     self.init()
     clusterID = header?.clusterID ?? 0
@@ -17,7 +16,7 @@ extension WireResponseHeader {
     raftTerm = header?.raftTerm ?? 0
   }
 
-  /// Inside of a transaction only the revision is told.
+  /// The header of a response inside a transaction has only the revision.
   init(revision: Int64) {
     self.init()
     self.revision = revision
@@ -123,7 +122,7 @@ extension WireWatchResponse {
       canceled = true
       cancelReason = error.message
     case .canceled(let id, let error, let compactRevision, let told):
-      // Of a compacted watch etcd tells neither the present revision nor a reason.
+      // For a compacted watch, etcd sends neither the current revision nor a reason.
       header = WireResponseHeader(told, revision: compactRevision == 0 ? nil : 0)
       watchID = id
       canceled = true
@@ -138,8 +137,8 @@ extension WireWatchResponse {
 }
 
 extension WireMember {
-  /// - Parameter urls: where clients from outside reach each member, by its name; a member
-  ///   without a listener keeps the address it has in the world.
+  /// - Parameter urls: each member's external client URL, by name. A member without a listener
+  ///   keeps its simulated address.
   init(_ member: ClusterMember, urls: [String: String]) {
     self.init()
     id = member.id

@@ -37,7 +37,7 @@ struct Caller: Sendable {
 }
 
 extension EtcdError {
-  /// The status of a cancelled call. A client is still there to read it only after a deadline.
+  /// The status of a cancelled call. A client sees it only if its deadline caused the cancellation.
   static let callExpired: EtcdError = EtcdError(.deadlineExceeded, "context deadline exceeded")
 }
 

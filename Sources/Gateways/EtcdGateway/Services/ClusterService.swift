@@ -24,7 +24,7 @@ struct ClusterService: RegistrableRPCService {
     return members.map { WireMember($0, urls: urls) }
   }
 
-  /// The headers of this service tell no revision.
+  /// This service's response headers have no revision.
   private func header(_ answer: Answer) -> WireResponseHeader {
     WireResponseHeader(answer.header, revision: 0)
   }
@@ -35,14 +35,14 @@ struct ClusterService: RegistrableRPCService {
     guard !request.peerUrls.isEmpty, request.peerUrls.allSatisfy(\.isPeerURL) else {
       throw EtcdError.memberBadURLs
     }
-    // ID 0: the member makes one, of the addresses and the time.
+    // With ID 0, the server derives one from the peer URLs and the time.
     let member = ClusterMember(
       id: 0, peerURLs: request.peerUrls, isLearner: request.isLearner)
     let answer = try await caller.ask(.memberAdd(member), metadata)
     let after = try members(answer)
     var response = WireMemberAddResponse()
     response.header = header(answer)
-    // Two members never have an address in common.
+    // Peer URLs are unique, so they identify the new member.
     if let added = after.first(where: { $0.peerURLs == request.peerUrls }) {
       response.member = WireMember(added, urls: [:])
     }
@@ -99,7 +99,7 @@ extension EtcdError {
 }
 
 extension String {
-  /// What etcd takes for an address of a peer: scheme, host and port, and no path.
+  /// Whether etcd accepts this as a peer URL: a scheme, host and port, and no path.
   fileprivate var isPeerURL: Bool {
     guard let colon = firstRange(of: "://") else { return false }
     let scheme = self[..<colon.lowerBound]

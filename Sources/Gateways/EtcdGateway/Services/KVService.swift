@@ -2,7 +2,7 @@ import Etcd
 import GRPCCore
 import MVCC
 
-/// `etcdserverpb.KV`: keys read and written.
+/// `etcdserverpb.KV`: reads and writes keys.
 struct KVService: RegistrableRPCService {
   let caller: Caller
 
@@ -52,7 +52,8 @@ struct KVService: RegistrableRPCService {
       response, header: WireResponseHeader(answer.header, revision: response.revision))
   }
 
-  // Asked for physically, etcd waits until the keys are gone; here they always are.
+  // With `physical`, etcd waits until the old revisions are removed. Here they are always removed
+  // at once.
   @Sendable private func compact(
     _ request: WireCompactionRequest, _ metadata: Metadata
   ) async throws -> WireCompactionResponse {

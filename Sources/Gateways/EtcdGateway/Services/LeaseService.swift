@@ -2,7 +2,7 @@ import Platform
 import GRPCCore
 import MVCC
 
-/// `etcdserverpb.Lease`: leases granted, kept alive, looked at and revoked.
+/// `etcdserverpb.Lease`: grants, renews, inspects and revokes leases.
 struct LeaseService: RegistrableRPCService {
   let caller: Caller
 
@@ -40,7 +40,7 @@ struct LeaseService: RegistrableRPCService {
     return response
   }
 
-  /// One after the other, as etcd answers them; a lease that is not there has 0 s to live.
+  /// Answers requests one at a time, as etcd does. A missing lease gets a TTL of 0.
   @Sendable private func keepAlive(
     _ request: StreamingServerRequest<WireLeaseKeepAliveRequest>,
     _ writer: RPCWriter<WireLeaseKeepAliveResponse>

@@ -2,7 +2,7 @@ import Etcd
 import GRPCCore
 import MVCC
 
-/// `etcdserverpb.Maintenance`: looking after a member. `Downgrade` is not offered.
+/// `etcdserverpb.Maintenance`, except for `Downgrade`.
 struct MaintenanceService: RegistrableRPCService {
   let caller: Caller
 
@@ -25,7 +25,7 @@ struct MaintenanceService: RegistrableRPCService {
     case (.deactivate, let kind?):
       question = .alarmDeactivate(Alarm(memberID: request.memberID, kind: kind))
     case (.activate, nil), (.deactivate, nil), (.UNRECOGNIZED, _):
-      // No alarm is neither raised nor disarmed.
+      // Activating or deactivating the alarm type NONE does nothing.
       return WireAlarmResponse()
     }
     let answer = try await caller.ask(question, metadata)
@@ -54,7 +54,7 @@ struct MaintenanceService: RegistrableRPCService {
     response.errors = status.errors
     response.dbSizeInUse = Int64(status.dbSizeInUse)
     response.isLearner = status.isLearner
-    // The storage's version is the cluster's: major and minor, and no patch.
+    // The storage version is the cluster's major and minor version, without the patch level.
     response.storageVersion =
       status.version.split(separator: ".").prefix(2).joined(separator: ".") + ".0"
     response.dbSizeQuota = Int64(status.dbSizeQuota)
@@ -102,7 +102,8 @@ extension WireAlarmMember {
   }
 }
 
-/// `etcdserverpb.Auth`, of which only the question whether it is on has an answer: it is off.
+/// `etcdserverpb.Auth`. Only `AuthStatus` is implemented, and it reports that authentication is
+/// off.
 struct AuthService: RegistrableRPCService {
   let caller: Caller
 
@@ -116,7 +117,7 @@ struct AuthService: RegistrableRPCService {
     let answer = try await caller.ask(.memberList(linearizable: false), metadata)
     var response = WireAuthStatusResponse()
     response.header = WireResponseHeader(answer.header)
-    // As of a cluster in which nobody has ever turned it on.
+    // The value for a cluster that has never enabled authentication.
     response.authRevision = 1
     return response
   }

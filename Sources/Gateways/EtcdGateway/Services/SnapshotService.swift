@@ -12,7 +12,7 @@ struct SnapshotService: RegistrableRPCService {
     router.streaming(ServiceName.maintenance, "Snapshot", snapshot)
   }
 
-  /// A hash over everything the backend holds, as `etcdutl snapshot status` tells it.
+  /// Returns the hash of the whole backend, as `etcdutl snapshot status` reports it.
   @Sendable private func hash(
     _: WireHashRequest, _ metadata: Metadata
   ) async throws -> WireHashResponse {
@@ -28,12 +28,12 @@ struct SnapshotService: RegistrableRPCService {
     return response
   }
 
-  /// Pieces of this size, as etcd sends them.
+  /// The chunk size that etcd uses.
   private static let pieceBytes = 32 * 1024
-  /// The database's hash, which comes last and by itself.
+  /// The size of the database's hash, which is sent last in a separate chunk.
   private static let hashBytes = 32
 
-  /// The file that `etcdctl snapshot save` writes, in pieces. No piece has a header.
+  /// Streams the file that `etcdctl snapshot save` writes. The chunks have no response header.
   @Sendable private func snapshot(
     _ request: StreamingServerRequest<WireSnapshotRequest>,
     _ writer: RPCWriter<WireSnapshotResponse>
@@ -41,7 +41,7 @@ struct SnapshotService: RegistrableRPCService {
     for try await _ in request.messages {
       let answer = try await caller.ask(.snapshot, request.metadata)
       guard case .snapshot(let state) = answer.response else { throw caller.unexpected(answer) }
-      // Written here, on a thread of the network: the world goes on meanwhile.
+      // Encode on a network thread, so that the simulation keeps running.
       let file = BackendFile.snapshot(of: state)
       let database = file.count - Self.hashBytes
       var sent = 0

@@ -19,7 +19,7 @@ public struct APIDispatcher: ClientGateway {
     let call: Call
     let due: Tick
     var response: APIResponse?
-    /// It waits for an etcd election, which is worth advancing a paused world for.
+    /// Whether the read is waiting for an etcd election. A paused world advances for such a read.
     var needsTime: Bool = false
   }
 

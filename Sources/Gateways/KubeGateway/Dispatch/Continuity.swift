@@ -1,7 +1,7 @@
 import Basics
 import Engine
 
-/// Notices when the world stops being the future of the one that clients have seen.
+/// Detects when the current world no longer follows from the state that clients have seen.
 struct Continuity: Sendable {
   private var now: Tick = .zero
   private var events: UInt64 = 0

@@ -3,11 +3,11 @@ import KubeAPI
 import NIOCore
 import Synchronization
 
-/// A question to the main loop, and the way back for its replies.
+/// A request to the main loop, with the stream that carries its replies.
 final class Exchange: Sendable {
   enum Question: Sendable {
     case request(APIRequest)
-    /// Would this request be refused as the client's fault?
+    /// Asks whether this request would be rejected with a client error.
     case precheck(APIRequest)
     /// May the caller use this non-resource URL?
     case access(verb: String, path: String)

@@ -15,7 +15,8 @@ extension RequestHandler {
   func exec(
     _ call: RESTCall, for caller: Caller, _ request: Request, _ writer: consuming ResponseWriter
   ) async throws {
-    // This comes first: after a refusal kubectl tries SPDY, and prints only the second error.
+    // Check this first, because after a refusal kubectl retries with SPDY and prints only the
+    // second error.
     if let refusal: APIStatus = try await precheck(call.request, for: caller) {
       return try await send(RESTResponse(refusal), to: request, writer)
     }
@@ -81,7 +82,7 @@ private final class ExecSocket: ChannelInboundHandler {
   typealias InboundIn = WebSocketFrame
   typealias OutboundOut = WebSocketFrame
 
-  /// Nil if it is too large.
+  /// The collected standard input; nil if it is too large.
   private let input: EventLoopPromise<String?>
   private var bytes: [UInt8] = []
 

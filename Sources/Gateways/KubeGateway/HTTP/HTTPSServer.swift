@@ -6,7 +6,7 @@ import NIOCore
 import NIOPosix
 import NIOSSL
 
-/// What a client may take before it is disconnected.
+/// The limits beyond which a client is disconnected.
 public struct ConnectionLimits: Sendable {
   /// Per port.
   var connections: Int = 4_096
