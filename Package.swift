@@ -26,11 +26,13 @@ let engine: Set<String> = core.union([
   "Linearizability",
 ])
 
-/// `Sources/run` and `Tests/run` make debug builds in which some targets are optimised.
+/// A debug build optimises only some targets, because the optimiser takes six times as long as the
+/// rest of the compiler. Compiling a module as a whole is faster from clean, but not after an edit.
 func optimisation(of name: String) -> [SwiftSetting] {
   let variant = environment["ORRERY_BUILD"]
-  let optimised = variant == "tests" ? engine : core
-  let flags = optimised.contains(name) ? ["-O", "-whole-module-optimization", "-num-threads", "2"] : []
+  let isOptimised = (variant == "tests" ? engine : core).contains(name)
+  guard isOptimised || variant != nil else { return [] }
+  let flags = [isOptimised ? "-O" : "-Onone", "-whole-module-optimization", "-num-threads", "2"]
   return [.unsafeFlags(flags, .when(configuration: .debug))]
 }
 
