@@ -1,4 +1,4 @@
-/// What a user's watch has received since it was last read.
+/// The events that a user's watch has received since it was last read.
 public struct WatchEvents: Sendable {
   /// A watch with more unread events than this has been abandoned, and ends.
   private static let capacity: Int = 10_000

@@ -40,7 +40,7 @@ extension RESTCall {
     request = .log(of: request.key, options)
   }
 
-  /// The binary WebSocket messages that answer an exec.
+  /// The binary WebSocket messages of an exec response.
   public func execFrames(_ response: APIResponse) -> [[UInt8]] {
     func frames(_ channel: Channel, _ bytes: [UInt8]) -> [[UInt8]] {
       bytes.isEmpty ? [] : [[channel.rawValue] + bytes]

@@ -1,13 +1,14 @@
 import KubeAPI
 
-/// A request for a resource, and how its answer is to be encoded.
+/// A request for a resource, and the encoding of its response.
 public struct RESTCall: Sendable {
-  /// The real limit on a JSON patch's operations. Merging takes quadratic time, so it is held to it too.
+  /// Kubernetes' limit on JSON patch operations. It also applies to merge patches here, because
+  /// merging takes quadratic time.
   private static let patchWidthLimit: Int = 10_000
 
-  /// It has no identity yet.
+  /// The request, without a user yet.
   public var request: APIRequest
-  /// When the client wants a watch to end.
+  /// The client's timeout for a watch.
   public private(set) var timeoutSeconds: Int?
   /// `pods/log`: the client wants lines as they are written.
   public internal(set) var followsLog: Bool = false
@@ -15,9 +16,9 @@ public struct RESTCall: Sendable {
   public internal(set) var sendsInput: Bool = false
 
   var representation: Representation = Representation()
-  /// About the body, from decoding it.
+  /// Warnings from decoding the body.
   private(set) var warnings: [String] = []
-  /// The `spec` of a TokenRequest, which the answer repeats.
+  /// The `spec` of a TokenRequest, which the response repeats.
   private(set) var tokenSpec: JSONValue = .null
 
   init(_ http: RESTRequest, _ path: ResourcePath, _ url: RequestURL) throws(APIStatus) {

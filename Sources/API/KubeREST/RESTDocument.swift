@@ -6,10 +6,10 @@ public struct RESTDocument: Sendable {
   let accepted: [MediaType]
   let discovery: Discovery
 
-  /// What RBAC authorizes.
+  /// The path that RBAC authorizes.
   public var path: String { "/" + url.segments.joined(separator: "/") }
 
-  /// Whether the answer depends on the API server reaching etcd.
+  /// Whether the response depends on the API server reaching etcd.
   public var needsEtcd: Bool { HealthChecks(url)?.needsEtcd ?? false }
 
   public func response(isEtcdHealthy: Bool) -> RESTResponse {

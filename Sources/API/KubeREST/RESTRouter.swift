@@ -1,6 +1,7 @@
 import KubeAPI
 
-/// What an HTTP request asks for. The caller authenticates it before acting on any of these.
+/// The result of routing an HTTP request. The caller must authenticate the request before acting on
+/// it.
 public enum RESTRoute: Sendable {
   /// The request is malformed, or names nothing that is served.
   case refusal(RESTResponse)

@@ -1,19 +1,19 @@
 import Basics
 import KubeAPI
 
-/// What an API server does differently for each kind. A strategy depends on the object alone;
-/// whatever needs the cluster belongs in admission.
+/// The kind-specific behavior of an API server. A strategy depends only on the object; logic that
+/// needs cluster state belongs in admission.
 public protocol RESTStrategy: Sendable {
   /// The object with its defaults; the same instance if none is missing.
   func defaulted(_ object: APIObject) -> APIObject
   /// Resets the fields that a client may not set on a new object.
   func prepareForCreate(_ object: APIObject, now: Timestamp) -> APIObject
-  /// Keeps the fields of `old` that this update may not change, and counts the generation.
+  /// Keeps the fields of `old` that this update may not change, and updates the generation.
   func prepareForUpdate(_ object: APIObject, old: APIObject, subresource: APIRequest.Subresource?)
     -> APIObject
-  /// What is wrong with a defaulted object. `old` is nil for a new one.
+  /// Validates a defaulted object. `old` is nil for a create.
   func validate(_ object: APIObject, old: APIObject?) -> [APIStatus.Cause]
-  /// What the client is told about a valid object.
+  /// The warnings to return for a valid object.
   func warnings(_ object: APIObject, old: APIObject?) -> [String]
   /// The object with another replica count; nil if the kind cannot be scaled.
   func scaled(_ object: APIObject, to replicas: Int32) -> APIObject?
@@ -26,7 +26,7 @@ extension ResourceKind {
     isCustom ? CustomResourceStrategy() : Self.strategies[self]
   }
 
-  /// A built-in kind that is not listed here is handled by its data alone.
+  /// Built-in kinds that are not listed here use only the rules in `resources.json`.
   private static let strategies: KindTable<any RESTStrategy> = {
     var table: KindTable<any RESTStrategy> = KindTable(repeating: StoredStrategy())
     table[.namespace] = NamespaceStrategy()

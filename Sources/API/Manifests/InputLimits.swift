@@ -7,7 +7,7 @@ public struct InputLimits: Sendable {
   static let replicas: Int64 = 150_000
   static let depth: Int = 100
   static let values: Int = 2_000_000
-  /// How many values all aliases together may stand for.
+  /// The maximum number of values that all aliases together may expand to.
   static let aliasedValues: Int = 200_000
 
   static let tooDeep: String = "nested deeper than the limit of \(depth) levels"
@@ -19,7 +19,7 @@ public struct InputLimits: Sendable {
   private var valuesLeft: Int = InputLimits.values
   private var bytesLeft: Int = InputLimits.bytes
 
-  /// A full allowance, which the documents of one file share.
+  /// Starts with the full limits, which all documents of one file share.
   public init() {}
 
   /// Refuses a workload whose pods would exhaust the memory.

@@ -2,7 +2,7 @@ import KubeAPI
 
 /// JSON objects that follow one another, as `jq` and `kubectl -o json` print them.
 public enum JSONStream {
-  /// The first syntax error, with its place in the whole text; nil if every value is valid.
+  /// The first syntax error, with its position in the whole text; nil if every value is valid.
   public static func error(in bytes: [UInt8]) -> JSONSyntaxError? {
     for part in parts(of: bytes) {
       do throws(JSONSyntaxError) { _ = try JSONParser.parse(Array(part)) } catch {

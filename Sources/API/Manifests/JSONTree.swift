@@ -1,20 +1,21 @@
 import KubeAPI
 
-/// Makes the tree of a text that is JSON. To YAML, which has no pairs of surrogates and no long keys,
-/// some of these would be faulty.
+/// Builds a `YAMLTree` from JSON text. A YAML parser would reject some valid JSON, such as
+/// surrogate pairs and long keys.
 struct JSONTree {
   private let bytes: [UInt8]
   private let file: String
   private let repeated: YAMLTree.RepeatedKeys
-  /// Where keys and values begin, in the order in which they are asked for.
+  /// The start offsets of keys and values, in the order in which they are used.
   private let starts: [Int]
   private var next = 0
   private var values: Int = 0
-  /// The last place that was counted to.
+  /// The last offset that was converted to a line and column.
   private var offset = 0
   private var place = (line: 1, column: 1)
 
-  /// One tree for each JSON object in the text; nil if it is not JSON, as YAML in braces is not.
+  /// One tree for each JSON object in the text; nil if the text is not JSON, such as flow-style
+  /// YAML.
   static func read(
     _ bytes: [UInt8], file: String, _ repeated: YAMLTree.RepeatedKeys
   ) throws(ManifestProblem) -> [YAMLTree]? {
@@ -76,7 +77,7 @@ struct JSONTree {
       var items: [YAMLTree] = []
       for value in values { items.append(try tree(value, depth: depth + 1)) }
       return YAMLTree(place: start, json: .array(items.map(\.json)), items: items)
-    // A number that is whole is one, however it is written.
+    // A whole number becomes an integer, however it is written.
     case .number(let text): return YAMLTree(place: start, json: YAMLScalar.resolve(text))
     default: return YAMLTree(place: start, json: value)
     }

@@ -81,7 +81,7 @@ public enum ManifestImport {
     fields["status"] = nil
     switch fields["kind"]?.stringValue {
     case "Job" where fields[path: "spec.manualSelector"] != .bool(true):
-      // The generated selector and labels hold the UID that it had in the other cluster.
+      // The generated selector and labels contain the Job's UID from the other cluster.
       remove(["selector"], from: "spec")
       for path in ["metadata.labels", "spec.template.metadata.labels"] {
         guard var labels: JSONObject = fields[path: path]?.objectValue else { continue }

@@ -18,7 +18,7 @@ extension ManifestReader {
     for file in files { found += try trees(try bytes(path: file), file: file).map { ($0, file) } }
     var documents: [ManifestDocument] = []
     var registry: ResourceRegistry = registry
-    // Definitions come first, whichever file their objects are in.
+    // Read CustomResourceDefinitions first, so that any file can use their kinds.
     for isDefinition in [true, false] {
       for (tree, file) in found
       where (tree.json.string("kind") == ResourceKind.customResourceDefinition.kind) == isDefinition

@@ -7,13 +7,13 @@ public struct ManifestDocument: Sendable {
   public var location: SourceLocation
   /// The object as written, for `kubectl apply`'s last-applied annotation.
   public var json: JSONValue
-  /// The places of its fields.
+  /// The source positions of its fields.
   public var tree: YAMLTree
   /// Set if its kind is unknown. `object` is then an empty placeholder.
   public var refusal: ManifestProblem?
 }
 
-/// One object of a file as it was written: of a known kind, whatever else is wrong with it.
+/// An object from a file, as written. Its kind is known, but it has not been validated.
 public struct WrittenObject: Sendable {
   public var kind: ResourceKind
   public var json: JSONValue
@@ -25,20 +25,20 @@ public struct WrittenObject: Sendable {
     self.file = file
   }
 
-  /// Empty where there is none.
+  /// Empty if there is none.
   public var name: String { json["metadata"]?["name"]?.stringValue ?? "" }
-  /// As written; empty where the object names none.
+  /// The namespace in the manifest; empty if there is none.
   public var namespace: String { json["metadata"]?["namespace"]?.stringValue ?? "" }
 }
 
-/// Reads manifests: YAML or JSON, one or more documents, `kind: List` taken apart.
+/// Reads YAML or JSON manifests with one or more documents, and expands `kind: List`.
 public enum ManifestReader {
   public static func read(text: String, file: String) throws(ManifestProblem) -> [ManifestDocument]
   {
     try read(bytes: Array(text.utf8), file: file)
   }
 
-  /// The objects in `bytes`; `file` is what errors call them.
+  /// The objects in `bytes`. `file` is the name used in errors.
   ///
   /// - Parameter keepsUnknown: an unknown kind gives a document with a `refusal`, not an error.
   public static func read(
@@ -54,8 +54,8 @@ public enum ManifestReader {
     return documents
   }
 
-  /// The objects of a document as they were written, for who has the server judge them, and beside
-  /// them what names no kind that is known.
+  /// A document's objects as written, for callers that leave validation to the server, and the
+  /// errors for objects of unknown kinds.
   public static func written(
     in tree: YAMLTree, file: String, registry: ResourceRegistry = ResourceRegistry()
   ) -> (objects: [WrittenObject], unknown: [ManifestProblem]) {
@@ -78,7 +78,7 @@ public enum ManifestReader {
     return (written, unknown)
   }
 
-  /// Hands out the objects of a file, in their order.
+  /// Calls `take` for each object of a file, in order.
   private static func read(
     _ bytes: [UInt8], _ file: String, take: (YAMLTree) throws(ManifestProblem) -> Void
   ) throws(ManifestProblem) {
@@ -218,7 +218,7 @@ public enum ManifestReader {
       return found
     }
     if problem.kind == .unknownKind {
-      // The API's words repeat the whole document: name what is missing instead.
+      // The API's message repeats the whole document, so name the missing field instead.
       let missing = kind.isEmpty ? "Kind" : "apiVersion"
       return ManifestProblem(location, "Object '\(missing)' is missing", decoding: problem)
     }

@@ -1,4 +1,4 @@
-/// The fields of one mapping while it is read, each key once.
+/// Collects the fields of one mapping, keeping each key once.
 struct MappingFields {
   private var entries: [(field: YAMLTree.Field, isMerged: Bool)] = []
   private var places: [String: Int] = [:]
@@ -12,7 +12,8 @@ struct MappingFields {
       .map { entries[$0].field }
   }
 
-  /// Takes one of the mapping's own fields; false if it repeats a key and that is refused.
+  /// Adds one of the mapping's own fields. Returns false for a duplicate key if duplicates are
+  /// rejected.
   mutating func take(_ field: YAMLTree.Field, _ repeated: YAMLTree.RepeatedKeys) -> Bool {
     guard let place: Int = places[field.key], !entries[place].isMerged else {
       add(field, isMerged: false)
@@ -23,7 +24,8 @@ struct MappingFields {
     return true
   }
 
-  /// Takes a merged field. It replaces an earlier merged one, and an own one if `overrides`.
+  /// Adds a field from a merge key. It replaces an earlier merged field, and also one of the
+  /// mapping's own if `overrides` is set.
   mutating func merge(_ field: YAMLTree.Field, overrides: Bool) {
     guard let place: Int = places[field.key] else { return add(field, isMerged: true) }
     if overrides || entries[place].isMerged { entries[place].field = field }

@@ -1,12 +1,12 @@
 import KubeAPI
 
-/// A place in a file that a person wrote.
+/// A position in an input file.
 public struct SourceLocation: Sendable, Hashable, CustomStringConvertible {
   /// The path as it was given; `-` for standard input.
   public var file: String
-  /// From 1; 0 where the problem is with the file as a whole.
+  /// Counted from 1; 0 if the problem concerns the whole file.
   public var line: Int
-  /// From 1, in characters (Unicode scalars); 0 where it is not known.
+  /// Counted from 1, in Unicode scalars; 0 if unknown.
   public var column: Int
 
   public init(file: String, line: Int = 0, column: Int = 0) {
@@ -22,9 +22,9 @@ public struct SourceLocation: Sendable, Hashable, CustomStringConvertible {
   }
 }
 
-/// Why a file cannot be used: one clear line.
+/// A one-line error about an input file.
 public struct ManifestProblem: Error, Sendable, Equatable, CustomStringConvertible {
-  /// What those who go on in spite of some problems ask for.
+  /// Lets callers recognize the errors that they tolerate.
   public enum Kind: Sendable, Equatable {
     /// There is no such file.
     case missingFile
@@ -34,17 +34,17 @@ public struct ManifestProblem: Error, Sendable, Equatable, CustomStringConvertib
   }
 
   public var location: SourceLocation
-  /// What is wrong and, where that is not plain from it, what was expected.
+  /// The error, and the expected input if that is not obvious.
   public var message: String
-  /// What the API server's decoder said, where it was the one to refuse.
+  /// The API decoder's error, if that is the cause.
   public var decoding: DecodingProblem?
   public var kind: Kind
-  /// What an object said it is, where nothing of that kind and version is modelled.
+  /// The object's `kind`, if that kind and version are not simulated.
   public var objectKind = ""
-  /// Ends the description; kubectl does not print it.
+  /// Appended to the description; kubectl does not print it.
   var hint: String = ""
-  /// What go-yaml, which kubectl reads with, says of a text that is no YAML; it counts lines in its
-  /// own way: `line 5: did not find expected key`.
+  /// The syntax error as kubectl's go-yaml reports it, with its own line numbering: `line 5: did
+  /// not find expected key`.
   public var yamlWords = ""
 
   public init(
@@ -64,17 +64,18 @@ public struct ManifestProblem: Error, Sendable, Equatable, CustomStringConvertib
   /// `shop.yaml:12:7: unknown field "spec.replica"`.
   public var description: String { "\(location): \(message)\(hint)" }
 
-  /// What `kubectl apply -f` prints for this; its own line where kubectl's says no more.
+  /// The error as `kubectl apply -f` prints it, or `description` if kubectl's text would add
+  /// nothing.
   public var kubectlText: String {
     guard let decoding, decoding.kind != .unknownKind else { return "error: " + kubectlWords }
     return "Error from server (BadRequest): error when creating \"\(location.file)\": "
       + decoding.message
   }
 
-  /// What it says of this among other errors.
+  /// The error as kubectl prints it in a list of errors.
   public var kubectlWords: String {
     if kind == .unknownKind { return message + "\nensure CRDs are installed first" }
-    // An object that does not say what it is.
+    // Here `.unknownKind` means that `apiVersion` or `kind` is missing.
     guard let decoding, decoding.kind == .unknownKind else { return description }
     return "unable to decode \"\(location.file)\": \(decoding.message)"
   }

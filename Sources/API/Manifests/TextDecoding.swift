@@ -4,12 +4,12 @@ import KubeAPI
 public enum TextDecoding {
   /// Reads UTF-8 or UTF-16, drops byte order marks and ends every line with a line feed.
   ///
-  /// As in kubectl, invalid UTF-8 becomes U+FFFD, so a Latin-1 comment does no harm.
+  /// As in kubectl, invalid UTF-8 becomes U+FFFD, so a Latin-1 comment is accepted.
   public static func text(_ bytes: [UInt8]) -> String {
     String(decoding: normalized(transcoded(bytes)), as: UTF8.self)
   }
 
-  /// The same, but refuses a binary file.
+  /// Like `text(_:)`, but rejects a binary file.
   static func text(_ bytes: [UInt8], file: String) throws(ManifestProblem) -> String {
     let utf8: [UInt8] = normalized(transcoded(bytes))
     func binary(_ what: String, at offset: Int) -> ManifestProblem {

@@ -10,7 +10,7 @@ public struct YAMLParser {
 
   /// The root of each document in `text`.
   public static func documents(_ text: String, file: String) throws(ManifestProblem) -> [YAMLNode] {
-    // kubectl ends the last line too.
+    // Add a final newline, as kubectl does.
     let source: String = text.utf8.last == UInt8(ascii: "\n") ? text : text + "\n"
     let input: UnsafeMutableBufferPointer<UInt8> = .allocate(capacity: source.utf8.count)
     _ = input.initialize(from: source.utf8)

@@ -73,7 +73,7 @@ struct YAMLReader {
     }
   }
 
-  /// The fields to merge, weakest first: the first mapping of a sequence wins.
+  /// The fields to merge, lowest precedence first. The first mapping of a sequence wins.
   private mutating func merge(_ node: YAMLNode) throws(ManifestProblem) -> [YAMLTree.Field] {
     let sources: [YAMLNode] = if case .sequence(let items) = node.content { items } else { [node] }
     var fields: [YAMLTree.Field] = []
@@ -86,7 +86,7 @@ struct YAMLReader {
     return fields
   }
 
-  /// A key as JSON's: numbers and booleans become their text.
+  /// Converts a key to a JSON key. Numbers and booleans become strings.
   private func key(_ node: YAMLNode) throws(ManifestProblem) -> String {
     guard case .scalar(let text, let tag) = node.content else {
       throw problem(node, "expected a plain text as the key of a mapping")

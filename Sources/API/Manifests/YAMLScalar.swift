@@ -1,7 +1,7 @@
 import Platform
 import KubeAPI
 
-/// What a plain scalar means to `sigs.k8s.io/yaml`, which is YAML 1.1 as go-yaml v2 reads it.
+/// Resolves plain scalars as `sigs.k8s.io/yaml` does, using go-yaml v2's YAML 1.1 rules.
 enum YAMLScalar {
   static func resolve(_ text: String) -> JSONValue {
     guard let first = text.utf8.first else { return .null }
@@ -23,7 +23,7 @@ enum YAMLScalar {
     }
   }
 
-  /// Whether a plain `text` would be read as something else than this string.
+  /// Whether `text` could be parsed as something other than a string if it were unquoted.
   static func isAmbiguous(_ text: String) -> Bool {
     if case .string = resolve(text) {
       return text == "<<" || isTimestamp(text) || isBase60(text) || nonFinite(text) != nil
@@ -32,7 +32,7 @@ enum YAMLScalar {
   }
 
   private static func number(_ text: String) -> JSONValue? {
-    // A date is a string to JSON, though it begins as a number does.
+    // A date starts like a number, but becomes a JSON string.
     if isTimestamp(text) { return nil }
     let plain = text.replacing("_", with: "")
     if let integer = integer(plain) { return integer }
@@ -105,7 +105,7 @@ enum YAMLScalar {
     return .number(mantissa + "e" + sign + exponent)
   }
 
-  /// Decimal places that `text`, in exponent form, has when written out.
+  /// The number of decimal places that `text` has when written without its exponent.
   private static func places(_ text: String, _ e: String.Index) -> Int {
     let mantissa = text[..<e]
     var fraction = 0
@@ -116,8 +116,8 @@ enum YAMLScalar {
     return max(0, fraction - (Int(text[text.index(after: e)...]) ?? 0))
   }
 
-  /// `2026-01-31`, `2026-1-31T10:00:00Z`, `2026-01-31 10:00:00`: four digits and a hyphen, then
-  /// nothing but what a date has.
+  /// Whether the text looks like `2026-01-31`, `2026-1-31T10:00:00Z` or `2026-01-31 10:00:00`: four
+  /// digits and a hyphen, then only date characters.
   static func isTimestamp(_ text: String) -> Bool {
     let utf8 = Array(text.utf8)
     guard utf8.count >= 8, utf8[4] == UInt8(ascii: "-"),
@@ -144,7 +144,8 @@ enum YAMLScalar {
     (1...2).contains(text.count) && Int(text).map(range.contains) == true
   }
 
-  /// `12:30:45`, which YAML 1.1 has for base 60; go-yaml writes it quoted, and reads it plain.
+  /// Whether the text is a YAML 1.1 base-60 number such as `12:30:45`. go-yaml quotes these, but
+  /// reads them as strings.
   static func isBase60(_ text: String) -> Bool {
     guard let first = text.utf8.first, text.utf8.contains(UInt8(ascii: ":")),
       first == 43 || first == 45 || (48...57).contains(first)
@@ -172,7 +173,7 @@ enum YAMLScalar {
   // MARK: Tags
 
   struct Problem: Error {
-    /// What kubectl says.
+    /// kubectl's error message.
     let message: String
     var hint: String = ""
   }

@@ -1,7 +1,7 @@
 import CLibYAML
 import KubeAPI
 
-/// Locates libyaml's errors, and also words them as kubectl does.
+/// Locates libyaml's errors, and also formats them as kubectl does.
 struct YAMLSyntaxErrors {
   let file: String
   let text: String

@@ -17,7 +17,7 @@ public struct YAMLTree: Sendable {
     public var tree: YAMLTree
   }
 
-  /// What becomes of a key that a mapping has more than once.
+  /// How duplicate mapping keys are handled.
   public enum RepeatedKeys: Sendable {
     case refused
     /// As kubectl reads manifests.
@@ -34,8 +34,8 @@ public struct YAMLTree: Sendable {
 
   public subscript(key: String) -> YAMLTree? { fields.first { $0.key == key }?.tree }
 
-  /// The deepest written place on the way to `path`: the key of its last field where that is
-  /// there, or the value itself when `ofValue`.
+  /// The position of the deepest existing part of `path`. For a field, this is the position of its
+  /// key, or of its value if `ofValue` is set.
   public func place(of path: FieldPath, ofValue: Bool = false) -> Place {
     var tree = self
     var found = place
@@ -43,7 +43,7 @@ public struct YAMLTree: Sendable {
       let isLast = depth == path.elements.count - 1
       switch element {
       case .key(let key):
-        // Of duplicates the last one is at fault.
+        // With duplicate keys, report the last one.
         guard let field = tree.fields.last(where: { $0.key == key }) else { return found }
         found = isLast && ofValue ? field.tree.place : field.place
         tree = field.tree
@@ -76,7 +76,7 @@ extension YAMLTree {
   /// Every document of a YAML or JSON text; empty ones are left out.
   /// - Parameters:
   ///   - bytes: text in an encoding that `TextDecoding` reads.
-  ///   - file: what errors call it.
+  ///   - file: the name used in errors.
   public static func documents(
     _ bytes: [UInt8], file: String, repeatedKeys: RepeatedKeys = .refused
   ) throws(ManifestProblem) -> [YAMLTree] {
@@ -90,7 +90,7 @@ extension YAMLTree {
     try documents(Array(text.utf8), file: file, repeatedKeys: repeatedKeys)
   }
 
-  /// The same for one part of a file, whose parts share `limits`.
+  /// Parses one part of a file. All parts share `limits`.
   public static func documents(
     _ bytes: [UInt8], file: String, repeatedKeys: RepeatedKeys, limits: inout InputLimits
   ) throws(ManifestProblem) -> [YAMLTree] {

@@ -177,8 +177,7 @@ private struct YAMLWriter {
   }
 }
 
-/// What a text has in it, and so the styles it can be written in
-/// (`yaml_emitter_analyze_scalar`).
+/// Analyzes a string to find which scalar styles can represent it (`yaml_emitter_analyze_scalar`).
 private struct Shape {
   var isMultiline = false
   var allowsPlain = true
@@ -203,7 +202,7 @@ private struct Shape {
     for (index, scalar) in scalars.enumerated() { look(scalar, index, scalars) }
   }
 
-  /// Not at the start of a plain scalar.
+  /// A plain scalar cannot start with these characters.
   private static let indicators = Set("#,[]{}&*!|>'\"%@`".unicodeScalars)
 
   private mutating func look(

@@ -4,7 +4,8 @@ import Etcd
 import KubeAPI
 import MVCC
 
-/// Asks one endpoint after the other the same; with `--cluster` those the members list.
+/// Sends the same request to each endpoint in turn. With `--cluster`, the endpoints come from the
+/// member list.
 struct EndpointRounds: Sendable {
   private(set) var request = EtcdRequest.status
   private var left: [(name: String, host: String)] = []
@@ -22,7 +23,7 @@ struct EndpointRounds: Sendable {
     _ = next(&io)
   }
 
-  /// The next endpoint's turn; false where there is none.
+  /// Sends the request to the next endpoint. Returns false if none is left.
   mutating func next(_ io: inout EtcdctlIO) -> Bool {
     guard !left.isEmpty else { return false }
     let endpoint = left.removeFirst()
@@ -31,7 +32,7 @@ struct EndpointRounds: Sendable {
     return true
   }
 
-  /// The endpoint an answer is of; nil for the list of members.
+  /// Returns the endpoint that responded, or nil if the response is the member list.
   mutating func receive(
     _ answer: EtcdctlAnswer, _ call: EtcdctlCall, _ io: inout EtcdctlIO
   ) throws(EtcdctlProblem) -> String? {
@@ -124,7 +125,7 @@ struct EndpointStatusVerb: EtcdctlVerb {
   }
 }
 
-/// `endpoint health`: a linearizable read through each endpoint, at once, and the alarms.
+/// `endpoint health`: does a linearizable read on all endpoints in parallel, and checks for alarms.
 struct EndpointHealthVerb: EtcdctlVerb {
   var isReading: Bool { true }
   private struct Health: Sendable {
@@ -232,7 +233,7 @@ struct EndpointHealthVerb: EtcdctlVerb {
   }
 }
 
-/// `endpoint hashkv`: what each member's history hashes to.
+/// `endpoint hashkv`: prints the hash of each member's key-value history.
 struct EndpointHashKVVerb: EtcdctlVerb {
   var isReading: Bool { true }
   private var rounds = EndpointRounds()

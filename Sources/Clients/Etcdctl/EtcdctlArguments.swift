@@ -2,15 +2,15 @@ import Basics
 import Engine
 import MVCC
 
-/// The words and flags of a command line, as cobra takes them apart.
+/// The arguments and flags of a command line, parsed as cobra does.
 struct EtcdctlArguments: Sendable {
   var words: [String] = []
-  /// What stands after `<<<`, or was handed in: the command's standard input.
+  /// The command's standard input, given after `<<<` or by the caller.
   var input: String?
   private var flags: [(name: String, value: String)] = []
 
-  /// Flags that take a value, whatever the verb: etcdctl's, etcdutl's, and `--events` and `--for`,
-  /// by which a watch ends where nobody can interrupt it.
+  /// The etcdctl and etcdutl flags that take a value, plus `--events` and `--for`, which end a
+  /// watch in non-interactive use.
   private static let withValue: [String] = [
     "endpoints", "rev", "limit", "order", "sort-by", "consistency", "lease", "command-timeout",
     "write-out", "peer-urls", "min-create-rev", "max-create-rev", "min-mod-rev", "max-mod-rev",
@@ -100,12 +100,12 @@ struct EtcdctlArguments: Sendable {
     return span
   }
 
-  /// `--endpoints`, taken apart; nil where none is given.
+  /// The items of `--endpoints`; nil if the flag is not set.
   var endpoints: [String]? {
     self["endpoints"].map { $0.split(separator: ",").map(String.init) }
   }
 
-  /// A lease's or a member's ID.
+  /// Parses a lease or member ID.
   static func hexadecimal(
     _ text: String, _ what: String, code: Int32 = 128
   ) throws(EtcdctlProblem) -> UInt64 {
@@ -118,9 +118,8 @@ struct EtcdctlArguments: Sendable {
   }
 }
 
-/// Why a command ends: what stands behind `Error:`, and the exit code
-/// (pkg/cobrautl: 1 for errors, 3 for bad input, 4 for features, 5 for interruptions, 128 for bad
-/// arguments).
+/// A command failure: the text after `Error:`, and the exit code (pkg/cobrautl: 1 for errors, 3 for
+/// bad input, 4 for unsupported features, 5 for interruptions, 128 for bad arguments).
 struct EtcdctlProblem: Error {
   let message: String
   let code: Int32

@@ -1,11 +1,11 @@
-/// What a command does and takes: what `help` tells.
+/// The help entry of a command.
 struct EtcdctlCommand: Sendable {
-  /// `lease grant`, without its program.
+  /// The command without the program name, such as `lease grant`.
   let path: String
-  /// What stands behind the path: `<ttl>`.
+  /// The arguments after the command, such as `<ttl>`.
   let usage: String
   let summary: String
-  /// The flags that are its own.
+  /// The flags specific to this command.
   let flags: [String]
 
   init(_ path: String, _ usage: String, _ summary: String, _ flags: String...) {
@@ -82,7 +82,7 @@ struct EtcdctlCommand: Sendable {
   ]
 }
 
-/// A flag as the help lists it: its default, and what it means.
+/// A flag's line in the help, with its default and description.
 private struct FlagLine {
   let name: String
   let standard: String
@@ -150,7 +150,7 @@ private struct FlagLine {
 /// `etcdctl help`, `etcdctl get --help`, and a program or a group without a command.
 struct HelpVerb: EtcdctlVerb {
   let program: String
-  /// The command it is about, as far as there is one.
+  /// The command to describe; may be incomplete or empty.
   let words: [String]
   var isReading: Bool { true }
 
@@ -192,7 +192,7 @@ struct HelpVerb: EtcdctlVerb {
     columns(flags.sorted { $0.name < $1.name }.map { ($0.left, $0.words) })
   }
 
-  /// Two columns, the second at a multiple of eight: where text/tabwriter's tabs lead.
+  /// Lays out two columns. The second starts at a multiple of eight, as with text/tabwriter's tabs.
   private static func columns(_ rows: [(String, String)]) -> [String] {
     let widest = rows.map(\.0.count).max() ?? 0
     let column = (widest / 8 + 1) * 8

@@ -3,10 +3,12 @@ import Engine
 import Etcd
 import MVCC
 
-/// What an invocation works on: a world, or a timeline that records what it does.
+/// The cluster that a command runs against: a world, or a timeline that records the command's
+/// inputs.
 public protocol EtcdAccess {
   var now: Tick { get }
-  /// Hosts with a member, those whose process runs, and the machines as `--initial-cluster`.
+  /// The hosts that have a member, the hosts where etcd is running, and the `--initial-cluster`
+  /// entries.
   var etcdHosts: [String] { get }
   var runningEtcdHosts: [String] { get }
   var etcdInitialCluster: [(name: String, peerURLs: [String])] { get }
@@ -16,7 +18,7 @@ public protocol EtcdAccess {
   @discardableResult
   mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64?
   mutating func takeEtcdEvents(_ client: UInt64) -> [EtcdClientEvent]
-  /// Lets the next delivery happen, if it is due by `deadline`.
+  /// Runs the next simulation event, if it is due by `deadline`.
   @discardableResult
   mutating func step(through deadline: Tick) -> Bool
 }
@@ -34,7 +36,7 @@ extension Timeline: EtcdAccess {
   }
 }
 
-/// A door that only notes which members would be restored.
+/// An `EtcdAccess` that changes nothing and only records which members would be restored.
 private struct DryRunAccess: EtcdAccess {
   let now: Tick
   let etcdHosts: [String]
@@ -63,29 +65,29 @@ private struct DryRunAccess: EtcdAccess {
   mutating func step(through deadline: Tick) -> Bool { false }
 }
 
-/// One run of `etcdctl`, `etcdutl` or `etcd`: arguments in, requests to members, text out.
+/// One run of `etcdctl`, `etcdutl` or `etcd`.
 ///
-/// `pump` does what can be done now; between two pumps its owner lets time pass, up to `nextWake`
-/// where nothing else happens. So a command can be under way while the world goes on.
+/// `pump` does the work that is possible now. Between calls, the caller advances the simulation, at
+/// most to `nextWake`, so the cluster keeps running during the command.
 public struct EtcdctlInvocation: Sendable {
   /// A lease's ID as etcdctl prints it.
   public static func text(ofLease id: Int64) -> String {
     GoText.hexadecimal16(UInt64(bitPattern: id))
   }
 
-  /// The commands there are.
+  /// The supported programs.
   public static let programs = ["etcdctl", "etcdutl", "etcd"]
 
-  /// What was typed, the program first.
+  /// The command line, starting with the program name.
   public let arguments: [String]
   public private(set) var output = ""
   public private(set) var errorOutput = ""
-  /// Nil while it is under way.
+  /// Nil while the command is running.
   public private(set) var exitCode: Int32?
   public var isFinished: Bool { exitCode != nil }
 
   private var verb: (any EtcdctlVerb)?
-  /// Whether it only looks.
+  /// Whether the command is read-only.
   public var isReading: Bool { verb?.isReading ?? true }
   private var flags: EtcdctlArguments?
   private var printer = EtcdctlPrinter(format: .simple)
@@ -96,11 +98,11 @@ public struct EtcdctlInvocation: Sendable {
   private var isStreaming = false
   private var hasHeard = false
 
-  /// A call under way.
+  /// A call in progress.
   private struct Flight: Sendable {
     var call: EtcdctlCall
     var deadline: Tick?
-    /// Which of its hosts is asked.
+    /// The index of the host being tried.
     var at = 0
     var client: UInt64?
     var number: UInt64 = 0
@@ -109,11 +111,11 @@ public struct EtcdctlInvocation: Sendable {
     var isStream = false
   }
 
-  /// clientv3's wait between two rounds through its endpoints.
+  /// clientv3's delay between two rounds through its endpoints.
   private static let retryInterval = Span.milliseconds(500)
 
-  /// The command as typed, split as a shell would. `input` is what it reads from standard input;
-  /// in a line it stands after `<<<`.
+  /// Splits the command line as a shell would. `input` is the standard input, which `line` can also
+  /// give after `<<<`.
   public init(line: String, input: String? = nil) {
     self.init(ShellWords.split(line), input: input)
   }
@@ -143,8 +145,8 @@ public struct EtcdctlInvocation: Sendable {
     exitCode = problem.code
   }
 
-  /// What a restore is about to do: the hosts whose members get new data, and the revision of the
-  /// snapshot. Nil for another command, and where the restore would be refused.
+  /// The hosts that a restore would overwrite, and the snapshot's revision. Nil for other commands,
+  /// or if the restore would be rejected.
   public func restorePlan(_ cluster: some EtcdAccess) -> (hosts: [String], revision: Int64)? {
     guard !isFinished, verb is SnapshotRestoreVerb, let flags, let path = flags.words.first,
       let bytes = try? SnapshotFiles.bytes(of: path),
@@ -157,17 +159,17 @@ public struct EtcdctlInvocation: Sendable {
     return (scratch.restored, status.revision)
   }
 
-  /// When it wants to be pumped at the latest; nil for only when something happened.
+  /// The latest time for the next `pump`; nil if it is only waiting for events.
   public var nextWake: Tick? {
     var ticks = flights.compactMap(\.deadline) + flights.compactMap(\.sendAt)
     if let wakeAt { ticks.append(wakeAt) }
     return ticks.min()
   }
 
-  /// Whether it goes on until it is interrupted, as a watch does.
+  /// Whether the command runs until it is interrupted, as a watch does.
   public var isEndless: Bool { isStreaming && hasHeard && !isFinished }
 
-  /// ^C.
+  /// Handles Ctrl-C.
   public mutating func interrupt(_ cluster: inout some EtcdAccess) {
     guard !isFinished else { return }
     exitCode = 130
@@ -176,7 +178,7 @@ public struct EtcdctlInvocation: Sendable {
 
   // MARK: The pump
 
-  /// Sends, hears, and prints what there is now.
+  /// Sends pending requests, handles the responses received so far, and prints their output.
   public mutating func pump(_ cluster: inout some EtcdAccess) {
     guard !isFinished else { return }
     if !hasBegun {
@@ -215,7 +217,7 @@ public struct EtcdctlInvocation: Sendable {
     if let problem { return fail(problem) }
     for input in io.inputs {
       do throws(FaultProblem) { try cluster.apply(input) } catch {
-        // The verb has already announced success.
+        // Discard the success message that the verb has already printed.
         output = earlierOutput ?? output
         return fail(EtcdctlProblem(error.message, code: 1))
       }
@@ -260,8 +262,8 @@ public struct EtcdctlInvocation: Sendable {
     return hasMoved
   }
 
-  /// Why nobody answers at a host without a member. An address is never looked up: a known host
-  /// refuses, and from elsewhere nothing comes back.
+  /// The dial error for a host without a member. No real lookup happens: a known host refuses the
+  /// connection, and other addresses time out.
   private static func words(ofDialing host: String, _ ip: String?, port: String) -> String {
     let address = ip ?? (host == "localhost" ? "127.0.0.1" : host)
     let isAddress = address.hasPrefix("[") || address.allSatisfy { $0.isNumber || $0 == "." }
@@ -270,8 +272,8 @@ public struct EtcdctlInvocation: Sendable {
     return "dial tcp \(address):\(port): \(isHere ? "connect: connection refused" : "i/o timeout")"
   }
 
-  /// Its turn's host, or the next that takes connections: clientv3 dials all and uses those it got
-  /// through to.
+  /// The current host, or the next one that is running. clientv3 dials all endpoints and uses those
+  /// that connect.
   private func host(for flight: Flight, _ cluster: some EtcdAccess) -> String {
     let hosts = flight.call.hosts
     guard !hosts.isEmpty else { return "" }
@@ -314,8 +316,8 @@ public struct EtcdctlInvocation: Sendable {
       guard let i = flights.firstIndex(where: { $0.client == client && $0.number == number })
       else { return }
       if case .failure(let error) = response {
-        // A read that a member could not serve is asked again; a write might be done twice, except
-        // one that no leader was there to take (clientv3, retry_interceptor.go).
+        // Failed reads are retried. A write could be applied twice, so it is retried only if there
+        // was no leader (clientv3, retry_interceptor.go).
         if error.code == .deadlineExceeded
           || error.code == .unavailable && flights[i].call.request.isRepeatable
         {
@@ -353,7 +355,7 @@ public struct EtcdctlInvocation: Sendable {
     let isRefusal = words.hasPrefix("connection error")
     for i in flights.indices.reversed()
     where flights[i].client == client && flights[i].sendAt == nil {
-      // What never left is safe to send again, and so are reads and watches.
+      // Requests that were never sent are safe to retry, and so are reads and watches.
       if isRefusal || flights[i].call.request.isRepeatable {
         retry(i, cluster.now)
       } else {
@@ -362,7 +364,7 @@ public struct EtcdctlInvocation: Sendable {
     }
   }
 
-  /// The next endpoint at once; after a round through all of them a wait.
+  /// Tries the next endpoint immediately, but waits after each full round.
   private mutating func retry(_ i: Int, _ now: Tick) {
     flights[i].client = nil
     flights[i].at += 1
@@ -371,7 +373,7 @@ public struct EtcdctlInvocation: Sendable {
     if case .watchCreate(let id, var watch, let requireLeader) = flights[i].call.request,
       let next = (verb as? WatchVerb)?.nextRevision
     {
-      // A watch goes on where it was.
+      // Resume the watch where it stopped.
       watch.startRevision = next
       flights[i].call.request = .watchCreate(id: id, watch, requireLeader: requireLeader)
     }
@@ -408,7 +410,7 @@ public struct EtcdctlInvocation: Sendable {
 }
 
 extension EtcdRequest {
-  /// Whether clientv3 asks again on its own when a member is not available.
+  /// Whether clientv3 retries the request automatically if a member is unavailable.
   var isRepeatable: Bool {
     switch self {
     case .range, .leaseTimeToLive, .leases, .leaseKeepAlive, .memberList, .watchCreate, .hashKV,

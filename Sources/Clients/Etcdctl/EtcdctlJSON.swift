@@ -4,8 +4,8 @@ import Etcd
 import KubeAPI
 import MVCC
 
-// Answers as Go's encoding/json shows etcd's protobuf structs: fields in their order, empty ones
-// left out, bytes in base64.
+// Formats responses as Go's encoding/json prints etcd's protobuf structs: fields in struct order,
+// empty fields omitted, bytes in base64.
 
 extension EtcdctlPrinter {
   func json(_ response: RangeResponse, _ header: EtcdHeader) -> JSONValue {

@@ -4,7 +4,7 @@ import Etcd
 import KubeAPI
 import MVCC
 
-/// Answers in etcdctl's four forms (etcdctl/ctlv3/command, printer_*.go).
+/// Prints responses in etcdctl's four output formats (etcdctl/ctlv3/command, printer_*.go).
 struct EtcdctlPrinter: Sendable {
   enum Format: String, Sendable { case simple, table, json, fields }
 
@@ -12,15 +12,15 @@ struct EtcdctlPrinter: Sendable {
   var isHex = false
   var isValueOnly = false
 
-  /// The forms a verb's answer has; the rest is refused as etcdctl refuses it.
+  /// Rejects output formats other than `formats`, with etcdctl's error.
   func require(_ formats: [Format]) throws(EtcdctlProblem) {
     guard formats.contains(format) else {
       throw EtcdctlProblem("\(format.rawValue) not supported as output format", code: 4)
     }
   }
 
-  /// One row in any of the forms (etcdutl/printer_*.go): as JSON, as lines of fields, as a table's
-  /// headings and cells.
+  /// Prints one row in the selected format (etcdutl/printer_*.go), given its JSON, field and table
+  /// forms.
   func row(
     json: [(String, JSONValue?)], fields: [(name: String, value: String)], headings: [String],
     cells: [String]

@@ -3,15 +3,15 @@ import Engine
 import Etcd
 import MVCC
 
-/// One of etcdctl's verbs: a small state machine over calls and answers.
+/// An etcdctl command, as a state machine over requests and responses.
 protocol EtcdctlVerb: Sendable {
-  /// Whether it only looks: no key, lease, alarm or member is changed by it.
+  /// Whether the command is read-only: it changes no key, lease, alarm or member.
   var isReading: Bool { get }
   mutating func begin(_ io: inout EtcdctlIO) throws(EtcdctlProblem)
   mutating func receive(
     _ answer: EtcdctlAnswer, _ call: EtcdctlCall, _ io: inout EtcdctlIO
   ) throws(EtcdctlProblem)
-  /// The moment it asked to be woken at has come.
+  /// Called at the wake-up time that the verb requested.
   mutating func wake(_ io: inout EtcdctlIO) throws(EtcdctlProblem)
 }
 
@@ -24,14 +24,14 @@ extension EtcdctlVerb {
   mutating func wake(_ io: inout EtcdctlIO) throws(EtcdctlProblem) {}
 }
 
-/// A request a verb wants carried out.
+/// A request from a verb.
 struct EtcdctlCall: Sendable {
   var request: EtcdRequest
   /// The hosts to try, in order.
   var hosts: [String]
-  /// What the verb calls it.
+  /// An ID that the verb uses to match the response.
   var tag = 0
-  /// Nil for one that waits for as long as it takes.
+  /// Nil to wait indefinitely.
   var timeout: Span?
   /// When it was made.
   var madeAt = Tick.zero
@@ -39,19 +39,19 @@ struct EtcdctlCall: Sendable {
 
 enum EtcdctlAnswer: Sendable {
   case response(EtcdResponse, EtcdHeader)
-  /// A refusal, or a failure to get an answer, in the words behind `Error:`.
+  /// A server or connection error, as the text after `Error:`.
   case failure(String)
   case watch(WatchResponse, EtcdHeader)
   case watchCanceled(EtcdError, compactRevision: Int64)
 }
 
-/// What a verb says and asks in one step, and what it may know.
+/// The context, output and requests of one step of a verb.
 struct EtcdctlIO {
   let now: Tick
   let arguments: EtcdctlArguments
   /// Hosts with a member, in order.
   let members: [String]
-  /// Those whose process runs, in order.
+  /// Hosts where etcd is running, in order.
   let running: [String]
   let initialCluster: [(name: String, peerURLs: [String])]
   /// The IP addresses of `members`.
@@ -65,14 +65,14 @@ struct EtcdctlIO {
   var inputs: [Input] = []
   var exitCode: Int32?
   var wakeAt: Tick?
-  /// Streams stay open after the call's first answer.
+  /// Whether the call stays open after its first response.
   var isStreaming = false
 
   mutating func print(_ line: String) { output += line + "\n" }
   mutating func warn(_ line: String) { errorOutput += line + "\n" }
   mutating func end(_ code: Int32 = 0) { exitCode = code }
 
-  /// Asks any of the endpoints, or those given.
+  /// Sends a request to one of `hosts`, which default to the command's endpoints.
   mutating func call(
     _ request: EtcdRequest, at hosts: [String]? = nil, tag: Int = 0, timeout: Span? = nil,
     isPatient: Bool = false
@@ -89,7 +89,8 @@ struct EtcdctlIO {
     (try? arguments.span("command-timeout")).flatMap { $0 } ?? .seconds(5)
   }
 
-  /// `--endpoints` by name and host; every member where none is given, as with ETCDCTL_ENDPOINTS.
+  /// The names and hosts in `--endpoints`. Defaults to all members, as if ETCDCTL_ENDPOINTS listed
+  /// them.
   var endpoints: [(name: String, host: String)] {
     guard let given = arguments.endpoints else {
       return members.map { ("https://\($0):2379", $0) }
@@ -101,14 +102,14 @@ struct EtcdctlIO {
     }
   }
 
-  /// The member that a URL names by host name or address. Runbooks are typed on a member's host, so
-  /// loopback is the first running member.
+  /// The member that a URL names by host name or address. Runbooks assume a shell on a member's
+  /// host, so loopback means the first running member.
   func member(at text: String) -> String? {
     let url: EtcdURL = EtcdURL(text)
     if url.isLoopback { return running.first ?? members.first }
     return zip(members, addresses).first { $0 == url.host || $1 == url.host }?.0
   }
 
-  /// `https://master-1:2379`, `master-1:2379` and `master-1` are one host.
+  /// `https://master-1:2379`, `master-1:2379` and `master-1` all give the same host.
   static func host(of endpoint: String) -> String { EtcdURL(endpoint).host }
 }

@@ -2,9 +2,9 @@ import Basics
 import Engine
 import Etcd
 
-/// Which verb the words of a command mean. As with cobra, the beginning of a name is enough.
+/// Finds the verb for a command line. As with cobra, a prefix of the name is enough.
 enum EtcdctlVerbs {
-  /// What each program knows, for completion too.
+  /// The commands of each program, also used for completion.
   static let commands: [(program: String, names: [String])] = [
     (
       "etcdctl",
@@ -32,13 +32,13 @@ enum EtcdctlVerbs {
     }
     var isHelp = flags.isSet("help")
     var command = try take(&flags, names, program)
-    // `help lease grant` is about what follows it.
+    // `help lease grant` describes the command after `help`.
     if command == "help" {
       isHelp = true
       command = try take(&flags, names, program)
     }
     guard let command, command != "help" else { return HelpVerb(program: program, words: []) }
-    // A group without a command tells which it has, as cobra does.
+    // A group without a subcommand lists its subcommands, as cobra does.
     let sub = try subcommand(of: command, program, &flags)
     guard !isHelp, let sub else {
       let words = [command, sub ?? ""].filter { !$0.isEmpty }
@@ -47,7 +47,7 @@ enum EtcdctlVerbs {
     return program == "etcdutl" ? etcdutl(command, sub) : etcdctl(command, sub)
   }
 
-  /// The command of a group; nil where none is given, empty where the command is no group.
+  /// The subcommand; nil if it is missing, and empty if `command` has no subcommands.
   private static func subcommand(
     of command: String, _ program: String, _ flags: inout EtcdctlArguments
   ) throws(EtcdctlProblem) -> String? {
@@ -99,7 +99,7 @@ enum EtcdctlVerbs {
     }
   }
 
-  /// The name that the next word means; nil where there is no word.
+  /// Consumes the next word and returns the name that it matches; nil if no word is left.
   private static func take(
     _ flags: inout EtcdctlArguments, _ names: [String], _ path: String
   ) throws(EtcdctlProblem) -> String? {
@@ -130,7 +130,7 @@ struct VersionVerb: EtcdctlVerb {
 }
 
 extension EtcdctlInvocation {
-  /// What could follow the words of a line, the program first.
+  /// The completions for the next word. `words` starts with the program name.
   public static func completions(
     after words: [String], hosts: [String], members: [UInt64]
   ) -> [String] {

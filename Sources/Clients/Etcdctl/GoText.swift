@@ -1,6 +1,6 @@
 import Basics
 
-/// How Go and the libraries etcdctl is made with put things into text.
+/// Text formats of Go and of the libraries that etcdctl uses.
 enum GoText {
   /// `time.Duration.String()`: `1.5s`, `2.345ms`, `350µs`, `1m30s`.
   static func duration(_ span: Span) -> String {
@@ -35,7 +35,7 @@ enum GoText {
     guard unit > 1 else { return "\(count) B" }
     let tenths = (count * 10 + unit / 2) / unit
     if tenths < 100 { return "\(tenths / 10).\(tenths % 10) \(names[index])" }
-    // Go rounds a half to the even number.
+    // Go rounds half to even.
     let whole = tenths / 10
     let rest = tenths % 10
     let isUp = rest > 5 || (rest == 5 && whole % 2 == 1)
@@ -76,8 +76,8 @@ enum GoText {
     return String(repeating: " ", count: 16 - digits.count) + digits
   }
 
-  /// A table as tablewriter draws it: headings in capitals and centred, cells to the right, long
-  /// ones broken at blanks.
+  /// Draws a table as tablewriter does: centered uppercase headings, right-aligned cells, and long
+  /// cells wrapped at spaces.
   static func table(_ headings: [String], _ rows: [[String]]) -> [String] {
     let heads = headings.map { $0.replacing("_", with: " ").uppercased() }
     let cells = rows.map { $0.map(wrapped) }

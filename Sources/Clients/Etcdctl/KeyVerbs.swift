@@ -35,7 +35,7 @@ struct GetVerb: EtcdctlVerb {
       throw EtcdctlProblem(
         "get command needs one argument as key and an optional argument as range_end")
     }
-    // etcdctl looks at no third argument (get_command.go, getGetOp); `del` refuses one.
+    // etcdctl's `get` ignores a third argument (get_command.go, getGetOp); `del` rejects one.
     let (key, end) = try KeyArguments.range(word, arguments)
     if arguments.isSet("keys-only"), arguments.isSet("count-only") {
       throw EtcdctlProblem(
@@ -59,7 +59,7 @@ struct GetVerb: EtcdctlVerb {
     case "", "KEY": break
     default: throw EtcdctlProblem("bad sort target \(arguments["sort-by"] ?? "")", code: 4)
     }
-    // clientv3 sorts ascending where a target is given and no order.
+    // clientv3 sorts ascending if a sort target is given without an order.
     if request.sortTarget != .key, request.sortOrder == .none { request.sortOrder = .ascend }
     request.keysOnly = arguments.isSet("keys-only")
     request.countOnly = arguments.isSet("count-only")
@@ -153,7 +153,7 @@ struct DelVerb: EtcdctlVerb {
   }
 }
 
-/// What keys a command's words and flags mean.
+/// Parses the key or key range in a command's arguments and flags.
 enum KeyArguments {
   static func range(
     _ word: String, _ arguments: EtcdctlArguments
@@ -188,7 +188,7 @@ enum KeyArguments {
 }
 
 extension EtcdctlAnswer {
-  /// This answer, unless it is a failure.
+  /// Returns this response, or throws if it is a failure.
   func checked(_ prefix: String = "", code: Int32 = 1) throws(EtcdctlProblem) -> EtcdctlAnswer {
     guard case .failure(let words) = self else { return self }
     throw EtcdctlProblem(prefix.isEmpty ? words : "\(prefix) (\(words))", code: code)

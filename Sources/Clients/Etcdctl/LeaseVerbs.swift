@@ -66,7 +66,7 @@ struct LeaseVerb: EtcdctlVerb {
     }
   }
 
-  /// What each answer about leases looks like in each form.
+  /// Formats a lease response in the selected output format.
   static func lines(
     _ response: EtcdResponse, _ header: EtcdHeader, _ id: Int64, _ printer: EtcdctlPrinter,
     hasKeys: Bool

@@ -3,7 +3,7 @@ import Engine
 import Etcd
 import MVCC
 
-/// `compaction`: forgets the history before a revision.
+/// `compaction`: discards the history before a revision.
 struct CompactionVerb: EtcdctlVerb {
   private var revision: Int64 = 0
 
@@ -27,7 +27,7 @@ struct CompactionVerb: EtcdctlVerb {
   }
 }
 
-/// `defrag`: one member after the other rebuilds its file.
+/// `defrag`: rebuilds each member's database file, one member at a time.
 struct DefragVerb: EtcdctlVerb {
   private var rounds = EndpointRounds()
 
@@ -92,7 +92,7 @@ struct AlarmVerb: EtcdctlVerb {
   }
 }
 
-/// `move-leader`: the leader is found first, for nobody else can hand over.
+/// `move-leader`: finds the leader first, because only the leader can transfer leadership.
 struct MoveLeaderVerb: EtcdctlVerb {
   private var target: UInt64 = 0
   private var leader: UInt64 = 0

@@ -48,7 +48,7 @@ struct MemberListVerb: EtcdctlVerb {
   }
 }
 
-/// `member add`: tells the cluster of a member that will join; starting it is another matter.
+/// `member add`: registers a new member, but does not start it.
 struct MemberAddVerb: EtcdctlVerb {
   private var name = ""
   private var urls: [String] = []

@@ -2,8 +2,8 @@ import Basics
 import Engine
 
 extension EtcdAccess {
-  /// Runs a command to its end, letting only as much virtual time pass as it takes, at most `span`;
-  /// what has not ended by then is interrupted.
+  /// Runs a command to completion, advancing virtual time only as needed. The command is
+  /// interrupted after `span`.
   public mutating func run(_ invocation: inout EtcdctlInvocation, for span: Span) {
     let deadline = now + span
     while true {

@@ -41,7 +41,8 @@ public enum SnapshotFiles {
     return words.count > 2 && words[0] == "snapshot" ? (words[2], words[1] == "save") : nil
   }
 
-  /// The command, with a file that only `scope`'s folder has replaced by its path.
+  /// The command with its file name replaced by a path, if the file exists only in `scope`'s
+  /// folder.
   public static func resolve(_ command: [String], in scope: FileScope) -> [String] {
     guard case (let name, false)? = file(of: command), scope.resolve(name) != Paths.expanded(name)
     else { return command }

@@ -4,7 +4,7 @@ import Etcd
 import KubeAPI
 import MVCC
 
-/// `etcdctl snapshot save`: one member's backend as a file of the user's.
+/// `etcdctl snapshot save`: saves one member's database to a local file.
 struct SnapshotSaveVerb: EtcdctlVerb {
   var isReading: Bool { true }
   mutating func begin(_ io: inout EtcdctlIO) throws(EtcdctlProblem) {
@@ -13,7 +13,7 @@ struct SnapshotSaveVerb: EtcdctlVerb {
     }
     var hosts = io.endpoints.map(\.host)
     if io.arguments.endpoints == nil {
-      // Any member that runs will do (teaching.md, M22); without --endpoints the first of them.
+      // Without --endpoints, use the first running member.
       hosts = [io.running.first ?? io.members.first ?? ""]
     }
     guard hosts.count == 1 else {
@@ -40,7 +40,7 @@ struct SnapshotSaveVerb: EtcdctlVerb {
   }
 }
 
-/// `etcdutl snapshot status`: what is in a file.
+/// `etcdutl snapshot status`: summarizes a snapshot file.
 struct SnapshotStatusVerb: EtcdctlVerb {
   var isReading: Bool { true }
   mutating func begin(_ io: inout EtcdctlIO) throws(EtcdctlProblem) {
@@ -93,7 +93,7 @@ struct FileHashKVVerb: EtcdctlVerb {
       revisions: file.revisions, compactRevision: file.compactRevision, leases: file.leases)
     let found: HashKV
     do throws(EtcdError) { found = try store.hashKV(revision: revision) } catch {
-      // Of the store itself, without the server's name before it.
+      // The error comes directly from the store, so it has no `etcdserver:` prefix.
       throw EtcdctlProblem(error.message.replacing("etcdserver: ", with: ""), code: 1)
     }
     let row = io.printer.row(
@@ -112,9 +112,9 @@ struct FileHashKVVerb: EtcdctlVerb {
   }
 }
 
-/// `etcdutl snapshot restore`: the member of the host `--name` is stopped, gets a data directory made
-/// of the file, and is started again. Without `--name` all members, stopped together: what a runbook
-/// does with one file.
+/// `etcdutl snapshot restore`: stops the member on the host `--name`, replaces its data with the
+/// snapshot, and restarts it. Without `--name`, it stops and restores all members together, as a
+/// runbook would.
 struct SnapshotRestoreVerb: EtcdctlVerb {
   mutating func begin(_ io: inout EtcdctlIO) throws(EtcdctlProblem) {
     let arguments = io.arguments
@@ -140,7 +140,7 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
       (hostName(of: $0.name), $0.peerURLs)
     }
     let token = arguments["initial-cluster-token"] ?? "etcd-cluster"
-    // Refused before anything is touched.
+    // Reject an invalid file before changing anything.
     do throws(BackendFile.Problem) {
       let file = try BackendFile(
         snapshot: bytes, skipHashCheck: arguments.isSet("skip-hash-check"))
@@ -170,7 +170,7 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
     io.end()
   }
 
-  /// `--initial-cluster a=https://a:2380,b=…`; every member of the world where it is not given.
+  /// Parses `--initial-cluster a=https://a:2380,b=…`. Defaults to all members of the cluster.
   private static func cluster(
     _ arguments: EtcdctlArguments, _ io: EtcdctlIO
   ) throws(EtcdctlProblem) -> [(name: String, peerURLs: [String])] {

@@ -3,8 +3,8 @@ import Engine
 import Etcd
 import MVCC
 
-/// `txn`: compares, what to do where they hold and what where they don't, read from standard input
-/// as three groups of lines with an empty line between.
+/// `txn`: reads the comparisons, success requests and failure requests from standard input, as
+/// three groups separated by empty lines.
 struct TxnVerb: EtcdctlVerb {
   mutating func begin(_ io: inout EtcdctlIO) throws(EtcdctlProblem) {
     guard io.arguments.words.isEmpty else {

@@ -3,12 +3,12 @@ import Engine
 import Etcd
 import MVCC
 
-/// `watch`: what changes under a key or a range, as it changes. It ends when it is interrupted, or
-/// after `--events N` or `--for DURATION`, which etcdctl does not have.
+/// `watch`: prints changes to a key or range. It ends when it is interrupted, or after `--events N`
+/// or `--for DURATION`, which the real etcdctl does not have.
 struct WatchVerb: EtcdctlVerb {
   private var limit = Int.max
   private var count = 0
-  /// The first revision not seen yet: a broken watch goes on there.
+  /// The first revision not seen yet. A broken watch resumes there.
   private(set) var nextRevision: Int64?
 
   mutating func begin(_ io: inout EtcdctlIO) throws(EtcdctlProblem) {

@@ -1,9 +1,9 @@
 import FileAccess
 import KubeAPI
 
-/// What a kubeconfig holds for those who go on typing: the namespace of the one context there is.
+/// The kubeconfig state that persists between commands. There is only one context.
 public struct KubectlContext: Sendable {
-  /// As `config set-context --current --namespace=NAME` left it; empty where nobody has set one.
+  /// The value from `config set-context --current --namespace=NAME`; empty if it was never set.
   public internal(set) var namespace = ""
 
   /// Where commands look for the files that they name.
@@ -21,10 +21,10 @@ public struct KubectlContext: Sendable {
     return context
   }
 
-  /// The namespace of commands that name none.
+  /// The namespace for commands without `--namespace`.
   public var defaultNamespace: String { namespace.isEmpty ? "default" : namespace }
 
-  // As kubeadm names them.
+  // The names that kubeadm uses.
   static let name = user + "@" + cluster
   static let cluster = "kubernetes"
   static let user = "kubernetes-admin"

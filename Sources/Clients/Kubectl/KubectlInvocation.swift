@@ -2,12 +2,12 @@ import Basics
 import KubeAPI
 import Manifests
 
-/// One run of `kubectl`: arguments in, requests out, answers in, text out.
+/// One run of `kubectl`.
 ///
-/// It does no I/O on the cluster itself: its owner sends what `takeRequests` hands out and gives
-/// the answers back, so that a command can be under way while the world goes on.
+/// It does no cluster I/O itself. The caller sends the requests from `takeRequests` and passes the
+/// responses back, so the simulation keeps running during the command.
 public struct KubectlInvocation: Sendable {
-  /// A request to be sent, and the number its answer comes back under.
+  /// A request to send, and the token that identifies its response.
   public struct Outgoing: Sendable {
     public let token: Int
     public internal(set) var request: APIRequest
@@ -15,42 +15,42 @@ public struct KubectlInvocation: Sendable {
     public let delay: Span
   }
 
-  /// Something printed on one side.
+  /// A piece of standard output or standard error.
   public struct Piece: Sendable, Hashable {
     public internal(set) var text: String
     public let isError: Bool
   }
 
-  /// What was typed, without `kubectl`.
+  /// The command line, without `kubectl`.
   public let arguments: [String]
   public private(set) var output = ""
   public private(set) var errorOutput = ""
-  /// What was printed on either side, in the order in which a terminal shows it.
+  /// Standard output and standard error, interleaved as in a terminal.
   public private(set) var pieces: [Piece] = []
   /// All that was printed, as a terminal shows it.
   public var transcript: String { pieces.map(\.text).joined() }
-  /// Nil while answers are awaited.
+  /// Nil while the command is running.
   public private(set) var exitCode: Int32?
   public var isFinished: Bool { exitCode != nil }
 
-  /// As this command leaves it to the next one.
+  /// The context for the next command.
   public private(set) var context = KubectlContext()
 
-  /// A text for the person's editor. Until its owner says what became of it (`takeEdited`,
-  /// `dropDraft`), the command waits.
+  /// Text to open in the user's editor. The command waits until the caller calls `takeEdited` or
+  /// `dropDraft`.
   public private(set) var draft: String?
 
   private var verb: (any KubectlVerb)?
-  /// Whether it only looks: nothing that it asks changes an object.
+  /// Whether the command is read-only.
   public var isReading: Bool { verb?.isReading ?? true }
   private var outgoing: [Outgoing] = []
   private var open = LookupTable<Int, KubectlRequest>()
-  /// Requests that wait for the answer to the one before them, which is `turn`.
+  /// Requests that are queued behind the request in flight, `turn`.
   private var queue: [KubectlRequest] = []
   private var turn: Int?
-  /// The watch that it goes on with.
+  /// The token of the command's open watch.
   private var watch: Int?
-  /// The number under which its owner has sent that watch.
+  /// The caller's ID for that watch.
   public var watchNumber: UInt64?
   private var verbosity: Int = 0
   private var credentials: Credentials?
@@ -59,16 +59,15 @@ public struct KubectlInvocation: Sendable {
   private var warned: LookupSet<String> = LookupSet()
   private var hasBegun = false
   private var hasFailed = false
-  /// What went wrong with single objects, told in the end.
+  /// Errors for individual objects, which are printed at the end.
   private var failures: [KubectlIO.Failure] = []
   private var failureCode: Int32 = 1
 
-  /// The command as typed, with or without the leading `kubectl`, split as a shell would.
+  /// Splits the command line as a shell would. The leading `kubectl` is optional.
   ///
   /// - Parameters:
-  ///   - isInteractive: whether a person sits before it: its owner tells it what changes, as
-  ///     `get --watch` wants, which goes on until its owner forgets it, and has texts edited.
-  ///   - context: as the command before it left it.
+  ///   - isInteractive: whether the caller can stream watch events and open an editor.
+  ///   - context: the context left by the previous command.
   public init(line: String, isInteractive: Bool = false, context: KubectlContext = KubectlContext())
   {
     let problem = Self.shellProblem(in: line)
@@ -102,11 +101,11 @@ public struct KubectlInvocation: Sendable {
     if let problem { refuse(problem) }
   }
 
-  /// What kubectl is called by those who type it often.
+  /// The program's name and its common alias.
   public static let names = ["kubectl", "k"]
 
-  /// Why a line is not for kubectl alone: it has a pipe, a redirection or a second command, in a
-  /// sign that is neither quoted nor escaped. Nil where there is none.
+  /// The error if the line needs a shell: it has an unquoted, unescaped pipe, redirection or
+  /// command separator. Nil otherwise.
   public static func shellProblem(in line: String) -> String? {
     let sign = line.indices.first {
       "|&;<>".contains(line[$0]) && ShellWords.split(line[..<$0] + " |").last == "|"
@@ -134,9 +133,9 @@ public struct KubectlInvocation: Sendable {
 
   private init(arguments: [String]) { self.arguments = arguments }
 
-  /// The requests to send now; the first time it is asked it begins.
+  /// The requests to send now. The first call starts the command.
   ///
-  /// - Parameter seed: the world's, for the names that kubectl draws.
+  /// - Parameter seed: the world's seed, for the random names that kubectl generates.
   public mutating func takeRequests(seed: UInt64) -> [Outgoing] {
     if !hasBegun, !isFinished {
       hasBegun = true
@@ -147,7 +146,7 @@ public struct KubectlInvocation: Sendable {
     return outgoing
   }
 
-  /// The answer to one of them. `now` is the user's wall clock.
+  /// Handles the response to a request. `now` is the user's wall clock.
   public mutating func receive(_ token: Int, _ response: APIResponse, now: Timestamp) {
     guard let request = open.removeValue(forKey: token) else { return }
     if turn == token { turn = nil }
@@ -171,7 +170,7 @@ public struct KubectlInvocation: Sendable {
     take(Piece(text: RequestLog.line(request, response, now: now), isError: true))
   }
 
-  /// What the person's editor made of the draft, and the file that it is in.
+  /// Receives the edited draft and the name of its file.
   public mutating func takeEdited(_ text: String, in file: String) {
     guard draft != nil else { return }
     draft = nil
@@ -185,13 +184,13 @@ public struct KubectlInvocation: Sendable {
     refuse(KubectlProblem(message: "error: " + problem))
   }
 
-  /// Whether it goes on for as long as its watch or its log does.
+  /// Whether the command is following a watch or a log.
   public var isFollowing: Bool {
     !isFinished && (watch != nil || (verb as? LogsVerb)?.isFollowing == true)
   }
 
-  /// What its watch brought; kubectl ends with the watch, and says nothing of it unless the watch
-  /// was refused.
+  /// Handles watch events. The command exits when the watch ends, silently unless the watch was
+  /// rejected.
   public mutating func follow(_ batch: WatchEvents, now: Timestamp) {
     guard var verb, let watch else { return }
     var io = KubectlIO()
@@ -266,38 +265,38 @@ public struct KubectlInvocation: Sendable {
   }
 }
 
-/// A request of a verb, and what the verb wants to remember with it.
+/// A verb's request, with a tag to recognize its response.
 struct KubectlRequest: Sendable {
   var request: APIRequest
   var tag: Int = 0
   var delay = Span.zero
 
-  /// kubectl goes from one object to the next. Only what waits for its time does not hold up the
-  /// others, nor evictions, each of which has a thread of its own.
+  /// Whether the request is sent sequentially, as kubectl handles one object at a time. Delayed
+  /// requests and evictions run concurrently.
   var isInTurn: Bool { delay == .zero && request.subresource != .eviction }
 }
 
-/// What a verb says and asks in one step.
+/// The output and requests of one step of a verb.
 struct KubectlIO {
   fileprivate(set) var pieces: [KubectlInvocation.Piece] = []
   var requests: [KubectlRequest] = []
   var hasFailed = false
-  /// How kubectl ends where something has failed.
+  /// The exit code on failure.
   var failureCode: Int32 = 1
-  /// The world's, while the verb begins.
+  /// The world's seed. Set only during `begin`.
   fileprivate(set) var seed: UInt64 = 0
 
-  /// For the person's editor; `KubectlVerb.edited` hears what became of it.
+  /// Text to open in the user's editor. `KubectlVerb.edited` receives the result.
   fileprivate(set) var draft: String?
 
   mutating func edit(_ text: String) { draft = text }
 
   mutating func print(_ line: String) { write(line + "\n") }
 
-  /// On standard output, as it stands.
+  /// Writes to standard output without adding a newline.
   mutating func write(_ text: String) { add(text, isError: false) }
 
-  /// A line on standard error that is no failure.
+  /// Writes a line to standard error without failing the command.
   mutating func warn(_ line: String) { add(line + "\n", isError: true) }
 
   mutating func fail(_ line: String) {
@@ -313,31 +312,32 @@ struct KubectlIO {
     }
   }
 
-  /// A refusal in kubectl's words.
+  /// Prints an API error as kubectl does, and fails the command.
   mutating func fail(_ status: APIStatus) { fail(Self.text(status)) }
 
-  /// What went wrong with one object of several.
+  /// An error for one of several objects.
   enum Failure {
-    /// In kubectl's own words, mostly without `error: `.
+    /// A client-side error, usually without the `error: ` prefix.
     case words(String)
     case status(APIStatus)
-    /// A word of ours on the others, which is no failure by itself.
+    /// A hint from Orrery about the other errors. It does not count as an error.
     case remark(String)
   }
 
-  /// What is told once the command is over, below all that it did.
+  /// The errors to print after all other output.
   fileprivate(set) var failures: [Failure] = []
 
-  /// Says in the end what went wrong with single objects, and goes on with the others.
+  /// Records errors to print at the end, so that the command can continue with other objects.
   mutating func failAll(_ failures: [Failure]) {
     self.failures += failures
     hasFailed = hasFailed || !failures.isEmpty
   }
 
-  /// The same of one object.
+  /// Records one error to print at the end.
   mutating func fail(atEnd failure: Failure) { failAll([failure]) }
 
-  /// One error alone is called one, more stand in lines (`cmdutil.CheckErr` of an aggregate).
+  /// A single error gets the `error: ` prefix; several are printed one per line (`cmdutil.CheckErr`
+  /// of an aggregate).
   fileprivate static func pieces(of failures: [Failure]) -> [KubectlInvocation.Piece] {
     let count = failures.count { if case .remark = $0 { false } else { true } }
     var io = KubectlIO()
@@ -361,7 +361,7 @@ struct KubectlIO {
     status.reason == .invalid ? invalidText(status) : standardText(status)
   }
 
-  /// The same of one error among others (`cmdutil.StandardErrorMessage`).
+  /// The text of an error that is one of several (`cmdutil.StandardErrorMessage`).
   private static func standardText(_ status: APIStatus) -> String {
     if status.code == 0 { return "Unable to connect to the server: " + status.message }
     if status.code == 401 {
@@ -375,7 +375,7 @@ struct KubectlIO {
     let isNamed = !status.kind.isEmpty || !status.name.isEmpty
     let what =
       isNamed ? "The \(status.kind) \"\(status.name)\" is invalid" : "The request is invalid"
-    // With causes, the message would only say them once more.
+    // If there are causes, omit the message, which repeats them.
     guard status.causes.isEmpty else { return what + ": " + invalidDetail(status) }
     return isNamed || status.message.isEmpty ? what : what + ": " + status.message
   }
@@ -386,17 +386,17 @@ struct KubectlIO {
   }
 }
 
-/// One of kubectl's verbs: a small state machine over requests and answers.
+/// A kubectl command, as a state machine over requests and responses.
 protocol KubectlVerb: Sendable {
-  /// Whether it only looks.
+  /// Whether the command is read-only.
   static var isReading: Bool { get }
   var isReading: Bool { get }
   mutating func begin(_ io: inout KubectlIO)
   mutating func receive(
     _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO)
-  /// What a watch of its brought.
+  /// Handles events from the verb's watch.
   mutating func follow(_ events: [WatchEvent], now: Timestamp, _ io: inout KubectlIO)
-  /// What the person's editor made of the text that it had for it.
+  /// Handles the text returned by the user's editor.
   mutating func edited(_ text: String, in file: String, _ io: inout KubectlIO)
 }
 

@@ -1,25 +1,25 @@
-/// What is wrong with the arguments, in kubectl's words.
+/// An argument error, with kubectl's message.
 struct KubectlProblem: Error {
   let message: String
   var exitCode: Int32 = 1
 
-  /// A wrong use of a command, with where to read of it (`cmdutil.UsageErrorf`).
+  /// A usage error, with a pointer to the command's help (`cmdutil.UsageErrorf`).
   static func usage(_ command: String, _ message: String) -> KubectlProblem {
     KubectlProblem(
       message: "error: \(message)\nSee 'kubectl \(command) -h' for help and examples")
   }
 
-  /// A word that is none of a command's (`cmdutil.RequireNoArguments`).
+  /// An unknown subcommand (`cmdutil.RequireNoArguments`).
   static func unknown(_ words: some Sequence<String>, below command: String) -> KubectlProblem {
     usage(command, "unknown command \"\(words.joined(separator: " "))\"")
   }
 
-  /// Words that a command takes none of, as a file without its `-f`.
+  /// Unexpected positional arguments, such as a file name without `-f`.
   static func unexpected(_ words: [String], _ command: String) -> KubectlProblem {
     usage(command, "Unexpected args: [\(words.joined(separator: " "))]")
   }
 
-  /// Of a command that names no object at all (`resource.missingResourceError`).
+  /// The error for a command that names no resource (`resource.missingResourceError`).
   static let missingResource = KubectlProblem(
     message: """
       error: You must provide one or more resources by argument or filename.

@@ -1,4 +1,4 @@
-/// What an authorizer is asked about: a verb on a resource, or on a non-resource URL.
+/// The input to an authorizer: a verb on a resource, or on a non-resource URL.
 public struct AccessAttributes: Sendable, Equatable {
   public var verb: String
   /// Set only for a non-resource URL, such as `/healthz`.
@@ -70,10 +70,10 @@ public struct AccessAttributes: Sendable, Equatable {
     return .fields(["resourceAttributes": json])
   }
 
-  /// `pods/log`, as a rule names it.
+  /// The resource with its subresource, as RBAC rules write it: `pods/log`.
   package var fullResource: String { subresource.isEmpty ? resource : resource + "/" + subresource }
 
-  /// `list pods in namespace shop`.
+  /// A description such as `list pods in namespace shop`.
   package var text: String {
     if let path { return "\(verb) \(path)" }
     let target: String = name.isEmpty ? fullResource : "\(fullResource) \"\(name)\""
@@ -93,7 +93,7 @@ extension ResourceKind {
   public static let selfSubjectAccessReview: ResourceKind = named("selfsubjectaccessreviews")
   public static let selfSubjectRulesReview: ResourceKind = named("selfsubjectrulesreviews")
 
-  /// Whether creating an object only asks the API server a question. Nothing is stored.
+  /// Whether this is a review kind: creating one returns a result and stores nothing.
   public var isReview: Bool {
     guard !isEssential, !isCustom else { return false }
     return group == "authentication.k8s.io" || group == "authorization.k8s.io"

@@ -26,7 +26,7 @@ package enum DefaultPolicy {
 
   package static func object(_ reference: ObjectReference) -> APIObject? { index[reference] }
 
-  /// Whether `object` is one of these, and nobody has changed it.
+  /// Whether `object` is an unmodified default object.
   package static func contains(_ object: APIObject) -> Bool {
     guard let original: APIObject = index[object.reference] else { return false }
     let metadata: ObjectMeta = object.metadata
@@ -62,7 +62,7 @@ package enum DefaultPolicy {
       paragraphs[paragraphs.count - 1].append(split(line, " "))
     }
     var objects: [APIObject] = paragraphs.map { object($0[0], $0.dropFirst()) }
-    // Each of these includes the one before it.
+    // Each role includes the previous one's rules.
     for name in ["view", "edit", "admin"] {
       guard let position: Int = objects.firstIndex(where: { $0.key.name == name }),
         var role: Unstructured = objects[position].unstructured

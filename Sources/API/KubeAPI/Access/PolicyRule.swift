@@ -82,7 +82,7 @@ package struct PolicyRule: Sendable, Hashable {
 }
 
 extension [PolicyRule] {
-  /// Rules multiply out, so a short role can hold more permissions than fit in memory.
+  /// Rules expand to every combination of their fields, so even a short role can exhaust memory.
   package static var permissionLimit: Int { 100_000 }
 
   /// Every combination of verb and target; nil if there are more than `permissionLimit`.

@@ -1,11 +1,11 @@
 import Basics
 
-/// Who a request is from.
+/// The identity of a request's sender.
 public struct UserInfo: Sendable, Equatable {
   public var name: String
   public var groups: [String]
   public var uid: String
-  /// What else the authenticator knows, such as the pod that a token is bound to.
+  /// Extra attributes from the authenticator, such as the pod that a token is bound to.
   public var extra: StringMap = StringMap()
 
   public init(name: String, groups: [String] = [], uid: String = "") {
@@ -50,7 +50,7 @@ public struct UserInfo: Sendable, Equatable {
   }
 }
 
-/// What a client presents besides `APIRequest.user`. Boxed, because few requests have any.
+/// The credentials sent in addition to `APIRequest.user`. Boxed, because few requests have any.
 public struct Credentials: Sendable {
   private struct Content: Sendable {
     var groups: [String]

@@ -4,8 +4,7 @@ public enum DeploymentAnnotation {
   public static let revisionHistory = "deployment.kubernetes.io/revision-history"
   public static let desiredReplicas = "deployment.kubernetes.io/desired-replicas"
   public static let maxReplicas = "deployment.kubernetes.io/max-replicas"
-  /// Those that stay a deployment's own: its replica sets are given none of them, and a rollback
-  /// brings none back.
+  /// Annotations that are not copied from a Deployment to its ReplicaSets, or back in a rollback.
   public static let notCopied = [
     ClientSideApply.annotation, revision, revisionHistory, desiredReplicas, maxReplicas,
     "deprecated.deployment.rollback.to",
@@ -13,14 +12,14 @@ public enum DeploymentAnnotation {
 }
 
 extension ObjectMeta {
-  /// The number of the rollout that a deployment or a replica set is of.
+  /// The rollout revision of a Deployment or ReplicaSet.
   public var deploymentRevision: Int64? {
     annotations[DeploymentAnnotation.revision].flatMap { Int64($0) }
   }
 }
 
 extension PodTemplateSpec {
-  /// The label that tells a deployment's replica sets apart; no part of what was asked for.
+  /// The label that distinguishes a Deployment's ReplicaSets. The controller adds it, not the user.
   public static let hashLabel = "pod-template-hash"
 
   public var withoutHash: PodTemplateSpec {
@@ -29,8 +28,7 @@ extension PodTemplateSpec {
     return copy
   }
 
-  /// Whether both stamp the same pods: equal but for the label that the deployment controller added
-  /// (`EqualIgnoreHash`).
+  /// Whether the templates are equal, ignoring the `pod-template-hash` label (`EqualIgnoreHash`).
   public func isSame(as other: PodTemplateSpec) -> Bool {
     $spec == other.$spec && withoutHash.metadata == other.withoutHash.metadata
   }

@@ -1,4 +1,4 @@
-/// What the kinds with a pod template have in common.
+/// A common view of all kinds that have a pod template.
 package struct Workload: ObjectHolder {
   /// How far a workload that keeps pods running is from its desired state.
   package struct Progress: Sendable, Equatable {

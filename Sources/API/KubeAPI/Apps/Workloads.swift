@@ -1,6 +1,6 @@
 import Basics
 
-/// A deployment: replica sets rolled over from one template to the next.
+/// A Deployment, which rolls out template changes through ReplicaSets.
 public struct Deployment: Sendable, Equatable {
   public var resourceVersion: Int64 = 0
   @Shared public var metadata = ObjectMeta()
@@ -9,7 +9,7 @@ public struct Deployment: Sendable, Equatable {
   public init() {}
 }
 
-/// What pods are stamped from.
+/// The template that pods are created from.
 public struct PodTemplateSpec: Sendable, Equatable {
   @Shared public var metadata = ObjectMeta()
   @Shared public var spec = PodSpec()
@@ -53,7 +53,7 @@ extension Deployment: Resource {
   public var body: APIObject.Body { .deployment(self) }
 }
 
-/// A replica set: so many pods of one template.
+/// A ReplicaSet, which keeps a given number of pods of one template running.
 public struct ReplicaSet: Sendable, Equatable {
   public var resourceVersion: Int64 = 0
   @Shared public var metadata = ObjectMeta()

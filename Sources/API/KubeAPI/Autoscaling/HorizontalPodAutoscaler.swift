@@ -77,7 +77,7 @@ package struct AutoscalingMetric: Sendable {
   package var targetText: String { text(target) }
   package var currentText: String { text(current) }
 
-  /// `cpu: 12%/50%`.
+  /// The current and target values, such as `cpu: 12%/50%`.
   package var summary: String {
     let isAveraged: Bool = ["Object", "External"].contains(type) && target["averageValue"] != nil
     return (isResource ? name + ": " : "") + "\(currentText)/\(targetText)"

@@ -2,7 +2,7 @@
 package struct ScaleTarget: Sendable {
   package let replicas: Int32
   package let readyReplicas: Int32
-  /// Nil if the object does not say which pods are its own.
+  /// Nil if the object has no pod selector.
   package let selector: LabelSelector?
 
   package init(_ object: APIObject) {

@@ -65,7 +65,7 @@ package struct CronSchedule: Sendable {
       {
         return candidate + .minutes(minute - local.minute)
       }
-      // A jump stops short of midnight, because the clocks may go forward on the way.
+      // Skip ahead, but stop before midnight, because daylight saving time may start in between.
       candidate = candidate + .minutes(60 * (isDay ? 1 : max(1, 22 - local.hour)) - local.minute)
     }
     return nil

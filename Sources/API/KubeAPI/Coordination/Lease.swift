@@ -1,21 +1,21 @@
 import Basics
 
-/// A lease (`coordination.k8s.io/v1`): a node's heartbeat, or who leads.
+/// A Lease (`coordination.k8s.io/v1`), used for node heartbeats and leader election.
 public struct Lease: Sendable, Equatable {
   public var resourceVersion: Int64 = 0
   @Shared public var metadata = ObjectMeta()
   public var spec = LeaseSpec()
   public init() {}
 
-  /// Whether both share their storage, and so certainly are the same, but for the resource version
-  /// and the time of the renewal.
+  /// Whether both share storage, which proves that they differ at most in resource version and
+  /// renew time.
   public func differsInTimeOnly(from other: Lease) -> Bool {
     $metadata.isIdentical(to: other.$metadata) && spec.sharesHolding(with: other.spec)
   }
 }
 
-/// All but the time of the renewal lies in a box, as a thousand kubelets change that alone every ten
-/// seconds; the box stays shared where a value is set to what it was.
+/// All fields except the renew time are boxed, because every kubelet updates only that field every
+/// ten seconds. Setting a field to its current value keeps the box shared.
 public struct LeaseSpec: Sendable, Equatable {
   @PackedTime public var renewTime: Timestamp?
   @Shared private var holding = Holding()

@@ -18,7 +18,7 @@ public struct Behavior: Sendable, Equatable {
   public private(set) var diskBytes: Int64?
   public private(set) var logs: [String] = []
 
-  /// Whether it takes the place of the command. Usage and log lines only add to it.
+  /// Whether the behavior replaces the container's command. Usage and log settings alone do not.
   public var replacesCommand: Bool {
     startup != nil || runFor != nil || exitCode != nil || ports != nil
   }
@@ -77,7 +77,7 @@ public struct Behavior: Sendable, Equatable {
     }
   }
 
-  /// The engine links no YAML library, and needs only this much of the language.
+  /// A minimal YAML reader, because the engine links no YAML library.
   private struct Reader {
     var rest: Substring
 

@@ -1,6 +1,5 @@
 import Basics
 
-/// Configuration as key and text.
 public struct ConfigMap: Sendable, Equatable {
   public var resourceVersion: Int64 = 0
   @Shared public var metadata = ObjectMeta()
@@ -17,7 +16,7 @@ extension ConfigMap: Resource {
   public var body: APIObject.Body { .typed(TypedBody(content: self)) }
 }
 
-/// A secret; `data` holds base64 text, as the API shows it.
+/// A Secret. `data` holds base64 text, as in the API.
 public struct Secret: Sendable, Equatable {
   public var resourceVersion: Int64 = 0
   @Shared public var metadata = ObjectMeta()

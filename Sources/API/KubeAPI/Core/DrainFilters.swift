@@ -1,5 +1,5 @@
-/// Which pods of a node `kubectl drain` sends away, which it leaves, and which it won't touch without
-/// a flag (kubectl's `drain/filters.go`).
+/// Decides which pods `kubectl drain` evicts, which it skips, and which require a flag (kubectl's
+/// `drain/filters.go`).
 public struct DrainFilters: Sendable {
   /// `--ignore-daemonsets`
   public var ignoresDaemonSets: Bool
@@ -16,13 +16,13 @@ public struct DrainFilters: Sendable {
     self.deletesEmptyDirData = deletesEmptyDirData
   }
 
-  /// `PodDeleteStatus`: what becomes of one pod.
+  /// The result for one pod (`PodDeleteStatus`).
   public enum Status: Sendable, Equatable {
     case okay
-    /// Left alone without a word.
+    /// Skipped without a warning.
     case skip
     case warning(deletes: Bool, String)
-    /// The drain ends with this.
+    /// The drain fails with this message.
     case error(String)
 
     public var deletes: Bool {
@@ -34,7 +34,8 @@ public struct DrainFilters: Sendable {
     }
   }
 
-  /// The filters in kubectl's order: the first that keeps the pod decides, else the last.
+  /// Runs the filters in kubectl's order. The first one that keeps the pod decides, or else the
+  /// last.
   public func status(of pod: Pod) -> Status {
     var status = Status.okay
     for filter in [daemonSet, mirrorPod, localStorage, unreplicated] {
@@ -44,8 +45,7 @@ public struct DrainFilters: Sendable {
     return status
   }
 
-  /// The filters' words about a node's pods: each error and warning once, in the order in which
-  /// kubectl's filters are called, with the pods it is about.
+  /// Filters a node's pods and groups them by error or warning message, in kubectl's filter order.
   public func plan(for pods: [Pod]) -> DrainPlan {
     var plan = DrainPlan()
     for pod in pods {
@@ -69,7 +69,7 @@ public struct DrainFilters: Sendable {
     guard let controller = pod.metadata.controller, controller.kind == "DaemonSet",
       controller.apiVersion == "apps/v1", !pod.isFinished
     else { return .okay }
-    // Scenarios written before kube-proxy had pods drain without the flag.
+    // Unlike in kubectl, kube-proxy pods only cause a warning without `--ignore-daemonsets`.
     if !ignoresDaemonSets, pod.component != nil {
       return .warning(deletes: false, Words.proxyWarning)
     }
@@ -81,7 +81,7 @@ public struct DrainFilters: Sendable {
     pod.isMirror ? .skip : .okay
   }
 
-  /// Its warning is lost to the filter after it, as kubectl's is.
+  /// As in kubectl, the next filter's result overwrites this warning.
   private func localStorage(_ pod: Pod) -> Status {
     guard !pod.isFinished, pod.hasLocalStorage else { return .okay }
     return deletesEmptyDirData
@@ -114,7 +114,7 @@ public struct DrainFilters: Sendable {
 
 /// What a drain of a node's pods would do.
 public struct DrainPlan: Sendable {
-  /// What is said about some pods.
+  /// A warning or error, and the pods that it applies to.
   public struct Remark: Sendable {
     public let words: String
     public fileprivate(set) var pods: [Pod]
@@ -123,7 +123,7 @@ public struct DrainPlan: Sendable {
     public var names: String { pods.map(\.key.text).joined(separator: ", ") }
   }
 
-  /// The pods that are evicted, once there is no error.
+  /// The pods to evict if there are no errors.
   public fileprivate(set) var leaving: [Pod] = []
   public fileprivate(set) var warnings: [Remark] = []
   public fileprivate(set) var errors: [Remark] = []
@@ -138,7 +138,7 @@ extension [DrainPlan.Remark] {
     }
   }
 
-  /// kubectl has them in no order of its own.
+  /// Sorts by filter order. kubectl's own order is unspecified.
   fileprivate mutating func sort() {
     let order = DrainFilters.Words.order
     sort { order.firstIndex(of: $0.words) ?? 0 < order.firstIndex(of: $1.words) ?? 0 }
@@ -146,7 +146,7 @@ extension [DrainPlan.Remark] {
 }
 
 extension Pod {
-  /// Succeeded or Failed: any filter lets it be removed.
+  /// Whether the phase is Succeeded or Failed. Such a pod can be drained without any flag.
   fileprivate var isFinished: Bool { status.phase == "Succeeded" || status.phase == "Failed" }
 
   fileprivate var hasLocalStorage: Bool {

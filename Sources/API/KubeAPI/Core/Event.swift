@@ -1,12 +1,12 @@
 import Basics
 
-/// An event (`v1`): something a component wants people to know.
+/// A core `v1` Event.
 public struct Event: Sendable, Equatable {
   public var resourceVersion: Int64 = 0
   @Shared public var metadata: ObjectMeta
   @Shared public var involvedObject: TargetReference
-  /// All the rest: thirteen fields in one box, or every object of any kind would be as large as an
-  /// event.
+  /// The other fields are boxed. Stored inline, they would make objects of every kind as large as
+  /// an Event.
   @Shared var content: Content
 
   public init() {
@@ -21,7 +21,7 @@ public struct Event: Sendable, Equatable {
     self.content = content
   }
 
-  /// Who says it: the same of all events of one recorder, which share it.
+  /// The reporting component. All events from one recorder share this value.
   public struct Reporter: Sendable, Equatable {
     public var sourceComponent: String = ""
     public var sourceHost: String = ""
@@ -30,7 +30,7 @@ public struct Event: Sendable, Equatable {
     public init() {}
   }
 
-  /// How often an event of the newer API (`events.k8s.io/v1`) was observed, and when last.
+  /// The count and last time of a repeated `events.k8s.io/v1` event.
   public struct Series: Sendable, Equatable {
     public var count: Int32
     public var lastObservedTime: Timestamp?
@@ -98,7 +98,7 @@ extension Event {
     _read { yield content.eventTime }
     _modify { yield &content.eventTime }
   }
-  /// Nil for one that was observed once, and for all of the older API, which have a `count`.
+  /// Nil for an event observed only once, and for core `v1` events, which use `count`.
   public var series: Series? {
     get {
       guard content.seriesCount != 0 || content.lastObservedTime != nil else { return nil }
@@ -128,20 +128,20 @@ extension Event {
 }
 
 extension Event {
-  /// How often it was observed, by either API.
+  /// The number of occurrences, in either Event API.
   public var occurrences: Int32 { series?.count ?? max(1, count) }
-  /// When it was observed first, by either API.
+  /// The time of the first occurrence, in either Event API.
   public var firstSeen: Timestamp? { firstTimestamp ?? eventTime }
-  /// When it was observed last, by either API.
+  /// The time of the last occurrence, in either Event API.
   public var lastSeen: Timestamp? { series?.lastObservedTime ?? lastTimestamp ?? firstSeen }
-  /// Who says it: the source of the older API, or the reporter of the newer.
+  /// The reporting component, in either Event API.
   public var component: String {
     sourceComponent.isEmpty ? reportingComponent : sourceComponent
   }
 }
 
 extension Event {
-  /// Takes the storage of `old` for what is the same in it: a repeat differs by a count and a time.
+  /// Reuses the storage of `old` for equal fields. A repeated event differs only in count and time.
   public mutating func share(with old: Event) {
     if metadata == old.metadata { $metadata = old.$metadata }
     if involvedObject == old.involvedObject { $involvedObject = old.$involvedObject }
@@ -162,8 +162,8 @@ extension Event: Resource {
 }
 
 extension Event {
-  /// The message as it stands in lists, without the white space around it: a failed probe's is what
-  /// its command wrote, line ends and all.
+  /// The message trimmed for tables. A failed probe's message is command output and may end in a
+  /// newline.
   public var printedMessage: String {
     let rest = message.drop(while: \.isWhitespace)
     guard let last = rest.lastIndex(where: { !$0.isWhitespace }) else { return "" }

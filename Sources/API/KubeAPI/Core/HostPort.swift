@@ -1,4 +1,4 @@
-/// A port of the host that a container takes.
+/// A host port that a container uses.
 public struct HostPort: Sendable, Equatable {
   /// Empty or `0.0.0.0`: every address of the host.
   public var ip: String
@@ -7,13 +7,13 @@ public struct HostPort: Sendable, Equatable {
 
   private var isWildcard: Bool { ip.isEmpty || ip == "0.0.0.0" }
 
-  /// Whether both cannot be had on one host (`HostPortInfo.CheckConflict`).
+  /// Whether the two ports conflict on the same host (`HostPortInfo.CheckConflict`).
   public func conflicts(with other: HostPort) -> Bool {
     port == other.port && protocolName == other.protocolName
       && (isWildcard || other.isWildcard || ip == other.ip)
   }
 
-  /// Those of the containers, and of the init containers that stay (`schedutil.GetHostPorts`).
+  /// The host ports of the regular and sidecar containers (`schedutil.GetHostPorts`).
   public static func ports(of spec: PodSpec) -> [HostPort] {
     var ports: [HostPort] = []
     for container in spec.initContainers where container.restartPolicy == "Always" {

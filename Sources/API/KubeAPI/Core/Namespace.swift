@@ -1,6 +1,5 @@
 import Basics
 
-/// A namespace.
 public struct Namespace: Sendable, Equatable {
   public var resourceVersion: Int64 = 0
   @Shared public var metadata = ObjectMeta()

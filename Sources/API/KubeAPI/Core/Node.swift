@@ -1,6 +1,6 @@
 import Basics
 
-/// A worker or master as the API knows it.
+/// A Node object, for a worker or control-plane host.
 public struct Node: Sendable, Equatable {
   public var resourceVersion: Int64 = 0
   @Shared public var metadata = ObjectMeta()
@@ -42,13 +42,13 @@ public struct Taint: Sendable, Equatable {
     self.timeAdded = timeAdded
   }
 
-  /// `KEY=VALUE:EFFECT`, as kubectl takes and shows it (`v1.Taint.ToString`).
+  /// `KEY=VALUE:EFFECT`, as kubectl reads and prints it (`v1.Taint.ToString`).
   public var text: String {
     let named = key + (value.isEmpty ? "" : "=" + value)
     return effect.isEmpty && value.isEmpty ? named : named + ":" + effect
   }
 
-  /// The same key and effect, which is what makes two taints one (`v1.Taint.MatchTaint`).
+  /// Whether both have the same key and effect, which identify a taint (`v1.Taint.MatchTaint`).
   public func matches(_ other: Taint) -> Bool { key == other.key && effect == other.effect }
 
   public static let notReady = "node.kubernetes.io/not-ready"
@@ -65,7 +65,7 @@ public struct Taint: Sendable, Equatable {
 }
 
 extension Node {
-  /// What its labels say it is for, in ascending order (`findNodeRoles`).
+  /// The roles in the node's labels, sorted (`findNodeRoles`).
   public var roles: [String] {
     let prefix = "node-role.kubernetes.io/"
     var roles: [String] = []
@@ -90,7 +90,7 @@ public struct NodeStatus: Sendable, Equatable {
   public var carried = Carried()
   public init() {}
 
-  /// The same, as if its conditions had been heard of when those of another were.
+  /// A copy whose conditions have the heartbeat times of `other`.
   public func heard(when other: NodeStatus) -> NodeStatus {
     var status = self
     for at in conditions.indices where at < other.conditions.count {
@@ -101,8 +101,8 @@ public struct NodeStatus: Sendable, Equatable {
     return status
   }
 
-  /// Whether it says nothing new after an earlier one: the images on a node follow from what was
-  /// pulled there.
+  /// Whether this status equals `old` apart from heartbeat times and the image list, which only
+  /// reflects image pulls.
   public func isHeartbeat(after old: NodeStatus) -> Bool {
     var same = old.heard(when: self)
     same.images = images

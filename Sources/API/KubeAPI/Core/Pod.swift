@@ -1,6 +1,5 @@
 import Basics
 
-/// A pod: containers that run together on one node.
 public struct Pod: Sendable, Equatable {
   public var resourceVersion: Int64 = 0
   @Shared public var metadata = ObjectMeta()
@@ -38,13 +37,13 @@ public struct PodSpec: Sendable, Equatable {
   public var initContainers: [Container] = []
   public var containers: [Container] = []
   public var volumes: [Volume] = []
-  /// What a sandbox costs beyond its containers (from a RuntimeClass).
+  /// The resources that the sandbox uses in addition to its containers (from a RuntimeClass).
   public var overhead = ResourceList()
   public var carried = Carried()
   public init() {}
 }
 
-/// A volume: its name and, for the sources the engine acts on, what it takes its content from.
+/// A pod volume. Its source is kept as JSON in `carried`.
 public struct Volume: Sendable, Equatable {
   public var name = ""
   public var carried = Carried()
@@ -66,7 +65,7 @@ public struct Container: Sendable, Equatable {
   public var carried = Carried()
   public init() {}
 
-  /// Of an init container: it goes on beside the pod's containers (a "restartable init container").
+  /// Whether this init container is a sidecar, which keeps running with the regular containers.
   public var isSidecar: Bool { restartPolicy == "Always" }
 }
 
@@ -86,7 +85,7 @@ public struct ResourceRequirements: Sendable, Equatable {
   public init() {}
 }
 
-/// A probe; the handler (`httpGet`, `exec`, `tcpSocket`, `grpc`) is carried.
+/// A probe. Its handler (`httpGet`, `exec`, `tcpSocket`, `grpc`) is kept as JSON in `carried`.
 public struct Probe: Sendable, Equatable {
   public var initialDelaySeconds: Int32 = 0
   public var timeoutSeconds: Int32 = 0
@@ -100,7 +99,7 @@ public struct Probe: Sendable, Equatable {
 
 public struct Toleration: Sendable, Equatable {
   public var key = ""
-  /// `Exists`, or `Equal`, which empty means too.
+  /// `Exists` or `Equal`. Empty means `Equal`.
   public var operatorName = ""
   public var value = ""
   public var effect = ""
@@ -145,7 +144,7 @@ public struct PreferredSchedulingTerm: Sendable, Equatable {
   public init() {}
 }
 
-/// Pod affinity and pod anti-affinity have one shape.
+/// Used for both pod affinity and pod anti-affinity.
 public struct PodAffinity: Sendable, Equatable {
   public var required: [PodAffinityTerm] = []
   public var preferred: [WeightedPodAffinityTerm] = []
@@ -216,7 +215,7 @@ public enum ContainerState: Sendable, Equatable {
   case none
   case waiting(reason: String, message: String)
   case running(startedAt: Timestamp?)
-  /// Indirect, as few containers have ended and the others need a third of the room.
+  /// Indirect, because few containers are terminated and the other cases are a third of the size.
   indirect case terminated(ContainerTermination)
 
   public var isRunning: Bool {

@@ -1,13 +1,13 @@
-/// What a pod asks for and what it may use, in all (`resourcehelper.PodRequests`, `PodLimits`): its
-/// containers together, or its init containers where one of those needs more, plus overhead; what is
-/// said of the pod as a whole goes before what its containers say.
+/// Computes a pod's total requests and limits (`resourcehelper.PodRequests`, `PodLimits`): the sum
+/// over its containers, or an init container's value if that is larger, plus overhead. Pod-level
+/// resources override the container values.
 public enum PodResources {
   public struct Options: Sendable {
-    /// What a container that asks for nothing of a resource is taken to ask for.
+    /// The requests to assume for resources that a container does not request.
     public var defaults: ResourceList
-    /// Counts what a container that is being resized has or was given, where that is more.
+    /// During a resize, uses the actual or allocated resources in the status if they are larger.
     public var usesStatus: Bool
-    /// Leaves out what is said of the pod as a whole.
+    /// Ignores pod-level resources.
     public var skipsPodLevel: Bool
 
     public init(
@@ -30,7 +30,7 @@ public enum PodResources {
   public static func limits(of pod: Pod, _ options: Options = Options()) -> ResourceList {
     var total = containers(pod, .limits, options)
     if !options.skipsPodLevel { usePodLevel(&total, pod, .limits) }
-    // Overhead raises a limit and makes none.
+    // Overhead is added only to limits that are set.
     for entry in pod.spec.overhead.entries {
       if let limit = total[entry.name], !limit.isZero {
         total[entry.name] = limit + entry.quantity
@@ -39,7 +39,7 @@ public enum PodResources {
     return total
   }
 
-  /// Whether the pod as a whole asks for something that counts.
+  /// Whether the pod has a pod-level request for a supported resource.
   public static func hasPodLevelRequests(_ pod: Pod) -> Bool {
     podLevel(pod, .requests)?.entries.contains { isPodLevel($0.name) } ?? false
   }
@@ -67,7 +67,7 @@ public enum PodResources {
     for container in pod.spec.containers {
       total.add(amounts(container, pod, pod.status.containerStatuses, part, options))
     }
-    // Init containers run one after another, those that restart always (sidecars) stay.
+    // Init containers run one at a time, but sidecars keep running.
     var sidecars = ResourceList()
     var peak = ResourceList()
     for container in pod.spec.initContainers {
@@ -103,9 +103,9 @@ public enum PodResources {
     return list
   }
 
-  /// In-place resizing: until the kubelet has followed, a container counts for the most of what it
-  /// is to have, was allocated and has (`determineEffectiveRequests`, `determineEffectiveLimits`).
-  /// Nil where the status says nothing about resources.
+  /// During an in-place resize, a container counts with the maximum of its desired, allocated and
+  /// actual resources (`determineEffectiveRequests`, `determineEffectiveLimits`). Nil if the status
+  /// reports no resources.
   private static func effective(
     _ spec: ResourceList, _ status: ContainerStatus, _ pod: Pod, _ part: Part
   ) -> ResourceList? {
@@ -120,7 +120,7 @@ public enum PodResources {
 }
 
 extension ResourceList {
-  /// A JSON object of quantities; entries that are none are left out.
+  /// Reads a JSON object of quantities, skipping invalid entries.
   package init?(json: JSONValue?) {
     guard case .object(let object)? = json else { return nil }
     self.init()
@@ -133,14 +133,14 @@ extension ResourceList {
     }
   }
 
-  /// Adds the amounts of another, resource by resource.
+  /// Adds the amounts of `other`, resource by resource.
   public mutating func add(_ other: ResourceList) {
     for entry in other.entries {
       self[entry.name] = self[entry.name].map { $0 + entry.quantity } ?? entry.quantity
     }
   }
 
-  /// The larger amount of each resource.
+  /// Keeps the larger amount of each resource.
   mutating func raise(to other: ResourceList) {
     for entry in other.entries {
       if let have = self[entry.name], have >= entry.quantity { continue }

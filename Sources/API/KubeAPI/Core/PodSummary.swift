@@ -1,12 +1,12 @@
 import Basics
 
-/// What `kubectl get pods` says of a pod in its READY, STATUS and RESTARTS columns
+/// The READY, STATUS and RESTARTS columns of `kubectl get pods`
 /// (kubernetes/pkg/printers/internalversion, printPod).
 public struct PodSummary: Sendable, Equatable {
   public var readyContainers = 0
   public var totalContainers = 0
   public var restarts = 0
-  /// When a container ended last before it was started again; nil where none was.
+  /// The latest termination time of a container that was restarted; nil if none was.
   public var lastRestart: Timestamp?
   /// `Running`, `Pending`, `ContainerCreating`, `CrashLoopBackOff`, `Terminating`, …
   public var status: String
@@ -24,7 +24,7 @@ public struct PodSummary: Sendable, Equatable {
     }
 
     var isInitializing = false
-    // What remains of the init containers once they are over: those that go on beside the others.
+    // After initialization, only the sidecars among the init containers count.
     var (sidecarRestarts, lastSidecarRestart) = (0, Timestamp?.none)
     for (index, container) in state.initContainerStatuses.enumerated() {
       restarts += Int(container.restartCount)

@@ -1,6 +1,6 @@
 import Basics
 
-/// A service: a stable address before the pods its selector finds.
+/// A Service: a stable address for the pods that match its selector.
 public struct Service: Sendable, Equatable {
   public var resourceVersion: Int64 = 0
   @Shared public var metadata = ObjectMeta()
@@ -85,7 +85,7 @@ public struct Endpoint: Sendable, Equatable {
   public init() {}
 }
 
-/// A `v1.ObjectReference`, as endpoints and events have it.
+/// A `v1.ObjectReference`, as used by endpoints and events.
 public struct TargetReference: Sendable, Equatable {
   public var apiVersion = ""
   public var kind = ""

@@ -9,15 +9,15 @@ extension ObjectKey {
     namespace == "kube-system" && Self.componentPrefixes.contains { name.hasPrefix($0) }
   }
 
-  /// What this pod counts against a node's pod limit. Unlike in Kubernetes, the cluster's own pods
-  /// are exempt, so that a scenario's `pods: 3` is room for three of the scenario's pods.
+  /// How much this pod counts towards a node's pod limit. Unlike in Kubernetes, system pods are
+  /// exempt, so `pods: 3` in a scenario allows three of the scenario's pods.
   public var podSlots: Int64 { isSystemComponent ? 0 : 1 }
 }
 
 extension Pod {
   public static let mirrorAnnotation: String = "kubernetes.io/config.mirror"
 
-  /// Whether it only reports on a static pod, which a kubelet runs from a file.
+  /// Whether this is the mirror pod of a static pod.
   public var isMirror: Bool { metadata.annotations[Self.mirrorAnnotation] != nil }
 
   /// The simulated process that this pod runs: a control-plane component or kube-proxy.

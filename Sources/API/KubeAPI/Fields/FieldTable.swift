@@ -1,7 +1,7 @@
 import Basics
 
-/// A struct of the API, described once by the table of its fields; reading, writing and digesting
-/// follow from it, and what its `Carried` holds follows from the schema.
+/// An API struct described by a table of its fields. Decoding, encoding and digesting use the
+/// table. Schema fields that the table omits are kept in the struct's `Carried`.
 package protocol APIStruct: FieldValue {
   init()
   static var table: FieldTable<Self> { get }
@@ -26,7 +26,7 @@ extension APIStruct {
 final class Field<Root>: Sendable {
   let name: String
   let read: @Sendable (JSONValue, inout Root) -> Void
-  /// The value to write; nil where it is the empty one.
+  /// Returns the value to write, or nil if it is empty.
   let write: @Sendable (Root) -> JSONValue?
   /// The value to write when the field is written even though empty.
   let empty: @Sendable () -> JSONValue
@@ -46,7 +46,7 @@ final class Field<Root>: Sendable {
     digest = { get($0).digest(into: &$1) }
   }
 
-  /// A field whose JSON is not that of its Swift type.
+  /// A field with a custom JSON conversion.
   init<Value: FieldValue>(
     _ name: String, _ path: WritableKeyPath<Root, Value> & Sendable,
     read: @escaping @Sendable (JSONValue) -> Value,
@@ -63,7 +63,8 @@ final class Field<Root>: Sendable {
     digest = { get($0).digest(into: &$1) }
   }
 
-  /// A field that several stored ones make up; those that `digest` them are other fields or it.
+  /// A JSON field built from several stored properties. Either this field or another must digest
+  /// them.
   init(
     _ name: String, empty: JSONValue = .null,
     read: @escaping @Sendable (JSONValue, inout Root) -> Void,
@@ -107,7 +108,7 @@ final class Field<Root>: Sendable {
       })
   }
 
-  /// A list of structs that are written by another table than their type's own.
+  /// A list of structs that uses `table` instead of the item type's own table.
   static func structs<Item: APIStruct>(
     _ name: String, _ path: WritableKeyPath<Root, [Item]> & Sendable, _ table: FieldTable<Item>
   ) -> Field {
@@ -145,12 +146,12 @@ package struct FieldTable<Root>: Sendable {
   let schema: Schema.Struct
   private let rows: [Row]
   private let carried: (WritableKeyPath<Root, Carried> & Sendable)?
-  /// What the schema has and no row: kept as it came.
+  /// The schema fields without a row in this table. They are kept as JSON, unchanged.
   private let carriedFields: [Schema.Field]
 
   /// - Parameters:
   ///   - name: the type in the schema.
-  ///   - carried: where the fields that no row covers are kept; without it there must be none.
+  ///   - carried: stores the schema fields that have no row. Required if there are any.
   init(
     _ name: String, carried: (WritableKeyPath<Root, Carried> & Sendable)? = nil,
     _ fields: [Field<Root>], ignoring: [String] = []
@@ -208,7 +209,7 @@ package struct FieldTable<Root>: Sendable {
     return out
   }
 
-  /// Some of the fields alone; nil where one has no row of its own.
+  /// Encodes only the named fields; nil if one of them has no row.
   func write(_ root: Root, only names: [String]) -> JSONObject? {
     var out = JSONObject()
     for name in names {
@@ -222,7 +223,7 @@ package struct FieldTable<Root>: Sendable {
     return out
   }
 
-  /// Reads some of the fields, all of which have rows, and leaves the others as they are.
+  /// Decodes only the named fields, which must all have rows.
   func read(_ object: JSONObject, only names: [String], into root: inout Root) {
     for name in names {
       if let row = row(name), let value = object[name] { row.field.read(value, &root) }

@@ -1,8 +1,8 @@
 import Basics
 
-/// A value that a field of the API can hold: how it is read, written, left out and digested.
+/// The type of an API field. It defines decoding, encoding, `omitempty` and digesting.
 ///
-/// Reading is total: `SchemaCheck` has refused what does not fit before.
+/// Decoding cannot fail, because `SchemaCheck` has already rejected invalid input.
 package protocol FieldValue: Sendable {
   /// The value of an absent field.
   static var zero: Self { get }
@@ -61,8 +61,8 @@ extension UID: FieldValue {
     digest.combine(low)
   }
 
-  /// The identity that `text` spells, or, where it is no UUID (the API takes any string), one made
-  /// from its bytes.
+  /// Parses a UUID. The API accepts any string, so other text is mapped to a UID derived from its
+  /// bytes.
   init(anyText text: String) {
     if let uid = UID(text: text) {
       self = uid
@@ -100,7 +100,7 @@ extension IntOrString: FieldValue {
   }
 }
 
-/// `metav1.Time`: to the second. Fields of `metav1.MicroTime` are declared as such.
+/// `metav1.Time`, with second precision. `metav1.MicroTime` fields use `Field.micro`.
 extension Timestamp: FieldValue {
   package static var zero: Timestamp { Timestamp(microseconds: 0) }
   package init(json: JSONValue) {
@@ -181,7 +181,7 @@ extension Array: FieldValue where Element: FieldValue {
     }
     self = items.map(Element.init(json:))
   }
-  /// An empty list is Go's nil one.
+  /// An empty list is written as null, like a nil slice in Go.
   package var json: JSONValue { isEmpty ? .null : .array(map { $0.json }) }
   package var isOmitted: Bool { isEmpty }
   package func digest(into digest: inout Digest) {
@@ -204,7 +204,7 @@ extension Optional: FieldValue where Wrapped: FieldValue {
 }
 
 extension JSONValue {
-  /// Folds this value in; objects in the order of their fields.
+  /// Adds this value to the digest. Objects are digested in field order.
   package func digest(into digest: inout Digest) {
     switch self {
     case .null: digest.combine(0)

@@ -1,7 +1,7 @@
 import Basics
 
 extension ObjectMeta: APIStruct {
-  /// `resourceVersion`, which the object itself holds, is among the carried until it is read.
+  /// `resourceVersion` is decoded into `carried`, and then moved to the object itself.
   package static let table = FieldTable<ObjectMeta>(
     "ObjectMeta", carried: \ObjectMeta.carried,
     [
@@ -89,7 +89,7 @@ extension Condition: APIStruct {
     "DeploymentCondition", common + [Field("lastUpdateTime", \.lastUpdateTime)])
   static let replicaSets = FieldTable<Condition>("ReplicaSetCondition", common)
   static let namespaces = FieldTable<Condition>("NamespaceCondition", common)
-  /// `metav1.Condition`, as services have it.
+  /// The table for `metav1.Condition`, which Services use.
   static let generic = FieldTable<Condition>(
     "Condition", common + [Field("observedGeneration", \.observedGeneration)])
 

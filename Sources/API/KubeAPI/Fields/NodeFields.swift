@@ -46,13 +46,14 @@ extension NodeStatus: APIStruct {
     .object(JSONObject([("Port", .integer(Int64(port)))]))
   }
 
-  /// The map holds `swap.capacity`, the one field that is no string, as its digits under `swap`.
+  /// `swap.capacity`, the only field that is not a string, is stored as digits under the key
+  /// `swap`.
   @Sendable private static func nodeInfo(from json: JSONValue) -> StringMap {
     guard case .object(let object) = json else { return StringMap() }
     var map = StringMap()
     for field in object.fields {
       if field.key != "swap" {
-        // Written even when empty, which is absent here.
+        // The API writes empty strings here, but the map omits them.
         let text = String(json: field.value)
         if !text.isEmpty { map[field.key] = text }
       } else if case .object = field.value {

@@ -1,7 +1,6 @@
 import Basics
 
-// The twelve kinds. Their `resourceVersion` is part of the metadata in JSON and is put there by
-// `APIObject.json`.
+// The field tables of the typed kinds. `APIObject.json` adds `metadata.resourceVersion`.
 
 extension Namespace: APIStruct {
   package static let table = FieldTable<Namespace>(
@@ -48,7 +47,7 @@ extension ConfigMap: APIStruct {
 }
 
 extension Secret: APIStruct {
-  /// `stringData` is write-only: the API server folds it into `data`, over what is there.
+  /// `stringData` is write-only: the API server merges it into `data`, overwriting existing keys.
   package static let table = FieldTable<Secret>(
     "Secret",
     [

@@ -1,4 +1,4 @@
-/// Standard base64 with padding (RFC 4648 §4), as secrets and binary data hold it.
+/// Standard base64 with padding (RFC 4648 §4), as used for Secrets and binary data.
 public enum Base64 {
   private static let alphabet = Array(
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
@@ -7,12 +7,12 @@ public enum Base64 {
 
   public static func encode(_ bytes: some Collection<UInt8>) -> String { encode(Array(bytes)) }
 
-  // Of an array: through the protocol each byte read is an allocation.
+  // Takes an array, because reading through `Collection` allocates for each byte.
   public static func encode(_ bytes: [UInt8]) -> String {
     encode(bytes, alphabet, isPadded: true)
   }
 
-  /// For URLs and tokens (§5): two other signs, and no padding.
+  /// The URL-safe alphabet (RFC 4648 §5) without padding, for URLs and tokens.
   public static func encodeURL(_ bytes: [UInt8]) -> String {
     encode(bytes, urlAlphabet, isPadded: false)
   }
@@ -40,13 +40,13 @@ public enum Base64 {
     }
   }
 
-  /// The bytes, or nil where `text` is no base64. Line breaks are skipped, as Go does.
+  /// Nil if `text` is not valid base64. Line breaks are skipped, as in Go.
   public static func decode(_ text: String) -> [UInt8]? {
     var out: [UInt8] = []
     return scan(text, into: &out) == nil ? out : nil
   }
 
-  /// The same of what `encodeURL` made.
+  /// The inverse of `encodeURL`.
   public static func decodeURL(_ text: String) -> [UInt8]? {
     var standard: [UInt8] = []
     standard.reserveCapacity(text.utf8.count + 3)
@@ -61,7 +61,7 @@ public enum Base64 {
     return decode(String(decoding: standard, as: UTF8.self))
   }
 
-  /// The offset that Go's `illegal base64 data at input byte` names; nil where all is well.
+  /// The offset in Go's `illegal base64 data at input byte` error; nil if the text is valid.
   public static func firstBadByte(_ text: String) -> Int? {
     var out: [UInt8] = []
     return scan(text, into: &out)

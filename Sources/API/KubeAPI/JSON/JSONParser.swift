@@ -1,11 +1,11 @@
-/// Where and why a text is no JSON.
+/// The position and cause of a JSON syntax error.
 public struct JSONSyntaxError: Error, Sendable, Equatable {
-  /// What is wrong, in the words of Go's `encoding/json` where it has some.
+  /// The message, matching Go's `encoding/json` if it has an equivalent.
   public var message: String
   /// Line and column from 1; the column counts characters (Unicode scalars), not bytes.
   public var line: Int
   public var column: Int
-  /// The byte at which it went wrong, from 0.
+  /// The zero-based byte offset of the error.
   public var offset: Int
 }
 
@@ -14,20 +14,20 @@ public struct JSONParser {
   private let bytes: [UInt8]
   private var at = 0
   private var depth = 0
-  /// Where keys and values begin, in the order in which they stand; nil where nobody asks.
+  /// The start offsets of keys and values, in text order; nil if they are not being recorded.
   private var starts: [Int]?
   /// Deeper nesting is refused, so that no document can exhaust the stack.
   static let maximumDepth = 500
 
   private init(_ bytes: [UInt8]) { self.bytes = bytes }
 
-  /// The one value that `bytes` hold.
+  /// Parses `bytes` as a single JSON value.
   public static func parse(_ bytes: [UInt8]) throws(JSONSyntaxError) -> JSONValue {
     var parser = JSONParser(bytes)
     return try parser.onlyValue()
   }
 
-  /// The same with the offsets at which its keys and values begin, in the order of the text.
+  /// Like `parse`, but also returns the start offsets of keys and values, in text order.
   public static func parseWithStarts(
     _ bytes: [UInt8]
   ) throws(JSONSyntaxError) -> (value: JSONValue, starts: [Int]) {
@@ -129,7 +129,7 @@ public struct JSONParser {
       switch byte {
       case UInt8(ascii: "\""):
         at += 1
-        // As Go does, bytes that are no UTF-8 become U+FFFD.
+        // As in Go, invalid UTF-8 becomes U+FFFD.
         return String(decoding: out, as: UTF8.self)
       case UInt8(ascii: "\\"):
         at += 1
@@ -163,7 +163,8 @@ public struct JSONParser {
     at += 1
   }
 
-  /// What follows `\u`, a surrogate pair taken as one; half a pair becomes U+FFFD, as in Go.
+  /// Reads the digits after `\u`, combining surrogate pairs. A lone surrogate becomes U+FFFD, as in
+  /// Go.
   private mutating func codePoint() throws(JSONSyntaxError) -> Unicode.Scalar {
     let first = try fourHexDigits()
     if let scalar = Unicode.Scalar(first) { return scalar }
@@ -250,7 +251,7 @@ public struct JSONParser {
     }
   }
 
-  /// The byte at hand as Go quotes it in its errors.
+  /// The current byte, quoted as in Go's errors.
   private var shown: String {
     guard at < bytes.count else { return "end of input" }
     switch bytes[at] {
@@ -272,14 +273,14 @@ public struct JSONParser {
   }
 }
 
-/// Places in a text.
+/// Converts byte offsets to lines and columns.
 public enum SourceText {
   /// Line and column, both from 1, of the byte at `offset`; columns count Unicode scalars.
   public static func place(of offset: Int, in bytes: [UInt8]) -> (line: Int, column: Int) {
     place(after: bytes.prefix(offset), from: (1, 1))
   }
 
-  /// The place behind `bytes`, which begin at `start`.
+  /// The position after `bytes`, which begin at `start`.
   public static func place(
     after bytes: ArraySlice<UInt8>, from start: (line: Int, column: Int)
   ) -> (line: Int, column: Int) {

@@ -1,10 +1,9 @@
-/// One path into an object, as scenarios name places: `spec.replicas`,
-/// `spec.containers[0].image`, `metadata.labels['a.b/c']`,
-/// `status.conditions[?(@.type=='Ready')].status`, `spec.containers[*].name`. A leading `.` or `$`
-/// and surrounding braces are allowed.
+/// A path into an object, as written in scenarios: `spec.replicas`, `spec.containers[0].image`,
+/// `metadata.labels['a.b/c']`, `status.conditions[?(@.type=='Ready')].status`,
+/// `spec.containers[*].name`. A leading `.` or `$` and surrounding braces are allowed.
 public struct JSONPath: Sendable, Equatable {
   private let template: JSONPathTemplate
-  /// Whether it leads to many places, however many of them there are.
+  /// Whether the path has a wildcard, recursion, union or slice, so its result is always an array.
   private let isMany: Bool
 
   public init(_ text: String) throws(JSONPathProblem) {
@@ -29,7 +28,7 @@ public struct JSONPath: Sendable, Equatable {
     }
   }
 
-  /// Refuses here what a template refuses only once it meets an object.
+  /// Reports at parse time the errors that a template reports only when it is evaluated.
   private static func check(
     _ node: JSONPathTemplate.Node, isPath: Bool
   ) throws(JSONPathProblem) {
@@ -47,8 +46,8 @@ public struct JSONPath: Sendable, Equatable {
     }
   }
 
-  /// The value at this path; nil where there is none. A path to many places, and a filter that more
-  /// than one item passes, gives the array of all values.
+  /// The value at this path, or nil. Returns an array of all matches if `isMany` is set or a filter
+  /// matches several items.
   public func value(in json: JSONValue) -> JSONValue? {
     guard let found = try? template.results(in: json).first else { return nil }
     return isMany || found.count > 1 ? .array(found) : found.first
@@ -61,7 +60,7 @@ public struct JSONPath: Sendable, Equatable {
 }
 
 extension APIObject {
-  /// The value at `path` of this object as the API shows it; nil where there is none.
+  /// The value at `path` in this object's JSON, or nil.
   public func value(at path: JSONPath) -> JSONValue? { path.value(in: json()) }
 
   public func value(at path: String) throws(JSONPathProblem) -> JSONValue? {

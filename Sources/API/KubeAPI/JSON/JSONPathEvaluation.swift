@@ -1,14 +1,14 @@
-/// A template on its way through an object (`k8s.io/client-go/util/jsonpath/jsonpath.go`).
+/// Evaluates a template against an object (`k8s.io/client-go/util/jsonpath/jsonpath.go`).
 struct JSONPathEvaluation {
   private typealias Node = JSONPathTemplate.Node
 
   private let parts: [[JSONPathTemplate.Node]]
   private let allowsMissingKeys: Bool
-  /// Ranges begun and ended by the part in hand.
+  /// The number of ranges that the current part opened and closed.
   private var begun = 0
   private var ended = 0
   private var depth = 0
-  /// The part that ended a range last.
+  /// The index of the part that last closed a range.
   private var lastEnd = 0
 
   init(_ parts: [[JSONPathTemplate.Node]], allowsMissingKeys: Bool) {
@@ -16,9 +16,9 @@ struct JSONPathEvaluation {
     self.allowsMissingKeys = allowsMissingKeys
   }
 
-  /// What the parts from `start` on find, up to the end of the range they are in.
+  /// Evaluates the parts from `start` to the end of the enclosing range.
   ///
-  /// - Parameter current: the object; none to go through a range that is empty.
+  /// - Parameter current: the current object; empty when skipping an empty range.
   mutating func results(
     _ current: [JSONValue], from start: Int
   ) throws(JSONPathProblem) -> [[JSONValue]] {
@@ -35,7 +35,7 @@ struct JSONPathEvaluation {
         begun -= 1
         depth += 1
         for value in found { all += try results([value], from: index + 1) }
-        // What is in an empty range is gone through all the same, to find its end.
+        // Walk the body of an empty range anyway, to find its end.
         if found.isEmpty { _ = try results([], from: index + 1) }
         depth -= 1
         index = max(index, lastEnd)
@@ -59,7 +59,7 @@ struct JSONPathEvaluation {
     _ input: [JSONValue], _ node: Node
   ) throws(JSONPathProblem) -> [JSONValue] {
     switch node {
-    // Text stands for itself; of numbers there is one for each value.
+    // A string literal appears once; other literals appear once for each input value.
     case .value(.string(let text)): return [.string(text)]
     case .value(let value): return input.map { _ in value }
     case .identifier("range"):
@@ -117,7 +117,7 @@ struct JSONPathEvaluation {
       }
       for item in items {
         guard let comparison else {
-          // What can't be looked for is not there.
+          // An evaluation error counts as no match.
           if let found = try? walk([item], left), !found.isEmpty { passed.append(item) }
           continue
         }
@@ -176,7 +176,7 @@ struct JSONPathEvaluation {
 }
 
 extension JSONValue {
-  /// What `*` finds in it: of a text, its bytes.
+  /// The values that `*` matches. For a string, these are its bytes.
   fileprivate var contents: [JSONValue] {
     switch self {
     case .array(let items): items
@@ -186,7 +186,7 @@ extension JSONValue {
     }
   }
 
-  /// It and all that is in it, each before what it contains; what contains nothing is left out.
+  /// This value and its descendants in pre-order, without leaves.
   fileprivate var descent: [JSONValue] {
     let contents = contents
     guard !contents.isEmpty else { return [] }

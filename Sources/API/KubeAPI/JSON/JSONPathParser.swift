@@ -4,8 +4,8 @@ struct JSONPathParser {
 
   private let input: [Unicode.Scalar]
   private var position = 0
-  /// Whether a quoted key is one key; to kubectl it is a path of its own, so that dots in a key
-  /// need a backslash.
+  /// Whether a quoted key is taken literally. kubectl parses it as a path, so dots in it must be
+  /// escaped.
   private let hasWholeKeys: Bool
 
   init(_ text: String, hasWholeKeys: Bool) {
@@ -13,7 +13,7 @@ struct JSONPathParser {
     self.hasWholeKeys = hasWholeKeys
   }
 
-  /// Texts and what stands in braces.
+  /// Parses the literal text and the actions in braces.
   mutating func parts() throws(JSONPathProblem) -> [[JSONPathTemplate.Node]] {
     var parts: [[Node]] = []
     while let next = peek {
@@ -27,7 +27,7 @@ struct JSONPathParser {
     return parts
   }
 
-  /// What stands between braces, of which the first was read.
+  /// Parses an action, after its opening brace.
   private mutating func action() throws(JSONPathProblem) -> [Node] {
     var nodes: [Node] = []
     while true {
@@ -54,7 +54,7 @@ struct JSONPathParser {
     _ next: Unicode.Scalar, _ nodes: inout [Node]
   ) throws(JSONPathProblem) {
     switch next {
-    // The current object is what there is without a word.
+    // `@` and `$` mean the current object, which is already the default.
     case " ", "@", "$": position += 1
     case "[": nodes += try array()
     case "\"", "'": nodes.append(.value(.string(try quoted(next))))
@@ -86,7 +86,7 @@ struct JSONPathParser {
         break
       }
       position += 1
-      // No backslash is part of a name.
+      // Backslashes are dropped from names.
       if next != "\\" { name.append(next) }
     }
     return name.elementsEqual("*".unicodeScalars) ? .wildcard : .field(String(name))
@@ -128,7 +128,7 @@ struct JSONPathParser {
     return [.slice(try Self.slice(inside == "*" ? ":" : inside))]
   }
 
-  /// What `text` would be between braces of its own.
+  /// Parses `text` as a separate action.
   private func inner(_ text: String) throws(JSONPathProblem) -> [Node] {
     var parser = JSONPathParser("{" + text + "}", hasWholeKeys: hasWholeKeys)
     return try parser.parts()[0]
@@ -163,7 +163,7 @@ struct JSONPathParser {
   private mutating func filter() throws(JSONPathProblem) -> Node {
     position += 3
     let start = position
-    // Quotes stand around one text at most, and may hold a bracket.
+    // A filter has at most one quoted string, which may contain a parenthesis.
     var quote: Unicode.Scalar?
     var isClosed = false
     while true {
@@ -190,7 +190,7 @@ struct JSONPathParser {
       right: try inner(Self.string(right)))
   }
 
-  /// `@.type=="Ready"` taken apart; nil where nothing is compared.
+  /// Splits a comparison such as `@.type=="Ready"`; nil if there is no operator.
   private static func comparison(
     _ text: ArraySlice<Unicode.Scalar>
   ) -> (ArraySlice<Unicode.Scalar>, ArraySlice<Unicode.Scalar>, ArraySlice<Unicode.Scalar>)? {
@@ -199,7 +199,7 @@ struct JSONPathParser {
       return nil
     }
     var end = text[start...].firstIndex { !isComparing($0) } ?? text.endIndex
-    // Something is to be left to compare with.
+    // Leave at least one character for the right operand.
     if end == text.endIndex { end -= 1 }
     return end > start ? (text[..<start], text[start..<end], text[end...]) : nil
   }
@@ -223,7 +223,7 @@ struct JSONPathParser {
     return text
   }
 
-  /// With Go's escapes resolved (`strconv.UnquoteChar`); nil where one is none.
+  /// Resolves Go's escapes (`strconv.UnquoteChar`); nil if one is invalid.
   private static func unquoted(
     _ text: ArraySlice<Unicode.Scalar>, _ quote: Unicode.Scalar
   ) -> String? {

@@ -1,28 +1,28 @@
-/// Why a text is no path, or why a template does not fit an object, in the words of kubectl.
+/// A JSONPath parse or evaluation error, with kubectl's message.
 public struct JSONPathProblem: Error, Sendable, Equatable {
   public var message: String
 
   public init(_ message: String) { self.message = message }
 }
 
-/// What stands behind `-o jsonpath=`: text, and in braces paths into an object, quoted text and
-/// `range`…`end` (`k8s.io/client-go/util/jsonpath`):
-/// `{range .items[*]}{.metadata.name}{"\n"}{end}`.
+/// The argument of `-o jsonpath=` (`k8s.io/client-go/util/jsonpath`): literal text mixed with
+/// paths, quoted strings and `range`…`end` in braces, such as `{range
+/// .items[*]}{.metadata.name}{"\n"}{end}`.
 public struct JSONPathTemplate: Sendable, Equatable {
   indirect enum Node: Sendable, Equatable {
     case value(JSONValue)
-    /// `range`, `end`, or a word that means nothing.
+    /// `range`, `end`, or an unrecognized identifier.
     case identifier(String)
     case field(String)
     case wildcard
     case recursive
     case slice(JSONPathSlice)
     case union([[Node]])
-    /// Items that have `left`, or whose `left` compares so with `right`.
+    /// Selects the items that have `left`, or for which `left comparison right` is true.
     case filter(left: [Node], comparison: String?, right: [Node])
   }
 
-  /// Each text between braces is one part, with one node.
+  /// One part for each action. Literal text between actions is a part with a single node.
   let parts: [[Node]]
 
   public init(_ text: String) throws(JSONPathProblem) {
@@ -32,9 +32,9 @@ public struct JSONPathTemplate: Sendable, Equatable {
 
   init(parts: [[Node]]) { self.parts = parts }
 
-  /// What each part finds in `json`, one list a part and turn of a range.
+  /// The matches in `json`: one list for each part and each iteration of a range.
   ///
-  /// - Parameter allowsMissingKeys: whether a field that is nowhere is nothing, instead of an error.
+  /// - Parameter allowsMissingKeys: whether a missing field gives no match instead of an error.
   public func results(
     in json: JSONValue, allowsMissingKeys: Bool = true
   ) throws(JSONPathProblem) -> [[JSONValue]] {
@@ -42,7 +42,8 @@ public struct JSONPathTemplate: Sendable, Equatable {
     return try evaluation.results([json], from: 0)
   }
 
-  /// The template filled in: the values of a part with spaces between them, objects as JSON.
+  /// Renders the template. A part's values are separated by spaces, and objects are printed as
+  /// JSON.
   public func text(
     for json: JSONValue, allowsMissingKeys: Bool = true
   ) throws(JSONPathProblem) -> String {
@@ -62,12 +63,12 @@ public struct JSONPathTemplate: Sendable, Equatable {
 
 /// `[1]`, `[0:2]`, `[-1:]`, `[::2]`.
 struct JSONPathSlice: Sendable, Equatable {
-  /// From the end where negative; nil is the first.
+  /// Negative values count from the end. Nil means the first item.
   var start: Int?
-  /// Nil is past the last.
+  /// Nil means the end of the list.
   var end: Int?
   var step: Int?
-  /// Whether it is one index, whose end is only the next one.
+  /// Whether this is a single index such as `[1]`, so `end` is `start + 1`.
   var isIndex = false
 
   func items(of all: [JSONValue]) throws(JSONPathProblem) -> [JSONValue] {
@@ -75,7 +76,7 @@ struct JSONPathSlice: Sendable, Equatable {
     var (start, end) = (start ?? 0, end ?? count)
     if start < 0 { start += count }
     if end < 0 || (end == 0 && isIndex) { end += count }
-    // To ask for nothing is allowed anywhere.
+    // An empty slice is valid even if it is out of bounds.
     guard start != end else { return [] }
     guard all.indices.contains(start) else { throw Self.outside(start, count) }
     guard 0...count ~= end else { throw Self.outside(end - 1, count) }
@@ -120,8 +121,8 @@ extension JSONValue {
     }
   }
 
-  /// Compact JSON as Go's `json.Marshal` writes it: fields sorted, and what means something to
-  /// HTML, which is never outside of a string, escaped.
+  /// Compact JSON as Go's `json.Marshal` writes it, with sorted fields and HTML characters escaped.
+  /// Those characters occur only inside strings.
   fileprivate var goJSON: String {
     var text = ""
     for character in sorted.text().unicodeScalars {

@@ -1,9 +1,9 @@
-/// A JSON value as it came: what the engine carries without acting on it.
+/// An untyped JSON value.
 public indirect enum JSONValue: Sendable, Equatable {
   case null
   case bool(Bool)
   case integer(Int64)
-  /// A number that is no 64-bit integer, in the text it came in.
+  /// A number that is not a 64-bit integer, as its original text.
   case number(String)
   case string(String)
   case array([JSONValue])
@@ -11,7 +11,7 @@ public indirect enum JSONValue: Sendable, Equatable {
 }
 
 extension JSONValue {
-  /// The field `key` of an object; nil for one without it and for every other value.
+  /// The field `key`; nil if it is missing or this is not an object.
   public subscript(key: String) -> JSONValue? {
     guard case .object(let object) = self else { return nil }
     return object[key]
@@ -43,7 +43,7 @@ extension JSONValue {
   }
 }
 
-/// A JSON object with its fields in the order they came.
+/// A JSON object that preserves field order.
 public struct JSONObject: Sendable, Equatable {
   public var fields: [Field] = []
 
@@ -76,12 +76,12 @@ public struct JSONObject: Sendable, Equatable {
     }
   }
 
-  /// Equal objects have equal fields, in whatever order they came.
+  /// Equality ignores field order.
   public static func == (a: JSONObject, b: JSONObject) -> Bool {
     guard a.fields.count == b.fields.count else { return false }
     for (index, field) in a.fields.enumerated() {
       guard field.key == b.fields[index].key else {
-        // Of two fields with one key the first stays the first.
+        // The sort is stable, so duplicate keys keep their order.
         return a.fields[index...].sorted { $0.key < $1.key }
           == b.fields[index...].sorted { $0.key < $1.key }
       }
@@ -91,8 +91,8 @@ public struct JSONObject: Sendable, Equatable {
   }
 }
 
-/// The fields of a struct that the engine knows by name only, sorted; one word where there are
-/// none.
+/// The fields of an API struct that have no Swift property, kept as sorted JSON. It is the size of
+/// one pointer.
 public struct Carried: Sendable, Equatable {
   final class Box: Sendable {
     let object: JSONObject
@@ -108,7 +108,7 @@ public struct Carried: Sendable, Equatable {
   public var object: JSONObject {
     get { box?.object ?? JSONObject() }
     set {
-      // Sorted, so that equal contents are equal whatever the order they came in.
+      // Sorted, so that equality does not depend on input order.
       var sorted = newValue
       sorted.sortFields()
       box = sorted.isEmpty ? nil : Box(sorted)

@@ -1,6 +1,6 @@
 extension JSONValue {
-  /// This value as JSON bytes, fields in the order they have.
-  /// - Parameter pretty: indented by `indent` spaces as `kubectl -o json` does, else compact.
+  /// This value as JSON bytes, in its current field order.
+  /// - Parameter pretty: whether to indent by `indent` spaces, as `kubectl -o json` does.
   public func encoded(pretty: Bool = false, indent: Int = 4) -> [UInt8] {
     var writer = JSONWriter(indent: pretty ? indent : nil)
     writer.write(self)
@@ -28,7 +28,7 @@ extension JSONValue {
 }
 
 extension JSONObject {
-  /// Puts the fields in the order of their keys' bytes, as Go does.
+  /// Sorts the fields bytewise by key, as Go does.
   package mutating func sortFields() {
     for index in fields.indices.dropFirst() where fields[index].key < fields[index - 1].key {
       fields.sort { $0.key < $1.key }
@@ -37,10 +37,10 @@ extension JSONObject {
   }
 }
 
-/// Writes JSON with the escapes of Go's encoder, less its HTML ones.
+/// Writes JSON with the escapes of Go's encoder, except its HTML escapes.
 struct JSONWriter {
   var bytes: [UInt8] = []
-  /// Spaces a level, or nil for compact.
+  /// Spaces per indentation level, or nil for compact output.
   let indent: Int?
   private var level = 0
 

@@ -1,14 +1,15 @@
 import Basics
 
-/// A condition of a pod, node, namespace, deployment or replica set. One shape holds them all;
-/// fields that a kind's condition does not have stay nil and are not written.
+/// A condition of a pod, node, namespace, Deployment or ReplicaSet. Fields that do not apply to the
+/// kind stay nil and are not written.
 public struct Condition: Sendable, Equatable {
   public var type = ""
-  /// Nodes: when the kubelet last posted it.
+  /// Nodes only: when the kubelet last posted the condition.
   @PackedTime public var lastHeartbeatTime: Timestamp?
   @Shared private var rest = Rest()
 
-  /// What a heartbeat leaves as it is: in a box, as each node posts its conditions every few minutes.
+  /// The fields that a heartbeat does not change. Boxed, because each node posts its conditions
+  /// every few minutes.
   private struct Rest: Sendable, Equatable {
     var status = ""
     var reason = ""
@@ -44,12 +45,12 @@ public struct Condition: Sendable, Equatable {
     get { rest.lastTransitionTime }
     set { if newValue != rest.lastTransitionTime { rest.lastTransitionTime = newValue } }
   }
-  /// Deployments.
+  /// Deployments only.
   public var lastUpdateTime: Timestamp? {
     get { rest.lastUpdateTime }
     set { if newValue != rest.lastUpdateTime { rest.lastUpdateTime = newValue } }
   }
-  /// Pods.
+  /// Pods only.
   public var lastProbeTime: Timestamp? {
     get { rest.lastProbeTime }
     set { if newValue != rest.lastProbeTime { rest.lastProbeTime = newValue } }
@@ -59,7 +60,7 @@ public struct Condition: Sendable, Equatable {
     set { if newValue != rest.observedGeneration { rest.observedGeneration = newValue } }
   }
 
-  /// Uses `other`'s storage if it holds the same, and says whether it did.
+  /// Reuses the storage of `other` if the contents are equal, and returns whether it did.
   public mutating func share(with other: Condition) -> Bool {
     guard $rest == other.$rest else { return false }
     $rest = other.$rest
@@ -71,11 +72,11 @@ extension [Condition] {
   /// The condition of this type.
   public subscript(type: String) -> Condition? { first { $0.type == type } }
 
-  /// True when the condition of this type is there with status `True`.
+  /// Whether the condition of this type exists and has status `True`.
   public func isTrue(_ type: String) -> Bool { self[type]?.status == "True" }
 
-  /// Puts `condition` in the place of the one of its type, or at the end. The transition time of
-  /// the old one stays while the status stays.
+  /// Replaces the condition of the same type, or appends it. The transition time is kept if the
+  /// status is unchanged.
   public mutating func set(_ condition: Condition, now: Timestamp) {
     var condition = condition
     if let at = firstIndex(where: { $0.type == condition.type }) {

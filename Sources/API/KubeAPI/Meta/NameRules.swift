@@ -1,5 +1,5 @@
-/// The rules for names, labels and keys (`apimachinery/pkg/util/validation`): each returns what is
-/// wrong with a text, in the API's words, and nothing for a good one, which costs no allocation.
+/// Validates names, labels and keys (`apimachinery/pkg/util/validation`). Each function returns the
+/// API's error messages. Valid input returns an empty list without allocating.
 package enum NameRules {
   private static let labelRegex = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
   private static let keyRegex = "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]"
@@ -125,7 +125,7 @@ package enum NameRules {
     return problems + aboveFolder(text)
   }
 
-  /// What must not be the name of a file (`hasChDirPrefix`).
+  /// Rejects `.` and names that start with `..` (`hasChDirPrefix`).
   private static func aboveFolder(_ text: String) -> [String] {
     var problems: [String] = []
     if text == "." || text == ".." {
@@ -208,7 +208,7 @@ private enum Scan {
     for byte in text {
       switch byte {
       case 46:
-        // A label may not be empty nor end in a hyphen.
+        // A label must not be empty or end in a hyphen.
         if before == 46 || before == 45 { return false }
       case 45:
         if before == 46 { return false }
@@ -228,13 +228,13 @@ private enum Scan {
   }
 }
 
-/// What labels and taints may be spelled like: what is wrong with a text in the API's words, and
-/// nothing where nothing is.
+/// Public validators for label and taint text. Each returns the API's error messages, or none if
+/// valid.
 public enum LabelText {
   public static func problems(ofKey text: String) -> [String] { NameRules.labelKey(text) }
   public static func problems(ofValue text: String) -> [String] { NameRules.labelValue(text) }
-  /// Of a key of a config map's or secret's data.
+  /// Validates a ConfigMap or Secret data key.
   public static func problems(ofDataKey text: String) -> [String] { NameRules.configMapKey(text) }
-  /// Of the name of an environment variable.
+  /// Validates an environment variable name.
   public static func problems(ofVariable text: String) -> [String] { NameRules.variable(text) }
 }

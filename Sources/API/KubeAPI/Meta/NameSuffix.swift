@@ -1,11 +1,11 @@
 import Basics
 
-/// The characters that make a name unlike all others (`util/rand`).
+/// Random suffixes for generated names (`util/rand`).
 public enum NameSuffix {
-  /// No vowels and none of their look-alikes: no word comes of them.
+  /// Excludes vowels and digits that resemble them, so that a suffix never spells a word.
   public static let alphabet = Array("bcdfghjklmnpqrstvwxz2456789".utf8)
 
-  /// Five characters, as `generateName` has them added.
+  /// Five random characters, as appended to `generateName`.
   public static func draw(_ draws: inout Draws) -> String {
     var bytes: [UInt8] = []
     bytes.reserveCapacity(5)

@@ -1,6 +1,6 @@
 import Basics
 
-/// `metav1.ObjectMeta`, less the resource version, which the object itself holds.
+/// `metav1.ObjectMeta` without the resource version, which the object itself holds.
 public struct ObjectMeta: Sendable, Equatable {
   public var name = ""
   public var generateName = ""
@@ -14,7 +14,7 @@ public struct ObjectMeta: Sendable, Equatable {
   public var annotations = StringMap()
   public var ownerReferences: [OwnerReference] = []
   public var finalizers: [String] = []
-  /// `managedFields` and whatever else is only carried.
+  /// `managedFields` and the other fields that are kept as JSON.
   public var carried = Carried()
 
   public init() {}
@@ -56,7 +56,7 @@ public struct OwnerReference: Sendable, Equatable {
   }
 }
 
-/// Namespace and name: what names an object within its kind.
+/// The namespace and name, which identify an object within its kind.
 public struct ObjectKey: Hashable, Comparable, Sendable {
   public var namespace: String
   public var name: String
@@ -74,7 +74,7 @@ public struct ObjectKey: Hashable, Comparable, Sendable {
   public var text: String { namespace.isEmpty ? name : namespace + "/" + name }
 }
 
-/// Names one object of one kind; what traces and events point at.
+/// Identifies an object by kind and key. Traces and events use it.
 public struct ObjectReference: Hashable, Comparable, Sendable {
   public var kind: ResourceKind
   public var key: ObjectKey

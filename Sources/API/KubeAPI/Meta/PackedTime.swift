@@ -1,10 +1,10 @@
 import Basics
 
-/// A time that may be absent, in eight bytes: a `Timestamp?` takes sixteen, and the objects of a
-/// cluster hold hundreds of thousands of them.
+/// An optional time in eight bytes. A `Timestamp?` takes sixteen, and a cluster holds hundreds of
+/// thousands of them.
 @propertyWrapper @frozen
 public struct PackedTime: Sendable, Equatable {
-  /// The least of all numbers stands for none: no time that can be written is so early.
+  /// `Int64.min` represents nil. No valid time is that early.
   @usableFromInline var microseconds = Int64.min
 
   @inlinable public init() {}

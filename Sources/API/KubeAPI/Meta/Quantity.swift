@@ -1,15 +1,15 @@
 /// A resource quantity (`resource.Quantity`): `100m`, `64Mi`, `2`.
 ///
-/// Equality is of amount and format, as two objects' fields are compared; order is of amount alone.
+/// Equality compares amount and format, as when comparing objects. Ordering compares only the
+/// amount.
 public struct Quantity: Sendable, Hashable {
-  /// The suffix family it is written back in.
+  /// The family of suffixes used to print the quantity.
   public enum Format: UInt8, Sendable, Hashable {
     case decimalSI, binarySI, decimalExponent
   }
 
-  /// The amount is `mantissa` times ten to the power of `scale`. Canonical: `scale` is -3 where
-  /// that holds the amount exactly, else the nearest to it that does, so that equal amounts have
-  /// equal parts.
+  /// The amount is `mantissa` × 10^`scale`. `scale` is the value closest to -3 that represents the
+  /// amount exactly, so equal amounts have equal representations.
   private(set) var mantissa: Int64
   private(set) var scale: Int8
   public var format: Format
@@ -24,7 +24,7 @@ public struct Quantity: Sendable, Hashable {
     self.init(mantissa: value, scale: 0, format: format)
   }
 
-  /// The amount `mantissa` × 10^`scale`, brought to canonical parts.
+  /// Normalizes the amount `mantissa` × 10^`scale`.
   package init(mantissa: Int64, scale: Int, format: Format) {
     var mantissa = mantissa
     var scale = mantissa == 0 ? -3 : scale
@@ -52,7 +52,7 @@ public struct Quantity: Sendable, Hashable {
   /// Whole units: rounded away from zero, and saturating (`Quantity.Value`).
   public var value: Int64 {
     guard scale == -3 else { return scaled(to: 0) }
-    // The common case by hand: this is read for every resource of every pod.
+    // A fast path for the common case, because this is read for every resource of every pod.
     let whole = mantissa / 1000
     return mantissa % 1000 == 0 ? whole : mantissa > 0 ? whole + 1 : whole - 1
   }
@@ -84,7 +84,8 @@ extension Quantity: Comparable {
   public static func < (a: Quantity, b: Quantity) -> Bool {
     if a.scale == b.scale { return a.mantissa < b.mantissa }
     let (x, y) = (a.milliValue, b.milliValue)
-    // Saturated or rounded alike: canonical parts of a larger scale are the larger amount.
+    // Both saturated or rounded to the same value, so treat the larger scale as the larger
+    // magnitude.
     if x == y { return a.mantissa < 0 ? a.scale > b.scale : a.scale < b.scale }
     return x < y
   }
@@ -98,8 +99,8 @@ extension Quantity: Comparable {
 
   private func adding(_ other: Quantity, sign: Int64) -> Quantity {
     let format = isZero ? other.format : self.format
-    // Where the finer scale cannot hold the larger amount, the fine one's digits are too small to
-    // matter.
+    // If the larger amount overflows at the finer scale, use the coarser one. The lost digits are
+    // negligible.
     let aligned = min(scale, other.scale)
     let overflows = scaled(to: aligned) == .max || other.scaled(to: aligned) == .max
     let fine = overflows ? max(scale, other.scale) : aligned

@@ -3,7 +3,7 @@ extension Quantity {
   public enum ParseError: Error, Sendable, Equatable {
     case format, numeric, suffix
 
-    /// The API's words.
+    /// The API's error message.
     public var message: String {
       switch self {
       case .format:
@@ -15,7 +15,7 @@ extension Quantity {
     }
   }
 
-  /// The quantity that `text` spells; nil where it spells none.
+  /// Parses `text`; nil if it is not a valid quantity.
   public init?(_ text: String) {
     do { try self.init(parsing: text) } catch { return nil }
   }
@@ -27,7 +27,7 @@ extension Quantity {
     var digits = scan.digits
     for _ in 0..<base2 { digits.double() }
     var scale = exponent - scan.fractionDigits
-    // Finer than a billionth is rounded up: who asks for a little shall get a little.
+    // Round up to a billionth, so that a tiny request does not become zero.
     if scale < -9 {
       digits.dropLast(-9 - scale)
       scale = -9
@@ -64,7 +64,7 @@ extension Quantity {
     return (0, exponent, .decimalExponent)
   }
 
-  /// The canonical text: no fraction, the largest suffix, no digit lost.
+  /// The canonical text: no fraction, and the largest suffix that loses no digits.
   public var text: String {
     if mantissa == 0 { return "0" }
     if format == .binarySI, let text = binaryText { return text }
@@ -88,7 +88,7 @@ extension Quantity {
     return text + Self.decimal[(exponent + 9) / 3]
   }
 
-  /// As a multiple of a power of 1024; nil where that would lose digits or be no shorter.
+  /// The text with a binary suffix; nil if that would lose digits or be no shorter.
   private var binaryText: String? {
     var parts = scale
     var unit: Int64 = 1
@@ -106,7 +106,7 @@ extension Quantity {
     return String(whole) + Self.binary[power]
   }
 
-  /// Decimal digits, most significant first: quantities may have more than 64 bits hold.
+  /// Decimal digits, most significant first. A quantity may have more digits than fit in 64 bits.
   private struct Digits {
     var bytes: [UInt8] = []
     var count: Int { bytes.count }
@@ -121,7 +121,7 @@ extension Quantity {
       if carry > 0 { bytes.insert(carry, at: 0) }
     }
 
-    /// Takes the last `dropped` digits away, rounding up.
+    /// Removes the last `dropped` digits, rounding up.
     mutating func dropLast(_ dropped: Int) {
       let tail = bytes.suffix(dropped)
       let roundsUp = tail.contains { $0 != 0 }
@@ -139,7 +139,7 @@ extension Quantity {
       bytes.insert(1, at: 0)
     }
 
-    /// Takes leading zeros away, and trailing ones into `scale`.
+    /// Removes leading zeros, and moves trailing zeros into `scale`.
     mutating func strip(_ scale: inout Int) {
       bytes = Array(bytes.drop { $0 == 0 })
       while bytes.last == 0 {
@@ -149,7 +149,7 @@ extension Quantity {
       if bytes.isEmpty { scale = 0 }
     }
 
-    /// The whole amount at `scale`, rounded up; nil where 64 bits do not hold it.
+    /// The amount at `scale` as an integer, rounded up; nil if it overflows 64 bits.
     func whole(_ scale: Int) -> Int64? {
       var digits = self
       if scale < 0 { digits.dropLast(-scale) }
@@ -170,7 +170,7 @@ extension Quantity {
     }
   }
 
-  /// Takes a quantity's text apart: sign, digits, fraction, suffix.
+  /// Splits a quantity's text into sign, digits, fraction and suffix.
   private struct Scan {
     private let bytes: [UInt8]
     private var at = 0
@@ -178,7 +178,7 @@ extension Quantity {
     var digits = Digits()
     var fractionDigits = 0
     var suffix = ""
-    /// Longer numbers than any real one are refused, to bound the work.
+    /// Longer numbers are rejected, to bound the parsing time.
     private static let maximumLength = 200
 
     init(_ text: String) { bytes = Array(text.utf8) }

@@ -1,6 +1,6 @@
-/// A small string-to-string map, sorted by key: labels, annotations, selectors, data.
+/// A small string-to-string map for labels, annotations, selectors and data.
 ///
-/// Sorted, so that walking it is deterministic; an array, so that copies share it.
+/// It is an array sorted by key, so iteration is deterministic and copies share storage.
 public struct StringMap: Sendable, Hashable, ExpressibleByDictionaryLiteral {
   public struct Entry: Sendable, Hashable {
     public var key: String
@@ -13,7 +13,7 @@ public struct StringMap: Sendable, Hashable, ExpressibleByDictionaryLiteral {
     for (key, value) in elements { self[key] = value }
   }
 
-  /// The pairs, in any order, of distinct keys.
+  /// The pairs may be in any order, but their keys must be distinct.
   init(sorting pairs: [(String, String)]) {
     entries = pairs.map { Entry(key: $0.0, value: $0.1) }
     entries.sort { $0.key < $1.key }

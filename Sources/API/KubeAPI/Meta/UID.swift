@@ -8,7 +8,7 @@ public struct UID: Hashable, Comparable, Sendable {
     self.low = low
   }
 
-  /// No identity: what an object has before an API server gave it one.
+  /// The UID of an object before an API server assigns one.
   public static let none = UID(high: 0, low: 0)
   public var isNone: Bool { high == 0 && low == 0 }
 

@@ -60,12 +60,12 @@ package struct IngressRoute: Sendable {
     service.spec.ports.first { port == .integer($0.port) || port == .string($0.name) }
   }
 
-  /// `rule shop.example/api`.
+  /// A description such as `rule shop.example/api`.
   package var text: String {
     pathType == nil ? "the default backend" : "rule \(host)\(path.isEmpty ? "/" : path)"
   }
 
-  /// `web:80`.
+  /// The backend, such as `web:80`.
   package var backendText: String {
     service.map { "\($0.name):\(port.text)" } ?? backend.field("resource", "name")
   }
@@ -76,12 +76,12 @@ package struct IngressRoute: Sendable {
     switch pathType {
     case "Exact": return requested == path
     case "Prefix": return requested.split(separator: "/").starts(with: path.split(separator: "/"))
-    // Controllers differ here. This one takes the text before any pattern as a prefix.
+    // Ingress controllers differ here. This one matches the text before any pattern as a prefix.
     default: return requested.hasPrefix(path.prefix { !"(*[".contains($0) })
     }
   }
 
-  /// An exact host goes before a wildcard, then the longest path, then an exact one.
+  /// Ranks routes: exact hosts before wildcards, then longer paths, then exact paths.
   fileprivate var precedence: (Int, Int, Int) {
     (
       host.isEmpty ? 0 : host.hasPrefix("*") ? 1 : 2, pathType == nil ? -1 : path.count,

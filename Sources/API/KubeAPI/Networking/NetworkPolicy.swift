@@ -110,8 +110,8 @@ extension [NetworkPolicy] {
     return filter { $0.isolates(pod, direction) }
   }
 
-  /// The direction in which the flow is dropped; nil if it is allowed. Policies only add up: one
-  /// matching rule is enough.
+  /// The direction in which the flow is dropped; nil if it is allowed. Policies are additive, so
+  /// one matching rule is enough.
   package func denial(of flow: NetworkFlow) -> NetworkPolicy.Direction? {
     NetworkPolicy.Direction.allCases.first { direction in
       let policies: [NetworkPolicy] = isolating(flow, direction)

@@ -1,18 +1,17 @@
 import Basics
 
 extension APIObject {
-  /// The object that a JSON document describes, refused as the API server refuses it under
-  /// strict field validation.
+  /// Decodes a JSON document with the API server's strict field validation.
   ///
-  /// - Parameter expected: needed for a custom kind. A document may always be of a built-in kind.
+  /// - Parameter expected: required for a custom kind. Built-in kinds are always recognized.
   public convenience init(json: JSONValue, as expected: ResourceKind? = nil) throws(DecodingProblem)
   {
     var unknown: [String]?
     try self.init(json: json, as: expected, unknown: &unknown)
   }
 
-  /// The same; but where `unknown` is a list, fields that the API does not know are left out, and
-  /// the list gets a word on each.
+  /// If `unknown` is not nil, unknown fields are dropped instead of rejected, and a warning for
+  /// each is appended to it.
   package convenience init(json: JSONValue, as expected: ResourceKind?, unknown: inout [String]?)
     throws(DecodingProblem)
   {
@@ -32,7 +31,7 @@ extension APIObject {
     self.init(try Self.decode(object, as: kind, &unknown))
   }
 
-  /// The object that JSON bytes hold.
+  /// Decodes JSON bytes.
   public convenience init(decoding bytes: [UInt8]) throws(DecodingProblem) {
     let json: JSONValue
     do { json = try JSONParser.parse(bytes) } catch {
@@ -109,7 +108,7 @@ extension APIObject {
   /// The object as kubectl shows it: fields in alphabetical order, and no managedFields.
   public func json() -> JSONValue { json(keepsManagedFields: false) }
 
-  /// The same with its stored managedFields, so that nothing is lost.
+  /// Like `json()`, but includes the stored managedFields.
   public func storedJSON() -> JSONValue { json(keepsManagedFields: true) }
 
   private func json(keepsManagedFields: Bool) -> JSONValue {
@@ -156,7 +155,7 @@ extension ResourceKind {
 }
 
 extension JSONValue {
-  /// What Go's decoder calls a value of this type.
+  /// The name of this value's type in Go's decoder errors.
   package var goKind: String {
     switch self {
     case .null: "null"

@@ -1,10 +1,10 @@
 import Basics
 
 /// An immutable API object, shared by reference between the store, watch events, caches and
-/// informers. A new revision is a new box that shares what did not change.
+/// informers. A new revision is a new instance that shares the unchanged parts.
 public final class APIObject: BlobContent, @unchecked Sendable {
-  /// Four words. The kinds that large clusters write all the time have cases of their own; a new
-  /// kind needs none.
+  /// Four machine words in size. Frequently written kinds have their own cases; a new kind needs
+  /// none.
   public enum Body: Sendable, Equatable {
     case namespace(Namespace)
     case node(Node)
@@ -25,8 +25,8 @@ public final class APIObject: BlobContent, @unchecked Sendable {
 
   public init(_ body: Body) { self.body = body }
 
-  /// An estimate of the encoded size, in constant time: what etcd's space quota and request limit
-  /// are held against. Exact for the data of config maps and secrets, typical for the rest.
+  /// A constant-time estimate of the encoded size, for etcd's space quota and request limit. It is
+  /// exact for ConfigMap and Secret data, and uses typical sizes for the rest.
   public override var byteCount: Int {
     switch body {
     case .pod(let x): x.storedSize
@@ -37,13 +37,13 @@ public final class APIObject: BlobContent, @unchecked Sendable {
     }
   }
 
-  /// Compact JSON, without the resource version: that is the revision under which it lies.
+  /// Compact JSON without the resource version, which is the etcd revision of the key.
   public override func encoded() -> [UInt8] { at(resourceVersion: 0).storedJSON().encoded() }
 
   /// The object at the resource version that this write gave it.
   public override func written(at revision: Int64) -> BlobContent { at(resourceVersion: revision) }
 
-  /// Folds in everything that the object holds, its status included.
+  /// Adds the whole object to the digest, including its status.
   public override func digest(into digest: inout Digest) {
     digest.combine(Int(truncatingIfNeeded: kind.seed))
     digest.combine(UInt64(bitPattern: resourceVersion))
@@ -71,7 +71,7 @@ public final class APIObject: BlobContent, @unchecked Sendable {
     }
   }
 
-  /// The body behind a protocol. This allocates, so frequent operations avoid it.
+  /// The body as an existential. This allocates, so frequent operations avoid it.
   var content: any ObjectContent {
     switch body {
     case .namespace(let x): x
@@ -98,14 +98,14 @@ public final class APIObject: BlobContent, @unchecked Sendable {
   }
   public var reference: ObjectReference { ObjectReference(kind, key) }
 
-  /// A box with metadata changed by `change`; everything else is shared.
+  /// A copy with metadata modified by `change`; everything else is shared.
   public func withMetadata(_ change: (inout ObjectMeta) -> Void) -> APIObject {
     var copy: any ObjectContent = content
     change(&copy.metadata)
     return APIObject(copy.body)
   }
 
-  /// A box at another resource version; everything else is shared.
+  /// A copy with another resource version; everything else is shared.
   public func at(resourceVersion: Int64) -> APIObject {
     if resourceVersion == self.resourceVersion { return self }
     func changed<Content: ObjectContent>(_ content: Content) -> APIObject {
@@ -122,7 +122,7 @@ public final class APIObject: BlobContent, @unchecked Sendable {
     }
   }
 
-  /// The object as a `T`, when it is one.
+  /// The object as a `T`; nil if it is of another kind.
   public func cast<T: Resource>(to type: T.Type = T.self) -> T? { T.extract(body) }
 }
 

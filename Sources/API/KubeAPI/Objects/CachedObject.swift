@@ -1,12 +1,12 @@
 import Basics
 
-/// What a holder of copies knows of one object.
+/// A cache's view of one object.
 public struct CachedObject: Sendable {
-  /// Nil where it knows no such object.
+  /// Nil if the object is not in the cache.
   public let object: APIObject?
-  /// Up to which revision it has seen the kind.
+  /// The latest revision that the cache has seen for this kind.
   public let seenRevision: Int64
-  /// When it heard anything of the kind last, on its host's monotonic clock.
+  /// When the cache last received an update for this kind, on its host's monotonic clock.
   public let lastHeard: Tick
 
   public init(object: APIObject?, seenRevision: Int64, lastHeard: Tick) {

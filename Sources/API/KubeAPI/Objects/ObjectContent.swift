@@ -1,6 +1,6 @@
 import Basics
 
-/// What every object has, whatever its kind.
+/// The fields common to all kinds.
 struct ObjectHeader {
   let kind: ResourceKind
   let resourceVersion: Int64
@@ -22,7 +22,7 @@ protocol ObjectContent: Sendable {
 
 /// A kind with a Swift type. `ResourceKind.swiftTypes` lists them.
 protocol TypedContent: ObjectContent, Resource, APIStruct {
-  /// Where its objects have a pod spec, in Swift and in JSON.
+  /// The location of the kind's pod spec, in Swift and in JSON.
   static var podSpec: (property: WritableKeyPath<Self, PodSpec>, path: String)? { get }
 }
 

@@ -50,7 +50,7 @@ extension APIObject {
 }
 
 extension JSONValue {
-  /// The field below these keys as a Swift value. An absent field is nil, zero or empty.
+  /// The field at this key path as a Swift value. An absent field is nil, zero or empty.
   package func field<Value: FieldValue>(_ keys: String...) -> Value {
     Value(json: keys.reduce(self) { $0[$1] ?? .null })
   }

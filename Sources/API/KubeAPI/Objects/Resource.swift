@@ -14,7 +14,7 @@ public protocol Resource: Sendable, Equatable {
 extension Resource {
   public var key: ObjectKey { ObjectKey(namespace: metadata.namespace, name: metadata.name) }
   public var reference: ObjectReference { ObjectReference(Self.kind, key) }
-  /// This value boxed, to be sent or stored.
+  /// This value as an `APIObject`, to be sent or stored.
   public var boxed: APIObject { APIObject(body) }
 
   public init(name: String, namespace: String = "") {

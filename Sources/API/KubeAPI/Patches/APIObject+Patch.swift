@@ -1,22 +1,22 @@
 extension APIObject {
-  /// This object with `patch` applied, as the API server does it: on the object's JSON, which is
-  /// then decoded anew. The result is neither defaulted nor validated.
+  /// Applies `patch` to the object's JSON and decodes the result, as the API server does. The
+  /// result is neither defaulted nor validated.
   ///
-  /// A server-side apply needs the field managers of the whole history and is refused here, and so
-  /// are fields that the API does not know (`fieldValidation=Strict`).
+  /// Rejects unknown fields (`fieldValidation=Strict`), and server-side apply patches, which need
+  /// the field managers.
   public func applying(_ patch: Patch) throws(APIStatus) -> APIObject {
     var unknown: [String]?
     return try applying(patch, unknown: &unknown)
   }
 
-  /// The same; but where `unknown` is a list, fields that the API does not know are left out, and
-  /// the list gets a word on each (`fieldValidation=Warn`).
+  /// If `unknown` is not nil, unknown fields are dropped and a warning for each is appended to it
+  /// (`fieldValidation=Warn`).
   public func applying(_ patch: Patch, unknown: inout [String]?) throws(APIStatus) -> APIObject {
     if let patched = applyingPartly(patch) { return patched }
     return try applyingWhole(patch, &unknown)
   }
 
-  /// The same for any patch, and with the words for what is wrong with it.
+  /// The general path: it patches the whole document and reports the API server's errors.
   func applyingWhole(
     _ patch: Patch, _ unknown: inout [String]?
   ) throws(APIStatus) -> APIObject {
@@ -51,7 +51,7 @@ extension APIObject {
         guard case .array = patch.document else {
           throw .badRequest("error decoding patch: " + problem.message)
         }
-        // The API server keeps what did not fit to itself, and which object it was.
+        // The real API server reports neither the failed operation nor the object.
         throw APIStatus(
           code: 422, reason: .invalid,
           message: "the server rejected our request due to an error in our request")
@@ -66,7 +66,8 @@ extension APIObject {
     do throws(DecodingProblem) {
       return try APIObject(json: after, as: kind, unknown: &unknown)
     } catch {
-      // A strategic patch is not decoded from text: what is wrong with it is told in other words.
+      // Go converts a strategic patch's result instead of decoding it, so its error messages
+      // differ.
       guard patch.format == .strategicMerge, case .object(let object) = after else {
         throw .invalidPatch(patch.document.text(), error.reason)
       }

@@ -1,17 +1,17 @@
-/// What client-side `kubectl apply` computes: the patch that brings what is there to what the
-/// manifest says, and removes what the manifest said last time and no longer says.
+/// Computes the patch for client-side `kubectl apply`. It updates the live object to match the
+/// manifest, and removes fields that were dropped since the last apply.
 public enum ClientSideApply {
   /// Where kubectl keeps the manifest that it applied last.
   public static let annotation = "kubectl.kubernetes.io/last-applied-configuration"
 
-  /// The manifest with itself in the annotation, as kubectl sends it.
+  /// The manifest with a copy of itself in the last-applied annotation, as kubectl sends it.
   public static func withLastApplied(_ manifest: JSONValue) -> JSONValue {
     let plain = withoutLastApplied(manifest)
     // kubectl's encoder ends in a newline, which is why the annotation prints as a block.
     return annotated(plain, plain.sorted.text() + "\n")
   }
 
-  /// The manifest as it is compared where the annotation is to stay as it is (`kubectl diff`).
+  /// The manifest to compare when the last-applied annotation must not change (`kubectl diff`).
   public static func withoutLastApplied(_ manifest: JSONValue) -> JSONValue {
     annotated(manifest, nil)
   }
@@ -26,7 +26,7 @@ public enum ClientSideApply {
     return .object(object)
   }
 
-  /// The manifest that was applied last to `object`; nil where it was made in another way.
+  /// The manifest last applied to `object`; nil if it has no last-applied annotation.
   public static func lastApplied(_ object: APIObject) -> JSONValue? {
     guard let text = object.metadata.annotations[annotation] else { return nil }
     return try? JSONParser.parse(text)
@@ -50,7 +50,7 @@ public enum ClientSideApply {
   }
 }
 
-/// One object at three times.
+/// Compares the last-applied, desired and live versions of an object.
 private struct ThreeWay {
   var original: JSONObject
   var modified: JSONObject
@@ -157,8 +157,8 @@ private struct ThreeWay {
     }
   }
 
-  /// The `number`th item, from 0, of those with that value: a merge key need not be unique, as where
-  /// a service has one port for TCP and for UDP, and then the first belongs to the first.
+  /// The `number`th item (from 0) whose `key` has this value. Merge keys need not be unique (a
+  /// Service can use one port for TCP and UDP), so duplicates are paired in order.
   private static func item(
     _ number: Int, of items: [JSONValue], _ key: String, _ value: JSONValue
   ) -> JSONValue? {

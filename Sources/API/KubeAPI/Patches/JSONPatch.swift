@@ -7,7 +7,7 @@ public struct PatchProblem: Error, Sendable, Equatable {
 }
 
 extension JSONValue {
-  /// This value with an RFC 6902 patch applied, all of it or, where an operation fails, nothing.
+  /// Applies an RFC 6902 patch atomically: if one operation fails, none takes effect.
   public func jsonPatched(with patch: JSONValue) throws(PatchProblem) -> JSONValue {
     guard case .array(let operations) = patch else {
       throw PatchProblem(
@@ -116,7 +116,7 @@ extension JSONValue {
     }
   }
 
-  /// False where the parent is missing or the index is out of range.
+  /// Returns false if the parent is missing or the index is out of range.
   fileprivate mutating func add(_ value: JSONValue, at path: ArraySlice<String>) -> Bool {
     guard let key = path.first else {
       self = value
@@ -147,7 +147,7 @@ extension JSONValue {
     }
   }
 
-  /// What was removed; nil where there was nothing.
+  /// Returns the removed value; nil if there was none.
   fileprivate mutating func remove(at path: ArraySlice<String>) -> JSONValue? {
     guard let key = path.first else { return nil }
     let rest = path.dropFirst()

@@ -14,9 +14,9 @@ extension JSONValue {
     return .object(result)
   }
 
-  /// The merge patch that turns this value into `target`; an empty object where they are equal.
+  /// The merge patch that turns this value into `target`; an empty object if they are equal.
   ///
-  /// A merge patch cannot set a field to null: what is null in `target` is taken as absent.
+  /// A merge patch cannot set a field to null, so null fields in `target` count as absent.
   public func mergePatch(to target: JSONValue) -> JSONValue {
     guard case .object(let old) = self, case .object(let new) = target else { return target }
     var patch = JSONObject()

@@ -1,9 +1,8 @@
 import Basics
 
 extension APIObject {
-  /// This object with a patch that changes some of its top-level fields and touches no other: only
-  /// those go through JSON. Nil where it takes the whole object, to apply the patch or to say what is
-  /// wrong with it.
+  /// A fast path that converts only the patched top-level fields to JSON. Returns nil if the whole
+  /// object is needed to apply the patch or report its error.
   ///
   /// Components write statuses and repeated Events this way, so it is on the hot path.
   func applyingPartly(_ patch: Patch) -> APIObject? {
@@ -20,8 +19,8 @@ extension APIObject {
 }
 
 extension Node {
-  /// Applies a patch of the metadata or spec. The status, which is most of a node, stays out of the
-  /// JSON. Nil for any other patch, and for one that fails.
+  /// Applies a patch of the metadata or spec without converting the status, which is most of a
+  /// Node, to JSON. Returns nil for any other patch, or if it fails.
   fileprivate func patchedBesideStatus(_ patch: Patch) -> APIObject? {
     guard case .object(let changes) = patch.document,
       changes.fields.allSatisfy({ $0.key == "metadata" || $0.key == "spec" })
@@ -38,8 +37,8 @@ extension Node {
 }
 
 extension Resource where Self: APIStruct {
-  /// - Parameter whole: fields that can't be read by themselves. Metadata holds the resource version,
-  ///   a pod's spec its service account twice.
+  /// - Parameter whole: fields that cannot be decoded on their own. The metadata holds the resource
+  ///   version, and a pod's spec has the `serviceAccount` alias.
   fileprivate func patchedPartly(
     with changes: JSONObject, _ format: Patch.Format, besides whole: [String] = ["metadata"]
   ) -> APIObject? {
@@ -56,7 +55,7 @@ extension Resource where Self: APIStruct {
       else { return nil }
       after = merged
     }
-    // What the patch takes away has the value that a new object has: only a whole one tells it.
+    // A removed field reverts to its initial value, which requires decoding the whole object.
     guard case .object(let fields) = after, names.allSatisfy({ fields[$0] != nil }),
       (try? SchemaCheck.check(fields, as: Self.kind.definition.schema)) != nil
     else { return nil }

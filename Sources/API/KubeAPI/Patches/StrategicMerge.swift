@@ -25,7 +25,7 @@ public enum StrategicMerge {
     _ key: String, of shape: Schema.Shape
   ) throws(PatchProblem) -> Schema.Field? {
     guard let type = shape.structure else { return nil }
-    // The type of an object has no row for the two fields that every kind has.
+    // The schema does not list `apiVersion` and `kind`, which every kind has.
     if key == "apiVersion" || key == "kind", type.field("metadata") != nil { return nil }
     guard let field = type.field(key) else {
       throw PatchProblem(
@@ -34,7 +34,7 @@ public enum StrategicMerge {
     return field
   }
 
-  /// Merges two objects of one shape; `shape` is nil in what the schema does not look into.
+  /// Merges two objects of the same shape.
   private static func merge(
     _ original: JSONObject, _ patch: JSONObject, _ shape: Schema.Shape
   ) throws(PatchProblem) -> JSONObject {
@@ -81,8 +81,8 @@ public enum StrategicMerge {
       result[key] = nil
       return
     }
-    // What a field is matters only where two values of it meet: one that the schema does not know
-    // is taken over, for whoever reads the object to judge.
+    // The schema is needed only to merge two values. Otherwise an unknown field is copied, and
+    // decoding checks it later.
     switch (result[key], value) {
     case (.object(let old)?, .object(let new)):
       let declared = try field(key, of: shape)
@@ -101,7 +101,7 @@ public enum StrategicMerge {
     }
   }
 
-  /// What is new carries no directives, and none of what they delete.
+  /// Strips patch directives from a newly added value, along with the items that they delete.
   private static func withoutDirectives(_ value: JSONValue) -> JSONValue? {
     switch value {
     case .object(let object):
@@ -164,9 +164,8 @@ public enum StrategicMerge {
     return problem
   }
 
-  /// Items that the patch names in the patch's order, the others in the server's, woven together so
-  /// that a server's item stays before the patch's items that it was before
-  /// (`normalizeElementOrder`).
+  /// Orders the patch's items as in the patch and the others as on the server. Each server-only
+  /// item stays before the patch items that it preceded (`normalizeElementOrder`).
   static func ordered(
     _ items: [JSONValue], by order: [JSONValue], before server: [JSONValue],
     _ mergeKey: Schema.MergeKey

@@ -1,7 +1,7 @@
 import Basics
 
-/// What is wrong with a value of the wrong type, in the words of the converter that takes a
-/// strategically patched document for an object (`runtime.FromUnstructured`).
+/// The type errors of `runtime.FromUnstructured`, which converts the result of a strategic merge
+/// patch to an object.
 enum TypeMismatch {
   /// The first mismatch in a document of `kind`.
   static func first(in object: JSONObject, as kind: ResourceKind) -> String? {
@@ -52,7 +52,7 @@ enum TypeMismatch {
       return SchemaCheck.mistake(value, scalar, shape).map { "error decoding from json: " + $0 }
     case (.bytes, _): return "cannot restore slice from \(goKind(value))"
     default:
-      // These have decoders of their own, which both ways go through.
+      // These types have custom decoders, so conversion and decoding give the same error.
       return SchemaCheck.mistake(value, scalar, shape)
     }
   }
@@ -72,7 +72,8 @@ enum TypeMismatch {
 }
 
 extension APIStatus {
-  /// The 422 of a strategic patch after which the document is no object any more; it names neither.
+  /// The 422 for a strategic patch whose result is not a valid object. It names neither kind nor
+  /// object.
   static func unconvertible(_ patch: JSONValue, _ mismatch: String) -> APIStatus {
     invalidPatch(goPrinted(patch), mismatch)
   }

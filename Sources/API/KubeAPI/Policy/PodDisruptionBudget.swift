@@ -34,7 +34,7 @@ package struct PodDisruptionBudget: ObjectView {
       || currentHealthy >= desiredHealthy && desiredHealthy > 0
   }
 
-  /// Why it allows no eviction now, as the end of a sentence that starts with its name.
+  /// Why the budget allows no eviction now. The text is meant to follow the budget's name.
   package var objection: String? {
     if observedGeneration < metadata.generation { return "is still being processed by the server." }
     if disruptionsAllowed > 0 { return nil }
@@ -47,7 +47,7 @@ package struct PodDisruptionBudget: ObjectView {
       ? refusal : "needs \(desiredHealthy) healthy pods and has \(currentHealthy) currently"
   }
 
-  /// The budget with another allowance, and the condition that goes with it.
+  /// A copy with `disruptionsAllowed` set to `count`, and the matching condition.
   package func allowing(
     _ count: Int32, disrupted: StringMap, failure: String? = nil, now: Timestamp
   )

@@ -37,7 +37,7 @@ extension ResourceList {
     names.reduce(into: ResourceList()) { $0[$1] = self[$1] ?? Quantity(0) }
   }
 
-  /// The resources of which this list has more than `other`, with the difference.
+  /// The amounts by which this list exceeds `other`.
   package func excess(over other: ResourceList) -> ResourceList {
     entries.reduce(into: ResourceList()) {
       let limit: Quantity = other[$1.name] ?? .zero
@@ -45,7 +45,7 @@ extension ResourceList {
     }
   }
 
-  /// `cpu=2,pods=10`.
+  /// The list in the form `cpu=2,pods=10`.
   package var pairs: String {
     entries.map { "\($0.name)=\($0.quantity.text)" }.joined(separator: ",")
   }

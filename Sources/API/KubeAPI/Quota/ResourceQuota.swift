@@ -34,7 +34,7 @@ package struct ResourceQuota: ObjectView {
     hard.names.filter { Self.source(of: $0) == kind.groupResource }
   }
 
-  /// The resource whose objects use up a quota of this name; nil if there is none.
+  /// The API resource whose objects count towards the quota `name`; nil if there is none.
   package static func source(of name: String) -> String? {
     if name.hasPrefix("count/") { return String(name.dropFirst("count/".count)) }
     switch name {

@@ -101,8 +101,8 @@ extension ResourceKind {
 }
 
 extension APIObject {
-  /// The object that JSON under an etcd key describes; nil if it is not of the key's kind. Custom
-  /// objects are under `/registry/GROUP/PLURAL/`, so they can be read without their definition.
+  /// Decodes the JSON stored under an etcd key; nil if it is not of the key's kind. Custom objects
+  /// are under `/registry/GROUP/PLURAL/`, so they can be read without their definition.
   public static func stored(_ bytes: [UInt8], underKey key: String) -> APIObject? {
     guard let json: JSONValue = try? JSONParser.parse(bytes) else { return nil }
     let parts: [Substring] = key.split(separator: "/")

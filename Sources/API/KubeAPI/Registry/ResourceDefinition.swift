@@ -38,12 +38,12 @@ public final class ResourceDefinition: Sendable {
   public let verbs: [String]
   /// The `apiVersion` that objects are stored in, if this is a second version of a built-in kind.
   public let versionOf: String?
-  /// The warning that every request gets.
+  /// The deprecation warning returned for every request.
   public let deprecation: String?
   public let traits: Traits
   public let nameFormat: NameFormat
   public let subresources: [APIRequest.Subresource]
-  /// What field selectors may name, besides the name and the namespace.
+  /// The fields that field selectors support, besides the name and the namespace.
   public let selectableFields: [String]
   public let storagePrefix: String
   public let storagePrefixBytes: [UInt8]

@@ -53,7 +53,7 @@ public struct ResourceKind: Sendable, Hashable, Comparable {
     }
   }
 
-  /// Read on every request, so kept where that takes no retain.
+  /// Read on every request, so stored in an array that needs no reference counting.
   private static let builtInTraits: [ResourceDefinition.Traits] =
     ResourceDefinition.builtIn.map(\.traits)
 
@@ -108,9 +108,9 @@ extension ResourceKind: CustomStringConvertible {
   public var groupResource: String { definition.groupResource }
   /// The key prefix in etcd, with the trailing slash.
   public var registryPrefix: String { definition.storagePrefix }
-  /// What stands for the kind in digests and random draws.
+  /// The value that represents the kind in digests and random draws.
   public var seed: UInt64 { definition.seed }
-  /// The merging patch that kubectl sends. Custom resources have no strategic merge.
+  /// The patch format that kubectl uses. Custom resources do not support strategic merge.
   public var mergeFormat: Patch.Format { isCustom ? .merge : .strategicMerge }
   public var description: String { singular }
 

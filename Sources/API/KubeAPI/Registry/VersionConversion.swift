@@ -4,7 +4,8 @@ extension ResourceKind {
   public static let serviceCIDR: ResourceKind = named("servicecidrs")
   public static let certificateSigningRequest: ResourceKind = named("certificatesigningrequests")
 
-  /// For a second version of a built-in resource, such as `autoscaling/v1`: the stored one.
+  /// The storage version, if this is a second version of a built-in resource, such as
+  /// `autoscaling/v1`.
   package var storedVersion: ResourceKind? {
     definition.versionOf.flatMap { ResourceKind(apiVersion: $0, kind: kind) }
   }

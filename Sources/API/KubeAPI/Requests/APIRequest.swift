@@ -1,6 +1,6 @@
 import Basics
 
-/// What a client asks of an API server: the parts of an HTTP request to the Kubernetes API.
+/// A request to the Kubernetes API, independent of HTTP encoding.
 public struct APIRequest: Sendable {
   public enum Verb: String, Sendable {
     case get, list, watch, create, update, patch, delete, deletecollection
@@ -10,16 +10,15 @@ public struct APIRequest: Sendable {
     case approval, status, binding, eviction, scale, finalize, token, log, exec
   }
 
-  // The small fields side by side, and the rare and large ones in boxes: a request is copied at each
-  // step of its way.
+  // Small fields are grouped, and rare or large ones are boxed, because requests are copied often.
   public var kind: ResourceKind
   public var verb: Verb
   public var subresource: Subresource?
-  /// The first request of a program, which has no connection yet.
+  /// Set on a program's first request, which opens a new connection.
   public var dialsAnew = false
   public var namespace = ""
   public var name = ""
-  /// The authenticated user, as `system:kube-scheduler`; what audit and traces show.
+  /// The authenticated user, such as `system:kube-scheduler`. It appears in audit logs and traces.
   public var user = ""
   /// Nil for simulated components and the built-in administrator, which are trusted.
   public var credentials: Credentials?
@@ -29,7 +28,7 @@ public struct APIRequest: Sendable {
 
   public enum Body: Sendable {
     case object(APIObject)
-    /// `pods/binding`: the node to bind to, and the identity the pod must still have.
+    /// `pods/binding`: the node to bind to, and the UID that the pod must still have.
     indirect case binding(node: String, uid: UID)
     /// A patch: an RFC 7386 merge patch, an RFC 6902 JSON patch, a strategic merge patch, or a
     /// server-side apply configuration.
@@ -43,7 +42,8 @@ public struct APIRequest: Sendable {
   }
 
   public struct Options: Sendable {
-    /// List and watch: nil is "most recent", 0 "any", more "at least" (watch: "from").
+    /// List and watch: nil means most recent, 0 means any, and a higher value means at least that
+    /// version (for a watch, starting there).
     public var resourceVersion: Int64?
     public var labelSelector: LabelSelector?
     public var fieldSelector: FieldSelector?
@@ -54,14 +54,14 @@ public struct APIRequest: Sendable {
     public var continueToken = ""
     /// Token request: who the token is meant for. Empty means the API server.
     public var audiences: [String] = []
-    /// Delete: seconds of grace; nil takes the object's own.
+    /// Delete: the grace period in seconds; nil uses the object's own.
     public var gracePeriodSeconds: Int64?
     /// Delete: `Background`, `Foreground`, `Orphan`; nil takes the default.
     public var propagationPolicy: String?
-    /// Delete and update: the identity and revision the object must have.
+    /// Delete and update: the UID and resource version that the object must have.
     public var preconditionUID: UID?
     public var preconditionResourceVersion: Int64?
-    /// Set by the API server when it stores the resource as another kind: what the client asked for.
+    /// The kind that the client requested, if the API server stores the resource as another kind.
     public var clientKind: ResourceKind?
     public var dryRun = false
     /// Set on the requests of external clients.
@@ -69,20 +69,20 @@ public struct APIRequest: Sendable {
     /// Server-side apply and managed fields.
     public var fieldManager = ""
     public var force = false
-    /// Patch: what becomes of fields that the API does not know.
+    /// Patch: how unknown fields are handled.
     public var fieldValidation = FieldValidation.warn
     public init() {}
 
-    /// Of which most requests have all, in one box.
+    /// The default options. Most requests share this box.
     fileprivate static let usual = Shared(wrappedValue: Options())
   }
 
   public enum FieldValidation: String, Sendable {
-    /// They are left out, and the answer warns of them.
+    /// Unknown fields are dropped with a warning.
     case warn = "Warn"
     /// The request is refused.
     case strict = "Strict"
-    /// They are left out silently.
+    /// Unknown fields are dropped silently.
     case ignore = "Ignore"
   }
 
@@ -146,7 +146,7 @@ public struct FieldSelector: Sendable, Equatable {
   public var requirements: [Requirement]
   public init(_ requirements: [Requirement]) { self.requirements = requirements }
 
-  /// `spec.nodeName=name`: what a kubelet watches its pods with.
+  /// `spec.nodeName=name`, which a kubelet uses to watch its pods.
   public static func nodeName(_ name: String) -> FieldSelector {
     FieldSelector([Requirement("spec.nodeName", name)])
   }
@@ -156,18 +156,18 @@ public struct FieldSelector: Sendable, Equatable {
   }
 }
 
-/// What an API server answers.
+/// An API server's response.
 public enum APIResponse: Sendable {
   case object(APIObject)
   /// A list, with the revision it is consistent at.
   case list([APIObject], resourceVersion: Int64, continueToken: String)
-  /// A failure, or the success without an object that a delete of a gone object has.
+  /// A failure, or the Success status that a delete returns once the object is gone.
   indirect case status(APIStatus)
   /// `serviceaccounts/token`.
   case token(String, expiration: Timestamp)
   /// `pods/log` and `pods/exec`.
   indirect case output(ContainerOutput)
-  /// An answer with `Warning` headers.
+  /// A response with `Warning` headers.
   indirect case warned([String], APIResponse)
 }
 

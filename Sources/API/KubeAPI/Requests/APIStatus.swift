@@ -1,4 +1,4 @@
-/// `metav1.Status` as a failure: what the API server answers when it does not do what was asked.
+/// An API error (`metav1.Status`).
 public struct APIStatus: Error, Sendable, Equatable {
   public enum Reason: String, Sendable {
     case unknown = ""
@@ -68,7 +68,7 @@ public struct APIStatus: Error, Sendable, Equatable {
       message: "\(kind.groupResource) \"\(name)\" already exists", kind: kind.plural, name: name)
   }
 
-  /// 409 with `problem` after the object; the usual one is `objectModified`.
+  /// A 409 whose message ends with `problem`, usually `objectModified`.
   public static func conflict(_ kind: ResourceKind, _ name: String, _ problem: String) -> APIStatus
   {
     APIStatus(
@@ -77,7 +77,7 @@ public struct APIStatus: Error, Sendable, Equatable {
       kind: kind.plural, name: name)
   }
 
-  /// The text of an update that lost (`registry.OptimisticLockErrorMsg`).
+  /// The message for an update with a stale resource version (`registry.OptimisticLockErrorMsg`).
   public static let objectModified =
     "the object has been modified; please apply your changes to the latest version and try again"
 
@@ -96,16 +96,16 @@ public struct APIStatus: Error, Sendable, Equatable {
       code: 500, reason: .internalError, message: "Internal error occurred: \(message)")
   }
 
-  /// What a client sees when the request did not reach a server or no answer came: no status of
-  /// the API but an error of the transport.
+  /// A transport error: the request did not reach a server, or no response arrived.
   public static func transport(_ message: String) -> APIStatus {
     APIStatus(code: 0, reason: .unknown, message: message)
   }
 
-  /// Whether it is no server's word but an error of the transport.
+  /// Whether this is a transport error rather than a server response.
   public var isTransport: Bool { code == 0 }
   public var isNotFound: Bool { reason == .notFound }
-  /// The object is missing, as opposed to its resource, which a lagging server may not know yet.
+  /// Whether the object was not found. A 404 can also mean that a lagging server does not know the
+  /// resource yet.
   public var isObjectNotFound: Bool { isNotFound && !name.isEmpty }
   public var isConflict: Bool { reason == .conflict }
   public var isAlreadyExists: Bool { reason == .alreadyExists }

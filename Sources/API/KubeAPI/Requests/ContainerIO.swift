@@ -45,7 +45,7 @@ public struct ContainerOutput: Sendable, Equatable {
   public var stdout: String
   public var stderr: String
   public var exitCode: Int32
-  /// Where a log continues; nil once its container has exited.
+  /// The position to continue the log from; nil once the container has exited.
   public var cursor: LogCursor?
 
   public init(stdout: String = "", stderr: String = "", exitCode: Int32 = 0) {
@@ -71,7 +71,7 @@ extension APIRequest {
   }
 }
 
-/// What an API server asks a kubelet, on port 10250.
+/// A request from an API server to a kubelet, on port 10250.
 public enum KubeletRequest: Sendable {
   case log(ObjectKey, LogOptions)
   case exec(ObjectKey, ExecOptions)

@@ -26,12 +26,13 @@ extension Schema {
     return table
   }()
 
-  /// What OpenAPI documents call a built-in struct: `io.k8s.api.apps.v1.Deployment`.
+  /// The OpenAPI name of a built-in struct, such as `io.k8s.api.apps.v1.Deployment`.
   package static func openAPIName(of type: String) -> String {
     (packages[type] ?? "io.k8s.api.core.v1") + "." + named(type).name
   }
 
-  /// Why a document does not fit a built-in struct; nil if it does, unknown fields aside.
+  /// The type error from decoding a document as a built-in struct, or nil. Unknown fields are
+  /// ignored.
   package static func typeMistake(in document: JSONValue, as type: String) -> String? {
     guard let object: JSONObject = document.objectValue else { return "expected an object" }
     do { try SchemaCheck.check(object, as: .builtIn(type)) } catch {

@@ -1,7 +1,7 @@
-/// Why a document is no object of the API, in the API server's words.
+/// An error from decoding an API object, with the API server's message.
 public struct DecodingProblem: Error, Sendable, Equatable {
   public enum Kind: Sendable, Equatable {
-    /// The JSON does not fit the Go type: refused whatever the field validation.
+    /// The JSON does not match the Go type. This is rejected under any `fieldValidation`.
     case type
     /// An unknown or duplicate field: refused under `fieldValidation=Strict`, kubectl's default.
     case strict
@@ -11,12 +11,12 @@ public struct DecodingProblem: Error, Sendable, Equatable {
 
   public struct Detail: Sendable, Equatable {
     public var path: FieldPath
-    /// What is wrong with it: `unknown field "spec.foo"`.
+    /// The message, such as `unknown field "spec.foo"`.
     public var message: String
   }
 
   public var kind: Kind
-  /// Every place that is wrong, in the order found; never empty.
+  /// All errors, in the order found; never empty.
   public var details: [Detail]
   /// The object's `kind` and version as the message names them; empty when not known.
   public var objectKind = ""
@@ -28,7 +28,7 @@ public struct DecodingProblem: Error, Sendable, Equatable {
     self.details = details
   }
 
-  /// The first place that is wrong.
+  /// The path of the first error.
   public var path: FieldPath { details[0].path }
 
   /// The reason alone: `strict decoding error: unknown field "spec.foo"`.
@@ -37,14 +37,14 @@ public struct DecodingProblem: Error, Sendable, Equatable {
     return kind == .strict ? "strict decoding error: " + text : text
   }
 
-  /// What the API server answers:
-  /// `Deployment in version "v1" cannot be handled as a Deployment: strict decoding error: …`.
+  /// The API server's full message: `Deployment in version "v1" cannot be handled as a Deployment:
+  /// strict decoding error: …`.
   public var message: String {
     if kind == .unknownKind || objectKind.isEmpty { return reason }
     return "\(objectKind) in version \"\(objectVersion)\" cannot be handled as a \(objectKind): "
       + reason
   }
 
-  /// The 400 that an API server answers with.
+  /// The 400 that an API server returns.
   public var status: APIStatus { .badRequest(message) }
 }

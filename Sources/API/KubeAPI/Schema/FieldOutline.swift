@@ -1,4 +1,4 @@
-/// What the schema says about one field, and the way to the fields below it.
+/// The schema of one field, with access to its nested fields.
 public struct FieldOutline: Sendable {
   fileprivate let field: Schema.Field
 
@@ -22,7 +22,7 @@ public struct FieldOutline: Sendable {
   /// The built-in struct that `fields` belong to. A struct may contain itself.
   public var structName: String? { field.shape.leafType }
 
-  /// The fields below it: those of the struct that it is, or that it is a list or a map of.
+  /// The fields of its struct type, or of the item type of a list or map.
   public var fields: [FieldOutline] {
     var shape: Schema.Shape = field.shape
     while let inner: Schema.Shape = shape.items { shape = inner }
@@ -55,7 +55,7 @@ extension ResourceKind {
 
   /// The fields of its objects, sorted by name.
   public var outline: [FieldOutline] {
-    // Built-in types have no rows for the two fields that every kind has.
+    // Built-in schemas do not list `apiVersion` and `kind`.
     let implied: [FieldOutline] = isCustom ? [] : Schema.typeMeta.map(FieldOutline.init)
     return (implied + root.fields).sorted { $0.name < $1.name }
   }

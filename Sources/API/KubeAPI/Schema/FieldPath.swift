@@ -1,4 +1,4 @@
-/// A place in a document: the keys and indices that lead to it.
+/// A path of keys and indices into a document.
 public struct FieldPath: Sendable, Equatable, CustomStringConvertible {
   public enum Element: Sendable, Equatable {
     case key(String)
@@ -20,7 +20,7 @@ public struct FieldPath: Sendable, Equatable, CustomStringConvertible {
     return text
   }
 
-  /// The keys alone, joined by dots, as Go's JSON decoder prints a struct field's place.
+  /// The keys joined by dots, without indices, as in the errors of Go's JSON decoder.
   var keys: String {
     elements.compactMap { element -> String? in
       guard case .key(let key) = element else { return nil }

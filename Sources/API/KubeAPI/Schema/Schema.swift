@@ -20,7 +20,7 @@ package enum Schema {
   package final class Field: Sendable {
     package let name: String
     package let shape: Shape
-    /// Written even when it holds nothing (no `omitempty`, or a struct, on which Go ignores it).
+    /// Whether the field is written even if empty: it has no `omitempty`, or it is a struct.
     let isAlwaysWritten: Bool
     /// Whether the API's OpenAPI documents require it.
     package let isRequired: Bool
@@ -52,14 +52,14 @@ package enum Schema {
   }
 
   package enum MergeKey: Sendable, Equatable {
-    /// A list of structs, by this field.
+    /// A list of structs, merged by this field.
     case field(String)
-    /// A list of plain values, as a set.
+    /// A list of scalars, merged as a set.
     case value
   }
 
   package indirect enum Shape: Sendable {
-    /// Present and empty is not absent.
+    /// A Go pointer, so an empty value differs from an absent one.
     case pointer(Shape)
     case list(Shape)
     case map(Shape, goName: String?)
@@ -127,7 +127,7 @@ extension Schema.Shape {
     }
   }
 
-  /// The struct under pointers, where this is one.
+  /// The struct that this shape is or points to, if any.
   var structure: Schema.Struct? {
     switch self {
     case .pointer(let inner): return inner.structure

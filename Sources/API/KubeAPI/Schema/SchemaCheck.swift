@@ -1,19 +1,20 @@
 import Basics
 
-/// Holds a document against the schema, in the order and the words of the API server's decoder
-/// (`sigs.k8s.io/json`, strict): the first wrong type, or else every unknown and duplicate field.
+/// Checks a document against the schema, with the order and messages of the API server's strict
+/// decoder (`sigs.k8s.io/json`). It reports the first type error, or else all unknown and duplicate
+/// fields.
 struct SchemaCheck {
   private var strict: [DecodingProblem.Detail] = []
   private var wrongType: DecodingProblem.Detail?
   private var path = FieldPath()
-  /// The innermost struct and the fields that lead into it from the root; what Go's message names.
+  /// The innermost struct and the field path to it, which Go's error messages include.
   private var structName = ""
-  /// Whether a value is looked at that stands in no struct.
+  /// Whether the value is being checked on its own, outside any struct.
   private var isAlone = false
-  /// As many strict errors as the decoder keeps.
+  /// The decoder's limit on the number of strict errors.
   private static let maximumStrictErrors = 100
 
-  /// Checks `object` against the type `name`; `ignoring` are fields of the root not to look at.
+  /// Checks `object` against the type `name`, skipping the top-level fields in `ignoring`.
   static func check(
     _ object: JSONObject, as name: Schema.Reference, ignoring: [String] = []
   ) throws(DecodingProblem) {
@@ -23,7 +24,7 @@ struct SchemaCheck {
     if !check.strict.isEmpty { throw DecodingProblem(.strict, check.strict) }
   }
 
-  /// Why the metadata of an object can't be read; nil where it can.
+  /// The error from decoding an object's metadata, or nil.
   static func metadataMistake(in object: JSONObject) -> String? {
     var check = SchemaCheck()
     check.structName = "metadataOnlyObject"
@@ -32,7 +33,7 @@ struct SchemaCheck {
     return check.wrongType?.message
   }
 
-  /// What is wrong with one scalar, whatever it stands in.
+  /// The error from decoding a single scalar on its own, or nil.
   static func mistake(
     _ value: JSONValue, _ scalar: Schema.Scalar, _ shape: Schema.Shape
   ) -> String? {
@@ -49,7 +50,7 @@ struct SchemaCheck {
     let outerMaps: Int = inMap
     inMap = 0
     defer { inMap = outerMaps }
-    // kubectl sends keys sorted, so that is the order in which the server meets them.
+    // kubectl sorts keys, so the server sees them in sorted order.
     var last: String?
     for field in object.fields.sorted(by: { $0.key < $1.key }) {
       structName = type.name
@@ -57,7 +58,7 @@ struct SchemaCheck {
       if field.key == last {
         note("duplicate field \"\(path)\"")
       } else if ignoring.contains(field.key) {
-        // The caller has read it.
+        // The caller has already decoded this field.
       } else if let known = type.field(field.key) {
         value(field.value, known.shape)
       } else {
@@ -113,7 +114,7 @@ struct SchemaCheck {
     }
   }
 
-  /// Keys at the end of the path that are a map's: Go's message does not name them.
+  /// The number of map keys at the end of the path. Go's messages omit them.
   private var inMap = 0
 
   private mutating func scalar(
@@ -128,7 +129,7 @@ struct SchemaCheck {
     case (.time, _), (.microTime, _): time(value, micro: scalar == .microTime)
     case (.intOrString, .string): break
     case (.intOrString, .integer(let number)) where Int32(exactly: number) != nil: break
-    // These read their number or text with the decoder, which names the place.
+    // IntOrString uses the standard decoder for its value, so the error includes the field path.
     case (.intOrString, _): refuse(value, .scalar(.int32, goName: nil))
     case (.bytes, .string(let text)):
       if let bad = Base64.firstBadByte(text) {
@@ -163,14 +164,14 @@ struct SchemaCheck {
     var place = path
     if inMap > 0 { place.elements.removeLast(inMap) }
     var name = Self.goName(of: value)
-    // Only where a number was wanted does Go say which one it was.
+    // Go prints the number itself only if the target type is numeric.
     if name.hasPrefix("number"), !shape.isNumber { name = "number" }
     let target = isAlone ? "value" : "struct field \(structName).\(place.keys)"
     fail("json: cannot unmarshal \(name) into Go \(target) of type \(shape.goType)")
   }
 
   private mutating func fail(_ message: String) {
-    // The decoder keeps the first and goes on.
+    // Go's decoder keeps the first error and continues.
     if wrongType == nil { wrongType = DecodingProblem.Detail(path: path, message: message) }
   }
 
@@ -197,8 +198,8 @@ extension Schema.Shape {
 }
 
 extension APIObject {
-  /// What keeps kubectl, which reads no more of an object than that, from reading the metadata of a
-  /// document (cli-runtime/pkg/resource/metadata_decoder.go); nil where nothing does.
+  /// The error that kubectl gets from decoding only a document's metadata, or nil
+  /// (cli-runtime/pkg/resource/metadata_decoder.go).
   public static func metadataMistake(in document: JSONValue) -> String? {
     guard case .object(let object) = document else { return nil }
     return SchemaCheck.metadataMistake(in: object)

@@ -26,7 +26,7 @@ extension Schema.Shape {
     }
   }
 
-  /// True where `omitempty` leaves `value` out.
+  /// Whether `omitempty` omits `value`.
   package func isEmpty(_ value: JSONValue) -> Bool {
     if case .null = value { return true }
     if case .pointer = self { return false }

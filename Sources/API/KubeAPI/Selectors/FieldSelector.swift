@@ -1,6 +1,6 @@
 extension FieldSelector {
-  /// Reads what `--field-selector` takes (`fields.ParseSelector`):
-  /// `spec.nodeName=worker-1,status.phase!=Running`. A backslash takes `,`, `=` or `\` literally.
+  /// Parses a `--field-selector` value (`fields.ParseSelector`), such as
+  /// `spec.nodeName=worker-1,status.phase!=Running`. A backslash escapes `,`, `=` or `\`.
   public init(text: String) throws(SelectorProblem) {
     var found: [Requirement] = []
     for term in Self.terms(text) where !term.isEmpty {
@@ -74,7 +74,7 @@ extension FieldSelector {
     }.joined(separator: ",")
   }
 
-  /// Refuses the fields that `kind` does not offer, as a list or watch does before it starts.
+  /// Rejects fields that `kind` does not support, as a list or watch does before it starts.
   public func check(_ kind: ResourceKind) throws(APIStatus) {
     for requirement in requirements where !kind.selectableFields.contains(requirement.field) {
       throw kind.unknown(field: requirement.field)
@@ -84,12 +84,12 @@ extension FieldSelector {
   /// Whether `object` meets every requirement.
   public func matches(_ object: APIObject) throws(APIStatus) -> Bool {
     for requirement in requirements {
-      // What kubelets watch with, by far the most frequent, without a copy of anything.
+      // A copy-free fast path for the kubelets' selector, which is by far the most common.
       if case .pod(let pod) = object.body, requirement.field == "spec.nodeName" {
         if (pod.spec.nodeName == requirement.value) != requirement.isEqual { return false }
         continue
       }
-      // What schedulers watch with.
+      // A fast path for the scheduler's selector.
       if case .pod(let pod) = object.body, requirement.field == "status.phase" {
         if (pod.status.phase == requirement.value) != requirement.isEqual { return false }
         continue
@@ -120,7 +120,7 @@ extension ResourceKind {
 }
 
 extension APIObject {
-  /// The value of a selectable field as text; nil where the kind does not offer it.
+  /// The value of a selectable field as text; nil if the kind does not support the field.
   func selectableField(_ field: String) -> String? {
     if field == "metadata.name" { return metadata.name }
     switch body {

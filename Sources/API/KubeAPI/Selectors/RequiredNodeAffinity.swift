@@ -1,7 +1,7 @@
 /// A pod's node selector and required node affinity together (`nodeaffinity.RequiredNodeAffinity`).
 package struct RequiredNodeAffinity: Sendable {
   private let selector: StringMap
-  /// Nil where there is no affinity; any one term must match.
+  /// Nil if there is no affinity. At least one term must match.
   private let terms: [ParsedNodeSelectorTerm]?
 
   package init(_ spec: PodSpec) {
@@ -17,12 +17,12 @@ package struct RequiredNodeAffinity: Sendable {
   }
 }
 
-/// A node selector term that is well formed; one that is not matches nothing.
+/// A valid node selector term. An invalid term matches nothing.
 package struct ParsedNodeSelectorTerm: Sendable {
   private let expressions: [SelectorRequirement]
   private let fields: [SelectorRequirement]
 
-  /// Nil for an empty term and one with a requirement that no parser takes.
+  /// Nil if the term is empty or has an invalid requirement.
   package init?(_ term: NodeSelectorTerm) {
     if term.matchExpressions.isEmpty && term.matchFields.isEmpty { return nil }
     guard term.matchExpressions.allSatisfy(Self.isValid),

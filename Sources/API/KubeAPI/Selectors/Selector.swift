@@ -44,7 +44,7 @@ public struct LabelSelector: Sendable, Equatable {
   }
 }
 
-/// A whole number or a string: ports by number or name, shares by number or percentage.
+/// An integer or a string, such as a port name or a percentage.
 public enum IntOrString: Sendable, Hashable {
   case integer(Int32)
   case string(String)
@@ -56,8 +56,8 @@ public enum IntOrString: Sendable, Hashable {
     }
   }
 
-  /// The value, a percentage taken of `total` (`intstr.GetScaledValueFromIntOrPercent`); nil where
-  /// the text is no percentage.
+  /// The integer, or the percentage of `total` (`intstr.GetScaledValueFromIntOrPercent`); nil if
+  /// the string is not a percentage.
   public func scaled(of total: Int, roundUp: Bool) -> Int? {
     switch self {
     case .integer(let n): return Int(n)

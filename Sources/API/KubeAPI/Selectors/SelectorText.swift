@@ -1,12 +1,13 @@
-/// Why a text is no selector.
+/// A selector syntax error.
 public struct SelectorProblem: Error, Sendable, Equatable {
-  /// In kubectl's words: `unable to parse requirement: found '=', expected: identifier`.
+  /// kubectl's message, such as `unable to parse requirement: found '=', expected: identifier`.
   public var message: String
   public init(message: String) { self.message = message }
 }
 
 extension LabelSelector {
-  /// Reads what `kubectl -l` takes (`labels.Parse`): `app=web,tier in (a,b),!legacy,env!=prod`.
+  /// Parses a `kubectl -l` value (`labels.Parse`), such as `app=web,tier in
+  /// (a,b),!legacy,env!=prod`.
   public init(text: String) throws(SelectorProblem) {
     self.init()
     for requirement in try SelectorParser.requirements(text) {
@@ -33,7 +34,7 @@ extension LabelSelector {
 }
 
 extension SelectorRequirement {
-  /// As `labels.Requirement` prints itself.
+  /// The text form of a `labels.Requirement`.
   public var text: String {
     let list = "(" + values.sorted().joined(separator: ",") + ")"
     switch operatorName {
@@ -48,7 +49,7 @@ extension SelectorRequirement {
   }
 }
 
-/// The grammar of `labels.Parse`, with its words for what is wrong.
+/// Follows the grammar and error messages of `labels.Parse`.
 private struct SelectorParser {
   private enum Token: Equatable {
     case identifier(String)
@@ -171,7 +172,7 @@ private struct SelectorParser {
     return value
   }
 
-  /// `(a,b)`; an empty place is the empty value. Sorted and without doubles, as a set.
+  /// Parses `(a,b)` into sorted, unique values. An omitted item is the empty string.
   private mutating func values() throws(SelectorProblem) -> [String] {
     let open = take()
     guard open == .symbol("(") else { throw problem("found '\(open.text)' expected: '('") }

@@ -13,7 +13,7 @@ package struct PersistentVolume: StorageView {
     spec["claimRef"].map { ObjectKey(namespace: $0.string("namespace"), name: $0.string("name")) }
   }
 
-  /// None while the volume is only reserved by name.
+  /// `UID.none` while the volume is only reserved by name.
   package var claimUID: UID { spec.field("claimRef", "uid") }
 
   package var nodeAffinity: [NodeSelectorTerm]? {

@@ -23,7 +23,7 @@ package struct PersistentVolumeClaim: StorageView {
     !volumeName.isEmpty && metadata.annotations[StorageAnnotation.bindCompleted] != nil
   }
 
-  /// What a volume's `claimRef` holds.
+  /// The value for the `claimRef` of a volume that is bound to this claim.
   package var claimRef: JSONValue {
     .fields([
       "apiVersion": "v1", "kind": Self.kind.kind, "name": key.name, "namespace": key.namespace,
@@ -80,8 +80,8 @@ extension Pod {
 
   package func uses(claim: ObjectKey) -> Bool { claims.contains { $0.key == claim } }
 
-  /// Whether it keeps a deleted claim from going away. A pod that has shut down lets go of its
-  /// ephemeral claims, because its own deletion may be waiting for theirs.
+  /// Whether this pod blocks deletion of the claim. A pod that has shut down releases its ephemeral
+  /// claims, because its own deletion may be waiting for theirs.
   package func holds(_ claim: ObjectKey) -> Bool {
     !spec.nodeName.isEmpty
       && claims.contains {

@@ -44,7 +44,7 @@ package struct StorageClass: ObjectView {
 package enum CloudDriver {
   package static let name: String = "disk.csi.orrery"
 
-  /// The provisioners that course material expects to find. The driver stands in for them.
+  /// Provisioner names that are common in tutorials. The driver handles them too.
   private static let aliases: [String] = [
     "disk.csi.azure.com", "docker.io/hostpath", "ebs.csi.aws.com", "file.csi.azure.com",
     "hostpath.csi.k8s.io", "k8s.io/minikube-hostpath", "kubernetes.io/aws-ebs",

@@ -47,7 +47,7 @@ package enum AccessModes {
     ("ReadWriteOncePod", "RWOP"),
   ]
 
-  /// `RWO,ROX`.
+  /// Abbreviates access modes, as in `RWO,ROX`.
   package static func text(_ modes: [String]) -> String {
     known.filter { modes.contains($0.name) }.map(\.short).joined(separator: ",")
   }

@@ -43,13 +43,13 @@ package struct CSIVolume: Sendable, Equatable {
 }
 
 extension NodeStatus {
-  /// What the kubelet has mounted or is about to mount. Detaching these is unsafe.
+  /// The volumes that the kubelet has mounted or is about to mount. Detaching them is unsafe.
   package var volumesInUse: [String] {
     get { [String](json: carried["volumesInUse"] ?? .null) }
     set { carried["volumesInUse"] = newValue.isEmpty ? nil : newValue.json }
   }
 
-  /// What the attach/detach controller has attached. The kubelet mounts only these.
+  /// The volumes that the attach/detach controller has attached. The kubelet mounts only these.
   package var volumesAttached: [String] {
     get { (carried["volumesAttached"]?.arrayValue ?? []).map { $0.string("name") } }
     set {

@@ -1,9 +1,9 @@
 import Basics
 
-/// What a decision rests on: the values it looked at, the parameters it went by, and what else was
-/// possible. One word in a note, and nothing where a note has none.
+/// The explanation of a decision: its inputs, parameters and alternatives. It is a class, so that
+/// it adds only one pointer to a `Note`.
 public final class Basis: Sendable {
-  /// A value that was looked at.
+  /// A value that the decision read.
   public struct Input: Sendable, Equatable {
     public enum Source: Sendable {
       /// An informer's or the scheduler's copy, which may lag.
@@ -16,7 +16,7 @@ public final class Basis: Sendable {
     }
     public var what: String
     public var value: String
-    /// The object it is a field of, and that object's revision; 0 where it is none.
+    /// The object that the value came from, and its revision; nil and 0 if there is none.
     public var object: ObjectReference?
     public var revision: Int64
     public var source: Source
@@ -33,7 +33,7 @@ public final class Basis: Sendable {
     }
   }
 
-  /// A flag or a constant that the rule went by.
+  /// A flag or constant that the rule used.
   public struct Parameter: Sendable, Equatable {
     public var name: String
     public var value: String
@@ -45,11 +45,11 @@ public final class Basis: Sendable {
     }
   }
 
-  /// What was possible, the choice included.
+  /// An option that was considered, including the chosen one.
   public struct Alternative: Sendable, Equatable {
     public var option: String
     public var isChosen: Bool
-    /// Who or what judged it, as a scheduler plugin.
+    /// The part that evaluated the option, such as a scheduler plugin.
     public var by: String
     public var reason: String
     public init(_ option: String, isChosen: Bool = false, by: String = "", _ reason: String) {
@@ -60,13 +60,13 @@ public final class Basis: Sendable {
     }
   }
 
-  /// Something that should have come and did not: what it is, from whom (`kubelet@worker-2`), and
-  /// since when it is missed on the clock of who waits.
+  /// An expected message that did not arrive: its description, its sender (`kubelet@worker-2`), and
+  /// how long it has been missing on the waiting component's clock.
   public struct Absence: Sendable, Equatable {
     public var what: String
     public var from: String
     public var silence: Span
-    /// The last one that came.
+    /// The last one received.
     public var last: ObjectReference?
     public var lastRevision: Int64
     public init(
@@ -81,14 +81,14 @@ public final class Basis: Sendable {
     }
   }
 
-  /// The rule's name in the field: a function, a flag, a plugin.
+  /// The rule's upstream name: a function, flag or plugin.
   public let rule: String
   public let inputs: [Input]
   public let parameters: [Parameter]
   public let alternatives: [Alternative]
   public let absence: Absence?
-  /// What else had asked for the same look since the last one: with level-triggered work several
-  /// causes come to one decision.
+  /// The other triggers since the previous sync. Level-triggered controllers merge several triggers
+  /// into one decision.
   public let coalesced: [TraceID]
 
   public init(
@@ -103,7 +103,7 @@ public final class Basis: Sendable {
     self.coalesced = coalesced
   }
 
-  /// The same with these causes too.
+  /// A copy with these causes added.
   public func also(_ causes: [TraceID]) -> Basis {
     causes.isEmpty
       ? self

@@ -1,10 +1,11 @@
 /// A decision that a controller defines for itself, usually an enum next to it.
 public protocol ControllerDecision: Sendable, Equatable {
-  /// What follows the controller's name in the trace, such as `deletes pod web-2: want 2, have 3`.
+  /// The text after the controller's name in the trace, such as `deletes pod web-2: want 2, have
+  /// 3`.
   func text(about subject: ObjectReference?) -> String
   /// The desired and current state that the Controller actions pane shows.
   var comparison: (desired: String, current: String)? { get }
-  /// Whether it is recorded when its write has succeeded, because only then is the name known.
+  /// Whether to record the decision only after its write succeeds, when the object's name is known.
   var followsWrite: Bool { get }
 }
 

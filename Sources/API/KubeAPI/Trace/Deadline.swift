@@ -1,15 +1,15 @@
 import Basics
 
-/// Something a component waits for: a timer it armed, or a time it only keeps in mind, as the
-/// grace it gives each node between two looks at all of them.
+/// A time that a component is waiting for: either a timer, or an expiry that it checks
+/// periodically, such as a node's grace period.
 public struct Deadline: Sendable {
-  /// What kind of wait it is; what repeats without end folds by it.
+  /// The type of deadline. Routine deadlines are grouped by topic.
   public enum Topic: UInt8, Sendable, CaseIterable {
     case heartbeat, lease, election, grace, toleration, taint, backoff, requeue, work, scheduling
     case probe, container, image, volume, token, sync, status, relist, timeout, rateLimit, poll
     case compaction, retry, start, raft, api, watch, etcd, runtime, cloud, disk, connection
 
-    /// The word for a column.
+    /// The name shown in tables.
     public var name: String { "\(self)" }
   }
 
@@ -17,15 +17,15 @@ public struct Deadline: Sendable {
   /// On the monotonic clock of the host that the component runs on.
   public var due: Tick
   public var subject: ObjectReference?
-  /// The controller that waits, in a process that runs several.
+  /// The controller that is waiting, in a process that runs several.
   public var controller: String?
-  /// What happens then. For display only.
+  /// A description of what happens at the deadline. For display only.
   public let words: String
-  /// It comes round again and again while all is well: heartbeats, periodic looks.
+  /// Whether it recurs in a healthy cluster, like heartbeats and periodic checks.
   public var isRoutine: Bool
-  /// The record that made the component wait; none where that was not kept.
+  /// The trace record that caused the wait; `TraceID.none` if unknown.
   public var cause = TraceID.none
-  /// How many of its topic it stands for, as the soonest of them.
+  /// The number of routine deadlines merged into this one, which is the earliest of them.
   public fileprivate(set) var count = 1
 
   public init(
@@ -44,14 +44,14 @@ public struct Deadline: Sendable {
   }
 }
 
-/// The times that a process keeps in mind. Folding, what is routine is only the soonest of its topic,
-/// with a count: a controller that counts for thousands of nodes makes one `Deadline` of them.
+/// The deadlines of one process. With folding, the routine deadlines of a topic are merged into the
+/// earliest one with a count, so thousands of node timers become one `Deadline`.
 public struct DeadlineList: Sendable {
   public private(set) var items: [Deadline] = []
   private let isFolding: Bool
-  /// Nodes that won't be heard, which only the world knows yet: waiting for them is no routine.
+  /// Nodes that the simulator knows will send no heartbeat. Deadlines for them are not routine.
   public let silentNodes: Set<String>
-  /// Where the routine of a topic is among the items.
+  /// For each topic, the index in `items` of its merged routine deadline.
   private var places: [Int?]
 
   public init(folding: Bool, silentNodes: Set<String> = []) {
@@ -64,12 +64,12 @@ public struct DeadlineList: Sendable {
     add(deadline.topic, due: deadline.due, isRoutine: deadline.isRoutine) { deadline }
   }
 
-  /// Names the controller of the items from `start` on.
+  /// Sets the controller of the items from index `start` on.
   public mutating func attribute(from start: Int, to controller: String) {
     for index in start..<items.count { items[index].controller = controller }
   }
 
-  /// Adds what `make` makes, which is not called for what folds away.
+  /// Adds a deadline. `make` is not called if the deadline is merged into an earlier one.
   public mutating func add(
     _ topic: Deadline.Topic, due: Tick, isRoutine: Bool, _ make: () -> Deadline
   ) {
@@ -85,7 +85,7 @@ public struct DeadlineList: Sendable {
 }
 
 extension Span {
-  /// `50s`, `2.5s`, `300ms`, `4m10s`: for words about waits.
+  /// A short form for deadline descriptions: `50s`, `2.5s`, `300ms`, `4m10s`.
   public var brief: String {
     let total = abs(microseconds)
     let sign = microseconds < 0 ? "-" : ""
@@ -101,7 +101,7 @@ extension Span {
 }
 
 extension Tick {
-  /// Hours, minutes and seconds since power-on, to a tenth: `0:06:26.1`.
+  /// The time since the simulation started, to a tenth of a second: `0:06:26.1`.
   public var clock: String {
     func two(_ number: UInt64) -> String { number < 10 ? "0\(number)" : "\(number)" }
     let tenths = microseconds / 100_000

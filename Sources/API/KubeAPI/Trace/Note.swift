@@ -31,7 +31,7 @@ public struct Note: Sendable {
     @usableFromInline var reason: Reason
   }
 
-  /// For a write, the revision it made: what later watch events of that revision are caused by.
+  /// For a write, the revision that it created. It links later watch events to this write.
   public var revision: Int64 = 0
   @Shared @usableFromInline var content: Content
 
@@ -66,21 +66,21 @@ public struct Note: Sendable {
   /// For a write, the part of the object that it was about.
   @inlinable public var subresource: APIRequest.Subresource? { content.subresource }
   @inlinable public var subject: ObjectReference? { content.subject }
-  /// A write that says only that a node is still there, as before.
+  /// Whether the write is only a node heartbeat, with no other change.
   @inlinable public var isHeartbeat: Bool {
     get { content.isHeartbeat }
     set { if newValue != content.isHeartbeat { content.isHeartbeat = newValue } }
   }
-  /// What a decision rests on, where its maker says.
+  /// The explanation of a decision, if the component gave one.
   @inlinable public var basis: Basis? {
     get { content.basis }
     set { content.basis = newValue }
   }
 
-  /// Whether both share their storage, and so certainly say the same, but for the revision.
+  /// Whether both share storage, which proves that they differ at most in revision.
   public func isIdentical(to other: Note) -> Bool { $content.isIdentical(to: other.$content) }
 
-  /// Shares the storage of another note that says the same, but for the revision.
+  /// Reuses the storage of `other` if the notes differ at most in revision.
   public mutating func share(with other: Note) {
     let (mine, theirs) = (content, other.content)
     guard mine.kind == theirs.kind, mine.reason == theirs.reason, mine.subject == theirs.subject,

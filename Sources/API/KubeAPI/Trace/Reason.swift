@@ -72,7 +72,7 @@ extension Note {
     indirect case scaled(replicas: Int)
   }
 
-  /// A step in the life of a process.
+  /// A process lifecycle event.
   public enum ProcessEvent: Sendable, Equatable {
     case started
     case ready

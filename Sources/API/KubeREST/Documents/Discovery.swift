@@ -17,7 +17,8 @@ struct Discovery: Sendable {
   static let aggregatedType: String =
     "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"
 
-  /// Clients resolve an ambiguous name in this order. The empty place is for custom groups.
+  /// Clients resolve an ambiguous name in this order. The nil entry marks the position of custom
+  /// groups.
   private static let priority: [String?] = [
     "", "apiregistration.k8s.io", "apps", "events.k8s.io", "authentication.k8s.io",
     "authorization.k8s.io",

@@ -1,4 +1,4 @@
-/// `/healthz`, `/livez` and `/readyz`, or one check below them. Only those of etcd can fail.
+/// `/healthz`, `/livez` and `/readyz`, or a single check under them. Only the etcd checks can fail.
 struct HealthChecks {
   private let endpoint: String
   private let checks: [String]

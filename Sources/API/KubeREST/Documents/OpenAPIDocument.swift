@@ -1,7 +1,7 @@
 import KubeAPI
 
-/// An OpenAPI document with what clients read from one: each kind's schema, the kind behind each
-/// path, and the patch types and parameters that it supports.
+/// An OpenAPI document with only the parts that clients read: each kind's schema, and each path's
+/// kind, patch types and parameters.
 struct OpenAPIDocument {
   enum Version { case v2, v3 }
 

@@ -67,7 +67,7 @@ struct OpenAPISchemas {
     case .named(.builtIn(let type)):
       let name: String = Schema.openAPIName(of: type)
       if schemas.contains(name) { return reference(name) }
-      // Entered first, since a type may contain itself.
+      // Add a placeholder first, because a type may contain itself.
       schemas[name] = .null
       return define(name, structure(Schema.named(type)))
     case .named(let other): return structure(Schema.named(other))
@@ -132,7 +132,7 @@ struct OpenAPISchemas {
     return .object(rules)
   }
 
-  /// A custom resource's schema for v2. What v2 cannot express allows any value.
+  /// Converts a custom resource's schema to v2. Parts that v2 cannot express allow any value.
   private static func downgraded(_ schema: JSONValue) -> JSONValue {
     let open: JSONValue = .fields(["description": schema["description"]])
     let loosening: [String] = [

@@ -10,7 +10,8 @@ struct ProtobufDecoder {
 
   private var depth: Int = 0
 
-  /// Unwraps the `runtime.Unknown` envelope. Of another kind than `type`, only the name is read.
+  /// Unwraps the `runtime.Unknown` envelope. If its kind is not `type`, only the type name is
+  /// decoded.
   static func object(_ body: [UInt8], as type: Schema.Struct) throws(ProtobufProblem) -> JSONValue {
     guard body.starts(with: magic) else {
       throw ProtobufProblem(

@@ -54,14 +54,14 @@ struct SwaggerEncoder {
     extensions(31, of: schema)
   }
 
-  /// Their values are YAML text, of which JSON is a subset.
+  /// Writes vendor extensions. Their values are YAML text, of which JSON is a subset.
   private mutating func extensions(_ number: Int, of value: JSONValue) {
     var object: JSONObject = value.objectValue ?? JSONObject()
     object.fields.removeAll { !$0.key.hasPrefix("x-") }
     entries(number, .object(object)) { $0.field(2, $1.encoded()) }
   }
 
-  /// A name and a message for each field of `object`.
+  /// Writes a name and a message for each field of `object`.
   private mutating func entries(
     _ number: Int, _ object: JSONValue?, _ write: (inout SwaggerEncoder, JSONValue) -> Void
   ) {

@@ -16,7 +16,7 @@ struct MediaType: Sendable {
     parameters = Array(parts.dropFirst())
   }
 
-  /// The entries of an `Accept` header, the most wanted first. No header means JSON.
+  /// The entries of an `Accept` header, in order of preference. No header means JSON.
   static func list(_ header: String) -> [MediaType] {
     let types: [MediaType] = header.split(separator: ",").map { MediaType(String($0)) }
     return types.isEmpty ? [MediaType(json)] : types.sorted { $0.quality > $1.quality }

@@ -70,7 +70,7 @@ extension APIRequest.Options {
     fieldValidation = validation
   }
 
-  /// - Parameter body: a `DeleteOptions` object. What it leaves out is taken from the query.
+  /// - Parameter body: a `DeleteOptions` object. Options missing from it are read from the query.
   mutating func readDeletion(_ body: JSONValue, _ url: RequestURL) throws(APIStatus) {
     try readDryRun(body.strings("dryRun") + url.all("dryRun"), as: "DeleteOptions")
     let queried: Int? = try url.integer("gracePeriodSeconds")
@@ -92,7 +92,7 @@ extension APIRequest.Options {
 
   static func revision(_ text: String?) throws(APIStatus) -> Int64? {
     guard let text, !text.isEmpty else { return nil }
-    // The upper bound leaves room to count on from any revision.
+    // The upper bound keeps later increments of the revision from overflowing.
     guard let number: Int64 = Int64(text), (0..<Int64.max / 2).contains(number) else {
       throw .badRequest(
         "invalid resource version: resourceVersion: Invalid value: \"\(text)\": "

@@ -44,7 +44,7 @@ struct ResourcePath {
     let verb: APIRequest.Verb
     switch (method, name.isEmpty) {
     case ("GET", _) where isWatch || wantsWatch && name.isEmpty: verb = .watch
-    // A WebSocket handshake is a GET, but runs a command all the same.
+    // A WebSocket handshake is a GET, but an exec still counts as a create.
     case ("GET", false) where subresource == .exec: verb = .create
     case ("GET", _), ("HEAD", _): verb = name.isEmpty ? .list : .get
     case ("POST", _) where name.isEmpty || subresource != nil: verb = .create
@@ -95,7 +95,7 @@ extension APIRequest.Subresource {
     }
   }
 
-  /// What it takes or returns, if that is not an object of its resource.
+  /// The subresource's request or response kind, if it differs from the parent resource's.
   var ownKind: (group: String, kind: String)? {
     switch self {
     case .binding: ("", "Binding")

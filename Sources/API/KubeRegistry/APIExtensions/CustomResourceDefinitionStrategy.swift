@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// A definition is established by the write that creates it. A real server takes two more writes.
+/// A definition becomes Established as soon as it is created. A real server needs two more writes.
 struct CustomResourceDefinitionStrategy: UnstructuredStrategy {
   func defaultedFields(of object: Unstructured) -> JSONObject {
     var fields: JSONObject = StoredStrategy().defaultedFields(of: object)

@@ -27,7 +27,8 @@ struct StatefulSetStrategy: WorkloadStrategy {
     if !service.isEmpty {
       validator.check("spec.serviceName", service, NameRules.dns1123Label(service))
     }
-    // The controller sets these three in each pod.
+    // Validate the template as the controller uses it: it sets each pod's volumes, hostname and
+    // subdomain.
     var template: PodTemplateSpec = set.template
     template.spec.volumes = set.volumes(ofPod: set.key.name, adding: template.spec.volumes)
     template.spec.carried["hostname"] = nil

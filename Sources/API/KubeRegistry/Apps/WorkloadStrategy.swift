@@ -3,7 +3,7 @@ import KubeAPI
 /// The strategy of a kind that has a pod template and is stored as JSON. `resources.json` gives its
 /// plain defaults and columns; `check` does all the validation.
 protocol WorkloadStrategy: ExtendedStrategy {
-  /// What is wrong with the objects of other kinds that a new object embeds.
+  /// Validates the objects of other kinds that are embedded in a new object.
   func embeddedProblems(_ object: APIObject) -> [APIStatus.Cause]
 }
 

@@ -106,7 +106,7 @@ struct JobStrategy: WorkloadStrategy {
     }
   }
 
-  /// What may not change even while the Job is suspended.
+  /// The part of the pod spec that is immutable even while the Job is suspended.
   private func fixedPart(of job: Job) -> PodSpec {
     var spec: PodSpec = job.template.spec
     spec.affinity = spec.affinity ?? Affinity()

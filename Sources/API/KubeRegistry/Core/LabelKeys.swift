@@ -1,10 +1,10 @@
 import KubeAPI
 
-/// `matchLabelKeys` and `mismatchLabelKeys`: a pod means, or does not mean, those that have the same
-/// value as itself, as the pods of one revision have one `pod-template-hash`.
+/// `matchLabelKeys` and `mismatchLabelKeys` select or exclude pods that share a label value with
+/// this pod, such as the same `pod-template-hash`.
 extension Pod {
-  /// Makes the selectors that have such keys say so in full, for the scheduler reads nothing but
-  /// selectors (`mutatePodAffinity`, `mutateTopologySpreadConstraints`).
+  /// Merges those keys into the label selectors, because the scheduler reads only selectors
+  /// (`mutatePodAffinity`, `mutateTopologySpreadConstraints`).
   mutating func mergeLabelKeys() {
     let labels = metadata.labels
     if spec.affinity != nil {
@@ -34,7 +34,7 @@ extension PodAffinityTerm {
 }
 
 extension LabelSelector {
-  /// The selector with one more requirement for each of `keys` that `labels` have.
+  /// The selector with an added requirement for each of `keys` that is in `labels`.
   fileprivate func requiring(
     _ keys: [String], _ operatorName: String, _ labels: StringMap
   ) -> LabelSelector {

@@ -13,7 +13,7 @@ struct NamespaceStrategy: TypedStrategy {
     if !namespace.spec.finalizers.contains("kubernetes") {
       namespace.spec.finalizers.append("kubernetes")
     }
-    // The label by which namespaces are selected by name.
+    // This label lets selectors match a namespace by name.
     namespace.metadata.labels["kubernetes.io/metadata.name"] = namespace.metadata.name
     return namespace
   }
@@ -27,7 +27,7 @@ struct NamespaceStrategy: TypedStrategy {
       return namespace
     }
     if subresource == .finalize {
-      // Only the list of finalizers is taken.
+      // Only the finalizers are updated.
       var kept: Namespace = old
       kept.spec.finalizers = namespace.spec.finalizers
       kept.metadata.finalizers = namespace.metadata.finalizers

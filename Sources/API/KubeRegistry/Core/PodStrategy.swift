@@ -50,7 +50,7 @@ struct PodStrategy: TypedStrategy {
       return pod
     }
     pod.status = old.status
-    // Priority: what admission once gave stays.
+    // Keep the priority that admission assigned.
     if pod.spec.priority == nil { pod.spec.priority = old.spec.priority }
     if pod.spec.preemptionPolicy == nil {
       pod.spec.preemptionPolicy = old.spec.preemptionPolicy
@@ -68,7 +68,7 @@ struct PodStrategy: TypedStrategy {
   }
 
   func warnings(about pod: Pod, old: Pod?) -> [String] {
-    // Updates get none: there are many, and hardly any comes from a person.
+    // Updates get no warnings, because they are frequent and rarely come from a user.
     if old != nil { return [] }
     return pod.nameWarnings("the Pod's hostname") + PodWarnings.texts(pod.spec, under: "spec")
   }

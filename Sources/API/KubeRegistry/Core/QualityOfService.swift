@@ -1,8 +1,8 @@
 import KubeAPI
 
 extension PodSpec {
-  /// `Guaranteed`, `Burstable` or `BestEffort` (apis/core/helper/qos): by the cpu and memory
-  /// requests and limits of all containers.
+  /// `Guaranteed`, `Burstable` or `BestEffort`, based on the CPU and memory requests and limits of
+  /// all containers (apis/core/helper/qos).
   package var computedQOSClass: String {
     var isGuaranteed = true
     var isBestEffort = true

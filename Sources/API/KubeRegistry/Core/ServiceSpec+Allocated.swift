@@ -1,8 +1,8 @@
 import KubeAPI
 
 extension ServiceSpec {
-  /// `clusterIP` and the first of `clusterIPs` are one: a client that sets or clears only the older
-  /// field means both (`NormalizeClusterIPs`).
+  /// Keeps `clusterIP` and `clusterIPs[0]` in sync if a client sets or clears only `clusterIP`
+  /// (`NormalizeClusterIPs`).
   mutating func normalizeClusterIPs(old: ServiceSpec?) {
     guard let old else {
       if clusterIPs.isEmpty, !clusterIP.isEmpty { clusterIPs = [clusterIP] }
@@ -15,7 +15,7 @@ extension ServiceSpec {
     }
   }
 
-  /// A PUT that leaves out what the server had allocated keeps it (`patchAllocatedValues`).
+  /// Keeps server-allocated values that an update omits (`patchAllocatedValues`).
   mutating func keepAllocated(_ old: ServiceSpec) {
     if hasClusterIP, clusterIP.isEmpty, clusterIPs.isEmpty {
       clusterIP = old.clusterIP
@@ -25,7 +25,7 @@ extension ServiceSpec {
       healthCheckNodePort = old.healthCheckNodePort
     }
     guard drawsNodePorts, old.drawsNodePorts else { return }
-    // A port is known by its name, whatever else of it has changed.
+    // Ports are matched by name, even if their other fields changed.
     let given = ports.map(\.nodePort)
     for at in ports.indices where ports[at].nodePort == 0 {
       let name = ports[at].name
@@ -35,7 +35,7 @@ extension ServiceSpec {
     }
   }
 
-  /// What only the old type had goes with it, unless the client changed it too
+  /// Clears fields that only the old Service type uses, unless the client also changed them
   /// (`dropTypeDependentFields`).
   mutating func dropTypeDependent(_ old: ServiceSpec) {
     if old.hasClusterIP, !hasClusterIP {
@@ -66,8 +66,8 @@ extension ServiceSpec {
     }
   }
 
-  /// The families of a service on a cluster that knows IPv4 alone (`initIPFamilyFields`); what can't
-  /// be is left as it is, for the validation to refuse.
+  /// Defaults the IP families for an IPv4-only cluster (`initIPFamilyFields`). Invalid values are
+  /// left for validation to reject.
   mutating func setFamilies(old: ServiceSpec?) {
     guard hasClusterIP else { return }
     let isOnItsOwn = isHeadless && selector.isEmpty
@@ -83,7 +83,7 @@ extension ServiceSpec {
       ipFamilies.append(ip.contains(":") ? "IPv6" : "IPv4")
     }
     if ipFamilies.isEmpty { ipFamilies = ["IPv4"] }
-    // Whoever makes the endpoints of such a service may have addresses of both.
+    // A headless Service without a selector may have endpoints of both families.
     if isOnItsOwn, ipFamilies.count == 1, ipFamilyPolicy != "SingleStack" {
       ipFamilies.append(ipFamilies[0] == "IPv4" ? "IPv6" : "IPv4")
     }
@@ -91,14 +91,14 @@ extension ServiceSpec {
 
   private var hasClusterIP: Bool { type != "ExternalName" }
   package var hasNodePorts: Bool { type == "NodePort" || type == "LoadBalancer" }
-  /// A port that names no node port is given one.
+  /// Whether node ports are allocated for ports that specify none.
   package var drawsNodePorts: Bool {
     type == "NodePort" || type == "LoadBalancer" && allocateLoadBalancerNodePorts ?? true
   }
-  /// Only nodes with an endpoint are to get traffic: the balancer asks each of them whether it has
-  /// one, at a node port for that alone (`NeedsHealthCheck`).
+  /// Whether the Service needs a health check node port, which the load balancer probes to find the
+  /// nodes with local endpoints (`NeedsHealthCheck`).
   package var needsHealthCheck: Bool { type == "LoadBalancer" && externalTrafficPolicy == "Local" }
-  /// 0 where there is none.
+  /// 0 if there is none.
   package var healthCheckNodePort: Int32 {
     get { Int32(clamping: carried["healthCheckNodePort"]?.integerValue ?? 0) }
     set { carried["healthCheckNodePort"] = newValue == 0 ? nil : .integer(Int64(newValue)) }

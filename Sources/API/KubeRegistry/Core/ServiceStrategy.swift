@@ -22,7 +22,7 @@ struct ServiceStrategy: TypedStrategy {
     }
     service.status = old.status
     if service.spec.type != "LoadBalancer", !old.status.ingress.isEmpty {
-      // The balancer goes in its own time; nobody is to use its address any more.
+      // The load balancer is deleted later, but clients must stop using its address now.
       service.status.ingress = []
     }
     service.spec.normalizeClusterIPs(old: old.spec)

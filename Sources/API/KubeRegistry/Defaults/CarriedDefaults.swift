@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// Defaults of fields that the engine only carries, by the type that has them.
+/// The defaults of fields that are kept as JSON in `Carried`, by type.
 enum CarriedDefaults {
   /// A field's default.
   struct Rule: Sendable {
@@ -63,10 +63,10 @@ enum CarriedDefaults {
     Rule(field: field, value: .string(value))
   }
 
-  /// What to do with the carried fields of a type.
+  /// The defaulting steps for the `Carried` fields of one type.
   final class Plan: Sendable {
     let rules: [Rule]
-    /// The fields below which there may be a default.
+    /// The fields that may contain nested defaults.
     let inner: [Schema.Field]
     let isEphemeralContainer: Bool
 
@@ -77,7 +77,7 @@ enum CarriedDefaults {
     }
   }
 
-  /// The plan of `type`; nil where there is nothing to do below it.
+  /// The plan for `type`; nil if it has no defaults at any depth.
   static func plan(_ type: String) -> Plan? { plans[type] }
 
   private static let types: [Schema.Struct] = Schema.essentialTypes.sortedKeys.map {
@@ -92,7 +92,7 @@ enum CarriedDefaults {
     return plans
   }()
 
-  /// Types that have rules or lead to one that has, to walk no others.
+  /// The types that have rules or contain a type that does. Other types are skipped.
   private static let reaching: LookupSet<String> = {
     var found = LookupSet<String>()
     for entry in rules { found.insert(entry.type) }
@@ -114,7 +114,7 @@ enum CarriedDefaults {
 }
 
 extension CarriedDefaults {
-  // The types with fields of both sorts: their typed fields have their defaults elsewhere.
+  // These types also have typed fields, whose defaults are set elsewhere.
   static let podSpec = plan("PodSpec")
   static let container = plan("Container")
   static let probe = plan("Probe")
@@ -122,8 +122,7 @@ extension CarriedDefaults {
 }
 
 extension Carried {
-  /// Applies `plan` to these fields and what is inside them; false where nothing was missing, and
-  /// then nothing is copied.
+  /// Applies `plan` recursively. Returns false, without copying, if no default was missing.
   mutating func applyDefaults(_ plan: CarriedDefaults.Plan?) -> Bool {
     guard let plan else { return false }
     var fresh: JSONObject?
@@ -145,7 +144,7 @@ extension Carried {
 }
 
 extension JSONValue {
-  /// This value with the defaults of everything in it; nil where nothing is missing.
+  /// This value with all nested defaults applied; nil if none was missing.
   fileprivate func withDefaults(_ shape: Schema.Shape) -> JSONValue? {
     switch (self, shape) {
     case (_, .pointer(let inner)): return withDefaults(inner)

@@ -1,10 +1,10 @@
 import KubeAPI
 
-// The defaults of pods and pod templates (pkg/apis/core/v1/defaults.go). Each function says whether
-// it changed anything, so that what is complete already keeps its shared storage.
+// The defaults of pods and pod templates (pkg/apis/core/v1/defaults.go). Each function returns
+// whether it changed anything, so that unchanged values keep their shared storage.
 
 extension Pod {
-  /// Fills in what the API server does on every write of a pod.
+  /// Applies the defaults that the API server sets on every write of a pod.
   mutating func applyDefaults() -> Bool {
     var spec = spec
     var changed = spec.applyDefaults()
@@ -15,7 +15,7 @@ extension Pod {
 }
 
 extension PodSpec {
-  /// What a pod and a pod template have in common.
+  /// The defaults for both pods and pod templates.
   mutating func applyDefaults() -> Bool {
     var changed = restartPolicy.setIfEmpty("Always")
     if schedulerName.setIfEmpty("default-scheduler") { changed = true }
@@ -28,7 +28,7 @@ extension PodSpec {
     return changed
   }
 
-  /// What only a pod itself gets, not the template it was stamped from.
+  /// The defaults that apply to pods but not to pod templates.
   fileprivate mutating func applyPodDefaults() -> Bool {
     let isHostNetwork = hostNetwork
     let complete = { (container: inout Container) in
@@ -63,7 +63,8 @@ extension Container {
     return changed
   }
 
-  /// `Always` for the tag `latest`, said or implied; a digest without a tag implies none.
+  /// `Always` if the tag is `latest`, explicitly or by default. An image with a digest has no
+  /// default tag.
   static func pullPolicy(image: String) -> String {
     let digest = image.utf8.firstIndex(of: UInt8(ascii: "@"))
     let name = image.utf8[lastComponent(of: image)..<(digest ?? image.endIndex)]
@@ -75,14 +76,14 @@ extension Container {
   }
 
   private static func lastComponent(of image: String) -> String.Index {
-    // A digest has no slash, so that the last one is before it.
+    // A digest contains no slash, so the last slash always precedes it.
     guard let slash = image.utf8.lastIndex(of: UInt8(ascii: "/")) else { return image.startIndex }
     return image.utf8.index(after: slash)
   }
 }
 
 extension ContainerPort {
-  /// On the host's network a port is the host's.
+  /// With `hostNetwork`, `hostPort` defaults to `containerPort`.
   fileprivate mutating func useSameHostPort() -> Bool {
     guard hostPort == 0, containerPort != 0 else { return false }
     hostPort = containerPort
@@ -112,7 +113,7 @@ extension Volume {
 }
 
 extension ResourceRequirements {
-  /// A limit without a request is the request too.
+  /// A missing request defaults to the limit.
   fileprivate mutating func defaultRequests() -> Bool {
     var changed = false
     for entry in limits.entries where requests[entry.name] == nil {

@@ -1,6 +1,6 @@
 import KubeAPI
 
-// Setters that say whether they set anything.
+// Setters that return whether they changed anything.
 
 extension String {
   mutating func setIfEmpty(_ value: String) -> Bool {
@@ -27,8 +27,8 @@ extension Optional {
 }
 
 extension Array {
-  /// Applies `change` to each item, writing back those it changed: an array of which nothing
-  /// changes stays shared.
+  /// Applies `change` to each item and writes back only changed items, so an unchanged array stays
+  /// shared.
   mutating func applyToEach(_ change: (inout Element) -> Bool) -> Bool {
     var changed = false
     for index in indices {

@@ -1,9 +1,9 @@
 import Basics
 import KubeAPI
 
-// Components write far too often to compare fields each time. So an object that only components
-// have written stores no managedFields, and no object stores a component's entry for its status.
-// Those entries are derived from the object when a client reads or changes it.
+// Components write too often to diff fields on every write. So objects written only by components
+// store no managedFields, and components' status entries are never stored. These entries are
+// derived from the object when a client reads or changes it.
 
 extension FieldManager {
   fileprivate static let controllerManager: String = "kube-controller-manager"
@@ -13,7 +13,7 @@ extension FieldManager {
       && ["kubelet", "kube-scheduler", Self.controllerManager].contains(name)
   }
 
-  /// The program that writes as `user`, for requests that name no manager.
+  /// The default field manager for requests from `user`.
   package static func name(ofUser user: String) -> String {
     if user.hasPrefix("system:node:") { return "kubelet" }
     if user.hasPrefix("system:serviceaccount:kube-system:") { return controllerManager }
@@ -23,13 +23,13 @@ extension FieldManager {
 }
 
 extension ManagedFields {
-  /// What admission and binding add to a pod's spec.
+  /// The fields that admission and binding add to a pod's spec.
   private static let injected: [String] = [
     "nodeName", "preemptionPolicy", "priority", "serviceAccount", "serviceAccountName",
     "tolerations",
   ]
 
-  /// The stored entries, or else that of the component that created the object.
+  /// The stored entries, or else a derived entry for the component that created the object.
   package init(of object: APIObject) { self.init(of: object, document: object.json()) }
 
   /// - Parameter fallback: the owner of an object whose creator is unknown.
@@ -47,7 +47,7 @@ extension ManagedFields {
       of: FieldManager(creator, apiVersion: kind.apiVersion), at: object.metadata.creationTimestamp)
   }
 
-  /// Gives the status fields that nobody owns to the component that reports this object's status.
+  /// Assigns unowned status fields to the component that reports this object's status.
   mutating func deriveStatus(of object: APIObject, document: JSONValue) {
     guard let status: JSONValue = document["status"], let writer: String = object.statusWriter
     else { return }
@@ -72,7 +72,7 @@ extension APIObject {
     }
     let document: JSONValue = json()
     var result: JSONObject = document.objectValue ?? JSONObject()
-    // Bookmarks, reviews and metrics were never written.
+    // Bookmarks, reviews and metrics are never stored, so they have no managers.
     guard !metadata.uid.isNone else { return result }
     var managed: ManagedFields = ManagedFields(of: self, document: document)
     managed.deriveStatus(of: self, document: document)

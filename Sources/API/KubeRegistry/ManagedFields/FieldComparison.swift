@@ -30,7 +30,7 @@ extension JSONValue {
 
   func sortedParts(_ schema: FieldOutline) -> [Part]? { parts(schema)?.sorted { $0.key < $1.key } }
 
-  /// This object without what identifies it or is set by the server, which nobody owns.
+  /// This object without identifying and server-set fields, which no manager can own.
   var ownable: JSONValue {
     var object: JSONObject = objectValue ?? JSONObject()
     var metadata: JSONObject = object["metadata"]?.objectValue ?? JSONObject()
@@ -46,7 +46,7 @@ extension JSONValue {
 }
 
 extension FieldSet {
-  /// The paths that `new` adds to `old` or has other values at. Swapped, it finds removed paths too.
+  /// The paths that are added or changed in `new`. Swap the arguments to find removed paths.
   init(changedFrom old: JSONValue?, to new: JSONValue, _ schema: FieldOutline) {
     guard let parts: [JSONValue.Part] = new.sortedParts(schema) else {
       self.init(isMember: old != new)
@@ -63,7 +63,8 @@ extension FieldSet {
     }
   }
 
-  /// What an apply configuration claims: its leaves and list items, but not the structs above them.
+  /// The fields that an apply configuration owns: its leaves and list items, but not their parent
+  /// structs.
   init(applied value: JSONValue, _ schema: FieldOutline) {
     let parts: [JSONValue.Part]? = value.sortedParts(schema)
     self.init(isMember: parts == nil || value.objectValue?.isEmpty == true)

@@ -1,7 +1,7 @@
 import KubeAPI
 
-/// A set of paths into an object, as the tree that `fieldsV1` is. A key is `f:` and the name of a
-/// field, `k:` and the key values of a list item, or `v:` and the value of an item of a set.
+/// A set of paths into an object, in the tree form of `fieldsV1`. A key is `f:` and a field name,
+/// `k:` and the key values of a list item, or `v:` and the value of a set item.
 struct FieldSet: Sendable, Equatable {
   struct Child: Sendable, Equatable {
     let key: String
@@ -10,7 +10,7 @@ struct FieldSet: Sendable, Equatable {
 
   /// Whether the path that ends here is in the set.
   var isMember: Bool = false
-  /// Sorted by key, and none empty.
+  /// Sorted by key. No child is empty.
   private(set) var children: [Child] = []
 
   static let leaf: FieldSet = FieldSet(isMember: true)
@@ -54,7 +54,7 @@ struct FieldSet: Sendable, Equatable {
     return result
   }
 
-  /// As errors list them: `.spec.containers[name="app"].image`.
+  /// The paths as errors print them: `.spec.containers[name="app"].image`.
   var paths: [String] {
     let members: [String] = children.filter(\.fields.isMember).map { ListType.place(ofKey: $0.key) }
     return members

@@ -1,7 +1,7 @@
 import KubeAPI
 
 extension ListType {
-  /// The values of the keys; a protocol left out is TCP.
+  /// The values of an item's key fields. A missing `protocol` counts as TCP.
   static func keyValues(_ item: JSONObject, _ keys: [String]) -> JSONObject {
     var values = JSONObject()
     for key in keys.sorted() {
@@ -26,12 +26,12 @@ extension ListType {
     return place(values)
   }
 
-  /// An item by the values of its keys, as errors name it: `[name="app"]`.
+  /// Formats an item's key values for errors: `[name="app"]`.
   static func place(_ values: JSONObject) -> String {
     "[" + values.fields.map { $0.key + "=" + $0.value.text() }.joined(separator: ",") + "]"
   }
 
-  /// A place in a document, as errors of an apply name it: `.spec.containers[name="app"].image`.
+  /// Formats a path for apply errors: `.spec.containers[name="app"].image`.
   package static func text(of path: FieldPath, in document: JSONValue, _ root: FieldOutline)
     -> String
   {

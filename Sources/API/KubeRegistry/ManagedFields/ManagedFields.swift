@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// Who wrote a set of fields, and how.
+/// The manager and operation that wrote a set of fields.
 package struct FieldManager: Sendable, Equatable {
   let name: String
   let isApplier: Bool
@@ -17,10 +17,10 @@ package struct FieldManager: Sendable, Equatable {
     self.apiVersion = apiVersion
   }
 
-  /// An applier is the same manager in every version; an updater is not.
+  /// The API version distinguishes Update managers, but not Apply managers.
   package static func == (a: FieldManager, b: FieldManager) -> Bool { a.text == b.text }
 
-  /// As a conflict names it.
+  /// The manager as conflict errors print it.
   var text: String {
     JSONValue.string(name).text()
       + (subresource.isEmpty ? "" : " with subresource \"\(subresource)\"")
@@ -35,12 +35,12 @@ package struct ManagedFields: Sendable, Equatable {
     var fields: FieldSet
     let time: Timestamp?
 
-    /// A write that would change only the time is not stored.
+    /// Ignores the time, so a write that changes only the time is not stored.
     static func == (a: Entry, b: Entry) -> Bool { a.fields == b.fields && a.manager == b.manager }
   }
 
   private static let updaterLimit: Int = 10
-  /// Entries after this many in a client's own list are dropped.
+  /// The maximum number of entries kept from a client-supplied list.
   private static let entryLimit: Int = 1_000
 
   var entries: [Entry] = []
@@ -59,7 +59,7 @@ package struct ManagedFields: Sendable, Equatable {
     entries.removeAll { $0.fields.isEmpty || $0.manager.isDerived }
   }
 
-  /// Appliers first, then by time. Nil without entries.
+  /// Apply entries come first, then entries are sorted by time. Nil if there are none.
   package var json: JSONValue? {
     let items: [JSONValue] = sorted.map {
       .fields([
@@ -97,7 +97,7 @@ package struct ManagedFields: Sendable, Equatable {
     if !fields.isEmpty { entries.append(Entry(manager: manager, fields: fields, time: time)) }
   }
 
-  /// Takes these fields from every manager.
+  /// Removes these fields from every manager.
   mutating func release(_ fields: FieldSet) {
     for index in entries.indices {
       entries[index].fields = entries[index].fields.subtracting(fields)
@@ -105,7 +105,8 @@ package struct ManagedFields: Sendable, Equatable {
     entries.removeAll(where: \.fields.isEmpty)
   }
 
-  /// Any write but an apply: the manager takes over whatever it changed, without conflicts.
+  /// Records a write other than an apply. The manager takes over the changed fields, without
+  /// conflicts.
   package mutating func recordUpdate(
     from old: APIObject?, to new: APIObject, by manager: FieldManager, at time: Timestamp
   ) {
@@ -130,14 +131,14 @@ package struct ManagedFields: Sendable, Equatable {
 extension ResourceKind {
   private static let zeroPod: JSONValue = ResourceKind.pod.zeroValue
 
-  /// What a new object is compared with.
+  /// The baseline for finding the fields that a create sets.
   var zeroDocument: JSONValue { self == .pod ? Self.zeroPod : zeroValue }
 
   private var zeroValue: JSONValue {
     .object(isCustom ? JSONObject() : Schema.named(definition.schema).normal(JSONObject()))
   }
 
-  /// What a write to the main resource can set.
+  /// The part of the document that a write to the main resource can set.
   func withoutStatus(_ document: JSONValue) -> JSONValue {
     guard definition.subresources.contains(.status), var object: JSONObject = document.objectValue
     else { return document }

@@ -1,8 +1,8 @@
 import Basics
 import KubeAPI
 
-/// Server-side apply: the configuration's fields are set and become the manager's, those that it
-/// no longer names are removed, and changing another manager's is a conflict unless forced.
+/// Server-side apply. The manager owns the fields in its configuration, and fields that it no
+/// longer lists are removed. Changing another manager's field is a conflict unless forced.
 package struct ServerSideApply {
   private static let lastApplied: String = "kubectl.kubernetes.io/last-applied-configuration"
 
@@ -40,7 +40,8 @@ package struct ServerSideApply {
     let merged: JSONValue = Self.pruned(
       Self.merged(wanted, into: live, schema), of: previous, keeping: kept, schema)
     let changed: FieldSet = FieldSet(changedFrom: live.ownable, to: merged.ownable, schema)
-    // kubectl may take over from its own client-side apply, whose annotation then stays current.
+    // kubectl may take over fields from client-side apply. The last-applied annotation is then kept
+    // up to date.
     let clientSide: String? =
       manager.name == "kubectl" ? current?.metadata.annotations[Self.lastApplied] : nil
     if !force {
@@ -60,7 +61,7 @@ package struct ServerSideApply {
     return .object(result)
   }
 
-  /// The first scalar of the wrong type in a configuration, or list item with a repeated key.
+  /// The error for the first mistyped scalar or duplicate list key in a configuration.
   package static func mistake(in value: JSONValue, _ schema: FieldOutline) -> String? {
     switch (schema.type, value) {
     case ("integer", .string), ("integer", .bool):
@@ -91,7 +92,7 @@ package struct ServerSideApply {
     return .fields(["metadata": identity, "status": configuration["status"]])
   }
 
-  /// The fields of a last-applied configuration that still have its values.
+  /// The fields whose live values still match the last-applied configuration.
   private func unchanged(since lastApplied: String?, in live: JSONValue) -> FieldSet {
     guard let lastApplied, let last: JSONValue = try? JSONParser.parse(lastApplied) else {
       return FieldSet()
@@ -122,7 +123,7 @@ package struct ServerSideApply {
       code: 409, reason: .conflict, message: "Apply failed with " + summary, causes: causes)
   }
 
-  /// List items take the configuration's order, and the others stay between them.
+  /// List items follow the configuration's order. Other live items stay interleaved with them.
   private static func merged(_ wanted: JSONValue, into live: JSONValue, _ schema: FieldOutline)
     -> JSONValue
   {
@@ -152,7 +153,7 @@ package struct ServerSideApply {
     return live.replacingParts(result + rest.filter { !named.contains($0.key) })
   }
 
-  /// Removes what the manager used to apply, unless somebody still owns it.
+  /// Removes fields that the manager applied before, unless a manager still owns them.
   private static func pruned(
     _ value: JSONValue, of previous: FieldSet, keeping kept: FieldSet, _ schema: FieldOutline
   ) -> JSONValue {

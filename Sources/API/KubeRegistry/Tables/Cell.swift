@@ -13,7 +13,7 @@ enum Cell {
     ]
   }
 
-  /// At most three, then how many more, as printers do.
+  /// Lists up to three values and the number of remaining ones, as the upstream printers do.
   static func limited(_ values: [String], _ none: String) -> String {
     if values.isEmpty { return none }
     let shown: String = values.prefix(3).joined(separator: ",")

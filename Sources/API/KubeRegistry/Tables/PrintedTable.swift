@@ -1,8 +1,8 @@
 import Basics
 import KubeAPI
 
-/// The table an API server prints of objects for kubectl: the columns of each kind, in
-/// `pkg/printers/internalversion`'s order and words.
+/// The table that an API server returns to kubectl. Its columns and text follow
+/// `pkg/printers/internalversion`.
 public struct PrintedTable: Sendable {
   public struct Column: Sendable, Equatable {
     public let name: String

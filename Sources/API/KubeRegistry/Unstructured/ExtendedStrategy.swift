@@ -9,7 +9,7 @@ protocol ExtendedStrategy: RESTStrategy {
   func created(_ object: APIObject, now: Timestamp) -> APIObject
   func check(_ object: APIObject, old: APIObject?, _ validator: inout Validator)
   func extraWarnings(_ object: APIObject, old: APIObject?) -> [String]
-  /// The cell below `heading`; nil leaves it to the column's templates.
+  /// The cell in the column `heading`; nil to use the column's templates.
   func cell(_ heading: String, of object: APIObject, now: Timestamp) -> String?
 }
 

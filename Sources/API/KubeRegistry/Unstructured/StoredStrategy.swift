@@ -38,7 +38,7 @@ struct StoredStrategy: UnstructuredStrategy {
     fields.visit(entry.string("podTemplate")) { path, value in
       guard let template: PodTemplateSpec = value.map(PodTemplateSpec.init(json:)) else { return }
       validator.workloadTemplate(path, template)
-      // That has checked the template's enumerations too.
+      // The template's enums are now checked, so remove it before the enum check below.
       value = nil
     }
     validator.enumerations(validator.root, .object(fields), object.kind.root)
@@ -57,7 +57,7 @@ struct StoredStrategy: UnstructuredStrategy {
 }
 
 extension Validator {
-  /// One of a kind's `checks`.
+  /// Applies one of the kind's `checks` rules.
   fileprivate mutating func apply(_ rule: JSONValue, to value: JSONValue, at path: Path) {
     let message: String? = rule.field("message")
     if let number: Int64 = value.integerValue {

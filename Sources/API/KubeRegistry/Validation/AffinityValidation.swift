@@ -85,7 +85,7 @@ extension Validator {
     check(path + ".topologyKey", term.topologyKey, NameRules.labelKey(term.topologyKey))
   }
 
-  /// Keys whose values of the pod itself are added to a selector.
+  /// Validates `matchLabelKeys` or `mismatchLabelKeys`.
   private mutating func labelKeys(_ path: Path, _ keys: [String], hasSelector: Bool) {
     if keys.isEmpty { return }
     guard hasSelector else {

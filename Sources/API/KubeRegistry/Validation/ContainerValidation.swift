@@ -1,7 +1,7 @@
 import KubeAPI
 
 extension Validator {
-  /// - Parameter volumes: those that can be mounted.
+  /// - Parameter volumes: the valid volumes, which containers may mount.
   mutating func containers(_ path: Path, _ spec: PodSpec, _ volumes: [Volume]) {
     if spec.containers.isEmpty { required(path) }
     for (index, container) in spec.containers.enumerated() {
@@ -167,7 +167,7 @@ extension Validator {
     }
   }
 
-  /// Names that mean something in a quota or a claim, though not to a container.
+  /// Resource names that are valid in a quota or claim, but not in a container.
   private static let quotaResources = [
     "configmaps", "limits.cpu", "limits.ephemeral-storage", "limits.memory",
     "persistentvolumeclaims", "pods", "replicationcontrollers", "requests.cpu",
@@ -245,7 +245,7 @@ extension Validator {
     }
   }
 
-  // Each in the order in which the API looks at them.
+  // In the order in which the API validates them.
   private static let probeActions = ["exec", "httpGet", "tcpSocket", "grpc"]
   private static let hookActions = ["exec", "httpGet", "tcpSocket", "sleep"]
 

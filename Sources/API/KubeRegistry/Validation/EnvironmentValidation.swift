@@ -1,6 +1,6 @@
 import KubeAPI
 
-// What containers find in their environment (pkg/apis/core/validation/validation.go).
+// Validates container environment variables (pkg/apis/core/validation/validation.go).
 
 extension Validator {
   mutating func environment(_ path: Path, _ variables: JSONValue?) {
@@ -40,12 +40,12 @@ extension Validator {
     }
   }
 
-  /// What of its pod a container may read in a variable.
+  /// The pod fields that an environment variable may reference.
   private static let podFields = [
     "metadata.name", "metadata.namespace", "metadata.uid", "spec.nodeName",
     "spec.serviceAccountName", "status.hostIP", "status.hostIPs", "status.podIP", "status.podIPs",
   ]
-  /// What the downward API knows beyond these.
+  /// Other pod fields that the downward API recognizes.
   private static let otherPodFields = [
     "metadata.annotations", "metadata.labels", "spec.restartPolicy", "spec.schedulerName",
     "status.phase",
@@ -67,7 +67,7 @@ extension Validator {
     }
   }
 
-  /// - Parameter isOfVolume: a volume belongs to no container, so that it must name one.
+  /// - Parameter isOfVolume: whether the reference is in a volume, so it must name a container.
   mutating func resourceField(_ path: Path, _ reference: JSONValue, isOfVolume: Bool = false) {
     let resource = reference["resource"]?.stringValue ?? ""
     if isOfVolume, reference["containerName"]?.stringValue?.isEmpty ?? true {
@@ -108,7 +108,7 @@ extension Validator {
       let (map, secret) = (item["configMapRef"], item["secretRef"])
       if let map { wholeObject(place + ".configMapRef.name", map) }
       if let secret { wholeObject(place + ".secretRef.name", secret) }
-      // Of which one the API does not say.
+      // The API omits the item's index from these errors.
       switch (map, secret) {
       case (nil, nil):
         invalid(path, "".json, "must specify one of: `configMapRef` or `secretRef`")

@@ -1,10 +1,10 @@
 import KubeAPI
 
-/// Addresses as text.
+/// Parses and validates IP addresses.
 enum IPAddress {
   static let problem = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"
 
-  /// What an endpoint's address may not be (`ValidateEndpointIP`); nil for a good one.
+  /// The error if an endpoint may not use this address, or nil (`ValidateEndpointIP`).
   static func endpointProblem(_ address: UInt32) -> String? {
     if address == 0 { return "may not be unspecified (0.0.0.0)" }
     if address >> 24 == 127 { return "may not be in the loopback range (127.0.0.0/8, ::1/128)" }
@@ -17,7 +17,7 @@ enum IPAddress {
     return nil
   }
 
-  /// Why a text is no range of addresses; nil for a good one.
+  /// The error if `text` is not a valid CIDR range, or nil.
   static func rangeProblem(_ text: String) -> String? {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false)
     let number = parts.first.flatMap(ipv4)
@@ -30,7 +30,7 @@ enum IPAddress {
 
   static func isValid(_ text: String) -> Bool { ipv4(text[...]) != nil || isIPv6(text) }
 
-  /// The number that dotted decimal spells; nil for any other text.
+  /// Parses a dotted-decimal IPv4 address; nil if it is invalid.
   static func ipv4(_ text: Substring) -> UInt32? {
     var address: UInt32 = 0
     var octet: UInt32 = 0
@@ -44,7 +44,7 @@ enum IPAddress {
         octet = 0
         digits = 0
       } else {
-        // To some programs a leading zero means octal.
+        // Reject leading zeros, which some programs read as octal.
         guard (48...57).contains(byte), digits == 0 || octet != 0 else { return nil }
         octet = octet * 10 + UInt32(byte - 48)
         digits += 1

@@ -3,7 +3,7 @@ import KubeAPI
 // Metadata (apimachinery/pkg/api/validation/objectmeta.go).
 
 extension ResourceKind {
-  /// What is wrong with `name` for an object of this kind.
+  /// Validates `name` for an object of this kind.
   func nameProblems(_ name: String) -> [String] {
     switch definition.nameFormat {
     case .subdomain: NameRules.dns1123Subdomain(name)
@@ -18,7 +18,7 @@ extension ResourceKind {
 extension Validator {
   mutating func metadata(_ metadata: ObjectMeta, _ kind: ResourceKind) {
     if !metadata.generateName.isEmpty {
-      // A prefix may end in the hyphen that a whole name may not.
+      // A `generateName` prefix may end in a hyphen, although a full name may not.
       var prefix = metadata.generateName
       if prefix.utf8.count > 1, prefix.hasSuffix("-") { prefix = prefix.dropLast() + "a" }
       check("metadata.generateName", metadata.generateName, kind.nameProblems(prefix))
@@ -78,7 +78,7 @@ extension Validator {
     var size = 0
     for entry in annotations.entries {
       let problems = NameRules.labelKey(entry.key)
-      // Annotations' keys may be in any case where labels' prefixes may not.
+      // Unlike label keys, annotation keys may have uppercase letters in their prefix.
       if !problems.isEmpty {
         check(path, entry.key, NameRules.labelKey(entry.key.lowercased()))
       }

@@ -3,7 +3,7 @@ import KubeAPI
 extension Validator {
   mutating func taints(_ taints: [Taint]) {
     for (index, taint) in taints.enumerated() {
-      // The API gives the path under metadata, though taints are in the spec.
+      // The API reports this path under metadata, although taints are in the spec.
       let path: Path = "\(root)metadata.taints[\(index)]"
       check(path + ".key", taint.key, NameRules.labelKey(taint.key))
       let problems = NameRules.labelValue(taint.value)
@@ -12,7 +12,7 @@ extension Validator {
       }
       taintEffect(path + ".effect", taint.effect)
       if taints[..<index].contains(where: { $0.matches(taint) }) {
-        // Go's names, as the internal API has none for JSON.
+        // Errors show Go field names, because the internal API types have no JSON tags.
         let shown = JSONObject([
           ("Key", taint.key.json), ("Value", taint.value.json), ("Effect", taint.effect.json),
           ("TimeAdded", taint.timeAdded.json),
@@ -37,7 +37,7 @@ extension Validator {
 
   // MARK: Configuration
 
-  /// As large as a secret may be: 1 MiB.
+  /// The maximum size of a Secret: 1 MiB.
   private static let maximumDataBytes = 1 << 20
 
   mutating func configMapData(_ map: ConfigMap) {
@@ -98,7 +98,7 @@ extension Validator {
     }
   }
 
-  /// Credentials for registries are a JSON object.
+  /// Registry credentials must be a JSON object.
   private mutating func credentials(_ secret: Secret, _ key: String) {
     guard let text = secret.data[key] else { return required("data[\(key)]") }
     var problem = ""
@@ -135,7 +135,7 @@ extension Validator {
     }
   }
 
-  /// - Parameter hasOldEndpoints: they were looked at when they were written.
+  /// - Parameter hasOldEndpoints: whether the endpoints are unchanged, and so already validated.
   mutating func endpointSlice(_ slice: EndpointSlice, hasOldEndpoints: Bool = false) {
     switch slice.addressType {
     case "IPv4", "IPv6", "FQDN": break
@@ -175,7 +175,7 @@ extension Validator {
 
   mutating func eventNamespace(_ event: Event) {
     let involved = event.involvedObject.namespace
-    // Events about what has no namespace live in `default`.
+    // Events about cluster-scoped objects belong in `default`.
     let expected = involved.isEmpty ? "default" : involved
     let namespace = event.metadata.namespace
     if namespace != expected, !(involved.isEmpty && namespace == "kube-system") {

@@ -1,6 +1,6 @@
 import KubeAPI
 
-// How a pod's names become addresses (pkg/apis/core/validation/validation.go).
+// Validates a pod's DNS and host name settings (pkg/apis/core/validation/validation.go).
 
 extension Validator {
   private static let maximumNameServers = 3
@@ -19,7 +19,7 @@ extension Validator {
   mutating func dnsConfig(_ path: Path, _ carried: Carried) {
     let config = carried["dnsConfig"]
     let servers = config?["nameservers"]?.arrayValue ?? []
-    // Who takes no name servers from the cluster or the node must bring some.
+    // With `dnsPolicy: None`, the pod must list its own name servers.
     if carried["dnsPolicy"]?.stringValue == "None" {
       if config == nil {
         return required(path, "must provide `dnsConfig` when `dnsPolicy` is None")

@@ -1,11 +1,11 @@
 import KubeAPI
 
-// What an update of a pod may change (ValidatePodUpdate).
+// Validates pod updates (ValidatePodUpdate).
 
 extension Validator {
   mutating func podUpdate(_ new: Pod, _ old: Pod) {
     metadataUpdate(new.metadata, old.metadata)
-    // Most updates touch metadata or status alone: the spec is then the very same box.
+    // Most updates change only metadata or status, so the specs share storage.
     if new.$spec.isIdentical(to: old.$spec) { return }
     podSpec(root + "spec", new.spec)
     for (name, a, b) in [
@@ -27,7 +27,7 @@ extension Validator {
     if new.spec != old.spec { fixedFields(new.spec, old.spec) }
   }
 
-  /// False where nothing more is to be said.
+  /// Returns false if validation should stop.
   private mutating func activeDeadlineUpdate(_ new: Int64?, _ old: Int64?) -> Bool {
     switch (new, old) {
     case (let new?, let old?) where old < new:
@@ -59,7 +59,7 @@ extension Validator {
     }
   }
 
-  /// Sets what may change back to what it was; anything that still differs may not.
+  /// Resets the mutable fields to their old values. Any remaining difference is forbidden.
   private mutating func fixedFields(_ new: PodSpec, _ old: PodSpec) {
     var munged = new
     for index in munged.containers.indices {
@@ -77,7 +77,7 @@ extension Validator {
       munged.terminationGracePeriodSeconds = seconds
     }
     if !old.schedulingGates.isEmpty {
-      // A pod behind a gate may still be told where to go.
+      // A pod with scheduling gates may still change its node constraints.
       munged.nodeSelector = old.nodeSelector
       if munged.affinity != nil { munged.affinity?.nodeAffinity = old.affinity?.nodeAffinity }
     }
@@ -101,7 +101,7 @@ extension JSONValue {
     var new: JSONValue
   }
 
-  /// The innermost places at which `other` differs; absent is null.
+  /// The deepest paths at which `other` differs. An absent field counts as null.
   func differences(to other: JSONValue, at path: FieldPath = FieldPath()) -> [Difference] {
     if self == other { return [] }
     switch (self, other) {

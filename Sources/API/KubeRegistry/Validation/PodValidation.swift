@@ -1,6 +1,6 @@
 import KubeAPI
 
-// Pods (pkg/apis/core/validation/validation.go): what people commonly get wrong.
+// Validates pods, covering the common mistakes (pkg/apis/core/validation/validation.go).
 
 extension Validator {
   mutating func pod(_ pod: Pod) {
@@ -67,12 +67,12 @@ extension Validator {
     switch system["name"]?.stringValue ?? "" {
     case "linux", "windows": break
     case "": required(path + ".name")
-    // The API names the field above the name.
+    // The API reports this error on the parent field, not on `name`.
     case let name: notSupported(path, name.json, ["linux", "windows"])
     }
   }
 
-  /// What is asked for the pod as a whole must do for its containers.
+  /// Pod-level requests must cover the containers' requests.
   private mutating func podRequests(_ path: Path, _ spec: PodSpec) {
     guard let whole = ResourceList(json: spec.carried["resources"]?["requests"]) else { return }
     var pod = Pod()
@@ -99,7 +99,7 @@ extension Validator {
     }
   }
 
-  /// What a field that may be empty names.
+  /// Validates an optional name.
   private mutating func name(_ path: Path, _ text: String, _ problems: (String) -> [String]) {
     if !text.isEmpty { check(path, text, problems(text)) }
   }

@@ -1,7 +1,6 @@
 import KubeAPI
 
-/// What is remarked on a pod that can run, though perhaps otherwise than was meant
-/// (pkg/api/pod/warnings.go).
+/// Warnings for valid pods that may not behave as intended (pkg/api/pod/warnings.go).
 struct PodWarnings {
   typealias Path = Validator.Path
 
@@ -40,7 +39,7 @@ struct PodWarnings {
 
   // MARK: Labels of nodes
 
-  /// Labels that nodes no longer have, or will not have for long (pkg/api/node/util.go).
+  /// Deprecated or removed node labels (pkg/api/node/util.go).
   private static let deprecatedLabels = [
     ("beta.kubernetes.io/arch", "deprecated since v1.14; use \"kubernetes.io/arch\" instead"),
     ("beta.kubernetes.io/os", "deprecated since v1.14; use \"kubernetes.io/os\" instead"),
@@ -130,7 +129,7 @@ struct PodWarnings {
       guard let source = volume.carried.object.fields.first?.key,
         let words = Self.deprecatedVolumes.first(where: { $0.0 == source })?.1
       else { continue }
-      // The API writes this one otherwise than its field.
+      // The API's warning spells this source differently from its JSON field.
       let name = source == "storageos" ? "storageOS" : source
       texts.append("\(place).volumes[\(index)].\(name): \(words)")
     }
@@ -151,7 +150,7 @@ struct PodWarnings {
       guard let name = variable["name"]?.stringValue,
         variables[..<index].contains(where: { $0["name"]?.stringValue == name })
       else { continue }
-      // One that adds to the value before it is meant so.
+      // A variable that extends its previous value, using `$(NAME)`, is intentional.
       let reference = "$(\(name))"
       let value = variable["value"]?.stringValue ?? ""
       let isAddition =
@@ -165,7 +164,7 @@ struct PodWarnings {
 
   // MARK: Ports
 
-  /// A port of a container, and which of the pod's it is.
+  /// A container port and its position in the pod spec.
   private struct PlacedPort {
     var list: String
     var container: Int
@@ -174,7 +173,7 @@ struct PodWarnings {
 
     func path(_ place: Path) -> String { "\(place).\(list)[\(container)].ports[\(index)]" }
 
-    /// How this port and one of the same number get into each other's way; nil where they do not.
+    /// The warning if this port conflicts with another of the same number, or nil.
     func clash(with other: PlacedPort) -> String? {
       let (a, b) = (port, other.port)
       if a.hostIP == b.hostIP, a.hostPort == b.hostPort { return "duplicate" }

@@ -1,10 +1,9 @@
 import KubeAPI
 
-// Volumes put together of several sources, and files that tell a pod of itself
-// (pkg/apis/core/validation/validation.go).
+// Validates projected and downward API volumes (pkg/apis/core/validation/validation.go).
 
 extension Validator {
-  /// What of its pod a file may hold.
+  /// The pod fields that a downward API file may reference.
   private static let fieldsInFiles = [
     "metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace",
     "metadata.uid",
@@ -12,7 +11,7 @@ extension Validator {
   private static let shortestTokenLifetime: Int64 = 600
   private static let longestTokenLifetime: Int64 = 1 << 32
 
-  /// The files of a downward API volume. Their numbers are in no path of the API's.
+  /// Validates the files of a downward API volume. The API omits item indexes from the error paths.
   mutating func podFiles(_ path: Path, _ source: JSONValue) {
     for file in source["items"]?.arrayValue ?? [] {
       needsText(path, file, "path")
@@ -52,7 +51,7 @@ extension Validator {
       }
       if let token = source["serviceAccountToken"] {
         tokenLifetime(place + ".serviceAccountToken.expirationSeconds", token)
-        // The API has this path without the source.
+        // The API omits the source from this error's path.
         needsText(path, token, "path")
         filePath(path + ".path", token["path"]?.stringValue ?? "")
       }
@@ -67,7 +66,7 @@ extension Validator {
     chosenFiles(path, source)
   }
 
-  /// Two files of one path: who says so names the object, or else the path.
+  /// Reports duplicate file paths. The error shows the source's name, or else the path.
   private mutating func conflicts(
     _ path: Path, _ source: JSONValue, _ name: String?, _ taken: inout [String]
   ) {

@@ -1,10 +1,9 @@
 import KubeAPI
 
-// Under which identity and with which rights containers run
-// (pkg/apis/core/validation/validation.go).
+// Validates security contexts (pkg/apis/core/validation/validation.go).
 
 extension Validator {
-  /// A container's.
+  /// Validates a container's security context.
   mutating func securityContext(_ path: Path, _ context: JSONValue?) {
     guard let context else { return }
     identity(path + ".runAsUser", context["runAsUser"])
@@ -110,8 +109,8 @@ extension JSONValue {
     ("appArmorProfile", ["type", "localhostProfile"]),
   ]
 
-  /// This value, which stands in the field `name`, as an error shows it: Go writes the struct of the
-  /// internal API, which has no names for JSON, so that each field stands there under its own.
+  /// The value of the field `name` as errors show it. They use Go field names, because the internal
+  /// API types have no JSON tags.
   fileprivate func internalForm(_ name: String) -> JSONValue {
     guard let type = Self.internalFields.first(where: { $0.name == name }) else { return self }
     return .object(

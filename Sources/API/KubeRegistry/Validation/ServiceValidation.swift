@@ -1,10 +1,10 @@
 import KubeAPI
 
-// Services (pkg/apis/core/validation/validation.go), with the causes in the order of the API.
+// Validates Services, reporting errors in the API's order (pkg/apis/core/validation/validation.go).
 
 extension Service {
-  /// What is wrong with the addresses that a new service asks for. The registry looks at these first
-  /// of all, before it allocates any.
+  /// Validates the addresses that a new Service requests. The registry does this first, before it
+  /// allocates any.
   public func validateAddresses() -> [APIStatus.Cause] {
     Validator.run { $0.serviceAddresses(spec, nil) }
   }
@@ -13,7 +13,7 @@ extension Service {
 extension Validator {
   mutating func service(_ service: Service) {
     serviceAddresses(service.spec, nil)
-    // With the addresses wrong the API does not come to the rest.
+    // The API skips the remaining checks if the addresses are invalid.
     if !causes.isEmpty { return }
     metadata(service.metadata, .service)
     serviceSpec(service.spec)
@@ -106,7 +106,7 @@ extension Validator {
     }
   }
 
-  /// Which clients a load balancer lets in. The API writes this path with a capital.
+  /// Validates `loadBalancerSourceRanges`. The API capitalizes this field in error paths.
   private mutating func sourceRanges(_ spec: ServiceSpec) {
     guard let ranges = spec.carried["loadBalancerSourceRanges"]?.arrayValue, !ranges.isEmpty
     else { return }
@@ -114,7 +114,7 @@ extension Validator {
       forbidden("spec.LoadBalancerSourceRanges", "may only be used when `type` is 'LoadBalancer'")
     }
     for (index, range) in ranges.enumerated() {
-      // Blanks around a range are part of the API.
+      // The API allows spaces around a range.
       let text = (range.stringValue ?? "").split(separator: " ").joined(separator: " ")
       guard let problem = IPAddress.rangeProblem(text) else { continue }
       invalid("spec.LoadBalancerSourceRanges[\(index)]", text.json, problem)
@@ -189,8 +189,8 @@ extension Validator {
 
   // MARK: Addresses
 
-  /// Cluster IPs and IP families, on a cluster that is configured for IPv4 alone (`alloc.go`). Each
-  /// step takes for granted what those before it found good.
+  /// Validates cluster IPs and IP families for an IPv4-only cluster (`alloc.go`). Each step assumes
+  /// that the earlier ones passed.
   fileprivate mutating func serviceAddresses(_ spec: ServiceSpec, _ old: ServiceSpec?) {
     if spec.type == "ExternalName" { return }
     clusterIPIsFirst(spec)
@@ -297,7 +297,7 @@ extension Validator {
     switch spec.internalTrafficPolicy {
     case "Cluster", "Local": break
     case nil:
-      // Of a type that is none the default is not set either.
+      // An invalid Service type gets no default policy, so do not report it as missing.
       if ["ClusterIP", "LoadBalancer", "NodePort"].contains(spec.type) {
         required("spec.internalTrafficPolicy")
       }
@@ -312,8 +312,8 @@ extension Validator {
 }
 
 extension ServicePort {
-  /// What of a port must be its own, as an error shows it: in Go's names, as the internal API has
-  /// none for JSON.
+  /// The port's unique key as errors show it. They use Go field names, because the internal API
+  /// types have no JSON tags.
   fileprivate var internalKey: JSONValue {
     .object(
       JSONObject([
@@ -324,6 +324,6 @@ extension ServicePort {
 }
 
 extension ServiceSpec {
-  /// No address of its own: names lead to the pods themselves.
+  /// Whether the Service has no cluster IP, so DNS resolves directly to its pods.
   public var isHeadless: Bool { clusterIP == "None" || clusterIPs.first == "None" }
 }

@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// Collects what is wrong with an object (`field.ErrorList`), in the API's words.
+/// Collects an object's validation errors (`field.ErrorList`), with the API's messages.
 struct Validator {
   typealias Path = ValidationPath
 
@@ -72,7 +72,7 @@ struct Validator {
 
   // MARK: Checks that many fields share
 
-  /// Every message of `problems` against `value`.
+  /// Reports each message in `problems` as an invalid `value`.
   @inline(never) mutating func check(
     _ path: Path, _ value: String, _ problems: [String]
   ) {
@@ -112,7 +112,7 @@ struct Validator {
     if new != old { invalid(path, new.json, "field is immutable") }
   }
 
-  /// Labels, or a map selector: every key and value.
+  /// Validates every key and value of labels or a map selector.
   mutating func labels(_ path: Path, _ labels: StringMap) {
     for entry in labels.entries {
       check(path, entry.key, NameRules.labelKey(entry.key))
@@ -127,7 +127,7 @@ struct Validator {
     }
   }
 
-  /// A requirement of a label selector, or, where `ofNodes`, of a node selector's labels.
+  /// Validates a requirement of a label selector, or of a node selector if `ofNodes` is set.
   mutating func requirement(
     _ path: Path, _ requirement: SelectorRequirement, ofNodes: Bool = false,
     checksValues: Bool = true

@@ -1,10 +1,10 @@
 import KubeAPI
 
-// Volumes, as far as people write them by hand, and their mounts
+// Validates the commonly used volume types and their mounts
 // (pkg/apis/core/validation/validation.go).
 
 extension Validator {
-  /// Checks a pod's volumes; those without a fault are the ones that its containers can mount.
+  /// Validates a pod's volumes and returns the valid ones, which its containers may mount.
   mutating func volumes(_ path: Path, _ volumes: [Volume]) -> [Volume] {
     var faulty: [Int] = []
     for (index, volume) in volumes.enumerated() {
@@ -26,7 +26,7 @@ extension Validator {
     return volumes.indices.filter { !faulty.contains($0) }.map { volumes[$0] }
   }
 
-  /// The order in which the API comes to the sources: of several the first is the one that counts.
+  /// The order in which the API checks volume sources. If several are set, the first one is used.
   private static let sourceOrder = [
     "emptyDir", "hostPath", "gitRepo", "gcePersistentDisk", "awsElasticBlockStore", "secret", "nfs",
     "iscsi", "glusterfs", "flocker", "persistentVolumeClaim", "rbd", "cinder", "cephfs", "quobyte",
@@ -102,7 +102,7 @@ extension Validator {
     }
   }
 
-  /// What of a secret or config map becomes which file.
+  /// Validates the key-to-file mappings of a Secret or ConfigMap volume.
   private mutating func files(_ path: Path, _ source: JSONValue) {
     fileMode(path + ".defaultMode", source["defaultMode"])
     chosenFiles(path, source)
@@ -118,7 +118,8 @@ extension Validator {
     }
   }
 
-  /// Where a file goes in its volume. What begins with `..` the kubelet keeps for itself.
+  /// Validates a file's path within its volume. Names that start with `..` are reserved for the
+  /// kubelet.
   mutating func filePath(_ path: Path, _ file: String) {
     innerPath(path, file)
     if file.hasPrefix(".."), !file.hasPrefix("../") {
@@ -131,7 +132,7 @@ extension Validator {
     invalid(path, bits.json, "must be a number between 0 and 0777 (octal), both inclusive")
   }
 
-  /// A path that stays inside its volume.
+  /// Checks that a path stays inside its volume.
   private mutating func innerPath(_ path: Path, _ text: String) {
     if text.hasPrefix("/") { invalid(path, text.json, "must be a relative path") }
     noBacksteps(path, text)
@@ -160,7 +161,7 @@ extension Validator {
       if items[..<index].contains(where: { $0["mountPath"]?.stringValue == mountPath }) {
         invalid(place + ".mountPath", mountPath.json, "must be unique")
       }
-      // The API leaves the mount's number out of this path and those below.
+      // The API omits the mount's index from this error path and the following ones.
       let inner = item["subPath"]?.stringValue ?? ""
       if !inner.isEmpty { innerPath(path + ".subPath", inner) }
       if let expression = item["subPathExpr"]?.stringValue, !expression.isEmpty {

@@ -1,6 +1,6 @@
 import KubeAPI
 
-// What the API server remarks on an object that it accepts.
+// The warnings that the API server returns for valid objects.
 extension Resource {
   func templateWarnings(_ template: PodTemplateSpec, _ old: Self?) -> [String] {
     if let old, old.metadata.generation == metadata.generation { return [] }

@@ -74,7 +74,8 @@ extension Validator {
       let before = causes.count
       self.selector("spec.selector", selector)
       if causes.count > before {
-        // What can't be read can't be held against the template, which is then not looked at.
+        // An invalid selector cannot be matched against the template, so the template is not
+        // validated.
         return invalid("spec.selector", selector.goJSON, "invalid label selector")
       }
       if selector.isEmpty {
@@ -90,7 +91,7 @@ extension Validator {
   }
 
   mutating func selects(_ selector: LabelSelector?, _ template: PodTemplateSpec) {
-    // Without a selector nothing is selected, the template's pods neither.
+    // A missing selector matches nothing, not even the template's labels.
     if !(selector?.matches(template.metadata.labels) ?? false) {
       invalid(
         "spec.template.metadata.labels", template.metadata.labels.labelsJSON,
@@ -168,7 +169,8 @@ extension Validator {
 }
 
 extension DeploymentSpec {
-  /// The strategy as an error shows it: in Go's names, as the internal API has none for JSON.
+  /// The strategy as errors show it. They use Go field names, because the internal API types have
+  /// no JSON tags.
   fileprivate var internalStrategy: JSONValue {
     var rolling = JSONValue.null
     if maxUnavailable != nil || maxSurge != nil {
@@ -198,7 +200,7 @@ extension StringMap {
 }
 
 extension LabelSelector {
-  /// As Go's encoder writes it into messages: the fields in the struct's order, not in their names'.
+  /// The JSON that Go's error messages contain, with fields in struct order instead of sorted.
   fileprivate var goJSON: JSONValue {
     guard case .object(var object) = json else { return json }
     object.fields.reverse()

@@ -111,7 +111,7 @@ struct AuthVerb: KubectlVerb {
 }
 
 extension KubectlArguments {
-  /// What `--token` and `--as` add to each request; nil without them.
+  /// The credentials from `--token` and `--as`; nil without those flags.
   func credentials() throws(KubectlProblem) -> Credentials? {
     let user: UserInfo = UserInfo(
       name: self["as"] ?? "", groups: all("as-group"), uid: self["as-uid"] ?? "")

@@ -95,7 +95,7 @@ extension CreateVerb {
     return (group, resource + word.dropFirst(type.count))
   }
 
-  /// The verbs of a new role that are probably typing errors.
+  /// Warnings about verbs in a new role that are probably typos.
   static func verbWarnings(_ role: APIObject) -> [String] {
     (RBACRole(role).rules.first { !$0.resources.isEmpty }?.verbs ?? [])
       .filter { !PolicyRule.resourceVerbs.contains($0) }.map {

@@ -35,6 +35,6 @@ extension [PolicyRule] {
 }
 
 extension [String] {
-  /// As Go prints a list.
+  /// The list as Go prints a slice: `[a b]`.
   var bracketed: String { "[" + joined(separator: " ") + "]" }
 }

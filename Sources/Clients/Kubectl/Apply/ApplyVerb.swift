@@ -8,15 +8,15 @@ struct ApplyVerb: KubectlVerb {
   private var problems: FileProblems
   private let namespace: String
   private let dryRun: DryRun
-  /// Whether objects whose names the server is to draw are created, which kubectl leaves to `create`.
+  /// Whether objects with only a `generateName` are created. kubectl allows that only in `create`.
   private let createsUnnamed: Bool
-  /// Whether an object that can't be changed as it is written is deleted and made anew.
+  /// Whether an object that cannot be patched is deleted and recreated (`--force`).
   private let isForced: Bool
-  /// The object in hand is on its way out, for that.
+  /// Whether the current object is being deleted in order to recreate it.
   private var isReplacing = false
   private var next = 0
 
-  /// Applies objects that were read already; `namespace` is that of those that name none.
+  /// Applies parsed objects. `namespace` is the default for objects that have none.
   init(_ documents: [ManifestDocument], in namespace: String) {
     objects = documents.filter { $0.refusal == nil }.map {
       WrittenObject(kind: $0.object.kind, json: $0.json, file: $0.location.file)
@@ -39,7 +39,7 @@ struct ApplyVerb: KubectlVerb {
     isForced = arguments.isSet("force") && dryRun == .none
   }
 
-  // One object after the other, as kubectl does: a namespace must be there before what is in it.
+  // Applies objects one at a time, as kubectl does, so that a namespace exists before its contents.
   mutating func begin(_ io: inout KubectlIO) { askNext(&io) }
 
   private mutating func askNext(_ io: inout KubectlIO) {
@@ -91,7 +91,7 @@ struct ApplyVerb: KubectlVerb {
     }
   }
 
-  /// An object that is to be made anew is looked for each second until it is gone.
+  /// Polls every second until the object being replaced is gone.
   private func lookAgain(_ request: APIRequest, _ io: inout KubectlIO) {
     io.send(
       APIRequest(.get, request.kind, namespace: request.namespace, name: request.name),
@@ -130,11 +130,12 @@ struct ApplyVerb: KubectlVerb {
     if dryRun == .client { return done("created", &io) }
     let key = written.key(in: namespace)
     let plain = written.json(in: namespace)
-    // What can't be applied again needs no memory of it.
+    // An object with a generated name cannot be applied again, so it needs no last-applied
+    // annotation.
     let json = written.name.isEmpty ? plain : ClientSideApply.withLastApplied(plain)
     let object: APIObject
     do throws(DecodingProblem) { object = try APIObject(json: json, as: written.kind) } catch {
-      // The server's words: it would have to read what can't be sent to it.
+      // An undecodable object cannot be sent, so report the error that the server would return.
       return failed(.status(error.status.about("creating", written.file)), &io)
     }
     var request = APIRequest(.create, written.kind, namespace: key.namespace, name: key.name)

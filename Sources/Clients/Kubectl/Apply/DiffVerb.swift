@@ -2,10 +2,9 @@ import Basics
 import KubeAPI
 import Manifests
 
-/// `kubectl diff -f`: what applying the files would change. The API server is asked what would come
-/// of each, without storing it, and that is compared with what is there.
+/// `kubectl diff -f`: compares each live object with the result of a server-side dry run.
 ///
-/// It ends with 1 where anything differs and with 2 where something went wrong.
+/// It exits with 1 if there are differences, and with 2 on errors.
 struct DiffVerb: KubectlVerb {
   static var isReading: Bool { true }
 
@@ -14,9 +13,9 @@ struct DiffVerb: KubectlVerb {
   private let namespace: String
   private let showsSecrets: Bool
   private var next = 0
-  /// The object in hand as it is; nil where it is not there yet.
+  /// The live version of the current object; nil if it does not exist yet.
   private var live: APIObject?
-  /// Files of one name in two folders, for `diff` to compare.
+  /// The live and merged text of each object, and the file name shown in the diff.
   private var files: [(name: String, live: String, merged: String)] = []
   private var folders = (live: "", merged: "")
 
@@ -67,7 +66,7 @@ struct DiffVerb: KubectlVerb {
     }
   }
 
-  /// The first thing that goes wrong ends it.
+  /// The first error ends the command.
   private func fail(_ status: APIStatus, _ io: inout KubectlIO) {
     io.failureCode = 2
     io.fail(status)
@@ -123,7 +122,7 @@ struct DiffVerb: KubectlVerb {
     if next == objects.count { print(now, &io) } else { askNext(&io) }
   }
 
-  /// The values of a secret, of which only is told whether they are others now (`Masker`).
+  /// Masks a Secret's values, so that the diff shows only whether they changed (`Masker`).
   private static func masked(
     _ data: JSONObject?, _ other: JSONObject?, _ word: String
   ) -> JSONValue? {

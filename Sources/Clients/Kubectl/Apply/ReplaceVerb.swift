@@ -2,17 +2,17 @@ import Basics
 import KubeAPI
 import Manifests
 
-/// `kubectl replace -f`: a PUT of each object as it is written. With `--force` the objects are
-/// deleted first and, once they are gone, made anew.
+/// `kubectl replace -f`: sends a PUT for each object. With `--force`, it deletes the objects, waits
+/// until they are gone, and recreates them.
 struct ReplaceVerb: KubectlVerb {
   private let objects: [WrittenObject]
   private var problems: FileProblems
   private let namespace: String
   private let dryRun: DryRun
   private let isForced: Bool
-  /// What goes before the rest with `--force`; nil once it is done.
+  /// The deletion that runs first with `--force`; nil once it is done.
   private var deletion: DeleteVerb?
-  /// Requests of the deletion that are not answered yet.
+  /// The number of the deletion's requests that await a response.
   private var open = 0
   private var next = 0
 
@@ -32,7 +32,7 @@ struct ReplaceVerb: KubectlVerb {
     if isForced { deletion = try Self.deletion(arguments) }
   }
 
-  /// `kubectl delete` of the same files, with the objects' own grace.
+  /// `kubectl delete` for the same files, with each object's own grace period.
   private static func deletion(
     _ arguments: KubectlArguments
   ) throws(KubectlProblem) -> DeleteVerb {
@@ -50,7 +50,7 @@ struct ReplaceVerb: KubectlVerb {
     delete(&io) { $0.begin(&$1) }
   }
 
-  /// Lets the deletion take a step; without an open request it is done.
+  /// Runs one step of the deletion, which is done when no request is pending.
   private mutating func delete(
     _ io: inout KubectlIO, _ step: (inout DeleteVerb, inout KubectlIO) -> Void
   ) {
@@ -72,7 +72,7 @@ struct ReplaceVerb: KubectlVerb {
     let written = objects[next]
     switch (request.request.verb, response) {
     case (.get, .object(let current)): return send(written, at: current.resourceVersion, &io)
-    // That it is not there, or can't be had, the server is to say of the replacement.
+    // If the GET fails, send the PUT anyway and let the server report the error.
     case (.get, _): return send(written, at: 0, &io)
     case (_, .object(let object)): io.print(object.printedName + " replaced" + dryRun.suffix)
     case (_, .status(let status)):
@@ -100,12 +100,12 @@ struct ReplaceVerb: KubectlVerb {
     if isForced { return send(written, at: 0, &io) }
     let version = written.json["metadata"]?["resourceVersion"]?.stringValue ?? ""
     guard version.isEmpty else { return send(written, at: nil, &io) }
-    // Whoever names no version means the newest one.
+    // Without a resource version in the manifest, fetch the current one.
     let key = written.key(in: namespace)
     io.send(APIRequest(.get, written.kind, namespace: key.namespace, name: key.name))
   }
 
-  /// - Parameter version: the one to be replaced; nil for the one that is written.
+  /// - Parameter version: the resource version to replace; nil uses the one in the manifest.
   private mutating func send(
     _ written: WrittenObject, at version: Int64?, _ io: inout KubectlIO
   ) {
@@ -123,7 +123,7 @@ struct ReplaceVerb: KubectlVerb {
       request.body = .object(version.map { object.at(resourceVersion: $0) } ?? object)
       io.send(request)
     } catch {
-      // The server's words: it would have to read what can't be sent to it.
+      // An undecodable object cannot be sent, so report the error that the server would return.
       problems.add(.status(error.status.about("replacing", written.file)))
       next += 1
       goOn(&io)

@@ -3,7 +3,7 @@ import KubeAPI
 import Manifests
 
 extension ApplyVerb {
-  /// `kubectl apply`, on the side that it was asked for.
+  /// Chooses client-side or server-side `kubectl apply`.
   static func parse(_ arguments: KubectlArguments) throws(KubectlProblem) -> any KubectlVerb {
     if arguments.isSet("server-side") {
       guard !arguments.isSet("force") else {
@@ -18,8 +18,8 @@ extension ApplyVerb {
   }
 }
 
-/// `kubectl apply --server-side -f`: sends the objects as they are written; the API server merges
-/// them, and knows whose each field is.
+/// `kubectl apply --server-side -f`: sends the objects as written. The API server merges them and
+/// tracks field ownership.
 struct ServerSideApplyVerb: KubectlVerb {
   private let objects: [WrittenObject]
   private var problems: FileProblems

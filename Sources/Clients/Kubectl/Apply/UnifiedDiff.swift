@@ -1,4 +1,4 @@
-/// What two texts differ in, line by line, as `diff -u` prints it.
+/// A line diff of two texts, in the format of `diff -u`.
 struct UnifiedDiff {
   /// A line of either text or of both.
   private struct Line {
@@ -10,8 +10,8 @@ struct UnifiedDiff {
 
   /// Lines shown before and after a change.
   private static let context = 3
-  /// Texts with more lines between their common beginning and end differ in all of these: finding
-  /// the least difference takes the square of their number.
+  /// If more lines than this remain after trimming the common prefix and suffix, all of them count
+  /// as changed, because a minimal diff takes quadratic time.
   private static let mostCompared = 4000
 
   init(_ old: String, _ new: String) {
@@ -38,7 +38,7 @@ struct UnifiedDiff {
     return lines
   }
 
-  /// Which lines of the old text the new one has not, and the other way round.
+  /// Finds the removed and added lines.
   private static func changes(
     _ old: [Substring], _ new: [Substring]
   ) -> (isGone: [Bool], isNew: [Bool]) {
@@ -64,8 +64,8 @@ struct UnifiedDiff {
     return (isGone, isNew)
   }
 
-  /// A run of changes that could as well stand a line further down does: a new item of a list
-  /// begins with its dash (diffutils, `shift_boundaries`).
+  /// Shifts a run of changes down if that is equivalent, so that a new list item starts at its dash
+  /// (diffutils, `shift_boundaries`).
   private static func settle(_ isChanged: inout [Bool], _ lines: [Substring]) {
     var first = 0
     while first < lines.count {
@@ -88,7 +88,7 @@ struct UnifiedDiff {
 
   var isEmpty: Bool { !lines.contains { $0.sign != " " } }
 
-  /// The changes with the lines around them; those that are near each other in one hunk.
+  /// The changes with their context. Nearby changes share a hunk.
   var hunks: String {
     var text = ""
     var start = 0
@@ -110,7 +110,7 @@ struct UnifiedDiff {
     func place(_ sign: Character) -> String {
       let before = lines[..<range.lowerBound].count { $0.sign == " " || $0.sign == sign }
       let count = lines[range].count { $0.sign == " " || $0.sign == sign }
-      // An empty range is named by the line before it.
+      // An empty range uses the number of the line before it.
       return "\(count == 0 ? before : before + 1)" + (count == 1 ? "" : ",\(count)")
     }
     return "@@ -\(place("-")) +\(place("+")) @@\n"

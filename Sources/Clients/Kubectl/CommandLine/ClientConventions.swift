@@ -13,8 +13,8 @@ extension APIRequest {
 }
 
 extension APIResponse {
-  /// client-go cannot decode the 504 of the server's timeout filter, and describes it in its own
-  /// words. A write times out earlier, in its handler, and keeps the server's message.
+  /// client-go cannot decode the 504 from the server's timeout filter, so it substitutes its own
+  /// message. A write times out earlier, in its handler, and keeps the server's message.
   func asClientReports(_ request: APIRequest) -> APIResponse {
     guard case .status(var status) = self, status.code == 504, status.retryAfterSeconds == 0,
       !request.isMutating

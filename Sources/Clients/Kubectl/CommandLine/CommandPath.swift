@@ -1,9 +1,9 @@
-/// Which command a line names: its verb, and below some verbs one word or two more, wherever flags
-/// stand (`cobra.Command.Find`).
+/// Finds the verb and up to two subcommands in a command line, skipping flags
+/// (`cobra.Command.Find`).
 struct CommandPath {
-  /// `rollout status`: what kubectl calls the command, whichever of its names was typed.
+  /// The canonical name, such as `rollout status`, even if an alias was typed.
   let name: String
-  /// The line with the command's words, as typed, before everything else.
+  /// The command line with the command's words moved to the front.
   let words: [String]
 
   init(_ line: [String]) {
@@ -20,7 +20,7 @@ struct CommandPath {
     words = typed + rest
   }
 
-  /// The place of the first word that is neither a flag nor the value of one.
+  /// The index of the first word that is neither a flag nor a flag's value.
   private static func firstWord(of line: [String], below command: String) -> Int? {
     let flags = KubectlFlags(of: command)
     var at = 0
@@ -31,7 +31,8 @@ struct CommandPath {
     return nil
   }
 
-  /// The command that a word means; of what stands first whoever has the verbs may say it is none.
+  /// The subcommand that `word` names, or nil. Any top-level verb is accepted here and checked
+  /// later.
   private static func name(of word: String, below command: String) -> String? {
     guard !command.isEmpty else { return word }
     let name = otherNames[word] ?? word

@@ -2,11 +2,11 @@ import Basics
 import KubeAPI
 import Manifests
 
-/// `kubectl config`: the context that commands are typed in, and its namespace. It asks nobody.
+/// `kubectl config`: shows or changes the current context and its namespace. It sends no requests.
 struct ConfigVerb: KubectlVerb {
   static var isReading: Bool { true }
 
-  /// As it is after the command.
+  /// The context after the command.
   private(set) var context: KubectlContext
   private var text = ""
 
@@ -78,7 +78,7 @@ struct ConfigVerb: KubectlVerb {
         message: "error: there is one context in this simulation, \(KubectlContext.name); `kubectl "
           + "config set-context --current --namespace=NAME` changes its namespace")
     }
-    // An empty one is taken off.
+    // An empty value clears the namespace.
     if let namespace = arguments["namespace"] { context.namespace = namespace }
     text = "Context \"\(KubectlContext.name)\" modified.\n"
   }

@@ -1,8 +1,8 @@
-/// `--dry-run`: whether something is done, only said, or asked of the server without being stored.
+/// The `--dry-run` mode: none, client (only print) or server (send, but do not store).
 enum DryRun: Sendable {
   case none, client, server
 
-  /// What the flag is without a value.
+  /// The value of a bare `--dry-run`.
   static let unchanged = "unchanged"
 
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
@@ -17,7 +17,7 @@ enum DryRun: Sendable {
     }
   }
 
-  /// What stands behind the words that say what was done (`PrintFlagsWithDryRunStrategy`).
+  /// The suffix of success messages (`PrintFlagsWithDryRunStrategy`).
   var suffix: String {
     switch self {
     case .none: ""

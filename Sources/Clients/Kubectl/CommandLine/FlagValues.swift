@@ -1,18 +1,18 @@
 import Basics
 
-/// The values that flags can have: pflag reads each as it comes, in the words of Go's libraries.
+/// Parses flag values in order, as pflag does, with Go's error messages.
 extension KubectlFlags {
   private static let integers = [
     "current-replicas", "grace-period", "node-port", "replicas", "revision", "to-revision",
   ]
 
-  /// A value as it is kept, if the flag can have it.
+  /// Validates and normalizes a flag's value.
   func checked(_ value: String, of name: String) throws(KubectlProblem) -> String {
     if name == "context", !["", KubectlContext.name].contains(value) {
       throw KubectlProblem(message: "error: context \"\(value)\" does not exist")
     }
     if valueAlone(of: name) == "true" { return String(try bool(value, of: name)) }
-    // A port is a number where a deployment is made, and a text elsewhere.
+    // `--port` is an integer for `create`, and a string for other verbs.
     if Self.integers.contains(name) || (name == "port" && isOfCreation) {
       _ = try integer(value, of: name)
     } else if name == "timeout" {
@@ -28,7 +28,7 @@ extension KubectlFlags {
   }
 
   func integer(_ text: String, of name: String) throws(KubectlProblem) -> Int {
-    // What a deployment is made with has 32 bits.
+    // The integer flags of `create` have 32 bits, except `--node-port`.
     let isShort = isOfCreation && name != "node-port"
     if let number = Int(text), !isShort || Int32(exactly: number) != nil { return number }
     let digits = text.hasPrefix("-") || text.hasPrefix("+") ? text.dropFirst() : text[...]
@@ -39,13 +39,13 @@ extension KubectlFlags {
         + (isNumber ? "value out of range" : "invalid syntax"))
   }
 
-  /// A duration in Go's form, as `90s` or `1m30s`.
+  /// Parses a Go duration, such as `90s` or `1m30s`.
   func duration(_ text: String, of name: String) throws(KubectlProblem) -> Span {
     if let span = Span(goDuration: text) { return span }
     throw invalid(text, of: name, "time: " + Self.problem(ofDuration: text))
   }
 
-  /// What `time.ParseDuration` says of a text that is no duration.
+  /// The error from `time.ParseDuration` for an invalid duration.
   private static func problem(ofDuration text: String) -> String {
     let shown = "duration \"\(text)\""
     var rest = text.hasPrefix("-") || text.hasPrefix("+") ? text.dropFirst() : text[...]

@@ -1,20 +1,20 @@
 import Basics
 import KubeAPI
 
-/// `kubectl` alone, `kubectl help`: says what there is, and asks nobody.
+/// `kubectl` and `kubectl help`: print help, and send no requests.
 struct HelpVerb: KubectlVerb {
   static var isReading: Bool { true }
 
   private let text: String
   private let isAsked: Bool
 
-  /// - Parameter isAsked: whether help was asked for; else the line was wrong.
+  /// - Parameter isAsked: true if the user requested help, false after a usage error.
   init(_ text: String, isAsked: Bool = true) {
     self.text = text
     self.isAsked = isAsked
   }
 
-  /// A command that does nothing without one of those below it (`cmdutil.DefaultSubCommandRun`).
+  /// The help for a command that requires a subcommand (`cmdutil.DefaultSubCommandRun`).
   init(below command: String, _ purpose: String, _ subcommands: [String]) {
     let lines = subcommands.map { "  \($0)\n" }.joined()
     self.init(

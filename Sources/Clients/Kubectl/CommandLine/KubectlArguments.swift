@@ -2,16 +2,16 @@ import Manifests
 import Basics
 import KubeAPI
 
-/// kubectl's flags and words, taken apart.
+/// The parsed flags and positional arguments of a kubectl command.
 struct KubectlArguments {
   var words: [String] = []
-  /// How many of the words stand before `--`; nil where there is none.
+  /// The number of arguments before `--`; nil if there is no `--`.
   private(set) var wordsBeforeDashes: Int?
-  /// Whether a person sits before it: a watch can go on, and a text be edited.
+  /// Whether the session is interactive, so that watching and editing are possible.
   var isInteractive = false
-  /// The namespace of those who name none.
+  /// Provides the default namespace.
   var context = KubectlContext()
-  /// As `rollout status`.
+  /// The command name, such as `rollout status`.
   var command: String { known.command }
   private let known: KubectlFlags
   private var flags: [(name: String, value: String)] = []
@@ -32,7 +32,7 @@ struct KubectlArguments {
         words.append(word)
       }
     }
-    // Of the rollouts only an undo has it.
+    // Among the rollout commands, only `undo` supports `--dry-run`.
     if command.hasPrefix("rollout"), command != "rollout undo", self["dry-run"] != nil {
       throw known.problem("unknown flag: --dry-run")
     }
@@ -52,8 +52,8 @@ struct KubectlArguments {
     flags.append((name, try known.checked(value, of: name)))
   }
 
-  /// One letter or several; the first that takes a value takes what is left of the word, or else
-  /// the next one.
+  /// Parses a group of short flags. The first that needs a value takes the rest of the word, or
+  /// else the next word.
   private mutating func take(
     short word: String, _ rest: inout ArraySlice<String>
   ) throws(KubectlProblem) {
@@ -81,20 +81,20 @@ struct KubectlArguments {
   }
 
   subscript(flag: String) -> String? { flags.last { $0.name == flag }?.value }
-  /// The value of a flag that is unset where its text is empty.
+  /// The flag's value; nil if it is unset or empty.
   func nonEmpty(_ flag: String) -> String? { self[flag].flatMap { $0.isEmpty ? nil : $0 } }
   func all(_ flag: String) -> [String] { flags.filter { $0.name == flag }.map(\.value) }
   func isSet(_ flag: String) -> Bool { self[flag].map { $0 != "false" } ?? false }
 
-  /// The line as `--record` notes it: the words first, then every flag with its value.
+  /// The command line as `--record` stores it: the arguments first, then every flag with its value.
   func recorded(as verb: String) -> String {
     (["kubectl", verb] + words + flags.map { "--\($0.name)=\($0.value)" }).joined(separator: " ")
   }
 
-  /// The namespace said, or that of the context.
+  /// The value of `--namespace`, or else the context's namespace.
   var namespace: String { nonEmpty("namespace") ?? context.defaultNamespace }
 
-  /// What `-l` leaves of the objects in files, which no server is asked for.
+  /// The `-l` selector, for filtering objects from files on the client.
   func labelSelector() throws(KubectlProblem) -> LabelSelector? {
     guard let text = nonEmpty("selector") else { return nil }
     do throws(SelectorProblem) { return try LabelSelector(text: text) } catch {
@@ -113,8 +113,8 @@ struct KubectlArguments {
     return try known.duration(text, of: flag)
   }
 
-  /// Resources come first, then the changes (`cmdutil.GetResourcesAndPairs`), each of which is a
-  /// `kind`, as `label`.
+  /// Splits the arguments into resources and the key-value changes after them
+  /// (`cmdutil.GetResourcesAndPairs`). `kind` names the changes, such as `label`.
   func resourcesAndPairs(
     _ words: [String], _ kind: String
   ) throws(KubectlProblem) -> (resources: [String], pairs: [String]) {
@@ -134,10 +134,10 @@ struct KubectlArguments {
     flags = flags.flatMap { flag in values(flag.name, flag.value).map { (flag.name, $0) } }
   }
 
-  /// Takes a flag off.
+  /// Removes a flag.
   mutating func drop(_ flag: String) { flags.removeAll { $0.name == flag } }
 
-  /// `pods`, `pods,services`, `all`, each kind once.
+  /// Parses `pods`, `pods,services` or `all` into distinct kinds.
   func kinds(_ word: String) throws(KubectlProblem) -> [ResourceKind] {
     var kinds: [ResourceKind] = []
     for part in word.split(separator: ",", omittingEmptySubsequences: false) {
@@ -151,7 +151,7 @@ struct KubectlArguments {
     return kinds
   }
 
-  /// `pods`, `deploy.apps`.
+  /// Parses a resource type, such as `pods` or `deploy.apps`.
   private func kind(_ word: String) throws(KubectlProblem) -> ResourceKind {
     if let kind = context.registry.kind(commandLineName: word) { return kind }
     throw KubectlProblem(
@@ -163,14 +163,14 @@ struct KubectlArguments {
     nonEmpty("selector") != nil || nonEmpty("field-selector") != nil || isSet("all")
   }
 
-  /// Refuses `--all` beside a selector.
+  /// Rejects `--all` combined with a selector.
   func checkAll() throws(KubectlProblem) {
     for flag in ["selector", "field-selector"] where isSet("all") && nonEmpty(flag) != nil {
       throw KubectlProblem(message: "error: cannot set --all and --\(flag) at the same time")
     }
   }
 
-  /// The objects that words name, where nothing else chooses some too (`resource.Builder`).
+  /// Parses the target objects. Names cannot be combined with a selector (`resource.Builder`).
   func targets(
     _ words: [String]
   ) throws(KubectlProblem) -> (kinds: [ResourceKind], named: [(ResourceKind, String)]) {
@@ -193,7 +193,7 @@ struct KubectlArguments {
     return found
   }
 
-  /// The objects that words name: `pod web-1 web-2`, `pod/web-1 svc/web`; no names mean all.
+  /// Parses `pod web-1 web-2` or `pod/web-1 svc/web`. A kind without names means all its objects.
   func resources(
     _ words: [String]
   ) throws(KubectlProblem) -> (kinds: [ResourceKind], named: [(ResourceKind, String)]) {
@@ -223,7 +223,7 @@ struct KubectlArguments {
     return ([], named)
   }
 
-  /// `pod/web-1`.
+  /// Parses `TYPE/NAME`, such as `pod/web-1`.
   private func object(_ word: String) throws(KubectlProblem) -> (ResourceKind, String) {
     let parts = word.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
     guard parts.count == 2 else {

@@ -1,6 +1,6 @@
-/// Which flags a verb knows: those of the real kubectl, of which some are not simulated.
+/// The real kubectl's flags for a verb, including those that are not simulated.
 struct KubectlFlags {
-  /// As `rollout status`; empty of `kubectl` alone.
+  /// The command name, such as `rollout status`; empty for a bare `kubectl`.
   let command: String
   private let verb: String
   private let taken: [Substring]
@@ -15,7 +15,7 @@ struct KubectlFlags {
     others = (row?.others ?? "").split(separator: " ")
   }
 
-  /// Nil where the flag is taken, or why it is refused.
+  /// The error if the flag is not accepted, or nil.
   func refusal(of name: String, written: String) -> KubectlProblem? {
     if Self.everywhere.contains(name) || taken.contains(name[...]) { return nil }
     guard others.contains(name[...]) || Self.otherwise.contains(name) else {
@@ -32,30 +32,29 @@ struct KubectlFlags {
         + "`kubectl help\(words)` tells what is")
   }
 
-  /// What is wrong with a flag, and where to read of those of the command
-  /// (`templater.FlagErrorFunc`).
+  /// A flag error, followed by a pointer to the command's help (`templater.FlagErrorFunc`).
   func problem(_ message: String) -> KubectlProblem {
     let words = command.isEmpty ? "" : " " + command
     return KubectlProblem(message: "error: \(message)\nSee 'kubectl\(words) --help' for usage.")
   }
 
-  /// The flag that a letter stands for.
+  /// The long name of a short flag.
   func name(of letter: Character) -> String? {
     switch letter {
-    // Where something is made, -l gives it labels; elsewhere it chooses by them.
+    // `-l` sets labels for `expose` and `run`, and is a selector for other verbs.
     case "l": verb == "expose" || verb == "run" ? "labels" : "selector"
     case "i": verb == "delete" ? "interactive" : "stdin"
     case "c" where verb == "logs" || verb == "exec": "container"
     case "f" where verb == "logs": "follow"
     case "p" where verb == "logs": "previous"
     case "e": command == "set env" ? "env" : nil
-    // Only a new deployment's replicas have a letter.
+    // `-r` means `--replicas` only for `create`.
     case "r" where verb != "create": nil
     default: Self.letters.first { $0.letter == letter }?.name
     }
   }
 
-  /// What a flag is without a value, where it needs none.
+  /// The implied value of a flag given without one; nil if a value is required.
   func valueAlone(of name: String) -> String? {
     switch name {
     case "dry-run": DryRun.unchanged
@@ -66,14 +65,14 @@ struct KubectlFlags {
   }
 
   private func isSwitch(_ name: String) -> Bool {
-    // `config view` shows secrets with it, others name a path.
+    // `--raw` is a boolean for `config view`, and takes a path for other verbs.
     if name == "raw" { return verb == "config" }
     if Self.ownSwitches[verb]?.contains(name) == true { return true }
     return Self.switches.contains(name) || Self.switchesOfAll.contains(name)
   }
 
-  /// Whether the word behind a flag is the flag's value. Before the verb only those flags are known
-  /// that all commands have (`cobra.stripFlags`).
+  /// Whether the next word is this flag's value. Before the verb, only global flags are recognized
+  /// (`cobra.stripFlags`).
   func takesNextWord(_ word: String) -> Bool {
     guard !word.contains("=") else { return false }
     let isLong = word.hasPrefix("--")
@@ -82,7 +81,6 @@ struct KubectlFlags {
     return verb.isEmpty ? !Self.switchesOfAll.contains(name) : valueAlone(of: name) == nil
   }
 
-  /// Whether something is made with them.
   var isOfCreation: Bool { verb == "create" }
 
   /// A flag as pflag names it: `-w, --watch`.
@@ -108,29 +106,28 @@ struct KubectlFlags {
     "show-managed-fields", "show-secrets", "wait", "watch", "watch-only",
   ]
 
-  /// Flags that are switches only for one verb.
+  /// Flags that are boolean only for one verb.
   private static let ownSwitches: [String: [String]] = [
     "exec": ["stdin", "tty"], "top": ["containers"],
     "logs": ["all-containers", "all-pods", "follow", "prefix", "previous", "timestamps"],
   ]
 
-  /// What `kubectl run` would have a terminal for.
+  /// The flags of `kubectl run` that need a terminal.
   private static let attaching = ["attach", "leave-stdin-open", "rm", "stdin", "tty"]
 
-  /// Those of all commands.
+  /// The global boolean flags.
   private static let switchesOfAll = [
     "disable-compression", "insecure-skip-tls-verify", "match-server-version", "warnings-as-errors",
   ]
 
-  /// Those that are taken of all commands; the later ones change nothing that is shown here.
+  /// The accepted global flags. Some, such as `--cache-dir`, have no effect here.
   private static let everywhere = [
     "help", "namespace", "context", "as", "as-group", "as-uid", "token", "cache-dir",
     "disable-compression", "insecure-skip-tls-verify",
     "match-server-version", "request-timeout", "v", "vmodule",
   ]
 
-  /// Flags of all verbs that say how the server is reached and as whom, and of most verbs that
-  /// change or print something.
+  /// Common flags that are not simulated: mostly connection, authentication and output options.
   private static let otherwise = [
     "allow-missing-template-keys", "as-user-extra",
     "certificate-authority", "client-certificate", "client-key", "cluster", "kubeconfig", "kuberc",

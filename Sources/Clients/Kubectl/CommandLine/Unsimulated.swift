@@ -1,17 +1,17 @@
-/// What the real kubectl and the real API have and this simulation has not: refused as that, and
-/// not as something that nobody ever heard of.
+/// The real kubectl commands that are not simulated. Their errors say so, instead of "unknown
+/// command".
 enum Unsimulated {
   private static let verbs: [String] = [
     "alpha", "attach", "certificate", "completion", "cp", "debug",
     "kuberc", "kustomize", "options", "plugin", "port-forward", "proxy",
   ]
 
-  /// What does nearly the same.
+  /// Similar commands to suggest.
   private static let instead: [(verb: String, words: String)] = [
     ("attach", "kubectl logs -f POD"), ("options", "kubectl help"),
   ]
 
-  /// The refusal of a verb of the real kubectl; nil where it has none of that name either.
+  /// The error for an unsimulated verb; nil if the real kubectl has no such verb either.
   static func refusal(ofVerb verb: String) -> String? {
     guard verbs.contains(verb) else { return nil }
     let hint = instead.first { $0.verb == verb }?.words ?? "kubectl help"
@@ -19,7 +19,7 @@ enum Unsimulated {
     return "error: kubectl \(verb) is not supported in this simulation; `\(hint)` \(purpose)"
   }
 
-  /// What the real verbs have below them and these have not.
+  /// The real subcommands that are not simulated.
   private static let subcommands: [(verb: String, words: [String], instead: String)] = [
     (
       "apply", ["edit-last-applied", "set-last-applied", "view-last-applied"], "kubectl get -o yaml"
@@ -34,7 +34,7 @@ enum Unsimulated {
     ("set", ["serviceaccount", "sa", "subject"], "kubectl patch"),
   ]
 
-  /// The refusal of a command like `set resources` or `create ingress`, whatever follows it.
+  /// The error for an unsimulated subcommand, whatever its arguments are.
   static func refusal(of words: [String]) -> String? {
     guard words.count > 1 else { return nil }
     guard

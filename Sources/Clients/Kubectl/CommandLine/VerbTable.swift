@@ -3,10 +3,9 @@ import KubeAPI
 import Manifests
 
 extension KubectlInvocation {
-  /// The verbs there are, in the order of `kubectl help`.
+  /// All verbs, in the order of `kubectl help`.
   public static let verbs = table.map(\.name)
 
-  /// What follows `rollout`.
   public static let rolloutSubcommands = [
     "history", "pause", "restart", "resume", "status", "undo",
   ]
@@ -17,7 +16,7 @@ extension KubectlInvocation {
     typealias Maker = @Sendable (KubectlArguments) throws(KubectlProblem) -> any KubectlVerb
     let make: Maker
 
-    /// What `kubectl VERB -h` says.
+    /// The output of `kubectl VERB -h`.
     var help: String { "kubectl \(name): \(summary)\n" }
 
     init(_ name: String, _ summary: String, _ make: @escaping Maker) {
@@ -108,7 +107,7 @@ extension KubectlInvocation {
     guard let first = line.first, !["--help", "-h"].contains(first) else { return HelpVerb(help) }
     let command = CommandPath(line)
     guard !command.name.isEmpty else {
-      // Flags alone may still be none: `kubectl --version`.
+      // Flags without a command can still be invalid, as in `kubectl --version`.
       _ = try KubectlArguments(line, of: "")
       return HelpVerb(help)
     }
@@ -120,7 +119,7 @@ extension KubectlInvocation {
     }
     if verb == "kustomize" { throw KubectlArguments.kustomization(command.words.dropFirst().first) }
     let entry = try entry(verb, behind: first)
-    // Before their flags, of which this simulation knows nothing either.
+    // Reject unsimulated commands before parsing their flags, which are unknown here.
     if let refusal = Unsimulated.refusal(of: command.words) {
       throw KubectlProblem(message: refusal)
     }
@@ -142,13 +141,13 @@ extension KubectlInvocation {
       ? try CreateTokenVerb(arguments) : try entry.make(arguments)
   }
 
-  /// - Parameter first: what the line begins with.
+  /// - Parameter first: the first word of the command line.
   private static func entry(
     _ verb: String, behind first: String = ""
   ) throws(KubectlProblem) -> Entry {
     if let entry = table.first(where: { $0.name == verb }) { return entry }
     if let refusal = Unsimulated.refusal(ofVerb: verb) { throw KubectlProblem(message: refusal) }
-    // A verb that kubectl does not know may be a plugin's.
+    // kubectl assumes that an unknown verb is a plugin.
     guard !first.hasPrefix("-") else {
       throw KubectlProblem(message: "Error: flags cannot be placed before plugin name: \(first)")
     }
@@ -156,8 +155,7 @@ extension KubectlInvocation {
       message: "error: unknown command \"\(verb)\" for \"kubectl\"" + suggestions(for: verb))
   }
 
-  /// The verbs there are that an unknown one may have been meant for
-  /// (`cobra.Command.SuggestionsFor`).
+  /// Suggests verbs that resemble an unknown one (`cobra.Command.SuggestionsFor`).
   private static func suggestions(for word: String) -> String {
     let typed = word.lowercased()
     let meant = verbs.filter { verb in
@@ -168,7 +166,7 @@ extension KubectlInvocation {
     return "\n\nDid you mean this?\n" + meant.map { "\t" + $0 }.joined(separator: "\n")
   }
 
-  /// What verbs are called elsewhere.
+  /// Other tools' names for each verb, used for suggestions.
   private static let otherNames: [(verb: String, names: [String])] = [
     ("get", ["list", "ls"]), ("delete", ["remove", "rm"]), ("describe", ["inspect"]),
     ("top", ["stats"]),
@@ -182,7 +180,7 @@ extension KubectlInvocation {
 }
 
 extension APIObject {
-  /// How kubectl names an object when it has done something: `deployment.apps/web`.
+  /// The object's name in kubectl's success messages: `deployment.apps/web`.
   var printedName: String { kind.printed(metadata.name) }
 }
 

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// `kubectl logs`. It follows a log by asking for the new lines once a second.
+/// `kubectl logs`. It follows a log by polling for new lines once a second.
 struct LogsVerb: KubectlVerb {
   static var isReading: Bool { true }
 

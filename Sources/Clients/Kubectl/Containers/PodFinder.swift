@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// Finds the pod that `NAME` or `TYPE/NAME` stands for, and the container to use in it.
+/// Finds the pod that `NAME` or `TYPE/NAME` refers to, and the container to use in it.
 struct PodFinder: Sendable {
   /// The first request to send.
   let request: APIRequest
@@ -17,7 +17,8 @@ struct PodFinder: Sendable {
     request = list
   }
 
-  /// The pods, with a workload's ready ones first. Empty after a failure or while it is still asking.
+  /// The pods, with a workload's ready ones first. Empty after a failure or while a request is
+  /// pending.
   func pods(in response: APIResponse, _ io: inout KubectlIO) -> [Pod] {
     switch response {
     case .status(let status): io.fail(status)

@@ -8,7 +8,7 @@ struct TopVerb: KubectlVerb {
   private typealias Row = (cells: [String], usage: ResourceUsage)
 
   private let arguments: KubectlArguments
-  /// Asks for the nodes or pods. The same request then asks for their metrics.
+  /// The request for the nodes or pods. It is then reused for their metrics.
   private var query: APIRequest
   private var subjects: [APIObject] = []
 

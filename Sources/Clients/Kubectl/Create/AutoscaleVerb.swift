@@ -44,7 +44,7 @@ struct AutoscaleVerb: KubectlVerb {
     }
   }
 
-  /// - Parameter unit: that of a bare number.
+  /// - Parameter unit: the unit to assume for a bare number.
   private static func metric(_ resource: String, _ text: String, unit: String)
     throws(KubectlProblem) -> JSONValue
   {

@@ -26,7 +26,7 @@ extension CreateVerb {
     return .make(.podDisruptionBudget, ObjectMeta(name: name), fields)
   }
 
-  /// A selector as objects hold it, with its equalities in `matchLabels`.
+  /// Parses a selector into its API form, with equality terms in `matchLabels`.
   private static func storedSelector(_ text: String) throws(KubectlProblem) -> LabelSelector {
     let parsed: LabelSelector
     do { parsed = try LabelSelector(text: text) } catch {

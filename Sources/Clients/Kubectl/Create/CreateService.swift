@@ -37,7 +37,7 @@ extension CreateVerb {
     return service.boxed
   }
 
-  /// `80`, `80:8080` or `80:http`.
+  /// Parses `80`, `80:8080` or `80:http`.
   private static func port(
     _ text: String, _ nodePort: Int32
   ) throws(KubectlProblem) -> ServicePort {

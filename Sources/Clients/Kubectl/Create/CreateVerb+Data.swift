@@ -47,8 +47,7 @@ extension CreateVerb {
     }
   }
 
-  /// What the kubelet shows an image registry: `--docker-username` and the like, or
-  /// `--from-file=config.json`.
+  /// An image pull secret, from the `--docker-*` flags or `--from-file=config.json`.
   private static func registrySecret(
     _ arguments: KubectlArguments
   ) throws(KubectlProblem) -> APIObject {
@@ -80,7 +79,8 @@ extension CreateVerb {
     return secret.boxed
   }
 
-  /// `--cert=FILE --key=FILE`. Whether the two belong together is not looked at.
+  /// A TLS secret from `--cert=FILE --key=FILE`. It does not check that the key matches the
+  /// certificate.
   private static func certificateSecret(
     _ arguments: KubectlArguments
   ) throws(KubectlProblem) -> APIObject {
@@ -107,14 +107,14 @@ extension CreateVerb {
     return secret.boxed
   }
 
-  /// With the sources that a config map has too.
+  /// A generic secret, which takes the same sources as a ConfigMap.
   private static func genericSecret(
     _ arguments: KubectlArguments
   ) throws(KubectlProblem) -> APIObject {
     var secret = Secret(name: try name(arguments, "secret generic"))
     secret.type = arguments["type"] ?? ""
     let sources = try DataSources(arguments)
-    // Literals come first here, after the files in a config map.
+    // Secrets read literals before files; ConfigMaps use the opposite order.
     for entry in try sources.literals() + sources.files() + sources.variables("secret") {
       let problems = LabelText.problems(ofDataKey: entry.key)
       guard problems.isEmpty else {

@@ -90,7 +90,7 @@ extension CreateVerb {
     }
   }
 
-  /// The service that `run --expose` makes: labelled only where the pod's labels were said.
+  /// The Service for `run --expose`. It has labels only if `--labels` was given.
   private static func service(
     of pod: Pod, at port: Int32, _ arguments: KubectlArguments
   ) -> Service {

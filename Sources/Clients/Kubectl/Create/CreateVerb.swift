@@ -7,17 +7,18 @@ import Manifests
 /// `kubectl create service clusterip NAME`.
 struct CreateVerb: KubectlVerb {
   private var objects: [APIObject]
-  /// Where each came from; empty for those made of arguments.
+  /// The source file of each object; empty for objects built from arguments.
   private var sources: [String] = []
   private var problems = FileProblems()
   private let namespace: String
   private let manager: String
   private var output: CreationOutput
   private var next = 0
-  /// What `run --expose` has made so far: the pod comes first and is told of last.
+  /// The objects that `run --expose` has created but not yet printed. The pod is created first but
+  /// printed last.
   private var untold: [APIObject]?
 
-  /// `run --expose`: a pod, and a service before it.
+  /// `run --expose`: creates a pod and a Service for it.
   init(
     _ pod: APIObject, before service: APIObject, _ arguments: KubectlArguments
   ) throws(KubectlProblem) {
@@ -26,7 +27,7 @@ struct CreateVerb: KubectlVerb {
     untold = []
   }
 
-  /// Creates one object that was made of arguments.
+  /// Creates one object that was built from arguments.
   init(
     _ object: APIObject, _ arguments: KubectlArguments, as manager: String
   ) throws(KubectlProblem) {
@@ -49,7 +50,7 @@ struct CreateVerb: KubectlVerb {
           objects.append(try APIObject(json: written.json, as: written.kind))
           sources.append(written.file)
         } catch {
-          // The server's words: it would have to read what can't be sent to it.
+          // An undecodable object cannot be sent, so report the error that the server would return.
           problems.add(.status(error.status.about("creating", written.file)))
         }
       }
@@ -75,12 +76,12 @@ struct CreateVerb: KubectlVerb {
     case "secret": objects = [try Self.secret(arguments)]
     case "service", "svc": objects = [try Self.service(arguments)]
     default:
-      // A file without its -f, mostly.
+      // Usually a file name without `-f`.
       throw .unexpected(arguments.words, "create")
     }
   }
 
-  /// The one name behind the kind; what stands behind `--` is none (`NameFromCommandArgs`).
+  /// The single name after the kind. Arguments after `--` are ignored (`NameFromCommandArgs`).
   static func name(
     _ arguments: KubectlArguments, _ kind: String
   ) throws(KubectlProblem) -> String {
@@ -127,8 +128,9 @@ struct CreateVerb: KubectlVerb {
     return deployment.boxed
   }
 
-  /// Gives containers whose image's name cannot be theirs another that nobody else has
-  /// (`sanitizeAndUniquify`). The luck is the deployment's and the container's own.
+  /// Fixes invalid container names derived from images, and adds a random suffix
+  /// (`sanitizeAndUniquify`). The suffix is seeded by the Deployment's name and the container's
+  /// index.
   private func namingContainers(_ object: APIObject, _ seed: UInt64) -> APIObject {
     guard var deployment = object.deployment else { return object }
     var subject = Digest()
@@ -181,7 +183,7 @@ struct CreateVerb: KubectlVerb {
     case .object(let object): say(object, &io)
     case .status(let status):
       refused(request.request.kind, status, &io)
-      // Without its pod a service has nothing to stand before.
+      // If the pod was not created, skip its Service.
       if untold?.isEmpty == true { next = objects.count }
     default: break
     }
@@ -197,7 +199,8 @@ struct CreateVerb: KubectlVerb {
     output.print(object, "created", isMade: isMade, &io)
   }
 
-  /// Verbs that make an object of arguments say what they were about instead of whose error it is.
+  /// Reports a failure. For most objects built from arguments, kubectl prints "failed to create"
+  /// instead of "Error from server".
   private mutating func refused(_ kind: ResourceKind, _ status: APIStatus, _ io: inout KubectlIO) {
     guard sources.isEmpty else {
       return problems.add(.status(status.about("creating", sources[next])))
@@ -216,7 +219,7 @@ struct CreateVerb: KubectlVerb {
       return io.fail("error: failed to create \(kind.plural): \(status.message)")
     }
     guard status.code != 0, kinds.contains(kind) else { return io.fail(status) }
-    // Of secrets alone it is said without a colon.
+    // kubectl omits the colon for Secrets.
     io.fail(
       "error: failed to create \(kind.singular)\(kind == .secret ? "" : ":") \(status.message)")
   }

@@ -1,8 +1,8 @@
 import KubeAPI
 import Manifests
 
-/// What `create`, `run` and `expose` say of an object that they made, or with `--dry-run`
-/// would have made: one line, or with `-o` the object.
+/// The output of `create`, `run` and `expose` for each object, including in dry runs: one line, or
+/// the object itself with `-o`.
 struct CreationOutput {
   private enum Format {
     case line, name, json, yaml
@@ -28,9 +28,10 @@ struct CreationOutput {
     }
   }
 
-  /// Says that `object` was `made`, which is what the line ends with.
+  /// Prints the result for `object`. `made` is the verb that ends the line, such as `created`.
   ///
-  /// - Parameter isMade: it was made of arguments, and shows what Go's encoder does not leave out.
+  /// - Parameter isMade: whether the object was built from arguments, so a dry run prints empty
+  ///   structs as Go does.
   mutating func print(
     _ object: APIObject, _ made: String, isMade: Bool = false, _ io: inout KubectlIO
   ) {
@@ -47,7 +48,7 @@ struct CreationOutput {
     hasPrinted = true
   }
 
-  /// Structs are never empty to Go's `omitempty`.
+  /// Adds empty structs, which Go's `omitempty` never omits.
   private static func withEmptyStructs(_ object: APIObject) -> JSONValue {
     let paths: [String]
     switch object.kind {

@@ -7,7 +7,7 @@ struct DataSources {
     let key: String
     let bytes: [UInt8]
 
-    /// Nil where they are no UTF-8.
+    /// Nil if the bytes are not valid UTF-8.
     var text: String? { String(validating: bytes, as: UTF8.self) }
   }
 
@@ -22,7 +22,7 @@ struct DataSources {
     }
   }
 
-  /// `--from-literal=KEY=VALUE`; the value may hold more signs.
+  /// `--from-literal=KEY=VALUE`. The value may contain `=`.
   func literals() throws(KubectlProblem) -> [Entry] {
     var entries: [Entry] = []
     for source in arguments.all("from-literal") {
@@ -37,7 +37,8 @@ struct DataSources {
     return entries
   }
 
-  /// `--from-file=[KEY=]FILE`, several behind commas, or of a folder each file.
+  /// `--from-file=[KEY=]FILE`. It accepts a comma-separated list, and a folder adds each of its
+  /// files.
   func files() throws(KubectlProblem) -> [Entry] {
     var entries: [Entry] = []
     for source in paths("from-file") {
@@ -56,10 +57,10 @@ struct DataSources {
     return entries
   }
 
-  /// `--from-env-file=FILE`: lines of `KEY=VALUE`. A key alone has no value here: nobody's
-  /// environment is part of a simulation.
+  /// `--from-env-file=FILE`: lines of `KEY=VALUE`. A bare key gets no value, because the simulation
+  /// never reads the user's environment.
   ///
-  /// - Parameter what: how kubectl calls the file.
+  /// - Parameter what: the file's description in kubectl's errors.
   func variables(_ what: String) throws(KubectlProblem) -> [Entry] {
     var entries: [Entry] = []
     for path in paths("from-env-file") {

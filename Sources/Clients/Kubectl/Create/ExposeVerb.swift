@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// `kubectl expose deployment NAME --port=80`: a service before what an object's selector finds.
+/// `kubectl expose deployment NAME --port=80`: creates a Service with the object's selector.
 struct ExposeVerb: KubectlVerb {
   private var query: ObjectQuery
   private let arguments: KubectlArguments
@@ -10,7 +10,7 @@ struct ExposeVerb: KubectlVerb {
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
     self.arguments = arguments
     output = try CreationOutput(arguments)
-    // Here --selector says what the service selects.
+    // Here `--selector` sets the Service's selector; it does not filter objects.
     var others = arguments
     others.drop("selector")
     query = try ObjectQuery(
@@ -49,7 +49,7 @@ struct ExposeVerb: KubectlVerb {
     }
   }
 
-  /// What can be exposed, of the kinds there are (`canBeExposed`).
+  /// The simulated kinds that can be exposed (`canBeExposed`).
   private static let kinds: [ResourceKind] = [
     .service, .pod, .deployment, .replicaSet, .replicationController,
   ]
@@ -101,7 +101,7 @@ struct ExposeVerb: KubectlVerb {
       message: "couldn't retrieve selectors via --selector flag or introspection: " + why)
   }
 
-  /// `app=web,tier=front` as a map.
+  /// Parses `app=web,tier=front` into a map.
   static func map(_ text: String) throws(KubectlProblem) -> StringMap {
     var map = StringMap()
     for pair in text.split(separator: ",", omittingEmptySubsequences: false) {
@@ -117,7 +117,7 @@ struct ExposeVerb: KubectlVerb {
     return map
   }
 
-  /// The ports said, or those of the object's containers.
+  /// The ports from the flags, or else those of the object's containers.
   private func ports(_ object: APIObject) throws(KubectlProblem) -> [ServicePort] {
     let known = Self.known(object)
     var wanted: [Int] = []

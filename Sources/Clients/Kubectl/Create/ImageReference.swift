@@ -1,12 +1,13 @@
-/// The form of an image's name, `registry:5000/path/name:tag@digest` (`distribution/reference`).
+/// The syntax of an image reference, `registry:5000/path/name:tag@digest`
+/// (`distribution/reference`).
 struct ImageReference {
-  /// Whether a text can name an image: the registry is spelled as hosts are, what is in it has no
-  /// capitals.
+  /// Whether `text` is a valid reference. The registry must be a host name, and the repository
+  /// lowercase.
   static func isOne(_ text: String) -> Bool {
     let halves = split(text[...], "@", most: 2)
     guard halves.count == 1 || isDigest(halves[1]) else { return false }
     var parts = split(halves[0], "/")
-    // Behind the last slash a colon is a tag's; before it, a port's.
+    // A colon after the last slash starts a tag; an earlier one starts a port.
     let tagged = split(parts.removeLast(), ":", most: 2)
     guard tagged.count == 1 || isTag(tagged[1]) else { return false }
     parts.append(tagged[0])
@@ -63,7 +64,8 @@ struct ImageReference {
     }
   }
 
-  /// `sha256:` and at least 32 hexadecimal digits; an algorithm has its parts parted by one sign.
+  /// An algorithm such as `sha256`, a colon and at least 32 hexadecimal digits. The algorithm's
+  /// parts are joined by single separators.
   private static func isDigest(_ text: Substring) -> Bool {
     let parts = split(text, ":")
     guard parts.count == 2, parts[1].utf8.count >= 32, parts[1].utf8.allSatisfy(isHexadecimal)

@@ -1,11 +1,11 @@
 import Basics
 import KubeAPI
 
-/// The blocks of `describe` that tell of containers, in pods and in pod templates.
+/// The container sections of `describe`, for pods and pod templates.
 extension DescriptionText {
   /// - Parameters:
-  ///   - pod: whose containers they are; nil for a template.
-  ///   - indent: two blanks in a template.
+  ///   - pod: the containers' pod; nil for a template.
+  ///   - indent: two spaces in a template.
   mutating func containers(
     _ title: String, _ containers: [Container], _ statuses: [ContainerStatus], of pod: Pod?,
     indent: String
@@ -48,7 +48,7 @@ extension DescriptionText {
 
   /// - Parameters:
   ///   - context: a `securityContext`.
-  ///   - ofFile: the depth of the file's name, where the profile is one of the node's.
+  ///   - ofFile: the indentation of the `LocalhostProfile` line.
   mutating func seccompProfile(_ context: JSONValue?, depth: Int, ofFile: Int) {
     guard let profile = context?["seccompProfile"], let type = profile["type"]?.stringValue else {
       return
@@ -158,8 +158,8 @@ extension DescriptionText {
       + "\tOptional: \(reference?["optional"]?.boolValue ?? false)"
   }
 
-  /// What `limits.cpu` or the like of a container is, in whole units of `divisor`, rounded up;
-  /// empty for a resource that is none (`ExtractContainerResourceValue`).
+  /// A container resource such as `limits.cpu`, in units of `divisor`, rounded up; empty for an
+  /// unknown resource (`ExtractContainerResourceValue`).
   private static func amount(
     _ resource: String, in divisor: String, _ container: Container
   ) -> String {
@@ -178,7 +178,7 @@ extension DescriptionText {
     return String(all / unit + (all % unit > 0 ? 1 : 0))
   }
 
-  /// What a field of the downward API is. kubectl knows those of the metadata only
+  /// The value of a downward API field. kubectl resolves only metadata fields
   /// (`ExtractFieldPathAsString`).
   private static func value(_ path: String, of metadata: ObjectMeta) -> String {
     switch path {
@@ -208,7 +208,7 @@ extension DescriptionText {
 }
 
 extension Probe {
-  /// The probe in one line, as `describe` has it.
+  /// The probe in one line, as `describe` prints it.
   var words: String {
     let figures =
       "delay=\(initialDelaySeconds)s timeout=\(timeoutSeconds)s period=\(periodSeconds)s "

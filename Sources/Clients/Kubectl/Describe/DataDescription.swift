@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// Config maps and secrets, in kubectl's words.
+/// `describe` for ConfigMaps and Secrets.
 extension DescriptionText {
   mutating func configMap(_ map: ConfigMap) {
     pairsOfHead(map.metadata, isNamespaced: true)
@@ -15,7 +15,7 @@ extension DescriptionText {
     line(0, "")
   }
 
-  /// Of a secret's values only the sizes, but for a service account's token.
+  /// Shows only the sizes of a Secret's values, except for a service account token.
   mutating func secret(_ secret: Secret) {
     pairsOfHead(secret.metadata, isNamespaced: true)
     line(0, "")

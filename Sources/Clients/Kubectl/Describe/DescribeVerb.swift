@@ -1,19 +1,19 @@
 import Basics
 import KubeAPI
 
-/// `kubectl describe`: what an object is, in blocks of labelled lines, with its events.
+/// `kubectl describe`.
 struct DescribeVerb: KubectlVerb {
   static var isReading: Bool { true }
 
-  /// What later rounds of requests bring in.
+  /// Tags for follow-up requests: name prefix searches and related objects.
   private enum Tag { static let beginning = -1, related = -2 }
 
   private var query: ObjectQuery
   private let words: Int
-  /// `--show-events`; nil where nothing is said of them.
+  /// `--show-events`; nil if the flag is not set.
   private let showsEvents: Bool?
   private var objects: [APIObject] = []
-  /// Whether the objects are those whose names begin with what was typed.
+  /// Whether the objects were found by name prefix.
   private var areMatches = false
   private var related = Related()
   private var pending = 0
@@ -39,7 +39,7 @@ struct DescribeVerb: KubectlVerb {
     case Tag.beginning: match(request, response, &io)
     default:
       if case .status(let status) = response, status.isNotFound, words == 2, query.isSingle {
-        // A name that is none may be how names begin.
+        // If no object has this name, try it as a prefix.
         return io.send(
           APIRequest(.list, request.request.kind, namespace: request.request.namespace),
           tag: Tag.beginning)
@@ -80,9 +80,9 @@ struct DescribeVerb: KubectlVerb {
     pending += 1
   }
 
-  /// Asks for what stands in other objects: events, a node's pods and lease, replica sets.
+  /// Requests related objects, such as events, a node's pods and lease, and ReplicaSets.
   private mutating func askMore(_ io: inout KubectlIO) {
-    // Unless told, kubectl shows events where all it was asked for is one object.
+    // By default, kubectl shows events only when describing a single object.
     related.hasEvents = showsEvents ?? (objects.count == 1 && !areMatches && !query.hasFailed)
     var places = LookupSet<String>()
     for object in objects where related.hasEvents && object.kind != .namespace {
@@ -104,7 +104,7 @@ struct DescribeVerb: KubectlVerb {
       ask(
         APIRequest(.get, .lease, namespace: "kube-node-lease", name: node.metadata.name), &io)
     }
-    // The pods that nodes ask for are all there are.
+    // When nodes are described, all pods have already been requested.
     let owners: [ResourceKind] = [.replicaSet, .statefulSet, .daemonSet, .replicationController]
     let sources: [(ResourceKind, ResourceKind)] =
       [
@@ -122,13 +122,13 @@ struct DescribeVerb: KubectlVerb {
 }
 
 extension APIObject {
-  /// Where events about it are: those about what has no namespace are in `default`.
+  /// The namespace of this object's events; `default` for cluster-scoped objects.
   fileprivate var eventsNamespace: String {
     metadata.namespace.isEmpty ? "default" : metadata.namespace
   }
 }
 
-/// What the description of an object takes from others, by whom it belongs to.
+/// The related objects that descriptions need, grouped by the object that they belong to.
 private struct Related {
   /// Whether events are shown.
   var hasEvents = false
@@ -235,7 +235,7 @@ private struct Related {
     events.filter {
       let about = $0.involvedObject
       guard about.name == object.metadata.name, about.kind == object.kind.kind else { return false }
-      // A node's kubelet does not know its UID.
+      // The kubelet's node events do not have the node's UID.
       return about.uid == object.metadata.uid || (object.kind == .node && about.uid.isNone)
     }
   }

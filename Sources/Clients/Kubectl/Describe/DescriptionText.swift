@@ -1,20 +1,20 @@
 import Basics
 import KubeAPI
 
-/// The text of a description as it grows: lines at a depth, with tabs between what is to stand in
-/// columns (kubectl's `PrefixWriter`).
+/// Builds `describe` output from indented lines with tab-separated columns (kubectl's
+/// `PrefixWriter`).
 struct DescriptionText {
-  /// With the tabs still in it.
+  /// The text before tab expansion.
   private(set) var raw = ""
 
-  /// The text laid out.
+  /// The text with aligned columns.
   var text: String { TabText.aligned(raw) }
 
   mutating func line(_ depth: Int, _ text: String) {
     raw += String(repeating: " ", count: depth * 2) + text + "\n"
   }
 
-  /// The head of a table: titles with tabs between them, and a line under each.
+  /// Writes a table header: tab-separated titles, each underlined.
   mutating func heading(_ titles: String) {
     line(1, titles)
     line(1, String(titles.map { $0 == "\t" ? "\t" : "-" }))
@@ -25,7 +25,7 @@ struct DescriptionText {
     line(depth, name + ":\t" + value)
   }
 
-  /// Values below one another; `title` brings its own indentation.
+  /// Writes one value per line. `title` includes its own indentation.
   mutating func list(_ title: String, _ values: [String]) {
     line(0, title + ":\t" + (values.first ?? "<none>"))
     for value in values.dropFirst() { line(0, "\t" + value) }
@@ -35,10 +35,10 @@ struct DescriptionText {
     list(title, map.entries.map { $0.key + "=" + $0.value })
   }
 
-  /// Long ones stand below their key, in lines cut to this length.
+  /// Longer annotations are printed below their key, truncated to this length.
   private static let longest = 140
 
-  /// Annotations, but for the one that repeats the whole object.
+  /// Writes all annotations except last-applied-configuration.
   mutating func annotations(_ title: String, _ map: StringMap) {
     var values: [String] = []
     for entry in map.entries where entry.key != ClientSideApply.annotation {
@@ -88,12 +88,12 @@ struct DescriptionText {
     list(String(repeating: " ", count: depth * 2) + "Topology Spread Constraints", values)
   }
 
-  /// Events about an object, in the order they happened last.
+  /// Writes an object's events, sorted by last occurrence.
   mutating func events(_ events: [Event], _ now: Timestamp) {
     guard !events.isEmpty else { return line(0, "Events:\t<none>") }
     line(0, "Events:")
     line(1, "Type\tReason\tAge\tFrom\tMessage")
-    // The line under an age is one too long in kubectl too.
+    // The underline of `Age` is one dash too long, as in kubectl.
     line(1, "----\t------\t----\t----\t-------")
     let sorted = events.sorted {
       ($0.lastTimestamp?.microseconds ?? .min, $0.metadata.name)

@@ -4,8 +4,8 @@ import KubeAPI
 /// `describe node`.
 extension DescriptionText {
   /// - Parameters:
-  ///   - lease: the node's lease, or why it could not be had.
-  ///   - pods: those bound to the node.
+  ///   - lease: the node's lease, or the error from fetching it.
+  ///   - pods: the pods bound to the node.
   mutating func node(
     _ node: Node, lease: Result<Lease, APIStatus>?, pods: [Pod], _ now: Timestamp
   ) {
@@ -70,7 +70,7 @@ extension DescriptionText {
     }
   }
 
-  /// The table of the node's pods, and what they ask for altogether.
+  /// The table of the node's pods, and their total requests and limits.
   private mutating func load(_ pods: [Pod], _ allocatable: ResourceList, _ now: Timestamp) {
     field("Non-terminated Pods", "(\(pods.count) in total)")
     heading("Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge")
@@ -78,7 +78,7 @@ extension DescriptionText {
     for pod in pods {
       requests.add(PodResources.requests(of: pod))
       limits.add(PodResources.limits(of: pod))
-      // Of one pod kubectl counts what it has while it is resized, in the sums not.
+      // During a resize, kubectl uses a pod's status resources in its row, but not in the totals.
       let options = PodResources.Options(usesStatus: true)
       let own = [PodResources.requests(of: pod, options), PodResources.limits(of: pod, options)]
       let cells = ["cpu", "memory"].flatMap { name in
@@ -109,7 +109,7 @@ extension DescriptionText {
     }
   }
 
-  /// `250m (12%)`, the share cut to a whole number.
+  /// An amount and its truncated percentage of allocatable: `250m (12%)`.
   private static func share(
     _ list: ResourceList, _ name: String, _ allocatable: ResourceList
   ) -> String {
@@ -119,7 +119,7 @@ extension DescriptionText {
     }
     let whole = size(allocatable[name])
     let percent = whole == 0 ? 0 : Double(size(amount)) / Double(whole) * 100
-    // Not every amount that may be asked for has a share that is a number here.
+    // Clamp, because a huge request can overflow the percentage.
     let share = Int64(exactly: percent.rounded(.towardZero)) ?? (percent < 0 ? .min : .max)
     return "\(amount?.text ?? "0") (\(share)%)"
   }

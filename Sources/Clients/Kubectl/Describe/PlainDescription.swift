@@ -1,7 +1,7 @@
 import KubeAPI
 
-/// `describe` of the kinds that have little to tell: namespaces, service accounts, endpoint slices,
-/// and those of which kubectl prints every field.
+/// `describe` for simple kinds: namespaces, service accounts, endpoint slices, and the kinds that
+/// use kubectl's generic describer.
 extension DescriptionText {
   mutating func namespace(_ namespace: Namespace) {
     pairsOfHead(namespace.metadata, isNamespaced: false)

@@ -64,7 +64,7 @@ extension DescriptionText {
     for condition in pod.status.conditions { line(1, "\(condition.type) \t\(condition.status) ") }
   }
 
-  /// What pods are stamped from, in a deployment, a replica set, or a revision of the past.
+  /// The pod template of a Deployment, a ReplicaSet or an earlier revision.
   mutating func template(_ template: PodTemplateSpec) {
     let spec = template.spec
     line(0, "Pod Template:")

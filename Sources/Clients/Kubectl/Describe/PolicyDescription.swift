@@ -42,7 +42,7 @@ extension DescriptionText {
     return true
   }
 
-  /// The end of a namespace's description.
+  /// The quota and limit range sections of a namespace's description.
   mutating func namespacePolicies(_ objects: [APIObject]) {
     let quotas: [ResourceQuota] = objects.compactMap { $0.view() }
     line(0, quotas.isEmpty ? "\nNo resource quota." : "\nResource Quotas")

@@ -2,7 +2,7 @@ import KubeAPI
 
 /// `describe service`.
 extension DescriptionText {
-  /// - Parameter slices: the service's own.
+  /// - Parameter slices: the Service's EndpointSlices.
   mutating func service(_ service: Service, _ slices: [EndpointSlice]) {
     let spec = service.spec
     func orNone(_ values: [String], _ sign: String = ",") -> String {
@@ -48,12 +48,12 @@ extension DescriptionText {
     fieldIfAny("Traffic Distribution", spec.carried["trafficDistribution"]?.stringValue)
   }
 
-  /// A field that is left out where it has no value.
+  /// Writes a field only if it has a value.
   mutating func fieldIfAny(_ name: String, _ value: String?, depth: Int = 0) {
     if let value, !value.isEmpty { field(name, value, depth: depth) }
   }
 
-  /// The first three that are ready behind a port, and how many more there are.
+  /// The first three ready endpoints of a port, and the number of remaining ones.
   static func endpoints(_ slices: [EndpointSlice], _ port: String) -> String {
     guard !slices.isEmpty else { return "<none>" }
     var all: [String] = []

@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// The block of `describe` that tells of volumes.
+/// The volumes section of `describe`.
 extension DescriptionText {
   mutating func volumes(_ volumes: [Volume], indent: String) {
     guard !volumes.isEmpty else { return line(0, indent + "Volumes:\t<none>") }
@@ -64,7 +64,7 @@ extension DescriptionText {
     }
   }
 
-  /// Sources of which fields are shown as they are, or as what they are where they are absent.
+  /// The volume sources whose fields are printed verbatim, with the text for each absent field.
   private static let plainSources:
     [(name: String, type: String, fields: [(title: String, key: String, absent: String)])] = [
       (

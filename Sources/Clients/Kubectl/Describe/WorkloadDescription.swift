@@ -27,7 +27,7 @@ extension DescriptionText {
     template(spec.template)
     conditions(status.conditions)
     guard !sets.isEmpty else { return }
-    // Of several with the template of today the oldest is the one in use.
+    // If several ReplicaSets match the current template, the oldest is the active one.
     let current = sets.filter { $0.spec.template.isSame(as: spec.template) }
       .min { Self.age($0) < Self.age($1) }
     field("OldReplicaSets", Self.words(sets.filter { $0.key != current?.key }))

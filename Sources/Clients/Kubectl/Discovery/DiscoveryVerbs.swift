@@ -1,11 +1,10 @@
 import Basics
 import KubeAPI
 
-/// `kubectl cluster-info`, `api-resources` and `api-versions`: what is known of the cluster
-/// without looking at its objects.
+/// `kubectl cluster-info`, `api-resources` and `api-versions`.
 ///
-/// What the real ones read from `/apis` is the same on every API server of the simulation. Only
-/// whether one answers has to be asked, and any read tells.
+/// Discovery data is the same on every simulated API server, so these commands send one read only
+/// to check that a server is reachable.
 struct DiscoveryVerb: KubectlVerb {
   static var isReading: Bool { true }
 

@@ -1,13 +1,13 @@
 import Basics
 import KubeAPI
 
-/// `kubectl explain pod.spec.containers [--recursive]`: the fields there are, with their types.
-/// What they are for, the real server says in its OpenAPI documents; this one has none.
+/// `kubectl explain pod.spec.containers [--recursive]`: lists fields and their types. Unlike a real
+/// server, the simulated one has no field descriptions.
 struct ExplainVerb: KubectlVerb {
   static var isReading: Bool { true }
 
   private let kind: ResourceKind
-  /// The field that is asked for; nil for the object itself.
+  /// The requested field; nil for the object itself.
   private var field: FieldOutline?
   private let isRecursive: Bool
 
@@ -24,7 +24,7 @@ struct ExplainVerb: KubectlVerb {
     let path = word.split(separator: ".").map(String.init)
     let kind = try arguments.kinds(path.first ?? word)[0]
     self.kind = kind
-    // `deployments.apps.spec` names the group, too.
+    // The argument may include the group, as in `deployments.apps.spec`.
     let isWithGroup = !kind.group.isEmpty && word.hasPrefix(kind.groupResource)
     let groupLength = kind.group.split(separator: ".").count
     for name in path.dropFirst(isWithGroup ? 1 + groupLength : 1) {
@@ -36,7 +36,7 @@ struct ExplainVerb: KubectlVerb {
     }
   }
 
-  /// Any read tells whether there is a server to say so.
+  /// Sends a read only to check that a server is reachable.
   mutating func begin(_ io: inout KubectlIO) {
     io.send(APIRequest(.get, .namespace, name: "kube-system"))
   }
@@ -74,7 +74,7 @@ struct ExplainVerb: KubectlVerb {
             + (values.prefix(4) + (values.count > 4 ? ["...."] : []))
             .joined(separator: ", "))
       }
-      // A schema's schema contains itself.
+      // Types can be recursive, such as a CustomResourceDefinition's schema.
       let type: [String] = field.structName.map { [$0] } ?? []
       if isRecursive, !type.contains(where: outer.contains) {
         list(field.fields, depth: depth + 1, within: outer + type, &io)

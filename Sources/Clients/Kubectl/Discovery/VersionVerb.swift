@@ -3,12 +3,13 @@ import KubeAPI
 import KubeREST
 import Manifests
 
-/// `kubectl version`: its own, and that of the API server, which every one of the simulation has.
+/// `kubectl version`: prints the client and server versions. All simulated API servers have the
+/// same version.
 struct VersionVerb: KubectlVerb {
   static var isReading: Bool { true }
 
   private static let version: String = ServerVersion.gitVersion
-  /// The one built into kubectl 1.36.
+  /// The version built into kubectl 1.36.
   private static let kustomizeVersion = "v5.8.1"
 
   private let format: String?
@@ -26,7 +27,7 @@ struct VersionVerb: KubectlVerb {
     }
   }
 
-  /// Any read tells whether there is a server to say so.
+  /// Sends a read only to check that a server is reachable.
   mutating func begin(_ io: inout KubectlIO) {
     if isClientOnly { return print(hasServer: false, &io) }
     io.send(APIRequest(.get, .namespace, name: "kube-system"))

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// `kubectl set`: which of its verbs is meant.
+/// Chooses the subcommand of `kubectl set`.
 enum SetVerb {
   static func parse(_ arguments: KubectlArguments) throws(KubectlProblem) -> any KubectlVerb {
     switch arguments.words.first {
@@ -19,27 +19,27 @@ enum SetVerb {
 /// A verb of `kubectl set` that changes the containers of pods and of pod templates.
 protocol ContainerVerb: KubectlVerb {
   var targets: ContainerTargets { get set }
-  /// What is said of an object that was changed: `env updated`.
+  /// The success message, such as `env updated`.
   static var done: String { get }
-  /// What the server's refusal begins with.
+  /// The prefix for server errors.
   static var refused: String { get }
-  /// Whether it only tells what there is.
+  /// Whether the command only lists values.
   var isListing: Bool { get }
 
-  /// Changes a container of `object`; why it can't, where it can't.
+  /// Changes a container of `object`. Returns an error message on failure.
   func change(
     _ container: inout Container, of object: APIObject, _ io: inout KubectlIO
   ) -> String?
-  /// No container of `object` has a name that was asked for.
+  /// Called if no container of `object` matches the requested names.
   func tellOfNone(in object: APIObject, _ io: inout KubectlIO)
-  /// What is left to say of an object, or to change in it, once its containers are dealt with.
+  /// Called after all containers of an object are processed, for final output or changes.
   func conclude(_ object: inout APIObject, _ io: inout KubectlIO)
 }
 
-/// Which containers of which objects a `kubectl set` is about.
+/// The objects and containers that a `kubectl set` command targets.
 struct ContainerTargets {
   var query: ObjectQuery
-  /// `--containers`, in which `*` stands for any text.
+  /// `--containers`, in which `*` is a wildcard.
   let pattern: String
   let dryRun: DryRun
 
@@ -79,13 +79,13 @@ extension ContainerVerb {
     take(request, response, &io)
   }
 
-  /// Takes the objects, which are changed once all are there, and the answers to the changes.
+  /// Handles responses. The objects are patched once all of them have been fetched.
   mutating func take(
     _ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO
   ) {
     guard request.request.verb == .patch else {
       let objects = targets.query.receive(request, response, &io) ?? []
-      // Where one is missing none is changed.
+      // If any object is missing, none is changed.
       if !targets.query.hasFailed { for object in objects { change(object, &io) } }
       return
     }
@@ -121,7 +121,7 @@ extension ContainerVerb {
     if !isListing { send(object, changed, &io) }
   }
 
-  /// Sends what differs, as a strategic merge patch; nothing where nothing does.
+  /// Sends the difference, if any, as a strategic merge patch.
   private func send(_ old: APIObject, _ new: APIObject, _ io: inout KubectlIO) {
     let before = old.json()
     do throws(PatchProblem) {
@@ -142,7 +142,7 @@ extension ContainerVerb {
 }
 
 extension APIObject {
-  /// The spec of a pod, or of the pods that an object stamps; nil in objects without either.
+  /// The spec of a pod or pod template; nil for other objects.
   var podSpec: PodSpec? { pod?.spec ?? workload?.template.spec }
 
   fileprivate func with(podSpec: PodSpec) -> APIObject {

@@ -2,14 +2,13 @@ import Basics
 import KubeAPI
 import Manifests
 
-/// `kubectl delete`: asks for objects to be deleted, one after the other, and waits until they are
-/// gone.
+/// `kubectl delete`: deletes objects one at a time, and waits until they are gone.
 ///
-/// kubectl watches each object in turn; this one asks for it twice a second.
+/// The real kubectl watches each object; this version polls twice a second.
 struct DeleteVerb: KubectlVerb {
   private enum Tag { static let delete = 0, list = 1, wait = 2 }
 
-  /// Kinds of which objects are chosen, the next one first.
+  /// The kinds still to be listed and deleted, in order.
   private var kinds: [ResourceKind] = []
   private var selectors: ListSelectors?
   private var named: [(kind: ResourceKind, key: ObjectKey, file: String)] = []
@@ -20,10 +19,10 @@ struct DeleteVerb: KubectlVerb {
   private let ignoresNotFound: Bool
   private let isNameOnly: Bool
   private var problems = FileProblems()
-  /// Deletions that are not answered yet.
+  /// The number of delete requests that await a response.
   private var pending = 0
   private var found = 0
-  /// What was deleted and may still be there, the one waited for first.
+  /// Deleted objects that may still exist. The command is waiting for the first one.
   private var leaving: [(kind: ResourceKind, key: ObjectKey, uid: UID?)] = []
   private let timeout: Span
   private var waitsSince: Timestamp?
@@ -87,7 +86,8 @@ struct DeleteVerb: KubectlVerb {
     }
   }
 
-  /// Seconds of grace; nil leaves them to the objects (`DeleteOptions.Complete` and `Validate`).
+  /// The grace period in seconds; nil uses each object's own (`DeleteOptions.Complete` and
+  /// `Validate`).
   private static func grace(_ arguments: KubectlArguments) throws(KubectlProblem) -> Int64? {
     let isForced = arguments.isSet("force")
     var grace = Int64(try arguments.integer("grace-period") ?? -1)
@@ -98,7 +98,7 @@ struct DeleteVerb: KubectlVerb {
       }
       grace = 1
     }
-    // No grace at all is for those who insist.
+    // A grace period of zero requires `--force`.
     if grace == 0, !isForced { grace = 1 }
     if grace < 0, isForced { grace = 0 }
     guard grace <= 0 || !isForced else {
@@ -124,7 +124,7 @@ struct DeleteVerb: KubectlVerb {
     goOn(&io)
   }
 
-  /// The next kind, or the end of deleting.
+  /// Continues with the next kind, or ends the delete phase.
   private mutating func goOn(_ io: inout KubectlIO) {
     guard pending == 0 else { return }
     if !kinds.isEmpty {
@@ -142,7 +142,7 @@ struct DeleteVerb: KubectlVerb {
 
   private mutating func delete(_ kind: ResourceKind, _ key: ObjectKey, _ io: inout KubectlIO) {
     found += 1
-    // Names are taken on trust here: kubectl does not look for them either.
+    // As in kubectl, a client dry run does not check that named objects exist.
     if dryRun == .client { return said(kind, key, &io) }
     var request = APIRequest(.delete, kind, namespace: key.namespace, name: key.name)
     request.options.gracePeriodSeconds = grace
@@ -207,7 +207,7 @@ struct DeleteVerb: KubectlVerb {
     var isGone = false
     switch response {
     case .status(let status): isGone = status.isNotFound
-    // Another of that name is no longer the one that was deleted.
+    // A different UID means that the deleted object is gone and its name was reused.
     case .object(let object): isGone = next.uid.map { $0 != object.metadata.uid } ?? false
     case .list, .token, .output, .warned: break
     }

@@ -2,16 +2,15 @@ import Basics
 import KubeAPI
 import Manifests
 
-/// `kubectl edit TYPE NAME`: the object as YAML in the person's editor. What was changed goes out as a
-/// patch, and what the server finds invalid comes back into the editor
-/// (cmd/util/editor/editoptions.go).
+/// `kubectl edit TYPE NAME`: opens the object as YAML in the user's editor and sends the changes as
+/// a patch. If the server finds them invalid, the editor reopens (cmd/util/editor/editoptions.go).
 struct EditVerb: KubectlVerb {
   private var query: ObjectQuery
   private let showsPatch: Bool
   private var object: APIObject?
-  /// What came back from the editor and could not be taken.
+  /// The last edit that was rejected.
   private var refused: Content?
-  /// What came back last, and the file that it is in.
+  /// The last edited text, and its file.
   private var saved = (text: "", file: "")
 
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
@@ -46,7 +45,7 @@ struct EditVerb: KubectlVerb {
 
   // MARK: The text
 
-  /// Why the text is there once more.
+  /// Why the editor was reopened.
   private struct Reason {
     var head: String
     var details: [String] = []
@@ -68,10 +67,10 @@ struct EditVerb: KubectlVerb {
         }.joined()
   }
 
-  /// What a text says, its comments aside.
+  /// The content of an edited text, ignoring comments.
   private enum Content: Equatable {
     case document(JSONValue)
-    /// No YAML, and what is wrong with it.
+    /// Invalid YAML, and its error.
     case text(String, problem: String)
 
     init(_ text: String) {
@@ -91,7 +90,7 @@ struct EditVerb: KubectlVerb {
     }
   }
 
-  /// The same text again, below what is wrong with it.
+  /// Reopens the editor with the error above the same text.
   private mutating func reopen(_ reason: Reason, _ io: inout KubectlIO) {
     refused = Content(saved.text)
     io.edit(Self.header([reason]) + Content.withoutComments(saved.text))
@@ -144,7 +143,7 @@ struct EditVerb: KubectlVerb {
     "<nil>: Invalid value: \"The edited file failed validation\": " + why
   }
 
-  /// As the person's editor left it; nothing of it is lost.
+  /// Fails, and tells the user which file holds their changes.
   private func giveUp(_ why: String, _ io: inout KubectlIO) {
     io.warn("A copy of your changes has been stored to \"\(saved.file)\"")
     io.fail("error: " + why)

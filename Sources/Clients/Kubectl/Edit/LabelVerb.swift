@@ -15,7 +15,7 @@ struct LabelVerb: KubectlVerb {
   private let lists: Bool
   private let resourceVersion: String?
   private let dryRun: DryRun
-  /// What was changed by the patch of each tag.
+  /// The result message for each patch, by request tag.
   private var words: [Int: String] = [:]
 
   init(_ arguments: KubectlArguments, _ kind: Kind) throws(KubectlProblem) {
@@ -137,11 +137,11 @@ struct LabelVerb: KubectlVerb {
     io.send(request, tag: tag)
   }
 
-  /// Values that are there already and not to be overwritten.
+  /// The errors for keys that already have another value, unless `--overwrite` is set.
   private func refusals(_ present: StringMap) -> [String] {
     guard !overwrites else { return [] }
     let taken = added.entries.compactMap { entry -> (key: String, value: String)? in
-      // Why a rollout was made may always be said anew.
+      // The change-cause annotation may always be overwritten.
       guard kind == .label || entry.key != RolloutRevisions.changeCause,
         let value = present[entry.key], value != entry.value
       else { return nil }

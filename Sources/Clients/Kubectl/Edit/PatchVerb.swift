@@ -6,7 +6,7 @@ import Manifests
 struct PatchVerb: KubectlVerb {
   private var query: ObjectQuery
   private let patch: Patch
-  /// What the server has to say of a patch that is no JSON; nil where it is.
+  /// The server's error for a patch that is not valid JSON; nil if it is valid.
   private let refusal: APIStatus?
   private let subresource: APIRequest.Subresource?
   private let dryRun: DryRun
@@ -57,8 +57,8 @@ struct PatchVerb: KubectlVerb {
     }
   }
 
-  /// The patch as JSON, which YAML may spell. What begins as JSON does the server gets as it is, to
-  /// read it or to say why it can't (`yaml.ToJSON`).
+  /// Converts a YAML patch to JSON. Text that starts like JSON is left for the server to parse or
+  /// reject (`yaml.ToJSON`).
   private static func document(
     _ text: String, _ format: Patch.Format
   ) throws(KubectlProblem) -> (JSONValue, APIStatus?) {
@@ -114,7 +114,7 @@ struct PatchVerb: KubectlVerb {
         if let refusal { throw refusal }
         var unknown: [String]? = []
         let patched = try object.applying(patch, unknown: &unknown)
-        // Only the server knows which fields there are: here any is a change.
+        // Only the server drops unknown fields, so a client dry run counts them as changes.
         said(object, unknown?.isEmpty == true && Self.isSame(patched, object), &io)
       } catch { io.fail("error: " + error.message) }
       return

@@ -5,22 +5,22 @@ import KubeRegistry
 /// `kubectl scale`.
 struct ScaleVerb: KubectlVerb {
   private var named: [(ResourceKind, String)]
-  /// Kinds of which objects are chosen by the server.
+  /// The kinds whose objects are found with a list request.
   private var kinds: [ResourceKind] = []
   private let selectors: ListSelectors
   private let namespace: String
   private let replicas: Int32
-  /// What must hold of an object before it is scaled (`ScalePrecondition`).
+  /// The preconditions for scaling (`ScalePrecondition`).
   private let currentReplicas: Int?
   private let resourceVersion: String?
   private let dryRun: DryRun
-  /// What the objects are to say of why they were changed; nil without `--record`.
+  /// The change-cause annotation to set; nil without `--record`.
   private let changeCause: String?
   private var next = 0
-  /// Objects that are not there are told of once the others are scaled.
+  /// NotFound errors, which are reported after the other objects are scaled.
   private var absent: [KubectlIO.Failure] = []
 
-  /// How long to wait before a scale that lost against another change is tried again.
+  /// The delay before retrying after a conflict.
   private static let retryInterval = Span.seconds(1)
 
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
@@ -46,7 +46,7 @@ struct ScaleVerb: KubectlVerb {
     dryRun = try DryRun(arguments)
     changeCause = arguments.isSet("record") ? arguments.recorded(as: "scale") : nil
     namespace = arguments.namespace
-    // Of names kubectl takes no notice that all are asked for too.
+    // kubectl ignores `--all` if names are given.
     var others = arguments
     others.drop("all")
     let found = try others.targets(arguments.words)
@@ -110,7 +110,7 @@ struct ScaleVerb: KubectlVerb {
     _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
   ) {
     if request.request.verb == .list { return choose(response, &io) }
-    // Whether the cause could be noted is nobody's concern.
+    // A failure to record the change cause is ignored.
     if request.tag == Self.noteTag { return }
     let (kind, name) = named[next]
     switch (request.request.verb, response) {
@@ -120,10 +120,10 @@ struct ScaleVerb: KubectlVerb {
       return io.send(
         APIRequest(.get, kind, namespace: namespace, name: name), after: Self.retryInterval)
     case (_, .status(let status)):
-      // What cannot be scaled ends it: the objects behind it stay as they are.
+      // Any other error ends the command, leaving the remaining objects unchanged.
       return io.fail(status)
     case (.get, .object) where dryRun == .client:
-      // What has to hold before is the server's business.
+      // A client dry run does not check preconditions.
       io.print("\(kind.printed(name)) scaled\(dryRun.suffix)")
     case (.get, .object(let object)):
       if let problem = unmetPrecondition(object) { return io.fail("error: " + problem) }

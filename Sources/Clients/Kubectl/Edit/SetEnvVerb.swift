@@ -5,16 +5,16 @@ import KubeAPI
 struct SetEnvVerb: ContainerVerb {
   static let done = "env updated"
   static let refused = "failed to patch env update to pod template: "
-  /// Of the request for the object that variables come from.
+  /// The tag of the request for the `--from` object.
   private static let sourceTag = -1
 
   var targets: ContainerTargets
   let isListing: Bool
   private let overwrites: Bool
-  /// As containers have them: name, and value or source.
+  /// The variables to set, in API form: a name with `value` or `valueFrom`.
   private var variables: [JSONValue] = []
   private var removed: [String] = []
-  /// `--from`, with the keys that are wanted; all, where none are named.
+  /// The `--from` object and the keys to import. No keys means all.
   private let source: (kind: ResourceKind, name: String)?
   private let keys: [String]
   private let prefix: String
@@ -78,7 +78,7 @@ struct SetEnvVerb: ContainerVerb {
     add(name, value.isEmpty ? nil : ("value", JSONValue.string(value)))
   }
 
-  /// A variable with what it is, or where it is from; an empty one has neither.
+  /// Adds a variable with its `value` or `valueFrom`. An empty variable has neither.
   private mutating func add(_ name: String, _ content: (String, JSONValue)?) {
     var fields = [("name", JSONValue.string(prefix + name))]
     if let content { fields.append(content) }
@@ -110,7 +110,7 @@ struct SetEnvVerb: ContainerVerb {
     }
   }
 
-  /// A variable for each key, which finds its value when a container begins.
+  /// Adds a `valueFrom` variable for each key of the object.
   private mutating func read(_ object: APIObject, _ io: inout KubectlIO) {
     let (data, field) =
       object.kind == .secret

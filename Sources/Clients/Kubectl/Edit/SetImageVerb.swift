@@ -9,7 +9,7 @@ struct SetImageVerb: ContainerVerb {
   var targets: ContainerTargets
   var isListing: Bool { false }
   private var images: [(container: String, image: String)] = []
-  /// What the object is to say of why it was changed; nil without `--record`.
+  /// The change-cause annotation to set; nil without `--record`.
   private let changeCause: String?
 
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
@@ -24,7 +24,7 @@ struct SetImageVerb: ContainerVerb {
       guard let sign = pair.firstIndex(of: "=") else {
         throw KubectlProblem(message: "error: invalid image format: \(pair)")
       }
-      // Of two images for one container the last counts.
+      // If a container is listed twice, the last image wins.
       let container = String(pair[..<sign])
       images.removeAll { $0.container == container }
       images.append((container, String(pair[pair.index(after: sign)...])))
@@ -48,7 +48,7 @@ struct SetImageVerb: ContainerVerb {
     return nil
   }
 
-  /// Names that no container has keep nobody back.
+  /// Reports unknown container names, without blocking the other changes.
   func conclude(_ object: inout APIObject, _ io: inout KubectlIO) {
     let containers = (object.podSpec?.initContainers ?? []) + (object.podSpec?.containers ?? [])
     for (name, _) in images where name != "*" && !containers.contains(where: { $0.name == name }) {

@@ -22,7 +22,7 @@ struct SetResourcesVerb: ContainerVerb {
     self.requests = try Self.list(requests ?? "")
   }
 
-  /// `cpu=200m,memory=512Mi`.
+  /// Parses a list such as `cpu=200m,memory=512Mi`.
   private static func list(_ text: String) throws(KubectlProblem) -> ResourceList {
     var list = ResourceList()
     for part in text.split(separator: ",", omittingEmptySubsequences: text.isEmpty) {

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// `kubectl set selector service web app=web`: the new selector takes the place of the old one.
+/// `kubectl set selector service web app=web`: replaces the selector.
 struct SetSelectorVerb: KubectlVerb {
   private var query: ObjectQuery
   private let selector: LabelSelector
@@ -12,7 +12,7 @@ struct SetSelectorVerb: KubectlVerb {
     try arguments.checkAll()
     dryRun = try DryRun(arguments)
     resourceVersion = arguments.nonEmpty("resource-version")
-    // Whatever stands last is the selector.
+    // The last argument is the selector.
     var resources = Array(arguments.words.dropFirst())
     guard let text = resources.popLast() else {
       throw KubectlProblem(message: "error: one selector is required")
@@ -66,7 +66,7 @@ struct SetSelectorVerb: KubectlVerb {
     io.send(request)
   }
 
-  /// The labels that are wanted; those that are not go.
+  /// A patch that sets the new selector's labels and removes all others.
   private func patch(of service: Service) -> JSONValue {
     var labels = JSONObject(selector.matchLabels.entries.map { ($0.key, .string($0.value)) })
     for entry in service.spec.selector.entries where selector.matchLabels[entry.key] == nil {

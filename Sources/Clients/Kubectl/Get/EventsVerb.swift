@@ -1,8 +1,8 @@
 import Basics
 import KubeAPI
 
-/// `kubectl events`: a table of Events in the order of time, all of a namespace or those about one
-/// object; with `--watch`, as the API server tells of them, those that are there first.
+/// `kubectl events`: lists the Events of a namespace or of one object in time order. With
+/// `--watch`, it prints the existing ones and then new ones as they arrive.
 struct EventsVerb: KubectlVerb {
   static var isReading: Bool { true }
 
@@ -55,7 +55,7 @@ struct EventsVerb: KubectlVerb {
 
   private var isEverywhere: Bool { arguments.isSet("all-namespaces") }
 
-  /// What runs out after its hour is not shown once more.
+  /// Prints watch events, except the deletions of expired Events.
   mutating func follow(_ events: [WatchEvent], now: Timestamp, _ io: inout KubectlIO) {
     for told in events where told.kind == .added || told.kind == .modified {
       guard let event = told.object.event, isWanted(event) else { continue }
@@ -109,7 +109,7 @@ struct EventsVerb: KubectlVerb {
     return types.isEmpty || types.contains { $0.lowercased() == event.type.lowercased() }
   }
 
-  /// The rows of a table, below its header where that has not been printed yet.
+  /// The table rows, with the header if it has not been printed yet.
   private mutating func rows(_ events: [Event], _ now: Timestamp) -> [[String]] {
     var rows: [[String]] = []
     if hasHeader {
@@ -130,7 +130,7 @@ struct EventsVerb: KubectlVerb {
 }
 
 extension Event {
-  /// Since when, and how often where it was more than once: `21s (x6 over 27s)`.
+  /// The age, with the count and first occurrence for a repeated event: `21s (x6 over 27s)`.
   func interval(_ now: Timestamp) -> String {
     func since(_ time: Timestamp?) -> String {
       time.map { (now - $0).humanDuration } ?? "<unknown>"

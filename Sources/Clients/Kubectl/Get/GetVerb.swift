@@ -21,7 +21,7 @@ struct GetVerb: KubectlVerb {
   private let labelColumns: [String]
   private var watch: GetWatch?
 
-  /// What is said where no resource is named.
+  /// The error if no resource is given.
   private static let nothing =
     """
     You must specify the type of resource to get. Use "kubectl api-resources" for a complete list \
@@ -91,7 +91,7 @@ struct GetVerb: KubectlVerb {
     printFollowed(events.filter { $0.kind != .bookmark }.map(\.object), now, &io)
   }
 
-  /// Rows under those printed before.
+  /// Prints more rows during a watch.
   private mutating func printFollowed(
     _ objects: [APIObject], _ now: Timestamp, _ io: inout KubectlIO
   ) {
@@ -192,7 +192,7 @@ struct GetVerb: KubectlVerb {
     }
   }
 
-  /// A table of the server's as kubectl shows it, with columns of its own.
+  /// The rows of the server's table, plus the columns that kubectl adds.
   private func rows(
     _ kind: ResourceKind, _ objects: [APIObject], _ now: Timestamp, showsKind: Bool,
     hasHeader: Bool
@@ -205,7 +205,7 @@ struct GetVerb: KubectlVerb {
     if hasHeader {
       rows.append(
         (showsNamespace ? ["NAMESPACE"] : []) + shown.map { table.columns[$0].name.uppercased() }
-          // Of `app.kubernetes.io/name` the last part.
+          // The heading is the last part of the key: `NAME` for `app.kubernetes.io/name`.
           + labelColumns.map { String($0.split(separator: "/").last ?? "").uppercased() }
           + (showsLabels ? ["LABELS"] : []))
     }
@@ -224,7 +224,7 @@ struct GetVerb: KubectlVerb {
     return rows
   }
 
-  /// What a table shows of a text of several lines (`printers.printRows`).
+  /// Truncates a multi-line cell to its first line (`printers.printRows`).
   private static func firstLine(of cell: String) -> String {
     cell.firstIndex(where: \.isNewline).map { String(cell[..<$0]) + "..." } ?? cell
   }

@@ -1,14 +1,14 @@
 import KubeAPI
 
-/// `kubectl get --watch`: which kind, and how wide the columns have become.
+/// The state of `kubectl get --watch`: the kind, and the column widths so far.
 struct GetWatch: Sendable {
   let kind: ResourceKind
-  /// `--watch-only`: what is there at first is not shown.
+  /// `--watch-only`: the initial list is not printed.
   let isOnly: Bool
   var hasPrinted = false
   var widths: [Int] = []
 
-  /// Nil where nothing is to be watched.
+  /// Nil if the command has no watch flag.
   init?(_ arguments: KubectlArguments, _ query: ObjectQuery) throws(KubectlProblem) {
     isOnly = arguments.isSet("watch-only")
     guard isOnly || arguments.isSet("watch") else { return nil }
@@ -24,7 +24,7 @@ struct GetWatch: Sendable {
     self.kind = kind
   }
 
-  /// Where nobody could tell it what changes.
+  /// The error for `--watch` in a non-interactive session.
   static let refusal = KubectlProblem(
     message: "error: --watch works on the dashboard's command line only; "
       + "`kubectl rollout status` waits for a rollout")

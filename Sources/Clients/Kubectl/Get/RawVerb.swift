@@ -52,7 +52,7 @@ struct RawVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) {
     if case .call(let call) = route { return io.send(call.request) }
-    // The simulated server routes only resources, so a small read stands in for the other paths.
+    // The simulated server routes only resources, so other paths send a small read instead.
     io.send(APIRequest(.get, .namespace, name: "kube-system"))
   }
 

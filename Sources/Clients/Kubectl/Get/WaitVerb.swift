@@ -1,9 +1,9 @@
 import Basics
 import KubeAPI
 
-/// `kubectl wait`: until objects are there, are gone, or are as they should be.
+/// `kubectl wait`: waits until objects exist, are deleted, or meet a condition.
 ///
-/// kubectl watches each object in turn; this one asks for it twice a second.
+/// The real kubectl watches each object; this version polls twice a second.
 struct WaitVerb: KubectlVerb {
   static var isReading: Bool { true }
 
@@ -17,9 +17,9 @@ struct WaitVerb: KubectlVerb {
   private let goals: [Goal]
   private let timeout: Span
   private typealias Target = (kind: ResourceKind, namespace: String, name: String)
-  /// The objects whose turn is still to come, the one waited for first.
+  /// The remaining objects. The command is waiting for the first one.
   private var targets: [Target] = []
-  /// The goal that the first of them has not reached yet.
+  /// The index of the first goal that the current object has not reached.
   private var goal = 0
   private var startedAt: Timestamp?
 
@@ -56,7 +56,7 @@ struct WaitVerb: KubectlVerb {
     return try path(String(text.dropFirst("jsonpath=".count)))
   }
 
-  /// A path, and after a single `=` the value that is waited for.
+  /// Parses a JSONPath, optionally followed by `=` and the expected value.
   private static func path(_ text: String) throws(KubectlProblem) -> Goal {
     var parts = [""]
     var rest = text[...]
@@ -116,13 +116,13 @@ struct WaitVerb: KubectlVerb {
     turn(now, &io)
   }
 
-  /// How long to wait before the next look; nil where the time is over.
+  /// The delay before the next poll; nil after the timeout.
   private func delay(_ now: Timestamp) -> Span? {
     let left = timeout - (now - (startedAt ?? now))
     return left > .zero ? min(left, Self.interval) : nil
   }
 
-  /// The next look: at the first that is left, for the goal it has not reached.
+  /// Polls the current object for its current goal.
   private mutating func turn(_ now: Timestamp, _ io: inout KubectlIO) {
     guard let target = targets.first else { return }
     if case .created = goals[goal] { return reached(now, &io) }
@@ -162,7 +162,7 @@ struct WaitVerb: KubectlVerb {
     let verdict: Verdict
     if case .status(let status) = response {
       if status.isNotFound, case .deleted = goals[goal] { return reached(now, &io) }
-      // What can't be asked now may be later; what is gone is an error.
+      // NotFound ends the wait for this object. Other errors are retried.
       if status.isNotFound { return give(up: .status(status), now, &io) }
       verdict = .not
     } else if case .object(let object) = response {
@@ -212,7 +212,7 @@ struct WaitVerb: KubectlVerb {
     }
   }
 
-  /// Whether a condition has this status, in any case, of the newest generation.
+  /// Whether the condition has this status (ignoring case) and reflects the latest generation.
   private static func isTrue(_ type: String, _ status: String, _ json: JSONValue) -> Bool {
     let conditions = json["status"]?["conditions"]?.arrayValue ?? []
     let condition = conditions.first {

@@ -18,8 +18,8 @@ struct CordonVerb: KubectlVerb {
   }
 }
 
-/// Nodes that are closed to new pods, or opened again: all are looked up before one is touched, and
-/// they are taken in the order they were named (`DrainCmdOptions.RunCordonOrUncordon`).
+/// Cordons or uncordons nodes. It fetches all of them first, then patches them in the order given
+/// (`DrainCmdOptions.RunCordonOrUncordon`).
 struct Cordoning {
   private(set) var nodes: [APIObject] = []
   private let targets: [(ResourceKind, String)]
@@ -37,7 +37,7 @@ struct Cordoning {
     }
     var targets: [(ResourceKind, String)] = []
     for word in arguments.words {
-      // `node/worker-1` is a node too.
+      // Accept both `worker-1` and `node/worker-1`.
       targets += try arguments.resources(word.contains("/") ? [word] : ["node", word]).named
     }
     self.targets = targets
@@ -46,13 +46,13 @@ struct Cordoning {
     dryRun = try DryRun(arguments)
   }
 
-  /// Asks for the next of those that were named.
+  /// Fetches the next named node.
   func lookUp(_ io: inout KubectlIO) {
     let (kind, name) = targets[nodes.count]
     io.send(APIRequest(.get, kind, namespace: kind.isNamespaced ? namespace : "", name: name))
   }
 
-  /// Takes an answer; true once all nodes are done with.
+  /// Handles a response. Returns true once all nodes are processed.
   mutating func receive(
     _ request: APIRequest, _ response: APIResponse, _ io: inout KubectlIO
   ) -> Bool {
@@ -71,7 +71,7 @@ struct Cordoning {
       io.fail(status)
       return false
     case (_, .status(let status)):
-      // Which keeps none of the others back.
+      // A failure does not stop the other nodes.
       io.warn("error: unable to \(verb) node \"\(request.name)\": \(status.message)")
     default: io.print("node/\(request.name) \(verb)ed\(dryRun.suffix)")
     }

@@ -10,15 +10,15 @@ struct DrainVerb: KubectlVerb {
   private var cordoning: Cordoning
   private var nodes: [APIObject] { cordoning.nodes }
   private var drained = 0
-  /// Pods of the node in hand that are not gone yet.
+  /// The current node's pods that are not gone yet.
   private var leaving: [(pod: ObjectKey, uid: UID)] = []
-  /// Its pods that it was not rid of, and why.
+  /// The current node's pods that could not be evicted, with their errors.
   private var stuck: [(pod: ObjectKey, error: String)] = []
-  /// Nodes that are not drained, and why.
+  /// The nodes that could not be drained, with their errors.
   private var failed: [(node: String, error: String)] = []
-  /// How long each node may take; nil for as long as it does.
+  /// The timeout for each node; nil for no limit.
   private let timeout: Span?
-  /// When the pods of the node in hand were asked to go.
+  /// When eviction of the current node's pods started.
   private var evictedAt: Timestamp?
   private let grace: Int64?
   private let dryRun: DryRun
@@ -49,7 +49,7 @@ struct DrainVerb: KubectlVerb {
     case (Tag.evict, _): wait(request.request.key, &io, after: .zero)
     case (Tag.wait, .object(let object)): look(object, now, &io)
     case (Tag.wait, .status(let status)) where status.isNotFound: gone(request.request.key, &io)
-    // A look that failed is repeated, as kubectl's poll does.
+    // Retry a failed poll, as kubectl does.
     case (Tag.wait, _): wait(request.request.key, &io, after: .seconds(1))
     default: break
     }
@@ -62,7 +62,7 @@ struct DrainVerb: KubectlVerb {
     io.send(request, tag: Tag.list)
   }
 
-  /// The node in hand is done with.
+  /// Moves on to the next node.
   private mutating func goOn(_ io: inout KubectlIO) {
     drained += 1
     stuck = []
@@ -83,7 +83,7 @@ struct DrainVerb: KubectlVerb {
     io.fail("error: " + failed.map(\.error).aggregate)
   }
 
-  /// Asks the filters, and then the pods to go.
+  /// Runs the drain filters, then evicts the pods.
   private mutating func evict(_ pods: [Pod], _ io: inout KubectlIO) {
     let filters = DrainFilters(
       ignoresDaemonSets: arguments.isSet("ignore-daemonsets"),
@@ -114,7 +114,8 @@ struct DrainVerb: KubectlVerb {
     if !arguments.isSet("disable-eviction") { io.print("evicting pod \(pod.text)\(dryRun.suffix)") }
   }
 
-  /// Asks again after a disruption budget's refusal, unless the pod was replaced or time is up.
+  /// Retries an eviction that a disruption budget blocked, unless the pod was replaced or the
+  /// timeout expired.
   private mutating func retry(
     _ pod: ObjectKey, _ response: APIResponse, _ now: Timestamp, _ io: inout KubectlIO
   ) {
@@ -169,7 +170,7 @@ struct DrainVerb: KubectlVerb {
   }
 
   private mutating func look(_ object: APIObject, _ now: Timestamp, _ io: inout KubectlIO) {
-    // Another pod of that name is another pod.
+    // A pod with the same name but another UID is a replacement.
     guard
       let at = leaving.firstIndex(where: {
         $0.pod == object.key && $0.uid == object.metadata.uid
@@ -197,7 +198,7 @@ struct DrainVerb: KubectlVerb {
     if leaving.isEmpty { finish(&io) }
   }
 
-  /// Says how the node in hand ended, now that none of its pods is waited for.
+  /// Reports the result for the current node, once none of its pods is pending.
   private mutating func finish(_ io: inout KubectlIO) {
     let node = nodes[drained].metadata.name
     guard !stuck.isEmpty else {

@@ -7,7 +7,7 @@ struct TaintVerb: KubectlVerb {
   private let changes: TaintChanges
   private let overwrites: Bool
   private let dryRun: DryRun
-  /// What was done to each node, by its name.
+  /// The result message for each node, by name.
   private var words = LookupTable<String, String>()
 
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
@@ -44,7 +44,7 @@ struct TaintVerb: KubectlVerb {
         message: "error: at least one resource name must be specified since 'all' parameter is "
           + "not set")
     }
-    // Of all, or by labels, kubectl looks at no name.
+    // With `--all` or a selector, kubectl ignores node names.
     query = try ObjectQuery(
       isAll || selects ? [type] : resources, arguments, nothing: "", takesAll: false)
   }
@@ -97,7 +97,7 @@ struct TaintVerb: KubectlVerb {
           "node \(name) already has \(there.joined(separator: ",")) taint(s) with same effect(s) and "
             + "--overwrite is false"))
     }
-    // The new ones stand before those that were there (`reorganizeTaints`).
+    // New taints go before existing ones (`reorganizeTaints`).
     var taints = added + old.filter { taint in !added.contains(where: taint.matches) }
     let grows = taints.count != old.count
     var shrinks = false
@@ -127,10 +127,10 @@ struct TaintVerb: KubectlVerb {
   }
 }
 
-/// What a command line wants of taints.
+/// The taint changes on a command line.
 private struct TaintChanges {
   private(set) var added: [Taint] = []
-  /// Those to be taken off; without an effect, with any.
+  /// The taints to remove. An empty effect matches any effect.
   private(set) var removed: [Taint] = []
 
   private static let effects = ["NoSchedule", "PreferNoSchedule", "NoExecute"]
@@ -139,7 +139,7 @@ private struct TaintChanges {
     for spec in specs { try take(spec) }
   }
 
-  /// Those that are to be taken off and put on.
+  /// The taints that the command both adds and removes.
   var conflicts: [Taint] {
     added.flatMap { taint in removed.filter { Self.takesOff($0, taint) } }
   }

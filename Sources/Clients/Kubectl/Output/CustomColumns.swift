@@ -46,7 +46,7 @@ struct CustomColumns {
     self.columns = columns
   }
 
-  /// The rows up to an object that a path does not fit, and why it does not.
+  /// Renders the table. If a path fails on an object, returns the earlier rows and the error.
   func table(_ objects: [APIObject], hasHeader: Bool) -> (text: String, problem: JSONPathProblem?) {
     var rows = hasHeader ? [columns.map(\.header)] : []
     for object in objects {

@@ -1,14 +1,14 @@
 import KubeAPI
 
-/// Text with actions in double braces, as Go's `text/template` has it: what stands behind
-/// `kubectl get -o go-template=`, as `{{range .items}}{{.metadata.name}}{{"\n"}}{{end}}`.
+/// A Go `text/template`, for `kubectl get -o go-template=`: `{{range
+/// .items}}{{.metadata.name}}{{"\n"}}{{end}}`.
 ///
-/// Templates that call each other (`define`, `template`, `block`) are left out.
+/// Nested templates (`define`, `template`, `block`) are not supported.
 struct GoTemplate: Sendable {
   indirect enum Node: Sendable {
     case text(String)
     case action(Pipeline)
-    /// `if` and `with`: one of the two lists, the first where the value is not empty.
+    /// `if` and `with`: runs the first list if the value is not empty, and `otherwise` if it is.
     case choice(Pipeline, setsDot: Bool, [Node], otherwise: [Node])
     case range(Pipeline, [Node], otherwise: [Node])
     case jump(isBreak: Bool)
@@ -16,7 +16,7 @@ struct GoTemplate: Sendable {
 
   /// Commands, each of which gets the value of the one before it as its last argument.
   struct Pipeline: Sendable {
-    /// What keeps its value; in a range, key and item.
+    /// The variables that receive the result; in a range, the key and the item.
     var variables: [String] = []
     /// `=` instead of `:=`.
     var isAssignment = false
@@ -31,7 +31,7 @@ struct GoTemplate: Sendable {
 
   struct Word: Sendable {
     let term: Term
-    /// Where in the template an error says it is.
+    /// The position in the template to report in errors.
     let position: Int
     let text: String
   }
@@ -45,10 +45,10 @@ struct GoTemplate: Sendable {
     case pipeline(Pipeline, [String])
   }
 
-  /// What is wrong with a template, or with one on an object, in Go's words.
+  /// A template parse or execution error, with Go's message.
   struct Problem: Error {
     let message: String
-    /// What was written before it came out.
+    /// The output produced before the error.
     var written = ""
   }
 

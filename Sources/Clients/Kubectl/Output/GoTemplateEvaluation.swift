@@ -1,13 +1,13 @@
 import KubeAPI
 
-/// Fills a template in.
+/// Executes a template.
 struct GoTemplateEvaluation {
   private(set) var output = ""
   private let template: String
-  /// The innermost last.
+  /// The variables in scope, innermost last.
   private var variables: [(name: String, value: JSONValue)]
   private var dot: JSONValue
-  /// Whether the `break` (or else `continue`) that is on its way to its range is one; nil of none.
+  /// True while a `break` unwinds to its range, false for a `continue`, and nil otherwise.
   private var leaves: Bool?
 
   init(of value: JSONValue, in template: String) {
@@ -108,7 +108,7 @@ struct GoTemplateEvaluation {
       var arguments: [JSONValue] = []
       for word in command.words.dropFirst() {
         arguments.append(try evaluate(word))
-        // The rest is not looked at once the answer is known.
+        // Short-circuit: skip the remaining arguments once the result is known.
         if function.isSettled(by: arguments) { return arguments[arguments.count - 1] }
       }
       if let last { arguments.append(last) }
@@ -146,7 +146,7 @@ struct GoTemplateEvaluation {
     }
   }
 
-  /// What is not there is nothing, and so is what would be below it.
+  /// Looks up a chain of fields. A missing field, and any field below it, has no value.
   private func field(
     _ names: [String], of value: JSONValue, _ word: GoTemplate.Word
   ) throws(GoTemplate.Problem) -> JSONValue {
@@ -174,7 +174,7 @@ struct GoTemplateEvaluation {
 }
 
 extension JSONValue {
-  /// Whether an `if` takes it for true: it is not the empty value of its type.
+  /// Whether `if` treats the value as true: it is not the empty value of its type.
   var isTrue: Bool {
     switch self {
     case .null: false

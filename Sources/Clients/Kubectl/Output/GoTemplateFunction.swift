@@ -8,7 +8,7 @@ enum GoTemplateFunction: String {
 
   private typealias Problem = GoTemplate.Problem
 
-  /// `and` ends with the first value that is false, `or` with the first that is true.
+  /// `and` stops at the first false value, and `or` at the first true one.
   func isSettled(by arguments: [JSONValue]) -> Bool {
     guard self == .and || self == .or, let last = arguments.last else { return false }
     return last.isTrue == (self == .or)
@@ -102,7 +102,7 @@ enum GoTemplateFunction: String {
     guard let first = arguments.first else { throw wrongCount("at least 1", arguments) }
     guard arguments.count > 1 else { throw failed("missing argument for comparison") }
     if self == .eq {
-      // With several, any of them.
+      // True if the first argument equals any of the others.
       for other in arguments.dropFirst() where try isEqual(first, other) { return true }
       return false
     }
@@ -147,9 +147,9 @@ extension JSONValue {
   fileprivate var isInteger: Bool { integerValue != nil }
 }
 
-/// Go's `fmt`, as far as templates reach it.
+/// The part of Go's `fmt` that templates use.
 private enum GoFormat {
-  /// Blanks stand between two values of which none is a text.
+  /// Adds a space between two values if neither is a string.
   static func print(_ values: [JSONValue]) -> String {
     var out = ""
     for (index, value) in values.enumerated() {
@@ -171,7 +171,7 @@ private enum GoFormat {
       text = text.dropFirst(flags.count)
       let width = text.prefix(while: \.isNumber)
       text = text.dropFirst(width.count)
-      // Go, too, takes the rest for a width where that is more.
+      // As in Go, an oversized width consumes the rest of the format.
       guard (Int(width) ?? 0) <= 1_000_000, let verb = text.popFirst() else {
         out += "%!(NOVERB)"
         text = ""

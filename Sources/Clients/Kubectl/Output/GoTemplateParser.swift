@@ -1,14 +1,14 @@
 import KubeAPI
 
-/// Reads a template: text, and between braces actions of words.
+/// Parses a template into text and actions.
 struct GoTemplateParser {
   private typealias Problem = GoTemplate.Problem
 
   private enum Token: Equatable {
     case end, space, dot, pipe, comma, open, close, declare, assign
-    /// A name behind a dot.
+    /// A field name after a dot.
     case field(String)
-    /// With its `$`.
+    /// A variable name, including its `$`.
     case variable(String)
     case identifier(String)
     case literal(JSONValue)
@@ -22,11 +22,11 @@ struct GoTemplateParser {
   private var token = Token.end
   /// Where the token begins.
   private var start = 0
-  /// The action before took the blanks behind it.
+  /// Whether the previous action trims the whitespace after it (` -}}`).
   private var trims = false
   private var variables = ["$"]
   private var ranges = 0
-  /// Blocks and parentheses that are open.
+  /// The number of open blocks and parentheses.
   private var depth = 0
 
   init(_ text: String) { bytes = Array(text.utf8) }
@@ -47,7 +47,7 @@ struct GoTemplateParser {
 
   // MARK: Text and actions
 
-  /// Goes a level down, as long as the stack has room.
+  /// Enters a nesting level, with a depth limit to prevent stack overflow.
   private mutating func descend() throws(GoTemplate.Problem) {
     guard depth < 400 else { throw problem("max expression depth exceeded") }
     depth += 1
@@ -86,14 +86,14 @@ struct GoTemplateParser {
     return (nodes, .text)
   }
 
-  /// The next place of two signs.
+  /// The position of the next occurrence of a two-character delimiter.
   private func find(_ signs: String) -> Int? {
     bytes.indices.dropFirst(at).first { bytes[$0...].starts(with: signs.utf8) }
   }
 
   private static func isBlank(_ byte: UInt8) -> Bool { " \t\r\n".utf8.contains(byte) }
 
-  /// `{{- ` takes the blanks before it.
+  /// `{{- ` trims the whitespace before it.
   private static func trimsLeft(_ rest: ArraySlice<UInt8>) -> Bool {
     rest.first == UInt8(ascii: "-") && rest.dropFirst().first.map(isBlank) == true
   }
@@ -148,7 +148,7 @@ struct GoTemplateParser {
     return .range(items, body, otherwise: otherwise)
   }
 
-  /// The nodes up to the `end`, and those behind an `else`.
+  /// Parses the nodes up to `end`, and those of the `else` branch.
   private mutating func blocks(
     _ word: String
   ) throws(GoTemplate.Problem) -> ([GoTemplate.Node], [GoTemplate.Node]) {
@@ -173,7 +173,7 @@ struct GoTemplateParser {
 
   // MARK: Pipelines
 
-  /// Reads from the token in hand up to `end`.
+  /// Parses from the current token up to `end`.
   private mutating func pipeline(
     _ context: String, until end: Token
   ) throws(GoTemplate.Problem) -> GoTemplate.Pipeline {
@@ -194,7 +194,7 @@ struct GoTemplateParser {
     return pipeline
   }
 
-  /// `$x :=`, `$i, $x :=` or `$x =`, where the pipeline begins with that.
+  /// Parses a leading `$x :=`, `$i, $x :=` or `$x =`, if there is one.
   private mutating func declarations(
     _ pipeline: inout GoTemplate.Pipeline, isRange: Bool
   ) throws(GoTemplate.Problem) {
@@ -275,7 +275,7 @@ struct GoTemplateParser {
     }
   }
 
-  /// What Go calls a token that does not belong there.
+  /// Go's error for an unexpected token.
   private func unexpected(_ context: String) -> GoTemplate.Problem {
     let sign = token == .end ? "}}" : String(decoding: bytes[start..<at], as: UTF8.self)
     return problem("unexpected \(token == .dot ? "<\(sign)>" : "\"\(sign)\"") in \(context)")

@@ -1,12 +1,12 @@
 import KubeAPI
 import Manifests
 
-/// `-o jsonpath=TEMPLATE` and `-o go-template=TEMPLATE`, with their like (`printers.JSONPathPrinter`,
-/// `printers.GoTemplatePrinter`).
+/// `-o jsonpath=TEMPLATE`, `-o go-template=TEMPLATE` and their variants
+/// (`printers.JSONPathPrinter`, `printers.GoTemplatePrinter`).
 struct OutputTemplate: Sendable {
   private enum Engine: Sendable {
     case jsonPath(JSONPathTemplate)
-    /// What each part finds, as a list.
+    /// `jsonpath-as-json`: prints each part's matches as a list.
     case lists(JSONPathTemplate)
     case go(GoTemplate)
   }
@@ -14,15 +14,16 @@ struct OutputTemplate: Sendable {
   private let raw: String
   private let engine: Engine
 
-  /// Those that have a template, and whether it is in a file.
+  /// The formats that take a template, and whether it is read from a file.
   private static let formats: [(name: String, isFile: Bool)] = [
     ("jsonpath", false), ("jsonpath-as-json", false), ("jsonpath-file", true),
     ("go-template", false), ("go-template-file", true), ("template", false), ("templatefile", true),
   ]
 
-  /// Nil where the format is another one.
+  /// Nil if `format` is not a template format.
   ///
-  /// - Parameter template: of `--template`, where the format names none; alone it is a Go template.
+  /// - Parameter template: the value of `--template`, used if `format` includes no template.
+  ///   Without a format, it is a Go template.
   init?(_ format: String, template: String?) throws(KubectlProblem) {
     let parts = format.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     let name = parts.first.map(String.init) ?? ""
@@ -48,7 +49,7 @@ struct OutputTemplate: Sendable {
     }
   }
 
-  /// The text of a file that a format names.
+  /// Reads a template file.
   static func text(of path: String, _ name: String) throws(KubectlProblem) -> String {
     do throws(ManifestProblem) {
       return TextDecoding.text(try ManifestReader.bytes(path: path))
@@ -58,8 +59,7 @@ struct OutputTemplate: Sendable {
     }
   }
 
-  /// The template filled in, without a line's end of its own, and what is wrong where it does not
-  /// fit.
+  /// The rendered template, with no newline added, and the execution error if there is one.
   func filled(with json: JSONValue) -> (text: String, problem: String?) {
     switch engine {
     case .go(let template):

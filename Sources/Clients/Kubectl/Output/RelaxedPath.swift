@@ -1,13 +1,13 @@
 import KubeAPI
 
-/// A path as `--sort-by`, custom columns and `wait` take it: with or without dot and braces
-/// (`RelaxedJSONPathExpression`).
+/// A JSONPath for `--sort-by`, custom columns and `wait`. The leading dot and the braces are
+/// optional (`RelaxedJSONPathExpression`).
 struct RelaxedPath {
-  /// With both, as kubectl repeats it: `{.spec.nodeName}`.
+  /// The full form that kubectl prints: `{.spec.nodeName}`.
   let shown: String
   private let template: JSONPathTemplate
 
-  /// `about` begins what is said of a bad one.
+  /// `about` is the prefix for error messages.
   init(_ text: String, about: String) throws(KubectlProblem) {
     shown = try Self.expression(text, about)
     do throws(JSONPathProblem) { template = try JSONPathTemplate(shown) } catch {

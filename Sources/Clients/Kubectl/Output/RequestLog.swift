@@ -47,7 +47,7 @@ enum RequestLog {
     return ControlPlaneEndpoint.url + target.path + (url.string ?? "")
   }
 
-  /// Empty if no server answered.
+  /// Empty if no server responded.
   private static func status(_ request: APIRequest, _ response: APIResponse) -> String {
     var code: Int = request.verb == .create ? 201 : 200
     if case .status(let status) = response { code = Int(status.code) }

@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// `get --sort-by=PATH`: objects in the order of what they have there (`get/sorter.go`).
+/// `get --sort-by=PATH`: sorts objects by their value at the path (`get/sorter.go`).
 struct SortingByPath {
   private let path: RelaxedPath
 
@@ -9,7 +9,7 @@ struct SortingByPath {
     path = try RelaxedPath(text, about: "error: sorting error: ")
   }
 
-  /// The objects in order: those without such a field first.
+  /// Sorts the objects. Those without the field come first.
   func sorted(_ objects: [APIObject]) throws(KubectlProblem) -> [APIObject] {
     guard !objects.isEmpty else { return [] }
     var without: [APIObject] = []
@@ -36,12 +36,12 @@ struct SortingByPath {
       if Self.isLess(a.element.value, b.element.value) { return true }
       return !Self.isLess(b.element.value, a.element.value) && a.offset < b.offset
     }
-    // Each without stands before those found earlier: kubectl holds a missing field for less than
-    // any other.
+    // Objects without the field are reversed, because kubectl sorts a missing field before
+    // everything, even another missing field.
     return without.reversed() + order.map(\.element.object)
   }
 
-  /// The Go type of what has no order.
+  /// The value's Go type if it cannot be sorted, or nil.
   private static func unsortable(_ value: JSONValue) -> String? {
     switch value {
     case .bool: "bool"
@@ -55,7 +55,7 @@ struct SortingByPath {
     switch (a, b) {
     case (.integer(let a), .integer(let b)): return a < b
     case (.string(let a), .string(let b)):
-      // Amounts are compared as amounts: 900Mi before 1Gi.
+      // Quantities are compared numerically: 900Mi before 1Gi.
       if let a = Quantity(a), let b = Quantity(b) { return a < b }
       return a < b
     case (.null, .null): return false

@@ -1,7 +1,7 @@
 import Basics
 
-/// Text whose tabs become columns, as Go's `text/tabwriter` makes them: a column is as wide as its
-/// widest cell in neighbouring lines, and the last cell of a line belongs to none.
+/// Aligns tab-separated text as Go's `text/tabwriter` does. A column is as wide as its widest cell
+/// in adjacent lines, and a line's last cell is not part of a column.
 struct TabText {
   private let lines: [[String]]
   private let minimumWidth: Int
@@ -10,8 +10,8 @@ struct TabText {
   private var out = ""
 
   /// - Parameters:
-  ///   - minimumWidth: of a column, padding included; 0 in `describe`, 6 in tables.
-  ///   - padding: blanks after the widest cell; 2 in `describe`, 3 in tables.
+  ///   - minimumWidth: the column width including padding; 0 in `describe`, 6 in tables.
+  ///   - padding: spaces after the widest cell; 2 in `describe`, 3 in tables.
   static func aligned(_ text: String, minimumWidth: Int = 0, padding: Int = 2) -> String {
     var layout = TabText(text.escapingControls, minimumWidth, padding)
     layout.format(0, layout.lines.count)
@@ -24,7 +24,7 @@ struct TabText {
       rows.map { $0.joined(separator: "\t") + "\n" }.joined(), minimumWidth: 6, padding: 3)
   }
 
-  /// The same where rows come one after the other: a column stays as wide as it ever was.
+  /// Lays out streamed rows. `widths` persists between calls, so columns never shrink.
   static func table(_ rows: [[String]], remembering widths: inout [Int]) -> String {
     let rows: [[String]] = rows.map { $0.map(\.escapingControls) }
     var text = ""
@@ -87,7 +87,7 @@ struct TabText {
     }
   }
 
-  /// Tabs as a terminal shows them: to the next multiple of eight.
+  /// Expands tabs to the next multiple of eight columns, as a terminal does.
   static func expanded(_ text: String) -> String {
     var out = ""
     var column = 0

@@ -1,15 +1,15 @@
 import KubeAPI
 
-/// What narrows a list: `-l` and `--field-selector`.
+/// The list filters `-l` and `--field-selector`.
 struct ListSelectors {
   private let labels: LabelSelector?
   private let fields: FieldSelector?
-  /// As typed.
+  /// The label selector as typed.
   private let labelText: String
   private let fieldText: String
 
-  /// - Parameter kinds: those that are listed. The server reads the selectors, and refuses each list
-  ///   for one that is none.
+  /// - Parameter kinds: the kinds to list. An invalid selector gives one server error for each
+  ///   kind.
   init(_ arguments: KubectlArguments, of kinds: [ResourceKind]) throws(KubectlProblem) {
     let labelText = arguments["selector"] ?? ""
     let fieldText = arguments["field-selector"] ?? ""
@@ -30,7 +30,7 @@ struct ListSelectors {
     request.options.fieldSelector = fields
   }
 
-  /// The refusal of a list with what was asked for.
+  /// Adds the resource and selectors to a list error.
   func about(_ kind: ResourceKind, _ status: APIStatus) -> APIStatus {
     Self.about(kind, labelText, fieldText, status)
   }

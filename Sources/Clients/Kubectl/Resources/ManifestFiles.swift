@@ -1,13 +1,13 @@
 import KubeAPI
 import Manifests
 
-/// What `-f` names: the objects of its files as they were written, and what is wrong with others,
-/// which keeps nobody back and is told of at the end.
+/// The objects in the `-f` files, as written. Errors in other objects do not stop the command, and
+/// are reported at the end.
 struct ManifestFiles {
   private(set) var objects: [WrittenObject] = []
   private(set) var problems = FileProblems()
 
-  /// Those who make objects: each document has to say what it is, and there must be one.
+  /// The verbs that create objects. They require each document to have `apiVersion` and `kind`.
   private static let makers = ["apply", "create", "replace"]
 
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
@@ -37,7 +37,7 @@ struct ManifestFiles {
           isValidated: isStrict && Self.makers.contains(arguments.command))
       }
     }
-    // What a server-side apply has too much is refused all the same.
+    // Server-side apply rejects unknown fields even without strict validation.
     if !isStrict, !arguments.isSet("server-side") {
       for at in objects.indices { objects[at].dropUnknownFields() }
     }
@@ -45,7 +45,7 @@ struct ManifestFiles {
       let cause = arguments.recorded(as: arguments.command)
       for at in objects.indices { objects[at].annotate(RolloutRevisions.changeCause, cause) }
     }
-    // `replace` has nothing to say of that.
+    // `replace` does not report an empty input.
     guard !objects.isEmpty || !problems.isEmpty || !["apply", "create"].contains(arguments.command)
     else { throw KubectlProblem(message: "error: no objects passed to \(arguments.command)") }
     guard let namespace = arguments.nonEmpty("namespace") else { return }
@@ -61,7 +61,7 @@ struct ManifestFiles {
     }
   }
 
-  /// Whether fields that the API does not know are refused (`cmdutil.GetValidationDirective`).
+  /// Whether unknown fields are rejected (`cmdutil.GetValidationDirective`).
   private static func isStrict(_ arguments: KubectlArguments) throws(KubectlProblem) -> Bool {
     switch arguments["validate"] {
     case nil, "strict", "true", "True", "TRUE", "t", "T", "1": return true
@@ -87,7 +87,7 @@ struct ManifestFiles {
         bytes, of: path, isValidated: isValidated, registry: registry, &problems)
       objects += stream.objects
     } catch {
-      // What is not there keeps everybody back.
+      // A missing file fails the whole command.
       guard error.kind != .missingFile else {
         throw KubectlProblem(message: "error: " + error.message)
       }
@@ -97,13 +97,13 @@ struct ManifestFiles {
 }
 
 extension WrittenObject {
-  /// Its place, in `namespace` where it names none.
+  /// The object's key, with `namespace` as the default namespace.
   func key(in namespace: String) -> ObjectKey {
     guard kind.isNamespaced else { return ObjectKey(name: name) }
     return ObjectKey(namespace: self.namespace.isEmpty ? namespace : self.namespace, name: name)
   }
 
-  /// As written, with the namespace that it goes to.
+  /// The object as written, with its target namespace set.
   func json(in namespace: String) -> JSONValue {
     let place = key(in: namespace).namespace
     guard !place.isEmpty, case .object(var object) = json,
@@ -114,7 +114,7 @@ extension WrittenObject {
     return .object(object)
   }
 
-  /// Leaves out what the API does not know, as the server does where it is not to be strict.
+  /// Drops unknown fields, as the server does without strict validation.
   fileprivate mutating func dropUnknownFields() {
     do throws(DecodingProblem) { _ = try APIObject(json: json, as: kind) } catch {
       guard error.kind == .strict else { return }
@@ -134,19 +134,20 @@ extension WrittenObject {
     json = .object(object)
   }
 
-  /// What `apply` says where the server is to draw the name: the object would not be found again.
+  /// The `apply` error for an object with only a `generateName`, which a later apply could not
+  /// find.
   var refusalOfDrawnName: String? {
     let prefix = json["metadata"]?["generateName"]?.stringValue ?? ""
     guard name.isEmpty, !prefix.isEmpty else { return nil }
     return "from \(prefix): cannot use generate name with apply"
   }
 
-  /// What client-go says before it asks for an object without a name.
+  /// client-go's error for a request without a name.
   static let emptyName = "resource name may not be empty"
 }
 
 extension JSONValue {
-  /// Without the field at `path`.
+  /// A copy without the field at `path`.
   fileprivate func removing(_ path: ArraySlice<FieldPath.Element>) -> JSONValue {
     let rest = path.dropFirst()
     switch (self, path.first) {
@@ -162,10 +163,10 @@ extension JSONValue {
   }
 }
 
-/// What went wrong with some objects of files while the others were dealt with.
+/// The errors for individual objects in files, collected while the others are processed.
 struct FileProblems {
   private var failures: [KubectlIO.Failure] = []
-  /// Kinds that are modelled and were asked for in another version, or in other letters.
+  /// Simulated kinds that were requested with the wrong version or letter case.
   private var misnamed: [ResourceKind] = []
 
   mutating func add(_ failure: KubectlIO.Failure) { failures.append(failure) }
@@ -181,7 +182,7 @@ struct FileProblems {
 
   var isEmpty: Bool { failures.isEmpty }
 
-  /// kubectl's errors, and the served version of each kind that was asked for in another.
+  /// Prints kubectl's errors, and the served version of each kind in `misnamed`.
   func say(_ io: inout KubectlIO) {
     io.failAll(failures)
     for kind in misnamed {

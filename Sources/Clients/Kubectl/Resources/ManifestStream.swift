@@ -1,11 +1,11 @@
 import KubeAPI
 import Manifests
 
-/// What one file says, read as kubectl does: document after document, up to the first that can't be
-/// read. Those before it count (`resource.StreamVisitor`).
+/// Reads a file's documents as kubectl does. It stops at the first unreadable document and keeps
+/// the earlier ones (`resource.StreamVisitor`).
 struct ManifestStream {
   private let file: String
-  /// Whether each document has to say what it is; who only deletes does not ask.
+  /// Whether each document must have `apiVersion` and `kind`. `delete` does not check this.
   private let isValidated: Bool
   private let registry: ResourceRegistry
   private(set) var objects: [WrittenObject] = []
@@ -41,7 +41,7 @@ struct ManifestStream {
     if let refusal { problems.add(.words("error parsing \(file): \(refusal)")) }
   }
 
-  /// False where the rest of the file is not looked at.
+  /// Returns false if the rest of the file should be skipped.
   private mutating func take(_ tree: YAMLTree, _ problems: inout FileProblems) -> Bool {
     if isValidated, let flaw = Self.flaw(of: tree.json) {
       problems.add(
@@ -62,7 +62,7 @@ struct ManifestStream {
     return true
   }
 
-  /// Why a document is no object (`validation.getObjectKind`); nil where it may be one.
+  /// The error if a document cannot be an API object, or nil (`validation.getObjectKind`).
   static func flaw(of json: JSONValue) -> String? {
     guard case .object(let fields) = json else { return "invalid object to validate" }
     var flaws: [String] = []
@@ -76,8 +76,8 @@ struct ManifestStream {
     return flaws.isEmpty ? nil : flaws.aggregate
   }
 
-  /// The documents of a text, which stand between lines that begin with `---`, up to a line that has
-  /// more than that, and what is said of it (`yaml.YAMLReader`).
+  /// Splits a text at `---` lines. It stops with an error at a separator that has trailing content
+  /// (`yaml.YAMLReader`).
   private static func documents(_ bytes: [UInt8]) -> (documents: [[UInt8]], refusal: String?) {
     var documents: [[UInt8]] = []
     var start = 0
@@ -90,7 +90,7 @@ struct ManifestStream {
         guard rest.isEmpty || rest.hasPrefix("#") else {
           return (documents, "invalid Yaml document separator: \(rest)")
         }
-        // What stands before the first document is part of it.
+        // A leading separator is kept as part of the first document.
         if at > start {
           documents.append(Array(bytes[start..<at]))
           start = end
@@ -102,7 +102,7 @@ struct ManifestStream {
     return (documents, nil)
   }
 
-  /// Of a file that begins like JSON kubectl says why it is none, though it has tried YAML too.
+  /// If a file starts like JSON, kubectl reports the JSON error, although it also tried YAML.
   private static func jsonWords(_ document: [UInt8]) -> String? {
     let isSpace = { (byte: UInt8) in " \t\r\n".utf8.contains(byte) }
     guard document.first(where: { !isSpace($0) }) == UInt8(ascii: "{") else { return nil }
@@ -113,7 +113,7 @@ struct ManifestStream {
     return nil
   }
 
-  /// What go-yaml says of a text that is no YAML: `line 5: did not find expected key`.
+  /// go-yaml's syntax error, such as `line 5: did not find expected key`.
   static func goWords(_ problem: ManifestProblem) -> String {
     guard problem.yamlWords.isEmpty else { return problem.yamlWords }
     let message = problem.message

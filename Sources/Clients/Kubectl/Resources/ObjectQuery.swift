@@ -1,34 +1,34 @@
 import Basics
 import KubeAPI
 
-/// The objects that a command line names, by name, kind, selector or file, asked of the API server
-/// and handed out in the order of the line (`resource.Builder`).
+/// Fetches the objects that a command line selects by name, kind, selector or file, and returns
+/// them in command-line order (`resource.Builder`).
 struct ObjectQuery {
   let kinds: [ResourceKind]
   let named: [(ResourceKind, String)]
   private let namespace: String
-  /// Where the objects of files are; empty where the line names them, all in one namespace.
+  /// The namespace of each object from a file; empty if the objects are named on the command line.
   private var places: [String] = []
   private var problems = FileProblems()
   private let isEverywhere: Bool
   private let selectors: ListSelectors
   private var found: [[APIObject]] = []
   private var pending = 0
-  /// Whether something could not be had.
+  /// Whether any request failed.
   private(set) var hasFailed = false
-  /// What the newest answer is consistent with.
+  /// The resource version of the latest response.
   private(set) var revision: Int64 = 0
-  /// Whether names that are none are passed over.
+  /// Whether missing objects are skipped without an error.
   var ignoresNotFound: Bool
 
-  /// Tags from here on are free for what a verb asks afterwards.
+  /// The verb may use tags from this value on for its own requests.
   static let firstFreeTag = 1_000_000
 
   /// Whether the line names one object.
   var isSingle: Bool { named.count == 1 }
 
   /// - Parameters:
-  ///   - nothing: the error where the line names no resource at all.
+  ///   - nothing: the error message if no resource is given.
   ///   - takesAll: whether a kind alone means all of its objects.
   init(
     _ words: [String], _ arguments: KubectlArguments, nothing: String, takesAll: Bool
@@ -37,7 +37,7 @@ struct ObjectQuery {
     self.namespace = namespace
     if arguments["filename"] != nil {
       guard words.isEmpty else { throw .filesAndWords }
-      // What else the line says is to be done with the objects.
+      // Any positional arguments left belong to the verb, not to the query.
       var arguments = arguments
       arguments.words = []
       let files = try ManifestFiles(arguments)
@@ -57,7 +57,7 @@ struct ObjectQuery {
     }
   }
 
-  /// Sends the requests, under tags from 0 on.
+  /// Sends the requests, with tags counting from 0.
   mutating func begin(_ io: inout KubectlIO, after delay: Span = .zero) {
     if named.isEmpty {
       for (index, kind) in kinds.enumerated() {
@@ -81,8 +81,8 @@ struct ObjectQuery {
     found = Array(repeating: [], count: pending)
   }
 
-  /// Takes an answer; the objects once the last one is there, nil before and for an answer to
-  /// something else. What could not be had is told of when the command is over.
+  /// Handles a response. Returns the objects after the last response, and nil before that or for
+  /// unrelated responses. Errors are reported when the command ends.
   mutating func receive(
     _ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO
   ) -> [APIObject]? {
@@ -105,7 +105,7 @@ struct ObjectQuery {
     return pending == 0 ? found.flatMap { $0 } : nil
   }
 
-  /// A watch of what was found, from the newest answer on. What is named is watched by its name.
+  /// A watch that starts at the latest response's revision. A named object is watched by name.
   func watch(_ kind: ResourceKind) -> APIRequest {
     let place = (isEverywhere && named.isEmpty) || !kind.isNamespaced ? "" : namespace
     var request = APIRequest(.watch, kind, namespace: places.first ?? place)
@@ -115,10 +115,10 @@ struct ObjectQuery {
     return request
   }
 
-  /// Says that there is nothing, unless it was said what went wrong.
+  /// Prints "No resources found", unless an error was reported.
   ///
-  /// - Parameter isInNamespace: whether the kinds were looked for in one namespace; most verbs do
-  ///   not ask whether they have any.
+  /// - Parameter isInNamespace: whether the message names the namespace. Most verbs do not check
+  ///   whether the kinds are namespaced.
   func sayNothingFound(_ io: inout KubectlIO, isInNamespace: Bool = true) {
     guard !hasFailed, named.isEmpty else { return }
     io.warn(

@@ -1,15 +1,15 @@
 import Basics
 import KubeAPI
 
-/// What `rollout history` and `rollout undo` begin with: workloads, and the revisions of each.
+/// Fetches workloads and their revisions, for `rollout history` and `rollout undo`.
 private struct RevisionQuery {
   var query: ObjectQuery
   private var objects: [APIObject] = []
 
   init(_ query: ObjectQuery) { self.query = query }
 
-  /// A workload with its revisions, when an answer completes one. `refuse` says what is wrong
-  /// with an object of another kind.
+  /// Returns a workload with its revisions once both have arrived. `refuse` gives the error for an
+  /// unsupported kind.
   mutating func receive(
     _ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO,
     refuse: (ResourceKind) -> String
@@ -80,7 +80,7 @@ struct RolloutHistoryVerb: KubectlVerb {
     }
     var text = DescriptionText()
     text.template(template)
-    // kubectl writes this one with bare tabs.
+    // kubectl prints this output with raw tabs, not aligned columns.
     io.print(title + TabText.expanded(text.raw))
   }
 
@@ -155,7 +155,7 @@ struct RolloutUndoVerb: KubectlVerb {
             : "unable to find specified revision \(revision) in history"))
     }
     if dryRun == .client {
-      // What would be rolled back to takes the place of what was done.
+      // A client dry run prints the target template instead of "rolled back".
       var text = DescriptionText()
       text.template(set.template)
       return io.print(

@@ -1,9 +1,10 @@
 import Basics
 import KubeAPI
 
-/// `kubectl rollout status`: says how far a workload's rollout is, until it is done.
+/// `kubectl rollout status`: reports a rollout's progress until it is done.
 ///
-/// kubectl watches the workload; this one asks for it twice a second and speaks when it changed.
+/// The real kubectl watches the workload; this version polls twice a second and prints when it
+/// changes.
 struct RolloutStatusVerb: KubectlVerb {
   static var isReading: Bool { true }
 
@@ -11,7 +12,7 @@ struct RolloutStatusVerb: KubectlVerb {
   private let revision: Int64
   private let timeout: Span?
   private let watches: Bool
-  /// Deployments whose turn comes later; the first is the one looked at.
+  /// The remaining workloads. The first is the one being polled.
   private var waiting: [APIObject] = []
   private var startedAt = Timestamp.powerOn
   private var seen: Int64 = -1
@@ -47,12 +48,12 @@ struct RolloutStatusVerb: KubectlVerb {
     case .object: end("object has been deleted", now, &io)
     case .status(let status) where status.isNotFound:
       end("object has been deleted", now, &io)
-    // A watch that breaks is begun again.
+    // Retry after other errors, as kubectl restarts a broken watch.
     default: ask(now, &io)
     }
   }
 
-  /// Begins with the first of those waiting.
+  /// Starts on the first remaining workload.
   private mutating func start(_ now: Timestamp, _ io: inout KubectlIO) {
     startedAt = now
     seen = -1
@@ -97,7 +98,7 @@ struct RolloutStatusVerb: KubectlVerb {
       tag: -1, after: delay)
   }
 
-  /// One line, and whether there is nothing more to wait for (`DeploymentStatusViewer.Status`).
+  /// The status line, and whether the rollout is complete (`DeploymentStatusViewer.Status`).
   static func status(
     of deployment: Deployment, revision: Int64
   ) throws(KubectlProblem) -> (line: String, isDone: Bool) {

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// `kubectl rollout SUBCOMMAND`: which of its verbs is meant.
+/// Chooses the subcommand of `kubectl rollout`.
 enum RolloutVerb {
   private static var subcommands: [String] { KubectlInvocation.rolloutSubcommands }
 
@@ -29,7 +29,7 @@ enum RolloutVerb {
   }
 }
 
-/// `kubectl rollout restart`, `pause` and `resume`: each a patch of the deployment.
+/// `kubectl rollout restart`, `pause` and `resume`. Each patches the workload.
 struct RolloutChangeVerb: KubectlVerb {
   enum Change {
     case restart, pause, resume
@@ -37,7 +37,7 @@ struct RolloutChangeVerb: KubectlVerb {
 
   private var query: ObjectQuery
   private let change: Change
-  /// When pods of a deployment were last told to begin anew.
+  /// The template annotation that records the last `rollout restart`.
   static let restartedAt = "kubectl.kubernetes.io/restartedAt"
 
   init(_ query: ObjectQuery, _ change: Change) {
@@ -84,7 +84,7 @@ struct RolloutChangeVerb: KubectlVerb {
     }
   }
 
-  /// The part of the deployment's spec that is sent.
+  /// The `spec` part of the patch.
   private func spec(_ object: APIObject, _ now: Timestamp) throws(KubectlProblem) -> JSONValue {
     let resource = "error: \(object.kind.groupResource) \"\(object.metadata.name)\" "
     let kinds: [ResourceKind] = change == .restart ? RolloutRevisions.kinds : [.deployment]

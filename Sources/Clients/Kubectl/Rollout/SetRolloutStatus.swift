@@ -1,6 +1,6 @@
 import KubeAPI
 
-// What `rollout status` says about DaemonSets and StatefulSets.
+// `rollout status` for DaemonSets and StatefulSets.
 extension RolloutStatusVerb {
   static func status(of object: APIObject, revision: Int64) throws(KubectlProblem)
     -> (line: String, isDone: Bool)
