@@ -1,8 +1,8 @@
 import Basics
 import PersistentCollections
 
-/// A disk that keeps records: a write is durable once its fsync is done, and what was not is gone
-/// after a power loss.
+/// A disk that stores records. A write is durable once its fsync completes, and a power loss drops
+/// the rest.
 @frozen
 public struct Disk<Record: Sendable>: Sendable {
   /// A write whose fsync is under way.
@@ -18,29 +18,29 @@ public struct Disk<Record: Sendable>: Sendable {
   @usableFromInline var platter = PersistentLog<Record>()
   @usableFromInline var pending = BoundedQueue<Write>(capacity: 1 << 16)
   @usableFromInline var busyUntil = Tick.zero
-  /// The time an fsync takes, drawn evenly from this range: a data-centre SSD's.
+  /// The range of fsync latencies, sampled uniformly. The default is typical of a data center SSD.
   public var fsync: (low: Span, high: Span) = (.microseconds(400), .microseconds(1_200))
   /// Added to each fsync while the disk is slow.
   public var delay = Span.zero
-  /// On a full disk no file can grow. Records are still written, as into room that was set aside
-  /// for them: what has to grow is its owner's to know.
+  /// On a full disk no file can grow. Records are still written, as if into preallocated space. The
+  /// disk's owner decides which writes need more space and fail.
   public var isFull = false
   @usableFromInline var rotten: Int?
-  /// Up to where `replaceRecent` has come.
+  /// The index at which the next `replaceRecent` starts.
   @usableFromInline var looked = 0
 
   @inlinable public init() {}
 
-  /// What survives a power loss, in the order of writing.
+  /// The records that survive a power loss, in write order.
   @inlinable public var durable: PersistentLog<Record> { _read { yield platter } }
 
-  /// The number of a record whose bits have rotted.
+  /// The index of the corrupt record, if any.
   public var corruptRecord: Int? { rotten }
 
   public var pendingWrites: Int { pending.count }
 
-  /// Begins a write and its fsync. Returns when the fsync will be done. One write follows the
-  /// other, as through one file descriptor.
+  /// Starts a write and its fsync, and returns the completion time. Writes are sequential, as
+  /// through one file descriptor.
   @inlinable public mutating func write(
     _ records: [Record], id: UInt64, now: Tick, seed: UInt64
   ) -> Tick {
@@ -52,16 +52,18 @@ public struct Disk<Record: Sendable>: Sendable {
     return busyUntil
   }
 
-  /// The oldest write's fsync is done; its number.
+  /// Completes the oldest pending write and returns its ID.
   @inlinable public mutating func completeOldest() -> UInt64? {
     guard let write = pending.pop() else { return nil }
     for record in write.records { platter.append(record) }
     return write.id
   }
 
-  /// The power is gone: of the writes under way, a prefix drawn from the seed may have reached the
-  /// platter, whole records only. One that stands for several says so by its `parts`, of which the
-  /// last is itself.
+  /// Simulates a power loss. A random prefix of the pending records survives, in whole records
+  /// only.
+  ///
+  /// - Parameter parts: splits a record that combines several. The last part must be the record
+  ///   itself.
   @inlinable public mutating func losePower(
     draws: inout Draws, parts: (Record) -> [Record] = { [$0] }
   ) {
@@ -80,7 +82,7 @@ public struct Disk<Record: Sendable>: Sendable {
     clearPending()
   }
 
-  /// The writing process was killed but the host lives: the kernel finishes what it was given.
+  /// Completes the pending writes, as the kernel does when only the writing process is killed.
   @inlinable public mutating func loseWriter() {
     while let write = pending.pop() {
       for record in write.records { platter.append(record) }
@@ -88,29 +90,28 @@ public struct Disk<Record: Sendable>: Sendable {
     busyUntil = .zero
   }
 
-  /// Loses the newest durable records, as a disk does that acknowledges what is only in its cache.
-  /// No working disk does so: for tests.
+  /// Drops the newest durable records, like a faulty disk that acknowledges writes from its cache.
+  /// For tests only.
   @inlinable public mutating func loseTail(_ count: Int) {
     platter.dropSuffix(from: max(platter.startIndex, platter.endIndex - count))
   }
 
-  /// Frees what a snapshot has made needless.
+  /// Frees the records that a snapshot has made unnecessary.
   @inlinable public mutating func dropPrefix(before index: Int) {
     platter.dropPrefix(before: index)
     if let record = rotten, record < platter.startIndex { rotten = nil }
   }
 
-  /// Takes over the storage of another disk for the records of which `isSame` says so.
+  /// Shares another disk's storage for the records that `isSame` considers equal.
   @inlinable public mutating func share(with other: Disk, where isSame: (Record, Record) -> Bool) {
     platter.share(with: other.platter, where: isSame)
   }
 
-  /// Puts others in the place of records, those written since the last time and those that were open
-  /// then.
+  /// Replaces records with smaller equivalents. Covers those written since the last call and those
+  /// that were open then.
   ///
-  /// - Parameters:
-  ///   - isOpen: whether a record may have to be replaced later; it is left as it is.
-  ///   - twin: a record that says the same in less room; nil for none.
+  /// - Parameter isOpen: whether to skip a record for now and revisit it in the next call.
+  /// - Parameter twin: returns a smaller equivalent of a record, or nil to keep it.
   @inlinable public mutating func replaceRecent(
     unless isOpen: (Record) -> Bool, by twin: (Record) -> Record?
   ) {
@@ -125,7 +126,7 @@ public struct Disk<Record: Sendable>: Sendable {
     }
   }
 
-  /// A new, empty disk in place of this one.
+  /// Replaces the disk with an empty one.
   @inlinable public mutating func erase() {
     platter = PersistentLog()
     looked = 0
@@ -133,13 +134,13 @@ public struct Disk<Record: Sendable>: Sendable {
     clearPending()
   }
 
-  /// Other contents, as a restore from a backup writes them.
+  /// Replaces the disk's contents, as a restore from a backup does.
   public mutating func replace(with records: [Record]) {
     erase()
     for record in records { platter.append(record) }
   }
 
-  /// Bits rot in a durable record; whoever reads it next finds that its checksum does not fit.
+  /// Corrupts a durable record, so that its checksum fails on the next read.
   public mutating func corrupt(_ index: Int) {
     if index >= platter.startIndex, index < platter.endIndex { rotten = index }
   }

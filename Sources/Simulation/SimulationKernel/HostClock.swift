@@ -1,6 +1,7 @@
 import Basics
 
-/// A host's clocks: they may run at another rate than the world, and its wall clock may be off.
+/// A host's monotonic and wall clocks. They may run faster or slower than world time, and the wall
+/// clock may have an offset.
 public struct HostClock: Sendable, Equatable {
   /// How fast the host's clocks run, in millionths of the true rate.
   public private(set) var ratePerMillion: Int64 = 1_000_000
@@ -11,21 +12,21 @@ public struct HostClock: Sendable, Equatable {
 
   public init() {}
 
-  /// What the clocks read at `now` of the world.
+  /// The clock readings at world time `now`.
   public func read(at now: Tick) -> HostTime {
     let monotonic = reading(at: now)
     let wall = Timestamp.powerOn + (monotonic - .zero) + offset
     return HostTime(monotonic: monotonic, wall: wall)
   }
 
-  /// How long the world takes to see `span` pass on this host; rounded up, for a timer that wakes
-  /// a microsecond early would be armed for nothing and wake at once, again and again.
+  /// The world time that it takes for `span` to pass on this host. Rounded up, because a timer that
+  /// fires a microsecond early would be rearmed with no delay in an endless loop.
   public func worldSpan(_ span: Span) -> Span {
     if ratePerMillion == 1_000_000 { return span }
     let scaled: Int128 = Int128(span.microseconds) * 1_000_000
     let (quotient, rest): (Int128, Int128) = scaled.quotientAndRemainder(
       dividingBy: Int128(ratePerMillion))
-    // A long timer on a clock that almost stands still would overflow a tick.
+    // A long timer on a very slow clock would overflow `Tick`.
     let longest: Int128 = Int128(Int64.max / 2)
     return Span(microseconds: Int64(clamping: min(rest > 0 ? quotient + 1 : quotient, longest)))
   }

@@ -1,20 +1,19 @@
 import Basics
 import PersistentCollections
 
-/// The number of a host.
+/// A host's index in the world's host table.
 public typealias HostID = Int
 
-/// The links between hosts: latency, loss, and cuts, each per direction.
+/// The links between hosts, with latency, loss and cuts per direction.
 ///
-/// What travels is a reliable, ordered stream, as over TCP: a lost packet is sent again and shows
-/// as delay; a cut or a dead host shows as silence, until somebody's time-out. Who refuses (a live
-/// host without the process) is the engine's business.
+/// Traffic is a reliable, ordered stream, as in TCP. A lost packet is retransmitted and appears as
+/// delay. A cut link or a dead host appears as silence until a timeout. The engine, not this type,
+/// handles refused connections.
 public struct Network: Sendable {
   /// What is wrong with one direction of a link.
   public struct Fault: Sendable, Equatable {
     public var isCut = false
     public var delay = Span.zero
-    /// Packets lost of a hundred.
     public var lossPercent: UInt64 = 0
     public init() {}
     public var isNone: Bool { self == Fault() }
@@ -28,18 +27,17 @@ public struct Network: Sendable {
     }
   }
 
-  /// One way between two hosts in one rack, drawn evenly from this range.
+  /// The range of one-way latencies between two hosts in a rack, sampled uniformly.
   public var latency: (low: Span, high: Span) = (.microseconds(150), .microseconds(350))
   /// Within a host.
   public var loopback: (low: Span, high: Span) = (.microseconds(15), .microseconds(40))
   private var faults = PersistentMap<Direction, Fault>()
   private var isolated = PersistentMap<HostID, Bool>()
-  /// Hosts that only reach those of the same island; 0 is the mainland.
+  /// Each host's partition. A host reaches only hosts in the same partition; 0 is the main network.
   private var islands = PersistentMap<HostID, Int>()
   private var seed: UInt64
 
-  /// Two networks of one seed treat a packet that is sent on the same link at the same moment alike,
-  /// whatever else they carry.
+  /// A packet's delay depends only on the seed, the link and the send time, not on other traffic.
   public init(seed: UInt64) { self.seed = seed }
 
   /// True while nothing is wrong with any link.
@@ -53,14 +51,14 @@ public struct Network: Sendable {
     faults[Direction(from: from, to: to)] = fault.isNone ? nil : fault
   }
 
-  /// Cuts a host off from all others, or joins it again.
+  /// Disconnects a host from all others, or reconnects it.
   public mutating func setIsolated(_ value: Bool, host: HostID) {
     isolated[host] = value ? true : nil
   }
 
   public func isIsolated(_ host: HostID) -> Bool { isolated[host] == true }
 
-  /// Puts a host on an island: it reaches only hosts of the same number. 0 is where all begin.
+  /// Moves a host to a partition. All hosts start in partition 0.
   public mutating func setIsland(_ island: Int, host: HostID) {
     islands[host] = island == 0 ? nil : island
   }
@@ -99,14 +97,14 @@ public struct Network: Sendable {
     return span
   }
 
-  /// Other delays from here on: to see what is owed to chance.
+  /// Changes the random delays from now on, to test whether an outcome depends on them.
   public mutating func reseed(_ salt: UInt64) {
     var draws = Draws(seed, salt)
     seed = draws.next()
   }
 
-  /// When a message first sent at `sentAt`, and in vain so far, is sent again after `now`: TCP
-  /// retransmits after 200 ms, then twice as long each time, at most 120 s (Linux' TCP_RTO_MIN and
+  /// The first retransmission after `now` of an undelivered message first sent at `sentAt`. TCP
+  /// retransmits after 200 ms and doubles the delay each time, up to 120 s (Linux's TCP_RTO_MIN and
   /// TCP_RTO_MAX).
   public static func retransmission(sentAt: Tick, after now: Tick) -> Tick {
     var timeout = firstRetransmission

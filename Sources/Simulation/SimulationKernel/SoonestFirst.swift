@@ -16,18 +16,19 @@ struct TimingWheelPlace: Sendable, Comparable {
   }
 }
 
-/// Places in order, sorted only as far as they are asked for: the first k of n cost about
-/// n + k log k steps (incremental quicksort, Paredes and Navarro 2006). A slot of a big cluster's
-/// wheel holds the timers of the next hour, of which a view shows those of the next seconds.
+/// Iterates over positions in order, sorting lazily: the first k of n take about n + k log k steps
+/// (incremental quicksort, Paredes and Navarro 2006). In a large cluster one slot holds the next
+/// hour's timers, but a view shows only the next few seconds.
 @usableFromInline
 struct SoonestFirst: Sequence, IteratorProtocol, Sendable {
   @usableFromInline var places: [TimingWheelPlace]
   @usableFromInline var following = 0
-  /// Up to here all is in order.
+  /// The elements before this index are sorted.
   @usableFromInline var sorted = 0
-  /// Ends of parts, the nearest last: nothing before an end comes after anything behind it.
+  /// A stack of partition boundaries, nearest last. No element before a boundary is greater than
+  /// one after it.
   @usableFromInline var ends: [Int]
-  /// Parts of no more than this are sorted whole.
+  /// Partitions up to this size are sorted completely.
   @usableFromInline static let small = 32
 
   @inlinable
@@ -60,10 +61,11 @@ struct SoonestFirst: Sequence, IteratorProtocol, Sendable {
     }
   }
 
-  /// Parts `start..<end` at one of its own, so that neither part is all of it; where they part.
+  /// Partitions `start..<end` into two non-empty parts around one of its elements, and returns the
+  /// boundary.
   @inlinable
   mutating func partition(_ start: Int, _ end: Int) -> Int {
-    // The middle of three, so that what is in order already is parted in the middle.
+    // A median-of-three pivot splits sorted input in the middle.
     let (a, b, c) = (places[start], places[(start + end) / 2], places[end - 1])
     let pivot = Swift.max(Swift.min(a, b), Swift.min(Swift.max(a, b), c))
     var (low, high) = (start, end - 1)

@@ -1,9 +1,9 @@
 import Basics
 
-// Looking at what waits, in order, and taking one delivery out of turn.
+// Inspects pending deliveries in order, and removes individual ones.
 extension TimingWheel {
-  /// Walks over what waits in the order in which it will be delivered, until `body` says false.
-  /// `order` counts the deliveries of one tick.
+  /// Visits the pending deliveries in delivery order until `body` returns false. `order` is the
+  /// position within a tick.
   @inlinable
   public func walk(_ body: (_ tick: Tick, _ order: Int, _ payload: Payload) -> Bool) {
     var tick = UInt64.max
@@ -21,8 +21,8 @@ extension TimingWheel {
     }
   }
 
-  /// Hands out what is at hand from where it was not delivered, then the slots in the order of time,
-  /// then what is far; false where `body` said so.
+  /// Visits the undelivered part of `due`, then the slots in time order, then `far`. Returns false
+  /// if `body` stopped the iteration.
   @inlinable @discardableResult
   func forEachSlot(_ body: (Slot) -> Bool) -> Bool {
     var atHand = Slot()
@@ -39,16 +39,14 @@ extension TimingWheel {
     return body(far)
   }
 
-  /// Walks as `walk(_:)` does over what differs; of what is alike only the soonest is met, and the
-  /// rest is counted without being put in order: thousands of nodes' timers that come round again
-  /// and again are no more than a count to who wants to know what comes next.
+  /// Like `walk(_:)`, but visits only the soonest entry of each class and counts the others without
+  /// sorting them. This keeps thousands of periodic node timers cheap.
   ///
-  /// - Parameters:
-  ///   - classes: how many kinds of entries there are that are alike.
-  ///   - limit: how many entries are looked at; the slot in which it is reached is looked at whole.
-  ///   - classOf: the kind of what is alike, below `classes`; nil for what is met one by one.
-  ///   - body: says whether to go on. `order` costs a walk over the slot.
-  /// - Returns: how many there are of each kind, and whether all that waits was looked at.
+  /// - Parameter classes: the number of classes.
+  /// - Parameter limit: how many entries to scan. The last slot is always scanned in full.
+  /// - Parameter classOf: an entry's class, below `classes`; nil to always visit the entry.
+  /// - Parameter body: returns whether to continue. Calling `order` scans the slot.
+  /// - Returns: the count for each class, and whether all entries were scanned.
   @inlinable
   public func walk(
     classes: Int, scanning limit: Int = .max, classOf: (Payload) -> Int?,
@@ -93,7 +91,7 @@ extension TimingWheel {
     return (counts, isWhole)
   }
 
-  /// The places of the entries by tick; what is of one tick stays in order. Payloads are not moved.
+  /// The positions of the entries, stably sorted by tick. Payloads are not moved.
   @inlinable
   func order(of entries: some RandomAccessCollection<Entry>) -> SoonestFirst {
     var places: [TimingWheelPlace] = []
@@ -104,7 +102,7 @@ extension TimingWheel {
     return SoonestFirst(places)
   }
 
-  /// The delivery of this tick and order, if it still waits.
+  /// The pending delivery with this tick and order, if any.
   public func payload(at tick: Tick, order: Int) -> Payload? {
     guard let (shelf, index) = place(of: tick, order) else { return nil }
     switch shelf {
@@ -114,8 +112,8 @@ extension TimingWheel {
     }
   }
 
-  /// Takes the delivery of this tick and order out of the line; those of its tick that come after
-  /// it move up by one.
+  /// Removes the delivery with this tick and order. The order of later deliveries at that tick
+  /// decreases by one.
   public mutating func remove(at tick: Tick, order: Int) -> Payload? {
     guard let (shelf, index) = place(of: tick, order) else { return nil }
     waiting -= 1

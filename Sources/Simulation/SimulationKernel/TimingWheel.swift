@@ -1,15 +1,15 @@
 import Basics
 
-/// The queue of everything that will happen: a hierarchical timing wheel of 256-slot levels over
-/// one-microsecond ticks (Varghese and Lauck 1987).
+/// The event queue: a hierarchical timing wheel with 256 slots per level and one-microsecond ticks
+/// (Varghese and Lauck 1987).
 ///
-/// Deliveries of one tick come out in the order in which they went in. An entry lies on the level
-/// of the highest byte in which its tick differs from `position`; when the wheel comes to a slot of
-/// a higher level, that slot's entries move down before anything else can be put beside them, which
-/// is what keeps the order.
+/// Deliveries at the same tick come out in insertion order. An entry is stored on the level of the
+/// highest byte in which its tick differs from `position`. When the wheel reaches a slot of a
+/// higher level, its entries move down before anything else can be inserted there, which preserves
+/// the order.
 ///
-/// The lowest level has no slots: the entries of the 256 ticks at hand are few, and lie in one
-/// sorted array, `due`. A slot for each tick would be some lines of cache touched for each entry.
+/// The lowest level has no slots. The current 256 ticks have few entries, so they are kept in one
+/// sorted array, `due`. A slot per tick would touch several cache lines per entry.
 @frozen
 public struct TimingWheel<Payload: Sendable>: Sendable {
   @usableFromInline struct Entry: Sendable {
@@ -21,16 +21,16 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
     }
   }
 
-  /// Four levels above the ticks at hand reach 2⁴⁰ µs, 12.7 days, past the position; what lies
-  /// beyond waits in `far`.
+  /// The four upper levels cover 2⁴⁰ µs (12.7 days) from `position`. Later entries are kept in
+  /// `far`.
   @inlinable static var levels: Int { 5 }
 
-  /// What lies in one slot, in the order in which it came: `tail`, and before it full chunks. A slot
-  /// of seconds or minutes holds thousands of timers, and the first entry that comes after the world
-  /// was copied must not copy them all.
+  /// The entries of one slot in insertion order: full chunks, followed by `tail`. A slot that spans
+  /// seconds or minutes holds thousands of timers, and chunking avoids copying them all on the
+  /// first insert after the world is copied.
   @usableFromInline struct Slot: Sendable, RandomAccessCollection {
-    /// A copy of the world that is written to copies the tails of some ten slots of seconds; with half as
-    /// many entries a chunk the kernel alone takes half as long again.
+    /// A trade-off: writing to a copy of the world copies the tails of about ten slots, but halving
+    /// the chunk size makes the kernel alone 50 % slower.
     @inlinable static var chunkSize: Int { 16 }
 
     @usableFromInline var full: ContiguousArray<ContiguousArray<Entry>> = []
@@ -46,8 +46,8 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
         ? full[chunk][place % Self.chunkSize] : tail[place % Self.chunkSize]
     }
 
-    /// Hands out the entries in order, where they lie: one by one they would be copied, and each be
-    /// looked for in its chunk.
+    /// Visits the entries in order and in place. Subscripting would locate and copy each one
+    /// separately.
     @inlinable func forEachChunk(_ body: (UnsafeBufferPointer<Entry>) -> Void) {
       for chunk in full { chunk.withUnsafeBufferPointer(body) }
       tail.withUnsafeBufferPointer(body)
@@ -70,8 +70,8 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
     }
   }
 
-  /// All slots, in leaves of 16: what a copy of the world writes to first is a leaf. Most of them are
-  /// empty, and those are one and the same.
+  /// All slots, in leaves of 16, so that a write to a copy of the world copies only one leaf. Most
+  /// leaves are empty and share one instance.
   @usableFromInline struct Slots: Sendable {
     @usableFromInline var leaves: ContiguousArray<ContiguousArray<Slot>>
     @usableFromInline let empty: ContiguousArray<Slot>
@@ -86,7 +86,7 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
       @inline(__always) _modify { yield &leaves[place >> 4][place & 15] }
     }
 
-    /// - Parameter occupied: a bit for each slot in which something lies.
+    /// - Parameter occupied: a bitmap of the non-empty slots.
     @usableFromInline mutating func releaseCapacity(_ occupied: [UInt64]) {
       for leaf in leaves.indices {
         guard (occupied[leaf >> 2] >> (UInt64(leaf & 3) * 16)) & 0xFFFF != 0 else {
@@ -100,15 +100,16 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
     }
   }
 
-  /// What is due in the 256 ticks around `position`, by tick and order; up to `cursor` delivered.
+  /// The entries in the current 256 ticks, sorted by tick and order. Those before `cursor` have
+  /// been delivered.
   @usableFromInline var due: ContiguousArray<Entry> = []
   @usableFromInline var cursor = 0
-  /// The slots of level 1 and above: that of level l begins at (l - 1) × 256.
+  /// The slots of level 1 and above. Level l starts at index (l - 1) × 256.
   @usableFromInline var slots: Slots
   @usableFromInline var occupied: [UInt64]
   @usableFromInline var far = Slot()
   @usableFromInline var position: UInt64 = 0
-  /// Deliveries that wait.
+  /// The number of pending deliveries.
   public var count: Int { waiting }
   @usableFromInline var waiting = 0
 
@@ -117,14 +118,14 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
     occupied = Array(repeating: 0, count: (Self.levels - 1) * 4)
   }
 
-  /// Puts `payload` in line for `tick`. A tick in the past counts as the present.
+  /// Schedules `payload` for `tick`. A tick in the past counts as the present.
   @inlinable public mutating func schedule(_ payload: Payload, at tick: Tick) {
     place(Entry(tick: max(tick.microseconds, position), payload: payload))
     waiting += 1
   }
 
-  /// Takes the next delivery that is due at `deadline` or before. Nil makes `deadline` the present:
-  /// nothing may be put in line before it any more.
+  /// Takes the next delivery that is due by `deadline`. If there is none, the wheel advances to
+  /// `deadline`, and nothing can be scheduled before that any more.
   @inlinable public mutating func next(through deadline: Tick) -> (tick: Tick, payload: Payload)? {
     while cursor == due.count {
       guard cascade(through: deadline.microseconds) else { return nil }
@@ -151,7 +152,7 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
     return far.map(\.tick).min().map(Tick.init(microseconds:))
   }
 
-  /// Everything that waits, by tick and order; costs a walk over all of it.
+  /// All pending deliveries, by tick and order. Scans the whole wheel.
   public func pending() -> [(tick: Tick, payload: Payload)] {
     var all: [(Tick, Payload)] = []
     all.reserveCapacity(count)
@@ -177,7 +178,7 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
     occupied[(level - 1) << 2 | slot >> 6] |= 1 << UInt64(slot & 63)
   }
 
-  /// Puts an entry among those at hand, behind all of its tick.
+  /// Inserts an entry into `due`, after the others with the same tick.
   @inlinable mutating func insert(_ entry: Entry) {
     var low = cursor
     var high = due.count
@@ -188,8 +189,7 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
     if low == due.count { due.append(entry) } else { due.insert(entry, at: low) }
   }
 
-  /// Gives back the room that is kept for more than lies there, before a copy is made that is to
-  /// last.
+  /// Frees unused capacity. Call it before making a long-lived copy.
   public mutating func releaseCapacity() {
     due = due[cursor...].withExactCapacity
     cursor = 0
@@ -197,7 +197,7 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
   }
 
   @inlinable mutating func emptyDue() {
-    // A burst's room is given back; the usual few entries' is kept for the next round.
+    // Free the capacity after a burst, but keep a small buffer for reuse.
     due.removeAll(keepingCapacity: due.capacity <= 64)
     cursor = 0
   }
@@ -214,8 +214,8 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
     return word << 6 | bits.trailingZeroBitCount
   }
 
-  /// Moves the next occupied slot of a higher level down, if it begins at `deadline` or before.
-  /// Only while nothing is at hand.
+  /// Moves the next occupied slot of a higher level down, if it starts by `deadline`. Call it only
+  /// when `due` is exhausted.
   @inlinable mutating func cascade(through deadline: UInt64) -> Bool {
     for level in 1..<Self.levels {
       let shift = UInt64(8 * level)
@@ -227,7 +227,7 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
       position = start
       occupied[(level - 1) << 2 | slot >> 6] &= ~(1 << UInt64(slot & 63))
       if level == 1 {
-        // The slot's entries are what is at hand now: the arrays change places.
+        // The slot's entries become `due`, so swap the arrays.
         swap(&due, &slots[slot].tail)
         if !slots[slot].full.isEmpty {
           let full = slots[slot].full
@@ -237,13 +237,14 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
         sortDue()
         return true
       }
-      // Taken out, not copied, so that its room can be put back: nothing of it stays on this level.
+      // Move the entries out so that the slot's buffer can be reused. None of them stays on this
+      // level.
       var entries = Slot()
       swap(&entries, &slots[Self.index(level, slot)])
       for chunk in entries.full { for entry in chunk { place(entry) } }
       for entry in entries.tail { place(entry) }
       if level == 2 {
-        // These come round again soon.
+        // Keep the capacity, because these slots are reused soon.
         entries.tail.removeAll(keepingCapacity: true)
         slots[Self.index(level, slot)].tail = entries.tail
       }
@@ -258,7 +259,7 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
     return true
   }
 
-  /// Sorts what is at hand by tick; what is of one tick stays in order.
+  /// Sorts `due` stably by tick.
   @inlinable mutating func sortDue() {
     guard due.count > 1 else { return }
     guard due.count <= 32 else {
@@ -279,7 +280,7 @@ public struct TimingWheel<Payload: Sendable>: Sendable {
 }
 
 extension ContiguousArray {
-  /// Whether a quarter and more of its room is empty.
+  /// Whether the capacity exceeds the count by more than a quarter.
   fileprivate var hasSpareCapacity: Bool { capacity > count + count / 4 }
 }
 

@@ -1,9 +1,9 @@
 import Basics
 import PersistentCollections
 
-/// What happened, and because of what: an append-only log whose records name their cause.
+/// An append-only log in which each record names its cause.
 ///
-/// It holds the newest `capacity` records; what fell out is had again by re-execution.
+/// It holds the newest `capacity` records. Older ones can be recovered by replay.
 @frozen
 public struct TraceLog<Record: Sendable>: Sendable {
   @frozen
@@ -21,12 +21,13 @@ public struct TraceLog<Record: Sendable>: Sendable {
     }
   }
 
-  /// An entry as it is kept: its place says its number, and the cause is told by how far before it
-  /// lies, as there are tens of thousands in each copy of a world.
+  /// The compact form of an entry, since each copy of a world has tens of thousands. The ID is
+  /// implied by its position, and the cause is stored as a distance.
   @usableFromInline struct Stored: Sendable {
     @usableFromInline let at: Tick
     @usableFromInline let record: Record
-    /// 0 for none. Two thousand million records back nothing is held any more.
+    /// How many records earlier the cause is; 0 for none, or if that overflows, in which case the
+    /// cause is no longer held.
     @usableFromInline var distance: Int32
 
     @inlinable init(_ id: TraceID, at: Tick, cause: TraceID, record: Record) {
@@ -54,7 +55,7 @@ public struct TraceLog<Record: Sendable>: Sendable {
     self.capacity = capacity
   }
 
-  /// Adds a record and returns its number.
+  /// Appends a record and returns its ID.
   @inlinable public mutating func append(_ record: Record, at: Tick, cause: TraceID) -> TraceID {
     precondition(cause.rawValue < nextID, "a cause must come before its effect")
     let id = TraceID(nextID)
@@ -66,8 +67,8 @@ public struct TraceLog<Record: Sendable>: Sendable {
     return id
   }
 
-  /// Puts a record under the cause that was not recorded yet when it came. That is the one case in
-  /// which a cause has the larger number.
+  /// Links a record to a cause that was recorded after it. This is the only case in which a cause
+  /// has the larger ID.
   public mutating func link(_ id: TraceID, to cause: TraceID) {
     precondition(cause.rawValue < nextID && cause != id, "a cause that is no other record")
     if holds(id) { entries[Int(id.rawValue) - 1].distance = Stored.distance(from: id, to: cause) }
@@ -84,17 +85,17 @@ public struct TraceLog<Record: Sendable>: Sendable {
     return id != .none && index >= entries.startIndex && index < entries.endIndex
   }
 
-  /// How many records there ever were.
+  /// The number of records ever appended.
   public var total: UInt64 { nextID - 1 }
   public var count: Int { entries.count }
   @inlinable public var last: Entry? { entries.isEmpty ? nil : entry(at: entries.endIndex - 1) }
 
-  /// The record of this number, if it is still held.
+  /// The record with this ID, if it is still held.
   @inlinable public subscript(id: TraceID) -> Entry? {
     holds(id) ? entry(at: Int(id.rawValue) - 1) : nil
   }
 
-  /// The newest records, newest first, while `isWanted`.
+  /// Up to `limit` matching records among the last `scanning`, newest first.
   @inlinable public func newest(
     _ limit: Int, scanning: Int = 4096, where isWanted: (Entry) -> Bool = { _ in true }
   ) -> [Entry] {

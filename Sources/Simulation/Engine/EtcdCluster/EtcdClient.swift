@@ -4,17 +4,17 @@ import KubeAPI
 import MVCC
 import SimulationKernel
 
-/// What a client of an etcd member hears, in order.
+/// An event that a client receives from an etcd member. Events arrive in order.
 public enum EtcdClientEvent: Sendable {
   case response(request: UInt64, EtcdResponse)
   case watch(WatchResponse)
   case watchCanceled(WatchID, EtcdError, compactRevision: Int64)
-  /// The connection broke, in gRPC's words: every open request and watch is over. The next request
-  /// dials anew, as a gRPC channel does.
+  /// The connection broke, with gRPC's error text. All open requests and watches end, and the next
+  /// request reconnects, as a gRPC channel does.
   case disconnected(String)
 }
 
-/// What the member said about itself with its last answer: the header of etcd's responses.
+/// The header of the member's last response.
 public struct EtcdHeader: Sendable, Equatable {
   public var clusterID: UInt64
   public var memberID: UInt64
@@ -29,40 +29,40 @@ public struct EtcdHeader: Sendable, Equatable {
   }
 }
 
-/// Clients of etcd members outside the cluster: etcdctl, and whatever comes in through a door.
+/// The etcd clients outside the cluster: etcdctl and the clients of the etcd gateway.
 ///
-/// They sit where the people sit: no link fault of the cluster touches their path. A member whose
-/// process is down refuses them; one that is paused, without power or cut from the network is
-/// silent, until the client's keep-alive finds out.
+/// They run on the user's machine, so link faults inside the cluster do not affect them. A member
+/// whose process is down refuses their connections. A member that is paused, powered off or
+/// disconnected does not respond, which the client's keep-alive eventually detects.
 struct EtcdClients: Sendable {
-  /// The figures of a client's connection: cheap to copy, as its queues are not.
+  /// The state of a client's connection, without its queues, so that it is cheap to copy.
   struct Connection: Sendable {
     let process: ProcessID
-    /// Counts connections: what was meant for an earlier one is void.
+    /// Incremented for each new connection. Messages for an earlier connection are dropped.
     var epoch: UInt32 = 0
     var isConnected = false
-    /// The life of the member's process that the connection is to.
+    /// The incarnation of the member's process that accepted the connection.
     var incarnation: UInt32 = 0
-    /// The connection carries nothing any more, and the client does not know yet.
+    /// The connection is broken, but the client has not noticed yet.
     var isBroken = false
-    /// Last arrivals: a stream stays in order.
+    /// The latest arrival time in each direction, which keeps messages in order.
     var arrivals: (toMember: Tick, toClient: Tick) = (.zero, .zero)
     var isPinging = false
   }
 
   struct Client: Sendable {
     var connection: Connection
-    /// Requests not answered yet, by number. Asked by number alone, as hundreds may be open.
+    /// Unanswered requests by ID. There may be hundreds, so they are only accessed by ID.
     var open = LookupTable<UInt64, OpenRequest>()
     var watches = 0
-    /// Since when the member answers no pings.
+    /// When the member stopped responding to pings.
     var silentSince: Tick?
     var header: EtcdHeader?
     var events: [EtcdClientEvent] = []
 
     var hasStreams: Bool { !open.isEmpty || watches > 0 }
 
-    /// Takes in what the member said last.
+    /// Records an event from the member.
     mutating func hear(_ event: EtcdClientEvent, _ header: EtcdHeader?) {
       if let header { self.header = header }
       switch event {
@@ -87,9 +87,9 @@ struct EtcdClients: Sendable {
     }
   }
 
-  /// A request that waits for its answer.
+  /// A request that is waiting for its response.
   struct OpenRequest: Sendable {
-    /// The record of the input that made it.
+    /// The trace record of the input that sent the request.
     let cause: TraceID
     let isWrite: Bool
   }
@@ -101,7 +101,7 @@ struct EtcdClients: Sendable {
   /// etcdctl's --keepalive-time and --keepalive-timeout.
   static let pingInterval = Span.seconds(2)
   static let pingTimeout = Span.seconds(6)
-  /// More events than this waiting mean that nobody takes them: the connection is dropped.
+  /// If more events than this are queued, nothing is reading them and the connection is dropped.
   static let eventLimit = 200_000
 
   subscript(id: UInt64) -> Client? {
@@ -115,7 +115,7 @@ struct EtcdClients: Sendable {
     return nextClient
   }
 
-  // Looked at and changed in place, as both happen several times a request.
+  // These accessors avoid copying a client, because they run several times per request.
 
   func connection(_ id: UInt64) -> Connection? { clients[id]?.connection }
   func open(_ request: UInt64, of id: UInt64) -> OpenRequest? { clients[id]?.open[request] }
@@ -126,21 +126,22 @@ struct EtcdClients: Sendable {
     clients.modify(id, change)
   }
 
-  /// The numbers of the clients of a member, in order.
+  /// The IDs of a member's clients, sorted.
   func clients(of process: ProcessID) -> [UInt64] {
     clients.sortedKeys.filter { clients[$0]?.connection.process == process }
   }
 
   var isEmpty: Bool { clients.isEmpty }
 
-  // A token names a client and one connection of it; API servers' have no highest bit.
+  // A token identifies a client and one of its connections. The highest bit is set for external
+  // clients and clear for API servers.
   private static let mark: UInt64 = 1 << 63
 
   static func token(_ client: UInt64, _ epoch: UInt32) -> UInt64 {
     mark | client << 24 | UInt64(epoch & 0xFF_FFFF)
   }
 
-  /// The client of a token and its connection; nil for an API server's.
+  /// The client and connection that a token identifies; nil for an API server's token.
   static func client(of token: UInt64) -> (id: UInt64, epoch: UInt32)? {
     guard token & mark != 0 else { return nil }
     return ((token ^ mark) >> 24, UInt32(token & 0xFF_FFFF))

@@ -4,9 +4,9 @@ import KubeAPI
 import MVCC
 import SimulationKernel
 
-/// The way between a client outside the cluster and its member.
+/// The transport between an external etcd client and its member.
 extension World {
-  /// What a client was told since this was asked last, in order.
+  /// Removes and returns the events that a client has received, in order.
   public mutating func takeEtcdEvents(_ client: UInt64) -> [EtcdClientEvent] {
     var events: [EtcdClientEvent] = []
     etcdClients.modify(client) { swap(&$0.events, &events) }
@@ -15,13 +15,13 @@ extension World {
 
   public func hasEtcdEvents(_ client: UInt64) -> Bool { etcdEventCount(client) > 0 }
 
-  /// How many things a client has been told and not taken yet.
+  /// The number of events queued for a client.
   public func etcdEventCount(_ client: UInt64) -> Int { etcdClients.eventCount(client) }
 
-  /// The header of the member's last answer to this client; nil before the first.
+  /// The header of the member's last response to this client; nil before the first.
   public func etcdHeader(_ client: UInt64) -> EtcdHeader? { etcdClients.header(client) }
 
-  /// What the member on a host has applied; nil where none runs there.
+  /// The applied state of the member on a host; nil if no member is running there.
   public func etcdState(on host: String) -> AppliedState? {
     guard let host = self.host(named: host), let process = process(.etcd, on: host.id) else {
       return nil
@@ -29,14 +29,14 @@ extension World {
     return etcd.members[process.index].state
   }
 
-  /// The hosts whose etcd takes connections from outside, in order.
+  /// The hosts whose etcd accepts external connections, in order.
   public var runningEtcdHosts: [String] {
     processes.etcd.filter {
       processes[$0].isRunning && isReachableFromOutside(processes[$0].host)
     }.map { hosts[processes[$0].host].name }
   }
 
-  /// The hosts that carry an etcd member, in order.
+  /// The hosts that have an etcd member, in order.
   public var etcdHosts: [String] { processes.etcd.map { hosts[processes[$0].host].name } }
 
   mutating func openEtcd(_ member: String) throws(FaultProblem) -> UInt64 {
@@ -58,7 +58,8 @@ extension World {
   mutating func requestEtcd(
     _ id: UInt64, _ request: EtcdRequest
   ) throws(FaultProblem) -> UInt64 {
-    // Its figures alone: a copy of the client would have its queues copied at the next change.
+    // Read only the connection state. Holding a copy of the client would make the next change copy
+    // its queues.
     guard let client = etcdClients.connection(id) else {
       throw FaultProblem(message: "no etcd client \(id)")
     }
@@ -111,17 +112,18 @@ extension World {
     return number
   }
 
-  /// A machine that was off and is up again knows nothing of connections from before.
+  /// A machine that has rebooted resets the connections from before the reboot.
   private static let reset = "error reading from server: read: connection reset by peer"
 
-  /// The people's way to a machine: nothing but its own power and network card can break it.
+  /// Whether the user can reach a machine. This depends only on its own power and network
+  /// interface.
   private func isReachableFromOutside(_ host: HostID) -> Bool {
     hosts[host].isPowered && !network.isIsolated(host)
   }
 
   // MARK: To the client
 
-  /// Carries an answer of a member to the client behind `token`.
+  /// Sends a member's response to the external client that `token` identifies.
   mutating func answerOutside(
     _ member: ProcessID, _ token: UInt64, _ event: EtcdClientEvent, cause: TraceID
   ) {
@@ -139,7 +141,7 @@ extension World {
         lastWorkAt = now
       }
     }
-    // By itself: as part of the next call it would have the world copied first.
+    // A separate statement: inlining this into the next call would copy the world.
     let host = processes[member].host
     guard isReachableFromOutside(host) else {
       etcdClients.modify(id) { $0.connection.isBroken = true }
@@ -190,7 +192,7 @@ extension World {
     }
   }
 
-  /// The member forgets the connection, and the watches on it.
+  /// Closes the connection at the member, which cancels its watches.
   private mutating func hangUp(_ id: UInt64) {
     guard let client = etcdClients.connection(id), client.isConnected,
       processes[client.process].isAlive
@@ -203,7 +205,7 @@ extension World {
       at: at, cause: .none)
   }
 
-  /// The process of a member died on a live host: its clients' connections break at once.
+  /// Breaks the client connections of a member whose process died on a running host.
   mutating func dropEtcdClients(of member: ProcessID) {
     guard !etcdClients.isEmpty, isReachableFromOutside(processes[member].host) else { return }
     for id in etcdClients.clients(of: member) {
@@ -228,12 +230,12 @@ extension World {
     )
   }
 
-  /// The client's keep-alive, every two seconds while something is open.
+  /// Runs the client's keep-alive, every two seconds while a request or watch is open.
   mutating func pingEtcd(_ id: UInt64) {
     guard let client = etcdClients[id] else { return }
     etcdClients[id]?.connection.isPinging = false
     guard client.hasStreams else {
-      // Nothing waits: a broken connection is found out about by the next request.
+      // The client is idle, so only its next request will detect a broken connection.
       etcdClients[id]?.silentSince = nil
       return
     }
@@ -262,8 +264,8 @@ extension World {
   }
 }
 
-/// What the doors ask after every delivery. Asked of `world` by another module, each question would
-/// copy the world first.
+/// Gateways call these after every delivery. Calling them through `world` from another module would
+/// copy the world each time.
 extension Timeline {
   public var etcdHosts: [String] { world.etcdHosts }
   public var runningEtcdHosts: [String] { world.runningEtcdHosts }

@@ -38,7 +38,7 @@ package struct EtcdCluster: Sendable {
     for member in members.indices {
       let applied: UInt64 = appliedByAll(in: members[member].config.clusterID)
       members[member].settle(through: applied)
-      // Settled entries refer to the revisions they wrote, on disk too.
+      // Entries that all members have applied now refer to the revisions they wrote, on disk too.
       if let log = members[member].log {
         disks[member].replaceRecent(unless: { $0.isBeyond(applied) }, by: { $0.settled(by: log) })
       }

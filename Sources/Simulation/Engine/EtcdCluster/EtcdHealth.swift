@@ -4,23 +4,24 @@ import Raft
 import SimulationKernel
 
 extension World {
-  /// How many members run and reach one another, whether that is a quorum, and the newest revision.
+  /// The number of running members that reach one another, whether they form a quorum, and the
+  /// latest revision.
   public var etcdHealth: (healthy: Int, hasQuorum: Bool, revision: Int64) {
     let healthy = healthyMembers()
     return (healthy, healthy > etcdVoters / 2, store?.revision ?? 0)
   }
 
-  /// The running voters that reach their leader; where none has a quorum behind it, the size of the
-  /// largest group around one member.
+  /// The number of running voters that reach the leader. If no leader has a quorum, the size of the
+  /// largest group that any one member reaches.
   ///
-  /// - Parameter lost: hosts whose members do not count, as if they were down.
+  /// - Parameter lost: hosts whose members are treated as down.
   package func healthyMembers(without lost: [String] = []) -> Int {
     let known = newestEtcdState
     let up = etcd.members.indices.filter {
       let process = processes[processes.etcd[$0]]
-      // Started again with its disk still full, it ends at its next write.
+      // A member that restarted with its disk still full exits at its next write.
       if etcd.disks[$0].isFull, process.backoff > .zero { return false }
-      // One that was removed counts no more than a learner, though it may still run.
+      // Learners and removed members do not count, even if they are running.
       if let known, known.member(etcd.members[$0].id)?.isLearner != false { return false }
       return process.isRunning && etcd.launches[$0].clusterID == etcd.clusterID
         && !lost.contains(hosts[process.host].name)
@@ -37,11 +38,12 @@ extension World {
     return up.map(group).max() ?? 0
   }
 
-  /// How many members would be healthy if `fault` struck now and the members on `lost` ended of it.
+  /// How many members would be healthy if `fault` were injected now and stopped the members on
+  /// `lost`.
   public func healthyMembers(after fault: Fault, losing lost: [String]) -> Int {
     switch fault.effect {
     case .cut, .flap:
-      // Only where members are apart, who still reaches whom is for the network to say.
+      // Simulate the cut only if it can separate members.
       guard concernsMembers(fault.target) else { return healthyMembers() }
       var copy = self
       do { try copy.apply(.fail(fault)) } catch { return healthyMembers() }
@@ -59,20 +61,20 @@ extension World {
     }
   }
 
-  /// The etcd members in the order of their machines, by their hosts' names.
+  /// The host names of the etcd members, in machine order.
   public var etcdMemberNames: [String] { processes.etcd.map { hosts[processes[$0].host].name } }
 
-  /// The member of this Raft identity; empty for nobody.
+  /// The name of the member with this Raft ID; empty if there is none.
   public func etcdMemberName(_ id: UInt64) -> String {
     memberIndex(id).map { hosts[processes[processes.etcd[$0]].host].name } ?? ""
   }
 
-  /// What the member on this host shows; nil while its process is not running.
+  /// The view of the member at this index; nil while its process is not running.
   public func etcdView(at index: Int) -> EtcdView? {
     etcd.members.indices.contains(index) ? etcd.members[index].view : nil
   }
 
-  /// The figures every member was started with.
+  /// The configuration that the member at this index was started with.
   public func etcdConfig(at index: Int) -> EtcdConfig? {
     etcd.members.indices.contains(index) ? etcd.members[index].config : nil
   }

@@ -6,22 +6,23 @@ import PersistentCollections
 import Raft
 import SimulationKernel
 
-/// How the etcd process of a host is started: its flags, and whose data directory it has.
+/// How a host's etcd process is started: its flags, and the member that its data directory belongs
+/// to.
 struct EtcdLaunch: Sendable {
   var memberID: UInt64
   var clusterID: UInt64
   var initialCluster: [ClusterMember]
-  /// `--initial-cluster-state existing`: who it is, is told by the members that run.
+  /// `--initial-cluster-state existing`: the member gets its ID from the running members.
   var joinsExisting = false
 
-  /// `--initial-cluster-token` of a world's first cluster. A restore without a token takes etcd's
-  /// own, and so makes other members and another cluster.
+  /// The `--initial-cluster-token` of a world's first cluster. A restore without a token uses
+  /// etcd's default, and therefore gets new member and cluster IDs.
   static let foundingToken = "etcd-cluster-1"
 
   static func peerURL(_ host: String) -> String { "https://\(host):2380" }
   static func clientURL(_ host: String) -> String { "https://\(host):2379" }
 
-  /// The members that found a world's cluster, in the order of their machines.
+  /// The initial members of a world's cluster, in machine order.
   static func founding(_ spec: ClusterSpec) -> [EtcdLaunch] {
     var members = ClusterMember.founding(
       spec.etcdMachines.map { ($0.name, [peerURL($0.name)]) }, token: foundingToken)
@@ -42,7 +43,8 @@ struct EtcdLaunch: Sendable {
   }
 }
 
-/// A restore of a snapshot on one host. The file's bytes travel with it: a replay needs no file.
+/// A snapshot restore on one host. It holds the snapshot's bytes, so a replay does not need the
+/// file.
 public final class EtcdRestore: Sendable {
   /// The member's host; `--name`.
   public let host: String
@@ -69,18 +71,18 @@ public final class EtcdRestore: Sendable {
 }
 
 extension World {
-  /// Names and peer URLs of the machines that carry etcd: what `--initial-cluster` of a restore is.
+  /// The names and peer URLs of the etcd machines, for the `--initial-cluster` of a restore.
   public var etcdInitialCluster: [(name: String, peerURLs: [String])] {
     etcdHosts.map { ($0, [EtcdLaunch.peerURL($0)]) }
   }
 
-  /// The IDs of the cluster's members by the newest membership known, ascending.
+  /// The member IDs in the latest known membership, ascending.
   public var etcdMemberIDs: [UInt64] { newestEtcdState?.members.map(\.id).sorted() ?? [] }
 
-  /// Voters by the newest membership known: of so many a quorum is needed.
+  /// The number of voters in the latest known membership, which determines the quorum.
   package var etcdVoters: Int { newestEtcdState?.voterCount ?? etcd.members.count }
 
-  /// What the running member has applied that has come furthest.
+  /// The applied state of the most up-to-date running member.
   package var newestEtcdState: AppliedState? {
     var newest: (index: UInt64, state: AppliedState)?
     for member in etcd.members where member.config.clusterID == etcd.clusterID {
@@ -91,16 +93,16 @@ extension World {
     return newest?.state
   }
 
-  /// How long `/readyz` waits for etcd's answer to its read (storagebackend, DefaultReadinessTimeout).
+  /// How long `/readyz` waits for etcd to respond (storagebackend, DefaultReadinessTimeout).
   private static let readinessTimeout = Span.seconds(2)
 
-  /// `/readyz` of the API server on a host: it has started, and etcd answers it.
+  /// Whether `/readyz` passes for the API server on a host: it has started, and etcd responds.
   public func isAPIServerReady(on name: String) -> Bool {
     guard let host = host(named: name), host.isPowered,
       let process = process(.apiServer, on: host.id), process.isRunning,
       apiServers[process.index].isReady
     else { return false }
-    // With external etcd the client goes on to the next member that answers.
+    // With external etcd, the client fails over to the next member that responds.
     let candidates =
       spec.etcd == .external ? Array(etcd.members.indices) : [etcd.endpoints[process.index]]
     return candidates.contains { index in
@@ -157,7 +159,8 @@ extension World {
     let note = Note(
       .input, nil,
       .member(restore.host, .restored(revision: restored.state.store.revision)))
-    // The members after the first are given the same: that takes nothing away any more.
+    // Only the first member's restore is reported. Restoring the same snapshot on the others loses
+    // no further data.
     let isFirst = !continuesRestore(restored, of: restore)
     let cause = isFirst ? report(restored, of: restore, note) : record(note, by: nil, cause: .none)
     stopForMaintenance(process, cause: cause)
@@ -168,7 +171,7 @@ extension World {
     startAfterMaintenance(process, cause: cause)
   }
 
-  /// A member's data directory as `etcdutl snapshot restore` writes it.
+  /// Writes a member's data directory as `etcdutl snapshot restore` does.
   mutating func layOut(_ restored: RestoredCluster, for member: UInt64, at index: Int) {
     etcd.disks[index].replace(with: restored.records(for: member))
     etcd.launches[index] = EtcdLaunch(
@@ -176,7 +179,7 @@ extension World {
       joinsExisting: false)
   }
 
-  /// From here on the old cluster is history, whoever of it still runs.
+  /// Makes the restored cluster the current one, even if members of the old cluster still run.
   mutating func begin(_ restored: RestoredCluster) {
     etcd.clusterID = restored.clusterID
     etcd.restoreCount += 1
@@ -186,20 +189,21 @@ extension World {
     monitor.restored(restored.state.store, index: restored.state.index, at: now)
   }
 
-  /// What came after the snapshot is no revision of the new cluster; the numbers are given anew.
+  /// Forgets the causes of revisions after the snapshot, because the new cluster reuses those
+  /// numbers.
   mutating func forgetCauses(after restored: RestoredCluster) {
     let newest = restored.state.store.revisions.map(\.modRevision).max() ?? 0
     revisionCauses.forget(after: newest)
     earlyRecords = []
   }
 
-  /// Whether another member was given the same snapshot, and this one was not yet.
+  /// Whether this snapshot has already been restored on another member, but not yet on this one.
   private func continuesRestore(_ restored: RestoredCluster, of restore: EtcdRestore) -> Bool {
     etcd.clusterID == restored.clusterID && restores.last?.isAlso(restore) == true
       && !etcd.restoredHosts.contains(restore.host)
   }
 
-  /// Records a restore, and what it left out.
+  /// Records a restore and the changes that it lost.
   private mutating func report(
     _ restored: RestoredCluster, of restore: EtcdRestore, _ note: Note
   ) -> TraceID {
@@ -230,7 +234,7 @@ extension World {
     startAfterMaintenance(process, cause: cause)
   }
 
-  /// The process is stopped; what its data directory becomes is the caller's business.
+  /// Stops the process so that the caller can replace its data directory.
   mutating func stopForMaintenance(_ process: ProcessID, cause: TraceID) {
     let wasHeldDown = processes[process].isHeldDown
     processes[process].isHeldDown = true
@@ -252,8 +256,8 @@ extension World {
 
   // MARK: Starting with an empty data directory
 
-  /// Before a member starts: one without data learns who it is, or why it may not begin. Nil where
-  /// it may (server/etcdserver/bootstrap.go).
+  /// Prepares a member's start. A joining member without data gets its ID from its peers. Returns
+  /// the error that prevents the start, or nil (server/etcdserver/bootstrap.go).
   mutating func prepareLaunch(_ index: Int) -> String? {
     guard etcd.disks[index].durable.isEmpty else { return nil }
     let host = processes[processes.etcd[index]].host
@@ -265,7 +269,8 @@ extension World {
     let known = peers.max { $0.index < $1.index }
     let own = known?.members.first { $0.peerURLs.contains(where: hosts[host].hasPeerURL) }
     guard etcd.launches[index].joinsExisting else {
-      // Founders are many at once, and none of them has said its name yet.
+      // Initial members start together, before any has published its client URLs. One that has
+      // published them and lost its data cannot bootstrap again.
       guard let own, own.id == etcd.launches[index].memberID, !own.clientURLs.isEmpty,
         processes[processes.etcd[index]].incarnation > 0
       else { return nil }
@@ -287,8 +292,8 @@ extension World {
     return nil
   }
 
-  /// A member has a message for one that is not where it knows it: another cluster's member may
-  /// answer at that address, and each refuses the other.
+  /// Handles a message for a member that is no longer at its known address. A member of another
+  /// cluster may be listening there, in which case the two reject each other.
   mutating func meetStranger(_ from: Int, _ id: UInt64, cause: TraceID) {
     guard let state = etcd.members[from].state,
       let url = state.member(id)?.peerURLs.first,

@@ -4,7 +4,8 @@ import KubeAPI
 import MVCC
 import Raft
 
-/// What an etcd member noticed, as trace records. Single votes and progress are left out.
+/// Converts an etcd member's events to trace records. Individual votes and progress updates are
+/// omitted.
 extension World {
   package func memberName(_ id: UInt64) -> String {
     guard let index = memberIndex(id) ?? etcd.launches.firstIndex(where: { $0.memberID == id })
@@ -71,7 +72,8 @@ extension World {
     }
   }
 
-  /// What an alarm is raised by: a database that would grow beyond its quota, or one that differs.
+  /// The evidence for an alarm: the database would exceed its quota, or differs from the other
+  /// members'.
   private func basis(_ alarm: Alarm, at member: Int) -> Basis {
     let config = etcd.members[member].config
     switch alarm.kind {
@@ -96,7 +98,7 @@ extension World {
     }
   }
 
-  /// What a member misses whose disk takes long.
+  /// Describes the write that a member with a slow disk is waiting for.
   private func lateWrite(_ host: String, _ silence: Span) -> Basis.Absence {
     Basis.Absence("a completed write", from: Fault.Target.disk(host).text, silence: silence)
   }
@@ -158,10 +160,10 @@ extension World {
       "election-timeout", RaftTiming.text(timing.election), isDefault: timing.hasUsualElection)
   }
 
-  /// A campaign that nobody asked for rests on the silence of the leader before.
+  /// The evidence for a campaign that was not requested: the previous leader went silent.
   private func basis(_ reason: RaftEvent.CampaignReason, _ term: UInt64) -> Basis? {
     guard case .electionTimeout(let ticks) = reason else { return nil }
-    // Whom the members followed last, by what the trace says.
+    // Find the previous leader in the trace.
     let followed = trace.newest(1, scanning: 8192) { entry in
       if case .member(_, .becameLeader) = entry.record.note.reason { true } else { false }
     }.first?.record.process

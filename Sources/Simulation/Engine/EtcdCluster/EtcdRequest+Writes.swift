@@ -2,7 +2,7 @@ import Etcd
 import MVCC
 
 extension EtcdRequest {
-  /// The request in etcdctl's words where it changes something; nil for what only reads.
+  /// The etcdctl command for a request that changes something; nil for a read.
   var intervention: String? {
     switch self {
     case .put(let put): "put \(put.key.text)"
@@ -30,13 +30,13 @@ extension EtcdRequest {
     }
   }
 
-  /// A request for a watch's progress has no answer of its own.
+  /// False for a watch progress request, which has no response of its own.
   var isAnswered: Bool {
     if case .watchProgress = self { return false }
     return true
   }
 
-  /// Whether it makes a revision.
+  /// Whether the request can create a revision.
   var isWrite: Bool {
     switch self {
     case .put, .deleteRange, .leaseRevoke: true
@@ -66,8 +66,8 @@ extension EtcdRequest {
     }
   }
 
-  /// The request as the world carries it: a person's JSON under a kind's prefix is the object it
-  /// describes, as an API server would read it.
+  /// The request in its internal form. JSON written under a kind's prefix is decoded into an
+  /// object, as an API server would decode it.
   var boxed: EtcdRequest {
     switch self {
     case .put(var put):
@@ -102,7 +102,7 @@ extension PutRequest {
 }
 
 extension EtcdResponse {
-  /// The revision a write made; nil where it made none.
+  /// The revision that a write created; nil if it created none.
   var writtenRevision: Int64? {
     switch self {
     case .put(let put): put.revision

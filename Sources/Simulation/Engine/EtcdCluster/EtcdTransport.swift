@@ -6,9 +6,9 @@ import MVCC
 import Raft
 import SimulationKernel
 
-/// etcd members: their steps, their peers, their disks and their clients.
+/// Steps the etcd members and connects them to their peers, disks and clients.
 extension World {
-  /// The member of this ID in the cluster that counts, or in `cluster`.
+  /// The index of the member with this ID in `cluster`, by default the current cluster.
   package func memberIndex(_ id: UInt64, in cluster: UInt64? = nil) -> Int? {
     let cluster = cluster ?? etcd.clusterID
     return etcd.launches.firstIndex { $0.memberID == id && $0.clusterID == cluster }
@@ -62,14 +62,14 @@ extension World {
     }
   }
 
-  /// A client's connection to a member: which API server, in which of its lives.
+  /// The token for a connection to a member. It encodes the API server and its incarnation.
   private func token(_ server: ProcessID, _ incarnation: UInt32) -> UInt64 {
     UInt64(incarnation) << 32 | UInt64(server)
   }
 
   mutating func stepMember(_ id: ProcessID, _ event: EtcdEvent, cause: TraceID) {
     let index = processes[id].index
-    // Taken out of the world while they are carried out, or the buffer would be copied each time.
+    // Move the buffer out of the world while applying the effects, to avoid copying it.
     var list: [EtcdEffect] = []
     swap(&list, &memberEffects)
     etcd.members[index].step(
@@ -121,7 +121,7 @@ extension World {
     list.removeAll(keepingCapacity: true)
     swap(&list, &memberEffects)
     if planted != nil { applyPlantedMemberBug(index) }
-    // What members of a cluster that was left behind do is no concern of the rules.
+    // Invariants are not checked for members of a cluster that has been replaced.
     guard etcd.launches[index].clusterID == etcd.clusterID else {
       return monitor.observeReplaced(revision: etcd.members[index].revision)
     }
@@ -134,7 +134,7 @@ extension World {
     }
   }
 
-  /// Shows the monitor what a member's step changed.
+  /// Reports the changes from a member's step to the invariant monitor.
   private mutating func observeMember(
     _ index: Int, incarnation: UInt32, _ commit: UInt64, _ revision: Int64
   ) {
@@ -179,8 +179,8 @@ extension World {
     let done = etcd.disks[index].write(
       records, id: write, now: now, seed: hardwareSeed &+ UInt64(index))
     schedule(.diskDone(write), to: id, at: done, cause: cause)
-    // The log's segments have their 64 MB beforehand (storage/wal/file_pipeline.go): what finds no
-    // room is the backend's file, with its next commit.
+    // WAL segments are preallocated at 64 MB (storage/wal/file_pipeline.go), so on a full disk it
+    // is the backend's next commit that fails.
     if etcd.disks[index].isFull, records.contains(where: \.growsBackend) {
       send(.diskFailed, to: id, after: Self.backendCommitInterval, cause: cause)
     }
@@ -206,9 +206,9 @@ extension World {
     let receiver = etcdProcess(index)
     let here = processes[sender].host
     let there = processes[receiver].host
-    // Over TCP both ways or none: where no acknowledgement comes back, nothing new goes out after
-    // the first retransmission, 200 ms later. rafthttp drops what it can't send rather than queue
-    // it: Raft sends again.
+    // TCP needs both directions: without acknowledgements, nothing new is sent after the first
+    // retransmission, 200 ms later. rafthttp drops messages that it cannot send, and Raft resends
+    // them.
     guard hosts[there].isPowered, isOpen(here, there) else { return }
     guard processes[receiver].isAlive else {
       let roundTrip = network.transit(from: here, to: there, at: now) * 2
@@ -217,8 +217,8 @@ extension World {
     }
     let pair = from * etcd.members.count + index
     let at = max(now + network.transit(from: here, to: there, at: now), etcd.raftArrivals[pair])
-    // A stream on which nothing comes for so long is closed and opened anew: it does not wait for
-    // a packet that was lost many times.
+    // A stream that receives nothing for this long is reopened, so a message that is delayed
+    // further is lost.
     guard at - now <= Self.peerReadTimeout else { return }
     etcd.raftArrivals[pair] = at
     let message = planted == nil ? message : withPlantedBug(message)
@@ -269,7 +269,7 @@ extension World {
     deliver(member, token, .etcdResponse(number, response), revision: 0, cause: cause)
   }
 
-  /// Carries an answer of a member to the API server behind `token`, in order.
+  /// Sends a member's response to the API server that `token` identifies, preserving order.
   private mutating func deliver(
     _ member: ProcessID, _ token: UInt64, _ event: APIServer.Event, revision: Int64,
     cause: TraceID
@@ -295,7 +295,7 @@ extension World {
       cause: cause)
   }
 
-  /// An etcd process died on a live host: its clients' connections break at once.
+  /// Breaks the client connections of an etcd process that died on a running host.
   mutating func etcdProcessDied(_ id: ProcessID) {
     switch processes[id].role {
     case .etcd:
@@ -316,7 +316,8 @@ extension World {
     }
   }
 
-  /// After a change of power or links: API servers that no longer reach their member have lost it.
+  /// After a power or link change, breaks the connections of API servers that cannot reach their
+  /// member.
   mutating func etcdServersReview() {
     for index in apiServers.indices {
       let here = processes[processes.apiServers[index]].host
@@ -325,10 +326,9 @@ extension World {
     }
   }
 
-  /// A server's connection to its member carries nothing any more, in either direction, until the
-  /// server's keep-alive finds out (10 s and a time-out of 10 s, as kube-apiserver configures its
-  /// etcd client) and it connects anew. What was on the way meanwhile is lost, so that no event can
-  /// follow on one that did not arrive.
+  /// Silently breaks an API server's connection to its member, in both directions. The server
+  /// reconnects once its keep-alive fails (10 s interval and 10 s timeout, as in kube-apiserver).
+  /// Messages in flight are dropped, so that no watch event can arrive after a lost one.
   mutating func loseEtcd(_ index: Int) {
     let server = processes.apiServers[index]
     guard !etcd.isSilent[index], processes[server].isAlive else { return }
@@ -336,8 +336,8 @@ extension World {
     schedule(.message(Message(.etcdDisconnected)), to: server, at: now + .seconds(20), cause: .none)
   }
 
-  /// A server found its connection broken: the next thing it says goes over a new one, to another
-  /// member where it knows one and this one can't be reached.
+  /// Reconnects an API server that has noticed its broken connection. It switches to another member
+  /// if it knows one and the current one is unreachable.
   mutating func reconnectEtcd(_ index: Int) {
     let server = processes.apiServers[index]
     let member = etcdProcess(etcd.endpoints[index])
@@ -347,7 +347,7 @@ extension World {
     if !isReachable {
       moveEndpoint(index)
     } else if etcd.isSilent[index] {
-      // The old connection's end at the member goes with it.
+      // Close the member's end of the old connection too.
       let at = max(
         now + network.transit(from: here, to: there, at: now), etcd.serverArrivals[index].toEtcd)
       etcd.serverArrivals[index].toEtcd = at
@@ -365,7 +365,7 @@ extension World {
     schedule(.message(Message(.etcdDisconnected)), to: server, at: now + span, cause: .none)
   }
 
-  /// With external etcd the client tries the next member that answers.
+  /// With external etcd, the client fails over to the next member that responds.
   private mutating func moveEndpoint(_ index: Int) {
     guard spec.etcd == .external else { return }
     let here = processes[processes.apiServers[index]].host

@@ -36,7 +36,7 @@ extension World {
     startAfterMaintenance(process, cause: cause)
   }
 
-  /// What a member has applied, or would apply from its disk if it were started.
+  /// A member's applied state, or the state that it would recover from its disk if it were started.
   private func committedState(of index: Int) -> AppliedState? {
     if let state: AppliedState = etcd.members[index].state { return state }
     let disk: Disk<WALRecord> = etcd.disks[index]
@@ -51,7 +51,7 @@ extension World {
     return member.state
   }
 
-  /// A forced cluster answers its former members that they were removed, and they exit.
+  /// A forced cluster tells its former members that they were removed, and they exit.
   mutating func rejectFormerMember(_ sender: Int, at receiver: Int, cause: TraceID) -> Bool {
     let from: HostID = processes[processes.etcd[receiver]].host
     let to: HostID = processes[processes.etcd[sender]].host

@@ -10,14 +10,14 @@ public struct RaftTiming: Sendable {
   private static let usualElection = Span.seconds(1)
   private static let longestElection = Span.seconds(50)
 
-  /// What the cluster's flags say.
+  /// Reads the timing from the cluster's flags.
   public init(_ spec: ClusterSpec) {
     func flag(_ name: String) -> Span? { spec.flag("etcd", name).flatMap(Self.span) }
     heartbeat = flag("heartbeat-interval") ?? .milliseconds(100)
     election = flag("election-timeout") ?? Self.usualElection
   }
 
-  /// A number of milliseconds as etcd takes it, or a duration; nil below one millisecond.
+  /// Parses a number of milliseconds, as etcd does, or a duration; nil if below one millisecond.
   static func span(_ text: String) -> Span? {
     let span = Span(goDuration: text) ?? Span(goDuration: text + "ms")
     return span.flatMap { $0 >= .milliseconds(1) ? $0 : nil }
@@ -28,7 +28,7 @@ public struct RaftTiming: Sendable {
 
   var hasUsualElection: Bool { election == Self.usualElection }
 
-  /// Why etcd would not start with these, in its words; nil where it would.
+  /// The error that etcd would fail to start with; nil if the timing is valid.
   public var problem: String? {
     let timeout = "--election-timeout[\(Self.text(election))]"
     if electionTicks < 5 {

@@ -2,21 +2,20 @@ import Basics
 import KubeAPI
 import MVCC
 
-/// What a restore of a snapshot took away: the difference between the last state of the cluster
-/// before and the snapshot's.
+/// The changes lost in a restore: the difference between the cluster's last state and the snapshot.
 public final class RestoreReport: Sendable {
   public struct Loss: Sendable, Equatable {
     public enum Kind: Sendable, Equatable {
-      /// It was made after the snapshot: it is gone.
+      /// Created after the snapshot, so the restore removed it.
       case created
-      /// It was changed after the snapshot: it is as it was.
+      /// Changed after the snapshot, so the restore reverted it.
       case changed
-      /// It was deleted after the snapshot: it is back.
+      /// Deleted after the snapshot, so the restore brought it back.
       case deleted
     }
     public let object: ObjectReference
     public let kind: Kind
-    /// The newest revision of it before the restore; 0 for one that had been deleted.
+    /// The object's latest revision before the restore; 0 if it had been deleted.
     public let revision: Int64
 
     /// What the restore did to the object.
@@ -31,7 +30,7 @@ public final class RestoreReport: Sendable {
     }
   }
 
-  /// What tells the cluster before from the snapshot.
+  /// The difference between the previous cluster and the snapshot.
   struct Difference {
     let snapshotRevision: Int64
     let revisionBefore: Int64
@@ -44,9 +43,9 @@ public final class RestoreReport: Sendable {
   public let at: Tick
   public let host: String
   public let snapshotRevision: Int64
-  /// What the cluster's newest revision was before.
+  /// The cluster's latest revision before the restore.
   public let revisionBefore: Int64
-  /// Heartbeats and Events are counted only.
+  /// Excludes heartbeats and Events, which are only counted in `routine`.
   public let losses: [Loss]
   public let routine: Int
   private let restore: EtcdRestore
@@ -62,17 +61,17 @@ public final class RestoreReport: Sendable {
     self.restore = restore
   }
 
-  /// Whether another member is given the same: the snapshot, and what is made of it.
+  /// Whether `other` restores the same snapshot with the same revision bump.
   func isAlso(_ other: EtcdRestore) -> Bool {
     restore.bump == other.bump && restore.snapshot == other.snapshot
   }
 
-  /// What became of an object; nil where the restore left it as it was.
+  /// How the restore changed an object; nil if it did not.
   public func loss(of object: ObjectReference) -> Loss? { losses.first { $0.object == object } }
 }
 
 extension RestoreReport.Difference {
-  /// What differs between two stores, in the order of the keys.
+  /// Compares two stores in key order.
   init(from before: MVCC.Store, to restored: MVCC.Store) {
     let all = RangeRequest(prefix: Key("/registry/"), serializable: true)
     let old = (try? before.range(all))?.kvs ?? []
@@ -81,7 +80,7 @@ extension RestoreReport.Difference {
     var routine = 0
     func add(_ kv: KeyValue, _ kind: RestoreReport.Loss.Kind) {
       let stored: APIObject? = StoredObject.object(in: kv.value)
-      // An allocated address comes and goes with its service.
+      // Skip allocated IP addresses, which are created and deleted with their Service.
       guard let object = World.reference(storedAs: kv.key.text) ?? stored?.reference,
         object.kind != .ipAddress
       else { return }
@@ -102,7 +101,7 @@ extension RestoreReport.Difference {
         add(new[at.new], .deleted)
         at.new += 1
       } else {
-        // The same key: the same life of it, at another revision, or another life.
+        // The key is in both stores. A different revision means that it was updated or recreated.
         let (a, b) = (old[at.old], new[at.new])
         if a.modRevision != b.modRevision { add(a, .changed) }
         at.old += 1
@@ -115,7 +114,7 @@ extension RestoreReport.Difference {
     self.routine = routine
   }
 
-  /// What the record of the restore rests on.
+  /// The evidence for the restore's trace record.
   var basis: Basis {
     Basis(
       "etcdutl snapshot restore",
@@ -131,7 +130,7 @@ extension RestoreReport.Difference {
 }
 
 extension World {
-  /// `/registry/pods/default/web-1` is a pod.
+  /// The object that a key such as `/registry/pods/default/web-1` refers to.
   public static func reference(storedAs path: String) -> ObjectReference? {
     ResourceRegistry().reference(storedAs: path)
   }

@@ -3,12 +3,12 @@ import Etcd
 import KubeAPI
 import MVCC
 
-/// Objects as they lie in etcd.
+/// Converts between API objects and etcd values.
 package enum StoredObject {
-  /// Where API servers keep objects.
+  /// The prefix under which API servers store objects.
   static let registry = Key("/registry/")
 
-  /// What the store holds for a person's bytes: the object they describe, where they describe one.
+  /// The value to store for bytes that the user wrote: the decoded object if they describe one.
   static func box(_ key: Key, _ bytes: [UInt8]) -> Blob {
     guard bytes.first == UInt8(ascii: "{"), key.bytes.starts(with: registry.bytes),
       let object = object(under: key, bytes: bytes)
@@ -16,8 +16,7 @@ package enum StoredObject {
     return .boxed(object)
   }
 
-  /// The object that JSON under one of the registry's keys describes; nil where it is none of the
-  /// key's kind.
+  /// Decodes the JSON under a registry key; nil unless it is an object of the key's kind.
   package static func object(under key: Key, bytes: [UInt8]) -> APIObject? {
     APIObject.stored(bytes, underKey: key.text)
   }
@@ -29,7 +28,7 @@ package enum StoredObject {
 }
 
 extension World {
-  /// The most advanced store any member holds: what the cluster knows.
+  /// The store of the most up-to-date member.
   public var store: MVCC.Store? {
     var best = etcd.lastStore
     for member in etcd.members
@@ -39,7 +38,7 @@ extension World {
     return best
   }
 
-  /// The objects of a kind as etcd holds them, in the order of their keys.
+  /// The objects of a kind in etcd, in key order.
   public func objects(_ kind: ResourceKind) -> [APIObject] {
     guard let store else { return [] }
     guard
@@ -63,14 +62,14 @@ extension World {
     return StoredObject.object(in: kv.value)?.at(resourceVersion: kv.modRevision)
   }
 
-  /// `/registry/pods/default/web-1`.
+  /// An object's etcd key, such as `/registry/pods/default/web-1`.
   package static func storageKey(of reference: ObjectReference) -> String {
     reference.kind.registryPrefix
       + (reference.kind.isNamespaced
         ? reference.key.namespace + "/" + reference.key.name : reference.key.name)
   }
 
-  /// The API object that a value of etcd's holds, as read at a revision; nil where it holds none.
+  /// The API object in an etcd value, as read at a revision; nil if the value is not an object.
   public static func object(storedAs value: Blob, revision: Int64) -> APIObject? {
     StoredObject.object(in: value)?.at(resourceVersion: revision)
   }

@@ -22,7 +22,7 @@ extension Timeline {
     return copy.serveAlone(request, from: origin)
   }
 
-  /// What a linearizable read through this master sees; nil if such a read would block.
+  /// The store that a linearizable read through this master sees; nil if the read would block.
   package func linearizableStore(through master: String) -> MVCC.Store? {
     world.apiServerProcess(on: master).flatMap { world.linearizableStore(through: $0) }
   }
@@ -32,8 +32,8 @@ extension Timeline {
 }
 
 extension World {
-  /// Delivers only the messages that follow from `request`. Everything else stands still, so the
-  /// response cannot show a revision that the original world has not reached.
+  /// Delivers only the messages caused by `request`. Nothing else advances, so the response cannot
+  /// show a revision that the original world has not reached.
   fileprivate mutating func serveAlone(
     _ request: APIRequest, from origin: RequestOrigin
   ) -> ExternalRead {
@@ -104,7 +104,7 @@ extension World {
 }
 
 extension MVCC.Store {
-  /// Answers ranges, and the transactions of a dry run.
+  /// Serves range requests and dry-run transactions.
   fileprivate mutating func response(to request: EtcdRequest) -> EtcdResponse? {
     do throws(EtcdError) {
       switch request {
@@ -113,7 +113,8 @@ extension MVCC.Store {
       default: return nil
       }
     } catch {
-      // A future revision comes from before a rewind. As after a compaction, the client must relist.
+      // A client can know a future revision from before a rewind. It must relist, as after a
+      // compaction.
       return .failure(error == .futureRevision ? .compacted : error)
     }
   }

@@ -60,7 +60,7 @@ package struct APIEndpoints: Sendable, Equatable {
   package init() {}
 }
 
-// These spare a gateway the copy that reading `world` from another module makes.
+// Gateways use these because reading `world` from another module would copy it.
 extension Timeline {
   package var apiEndpoints: APIEndpoints { world.apiEndpoints }
   package var wallClock: Timestamp { world.wallClock }

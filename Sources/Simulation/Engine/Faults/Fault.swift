@@ -3,14 +3,15 @@ import KubeAPI
 import Kubelet
 import SimulationKernel
 
-/// Something wrong with the world, done by a person or a scenario, until it is healed.
+/// A failure injected by the user or a scenario. It lasts until it is healed.
 public struct Fault: Sendable, Hashable {
   public enum Target: Sendable, Hashable {
     /// `node/worker-2`: the machine.
     case host(String)
     /// `process/master-1/kube-scheduler`.
     case process(host: String, name: String)
-    /// `link/master-1/master-2`; one way is from the first to the second only.
+    /// `link/master-1/master-2`. A one-way fault affects only packets from the first host to the
+    /// second.
     case link(from: String, to: String, isOneWay: Bool)
     /// `disk/master-1`.
     case disk(String)
@@ -18,55 +19,55 @@ public struct Fault: Sendable, Hashable {
     case clock(String)
     /// `zone/zone-1`: every machine in it.
     case zone(String)
-    /// `cloud/worker-1`: the instance, at the provider.
+    /// `cloud/worker-1`: the cloud provider's instance.
     case cloud(String)
     /// `container/default/web-1/nginx`; without a name, the pod's first running container.
     case container(pod: ObjectKey, name: String)
   }
 
   public enum Effect: Sendable, Hashable {
-    /// A machine without power; an instance terminated at the provider.
+    /// Powers off a machine, or terminates a cloud instance.
     case powerOff
-    /// A machine that is shut down: its processes are asked to end, and then its power goes.
+    /// Shuts a machine down: its processes get SIGTERM, and then it powers off.
     case shutdown
-    /// A machine without network; a link that carries nothing; a zone cut off from the rest.
+    /// Disconnects a machine, cuts a link, or partitions a zone from the rest.
     case cut
     case delay(Span)
     case loss(percent: Int)
-    /// A link that is cut and comes back, again and again.
+    /// Repeatedly cuts and restores a link.
     case flap(up: Span, down: Span)
-    /// A process that is stopped at once (SIGKILL) and kept from starting.
+    /// Kills a process with SIGKILL and keeps it from restarting.
     case stop
-    /// A process that is asked to end (SIGTERM) and kept from starting.
+    /// Sends a process SIGTERM and keeps it from restarting.
     case terminate
-    /// A process under SIGSTOP.
+    /// Suspends a process with SIGSTOP.
     case pause
     /// A static pod's file is moved out of `/etc/kubernetes/manifests`.
     case removeManifest
-    /// Something outside all pods takes whatever a node has left of a resource.
+    /// A process outside all pods uses up the rest of a node's resource.
     case pressure(NodeResource)
     case slow(Span)
     case full
-    /// A machine that stops dead for a moment: what etcd wrote and its disk had not synced is gone.
+    /// Simulates a brief power loss: etcd loses the writes that its disk had not synced.
     case unsynced
-    /// A disk that is replaced by an empty one: what was on it is gone for good.
+    /// Replaces a disk with an empty one. Its data is lost permanently.
     case lost
-    /// Bits rot in a disk's write-ahead log: etcd finds out when it starts.
+    /// Corrupts the write-ahead log. etcd detects this when it starts.
     case corruptLog
-    /// One value on a disk is not what the cluster wrote: only a comparison of hashes finds out.
+    /// Corrupts one stored value. Only a hash comparison detects this.
     case corruptValue
     case offset(Span)
-    /// By how much a wall clock jumps from where it is; listed as the offset it then has.
+    /// Moves a wall clock by this amount. The list of active faults shows the resulting offset.
     case jump(Span)
-    /// Millionths of the true rate.
+    /// Sets a clock's speed, in millionths of the true rate.
     case rate(perMillion: Int)
-    /// An API server that needs so much processor time for each request.
+    /// Makes an API server spend this much CPU time on each request.
     case overload(Span)
-    /// A container's process ends, once.
+    /// Makes a container's process exit once.
     case crash(exitCode: Int32)
-    /// The kernel kills a container for memory, once.
+    /// OOM-kills a container once.
     case oomKill
-    /// Probes of a container fail, as long as it lives.
+    /// Makes a container's probes fail.
     case probes(ProbeFaults)
   }
 
@@ -78,8 +79,9 @@ public struct Fault: Sendable, Hashable {
     self.effect = effect
   }
 
-  /// What a bare target means: power for machines and zones, a stop for a process, a cut for a
-  /// link, an fsync of 500 ms more for a disk, a minute ahead for a clock, termination in the cloud.
+  /// The default fault for a target: power-off for a machine or zone, stop for a process, cut for a
+  /// link, 500 ms of extra fsync latency for a disk, one minute ahead for a clock, and termination
+  /// for a cloud instance.
   public init(_ target: Target) {
     self.target = target
     switch target {
@@ -94,7 +96,7 @@ public struct Fault: Sendable, Hashable {
 }
 
 extension Fault.Target {
-  /// The same under its one name: a link both ways is that of its ends in whatever order.
+  /// The target in canonical form, so that a two-way link is equal whichever end is named first.
   public var canonical: Fault.Target {
     if case .link(let a, let b, false) = self, b < a {
       return .link(from: b, to: a, isOneWay: false)
@@ -102,8 +104,9 @@ extension Fault.Target {
     return self
   }
 
-  /// Reads `node/worker-2`, `process/master-1/etcd`, `etcd/master-1`, `link/a/b`, `link/a->b`,
-  /// `disk/…`, `clock/…`, `zone/…`, `cloud/…`, `container/NAMESPACE/POD/NAME`; nil where the text is none of these.
+  /// Parses `node/worker-2`, `process/master-1/etcd`, `etcd/master-1`, `link/a/b`, `link/a->b`,
+  /// `disk/…`, `clock/…`, `zone/…`, `cloud/…` or `container/NAMESPACE/POD/NAME`; nil for any other
+  /// text.
   public init?(_ text: String) {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
     guard parts.count >= 2, parts.allSatisfy({ !$0.isEmpty }) else { return nil }
@@ -147,7 +150,7 @@ extension Fault.Target {
 }
 
 extension Fault {
-  /// What was done, for people: "worker-2 loses power".
+  /// A description for display: "worker-2 loses power".
   public var text: String {
     switch (target, effect) {
     case (.host(let name), .powerOff): "\(name) loses power"
@@ -192,7 +195,7 @@ extension Fault {
     }
   }
 
-  /// What it is done to, in words.
+  /// A description of the target, for display.
   private var place: String {
     switch target {
     case .link(let from, let to, let isOneWay): "link \(from) \(isOneWay ? "->" : "-") \(to)"
@@ -206,7 +209,7 @@ extension Fault {
     Span(microseconds: Int64(clamping: span.microseconds.magnitude)).text
   }
 
-  /// How much fast or slow, of a rate in millionths: `5 % fast`.
+  /// Formats a clock rate given in millionths: `5 % fast`.
   private static func deviation(_ rate: Int) -> String {
     let parts = rate - 1_000_000
     let size = parts.magnitude
@@ -222,7 +225,7 @@ extension Fault {
   }
 }
 
-/// A name in a fault that this world does not have, or an effect the target can't suffer.
+/// A fault names something that does not exist, or an effect that its target does not support.
 public struct FaultProblem: Error, Sendable, Equatable {
   public let message: String
   public init(message: String) { self.message = message }

@@ -3,30 +3,30 @@ import KubeAPI
 import Kubelet
 import SimulationKernel
 
-/// An API server that is short of processor time: requests wait for one another.
+/// The request queue of an API server that is short of CPU time.
 struct ServerLoad: Sendable {
-  /// Processor time a request takes.
+  /// The CPU time per request.
   var cost: Span
-  /// When what has arrived so far will have been read.
+  /// When the server will have processed all queued requests.
   private var freeAt = Tick.zero
-  /// When those will be refused whose turn would come too late; they hold their places until then.
+  /// When each request that would wait too long will be rejected. It stays in the queue until then.
   private var refusals: [Tick] = []
 
-  /// Requests that wait before more are refused: `--max-requests-inflight`.
+  /// The queue length at which new requests are rejected: `--max-requests-inflight`.
   private static let limit = 400
-  /// The longest wait for a turn, however long the request may take (server/filters/
-  /// priority-and-fairness.go, getRequestWaitContext).
+  /// The longest time in the queue, whatever the request's timeout (getRequestWaitContext in
+  /// server/filters/priority-and-fairness.go).
   private static let longestWait = Span.minutes(1)
 
   init(cost: Span) { self.cost = cost }
 
-  /// What becomes of a request.
+  /// Whether a request is processed or rejected, and when.
   enum Turn {
     case read(Tick)
     case refused(Tick)
   }
 
-  /// A request arrives. It waits for a quarter of the time it has, and is refused then.
+  /// Queues a request. It is rejected if it has to wait for more than a quarter of its timeout.
   mutating func enter(at now: Tick, timeout: Span) -> Turn {
     let start = max(now, freeAt)
     refusals.removeAll { $0 <= now }
@@ -42,11 +42,11 @@ struct ServerLoad: Sendable {
     return .read(freeAt)
   }
 
-  /// The process is gone, and with it all who waited.
+  /// Empties the queue when the process exits.
   mutating func clear() { self = ServerLoad(cost: cost) }
 }
 
-/// A link that comes and goes.
+/// A flapping link.
 struct Flap: Sendable {
   let number: UInt32
   let from: HostID
@@ -57,15 +57,15 @@ struct Flap: Sendable {
   var isDown: Bool
 }
 
-/// How the faults that are more than a switch do their work.
+/// Implements the faults that need more than setting a flag.
 extension World {
   // MARK: Machines and processes that are asked to end
 
-  /// What systemd gives the processes of a machine before the power goes.
+  /// How long systemd lets processes exit before the machine powers off.
   private static let shutdownTime = Span.seconds(5)
 
-  /// `shutdown -h`: each process is asked to end, then the power goes. The kubelet tells nobody:
-  /// its graceful node shutdown is off by default (`shutdownGracePeriod: 0`).
+  /// `shutdown -h`: sends SIGTERM to each process, then powers off. The kubelet does not report the
+  /// shutdown, because graceful node shutdown is off by default (`shutdownGracePeriod: 0`).
   mutating func shutDown(_ host: HostID, cause: TraceID) {
     guard hosts[host].isPowered, !hosts[host].isShuttingDown else { return }
     hosts[host].isShuttingDown = true
@@ -75,7 +75,7 @@ extension World {
       .control(.shutdownOver(Int32(host))), to: first, at: now + Self.shutdownTime, cause: cause)
   }
 
-  /// SIGTERM, and nobody starts it again until it is healed.
+  /// Sends SIGTERM, and keeps the process down until the fault is healed.
   mutating func terminate(_ id: ProcessID, cause: TraceID) {
     processes[id].isHeldDown = true
     sendSIGTERM(to: id, cause: cause)
@@ -84,7 +84,7 @@ extension World {
   mutating func sendSIGTERM(to id: ProcessID, cause: TraceID) {
     guard processes[id].state != .stopped else { return }
     guard processes[id].isRunning else {
-      // What has not begun, or is stopped by SIGSTOP, has no handler that could run.
+      // A process that is still starting or is paused cannot run its signal handler.
       if processes[id].state == .starting { endIncarnation(of: id) }
       kill(id, cause: cause)
       setState(of: id, to: .stopped)
@@ -93,8 +93,8 @@ extension World {
     askToEnd(id, cause: cause)
   }
 
-  /// A leader of etcd hands over and ends then; kube-scheduler gives up its lease; all others just
-  /// end, and their connections are closed.
+  /// Handles SIGTERM. An etcd leader first transfers leadership, and kube-scheduler releases its
+  /// lease. Other processes just exit, which closes their connections.
   private mutating func askToEnd(_ id: ProcessID, cause: TraceID) {
     guard processes[id].isAlive else { return }
     switch processes[id].role {
@@ -110,9 +110,9 @@ extension World {
 
   // MARK: Zones
 
-  /// Cuts the machines of a zone off from all others, and not from one another.
+  /// Partitions a zone from all other machines. Machines within the zone still reach one another.
   mutating func setZone(_ zone: String, isCut: Bool) {
-    // Named after its first machine; 0 is where everybody else is.
+    // The partition is numbered after the zone's first machine; 0 is the main network.
     let island = isCut ? (hosts.firstIndex { $0.zone == zone } ?? 0) + 1 : 0
     for host in hosts where host.zone == zone { network.setIsland(island, host: host.id) }
     reviewConnections()
@@ -140,7 +140,7 @@ extension World {
     faultState.stopFlapping(from: from, to: to)
   }
 
-  /// The link changes its state, and will again.
+  /// Toggles a flapping link and schedules the next toggle.
   mutating func turnFlap(_ number: UInt32) {
     guard let index = faultState.flaps.firstIndex(where: { $0.number == number }) else { return }
     faultState.flaps[index].isDown.toggle()
@@ -169,7 +169,7 @@ extension World {
     faultState.serverLoads[id] = ServerLoad(cost: cost)
   }
 
-  /// When a request that arrives then is read, or refused.
+  /// When a request that arrives at `at` is processed or rejected.
   mutating func queue(at server: ProcessID, arriving at: Tick) -> ServerLoad.Turn {
     let timeout = apiServers[processes[server].index].configuration.requestTimeout
     return faultState.serverLoads[server]?.enter(at: at, timeout: timeout) ?? .read(at)
@@ -228,7 +228,7 @@ extension World {
     faultImpacts(runtime, ContainerFault(pod: pod, container: container, kind: kind), cause: cause)
   }
 
-  /// The probes of a container succeed again; nothing where it is gone.
+  /// Lets a container's probes succeed again. Does nothing if the container is gone.
   mutating func heal(container: String, of pod: ObjectKey, cause: TraceID) {
     guard let runtime = try? runtime(of: pod, container: container) else { return }
     faultImpacts(
@@ -240,7 +240,7 @@ extension World {
     stepRuntime(runtime, .fault(fault), cause: cause)
   }
 
-  /// Probes that are to fail fail in the containers that come after, too.
+  /// Applies the active probe faults to restarted containers too.
   mutating func keepProbesFailing(on runtime: ProcessID, cause: TraceID) {
     for fault in activeFaults {
       guard case .container(let pod, let name) = fault.target,

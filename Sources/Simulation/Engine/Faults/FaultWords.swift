@@ -2,10 +2,10 @@ import Basics
 import KubeAPI
 import Kubelet
 
-/// Faults as words, for the command line of the dashboard and for recordings:
-/// `node/worker-2 cut`, `link/master-1->master-2 delay 200ms`.
+/// The text form of faults, for the dashboard's command line and for recordings: `node/worker-2
+/// cut`, `link/master-1->master-2 delay 200ms`.
 extension Fault {
-  /// It happens and is over: nothing is left to be healed.
+  /// Whether the fault happens once and leaves nothing to heal.
   public var isMomentary: Bool {
     switch effect {
     case .crash, .oomKill, .unsynced, .lost, .corruptLog, .corruptValue: true
@@ -17,7 +17,7 @@ extension Fault {
   /// The target and the effect, as `init(words:)` reads them.
   public var words: [String] { [target.text] + effect.words }
 
-  /// Reads a target and, where there is one, an effect with its figures.
+  /// Parses a target, optionally followed by an effect and its arguments.
   public init(words: [String]) throws(FaultProblem) {
     guard let first = words.first else {
       throw FaultProblem(message: "expected a target such as node/worker-2")
@@ -31,7 +31,7 @@ extension Fault {
 }
 
 extension Fault.Target {
-  /// What a target may look like, for messages.
+  /// The valid target formats, for error messages.
   public static let forms =
     "expected node/HOST, process/HOST/NAME, etcd/HOST, link/A/B, link/A->B, disk/HOST, "
     + "clock/HOST, zone/NAME, cloud/HOST or container/NAMESPACE/POD/NAME"
@@ -40,7 +40,7 @@ extension Fault.Target {
     Process.Role.allCases.contains { $0.isControlPlane && $0.name == name } ? [.removeManifest] : []
   }
 
-  /// The effects that this target can suffer, each with figures that do something visible.
+  /// The effects that this target supports, with arguments large enough to have a visible result.
   public var effects: [Fault.Effect] {
     switch self {
     case .host: [.powerOff, .shutdown, .cut, .pressure(.memory), .pressure(.disk)]
@@ -64,7 +64,7 @@ extension Fault.Target {
 }
 
 extension Fault.Effect {
-  /// The effect and its figure: `delay 200ms`.
+  /// The effect and its argument: `delay 200ms`.
   public var words: [String] {
     switch self {
     case .powerOff: ["power"]
@@ -95,7 +95,7 @@ extension Fault.Effect {
     }
   }
 
-  /// Every effect's word, for completion.
+  /// The names of all effects, for completion.
   public static let names = [
     "cut", "crash", "corrupt-log", "corrupt-value", "delay", "disk-pressure", "flap", "full",
     "jump", "loss", "lost",
@@ -189,7 +189,7 @@ extension ProbeFaults {
 }
 
 extension Span {
-  /// Exactly, as `init(goDuration:)` reads it: `5s`, `200ms`, `1234us`.
+  /// The exact duration, in a form that `init(goDuration:)` parses: `5s`, `200ms`, `1234us`.
   public var text: String {
     if microseconds % 1_000_000 == 0 { return "\(microseconds / 1_000_000)s" }
     return microseconds % 1000 == 0 ? "\(microseconds / 1000)ms" : "\(microseconds)us"

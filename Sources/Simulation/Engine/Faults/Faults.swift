@@ -32,9 +32,9 @@ extension World {
     return nil
   }
 
-  /// Sends a person's request through the load balancer.
+  /// Sends a user's request through the load balancer.
   mutating func submit(_ request: APIRequest) -> UInt64 {
-    // Each kubectl is a program of its own and dials anew, to whatever server is next in turn.
+    // Each kubectl run is a new process, so it opens a new connection and gets the next backend.
     if request.dialsAnew, user.isIdle { hangUp(processes.user) }
     let id = user.begin(request, at: now)
     var request = request
@@ -56,13 +56,13 @@ extension World {
     return id
   }
 
-  /// The answer to a request of `apply`, once it is there.
+  /// Takes the response to a request sent with `apply`; nil until it arrives.
   public mutating func takeAnswer(_ id: UInt64) -> APIResponse? { user.take(id) }
-  /// What a watch of `apply` brought since the last time; nil once its end was told.
+  /// Takes the new events of a watch started with `apply`; nil once its end has been reported.
   public mutating func takeWatchEvents(_ id: UInt64) -> WatchEvents? { user.takeWatchEvents(id) }
   public func hasAnswer(_ id: UInt64) -> Bool { user.hasAnswer(id) }
 
-  /// True when this target suffers from a fault now.
+  /// Whether this target has an active fault.
   public func isFailed(_ target: Fault.Target) -> Bool {
     activeFaults.contains { $0.target == target.canonical }
   }
@@ -83,7 +83,7 @@ extension World {
   }
 
   private mutating func fail(_ fault: Fault) throws(FaultProblem) {
-    // What it names must be there before anything is changed.
+    // Check that the target exists before changing anything.
     switch fault.target {
     case .host(let name), .disk(let name), .clock(let name), .cloud(let name):
       _ = try hostID(name)
@@ -179,7 +179,7 @@ extension World {
     if !fault.isMomentary { list(fault) }
   }
 
-  /// Keeps a fault until it is healed; a newer one of its kind takes its place.
+  /// Adds a fault to the active list, replacing an older one of the same kind.
   private mutating func list(_ fault: Fault) {
     faultState.active.removeAll {
       $0.target == fault.target && $0.effect.words.first == fault.effect.words.first
@@ -187,7 +187,7 @@ extension World {
     faultState.active.append(fault)
   }
 
-  /// The process goes down with its files; what starts again finds an empty directory.
+  /// Kills the process and erases its disk, so it restarts with an empty data directory.
   private mutating func loseDisk(_ index: Int, cause: TraceID) {
     let process = processes.etcd[index]
     if processes[process].isAlive {
@@ -196,7 +196,8 @@ extension World {
     etcd.disks[index].erase()
   }
 
-  /// As a power loss for the log, and for etcd as a crash: it starts again from what was synced.
+  /// Drops unsynced writes as a power loss would, and crashes etcd, which restarts from the synced
+  /// data.
   private mutating func loseUnsynced(_ index: Int, cause: TraceID) {
     let process = processes.etcd[index]
     var draws = draws(.power, process)
@@ -237,7 +238,7 @@ extension World {
       let id = try hostID(name)
       network.setIsolated(false, host: id)
       scheduleReport(on: id, cause: cause)
-      // Switched on again before it was down: it begins anew.
+      // If the machine is still shutting down, power it off first so that it boots again.
       if hosts[id].isShuttingDown { powerOff(id, cause: cause) }
       powerOn(id, cause: cause)
       reviewConnections()

@@ -5,11 +5,11 @@ import SimulationKernel
 public struct Host: Sendable {
   public enum Role: String, Sendable {
     case master, worker, etcd
-    /// The load balancer before the API servers.
+    /// The load balancer in front of the API servers.
     case loadBalancer
-    /// Where people type `kubectl`.
+    /// The user's machine, which runs `kubectl`.
     case laptop
-    /// The cloud provider's side.
+    /// The cloud provider's API.
     case cloud
   }
 
@@ -19,16 +19,16 @@ public struct Host: Sendable {
   public internal(set) var zone: String
   public let ip: String
   public internal(set) var isPowered = false
-  /// It was asked to shut down: what ends is not started again.
+  /// The machine is shutting down, so processes that exit are not restarted.
   public internal(set) var isShuttingDown = false
   public internal(set) var clock = HostClock()
-  /// It has left the cluster for good: it has no processes, and its name is free again.
+  /// The machine was removed from the cluster. It has no processes, and its name can be reused.
   public internal(set) var isRemoved: Bool = false
   /// In boot order.
   public internal(set) var processes: [ProcessID] = []
-  /// How often it was powered on: each time its kernel boots.
+  /// How many times the machine has booted.
   public internal(set) var boots: UInt64 = 0
-  /// When the power came or went last.
+  /// When the machine was last powered on or off.
   public internal(set) var poweredAt = Tick.zero
 
   /// Whether it is a node, an etcd host or the load balancer.

@@ -2,9 +2,9 @@ import Basics
 import KubeAPI
 import SimulationKernel
 
-/// Power, and the lives of processes.
+/// Powers machines on and off, and starts and stops processes.
 extension World {
-  /// Everything is switched on at once.
+  /// Powers on all machines at once.
   public mutating func powerOn() {
     for host in hosts.indices { powerOn(host, cause: .none) }
     beginAddonInstallation()
@@ -33,7 +33,7 @@ extension World {
     reviewConnections()
   }
 
-  /// The plug is pulled: processes, memory and unsynced writes are gone, and nobody is told.
+  /// Cuts the power. Processes, memory and unsynced writes are lost, and peers are not notified.
   mutating func powerOff(_ host: HostID, cause: TraceID) {
     guard hosts[host].isPowered else { return }
     hosts[host].isPowered = false
@@ -47,7 +47,8 @@ extension World {
         if planted != nil { applyPlantedDiskBug(processes[id].index) }
       }
       if processes[id].role == .kubeProxy {
-        // The rules were the kernel's: they outlive the process and not the machine.
+        // kube-proxy's rules are in the kernel, so they survive a process restart but not a power
+        // loss.
         proxies[processes[id].index] = makeProxy(host: host, process: id, incarnation: 0)
         processes[id].container?.isWanted = false
       }
@@ -60,19 +61,19 @@ extension World {
     etcdServersReview()
   }
 
-  /// The one place where a process's state changes: `lives` has to follow.
+  /// All state changes go through here, to keep `processes.incarnations` in sync.
   mutating func setState(of id: ProcessID, to state: Process.State) {
     processes[id].state = state
     processes.incarnations[id].isRunning = state == .running
   }
 
-  /// What was meant for this life of a process is not delivered any more.
+  /// Ends the current incarnation of a process, so that its pending deliveries are dropped.
   mutating func endIncarnation(of id: ProcessID) {
     processes[id].incarnation += 1
     processes.incarnations[id].number += 1
   }
 
-  /// A process is dead: what was meant for it is void.
+  /// Marks a process as dead and drops its pending deliveries.
   private mutating func end(_ id: ProcessID, code: Int, cause: TraceID) {
     if processes[id].isAlive {
       let startedAt: Tick = processes[id].startedAt
@@ -99,8 +100,8 @@ extension World {
     faultState.serverLoads[id]?.clear()
   }
 
-  /// A process dies on a live host (SIGKILL, a crash, its own exit). Its supervisor starts it again
-  /// after a back-off unless a person holds it down.
+  /// Ends a process on a running host (SIGKILL, a crash or an exit). Its supervisor restarts it
+  /// after a back-off, unless a fault keeps it down.
   mutating func kill(_ id: ProcessID, code: Int = 137, cause: TraceID) {
     guard processes[id].isAlive || processes[id].state == .starting else { return }
     if processes[id].role == .etcd { etcd.disks[processes[id].index].loseWriter() }
@@ -114,7 +115,7 @@ extension World {
       processes[id].container?.isWanted != false
     else { return }
     let delay = Process.restartDelay(processes[id].role)
-    // The kubelet forgets a container's back-off when it has run for ten minutes.
+    // The kubelet resets a container's back-off once it has run for ten minutes.
     let backoff =
       processes[id].backoff == .zero || ranFor > .minutes(10)
       ? delay.first : min(delay.longest, max(.seconds(10), processes[id].backoff * 2))
@@ -123,7 +124,7 @@ extension World {
     schedule(.control(.start), to: id, at: now + backoff, cause: cause)
   }
 
-  /// A process ended itself.
+  /// Handles a process that exits on its own.
   mutating func exit(_ id: ProcessID, code: Int, reason: String, cause: TraceID) {
     let host = hosts[processes[id].host].name
     let note = Note(
@@ -132,7 +133,7 @@ extension World {
     kill(id, code: code, cause: record(note, by: id, cause: cause))
   }
 
-  /// A process begins a new life with empty memory.
+  /// Starts a new incarnation of a process, with empty memory.
   private mutating func start(_ id: ProcessID, cause: TraceID) {
     guard hosts[processes[id].host].isPowered, !processes[id].isHeldDown,
       !hosts[processes[id].host].isShuttingDown
@@ -189,7 +190,7 @@ extension World {
     resumeComponents(after: id, cause: cause)
   }
 
-  /// The kernel's own deliveries.
+  /// Handles the control events that the engine schedules for itself.
   mutating func perform(_ control: Control, on id: ProcessID, cause: TraceID) {
     switch control {
     case .start: if !postponeStart(of: id, cause: cause) { start(id, cause: cause) }
@@ -222,7 +223,7 @@ extension World {
 
   // MARK: Pausing
 
-  /// SIGSTOP: the process holds what it has and does nothing.
+  /// SIGSTOP: the process keeps its state and does nothing.
   mutating func pause(_ id: ProcessID, cause: TraceID) {
     guard processes[id].isRunning else { return }
     setState(of: id, to: .paused)
@@ -231,8 +232,8 @@ extension World {
     if id == processes.balancer { reviewConnections() }
   }
 
-  /// SIGCONT: what came meanwhile is handled now, in order, and before anything else that is due at
-  /// this microsecond: that came later.
+  /// SIGCONT: handles the deliveries that arrived during the pause, in order, before any others
+  /// that are due at this tick.
   mutating func unpause(_ id: ProcessID, cause: TraceID) {
     guard processes[id].state == .paused else { return }
     setState(of: id, to: .running)
@@ -251,13 +252,13 @@ extension World {
       loadBalancer.backends[index].isProbing = true
       let isReachable = hosts[server.host].isPowered && isOpen(0, server.host)
       guard isReachable else {
-        // No answer: the check's own time-out, its interval, ends it.
+        // There is no response, so the check times out after one interval.
         send(
           .healthProbe(backend: index, isReady: false), to: id, after: LoadBalancer.interval,
           cause: .none)
         continue
       }
-      // A TCP connect: for a process that stands still its kernel accepts.
+      // The check is a TCP connect, which the kernel accepts even for a paused process.
       let isReady = server.isAlive
       let roundTrip = network.transit(from: 0, to: server.host, at: now) * 2
       send(.healthProbe(backend: index, isReady: isReady), to: id, after: roundTrip, cause: .none)
@@ -275,7 +276,8 @@ extension World {
     let backend = loadBalancer.backends[index]
     let server = processes[backend.server]
     let name = hosts[server.host].name
-    // Down: since its end, where it has one that was noticed; else what came between tells itself.
+    // If the check has no cause of its own, use the server's exit if it is down, and otherwise its
+    // start.
     let since = backend.isUp || server.isRunning ? server.startedBy : server.endedBy
     _ = record(
       Note(

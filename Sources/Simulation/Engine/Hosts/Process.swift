@@ -1,10 +1,10 @@
 import Basics
 import SimulationKernel
 
-/// The number of a process: its place in the world's table.
+/// A process's index in the world's process table.
 public typealias ProcessID = Int
 
-/// A process on a host: what it is, whether it runs, and which life of it this is.
+/// A process on a host: its role, state and incarnation.
 public struct Process: Sendable {
   public enum Role: UInt8, Sendable, CaseIterable {
     case etcd, apiServer, scheduler, controllerManager, cloudControllerManager
@@ -30,26 +30,26 @@ public struct Process: Sendable {
 
   public enum State: UInt8, Sendable {
     case stopped, starting, running
-    /// SIGSTOP: it holds its connections and answers nobody.
+    /// SIGSTOP: its connections stay open, but it does not respond.
     case paused
   }
 
   public let id: ProcessID
   public let role: Role
   public let host: HostID
-  /// Which of its role it is: the index into the world's table of such components.
+  /// The index into the world's table of components with this role.
   public var index: Int
   public internal(set) var state = State.stopped
-  /// Counts lives: what was meant for an earlier one is not delivered.
+  /// Distinguishes the runs of the process. Deliveries for an earlier incarnation are dropped.
   public internal(set) var incarnation: UInt32 = 0
   public internal(set) var startedAt = Tick.zero
   public internal(set) var restarts = 0
-  /// When it ended or was stopped last, and because of which record.
+  /// When it last exited or was stopped, and the trace record of the cause.
   public internal(set) var endedAt: Tick?
   public internal(set) var endedBy = TraceID.none
-  /// The record of the start of this life of it.
+  /// The trace record of this incarnation's start.
   public internal(set) var startedBy = TraceID.none
-  /// A person stopped it: its supervisor leaves it so.
+  /// The user stopped it, so its supervisor does not restart it.
   public internal(set) var isHeldDown = false
   /// The supervisor's back-off before the next start.
   package var backoff = Span.zero
@@ -57,9 +57,9 @@ public struct Process: Sendable {
   package var container: ComponentContainer?
   /// The API client's current connection; 0 for none.
   package var connection: ConnectionID = 0
-  /// A dial is failing: what is asked meanwhile is lost with it.
+  /// A connection attempt is about to fail. Requests sent meanwhile fail with it.
   var isDialing = false
-  /// What came while the process was paused, in order.
+  /// The deliveries that arrived while the process was paused, in order.
   var backlog: [Delivery] = []
 
   init(id: ProcessID, role: Role, host: HostID, index: Int) {
@@ -74,8 +74,8 @@ public struct Process: Sendable {
 }
 
 extension Process {
-  /// How long after the host's power-on, or after the process before it in boot order, a process
-  /// is up: firmware and kernel for the first, then what its unit or static pod takes.
+  /// How long a process takes to start, counted from power-on or from the previous process in boot
+  /// order. The first process also waits for the firmware and the kernel.
   static func bootDelay(_ role: Role, isFirst: Bool) -> (low: Span, high: Span) {
     if isFirst && role != .user && role != .cloud && role != .loadBalancer {
       return (.milliseconds(6_000), .milliseconds(9_000))
@@ -89,14 +89,14 @@ extension Process {
       return (.milliseconds(700), .milliseconds(1_300))
     case .kubeProxy: return (.milliseconds(600), .milliseconds(1_200))
     case .loadBalancer, .cloud: return (.milliseconds(1), .milliseconds(2))
-    // People are there before the cluster is: what they ask at power-on has to be answered.
+    // The user's client starts at once, so that it can send requests at power-on.
     case .user: return (.zero, .zero)
     }
   }
 
-  /// The supervisor's first wait before it starts a dead process again, and its longest: systemd's
-  /// RestartSec for the services (containerd 5 s, kubelet 10 s, as packaged), the kubelet's
-  /// back-off of 10 s to 300 s for static pods, whose first restart comes at once.
+  /// The supervisor's initial and maximum restart delay. Services use systemd's RestartSec as
+  /// packaged (containerd 5 s, kubelet 10 s). Static pods use the kubelet's back-off of 10 s to 300
+  /// s, after an immediate first restart.
   static func restartDelay(_ role: Role) -> (first: Span, longest: Span) {
     switch role {
     case .containerRuntime: (.seconds(5), .seconds(5))

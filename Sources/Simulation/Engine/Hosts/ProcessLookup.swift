@@ -4,7 +4,7 @@ import Etcd
 import KubeScheduler
 
 extension World {
-  /// `kube-scheduler@master-2`; `you` for the people outside.
+  /// A name such as `kube-scheduler@master-2`, or `you` for the user.
   public func name(of process: ProcessID?) -> String {
     guard let process, processes.indices.contains(process) else { return "you" }
     let role = processes[process].role
@@ -29,13 +29,13 @@ extension World {
     }
   }
 
-  /// The hosts whose process of this name believes to lead: one, when all is well.
+  /// The hosts on which this component considers itself the leader. Normally there is one.
   public func leaders(of component: String) -> [String] {
     processes.filter { $0.role.name == component && $0.isRunning && believesToLead($0) }
       .map { hosts[$0.host].name }
   }
 
-  /// In `kube-system`: components elect their leaders by them.
+  /// The leader election Leases in `kube-system`.
   package static let leaderLeases = [
     "kube-controller-manager", "kube-scheduler", "cloud-controller-manager",
   ]

@@ -6,7 +6,8 @@ import KubeAPI
 import Kubelet
 import SimulationKernel
 
-/// Container runtimes and the cloud: what answers kubelets and the cloud controller manager.
+/// Steps the container runtimes and the cloud provider, which serve the kubelets and the cloud
+/// controller manager.
 extension World {
   mutating func stepRuntime(_ id: ProcessID, _ payload: Payload, cause: TraceID) {
     switch payload {
@@ -19,7 +20,7 @@ extension World {
     }
   }
 
-  /// - Returns: the answer to an inbound request.
+  /// - Returns: the response to an inbound request.
   @discardableResult
   mutating func stepRuntime(_ id: ProcessID, _ event: RuntimeEvent, cause: TraceID) -> Page? {
     runtimeEffects.reset(cause: cause)
@@ -50,7 +51,8 @@ extension World {
     return served
   }
 
-  /// Which part of the container model decides what a container does; nil before it has started.
+  /// Which part of the container model determines a container's behavior; nil before it has
+  /// started.
   public func behaviorSource(ofContainer name: String, in pod: Pod) -> String? {
     host(named: pod.spec.nodeName).flatMap { process(.containerRuntime, on: $0.id) }
       .flatMap { runtimes[$0.index].behaviorSource(ofContainer: name, inPod: pod.metadata.uid) }
@@ -67,10 +69,11 @@ extension World {
     stepRuntime(id, .started, cause: cause)
   }
 
-  /// The runtime's process died: its kubelet's calls fail. Containers live on under their shims.
+  /// Makes the kubelet's calls fail after the runtime died. Containers keep running under their
+  /// shims.
   mutating func runtimeDied(on host: HostID) { tellKubelet(on: host, .runtimeGone) }
 
-  /// The runtime's process stands still: what its kubelet asks waits.
+  /// Makes the kubelet's calls block while the runtime is paused.
   mutating func runtimePaused(on host: HostID) { tellKubelet(on: host, .runtimeSilent) }
 
   private mutating func tellKubelet(on host: HostID, _ content: Message.Content) {
@@ -101,8 +104,7 @@ extension World {
     send(.cloudResponse(response), to: client, after: Connection.dialTimeout, cause: cause)
   }
 
-  /// How long a call of a provider's API is under way, there and back each: some tens of
-  /// milliseconds in all clouds.
+  /// The one-way latency of a cloud API call. It is tens of milliseconds with every provider.
   public static let cloudTransit = (least: Span.milliseconds(20), most: Span.milliseconds(60))
 
   func cloudLatency(_ client: ProcessID) -> Span {

@@ -4,11 +4,11 @@ import KubeAPI
 import MVCC
 import PersistentCollections
 
-/// Watches the world from outside its components and keeps the first breach of each rule.
+/// Observes the world from outside its components and keeps the first violation of each rule.
 ///
-/// It sees every step of every etcd member, every change of the store as the first member applies
-/// it, and every batch of watch events as an API server sends it. A world that broke a rule is a
-/// world with a bug in it; the monitor says which rule, when, and with what evidence.
+/// It sees every step of every etcd member, every store change when the first member applies it,
+/// and every batch of watch events that an API server sends. A violation means that the simulator
+/// has a bug. The monitor reports the rule, the time and the evidence.
 public struct InvariantMonitor: Sendable {
   public enum Rule: String, Sendable, CaseIterable {
     case oneLeaderPerTerm = "at most one leader a term"
@@ -25,7 +25,7 @@ public struct InvariantMonitor: Sendable {
     case evictionsWithinBudget = "no eviction past a budget"
     case onePodPerOrdinal = "one pod per StatefulSet ordinal unless forced"
 
-    /// Its place among all of them.
+    /// The rule's index in `allCases`.
     var place: Int {
       switch self {
       case .oneLeaderPerTerm: 0
@@ -50,17 +50,17 @@ public struct InvariantMonitor: Sendable {
   }
 
   public private(set) var violations: [Violation] = []
-  /// How many times each rule was put to the test: a rule never tested proves nothing.
+  /// How many times each rule was checked. A rule that was never checked proves nothing.
   public private(set) var checks = [Int](repeating: 0, count: Rule.allCases.count)
 
   // Raft
   private var leaders = PersistentMap<UInt64, Int>()
-  /// Terms of committed entries by index; by Raft's log matching, term and index name an entry.
-  /// Half a word does for them, as an election takes a second.
+  /// The terms of committed entries, by index. By Raft's log matching property, term and index
+  /// identify an entry. 32 bits are enough, because an election takes about a second.
   private var log = PersistentLog<UInt32>(startIndex: 1)
   private var checkedCommit: [UInt64] = []
   private var acknowledged: (index: UInt64, revision: Int64) = (0, 0)
-  /// Each member's last vote, as the candidate was told.
+  /// The last vote that each member sent to a candidate.
   private var votes: [(term: UInt64, candidate: UInt64)] = []
 
   // The store
@@ -68,14 +68,14 @@ public struct InvariantMonitor: Sendable {
   private var incarnations: [UInt32] = []
   public private(set) var appliedRevision: Int64 = 1
   private var kindRevisions: KindTable<PersistentLog<UInt32>>
-  /// From which the revisions in `kindRevisions` count, so that each takes half a word.
+  /// The base of the revisions in `kindRevisions`, which are stored as 32-bit offsets.
   private var firstRevision: Int64 = 0
   var attachments: AttachmentLedger = AttachmentLedger()
   var evictions: EvictionLedger = EvictionLedger()
-  /// A restore went back behind this revision: numbers up to it were given twice.
+  /// The highest revision before a restore. Revision numbers up to it may be used twice.
   private var reused: Int64 = 0
   private var nodes = PersistentMap<String, NodeCharge>()
-  /// What people wrote past the API servers: what they did to objects is theirs to answer for.
+  /// The key ranges that the user wrote directly to etcd. The object rules skip them.
   public private(set) var interventions: [KeyRange] = []
 
   var ordinals: OrdinalLedger = OrdinalLedger()
@@ -88,7 +88,7 @@ public struct InvariantMonitor: Sendable {
     var allocatable: ResourceList?
   }
 
-  // Watches of API servers' clients that see a whole kind
+  // API watches that cover a whole kind
   private struct WatchKey: Comparable, Sendable {
     let connection: ConnectionID
     let request: UInt64
@@ -100,12 +100,12 @@ public struct InvariantMonitor: Sendable {
   private struct WatchState: Sendable {
     let kind: ResourceKind
     let isWhole: Bool
-    /// Who watches, and through which server.
+    /// The client and the API server that it uses.
     let who: String
   }
   private var watches = PersistentMap<WatchKey, WatchState>()
-  /// The last revision that each was sent: apart, as it is all that changes. Bookmarks leave it: they
-  /// are checked as they come, and thousands of idle watches get one each minute.
+  /// The last revision sent on each watch, stored separately because nothing else changes.
+  /// Bookmarks are checked but not stored, because thousands of idle watches get one each minute.
   private var sent = PersistentMap<WatchKey, Int64>()
 
   init() {
@@ -129,7 +129,7 @@ public struct InvariantMonitor: Sendable {
     votes.append((0, 0))
   }
 
-  /// The members after it move up by one.
+  /// Removes a member. The indexes of later members decrease by one.
   mutating func removeMember(_ member: Int) {
     checkedCommit.remove(at: member)
     revisions.remove(at: member)
@@ -140,8 +140,8 @@ public struct InvariantMonitor: Sendable {
     }
   }
 
-  /// A snapshot was restored: another cluster begins, and with it another history. What the rules
-  /// knew of the old one is void; that nodes are charged with pods is read off the store anew.
+  /// Resets the monitor after a snapshot restore, which starts a new cluster and history. Each
+  /// node's resource usage is recomputed from the store.
   mutating func restored(_ store: Store, index: UInt64, at now: Tick) {
     leaders = PersistentMap()
     log = PersistentLog(startIndex: Int(index) + 1)
@@ -180,9 +180,9 @@ public struct InvariantMonitor: Sendable {
 
   // MARK: Raft
 
-  /// A member said that it leads a term. It must have all that was acknowledged in earlier ones; a
-  /// member that learns late that it was elected, as after a long fsync, may lack what a later
-  /// leader has committed since.
+  /// Checks a member that claims to lead a term. It must have every entry acknowledged in earlier
+  /// terms. A member that learns of its election late, such as after a long fsync, may lack entries
+  /// that a later leader has committed.
   mutating func observeLeader(_ member: Int, term: UInt64, lastIndex: UInt64, at now: Tick) {
     count(.oneLeaderPerTerm)
     if let other = leaders[term], other != member {
@@ -200,12 +200,12 @@ public struct InvariantMonitor: Sendable {
     }
   }
 
-  /// The term of a committed entry; 0 of one from before those that are kept.
+  /// The term of a committed entry; 0 if the entry is too old to be kept.
   private func committedTerm(at index: UInt64) -> UInt64 {
     Int(index) < log.startIndex ? 0 : UInt64(log[Int(index)])
   }
 
-  /// A member gave its vote: only one a term.
+  /// Checks that a member votes only once per term.
   mutating func observeVote(of member: Int, for candidate: UInt64, term: UInt64, at now: Tick) {
     count(.votesKept)
     let last = votes[member]
@@ -217,12 +217,12 @@ public struct InvariantMonitor: Sendable {
     if term >= last.term { votes[member] = (term, candidate) }
   }
 
-  /// A member started again with what its disk holds: whom it has voted for is among it.
+  /// Checks that a restarted member has recovered its last vote from disk.
   mutating func observeStart(of etcd: EtcdMember, member: Int, at now: Tick) {
     let last = votes[member]
     guard last.term > 0 else { return }
     if etcd.lastIndex == 0 {
-      // A new disk is a new member.
+      // A member with an empty disk counts as a new member.
       votes[member] = (0, 0)
       return
     }
@@ -235,13 +235,13 @@ public struct InvariantMonitor: Sendable {
     }
   }
 
-  /// Whether a member's step changed anything that is watched.
+  /// Whether a member's step changed anything that the monitor checks.
   func mustLook(at member: Int, incarnation: UInt32, commit: UInt64, revision: Int64) -> Bool {
     incarnation != incarnations[member] || commit > checkedCommit[member]
       || revision != revisions[member]
   }
 
-  /// Up to where a member's log was looked at in this life of it.
+  /// The index up to which a member's log has been checked in this incarnation.
   mutating func checkedCommit(of member: Int, incarnation: UInt32) -> UInt64 {
     if incarnation != incarnations[member] {
       incarnations[member] = incarnation
@@ -253,7 +253,7 @@ public struct InvariantMonitor: Sendable {
 
   mutating func checked(_ commit: UInt64, of member: Int) { checkedCommit[member] = commit }
 
-  /// A member has committed an entry: it must be everybody's.
+  /// Checks that a committed entry is the same on all members.
   mutating func observe(_ index: UInt64, term: UInt64, member: Int, at now: Tick) {
     count(.logsMatch)
     if Int(index) < log.endIndex {
@@ -270,7 +270,8 @@ public struct InvariantMonitor: Sendable {
     }
   }
 
-  /// A member's store is at this revision. True where no member's was before: `apply` must see it.
+  /// Records a member's revision. Returns true if no member has reached it before, in which case
+  /// the caller must call `apply`.
   mutating func observe(_ revision: Int64, of member: Int, at now: Tick) -> Bool {
     guard revision != revisions[member] else { return false }
     count(.revisionsGrow)
@@ -296,7 +297,7 @@ public struct InvariantMonitor: Sendable {
 
   // MARK: The store
 
-  /// The first member to apply new revisions: what they changed is checked once, for all members.
+  /// Checks new revisions once, when the first member applies them.
   mutating func apply(_ store: Store, at now: Tick) {
     var position = store.firstPosition(atOrAfter: appliedRevision + 1)
     while position < store.history.endIndex {
@@ -321,7 +322,7 @@ public struct InvariantMonitor: Sendable {
     case .pod: applyPod(old: old?.pod, new: new?.pod, isIntervention: isIntervention, at: now)
     case .node:
       guard let name = (new ?? old)?.metadata.name else { return }
-      // As a rule it is a heartbeat, which changes nothing here.
+      // Most Node writes are heartbeats, which change nothing here.
       let allocatable = new?.node?.status.allocatable
       if let known = nodes[name], known.allocatable == allocatable { return }
       nodes[name, default: NodeCharge()].allocatable = allocatable
@@ -379,13 +380,13 @@ public struct InvariantMonitor: Sendable {
     }
   }
 
-  /// A person writes to etcd past the API servers. That is allowed, and noted: from then on the
-  /// rules about objects under `/registry` leave out the keys the person wrote.
+  /// Records a write that the user sent directly to etcd. This is allowed, but the rules about
+  /// objects under `/registry` skip the written keys from then on.
   mutating func observeIntervention(_ request: EtcdRequest) {
     for range in request.writtenRanges where range.overlaps(KeyRange(prefix: StoredObject.registry))
     {
       if interventions.contains(range) { continue }
-      // Beyond so many single keys it is the whole registry.
+      // With too many ranges, exempt the whole registry.
       if interventions.count < 64 {
         interventions.append(range)
       } else {
@@ -422,7 +423,7 @@ public struct InvariantMonitor: Sendable {
     sent.removeValue(forKey: key)
   }
 
-  /// An API server sends events of a watch.
+  /// Checks the watch events that an API server sends.
   mutating func watchSent(
     _ connection: ConnectionID, _ id: UInt64, _ events: [WatchEvent], at now: Tick
   ) {
@@ -432,7 +433,7 @@ public struct InvariantMonitor: Sendable {
     for event in events {
       let revision = event.object.resourceVersion
       if event.kind == .bookmark {
-        // It says that everything up to its revision has been sent.
+        // A bookmark promises that all events up to its revision have been sent.
         if state.isWhole, let missed = missed(state.kind, between: last, and: revision + 1) {
           breach(
             .watchesComplete, at: now,
@@ -460,12 +461,12 @@ public struct InvariantMonitor: Sendable {
     if last != before { sent.modify(key) { $0 = last } }
   }
 
-  /// A revision of the kind strictly between two.
+  /// A revision of this kind strictly between `low` and `high`, if there is one.
   private func missed(_ kind: ResourceKind, between low: Int64, and high: Int64) -> Int64? {
     let log = kindRevisions[kind]
     func revision(_ place: Int) -> Int64 { firstRevision + Int64(log[place]) }
     let low = max(low, reused)
-    // What is sent is new, as a rule: the search begins at the end.
+    // Search from the end, because the events sent are usually recent.
     var next = log.endIndex
     while next > log.startIndex, revision(next - 1) >= high { next -= 1 }
     var missed: Int64?

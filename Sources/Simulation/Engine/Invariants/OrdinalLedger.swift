@@ -3,11 +3,11 @@ import KubeAPI
 import Kubelet
 import MVCC
 
-/// What the rule `onePodPerOrdinal` remembers.
+/// The state of the `onePodPerOrdinal` rule.
 struct OrdinalLedger: Sendable {
   /// Pods that a user deleted without a grace period. An empty name stands for a whole namespace.
   fileprivate var forced: LookupSet<ObjectKey> = LookupSet()
-  /// Pods that left etcd unforced while their containers were running.
+  /// Pods that were removed from etcd without a force deletion while their containers were running.
   fileprivate var lingering: LookupTable<ObjectKey, Pod> = LookupTable()
 
   mutating func observe(userRequest request: APIRequest) {
@@ -41,7 +41,7 @@ extension World {
     }
   }
 
-  /// Whether someone vouched that the pod had stopped, in place of its kubelet.
+  /// Whether the pod was deleted without its kubelet confirming that it had stopped.
   private func wasForced(_ pod: Pod) -> Bool {
     guard let node: Node = object(.node, ObjectKey(name: pod.spec.nodeName))?.node else {
       return true

@@ -6,15 +6,15 @@ import MVCC
 import Raft
 import SimulationKernel
 
-/// A bug put into a world on purpose, to show that the invariant monitor catches its kind. Nothing
-/// but `World.plant` puts one there, and a world without one pays a look at an optional.
+/// A deliberate bug that shows that the invariant monitor catches bugs of its kind. Only
+/// `World.plant` adds one. Without one, the cost is a nil check.
 public enum PlantedBug: Sendable, Equatable {
   /// Raft: a refused vote arrives as a granted one.
   case refusedVotesCount
-  /// Disks that acknowledged writes they had in a volatile cache only: with the power go that many
-  /// of the newest durable records too.
+  /// Disks acknowledge writes that are only in a volatile cache, so a power loss also drops this
+  /// many of the newest durable records.
   case diskForgets(records: Int)
-  /// A member's memory becomes what it was when the bug was planted, once it has grown since.
+  /// Once a member has advanced, its memory reverts to its state when the bug was planted.
   case storeGoesBack(member: Int)
   /// An API server leaves out an event in every tenth batch of a watch.
   case watchEventDropped
@@ -22,11 +22,11 @@ public enum PlantedBug: Sendable, Equatable {
   case watchEventRepeated
   /// Quota admission forgets to store the usage that it has added.
   case quotaNotCharged
-  /// A write of a pod that is bound already carries this node instead of its own.
+  /// A write of a pod that is already bound changes its node to this one.
   case boundPodMoves(to: String)
-  /// A scheduler that knows no limits: every binding names this node.
+  /// The scheduler ignores capacity and binds every pod to this node.
   case everyBindingTo(String)
-  /// The first kube-scheduler writes a config map to the first etcd member by itself, now.
+  /// The first kube-scheduler immediately writes a ConfigMap directly to the first etcd member.
   case writePastAPIServer
   /// Watchers are told that every bound volume is ReadWriteMany.
   case volumesSeemShared
@@ -36,25 +36,25 @@ public enum PlantedBug: Sendable, Equatable {
   case controllerForcesDeletion
   /// Every etcd process started from now on has this bug.
   case etcd(EtcdBug)
-  /// The engine traps at the first request to etcd from this tick on: to show what a bug of the
-  /// program's own leaves behind.
+  /// The engine crashes at the first etcd request from this tick on, to test what a crash leaves
+  /// behind.
   case trap(at: Tick)
 
   /// Whether this build can plant bugs.
   public static var isCompiled: Bool { RaftBug.isCompiled }
 }
 
-/// A planted bug at work.
+/// The state of a planted bug.
 struct PlantedBugState: Sendable {
   let bug: PlantedBug
-  /// The member as it was, for `storeGoesBack`.
+  /// The member's saved state, for `storeGoesBack`.
   var remembered: EtcdMember?
   var batches = 0
 }
 
 #if PlantedBugs
   extension World {
-    /// Plants a bug; it stays for as long as the world does. For tests of the monitor.
+    /// Plants a bug permanently. Used to test the monitor.
     public mutating func plant(_ bug: PlantedBug) {
       var planted = PlantedBugState(bug: bug)
       switch bug {
@@ -80,7 +80,7 @@ struct PlantedBugState: Sendable {
         cause: .none)
     }
 
-    /// What a peer's message becomes on its way.
+    /// Applies the planted bug to a peer message.
     func withPlantedBug(_ message: PeerMessage) -> PeerMessage {
       guard case .refusedVotesCount? = planted?.bug, case .raft(var inner) = message.content,
         inner.type == .voteResp, inner.reject
@@ -101,7 +101,7 @@ struct PlantedBugState: Sendable {
       etcd.members[index].takeStore(of: old)
     }
 
-    /// What a batch of watch events becomes as its API server sends it.
+    /// Applies the planted bug to a batch of watch events.
     mutating func withPlantedBug(_ events: [WatchEvent]) -> [WatchEvent] {
       if planted?.bug == .volumesSeemShared {
         return events.map { event in
@@ -125,7 +125,7 @@ struct PlantedBugState: Sendable {
       return events
     }
 
-    /// What an API server's request to etcd becomes on its way.
+    /// Applies the planted bug to an API server's etcd request.
     func withPlantedBug(_ request: EtcdRequest) -> EtcdRequest {
       if case .trap(let tick)? = planted?.bug {
         precondition(now < tick, "a planted trap at \(now)")
@@ -159,7 +159,7 @@ struct PlantedBugState: Sendable {
       return .txn(txn)
     }
 
-    /// What a client's request becomes on its way.
+    /// Applies the planted bug to a client's request.
     func withPlantedBug(_ request: APIRequest) -> APIRequest {
       if planted?.bug == .controllerForcesDeletion, request.verb == .delete, request.kind == .pod,
         request.user == "system:kube-controller-manager"
@@ -177,7 +177,7 @@ struct PlantedBugState: Sendable {
     }
   }
 #else
-  // The product has none of the bugs' code: its hooks change nothing.
+  // In builds without planted bugs, the hooks do nothing.
   extension World {
     public mutating func plant(_ bug: PlantedBug) {
       preconditionFailure("planting \(bug) needs a debug build or the PlantedBugs trait")

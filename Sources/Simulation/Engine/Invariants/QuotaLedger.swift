@@ -20,7 +20,7 @@ struct QuotaLedger: Sendable {
 
   /// How long an object may take from admission to etcd and still be checked.
   private static let flightTime: Span = .seconds(3)
-  /// Terminating pods count until they are gone, so that each gives back what it took.
+  /// Terminating pods count until they are gone, so that each releases exactly what it was charged.
   private static let epoch: Timestamp = Timestamp(microseconds: 0)
 
   private var accounts: PersistentMap<ObjectKey, Account> = PersistentMap()

@@ -2,7 +2,7 @@ import Basics
 import KubeAPI
 
 extension InvariantMonitor {
-  /// Follows a write of a volume, an attachment or a budget.
+  /// Tracks a write of a volume, an attachment or a disruption budget.
   mutating func applyVolumeOrBudget(old: APIObject?, new: APIObject?, at now: Tick) {
     guard let object: APIObject = new ?? old else { return }
     switch object.kind {

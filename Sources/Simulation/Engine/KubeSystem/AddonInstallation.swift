@@ -56,8 +56,8 @@ extension World {
     schedule(.control(.installAddons), to: processes.user, at: now + wait, cause: .none)
   }
 
-  /// In a real cluster CoreDNS starts before any worker joins. Here all machines boot at once, so it
-  /// waits for a master per replica, and leaves the workers' capacity to the user.
+  /// In a real cluster CoreDNS starts before any worker joins. Here all machines boot at once, so
+  /// the installation waits for one ready master per replica, to keep CoreDNS off the workers.
   private var mastersTakePods: Bool {
     let powered: [Host] = masterHosts.map { hosts[$0] }.filter(\.isPowered)
     let open: Int = powered.count { host in
@@ -68,7 +68,7 @@ extension World {
     return open >= min(2, powered.count)
   }
 
-  /// The request numbers are not the user's, so the responses are dropped.
+  /// The request IDs are outside the user's range, so the responses are dropped.
   private mutating func create(_ objects: [APIObject]) {
     for (index, object) in objects.enumerated() {
       var request: APIRequest = APIRequest(

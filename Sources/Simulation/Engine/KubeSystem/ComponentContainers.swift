@@ -5,7 +5,7 @@ import SimulationKernel
 
 /// The container of a process that runs in a pod.
 package struct ComponentContainer: Sendable {
-  /// When the run that ended last had begun.
+  /// The start time of the last run that has ended.
   var lastStartedAt: Tick = .zero
   var starts: Int32 = 0
   var lastExitCode: UInt8 = 0

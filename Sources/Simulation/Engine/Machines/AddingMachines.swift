@@ -29,7 +29,7 @@ extension World {
     return machine
   }
 
-  /// Rents a machine, powers it on and runs `kubeadm join` on it.
+  /// Provisions a machine, powers it on and runs `kubeadm join` on it.
   mutating func addMachine(_ requested: ClusterSpec.Machine) throws(FaultProblem) {
     let machine: ClusterSpec.Machine = withDefaults(requested)
     try checkAddition(of: machine)
@@ -57,7 +57,7 @@ extension World {
     lastWorkAt = now
   }
 
-  /// Enters a new process in the tables of its role.
+  /// Adds a new process to the tables for its role.
   private mutating func register(_ id: ProcessID) {
     switch processes[id].role {
     case .kubeProxy: processes.proxies.append(id)

@@ -73,7 +73,7 @@ extension World {
     }
   }
 
-  /// Asks from the user's machine, so that a dead master can be removed too.
+  /// Sends the request from the user's machine, so that a dead master can be removed too.
   private mutating func leaveEtcd(_ host: HostID, cause: TraceID) {
     let laptop: HostID = processes[processes.user].host
     guard let leader: Int = etcdLeader(reachableFrom: laptop),
@@ -85,7 +85,7 @@ extension World {
     guard member.id == etcd.members[leader].id else {
       return ask(leader, .memberRemove(id: member.id), from: laptop, cause: cause)
     }
-    // Handing over first saves the others an election.
+    // Transferring leadership first avoids an election.
     let successor: ClusterMember? = state.members.first { other in
       guard !other.isLearner, let index: Int = memberIndex(other.id) else { return false }
       let process: Process = processes[processes.etcd[index]]

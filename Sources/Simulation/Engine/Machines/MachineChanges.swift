@@ -10,13 +10,13 @@ package struct MachineChanges: Sendable {
     case addingLearner
     case promotingLearner
     case removingMember
-    /// With the request under way.
+    /// Holds the ID of the request in flight.
     case deletingNode(RequestID?)
   }
 
   var added: LookupTable<HostID, ClusterSpec.Machine> = LookupTable()
   package var phases: LookupTable<HostID, Phase> = LookupTable()
-  /// Differs between worlds whose machines differ: a key for what is cached about them.
+  /// A cache key that differs between worlds with different machines.
   package private(set) var version: UInt64 = 0
 
   mutating func noteChange(of host: Host) {

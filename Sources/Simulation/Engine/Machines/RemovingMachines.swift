@@ -80,7 +80,7 @@ extension World {
     case .apiServer:
       closeConnections(throughBalancerTo: id)
       loadBalancer.backends.remove(at: index)
-      // Probes under way name their backends by the old positions.
+      // Health checks in flight refer to backends by their old indexes.
       for backend in loadBalancer.backends.indices {
         loadBalancer.backends[backend].isProbing = false
       }
@@ -103,7 +103,7 @@ extension World {
     }
   }
 
-  /// The removed process never runs again; index 0 keeps a look at it within bounds.
+  /// The removed process never runs again. It gets index 0 so that lookups stay in bounds.
   private mutating func renumber(_ remaining: [ProcessID], without removed: ProcessID) {
     for id in remaining + [removed] {
       let index: Int = remaining.firstIndex(of: id) ?? 0

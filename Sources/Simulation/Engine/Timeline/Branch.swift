@@ -2,21 +2,21 @@ import Basics
 
 public typealias BranchID = Int
 
-/// One future of a timeline.
+/// One branch of a timeline.
 public struct Branch: Sendable, Identifiable {
   public let id: BranchID
   public let name: String
-  /// The branch it began on; nil for the first one, and where that is forgotten.
+  /// The branch that it forked from; nil for the first branch, or if the parent was deleted.
   public let parent: BranchID?
-  /// When it parted from its parent; the beginning of time for the first one.
+  /// When it forked from its parent; time zero for the first branch.
   public let forkedAt: Tick
   public let end: Tick
   public let isCurrent: Bool
-  /// The inputs of its world from the beginning. What asks for a name has no use for them: they are
-  /// sorted out only for who does.
+  /// All inputs since the start, including the parent's. `inputs` filters them on demand, because
+  /// many callers need only the branch's name.
   private let allInputs: [Timeline.Recorded]
 
-  /// What was done on it since it parted.
+  /// The inputs applied since the fork.
   public var inputs: [Timeline.Recorded] {
     parent == nil ? allInputs : allInputs.filter { $0.at >= forkedAt }
   }
@@ -32,10 +32,10 @@ public struct Branch: Sendable, Identifiable {
   }
 }
 
-/// A copy of the world to go back to; immutable, shared between branches.
+/// An immutable copy of the world to rewind to, shared between branches.
 package final class Keyframe: Sendable {
   package let world: World
-  /// How many of the branch's inputs it has seen.
+  /// How many of the branch's inputs have been applied to it.
   package let inputs: Int
   let footprint: HistoryBudget.Footprint
 
@@ -46,7 +46,7 @@ package final class Keyframe: Sendable {
   }
 }
 
-/// A branch as the timeline keeps it.
+/// The timeline's internal record of a branch.
 package struct BranchLog: Sendable {
   package let id: BranchID
   var name: String
@@ -75,7 +75,7 @@ package struct BranchLog: Sendable {
     end = forkedAt
   }
 
-  /// The world at `tick`, inputs of that tick included, and how many inputs it has seen.
+  /// The world at `tick`, including that tick's inputs, and the number of inputs applied to it.
   package func state(at tick: Tick) -> (world: World, seen: Int) {
     let place = keyframes.lastIndex { $0.world.now <= tick } ?? 0
     return state(from: keyframes[place], at: tick)
@@ -95,22 +95,21 @@ package struct BranchLog: Sendable {
 }
 
 extension Timeline {
-  /// All futures, in the order in which they began.
+  /// All branches, in creation order.
   public var branches: [Branch] {
     branchLogs.enumerated().map { Branch($1, isCurrent: $0 == current) }
   }
 
-  /// How many futures there are.
   public var branchCount: Int { branchLogs.count }
 
-  /// Which branch is shown; cheap enough to be asked at every delivery.
+  /// The ID of the current branch. Cheap enough to read at every delivery.
   public var branchID: BranchID { branchLog.id }
 
   /// The branch that is shown.
   public var branch: Branch { Branch(branchLogs[current], isCurrent: true) }
 
-  /// The world of a branch as it was at `tick`, or at the branch's end if that comes first; nil
-  /// where there is no such branch. Costs a replay from the nearest keyframe.
+  /// A branch's world at `tick`, or at the branch's end if that is earlier; nil if there is no such
+  /// branch. Replays from the nearest keyframe.
   public func world(of id: BranchID, at tick: Tick) -> World? {
     guard let branchLog = branchLogs.first(where: { $0.id == id }) else { return nil }
     return branchLog.state(at: min(max(tick, branchLog.keyframes[0].world.now), branchLog.end))
@@ -119,8 +118,8 @@ extension Timeline {
 }
 
 extension Timeline {
-  /// Moments of this branch that cost most to go back to: those just before a keyframe, spread
-  /// evenly over the branch, at most `limit`.
+  /// Up to `limit` times that are the slowest to rewind to: those just before a keyframe, spread
+  /// evenly over the branch.
   public func worstMoments(_ limit: Int) -> [Tick] {
     let keyframes = branchLogs[current].keyframes
     let stride = max(1, keyframes.count / max(1, limit))

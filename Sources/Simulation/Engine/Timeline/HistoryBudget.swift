@@ -73,13 +73,13 @@ public struct HistoryBudget: Sendable {
 }
 
 extension Timeline {
-  /// Five eighths of the budget are for the branch shown, and one eighth for what the others do not
-  /// share with it. The rest is left for the present and the program.
+  /// The current branch gets five eighths of the budget, and the unshared keyframes of other
+  /// branches one eighth. The rest is left for the live world and the program.
   mutating func limitMemory() {
     let eighth: Int = budget.bytes / 8
     HistoryBudget.thin(&branchLog.keyframes, to: 5 * eighth)
     let others: [Int] = branchLogs.indices.filter { $0 != current }
-    // Each starts at the last keyframe in common.
+    // Each other branch is counted from its last shared keyframe.
     let starts: [Int] = others.map { other in
       max(
         0, zip(branchLogs[other].keyframes, branchLog.keyframes).prefix { $0.0 === $0.1 }.count - 1)
@@ -95,8 +95,8 @@ extension Timeline {
     }
   }
 
-  /// In a thinned stretch, adds a keyframe shortly before `tick`, so that only the first rewind
-  /// there takes long.
+  /// Adds a keyframe shortly before `tick` if keyframes were thinned there, so that only the first
+  /// rewind to it is slow.
   mutating func restoreKeyframe(before tick: Tick) {
     guard tick <= end,
       let nearest: Keyframe = branchLog.keyframes.last(where: { $0.world.now <= tick }),

@@ -1,16 +1,16 @@
 import Basics
 import KubeAPI
 
-/// Something that came from outside: what a person, a scenario or a door did to the world.
+/// An input that the user, a scenario or a gateway applied to the world.
 public struct RecordedInput: Sendable {
-  /// Its record in the trace, from which all that follows is caused.
+  /// The input's trace record, which is the root cause of its effects.
   public let record: TraceID
   public let at: Tick
   public let input: Input
 }
 
 extension RecordedInput {
-  /// `FAULT worker-2 loses power`, `kubectl: create /api/v1/…`, for people.
+  /// A description for display: `FAULT worker-2 loses power`, `kubectl: create /api/v1/…`.
   public func text(in world: World) -> String {
     switch input {
     case .fail(let fault): return "FAULT \(fault.text)"
@@ -22,7 +22,7 @@ extension RecordedInput {
     }
   }
 
-  /// Something wrong, and not a wish.
+  /// Whether the input injects a failure: a fault, a kill, or a held or dropped message.
   public var isFault: Bool {
     switch input {
     case .fail, .kill, .hold, .drop: true
@@ -45,7 +45,7 @@ extension World {
       ? recordedInputs[low] : nil
   }
 
-  /// When a fault was healed, or replaced by another of the same target; nil while it is in force.
+  /// When a fault was healed or replaced by another on the same target; nil while it is active.
   package func end(of recorded: RecordedInput) -> Tick? {
     guard case .fail(let fault) = recorded.input else { return recorded.at }
     for index in recordedInputs.indices where recordedInputs[index].record > recorded.record {
@@ -59,8 +59,8 @@ extension World {
     return nil
   }
 
-  /// What was done to a member's disk that ends the member, not the write or the start at which it
-  /// finds out; nil where its disk is as it should be.
+  /// The record of the active disk fault that makes a member exit; nil if there is none. The exit
+  /// is attributed to it, not to the write or start that detects it.
   func diskFaultRecord(_ member: Int) -> TraceID? {
     let host = hosts[processes[processes.etcd[member]].host].name
     return recordedInputs.last { recorded in

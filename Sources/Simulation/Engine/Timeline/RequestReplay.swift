@@ -107,7 +107,7 @@ package struct RequestReplay: Sendable {
     case .user:
       guard let answer: APIResponse = world.takeAnswer(id) else { return }
       add(.answered(answer), target.id)
-      // Watchers and slow followers may hear of a write after its client does.
+      // Watchers and slow followers may receive a write after its client has the response.
       deadline = world.now + (entry == nil ? .zero : .seconds(1))
     default: break
     }

@@ -1,20 +1,19 @@
 import Basics
 import KubeAPI
 
-/// A world with its past and its other futures: the inputs it was given, and copies of it to go
-/// back to.
+/// A world with its history and branches: the recorded inputs, and keyframes to rewind to.
 ///
-/// Any past state is the nearest keyframe before it, advanced by replay of the inputs. An input at
-/// exactly a keyframe's tick comes after the keyframe. Acting in the past begins a branch; the old
-/// future is kept, can be compared, and can be returned to.
+/// A past state is rebuilt by replaying the inputs from the nearest earlier keyframe. An input at
+/// exactly a keyframe's tick comes after the keyframe. Applying an input in the past starts a new
+/// branch. The old branch is kept, so the user can compare it or switch back to it.
 public struct Timeline: Sendable {
   public struct Recorded: Sendable {
     public let at: Tick
-    /// How many deliveries had happened: at one tick there may be some before and some after.
+    /// The number of deliveries before the input, which orders it among the deliveries of its tick.
     public let events: UInt64
     public let input: Input
     public var command: RecordedCommand?
-    /// The record of the input it was; none of what left no record, as a read.
+    /// The input's trace record; `.none` if it left no record, as with a read.
     package var record = TraceID.none
   }
 
@@ -23,18 +22,18 @@ public struct Timeline: Sendable {
   /// The command that new inputs are attributed to. Set it only while that command sends.
   public var command: RecordedCommand?
   package var branchLogs: [BranchLog]
-  /// The place of the branch shown.
+  /// The index of the current branch.
   private(set) var current = 0
-  /// How many of the branch's inputs the shown world has seen.
+  /// How many of the branch's inputs have been applied to `world`.
   package private(set) var seen = 0
   private var nextID = 1
   public let interval: Span
   public let eventLimit: UInt64
   public let budget: HistoryBudget
 
-  /// A keyframe is taken after `interval` of time or `eventLimit` deliveries, whichever comes
-  /// first: what is between two keyframes bounds the time of a rewind, and 13,000 deliveries take
-  /// 65 to 98 ms (`orrery bench timeline`). Older keyframes are thinned to fit `budget`.
+  /// A keyframe is taken after `interval` or after `eventLimit` deliveries, whichever comes first.
+  /// This bounds the cost of a rewind: 13,000 deliveries take 65 to 98 ms (`orrery bench
+  /// timeline`). Older keyframes are thinned to fit `budget`.
   public init(
     _ world: World, interval: Span = .seconds(60), eventLimit: UInt64 = 13_000,
     budget: HistoryBudget? = nil
@@ -51,14 +50,13 @@ public struct Timeline: Sendable {
   }
 
   public var now: Tick { world.now }
-  /// The first moment that can be gone back to.
+  /// The earliest time that can be rewound to.
   public var start: Tick { branchLog.keyframes[0].world.now }
-  /// How far this branch has ever come.
+  /// The latest time that this branch has reached.
   public var end: Tick { branchLog.end }
-  /// All inputs of this branch, in order; those after the present are the future that `advance`
-  /// replays.
+  /// All inputs of this branch, in order. `advance` replays those after the present.
   public var inputs: [Recorded] { branchLog.inputs }
-  /// True while what is shown is not the newest that happened.
+  /// Whether the timeline is rewound to before the end of the branch.
   public var isInPast: Bool { world.now < branchLog.end || seen < branchLog.inputs.count }
   /// The cluster that this branch started with.
   public var initialSpec: ClusterSpec { branchLog.keyframes[0].world.spec }
@@ -71,7 +69,7 @@ public struct Timeline: Sendable {
     _modify { yield &branchLogs[current] }
   }
 
-  /// Applies an input at the present. In the past that begins a branch.
+  /// Applies an input at the present. If the timeline is rewound, this starts a new branch.
   @discardableResult
   public mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64? {
     let done = world.recordedInputs.endIndex
@@ -85,7 +83,7 @@ public struct Timeline: Sendable {
     return answer
   }
 
-  /// The present becomes the end of a new branch; what came after it stays on the old one.
+  /// Starts a new branch that ends at the present. Later inputs stay on the old branch.
   private mutating func fork() {
     let old = branchLog
     var branch = BranchLog(
@@ -101,7 +99,7 @@ public struct Timeline: Sendable {
     limitMemory()
   }
 
-  /// Shows another world from its beginning, as a branch on which these inputs are still to come.
+  /// Adds and switches to a branch that starts from `start` and will replay `inputs`.
   mutating func add(
     _ start: World, _ inputs: [Recorded], name: String, until end: Tick
   ) -> BranchID {
@@ -118,20 +116,20 @@ public struct Timeline: Sendable {
     return branch.id
   }
 
-  /// Takes the answer to a request, once it is there.
+  /// Takes the response to a request; nil until it arrives.
   public mutating func takeAnswer(_ id: UInt64) -> APIResponse? { world.takeAnswer(id) }
 
-  /// Takes what a watch brought since the last time; nil once its end was told.
+  /// Takes a watch's new events; nil once its end has been reported.
   public mutating func takeWatchEvents(_ id: UInt64) -> WatchEvents? { world.takeWatchEvents(id) }
 
-  /// Takes what came for a client outside the cluster.
+  /// Takes the events queued for an external etcd client.
   public mutating func takeEtcdEvents(_ client: UInt64) -> [EtcdClientEvent] {
     world.takeEtcdEvents(client)
   }
 
   // MARK: Time
 
-  /// Lets time pass up to `deadline`, replaying recorded inputs at their moments.
+  /// Advances to `deadline`, replaying recorded inputs at their original times.
   public mutating func advance(to deadline: Tick) {
     while true {
       if seen < branchLog.inputs.count, branchLog.inputs[seen].at <= deadline {
@@ -144,7 +142,7 @@ public struct Timeline: Sendable {
       let dueAfter = last.events + eventLimit
       let stop = min(deadline, max(dueAt, world.now))
       let remaining = dueAfter > world.events ? dueAfter - world.events : 1
-      // Where the future is known, it has its keyframes.
+      // A replayed stretch already has its keyframes.
       let isReplay = world.now < last.now || world.events < last.events
       _ = world.advance(to: stop, atMost: isReplay ? .max : remaining)
       takeKeyframe()
@@ -153,7 +151,7 @@ public struct Timeline: Sendable {
     branchLog.end = max(branchLog.end, world.now)
   }
 
-  /// Lets the next delivery happen, if it is due by `deadline`.
+  /// Performs the next delivery if it is due by `deadline`.
   @discardableResult
   public mutating func step(through deadline: Tick = .distantFuture) -> Bool {
     if seen < branchLog.inputs.count {
@@ -179,12 +177,12 @@ public struct Timeline: Sendable {
   }
 
   private mutating func replay() {
-    // It was accepted once; in the same state it is accepted again.
+    // The input cannot fail: it was accepted before in the same state.
     let recorded = branchLog.inputs[seen]
     let done = world.recordedInputs.endIndex
     _ = try? world.applyAtomically(recorded.input)
     if recorded.events == .max {
-      // Its place at its tick was not known before.
+      // Record the input's position within its tick, which was unknown until now.
       let record = world.recordedInputs[done...].first?.record ?? TraceID.none
       branchLog.inputs[seen] = Recorded(
         at: world.now, events: world.events, input: recorded.input, command: recorded.command,
@@ -208,7 +206,7 @@ public struct Timeline: Sendable {
 
   // MARK: Branches
 
-  /// Shows another branch, at the present moment or as near to it as that branch comes.
+  /// Switches to another branch, at the current time or the nearest time that the branch covers.
   public mutating func `switch`(to id: BranchID, at tick: Tick? = nil) -> Bool {
     guard let place = branchLogs.firstIndex(where: { $0.id == id }) else { return false }
     let wanted = tick ?? now
@@ -228,7 +226,7 @@ public struct Timeline: Sendable {
     return true
   }
 
-  /// Forgets a branch that is not shown. What began on it stays.
+  /// Deletes a branch other than the current one. Branches that forked from it are kept.
   @discardableResult
   public mutating func forget(_ id: BranchID) -> Bool {
     guard branchLogs[current].id != id, let place = branchLogs.firstIndex(where: { $0.id == id })
@@ -242,7 +240,8 @@ public struct Timeline: Sendable {
 }
 
 extension World {
-  /// Lets at most `count` deliveries happen, up to `deadline`; false where that stopped it short.
+  /// Performs at most `count` deliveries, up to `deadline`. Returns false if it stopped early
+  /// because of `count`.
   package mutating func advance(to deadline: Tick, atMost count: UInt64) -> Bool {
     if count == .max {
       advance(to: deadline)
@@ -255,7 +254,7 @@ extension World {
     return false
   }
 
-  /// Goes on to the moment of an input: to its tick, and between the same deliveries.
+  /// Advances to an input's exact position: its tick and its delivery count.
   package mutating func advance(to input: Timeline.Recorded) {
     reach(input.at, events: input.events)
   }

@@ -1,17 +1,16 @@
 import Basics
 import PersistentCollections
 
-/// The records of writes by the revision they made, for the causes of watch events and the ages of
-/// beliefs; the newest are kept.
+/// Maps recent revisions to the trace records of their writes. Used for the causes of watch events
+/// and the ages of cached objects.
 ///
-/// They come nearly in order: answers overtake each other, and an API server that stood still notes
-/// its writes when it goes on. A restore takes the revisions back, or raises them by a billion: what
-/// was known around the numbers before stays beside what comes now.
+/// Records arrive only roughly in order: responses overtake each other, and a paused API server
+/// records its writes when it resumes. A restore lowers the revision or raises it by a billion, so
+/// the range from before the restore is kept separately.
 struct RevisionCauses: Sendable {
-  /// The record's number by revision, in half a word; 0 where it is not known, or not yet, or beyond
-  /// four thousand million.
+  /// Record IDs by revision, in 32 bits; 0 if the ID is unknown or does not fit.
   private var records = PersistentLog<UInt32>()
-  /// The same around other numbers, from before a restore.
+  /// The same for the revision range from before a restore.
   private var others = PersistentLog<UInt32>()
   private let capacity: Int
 
@@ -27,14 +26,14 @@ struct RevisionCauses: Sendable {
     return record == 0 ? nil : TraceID(UInt64(record))
   }
 
-  /// The first revision that may be known, of those that come now.
+  /// The lowest revision in the current range.
   var first: Int64 { Int64(records.startIndex) }
 
   mutating func insert(_ record: TraceID, revision: Int64) {
     let place = Int(revision)
     if !isNear(place, records) {
       swap(&records, &others)
-      // The first to come may have overtaken others.
+      // Leave space for earlier revisions whose records arrive later.
       if !isNear(place, records) { records = PersistentLog(startIndex: max(0, place - 256)) }
     }
     guard place >= records.startIndex else { return }
@@ -49,7 +48,7 @@ struct RevisionCauses: Sendable {
     !log.isEmpty && place >= log.startIndex - capacity && place - log.endIndex <= capacity
   }
 
-  /// Forgets the revisions after `revision`, whose numbers are given anew.
+  /// Forgets the revisions after `revision`, because their numbers will be reused.
   mutating func forget(after revision: Int64) {
     Self.cut(&records, at: Int(revision) + 1)
     Self.cut(&others, at: Int(revision) + 1)

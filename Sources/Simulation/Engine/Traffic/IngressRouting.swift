@@ -2,7 +2,7 @@ import Basics
 import KubeAPI
 import KubeProxy
 
-// The cloud's HTTP proxy sends requests straight to a Service's endpoints, past kube-proxy.
+// The cloud's HTTP proxy sends requests straight to a Service's endpoints, bypassing kube-proxy.
 extension World {
   package var ingresses: [Ingress] {
     activatedKinds.contains(.ingress) ? objects(.ingress).map(Ingress.init) : []

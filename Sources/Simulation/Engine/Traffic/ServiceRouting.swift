@@ -8,11 +8,11 @@ import SimulationKernel
 public enum ConnectionFailure: UInt8, Error, CaseIterable {
   /// The client's node has no rule for the service.
   case noRules
-  /// The rules send it nowhere: refused at once.
+  /// The rules have no endpoint, so the connection is refused at once.
   case noEndpoint
-  /// The pod's machine is off or out of reach: silence.
+  /// The pod's machine is off or unreachable, so the connection times out.
   case unreachable
-  /// The machine answers, the pod takes no connections on this port.
+  /// The machine responds, but the pod is not listening on this port.
   case refused
   /// A NetworkPolicy drops the packets.
   case denied
@@ -39,7 +39,7 @@ public enum ConnectionFailure: UInt8, Error, CaseIterable {
     }
   }
 
-  /// Whether the client hears nothing and waits for its timeout.
+  /// Whether the client gets no response and waits for its timeout.
   public var isSilent: Bool { [.noRules, .unreachable, .denied].contains(self) }
 }
 
@@ -79,7 +79,7 @@ extension World {
     return outcome(from: router, to: backend).map { .failure($0) } ?? .success(backend)
   }
 
-  /// What becomes of a connection that no policy drops.
+  /// The failure, if any, of a connection that no policy drops.
   package func outcome(from client: HostID, to address: Backend) -> ConnectionFailure? {
     let backend: Backend = located(address)
     let target: Host? =
@@ -91,7 +91,7 @@ extension World {
       return process(.apiServer, on: target.id)?.isRunning ?? false ? nil : .refused
     }
     guard let runtime = process(.containerRuntime, on: target.id) else { return .refused }
-    // Pods of the host's network have the machine's own address.
+    // Host-network pods have the machine's own address.
     let isAccepted =
       backend.ip == target.ip
       ? runtimes[runtime.index].accepts(

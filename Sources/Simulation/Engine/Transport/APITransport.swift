@@ -2,10 +2,10 @@ import Basics
 import KubeAPI
 import SimulationKernel
 
-/// Connections between API clients and API servers: dialling, sending, silence, resets.
+/// Connections between API clients and API servers: dialing, sending, timeouts and resets.
 extension World {
-  /// Sends a client's message on its connection, dialling first where there is none. What can't be
-  /// sent is lost, and the client hears `disconnected` after the time that takes.
+  /// Sends a client's message, dialing first if it has no connection. If the dial fails, the
+  /// message is lost and the client gets `disconnected` after the time that the failure takes.
   mutating func sendToServer(_ client: ProcessID, _ content: Message.Content, cause: TraceID) {
     if processes[client].isDialing { return }
     var handshake = Span.zero
@@ -79,7 +79,7 @@ extension World {
       let found: ProcessID?
       (found, waited) = findBackend()
       guard let found else {
-        // HAProxy has accepted, and closes when it has found nobody.
+        // HAProxy has accepted the connection, and closes it when it finds no backend.
         return waited < Connection.handshakeTimeout
           ? .failed("EOF", after: roundTrip + waited)
           : .failed(
@@ -99,7 +99,7 @@ extension World {
       return .failed("dial tcp \(address): connect: connection refused", after: roundTrip)
     }
     if target.state == .paused {
-      // Its kernel accepts, and nobody answers the handshake.
+      // The kernel accepts the connection, but the process does not answer the TLS handshake.
       return .failed(
         "net/http: TLS handshake timeout", after: roundTrip + waited + Connection.handshakeTimeout)
     }
@@ -120,7 +120,8 @@ extension World {
     return id
   }
 
-  /// The backend that the balancer reaches, and what it lost on another that it believed to be up.
+  /// The backend that the load balancer reaches, and the time spent trying one that it wrongly
+  /// considered up.
   private mutating func findBackend() -> (server: ProcessID?, waited: Span) {
     var waited = Span.zero
     var tried: ProcessID?
@@ -148,7 +149,8 @@ extension World {
     }
   }
 
-  /// How many connections to an API server are open, as far as anybody knows.
+  /// The number of connections to an API server, including broken ones that neither end has
+  /// noticed.
   public func connectionCount(to server: ProcessID) -> Int {
     api.openCounts[server, default: 0]
   }
@@ -170,7 +172,7 @@ extension World {
     let to = toServer ? server : client
     guard hosts[to].isPowered, hosts[from].isPowered else { return false }
     guard let via = connection.via else { return network.isOpen(from: from, to: to) }
-    // Under SIGSTOP the balancer's kernel still takes packets in, and nobody passes them on.
+    // While the load balancer is paused, its kernel accepts packets but nothing forwards them.
     return hosts[via].isPowered && processes[processes.balancer].state != .paused
       && network.isOpen(from: from, to: via) && network.isOpen(from: via, to: to)
   }
@@ -197,7 +199,7 @@ extension World {
     let receiver = toServer ? connection.server : connection.client
     let incarnation = toServer ? connection.serverIncarnation : connection.clientIncarnation
     guard processes[receiver].incarnation == incarnation else {
-      // The other end's host is there and knows nothing of this connection: it resets it.
+      // The peer's host is up but does not know this connection, so it sends a reset.
       reset(id, reason: "read: connection reset by peer")
       return
     }
@@ -239,7 +241,7 @@ extension World {
     if connection.held.count < Connection.heldLimit { api.connections[Int(id)]?.held.append(held) }
   }
 
-  /// Nothing gets through any more: from now on the ends' own pings decide.
+  /// Marks a connection as blocked and starts its keep-alive timeout.
   mutating func fallSilent(_ id: ConnectionID) {
     guard let connection = api.connections[Int(id)], connection.silentSince == nil else { return }
     api.connections[Int(id)]?.silentSince = now
@@ -248,9 +250,10 @@ extension World {
       cause: .none)
   }
 
-  /// Looks at every open connection again after a change of power, links or processes.
+  /// Rechecks every open connection after a change of power, links or processes.
   ///
-  /// - Parameter isResent: what could not pass has to be sent again; false where it only waited.
+  /// - Parameter isResent: true if blocked packets must be retransmitted, false if they were only
+  ///   buffered.
   mutating func reviewConnections(isResent: Bool = true) {
     for index in api.connections.indices {
       guard let connection = api.connections[index] else { continue }
@@ -265,7 +268,7 @@ extension World {
     }
   }
 
-  /// The path carries packets again: what was held goes out with the next retransmission.
+  /// Unblocks a connection. Held messages are sent with the next retransmission.
   mutating func resume(_ id: ConnectionID, isResent: Bool = true) {
     guard let connection = api.connections[Int(id)] else { return }
     api.connections[Int(id)]?.held = []
@@ -283,7 +286,7 @@ extension World {
     }
   }
 
-  /// 45 s without a packet: both ends give up, as far as they live.
+  /// After 45 s without a packet, each end that is still running closes the connection.
   mutating func silenceOver(_ id: ConnectionID) {
     guard let connection = api.connections[Int(id)], let since = connection.silentSince,
       now - since >= Connection.silenceLimit
@@ -291,8 +294,8 @@ extension World {
     reset(id, reason: "http2: client connection lost")
   }
 
-  /// Closes a connection and tells the ends that live. A notice needs an open path, or is the end's
-  /// own conclusion.
+  /// Closes a connection and notifies each end that is still running. Call it only if the path is
+  /// open or the ends have timed out on their own.
   mutating func reset(_ id: ConnectionID, reason: String) {
     guard let connection = api.connections[Int(id)] else { return }
     forget(connection)
@@ -314,7 +317,7 @@ extension World {
     }
   }
 
-  /// The client closes its connection itself.
+  /// Closes a connection from the client's side.
   mutating func hangUp(_ client: ProcessID) {
     let id = processes[client].connection
     processes[client].connection = 0
@@ -329,7 +332,7 @@ extension World {
     }
   }
 
-  /// A process died on a live host: its kernel closes what it had open.
+  /// Closes the connections of a process that died on a running host, as its kernel would.
   mutating func closeConnections(of id: ProcessID) {
     for index in api.connections.indices {
       guard let connection = api.connections[index],
@@ -341,7 +344,8 @@ extension World {
     }
   }
 
-  /// The load balancer closes what goes to a backend it took out, or everything when it dies.
+  /// Closes the load balancer's connections to a backend that is marked down, or all of them if the
+  /// load balancer died.
   mutating func closeConnections(throughBalancerTo server: ProcessID?) {
     for index in api.connections.indices {
       guard let connection = api.connections[index], connection.via != nil,

@@ -1,7 +1,7 @@
 import Basics
 import SimulationKernel
 
-/// The number of a connection between an API client and an API server.
+/// The ID of a connection between an API client and an API server.
 public typealias ConnectionID = UInt64
 
 /// A client's connection to an API server, straight or through the load balancer.
@@ -14,12 +14,12 @@ package struct Connection: Sendable {
   /// The load balancer's host, when the connection goes through it.
   let via: HostID?
   let openedAt: Tick
-  /// What waits for a cut link to carry packets again.
+  /// The messages waiting for a cut link to recover.
   package var held: [Held] = []
-  /// A person holds a message of it back: what follows waits behind it.
+  /// The user is holding one of its messages, which blocks all later ones.
   var isStalled = false
   var stalledBy: DeliveryID?
-  /// When the path broke, while it is broken.
+  /// When the path broke; nil while it works.
   package var silentSince: Tick?
 
   package struct Held: Sendable {
@@ -34,10 +34,10 @@ package struct Connection: Sendable {
   static let silenceLimit = Span.seconds(45)
   /// The dialer's time-out (client-go's default transport).
   static let dialTimeout = Span.seconds(30)
-  /// After this a client gives up on a balancer that accepted and found no server (client-go's
-  /// `TLSHandshakeTimeout`).
+  /// How long a client waits for a load balancer that accepted the connection but found no backend
+  /// (client-go's `TLSHandshakeTimeout`).
   static let handshakeTimeout = Span.seconds(10)
-  /// More than this waiting on a cut link counts as a full send buffer: the rest is dropped with
-  /// the connection.
+  /// The send buffer's capacity in messages. If more wait on a cut link, they are dropped with the
+  /// connection.
   static let heldLimit = 4096
 }

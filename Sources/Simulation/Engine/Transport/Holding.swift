@@ -2,18 +2,18 @@ import Basics
 import KubeAPI
 import SimulationKernel
 
-/// A message that a person holds back, out of the queue.
+/// A message that the user has taken out of the queue to hold it.
 package struct HeldMessage: Sendable {
   package let id: DeliveryID
   package let delivery: Delivery
 }
 
-/// Delivering, holding and dropping single messages.
+/// Delivers, holds and drops individual messages.
 ///
-/// Messages between an API client and a server are parts of one ordered stream, as over TCP: when
-/// one is held, all behind it wait, and after 45 s without a packet both ends give the connection
-/// up; a lost one means that the connection is reset. Raft's messages may be lost and may overtake
-/// one another, so these are held and dropped one by one.
+/// Messages between an API client and a server form one ordered stream, as in TCP. Holding one
+/// blocks all later ones, and after 45 s without a packet both ends close the connection. Dropping
+/// one resets the connection. Raft tolerates loss and reordering, so its messages are held and
+/// dropped individually.
 extension World {
   mutating func deliver(_ id: DeliveryID) throws(FaultProblem) {
     if let at = faultState.heldMessages.firstIndex(where: { $0.id == id }) {
@@ -101,7 +101,7 @@ extension World {
 
   private enum Stream: Equatable {
     case client(ConnectionID, isToServer: Bool)
-    /// Between an API server, by its index, and its member.
+    /// Between the API server with this index and its etcd member.
     case etcd(server: Int, isToServer: Bool)
   }
 
@@ -164,7 +164,7 @@ extension World {
     }
   }
 
-  /// The input's record, caused by nobody in the world; the message's own cause is told in words.
+  /// Records the user's action on a message. As an input, the record has no cause.
   private mutating func note(_ action: Note.Interception, _ delivery: Delivery) {
     guard case .message(let message) = delivery.payload else { return }
     let target = ProcessID(delivery.target)

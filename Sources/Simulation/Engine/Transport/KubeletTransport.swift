@@ -28,7 +28,7 @@ extension World {
     switch call.request {
     case .log: problem = "Get \"https://\(address)\(call.request.path)\": " + problem
     case .exec: problem = "error dialing backend: " + problem
-    // The real metrics-server answers from its cache, so a dead node delays nobody.
+    // The real metrics-server responds from its cache, so a dead node causes no delay.
     case .usage: delay = loopback(on: source)
     }
     let failure: KubeletResponse = .failure(
@@ -48,7 +48,7 @@ extension World {
     }
   }
 
-  /// Adds what only the world knows: the user's load, and the logs of components.
+  /// Adds the data that the kubelet does not have: the user's load, and the logs of components.
   private func completed(_ response: KubeletResponse, to request: KubeletRequest) -> KubeletResponse
   {
     switch (request, response) {

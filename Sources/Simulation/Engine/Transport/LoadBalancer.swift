@@ -1,18 +1,20 @@
 import Basics
 
-/// The layer-4 load balancer before the API servers: round robin over the backends that accept a
-/// TCP connection, which is the check kubeadm's guide to high availability asks for. It looks every
-/// 2 s; three failures in a row take a backend out and close its connections, two successes bring
-/// it back (HAProxy with `inter 2s fall 3 rise 2` and `on-marked-down shutdown-sessions`).
+/// The layer-4 load balancer in front of the API servers. It uses round robin over the backends
+/// that accept a TCP connection, the check that kubeadm's high availability guide recommends.
+///
+/// It checks every 2 s. Three failures in a row mark a backend down and close its connections, and
+/// two successes mark it up (HAProxy with `inter 2s fall 3 rise 2` and `on-marked-down
+/// shutdown-sessions`).
 public struct LoadBalancer: Sendable {
   public struct Backend: Sendable {
     public let server: ProcessID
     public var isUp = false
     public var successes = 0
     public var failures = 0
-    /// When the last check was answered, or given up.
+    /// When the last health check completed or timed out.
     public internal(set) var checkedAt: Tick?
-    /// A check is out and unanswered.
+    /// A health check is in flight.
     var isProbing = false
   }
 
@@ -26,11 +28,11 @@ public struct LoadBalancer: Sendable {
 
   init(servers: [ProcessID]) { backends = servers.map { Backend(server: $0) } }
 
-  /// How long it tries to reach a backend before it turns to another, once (`timeout connect 5s`,
-  /// `retries 1` and `option redispatch`, as in kubeadm's guide).
+  /// How long it tries a backend before it retries once on another (`timeout connect 5s`, `retries
+  /// 1` and `option redispatch`, as in kubeadm's guide).
   static let connectTimeout = Span.seconds(5)
 
-  /// The next backend in turn among those that are up; not the one just tried in vain.
+  /// The next healthy backend in round-robin order, skipping `tried`.
   mutating func pick(after tried: ProcessID? = nil) -> ProcessID? {
     for _ in backends {
       let backend = backends[turn % backends.count]
@@ -40,7 +42,7 @@ public struct LoadBalancer: Sendable {
     return nil
   }
 
-  /// The outcome of a check; true when it changed what the backend counts as.
+  /// Records the result of a health check. Returns true if the backend went up or down.
   mutating func checked(_ index: Int, isReady: Bool, at now: Tick) -> Bool {
     backends[index].checkedAt = now
     backends[index].isProbing = false

@@ -7,10 +7,10 @@ import KubeAPI
 import Kubelet
 
 extension World {
-  /// A message under way; immutable, shared between copies of the world.
+  /// A message in flight. It is immutable and shared between copies of the world.
   package final class Message: Sendable {
     let content: Content
-    /// When it was sent; zero where nobody asks.
+    /// When it was sent; zero if the time is not needed.
     package let sentAt: Tick
     init(_ content: Content, at sentAt: Tick = .zero) {
       self.content = content
@@ -20,7 +20,8 @@ extension World {
     enum Content: Sendable {
       case apiRequest(ConnectionID, RequestID, APIRequest)
       case apiCancel(ConnectionID, RequestID)
-      /// An overloaded API server has no turn for a request: too many wait, or it has waited too long.
+      /// An overloaded API server rejects a request, because the queue is full or the request
+      /// waited too long.
       case rejected(ConnectionID, RequestID, APIRequest)
       case connectionClosed(ConnectionID)
       case apiResponse(ConnectionID, RequestID, APIResponse)
@@ -29,17 +30,17 @@ extension World {
       case disconnected(ConnectionID, String)
       case peer(PeerMessage)
       case peerGone(UInt64)
-      /// From an API server's process, in one of its lives.
+      /// A request to etcd from one incarnation of an API server.
       case etcd(from: ProcessID, UInt32, UInt64, EtcdRequest)
-      /// An answer or watch events of etcd; the revision tells what caused them.
+      /// A response or watch events from etcd. The revision identifies the write that caused them.
       case etcdEvent(APIServer.Event, revision: Int64)
       case etcdDisconnected
       case etcdClientGone(UInt64)
-      /// From a client outside the cluster, named by its connection's token.
+      /// A request from an external etcd client, identified by its connection token.
       case etcdOutside(UInt64, UInt64, EtcdRequest)
-      /// To such a client, on one of its connections.
+      /// An event for an external etcd client, on one of its connections.
       case etcdClientEvent(client: UInt64, UInt32, EtcdClientEvent, EtcdHeader?)
-      /// Its keep-alive is due.
+      /// An external etcd client's keep-alive is due.
       case etcdClientPing(client: UInt64)
       case diskFailed
       indirect case cri(CRIRequest)

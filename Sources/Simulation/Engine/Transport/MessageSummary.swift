@@ -8,13 +8,13 @@ import Kubelet
 import MVCC
 import Raft
 
-/// What a message is, for a list of messages under way.
+/// A description of a message, for the list of messages in flight.
 package struct MessageSummary {
   package var topic: Deadline.Topic
   package var words: String
   package var subject: ObjectReference?
   package var isRoutine = false
-  /// Who sent it, where a process did.
+  /// The sending process, if any.
   package var from: ProcessID?
 }
 
@@ -264,7 +264,7 @@ extension World {
 }
 
 extension Blob {
-  /// The API object stored under a key, without its revision; nil where the value is none.
+  /// The API object stored under a key, without its revision; nil if the value is not an object.
   var storedObject: APIObject? { StoredObject.object(in: self) }
 }
 

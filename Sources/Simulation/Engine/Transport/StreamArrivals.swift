@@ -1,11 +1,12 @@
 import Basics
 
-/// When the last message of each stream arrives, of those that have one under way: what is sent next
-/// comes no earlier.
+/// The arrival time of the last message in flight on each stream. Later messages must not arrive
+/// before it.
 ///
-/// Of a connection at rest nothing is kept, as what has arrived holds nothing up.
+/// Idle connections need no entry, because a delivered message cannot delay another.
 struct StreamArrivals: Sendable {
-  /// By connection and direction. Never walked to decide anything, but to drop what is over.
+  /// Keyed by connection and direction. It is iterated only to drop old entries, so its order
+  /// cannot affect the simulation.
   private var ahead: [UInt64: Tick] = [:]
   private var limit = StreamArrivals.usualLimit
   private static let usualLimit = 64
@@ -14,12 +15,12 @@ struct StreamArrivals: Sendable {
     id << 1 | (toServer ? 1 : 0)
   }
 
-  /// When the last message arrives; zero, or a tick in the past, where none is under way.
+  /// When the last message arrives; zero or a past tick if none is in flight.
   func last(_ id: ConnectionID, toServer: Bool) -> Tick {
     ahead[Self.stream(id, toServer)] ?? .zero
   }
 
-  /// A message arrives at `tick`.
+  /// Records that a message will arrive at `tick`.
   mutating func set(_ id: ConnectionID, toServer: Bool, _ tick: Tick, now: Tick) {
     if ahead.count >= limit {
       forget(before: now)
@@ -28,7 +29,7 @@ struct StreamArrivals: Sendable {
     ahead[Self.stream(id, toServer)] = tick
   }
 
-  /// Drops what has arrived, and its room.
+  /// Drops the entries of delivered messages and frees their space.
   mutating func forget(before now: Tick) {
     var left: [UInt64: Tick] = [:]
     for (stream, tick) in ahead where tick > now { left[stream] = tick }

@@ -2,27 +2,28 @@ import Basics
 import ControllerRuntime
 import KubeAPI
 
-/// The people outside: their requests, and the answers that came.
+/// The user's API client: its open requests and the responses received.
 package struct UserClient: Sendable {
   private var nextID: RequestID = 1
   private var open = LookupTable<RequestID, Asked>()
-  /// What a person asked for and when it was refused or answered.
+  /// A request that the user has sent.
   package struct Asked: Sendable {
     package let at: Tick
     package let words: String
     let isMutating: Bool
-    /// What it was to change. That somebody looked at an object is no news about the object.
+    /// The object that the request changes. Nil for reads, which do not belong in an object's
+    /// history.
     package let subject: ObjectReference?
     let client: String
     /// It has a connection of its own.
     let isExternal: Bool
   }
-  /// Watches that have not ended. Unlike `watches`, this does not depend on whether anybody reads
-  /// their events, which nobody does in a replay.
+  /// Watches that have not ended. Unlike `watches`, this does not depend on their events being
+  /// read, which never happens in a replay.
   private var liveWatches: [RequestID] = []
   private var answers = LookupTable<RequestID, APIResponse>()
   private var watches = LookupTable<RequestID, WatchEvents>()
-  /// From here on a request is slow: the API server logs the steps of those (`LogIfLong`).
+  /// The latency above which the API server logs a request's steps (`LogIfLong`).
   static let slow = Span.milliseconds(500)
 
   mutating func begin(_ request: APIRequest, at now: Tick) -> RequestID {
@@ -40,10 +41,10 @@ package struct UserClient: Sendable {
     return id
   }
 
-  /// Whether nobody waits for anything.
+  /// Whether there are no open requests or watches.
   var isIdle: Bool { open.isEmpty && liveWatches.isEmpty }
 
-  /// The requests that wait for their answer, in order.
+  /// The requests that are waiting for a response, in order.
   package var waiting: [(id: RequestID, asked: Asked)] {
     open.sortedKeys.compactMap { id in open[id].map { (id, $0) } }
   }
@@ -64,7 +65,7 @@ package struct UserClient: Sendable {
         inputs.insert(Basis.Input("code", String(refusal.code), .server), at: 0)
         inputs.insert(Basis.Input("reason", refusal.reason.rawValue, .server), at: 1)
       }
-      // What a read does not find is an answer like any other; that the server can't tell is not.
+      // A read counts as refused only on a server error. NotFound is a normal result.
       let isRefused = refusal.map { asked.isMutating || $0.code >= 500 } ?? false
       guard isRefused || latency >= Self.slow else { return }
       let basis = Basis(
@@ -110,15 +111,14 @@ package struct UserClient: Sendable {
     watches.modify(id) { $0.end(status) }
   }
 
-  /// What a watch brought since the last time; nil where there is none of that number, or its end
-  /// was told.
+  /// Takes a watch's new events; nil if there is no such watch or its end has been reported.
   mutating func takeWatchEvents(_ id: RequestID) -> WatchEvents? {
     guard let batch = watches[id] else { return nil }
     if batch.isOver { watches.removeValue(forKey: id) } else { watches[id] = WatchEvents() }
     return batch
   }
 
-  /// The answer to a request, once.
+  /// Removes and returns the response to a request.
   mutating func take(_ id: RequestID) -> APIResponse? { answers.removeValue(forKey: id) }
   func hasAnswer(_ id: RequestID) -> Bool { answers.contains(id) }
 }

@@ -10,7 +10,7 @@ import Kubelet
 import SimulationKernel
 
 extension World {
-  /// Lays out hosts and processes, all switched off.
+  /// Creates the hosts and processes, all powered off.
   mutating func build() {
     addHost("lb-1", .loadBalancer, zone: "", ip: ControlPlaneEndpoint.ip)
     var counters = (master: 0, worker: 0, etcd: 0)
@@ -55,7 +55,7 @@ extension World {
     "10.\(block).\(number / 250).\(number % 250 + 1)"
   }
 
-  /// Rents the machine at the cloud provider.
+  /// Creates the machine's instance at the cloud provider.
   mutating func launch(_ host: HostID) {
     let addresses = [
       NodeAddress(type: "InternalIP", address: hosts[host].ip),
@@ -96,7 +96,8 @@ extension World {
     }
   }
 
-  /// Makes room for the component of a process; what is in it is made anew at each start.
+  /// Adds a slot for a process's component and returns its index. Each start recreates the
+  /// component.
   private mutating func addComponent(_ role: Process.Role, process: ProcessID, host: HostID) -> Int
   {
     switch role {
@@ -136,7 +137,7 @@ extension World {
     processes.filter { $0.role == role }.map(\.id)
   }
 
-  /// The generator of one life of one process.
+  /// The random number generator for one incarnation of a process.
   func stream(_ process: ProcessID, _ incarnation: UInt32) -> PRNG {
     PRNG(seed: spec.seed, stream: 1_000 + UInt64(process) << 20 + UInt64(incarnation))
   }

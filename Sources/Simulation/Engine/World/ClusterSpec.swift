@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// What a world is made of: machines, where etcd lives, component flags, and the seed.
+/// The definition of a cluster: its machines, etcd topology, component flags and seed.
 public struct ClusterSpec: Sendable, Equatable {
   public enum EtcdTopology: String, Sendable {
     /// A member on each master, used by that master's API server alone.
@@ -31,7 +31,7 @@ public struct ClusterSpec: Sendable, Equatable {
   public var machines: [Machine]
   public var etcd: EtcdTopology
   public var seed: UInt64
-  /// Flags by component's real name, then flag name without dashes.
+  /// Component flags, identified by the binary's name and the flag's name without leading dashes.
   public var flags: [ComponentFlag]
   /// False runs the control plane and kube-proxy as plain services, and resolves names without CoreDNS.
   public var hasKubeSystem: Bool = true
@@ -70,7 +70,7 @@ public struct ClusterSpec: Sendable, Equatable {
 
   public var masters: [Machine] { machines.filter { $0.role == .master } }
   public var workers: [Machine] { machines.filter { $0.role == .worker } }
-  /// The machines that carry an etcd member.
+  /// The machines that have an etcd member.
   public var etcdMachines: [Machine] {
     machines.filter { $0.role == (etcd == .stacked ? .master : .etcd) }
   }
@@ -80,7 +80,7 @@ public struct ClusterSpec: Sendable, Equatable {
     return flags.last { $0.component == component && $0.name == name }?.value
   }
 
-  /// A flag that holds a duration in Go's form, as `40s` or `1m30s`.
+  /// The value of a flag that holds a Go duration, such as `40s` or `1m30s`.
   public func duration(_ component: String, _ name: String) -> Span? {
     flag(component, name).flatMap(Span.init(goDuration:))
   }

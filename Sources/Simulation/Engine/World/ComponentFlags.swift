@@ -2,15 +2,15 @@ import Basics
 import Kubelet
 
 extension ClusterSpec.ComponentFlag {
-  /// What a flag's value must be.
+  /// The type of a flag's value.
   private enum Value {
-    /// In Go's form.
+    /// A Go duration.
     case duration
     case milliseconds
     case count
     /// Requests per second, or in one burst.
     case rate
-    /// 0 is one: evicted at once.
+    /// 0 is valid and means immediate eviction.
     case seconds
     case truth
     case text
@@ -78,12 +78,12 @@ extension ClusterSpec.ComponentFlag {
     ("cloud-controller-manager", client + election),
   ]
 
-  /// Whether there is a flag of this name: what the engine asks for must be in the table.
+  /// Whether the flag is in `known`. Every flag that the engine reads must be listed there.
   static func isKnown(_ component: String, _ name: String) -> Bool {
     known.contains { $0.component == component && $0.flags.contains { $0.0 == name } }
   }
 
-  /// Why the engine can't act on the flag, in one line; nil where it does.
+  /// A one-line reason why the flag is invalid or unsupported; nil if it is valid.
   public var problem: String? {
     if component == "kubelet" {
       var config = KubeletConfig(nodeName: "", seed: 0)
@@ -104,7 +104,7 @@ extension ClusterSpec.ComponentFlag {
       ? nil : "\(component)'s \(name) can't be \"\(value)\": expected \(kind.words)"
   }
 
-  /// Reads `COMPONENT.NAME=VALUE`; nil where the text is none.
+  /// Parses `COMPONENT.NAME=VALUE`; nil for any other text.
   public init?(_ text: String) {
     guard let equals = text.firstIndex(of: "="), let dot = text[..<equals].firstIndex(of: ".")
     else { return nil }

@@ -1,23 +1,24 @@
 import Basics
 import KubeAPI
 
-/// Whether a cluster has come to rest: everything that was asked for is there, and nothing but
-/// heartbeats is being written.
+/// Whether a cluster has converged: it has reached its desired state, and only heartbeats are being
+/// written.
 public struct Convergence: Sendable, Equatable {
-  /// What is still missing, in words; empty when nothing is.
+  /// Descriptions of the parts of the desired state that are not reached yet.
   public let missing: [String]
-  /// How long nothing but leases and events was written.
+  /// How long only Leases and Events have been written.
   public let quietFor: Span
 
-  /// Longer than the slowest write that follows another by itself: the kubelet's 10 s status loop.
+  /// Longer than the longest delay between a write and its follow-up: the kubelet's 10 s status
+  /// loop.
   public static let quietSpan = Span.seconds(11)
 
   public var isConverged: Bool { missing.isEmpty && quietFor >= Self.quietSpan }
 }
 
 extension World {
-  /// Without the pods, workloads and Services that come with the cluster. Those follow the faults of
-  /// machines and processes, and a cluster may come to rest with such faults.
+  /// The objects of a kind, excluding the cluster's built-in pods, workloads and Services. Machine
+  /// and process faults affect those, and a cluster can converge while such faults are active.
   public func userObjects(_ kind: ResourceKind) -> [APIObject] {
     objects(kind).filter { !$0.key.isSystemComponent }
   }
@@ -76,7 +77,8 @@ extension World {
       switch pod.status.phase {
       case "Succeeded", "Failed": break
       default:
-        // A pod on a machine that is off stays Terminating until that returns; a daemon pod just stays.
+        // A deleted pod on a powered-off machine stays Terminating until the machine returns. A
+        // DaemonSet pod is not deleted at all.
         let isStranded =
           (pod.metadata.deletionTimestamp != nil || pod.metadata.controller?.kind == "DaemonSet")
           && host(named: pod.spec.nodeName)?.isPowered == false
@@ -99,11 +101,11 @@ extension World {
     return Convergence(missing: missing, quietFor: now - lastWorkAt)
   }
 
-  /// Advances until the cluster has converged; false when `deadline` came first.
+  /// Advances until the cluster has converged. Returns false if `deadline` comes first.
   @discardableResult
   public mutating func converge(deadline: Tick) -> Bool {
     while now < deadline {
-      // Looking costs a walk over all objects: only where it has been quiet for long enough.
+      // The check scans all objects, so run it only after a long enough quiet period.
       let quietAt = lastWorkAt + Convergence.quietSpan
       let next = max(now + .milliseconds(100), quietAt)
       advance(to: min(deadline, next))

@@ -10,11 +10,11 @@ import Kubelet
 import SimulationKernel
 
 extension World {
-  /// One delivery: the addressee takes a step, and its effects go on their ways.
+  /// Performs one delivery: steps the target process and routes its effects.
   mutating func deliver(_ delivery: Delivery) {
     let id = ProcessID(delivery.target)
     events += 1
-    // A long run without keyframes would hold all of it three times.
+    // Without this, a long run without keyframes would hold one copy of the data per replica.
     if events & 0xFFFF == 0 { shareReplicas() }
     rolling.combine(now.microseconds)
     rolling.combine(UInt64(id) << 8 | delivery.payload.code)
@@ -83,7 +83,8 @@ extension World {
     }
   }
 
-  /// What a payload is to an API client; nil where it came on a connection it has given up.
+  /// Converts a payload to an API client event; nil if it arrived on a connection that the client
+  /// has closed.
   private mutating func clientEvent(_ payload: Payload, to id: ProcessID) -> ClientEvent? {
     switch payload {
     case .timer(let raw): return .timer(timerID(raw))
@@ -181,11 +182,11 @@ extension World {
     }
   }
 
-  /// Sends the effects of an API client's step on their ways; returns the cause they ended with.
+  /// Routes the effects of an API client's step. Returns the cause in effect after the last one.
   @discardableResult
   mutating func route(_ id: ProcessID, cause: TraceID) -> TraceID {
     var cause = cause
-    // Taken out of the world while they are carried out, or the buffer would be copied each time.
+    // Move the buffer out of the world while applying the effects, to avoid copying it.
     var taken = Effects()
     swap(&taken, &effects)
     defer { swap(&taken, &effects) }
@@ -305,17 +306,17 @@ extension World {
     send(content, to: id, after: span, cause: cause)
   }
 
-  // Inlined, as a call in the midst of a step would be handed a copy of the world.
+  // Inlined, because a call in the middle of a step would copy the world.
   @inline(__always) func loopback(on host: HostID) -> Span {
     network.transit(from: host, to: host, at: now)
   }
 
-  /// The luck of a process in a matter, at this moment.
+  /// Random values keyed by process, purpose and the current time.
   func draws(_ purpose: Purpose, _ id: ProcessID) -> Draws {
     Draws(hardwareSeed, purpose.rawValue << 32 | UInt64(id), now.microseconds)
   }
 
-  /// Adds a note to the trace, and what follows from it to the engine's books.
+  /// Adds a note to the trace and updates the engine's bookkeeping.
   mutating func record(_ note: Note, by id: ProcessID?, cause: TraceID) -> TraceID {
     var note = note
     if note.kind == .write, let subject = note.subject, subject.kind == .lease,
@@ -334,8 +335,8 @@ extension World {
       }
       switch note.subject?.kind {
       case .lease, .event, nil: break
-      // Each kubelet posts its node's status every 5 min ± 50 % (nodeStatusReportFrequency): a
-      // heartbeat, and of hundreds of nodes one always does.
+      // Periodic node status updates count as heartbeats. Each kubelet posts one every 5 min ± 50 %
+      // (nodeStatusReportFrequency), so a large cluster would never be quiet.
       case .node where note.subresource == .status: break
       default: lastWorkAt = now
       }
@@ -343,16 +344,17 @@ extension World {
     return trace
   }
 
-  /// Adds a record under its cause: a write that has none yet is put over it when it comes.
+  /// Appends a record with its cause. If the cause is a write that is not recorded yet, the two are
+  /// linked later.
   private mutating func enter(_ record: TraceRecord, cause: TraceID) -> TraceID {
     guard let awaited = cause.awaited else { return trace.append(record, at: now, cause: cause) }
     if let write = revisionCauses[awaited.revision] {
       return trace.append(record, at: now, cause: write)
     }
     let id = trace.append(record, at: now, cause: awaited.otherwise)
-    // What is older than all that is known has had its record.
+    // A revision below the tracked range was recorded long ago, so there is nothing to wait for.
     if awaited.revision >= revisionCauses.first {
-      // Of an API server that died before it had its answer none ever comes.
+      // If the API server died before etcd replied, the write is never recorded, so bound the list.
       if earlyRecords.count == Self.earlyRecordLimit { earlyRecords.removeFirst() }
       earlyRecords.append((awaited.revision, id))
     }
@@ -361,13 +363,14 @@ extension World {
 
   private static let earlyRecordLimit = 256
 
-  /// The record that a cause means, as far as it is there.
+  /// Resolves a cause that refers to a revision to that write's record, or to its fallback if there
+  /// is none yet.
   package func settled(_ cause: TraceID) -> TraceID {
     guard let awaited = cause.awaited else { return cause }
     return causeOf(revision: awaited.revision) ?? awaited.otherwise
   }
 
-  /// A Lease was written: its holder was heard, whether or not the API server has its answer.
+  /// Records a Lease renewal as soon as it is written, even if the API server has no response yet.
   mutating func noteRenewal(of key: ObjectKey) {
     let now = now
     if key.namespace == "kube-node-lease" {
@@ -391,7 +394,7 @@ extension World {
   package func causeOf(revision: Int64) -> TraceID? { revisionCauses[revision] }
 }
 
-/// A component's timer from the word that waited in the wheel.
+/// Decodes a timer ID from the raw value stored in the timing wheel.
 package func timerID(_ raw: UInt64) -> TimerID {
   TimerID(tag: UInt8(raw >> 56), payload: raw & ((1 << 56) - 1))
 }
@@ -409,7 +412,8 @@ extension Payload {
 }
 
 extension Control {
-  /// Controls that concern a machine or a connection, whatever life its process is in.
+  /// Whether the control concerns a machine or a connection, and so applies to any incarnation of
+  /// its process.
   package var outlivesProcess: Bool {
     switch self {
     case .connectionSilent, .powerOn, .shutdownOver, .flap, .installAddons, .kubeadm: true

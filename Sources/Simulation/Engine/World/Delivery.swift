@@ -6,13 +6,14 @@ import Etcd
 import KubeAPI
 import Kubelet
 
-/// What waits in the wheel: for whom, for which life of it, because of what, and what.
+/// An entry in the timing wheel: a payload with its target process, incarnation and cause.
 ///
-/// The payload first and the small fields behind it: thus it takes three words, and there are a few
-/// for each machine in every copy of the world.
+/// The payload comes first so that the struct packs into three words. Every copy of the world holds
+/// a few of these per machine.
 package struct Delivery: Sendable {
   package let payload: Payload
-  /// The lower half of the incarnation: nothing waits for so many lives.
+  /// The low 16 bits of the incarnation. No delivery is pending long enough for them to wrap
+  /// around.
   private let shortIncarnation: UInt16
   package let target: Int32
   package let cause: TraceID
@@ -24,7 +25,7 @@ package struct Delivery: Sendable {
     self.cause = cause
   }
 
-  /// Whether it is meant for this life of its process.
+  /// Whether the delivery is for this incarnation of its process.
   package func isFor(_ incarnation: UInt32) -> Bool {
     shortIncarnation == UInt16(truncatingIfNeeded: incarnation)
   }
@@ -33,11 +34,10 @@ package struct Delivery: Sendable {
 package enum Payload: Sendable {
   /// A component's timer.
   case timer(UInt64)
-  /// A message.
   case message(World.Message)
   /// The fsync that a write waits for.
   case diskDone(UInt64)
-  /// The kernel's own: a process starts, a connection's silence is over its limit.
+  /// An engine event, such as a process start or a connection timeout.
   case control(Control)
 }
 
@@ -46,7 +46,7 @@ package enum Control: Sendable {
   case dialFailed
   case connectionSilent(ConnectionID)
   case powerOn(Int32)
-  /// The processes of a machine that is shut down have had their time.
+  /// The grace period of a machine's shutdown has ended.
   case shutdownOver(Int32)
   case flap(UInt32)
   case healthCheck
@@ -57,12 +57,13 @@ package enum Control: Sendable {
   case kubeadm(Int32)
 }
 
-/// The place of something in the queue of all that will happen. It stays the same until then.
+/// Identifies a pending delivery by its position in the queue. The ID is stable until the delivery
+/// happens.
 public struct DeliveryID: Hashable, Sendable, Comparable {
   public let due: Tick
-  /// Counts what is due at the same tick.
+  /// The position among the deliveries due at the same tick.
   public let order: Int
-  /// For whom it is; a check that the queue is the one the place was read from.
+  /// The target process, used to check that the ID still refers to the same delivery.
   public let process: ProcessID
 
   public init(due: Tick, order: Int, process: ProcessID) {

@@ -1,8 +1,8 @@
 import Basics
 
 extension World {
-  /// A digest over the whole state and the order of everything that led to it: equal for two runs
-  /// of one specification, seed and list of inputs, in whatever process or machine.
+  /// A digest of the whole state and of the order of all deliveries. Runs with the same
+  /// specification, seed and inputs have the same digest, in any process on any machine.
   public func digest() -> Digest {
     var digest = rolling
     digest.combine(now)

@@ -9,9 +9,9 @@ import KubeScheduler
 import Kubelet
 import SimulationKernel
 
-/// Makes the components, as their command lines would.
+/// Creates the components and configures them from their flags.
 extension World {
-  /// The seed of one life of one process.
+  /// The seed for one incarnation of a process.
   private func seed(_ process: ProcessID, _ incarnation: UInt32) -> UInt64 {
     var prng = stream(process, incarnation)
     return prng.next()
@@ -77,7 +77,7 @@ extension World {
     return hosts[host].name + "_" + UID(high: prng.next(), low: prng.next()).text
   }
 
-  /// What `--leader-elect-…` say of the component.
+  /// The timing from the component's `--leader-elect-…` flags.
   private func election(of component: String) -> LeaderElector.Timing {
     var timing = LeaderElector.Timing()
     for (name, key) in [
@@ -90,7 +90,7 @@ extension World {
     return timing
   }
 
-  /// `--kube-api-qps` and `--kube-api-burst`, where the component has them.
+  /// Applies `--kube-api-qps` and `--kube-api-burst`, if they are set for the component.
   private func setClientLimits(of component: String, qps: inout Int, burst: inout Int) {
     func limit(_ name: String) -> Int? {
       spec.flag(component, name).flatMap(Int.init).flatMap { $0 > 0 ? $0 : nil }
@@ -106,7 +106,7 @@ extension World {
     return SchedulerProcess(config, seed: seed(process, incarnation))
   }
 
-  /// The usual 10.244.0.0/16 has room for 256 nodes.
+  /// The usual 10.244.0.0/16 has space for 256 nodes.
   var podNetwork: CIDR {
     spec.machines.count > 256
       ? CIDR(base: 10 << 24 | 128 << 16, prefix: 9) : CIDR(base: 10 << 24 | 244 << 16, prefix: 16)
@@ -155,7 +155,7 @@ extension World {
       config.registerWithTaints = machine.taints
     }
     if hosts[host].role == .master {
-      // What kubeadm marks a control plane with (`markcontrolplane.go`).
+      // kubeadm marks control plane nodes this way (`markcontrolplane.go`).
       config.labels["node-role.kubernetes.io/control-plane"] = ""
       config.labels["node.kubernetes.io/exclude-from-external-load-balancers"] = ""
       config.registerWithTaints.append(Taint(key: Taint.controlPlane, effect: "NoSchedule"))

@@ -3,10 +3,10 @@ import Etcd
 import KubeAPI
 import SimulationKernel
 
-/// Inputs: everything that comes into the world from outside.
+/// Anything that enters the world from outside. Large payloads are boxed, because a timeline keeps
+/// every input.
 public enum Input: Sendable {
-  // Boxed where the payload is large: a timeline keeps every input it was given.
-  /// A person's request, as from kubectl.
+  // A user's API request, such as one from kubectl.
   indirect case request(APIRequest)
   indirect case fail(Fault)
   /// Undo the faults of a target.
@@ -16,23 +16,23 @@ public enum Input: Sendable {
   indirect case load(Load)
   /// A process is killed once; its supervisor starts it again.
   case kill(host: String, process: String)
-  /// A client outside the cluster turns to the etcd member on a host; answered with its number.
+  /// Connects an external client to the etcd member on a host. `apply` returns the client's ID.
   case etcdOpen(member: String)
-  /// It asks something; answered with the request's number. See `takeEtcdEvents`.
+  /// Sends an external client's request. `apply` returns the request's ID. See `takeEtcdEvents`.
   case etcdRequest(client: UInt64, EtcdRequest)
-  /// It hangs up: its watches end.
+  /// Disconnects an external client and ends its watches.
   case etcdClose(client: UInt64)
-  /// A message under way, or one held back, arrives now.
+  /// Delivers an in-flight or held message now.
   case deliver(DeliveryID)
-  /// A message under way is held back until it is delivered or dropped.
+  /// Holds an in-flight message until it is delivered or dropped.
   case hold(DeliveryID)
-  /// A message is lost.
+  /// Drops a message.
   case drop(DeliveryID)
-  /// A member is stopped, its data directory replaced by one made of a snapshot, and it is started
-  /// again: `etcdutl snapshot restore` on its host.
+  /// Stops a member, replaces its data directory from a snapshot and restarts it: `etcdutl snapshot
+  /// restore` on its host.
   indirect case etcdRestore(EtcdRestore)
-  /// The etcd of a host is started anew with an empty data directory and
-  /// `--initial-cluster-state existing`: it joins a cluster that has added it.
+  /// Restarts a host's etcd with an empty data directory and `--initial-cluster-state existing`, so
+  /// that it joins a cluster that has added it.
   case etcdJoin(host: String)
   /// The etcd of a host restarts with its data as the only member: `--force-new-cluster`.
   case etcdForceNewCluster(host: String)
@@ -43,7 +43,7 @@ public enum Input: Sendable {
 }
 
 extension Input {
-  /// The same with its target under its one name.
+  /// The input with its target in canonical form.
   fileprivate var canonical: Input {
     switch self {
     case .fail(let fault): .fail(Fault(fault.target.canonical, fault.effect))
@@ -54,14 +54,14 @@ extension Input {
 }
 
 extension World {
-  /// Applies an input now. The number of a request is what `takeAnswer` wants; that of an etcd
-  /// client or of its request is found in its events.
+  /// Applies an input now. For an API request, returns the ID to pass to `takeAnswer`. For an etcd
+  /// client or request, returns the ID that its events use.
   @discardableResult
   public mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64? {
     let input = input.canonical
     let before = trace.total
     let answer = try carryOut(input)
-    // What made no record, as a read, is nobody's cause.
+    // An input without a trace record, such as a read, cannot be a cause and is not kept.
     for entry in trace.after(TraceID(before)) where entry.record.note.kind == .input {
       recordedInputs.append(RecordedInput(record: entry.id, at: now, input: input))
       break

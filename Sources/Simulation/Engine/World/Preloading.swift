@@ -5,14 +5,14 @@ import MVCC
 import PersistentCollections
 
 extension World {
-  /// The world of `spec`, switched off, whose etcd members hold `objects` already: as after a
-  /// restore of one snapshot on each of them, before the machines are first switched on.
+  /// Creates a powered-off world whose etcd members already hold `objects`, as if one snapshot had
+  /// been restored on each of them before the first boot.
   ///
-  /// Where `containersRun`, the machines of pods that are Running by their status have had power all
-  /// along, and their runtimes hold those containers: the kubelets find them when they start.
+  /// If `containersRun` is true, the container runtimes already have the containers of the Running
+  /// pods, as if their machines had stayed on. The kubelets find them when they start.
   ///
-  /// Each object is a revision of its own, in the order given, with what its metadata says (UIDs and
-  /// times are not made up); `resourceVersion` becomes the revision.
+  /// Each object gets its own revision, in the order given, and `resourceVersion` is set to it.
+  /// Other metadata is kept as is: no UIDs or timestamps are generated.
   public init(
     _ spec: ClusterSpec, holding objects: [APIObject], containersRun: Bool = false,
     traceCapacity: Int = 50_000
@@ -44,7 +44,7 @@ extension World {
     begin(restored)
   }
 
-  /// The objects with the containers of their pods as the runtimes of their nodes then hold them.
+  /// Returns the objects with each pod's containers as its node's runtime holds them.
   private mutating func held(_ objects: [APIObject]) -> [APIObject] {
     var runtimeOf: [String: Int] = [:]
     for host in hosts {

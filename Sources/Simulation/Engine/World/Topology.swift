@@ -1,9 +1,9 @@
 import Basics
 import Etcd
 
-/// The same scenario with etcd elsewhere: on hosts of its own instead of on the masters, or back.
+/// Reruns a scenario with the other etcd topology: external instead of stacked, or the reverse.
 extension ClusterSpec {
-  /// The same cluster with its etcd in the other place: as many members as there are masters.
+  /// The same cluster with the given etcd topology and one member per master.
   public func with(etcd topology: EtcdTopology) -> ClusterSpec {
     guard topology != etcd else { return self }
     var other = self
@@ -22,15 +22,15 @@ extension ClusterSpec {
 }
 
 extension Timeline {
-  /// Begins a future that starts at power-on with etcd in the other place and does there, at the
-  /// same moments, what was done up to the present here. It is shown from its beginning:
-  /// `advance(to:)` goes through what was done. Nil where etcd is there already.
+  /// Starts a branch that boots the cluster with the given etcd topology and repeats the inputs
+  /// applied so far, at the same times. The branch is shown from its start, and `advance(to:)`
+  /// replays the inputs. Returns nil if the cluster already has that topology.
   ///
-  /// What names a member is taken to mean the member of the same number. Messages that were held or
-  /// dropped by hand have no counterpart and are left out; so is, when its moment comes, what the
-  /// other cluster refuses. Where that cluster takes longer to boot, all is done so much later.
+  /// An input that names a member applies to the member with the same number. Held and dropped
+  /// messages have no counterpart and are omitted, as are inputs that the new cluster rejects. If
+  /// the new cluster boots more slowly, all inputs are delayed accordingly.
   ///
-  /// - Returns: the branch, and when it will have caught up with the present.
+  /// - Returns: the branch, and the time at which it catches up with the present.
   public mutating func begin(
     on topology: ClusterSpec.EtcdTopology
   ) -> (branch: BranchID, catchesUp: Tick)? {
@@ -46,17 +46,18 @@ extension Timeline {
     let delay = Self.bootDelay(of: start, before: done.first?.0)
     let catchesUp = now + delay
     let inputs = done.map { at, input in
-      // After whatever else happens at that tick.
+      // Apply the input after all deliveries at that tick.
       Recorded(at: at + delay, events: .max, input: input)
     }
     return (add(start, inputs, name: "etcd \(topology.rawValue)", until: catchesUp), catchesUp)
   }
 
-  /// How much later than `first` the world has booted; zero where it is in time.
+  /// How long after `first` the world finishes booting; zero if it has booted by then.
   private static func bootDelay(of world: World, before first: Tick?) -> Span {
     guard let first else { return .zero }
     var world = world
-    // Only a world that is late is looked at on a grid: what is in time moves nothing.
+    // Advance to exactly `first` before polling, so that a world that has booted by then gets no
+    // delay.
     world.advance(to: first)
     world.advance(to: first + .minutes(10), every: .milliseconds(500)) {
       $0.convergence().missing.isEmpty
@@ -65,11 +66,11 @@ extension Timeline {
   }
 }
 
-/// Which machine of one topology stands for which of the other.
+/// Maps the machines of one topology to those of the other.
 private struct Counterparts {
   let from: [String]
   let to: [String]
-  /// Machines that are there in both.
+  /// The machines that exist in both topologies.
   let common: [String]
 
   init(from: ClusterSpec, to: ClusterSpec) {
@@ -84,7 +85,7 @@ private struct Counterparts {
     return to[place]
   }
 
-  /// A machine as such: where there is none of its name, the one that carries its member.
+  /// The machine with the same name, or else the one that has the corresponding member.
   private func machine(_ host: String) -> String { common.contains(host) ? host : member(host) }
 
   func counterpart(of input: Input) -> Input? {
@@ -109,7 +110,7 @@ private struct Counterparts {
       .process(host: name == "etcd" ? member(host) : machine(host), name: name)
     case .link(let a, let b, let isOneWay):
       .link(from: machine(a), to: machine(b), isOneWay: isOneWay)
-    // Only members have disks that can be harmed.
+    // Disk faults apply only to etcd members.
     case .disk(let host): .disk(member(host))
     case .clock(let host): .clock(machine(host))
     case .zone, .cloud, .container: target

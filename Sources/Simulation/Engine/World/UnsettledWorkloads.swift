@@ -2,7 +2,7 @@ import KubeAPI
 
 extension World {
   /// The user's StatefulSets, DaemonSets, ReplicationControllers and Jobs that lack pods, each with
-  /// its state in a few words. A Job whose pods are running is as it should be.
+  /// a short status. A Job whose pods are running counts as settled.
   package var unsettledWorkloads: [(workload: ObjectReference, state: String)] {
     let kinds: [ResourceKind] = [.statefulSet, .daemonSet, .replicationController, .job]
     return kinds.filter(activatedKinds.contains).flatMap(userObjects).compactMap { object in
@@ -29,7 +29,7 @@ extension World {
     return isDaemon && progress.isObserved && progress.outdated <= 0 ? nil : "rolling out"
   }
 
-  /// The statuses of the failed pods that Jobs keep as a record. Nothing is to be done about them.
+  /// The statuses of the failed pods that Jobs keep as a record. These need no action.
   package var failedJobPodStatuses: [String] {
     guard activatedKinds.contains(.job) else { return [] }
     return objects(.pod).compactMap(\.pod)

@@ -3,7 +3,7 @@ import KubeAPI
 import MVCC
 
 extension World {
-  /// What the cluster serves, according to the CustomResourceDefinitions in etcd.
+  /// The resources that the cluster serves, including the CustomResourceDefinitions in etcd.
   public var registry: ResourceRegistry {
     guard activatedKinds.contains(.customResourceDefinition) else { return ResourceRegistry() }
     return ResourceRegistry(definitions: objects(.customResourceDefinition))
@@ -26,7 +26,7 @@ extension World {
       !APIServer.manages(object), !DefaultPolicy.contains(object)
     else { return }
     activatedKinds.append(kind)
-    // A timer without a meaning makes them look now, as an open watch would have.
+    // A dummy timer wakes the controller managers now, as an event on an open watch would.
     for id in processIDs(.controllerManager) + processIDs(.cloudControllerManager)
     where processes[id].isRunning {
       arm(id, 0, after: .milliseconds(2), cause: .none)

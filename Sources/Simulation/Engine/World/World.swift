@@ -12,33 +12,33 @@ import MVCC
 import PersistentCollections
 import SimulationKernel
 
-/// A whole cluster as one value: copying it is a snapshot, assigning an old copy is a rewind.
+/// A whole cluster as one value: copying it is a snapshot, and assigning an old copy is a rewind.
 ///
-/// Its future is a function of its specification, its seed and the inputs it is given
-/// (`apply(_:)`); `advance(to:)` lets it happen.
+/// Its behavior depends only on its specification, its seed and the inputs passed to `apply(_:)`.
+/// `advance(to:)` runs it.
 public struct World: Sendable {
   /// The cluster at power-on. `hosts` has the machines added and removed since.
   public let spec: ClusterSpec
-  /// The present.
+  /// The current virtual time.
   public internal(set) var now = Tick.zero
   public internal(set) var hosts: [Host] = []
-  /// Their numbers by name.
+  /// Host IDs by name.
   package var hostNumbers = LookupTable<String, HostID>()
   public internal(set) var processes: ProcessTable = ProcessTable()
   public package(set) var network: Network
   public internal(set) var trace: Trace
   public internal(set) var loadBalancer = LoadBalancer(servers: [])
   public internal(set) var cloud: SimulatedCloud
-  /// Broken rules, the first of each kind; empty in a world that is right.
+  /// Keeps the first violation of each invariant. A correct simulation has none.
   public internal(set) var monitor: InvariantMonitor
   /// The non-essential built-in kinds that have had objects, in the order of their first use.
   var activatedKinds: [ResourceKind] = []
-  /// What was done to this world and not undone, in order.
+  /// The faults that have not been healed, oldest first.
   public var activeFaults: [Fault] { faultState.active }
   /// The loads that the user has turned on, the last changed at the end.
   public internal(set) var loads: [Load] = []
 
-  /// Everything that came from outside, in order, with the record each made.
+  /// All inputs in order, each with its trace record.
   public internal(set) var recordedInputs = PersistentLog<RecordedInput>()
 
   package var wheel = TimingWheel<Delivery>()
@@ -48,27 +48,29 @@ public struct World: Sendable {
   var addons: AddonInstallation = AddonInstallation()
   package var faultState: FaultState = FaultState()
   package var heartbeats: Heartbeats = Heartbeats()
-  /// What each restore left out, in order; of the members restored together the first tells.
+  /// The changes lost in each restore, in order. Members restored together share the first one's
+  /// report.
   public internal(set) var restores: [RestoreReport] = []
   package var apiServers: [APIServer] = []
   package var schedulers: [SchedulerProcess] = []
   package var controllerManagers: [ControllerManager] = []
   package var cloudControllerManagers: [CloudControllerManager] = []
-  // Plain arrays: each is a reference, and of most something changes between two copies of the world.
+  // A plain array is enough: each kubelet is a reference, and most change between two copies of the
+  // world.
   package var kubelets: [Kubelet] = []
-  /// The timer of each kubelet for the refresh of its pods' tokens, 0 for none: side by side, for who
-  /// looks at thousands of timers.
+  /// Each kubelet's timer for refreshing its pods' tokens, or 0. Stored contiguously for scans over
+  /// thousands of timers.
   package var tokenTimers: [UInt64] = []
   package var runtimes = BoxedVector<ContainerRuntime>()
   package var proxies: [KubeProxy] = []
   package var user = UserClient()
   var etcdClients = EtcdClients()
-  /// The objects that API servers were told of last, for one another.
+  /// The objects that API servers received most recently, so that the servers can share them.
   var recentObjects = RecentObjects()
   /// The files on persistent volumes and host paths.
   var volumeFiles: VolumeStore = VolumeStore()
 
-  /// Deliveries so far, and a digest over all of them in order.
+  /// The number of deliveries so far, and a digest of all of them in order.
   public internal(set) var events: UInt64 = 0
   var rolling = Digest()
   /// Seeds the random delays of machines, disks and the cloud.
@@ -76,12 +78,12 @@ public struct World: Sendable {
   /// A bug planted by a test of the monitor; see `plant`.
   var planted: PlantedBugState?
   var revisionCauses: RevisionCauses
-  /// Records that follow from a write which has none yet, the newest last; see `TraceID.awaited`.
+  /// Records caused by a write that is not recorded yet, newest last. See `TraceID.awaited`.
   var earlyRecords: [(revision: Int64, record: TraceID)] = []
-  /// The time of the last write that was no heartbeat, lease or event.
+  /// The time of the last write other than a heartbeat, Lease or Event.
   public internal(set) var lastWorkAt = Tick.zero
 
-  // Buffers of the step in hand, reused from step to step; empty between steps.
+  // Buffers for the current step. They are reused, and are empty between steps.
   var effects = Effects()
   var serverEffects = APIServer.Effects()
   var memberEffects: [EtcdEffect] = []
@@ -89,7 +91,7 @@ public struct World: Sendable {
   var criRequests: [CRIRequest] = []
   var cloudRequests: [CloudRequest] = []
 
-  /// What the world itself draws lots about.
+  /// The purposes for which the engine draws random values.
   enum Purpose: UInt64 {
     case boot = 1
     case power, cloud
@@ -108,8 +110,8 @@ public struct World: Sendable {
     build()
   }
 
-  /// Gives back the room of buffers that hold nothing, before a copy that is to be kept: it would
-  /// keep them too.
+  /// Frees unused buffer capacity. Call it before keeping a copy, which would otherwise retain that
+  /// memory.
   mutating func releaseCapacity() {
     wheel.releaseCapacity()
     api.arrivals.forget(before: now)
@@ -123,14 +125,15 @@ public struct World: Sendable {
     cloudRequests = []
   }
 
-  /// Lets etcd members and API servers, which hold the same three times, keep it once, before a copy
-  /// that is to be kept. Nothing that they hold changes, nor what they do with it.
+  /// Makes etcd members and API servers share storage for identical data. Call it before keeping a
+  /// copy. Their state and behavior do not change.
   mutating func shareReplicas() {
     etcd.shareReplicas()
     for server in apiServers.indices {
       for other in 0..<server { apiServers[server].share(with: apiServers[other]) }
     }
-    // What heartbeats write all the time; of all else copies of the world share most anyway.
+    // Only Leases and Nodes change constantly. Copies of the world already share most other
+    // objects.
     for kind in [ResourceKind.lease, .node] {
       guard let server = apiServers.first else { return }
       let objects = server.objects(kind)
@@ -147,10 +150,9 @@ public struct World: Sendable {
   /// The kube-proxies, in host order.
   public var proxyProcesses: [ProcessID] { processes.proxies }
 
-  /// The masters by number, found without a walk over the workers.
+  /// The host IDs of the masters, found without scanning the workers.
   public var masterHosts: [HostID] { processes.apiServers.map { processes[$0].host } }
 
-  /// The master, worker or etcd host, or any other, of this name.
   public func host(named name: String) -> Host? { hostNumbers[name].map { hosts[$0] } }
 
   /// The process of this role on the host.
@@ -159,7 +161,7 @@ public struct World: Sendable {
     return nil
   }
 
-  /// The process that `name` (its binary's name) means on the host.
+  /// The process with this binary name on the host.
   public func process(named name: String, on host: HostID) -> Process? {
     hosts[host].processes.map { processes[$0] }.first { $0.role.name == name }
   }
@@ -168,8 +170,7 @@ public struct World: Sendable {
 // MARK: - Running
 
 extension World {
-  /// Lets happen everything due up to `deadline`, one delivery at a time; the present is then
-  /// `deadline`.
+  /// Performs all deliveries due by `deadline`, one at a time, and sets the time to `deadline`.
   public mutating func advance(to deadline: Tick) {
     while let (tick, delivery) = wheel.next(through: deadline) {
       now = tick
@@ -178,8 +179,8 @@ extension World {
     now = max(now, deadline)
   }
 
-  /// Lets the next delivery happen if it is due by `deadline`. False, and the present is
-  /// `deadline`, when there is none.
+  /// Performs the next delivery if it is due by `deadline`. Otherwise sets the time to `deadline`
+  /// and returns false.
   @discardableResult
   public mutating func step(through deadline: Tick = .distantFuture) -> Bool {
     guard let (tick, delivery) = wheel.next(through: deadline) else {
@@ -191,8 +192,8 @@ extension World {
     return true
   }
 
-  /// Advances until `condition` holds after some delivery, looking at most every `interval`; false
-  /// when `deadline` came first.
+  /// Advances until `condition` holds, checking it after a delivery at most once per `interval`.
+  /// Returns false if `deadline` comes first.
   @discardableResult
   public mutating func advance(
     to deadline: Tick, every interval: Span = .milliseconds(10), until condition: (World) -> Bool
@@ -204,9 +205,8 @@ extension World {
     }
   }
 
-  /// The wall clock of a host whose clock is right.
+  /// The true wall-clock time, without any host's skew.
   public var wallClock: Timestamp { .powerOn + (now - .zero) }
-  /// Deliveries that wait.
   public var pendingDeliveries: Int { wheel.count }
   /// When the next delivery is due.
   public var nextTick: Tick? { wheel.nextTick }

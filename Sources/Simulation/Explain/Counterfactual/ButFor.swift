@@ -4,24 +4,25 @@ import Inspection
 import KubeAPI
 import SimulationKernel
 
-/// Whether something would have come about without a cause.
+/// Whether an outcome would have happened without a given input.
 public struct ButFor: Sendable {
   public enum Verdict: Sendable, Equatable {
-    /// Without it, it would not have come about.
+    /// The outcome would not have happened without the input.
     case yes
-    /// It would have come about all the same.
+    /// The outcome would have happened anyway.
     case no
     case inconclusive(String)
   }
-  /// What was left out, in the order in which it was done.
+  /// The omitted inputs, in their original order.
   public let recordedInputs: [RecordedInput]
   public let verdict: Verdict
-  /// What was compared, as it is and as it would have been; nil for "not there".
+  /// The compared value with and without the inputs; nil if it does not exist.
   public let actual: String?
   public let without: String?
-  /// The moment compared.
+  /// The time of the comparison.
   public let at: Tick
-  /// What would be, as a clause: `worker-2 would be Ready`; nil where only values were compared.
+  /// The alternative outcome as a clause: `worker-2 would be Ready`. Nil if only values were
+  /// compared.
   public internal(set) var outcome: String?
 
   private var them: String {
@@ -39,24 +40,25 @@ public struct ButFor: Sendable {
 }
 
 extension Timeline {
-  /// Deliveries that a check may cost each time it runs the world again.
+  /// The maximum number of deliveries in each replay of a check.
   public static let checkBudget: UInt64 = 1_000_000
-  /// How much later than here a thing may come with other delays and be the same: who misses one
-  /// look at the nodes has the next after 5 s.
+  /// How much later an outcome may occur with other network delays and still count as the same. A
+  /// change that just misses one node monitor pass is seen 5 s later.
   private static let lateness = Span.seconds(10)
 
-  /// Leaves an input out, lets the world run again from the keyframe before it, and compares `value`
-  /// at the present. All other luck is as it was. Where the outcome is another, the world runs
-  /// again with the input and other delays on the network: if that alone can make it so, and not just
-  /// for a moment, nobody can say that the input did.
+  /// Replays the world without an input, from the keyframe before it and with the same seed, and
+  /// compares `value` at the present.
+  ///
+  /// If the value differs, the world is also replayed with the input but with other network delays.
+  /// If those alone change the value for more than a moment, the result is inconclusive.
   public func butFor(
     _ record: TraceID, budget: UInt64 = Timeline.checkBudget, _ value: (World) -> String?
   ) -> ButFor? {
     butFor([record], budget: budget, value)
   }
 
-  /// The same of several inputs at once: of two that would each have sufficed, neither alone is a
-  /// cause, and both together are. Nil where one of them is not known.
+  /// The same check for several inputs at once. If either of two inputs is sufficient, only
+  /// omitting both changes the outcome. Nil if any of the inputs is unknown.
   public func butFor(
     _ records: [TraceID], budget: UInt64 = Timeline.checkBudget, _ value: (World) -> String?
   ) -> ButFor? {
@@ -71,7 +73,7 @@ extension Timeline {
       ButFor(
         recordedInputs: recordedInputs, verdict: verdict, actual: actual, without: without, at: now)
     }
-    // A keyframe of the very tick may be before or after the input: its trace knows.
+    // A keyframe at the input's tick may be before or after the input, so check its trace.
     guard
       let start = branchLog.keyframes.last(where: {
         $0.world.trace.total < first.record.rawValue && $0.world.now <= first.at
@@ -87,7 +89,7 @@ extension Timeline {
     for salt in [1, 2] as [UInt64] {
       var chance = run(from: start, leavingOut: [], salt: salt)
       guard value(chance) == without else { continue }
-      // The present may be the very moment at which it came about, and there it is yet to come.
+      // The outcome may have only just happened, so give the replay a little more time to reach it.
       let limit = now + Self.lateness
       let comesLate = chance.advance(
         to: limit, every: .milliseconds(100), until: { value($0) == actual })
@@ -101,7 +103,7 @@ extension Timeline {
     return answer(.yes, without)
   }
 
-  /// The same of the value of a field.
+  /// The same check for the value of a field.
   public func butFor(_ record: TraceID, of subject: WhySubject) -> ButFor? {
     butFor([record], of: subject)
   }
@@ -144,15 +146,15 @@ extension Timeline {
     }
   }
 
-  /// The present as it would be without `inputs`, or with other luck on the network.
+  /// The present as it would be without the given inputs, or with network delays reseeded by
+  /// `salt`.
   private func run(
     from keyframe: Keyframe, leavingOut recordedInputs: [RecordedInput], salt: UInt64?
   ) -> World {
     var world = keyframe.world
     if let salt { world.network.reseed(salt) }
-    // While the run is the one that was, an input comes between the same deliveries; from the
-    // first that is left out on, and with other luck, the deliveries are others and inputs come at
-    // their times.
+    // Until the replay diverges, each input keeps its exact position among the deliveries. After an
+    // omitted input, or with a new seed, the deliveries differ and inputs are placed by time only.
     var isExact = salt == nil
     for recorded in branchLog.inputs[min(keyframe.inputs, seen)..<seen] {
       if isExact { world.advance(to: recorded) } else { world.advance(to: recorded.at) }
@@ -168,9 +170,9 @@ extension Timeline {
 }
 
 extension WhySubject {
-  /// What would be, as a clause.
+  /// The alternative outcome, as a clause.
   ///
-  /// - Parameter value: what was found in the place of what is; nil for nothing.
+  /// - Parameter value: the value in the replay; nil if it does not exist there.
   fileprivate func outcome(_ value: String?, in world: World) -> String? {
     switch self {
     case .field(let object, let path): Self.outcome(value, of: path, object)
@@ -197,7 +199,7 @@ extension WhySubject {
 }
 
 extension RecordedInput {
-  /// What was done, as a thing that can be left out.
+  /// The input as a noun phrase, such as `the power loss`.
   fileprivate var noun: String {
     switch input {
     case .fail(let fault): fault.noun

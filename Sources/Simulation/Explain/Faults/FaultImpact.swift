@@ -4,13 +4,13 @@ import Inspection
 import KubeAPI
 import SimulationKernel
 
-/// A fault in force, and what it does to whom it struck: where nothing has come of it yet, no chain of
-/// causes leads to it.
+/// An active fault and its effect on its target. A fault that has caused nothing yet appears in no
+/// causal chain, so it is reported this way.
 public struct FaultImpact: Sendable {
   public let fault: Fault
-  /// The input that made it; nil where it is no longer known.
+  /// The input that injected the fault; nil if it is no longer known.
   public let recordedInput: RecordedInput?
-  /// What it does now, read off the present state; empty where the fault's own words say it all.
+  /// The fault's current effect; empty if the fault's description already covers it.
   public let effect: String
 
   /// The fault and its effect in one sentence.
@@ -20,18 +20,17 @@ public struct FaultImpact: Sendable {
 }
 
 extension World {
-  /// The faults in force on a process: its own, and those of its machine, its disk and its links.
-  /// The newest comes first.
+  /// The active faults on a process and on its machine, disk and links, newest first.
   public func faultImpacts(to process: ProcessID) -> [FaultImpact] {
     faultImpacts { strikes($0, processes[process]) }
   }
 
-  /// The faults in force on a machine, and on what runs there.
+  /// The active faults on a machine and its processes.
   public func faultImpacts(toHost host: HostID) -> [FaultImpact] {
     faultImpacts { $0.concerns(hosts[host].name) || $0.target == .zone(hosts[host].zone) }
   }
 
-  /// The faults in force on the containers of a pod.
+  /// The active faults on a pod's containers.
   public func faultImpacts(toPod pod: ObjectKey) -> [FaultImpact] {
     faultImpacts {
       if case .container(pod, _) = $0.target { true } else { false }
@@ -42,7 +41,7 @@ extension World {
     activeFaults.reversed().filter(isMeant).map { fault in
       let recorded = recordedInputs.last { recorded in
         guard case .fail(let done) = recorded.input else { return false }
-        // A clock that has jumped is listed with the offset it has since.
+        // A clock jump is listed with the resulting offset, so compare only the targets.
         return done.target == fault.target
           && (done.effect.words.first == fault.effect.words.first || done.effect.isJump)
       }
@@ -53,7 +52,7 @@ extension World {
   private func effect(of fault: Fault) -> String {
     switch (fault.target, fault.effect) {
     case (.disk(let name), .slow(let delay)) where etcdLeads(name):
-      // Raft's messages go out before the log is synced, but the next ones wait for that
+      // Raft sends messages before the log is synced, but the next batch waits for the sync
       // (server/etcdserver/raft.go).
       return "it is the leader, so every etcd write waits for its disk, \(delay.brief) or more"
     case (.disk(let name), .slow): return writes(without: name, "are acknowledged late")
@@ -82,7 +81,7 @@ extension World {
       .map { hosts[processes[processes.etcd[$0]].host].name }
   }
 
-  /// Whether etcd's writes need a member whose disk is not as it should be.
+  /// Says whether etcd can commit writes without a member whose disk is faulty.
   private func writes(without name: String, _ late: String) -> String {
     let others = healthyMembers(without: hostsOfBadDisks + [name])
     return others > etcdVoters / 2

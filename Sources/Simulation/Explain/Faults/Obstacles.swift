@@ -9,8 +9,8 @@ extension World {
     suppressors(of: process, from: now, to: now).first { strikes($0, process) }
   }
 
-  /// The input after which too few of some processes were left, of those that keep them from working
-  /// now: what struck one before could still be borne.
+  /// The fault that reduced the working `processes` to fewer than `needed`. Earlier faults were
+  /// still tolerated.
   func decisiveFault(against processes: [Process], needing needed: Int) -> RecordedInput? {
     let struck = processes.compactMap(suppressor).sorted { $0.record < $1.record }
     let borne = max(0, processes.count - needed)

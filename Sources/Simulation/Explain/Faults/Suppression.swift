@@ -2,18 +2,21 @@ import Basics
 import Engine
 import KubeAPI
 
-/// What kept something from coming. An absence has no record of its own: what is known is from
-/// whom it was expected, and what was done meanwhile to that process, its machine, its links, or
-/// to what lies between.
+/// Finds the faults that kept an expected message from arriving. A missing message has no trace
+/// record, so this looks at the faults on the expected sender, its machine, its links and the
+/// components in between.
 extension World {
-  /// The inputs that were in force at some time of the window and could keep this process from being
-  /// heard, the latest first: those that struck it, its machine or its links, or else those that
-  /// struck what everything goes through: load balancer, API servers, etcd; of these first what
-  /// silenced the only ones it asks.
+  /// The faults active between `start` and `end` that could block this process's messages, latest
+  /// first.
+  ///
+  /// These are the faults on the process, its machine or its links. If there are none, they are the
+  /// faults on the load balancer, API servers and etcd, starting with those that silence its
+  /// `localPath`.
   func suppressors(of process: Process, from start: Tick, to end: Tick) -> [RecordedInput] {
     let inForce = faults(from: start, to: end)
     let direct = inForce.filter { strikes($0, process) }
-    // A kubelet hears its container runtime through a socket.
+    // A kubelet reaches its container runtime through a local socket, so network faults do not
+    // apply.
     if process.role == .containerRuntime { return direct.filter { !$0.isBetweenMachines } }
     if !direct.isEmpty { return direct }
     let between = installedProcesses.filter {
@@ -27,16 +30,16 @@ extension World {
     return found.filter(isNear) + found.filter { !isNear($0) }
   }
 
-  /// What a master's own component asks, and no other: the API server beside it, and with stacked
-  /// etcd the member beside that. Empty for who goes through the load balancer.
+  /// The processes that a master's component depends on exclusively: the local API server and, with
+  /// stacked etcd, the local member. Empty for clients of the load balancer.
   func localPath(of process: Process) -> [Process] {
     guard let server = localServer(of: process.id) else { return [] }
     let member = processes.etcd[etcd.endpoints[processes[server].index]]
     return spec.etcd == .stacked ? [processes[server], processes[member]] : [processes[server]]
   }
 
-  /// The inputs that could keep a process silent since its last sign, the one that did first: who is
-  /// silenced by something that lasts is not silenced again by what comes after it.
+  /// The faults that could have kept a process silent since it was last heard. The earliest one
+  /// that is still active comes first, because later ones made no difference.
   func silencers(of process: Process, since: Tick, until: Tick) -> [RecordedInput] {
     let found = suppressors(of: process, from: since, to: until)
     let first = found.last { recorded in
@@ -47,9 +50,8 @@ extension World {
     return [first] + found.filter { $0.record != first.record }
   }
 
-  /// The inputs in force that could keep a member of etcd from having the word of a majority: what
-  /// struck members, their disks and the links between them. What struck the one that waits comes
-  /// first, and of that the latest.
+  /// The active faults that could keep an etcd member from reaching a majority: those on members,
+  /// their disks and the links between them. Faults on `waiting` come first, latest first.
   func suppressors(
     ofMajorityFor waiting: ProcessID?, from start: Tick, to end: Tick
   ) -> [RecordedInput] {
@@ -59,8 +61,8 @@ extension World {
     return found.filter { strikes($0, process) } + found.filter { !strikes($0, process) }
   }
 
-  /// The inputs in force that could hold up what etcd writes to the disk of a host, the latest
-  /// first: a slow disk, and a process that stood still while the disk was done.
+  /// The active faults that could delay etcd's disk writes on a host, latest first: a slow disk, or
+  /// a pause of the process during the write.
   func suppressors(ofDisk host: String, from start: Tick, to end: Tick) -> [RecordedInput] {
     faults(from: start, to: end).filter { recorded in
       guard case .fail(let fault) = recorded.input else { return false }
@@ -72,7 +74,7 @@ extension World {
     }
   }
 
-  /// The newest input in force that keeps packets from going between two machines.
+  /// The latest active fault that blocks packets between two machines.
   func cut(between a: Host, _ b: Host) -> RecordedInput? {
     recordedInputs.last { recorded in
       guard case .fail(let fault) = recorded.input else { return false }
@@ -88,7 +90,7 @@ extension World {
     }
   }
 
-  /// What was wrong by somebody's doing at some time of the window, the latest first.
+  /// The faults that were active at any time between `start` and `end`, latest first.
   private func faults(from start: Tick, to end: Tick) -> [RecordedInput] {
     recordedInputs.reversed().filter { recorded in
       guard recorded.at <= end else { return false }
@@ -100,7 +102,7 @@ extension World {
     }
   }
 
-  /// Whether an input is about members of etcd, or what they say to one another.
+  /// Whether an input affects etcd members or the traffic between them.
   private func strikesMembers(_ recorded: RecordedInput, _ members: [String]) -> Bool {
     switch recorded.input {
     case .kill(let host, let binary): return binary == "etcd" && members.contains(host)
@@ -109,7 +111,7 @@ extension World {
       if case .pressure = fault.effect { return false }
       switch fault.target {
       case .host(let name), .cloud(let name): return members.contains(name)
-      // One wrong value is no hindrance: the member does not know of it.
+      // A corrupt value blocks nothing, because the member is unaware of it.
       case .disk(let name): return members.contains(name) && fault.effect != .corruptValue
       case .process(let name, let binary): return binary == "etcd" && members.contains(name)
       case .link(let from, let to, _): return members.contains(from) && members.contains(to)
@@ -120,7 +122,7 @@ extension World {
     }
   }
 
-  /// Whether an input is about this process, its machine, or a link of its machine.
+  /// Whether an input affects this process, its machine or one of its machine's links.
   func strikes(_ recorded: RecordedInput, _ process: Process) -> Bool {
     switch recorded.input {
     case .kill(let name, let binary):
@@ -145,7 +147,8 @@ extension World {
     }
   }
 
-  /// The processes whose silence an absence is about: the one it names, or every one of the role.
+  /// The processes that a missing message was expected from: the named one, or all with the named
+  /// role.
   func expected(from name: String, by waiting: ProcessID?) -> [Process] {
     if let one = process(named: name) { return [one] }
     let all = installedProcesses.filter { $0.role.name == name }
@@ -158,8 +161,8 @@ extension World {
 }
 
 extension RecordedInput {
-  /// Nothing is heard of what it struck for as long as it is in force. A link may be another than
-  /// the one that counts, and what is late or lost at times comes in the end.
+  /// Whether the fault silences its target completely while it is active. Link faults do not count,
+  /// because the traffic may use another link, and delayed or lossy traffic still arrives.
   var silences: Bool {
     guard case .fail(let fault) = input else { return false }
     if case .link = fault.target { return false }
@@ -169,7 +172,8 @@ extension RecordedInput {
     }
   }
 
-  /// A fault of the network or of a clock: processes of one machine hear one another all the same.
+  /// Whether this is a network or clock fault, which does not affect communication within a
+  /// machine.
   fileprivate var isBetweenMachines: Bool {
     guard case .fail(let fault) = input else { return false }
     switch (fault.target, fault.effect) {

@@ -5,13 +5,13 @@ import KubeAPI
 import MVCC
 import SimulationKernel
 
-/// What is known of the past: a world's trace and store, and those of the keyframes before it,
-/// which reach further back.
+/// The available history: a world's trace and store, plus those of earlier keyframes, which reach
+/// further back.
 struct Evidence {
   let world: World
   /// Older copies of the same world, the newest last.
   let older: [Keyframe]
-  /// The record of each revision's write, and of the decision told after a write.
+  /// The record of each revision's write, and of the controller decision logged after a write.
   private var writes = LookupTable<Int64, TraceID>()
   private var tales = LookupTable<TraceID, TraceID>()
 
@@ -52,7 +52,7 @@ struct Evidence {
     return keyframe.world.trace[id]
   }
 
-  /// The newest record before this one that is wanted, as far as this world's trace reaches.
+  /// The newest matching record before `id`, searching only this world's trace.
   func newest(before id: TraceID, _ isWanted: (Trace.Entry) -> Bool) -> Trace.Entry? {
     world.trace.newest(1, scanning: .max) { $0.id < id && isWanted($0) }.first
   }
@@ -60,7 +60,7 @@ struct Evidence {
   /// The record of the write that made a revision.
   func write(_ revision: Int64) -> Trace.Entry? {
     if let id = writes[revision] { return self[id] }
-    // The first keyframe whose store has come so far has the record, if any has.
+    // Only the first keyframe that has reached the revision needs to be searched.
     guard revision > 0,
       let keyframe = older.first(where: { ($0.world.store?.revision ?? 0) >= revision })
     else { return nil }
@@ -69,11 +69,11 @@ struct Evidence {
     }.first
   }
 
-  /// The decision that was told once a write had succeeded.
+  /// The controller decision that was logged after a write succeeded.
   func tale(of write: TraceID) -> Trace.Entry? { tales[write].flatMap { self[$0] } }
 
-  /// The newest write after which the field has had the value it has now (nil: it is not there).
-  /// Where etcd has compacted what came before, the keyframe before that still has it.
+  /// The write that gave the field its current value, or removed it. Falls back to earlier
+  /// keyframes if etcd has compacted the history.
   func lastWriter(_ object: ObjectReference, _ path: String?) -> Trace.Entry? {
     let key = Key(World.storageKey(of: object))
     var value: String??
@@ -104,7 +104,8 @@ struct Evidence {
     return candidate.flatMap { write($0) } ?? newestRecord(about: object)
   }
 
-  /// An object before and after the write that made a revision; nil where no copy has both.
+  /// An object before and after the write at a revision; nil if no copy of the world has both
+  /// states.
   func states(
     of object: ObjectReference, at revision: Int64
   ) -> (old: APIObject?, new: APIObject)? {
@@ -121,9 +122,9 @@ struct Evidence {
     return nil
   }
 
-  /// The copy that tells what a key was before a revision. The first that had come to it still has
-  /// the writes just before, which the present has compacted; only where it has none is it the one
-  /// before that, and what lies between the two is not known.
+  /// The keyframe that has a key's value from before a revision. This is normally the first
+  /// keyframe that reached the revision. If that has no earlier write of the key, it is the
+  /// previous keyframe, and any writes between the two are unknown.
   private func before(_ revision: Int64, of key: Key) -> World? {
     let place = older.partitioningIndex { ($0.world.store?.revision ?? 0) >= revision }
     if place < older.count,

@@ -2,63 +2,63 @@ import Basics
 import Engine
 import KubeAPI
 
-/// What can be asked "why?" of.
+/// The subject of a "why?" question.
 public enum WhySubject: Sendable, Hashable {
-  /// A field has the value it has: `status.conditions[Ready].status`, as `FieldDiff` writes paths.
+  /// A field's current value. The path is in `FieldDiff` format: `status.conditions[Ready].status`.
   case field(ObjectReference, String)
-  /// An object is as it is, or gone: its last write.
+  /// An object's last write or its deletion.
   case object(ObjectReference)
   /// A revision of the store.
   case revision(Int64)
-  /// A record of the trace: an action in a row, a decision.
+  /// A trace record, such as an action or a decision.
   case record(TraceID)
   /// A process is down, or up again.
   case process(ProcessID)
-  /// Who leads, by the binary's name: `etcd`, `kube-scheduler`, `kube-controller-manager`.
+  /// The current leader of a component: `etcd`, `kube-scheduler` or `kube-controller-manager`.
   case leader(String)
   /// The load balancer sends to the API server on a host, or skips it.
   case backend(String)
-  /// The last request of a person that was slow or refused.
+  /// The user's last slow or refused request.
   case request
-  /// There are two of a pod: itself and what was made in its place.
+  /// A pod and its replacement both exist.
   case copies(ObjectReference)
-  /// What the last restore of a snapshot left out.
+  /// The changes lost in the last snapshot restore.
   case restore
 }
 
-/// An answer to "why?": a chain from the effect to the inputs and starts it comes from.
+/// An answer to "why?": a causal chain from the effect back to user inputs and process starts.
 public struct Explanation: Sendable {
   /// How a step leads to the one above it.
   public enum Edge: Sendable {
-    /// What was asked about.
+    /// The subject of the question.
     case effect
-    /// The same actor, earlier.
+    /// An earlier action of the same actor.
     case program
-    /// A request or an answer.
+    /// A request or a response.
     case message
-    /// A write that an informer's watch brought.
+    /// A write that an informer received through its watch.
     case watch
-    /// A timer that was set then.
+    /// This step set a timer that fired later.
     case timer
     /// A value that the decision read.
     case read
-    /// Something that kept what was expected from coming.
+    /// A fault that prevented an expected event.
     case suppress
-    /// A person.
+    /// A user action.
     case user
   }
 
   public enum Role: Sendable {
-    /// Without it the step above would not have come when it did.
+    /// Without this step, the step above would not have happened when it did.
     case necessary
-    /// One of several that came to one decision.
+    /// One of several triggers that were merged into one decision.
     case coalesced
-    /// Evidence, no cause.
+    /// Evidence, not a cause.
     case context
   }
 
   public struct Step: Sendable {
-    /// None where the trace no longer holds it.
+    /// `.none` if the trace no longer holds the record.
     public let record: TraceID
     public let at: Tick
     /// `node-lifecycle-controller@master-3`, `kubelet@worker-2`, `you`.
@@ -68,23 +68,23 @@ public struct Explanation: Sendable {
     public let role: Role
     public let basis: Basis?
     public let recordedInput: RecordedInput?
-    /// Records told by this step too, and other causes of it.
+    /// Other records merged into this step, and its other causes.
     public var also: [TraceID] = []
-    /// What comes from outside, or the start of a process or machine.
+    /// Whether the step is an input, or the start of a process or machine.
     public let isRoot: Bool
-    /// What decided the matter: it is told beside what the same actor did before and after.
+    /// A decisive step, which is never merged with the same actor's neighboring steps.
     var isTurn = false
 
     /// `0:00:53.9 node-lifecycle-controller@master-3: marks …`
     public var text: String { "\(clock) \(who): \(words)" }
-    /// When it was, as the dashboard's clock shows it, to a tenth of a second.
+    /// The step's time in the dashboard's format, to a tenth of a second.
     public var clock: String { at.clock }
   }
 
   public let question: String
   /// The effect first, the roots last.
   public let steps: [Step]
-  /// Why the chain ends before a root, where it does.
+  /// Why the chain ends before reaching a root; nil if it is complete.
   public let gap: String?
   /// The answer in one sentence.
   public internal(set) var summary: String = ""
@@ -95,8 +95,8 @@ public struct Explanation: Sendable {
   public var roots: [TraceID] { steps.filter(\.isRoot).map(\.record) }
   public var isComplete: Bool { gap == nil && !roots.isEmpty }
 
-  /// The chain in at most `limit` lines: what one actor did in a row is one line, told by the step
-  /// that says most; the effect, the roots and what rests on a rule stay longest.
+  /// The chain in at most `limit` lines. Consecutive steps of one actor are merged into the most
+  /// informative one. The effect, the roots and steps with a `basis` are dropped last.
   public func lines(_ limit: Int = 6) -> [Step] {
     var groups: [Step] = []
     for step in steps {
@@ -114,7 +114,7 @@ public struct Explanation: Sendable {
       groups[groups.count - 1] = last
     }
     while groups.count > max(2, limit) {
-      // The lightest of what is neither the effect nor a root goes.
+      // Drop the least important step that is neither the effect nor a root.
       guard
         let at = groups.indices.dropFirst().filter({ !groups[$0].isRoot })
           .min(by: { (weight(groups[$0]), $0) < (weight(groups[$1]), $1) })
@@ -136,7 +136,7 @@ public struct Explanation: Sendable {
 }
 
 extension Basis {
-  /// The rule, its inputs and parameters, one line each: what opening a step shows.
+  /// The rule, its inputs and its parameters, one per line. Shown when a step is expanded.
   public var lines: [String] {
     var lines = ["rule: \(rule)"]
     for input in inputs {

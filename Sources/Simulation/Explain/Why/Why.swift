@@ -5,15 +5,15 @@ import KubeAPI
 import SimulationKernel
 
 extension World {
-  /// Why something is as it is, as far back as this world's trace reaches.
+  /// Explains a subject from this world's trace alone.
   public func why(_ subject: WhySubject) -> Explanation {
     Inquiry(Evidence(self)).answer(subject)
   }
 }
 
 extension Timeline {
-  /// Why something is as it is. Where the trace or etcd's history no longer reach, the keyframes
-  /// before do.
+  /// Explains a subject, using earlier keyframes when the trace or etcd's history does not reach
+  /// back far enough.
   public func why(_ subject: WhySubject) -> Explanation {
     let before = branchLog.keyframes.filter {
       $0.world.now <= now && $0.world.trace.total <= world.trace.total
@@ -141,11 +141,13 @@ struct Inquiry {
     return Explanation(question: question, steps: steps, gap: gap)
   }
 
-  /// What caused a record. Some cases need a second look: watch events come in batches, of which
-  /// the one about the record's own object counts; a candidate's victory follows from its own
-  /// campaign, not from the last vote; a leader is seen because it was elected; a node is ready again
-  /// because its container runtime is back; a pod's status follows from what last became of its
-  /// containers; and what a periodic timer did goes back to the start of the process that set it.
+  /// The cause of a record. Some cases override the recorded cause:
+  /// - In a batch of watch events, the cause is the event about the record's own object.
+  /// - An election win is caused by the campaign, not by the last vote.
+  /// - Observing a leader is caused by its election.
+  /// - A node becomes ready again because its container runtime is back.
+  /// - A pod's status is caused by the last change to its containers.
+  /// - A periodic timer's action is caused by the start of its process.
   private func cause(of entry: Trace.Entry) -> Trace.Entry? {
     let note = entry.record.note
     let seen =
@@ -177,8 +179,9 @@ struct Inquiry {
     }
   }
 
-  /// From what did not come to what kept it away. Adds the last that came and the inputs that struck
-  /// its sender; returns a record to go on from where it ended by itself.
+  /// Finds why an expected message did not arrive. Adds steps for the last message received and for
+  /// the faults on its sender. If the sender exited on its own, returns that record to continue
+  /// from.
   private func follow(
     _ absence: Basis.Absence, from entry: Trace.Entry, _ steps: inout [Explanation.Step]
   ) -> Trace.Entry? {
@@ -213,7 +216,8 @@ struct Inquiry {
     return nil
   }
 
-  /// Why an input that struck something else silenced a master's component: it asks no other.
+  /// A step explaining that a master's component uses only its local API server, if the fault is on
+  /// that server or its etcd member.
   private func way(of process: Process, struckBy recorded: RecordedInput) -> Explanation.Step? {
     let path = world.localPath(of: process)
     guard !world.strikes(recorded, process), let server = path.first,
@@ -227,7 +231,7 @@ struct Inquiry {
       edge: .read, role: .context, basis: nil, recordedInput: nil, isRoot: false)
   }
 
-  /// Adds the first of the inputs, which stands for them all; false where there are none.
+  /// Adds the first input as a root that represents them all. Returns false if there are none.
   private func blame(_ found: [RecordedInput], _ steps: inout [Explanation.Step]) -> Bool {
     guard let first = found.first else { return false }
     var root = step(of: first, .suppress)
@@ -243,7 +247,7 @@ struct Inquiry {
       role: .necessary, basis: nil, recordedInput: recorded, isRoot: true)
   }
 
-  /// - Parameter basis: what the record rests on where it does not say so itself.
+  /// - Parameter basis: the evidence to use if the record has none of its own.
   func step(
     _ entry: Trace.Entry, _ edge: Explanation.Edge, isRoot: Bool = false, basis: Basis? = nil
   ) -> Explanation.Step {
@@ -260,7 +264,7 @@ struct Inquiry {
     return step
   }
 
-  /// What one wants to hear of for itself: a victory, the start of a container.
+  /// Whether a record deserves its own line, such as an election win or a container start.
   private func isTurn(_ entry: Trace.Entry) -> Bool {
     if case .containerStarted = entry.record.note.reason { true } else { isVictory(entry) }
   }
@@ -270,7 +274,7 @@ struct Inquiry {
     if case .member(_, .becameLeader) = entry.record.note.reason { true } else { false }
   }
 
-  /// What comes from outside, and the first start of a machine.
+  /// Whether a record is an input or a machine's first start.
   private func isRoot(_ entry: Trace.Entry) -> Bool {
     let note = entry.record.note
     if note.kind == .input { return true }
@@ -296,7 +300,7 @@ struct Inquiry {
 
   // MARK: Who
 
-  /// The actor of a record: for a write, who asked the API server for it.
+  /// The actor of a record. For a write, this is the client that requested it.
   func who(_ entry: Trace.Entry) -> String {
     let note = entry.record.note
     if note.kind == .write { return requester(entry) }

@@ -34,7 +34,7 @@ extension Inquiry {
       else { continue }
       var steps: [Explanation.Step] = Array(chain.steps[...index])
       if let revision: Int64 = note.basis?.inputs.last?.revision, revision > 0 {
-        // What allowed it is the binding.
+        // The role binding allowed the request, so explain its write.
         steps += explain(evidence.write(revision), "").steps
       } else {
         steps += chain.steps[(index + 1)...].prefix(1).filter(\.isRoot)

@@ -3,8 +3,8 @@ import KubeAPI
 import SimulationKernel
 
 extension Inquiry {
-  /// An autoscaler polls, so its decision follows from no record. It goes back to the user's last
-  /// change to the load on its pods, to its target or to the autoscaler itself.
+  /// An autoscaler polls, so its decision has no recorded cause. It is attributed to the user's
+  /// last change to the load on its pods, to its target or to the autoscaler itself.
   func loadChange(seenIn entry: Trace.Entry) -> Trace.Entry? {
     let decision: Note = entry.record.note
     guard let subject: ObjectReference = decision.subject,

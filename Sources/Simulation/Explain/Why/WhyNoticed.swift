@@ -3,11 +3,11 @@ import Engine
 import KubeAPI
 import SimulationKernel
 
-/// Records that somebody made at a look it takes every few seconds. What it saw brought them about,
-/// and not the timer of the look: that goes back to a start that has nothing to do with it.
+/// Finds the causes of records written by polling loops. The real cause is the change that the loop
+/// observed. Following the loop's timer would lead to an unrelated process start.
 extension Inquiry {
-  /// Whether what set a record off is only where something was noticed: of a failure of etcd the
-  /// timer or the write in hand.
+  /// Whether a record's trigger only revealed the condition and did not cause it, such as the timer
+  /// or write during which etcd failed.
   func isOnlyNoticed(_ entry: Trace.Entry) -> Bool {
     let note = entry.record.note
     if note.kind == .write { return true }
@@ -17,8 +17,8 @@ extension Inquiry {
 
   // MARK: Leaders
 
-  /// How the leader that a candidate sees came to lead. Nil for any other record, and where the
-  /// candidate has started since: then it is its start that made it look.
+  /// The election of the leader that a candidate observed. Nil for other records, and if the
+  /// candidate started after the election, in which case its start is the cause.
   func election(seenIn entry: Trace.Entry) -> Trace.Entry? {
     let note = entry.record.note
     guard case .leaderObserved(_, let holder) = note.reason, let id = entry.record.process else {
@@ -43,18 +43,18 @@ extension Inquiry {
 
   // MARK: API servers
 
-  /// Why an API server has changed the endpoints of the service `kubernetes`.
+  /// Why an API server changed the endpoints of the `kubernetes` Service.
   struct ServersChange {
-    /// What was missed of a server that is no longer among them.
+    /// The missed renewal of a server that was removed from the endpoints.
     var basis: Basis?
-    /// What let one come (back); nil where nobody knows what has changed.
+    /// The record that let a server join or rejoin; nil if the change is unknown.
     var cause: Trace.Entry?
   }
 
   private static let servers = ObjectReference(
     .endpointSlice, ObjectKey(namespace: "default", name: "kubernetes"))
 
-  /// What stood behind a write of the servers' own endpoints; nil for any other record.
+  /// The reason for a write of the `kubernetes` EndpointSlice; nil for any other record.
   func serversChange(_ entry: Trace.Entry) -> ServersChange? {
     let note = entry.record.note
     guard note.kind == .write, note.subject == Self.servers,
@@ -69,7 +69,8 @@ extension Inquiry {
       return ServersChange(basis: missing(gone, entry))
     }
     let came = servers(at: after.filter { !before.contains($0) })
-    // A server is not heard either while etcd does not take its renewals.
+    // A server also drops out while etcd cannot accept its renewals, so consider etcd's recovery
+    // too.
     let members = world.processes.etcd.map { world.processes[$0] }
     let causes = came.compactMap { arrival(of: $0, needing: members, before: entry) }
     return ServersChange(cause: causes.max { $0.id < $1.id })
@@ -85,13 +86,13 @@ extension Inquiry {
     }
   }
 
-  /// Each server renews a key of its own in etcd; without that the key is gone after its time to
-  /// live, and the others take the server off the endpoints.
+  /// Each API server renews its own key in etcd. If it stops, the key expires and the other servers
+  /// remove it from the endpoints.
   private func missing(_ server: Process, _ entry: Trace.Entry) -> Basis {
     // pkg/controlplane/instance.go, DefaultEndpointReconcilerTTL
     let timeToLive = Span.seconds(15)
     var silence = timeToLive
-    // The key may have run out up to 10 s before the others looked.
+    // The key may have expired up to 10 s before the other servers checked.
     if let ended = server.endedAt, ended <= entry.at, entry.at - ended < .minutes(1) {
       silence = max(silence, entry.at - ended)
     }
@@ -104,8 +105,8 @@ extension Inquiry {
 
   // MARK: Container runtimes
 
-  /// What brought a container runtime back, where a kubelet calls its node ready for that. Nil for
-  /// any other record.
+  /// The record that brought a container runtime back, if the kubelet reported its node ready
+  /// because of that. Nil for any other record.
   func runtimeReturn(seenIn entry: Trace.Entry) -> Trace.Entry? {
     guard case .nodeReadiness = entry.record.note.reason, let basis = entry.record.note.basis,
       basis.absence == nil,
@@ -117,8 +118,8 @@ extension Inquiry {
 
   // MARK: Containers
 
-  /// What last became of a pod's containers before its kubelet wrote a status: it looks at them once
-  /// a second, and what set the look off may be older. Nil for any other record.
+  /// The last change to a pod's containers before its kubelet wrote a status. The kubelet polls
+  /// once a second, so the poll's own cause may be older. Nil for any other record.
   func containerChange(seenIn entry: Trace.Entry) -> Trace.Entry? {
     let note = entry.record.note
     guard note.kind == .write, note.subject?.kind == .pod,
@@ -132,8 +133,7 @@ extension Inquiry {
 
   // MARK: Returns
 
-  /// The start of a process, or a repair after it that let it be heard again: of itself, or of what
-  /// it needs for that.
+  /// The start of a process, or a later repair of it or of `others` that made it reachable again.
   private func arrival(
     of process: Process, needing others: [Process] = [], before entry: Trace.Entry
   ) -> Trace.Entry? {

@@ -3,8 +3,8 @@ import Engine
 import KubeAPI
 import SimulationKernel
 
-/// Questions about more than one object: a server that is skipped, two pods for one, what a restore
-/// took away.
+/// Questions about more than one object: a skipped API server, a duplicate pod, or the changes lost
+/// in a restore.
 extension Inquiry {
   func isBackendUp(_ host: String) -> Bool {
     let server = world.host(named: host).flatMap { world.process(.apiServer, on: $0.id) }
@@ -18,8 +18,8 @@ extension Inquiry {
       "why does the load balancer \(isUp ? "send to" : "skip") kube-apiserver on \(host)?")
   }
 
-  /// The copy is there because of a decision; the first one is still there because nobody could
-  /// confirm its end.
+  /// Explains a duplicate pod. A controller created the replacement, and the original remains
+  /// because its termination could not be confirmed.
   func copies(of object: ObjectReference) -> Explanation {
     let pods = world.userObjects(.pod).compactMap(\.pod)
     let question = "why are there two of \(object.text)?"
@@ -30,7 +30,7 @@ extension Inquiry {
       $0.metadata.uid != pod.metadata.uid && pod.metadata.controller != nil
         && $0.metadata.controller?.uid == pod.metadata.controller?.uid
     }
-    // Asked of either: the one that leaves, and the first that was made after that.
+    // `pod` may be either the terminating pod or the first one created after its deletion.
     let isLeaving = pod.metadata.deletionTimestamp != nil
     let made = evidence.lastWriter(object, "metadata.uid")?.record.note.revision ?? 0
     let old =
@@ -67,12 +67,12 @@ extension Inquiry {
     return answer
   }
 
-  /// The revision at which a pod's deletion was asked for.
+  /// The revision at which a pod's deletion was requested.
   private func deletion(of pod: Pod) -> Int64? {
     evidence.lastWriter(pod.reference, "metadata.deletionTimestamp")?.record.note.revision
   }
 
-  /// Why a pod on its way out is still listed, and what is true of it.
+  /// Why a terminating pod is still listed, and its actual state.
   private func stay(of pod: Pod) -> String {
     guard let host = world.host(named: pod.spec.nodeName),
       let kubelet = world.process(.kubelet, on: host.id)
@@ -92,7 +92,7 @@ extension Inquiry {
     return "its containers have a grace period of \(pod.metadata.deletionGracePeriodSeconds ?? 30)s"
   }
 
-  /// The restore is the root; what it left out are writes after the snapshot.
+  /// Explains the last restore. The restore is the root, and the steps are the lost writes.
   func restore() -> Explanation {
     guard let report = world.restores.last, let root = evidence[report.record] else {
       return nothing(
@@ -102,7 +102,7 @@ extension Inquiry {
     let question =
       "what did the restore leave out? \(report.losses.count) objects; revisions "
       + "\(report.snapshotRevision + 1) to \(report.revisionBefore)"
-    // The same revisions were counted again since: only what came before the restore is meant.
+    // Revision numbers are reused after a restore, so search only the records before it.
     var steps: [Explanation.Step] = []
     for loss in report.losses where loss.revision > 0 && steps.count < 4 {
       let write = evidence.newest(before: report.record) {

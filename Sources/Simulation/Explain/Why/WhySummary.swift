@@ -3,7 +3,7 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// The opening of an answer to "why?": what is the case, its root cause, and what to do.
+/// The summary of an answer to "why?": the current state, its root cause and advice.
 extension Inquiry {
   func answer(_ subject: WhySubject) -> Explanation {
     var answer: Explanation = chain(for: subject)
@@ -41,7 +41,7 @@ extension Inquiry {
     return answer
   }
 
-  /// The state that was asked about, as a clause; nil where only the record describes it.
+  /// The state in question, as a clause; nil if only the record describes it.
   private func fact(_ subject: WhySubject) -> String? {
     switch subject {
     case .field(let object, let path):
@@ -73,7 +73,7 @@ extension Inquiry {
     }
   }
 
-  /// A field's value as the two sides of "is": `worker-2`, `not Ready`.
+  /// A field's value as the subject and complement of "is": `worker-2`, `not Ready`.
   func state(of object: ObjectReference, at path: String) -> (String, String) {
     let name: String = object.key.name
     guard let current: APIObject = world.object(object.kind, object.key) else {

@@ -2,25 +2,24 @@ import Basics
 import Engine
 import KubeAPI
 
-/// Of a selector that finds no pod: whose labels come nearest to it. Mostly one letter is wrong.
+/// Finds the pod labels closest to a selector that matches nothing. The cause is usually a typo.
 struct NearLabels {
   let selector: StringMap
 
-  /// Labels that nobody wrote: of the replica set, and of the place where the pod runs.
+  /// Labels that are added automatically, for the ReplicaSet and for the pod's location.
   private static let given = [
     PodTemplateSpec.hashLabel, "topology.kubernetes.io/region", "topology.kubernetes.io/zone",
   ]
 
   private struct Group {
-    /// Without those that nobody wrote.
+    /// Excludes the automatic labels.
     let labels: StringMap
     let distance: Int
     let first: String
     var count: Int
   }
 
-  /// One line for all pods of the same labels, the nearest first: `app=hello: hello-7d9f-x2x4b and 2
-  /// more`.
+  /// One line per distinct set of labels, closest first: `app=hello: hello-7d9f-x2x4b and 2 more`.
   func lines(_ pods: [Pod], limit: Int) -> [String] {
     var groups: [Group] = []
     var places = LookupTable<StringMap, Int>()
@@ -44,8 +43,8 @@ struct NearLabels {
     }
   }
 
-  /// A label without the selector's key is further away than any other value of it: values have at
-  /// most 63 characters.
+  /// A missing key counts as more distant than any wrong value, since values have at most 63
+  /// characters.
   private func distance(to labels: StringMap) -> Int {
     selector.entries.reduce(0) { sum, wanted in
       if let value = labels[wanted.key] { return sum + value.editDistance(to: wanted.value) }

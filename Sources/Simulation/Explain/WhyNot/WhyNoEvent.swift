@@ -6,9 +6,9 @@ import KubeAPI
 import SimulationKernel
 
 extension World {
-  /// Why kubectl shows no Event about an object. Events are written on the side, by whoever
-  /// noticed something: nobody waits for them, a writer that reaches no API server gives each up
-  /// after 12 tries, and none lives longer than the API server's `--event-ttl`.
+  /// Why kubectl shows no Event about an object. Events are best effort: nothing waits for them, a
+  /// writer that cannot reach an API server drops each after 12 tries, and they expire after the
+  /// API server's `--event-ttl`.
   func whyNoEvent(_ object: ObjectReference) -> WhyNot {
     var chain = RequirementChain("why is there no Event about \(object.text)?")
     let events = allEvents(about: object.kind, object.key)
@@ -16,7 +16,7 @@ extension World {
       chain.pass("it has \(Wording.count(events.count, "Event"))")
       return chain.answer(nil)
     }
-    // What the trace holds of it: Events once written, and what was noticed or decided.
+    // Search the trace for earlier Events, observations and decisions about the object.
     let prefix = object.key.name + "."
     let written = trace.newest(1, scanning: .max) { entry in
       let note = entry.record.note
@@ -84,7 +84,7 @@ extension World {
           "Look at the trace, which records more than Events do"))
   }
 
-  /// Who writes Events about an object of this kind.
+  /// The processes that write Events about an object of this kind.
   private func reporters(of object: ObjectReference) -> [Process] {
     func leader(_ role: Process.Role) -> Process? {
       let candidates = installedProcesses.filter { $0.role == role }
@@ -104,7 +104,7 @@ extension World {
     }
   }
 
-  /// How many Events a process has not got rid of, and how often one was tried in vain.
+  /// The number of unsent Events in a process, and the number of failed attempts to send one.
   private func heldEvents(_ process: Process) -> (count: Int, failures: Int) {
     switch process.role {
     case .kubelet: kubelets[process.index].heldEvents
@@ -115,7 +115,8 @@ extension World {
     }
   }
 
-  /// Until when a process' spam filter swallows what it says about an object; nil where it does not.
+  /// Until when a process's spam filter drops its Events about an object; nil if it is not dropping
+  /// them.
   private func eventsHeldUntil(_ process: Process, about object: ObjectReference) -> Tick? {
     guard let current = self.object(object.kind, object.key) else { return nil }
     let local = time(of: process.id).monotonic

@@ -7,7 +7,7 @@ import KubeAPI
 
 /// Explains any controller from what it reports about itself.
 extension World {
-  /// The component that runs a controller: its role.
+  /// The role of the component that runs a controller.
   private func component(of controller: String) -> Process.Role? {
     let roles: [(Process.Role, [ControllerHostView.Controller])] = [
       (.controllerManager, controllerManagers.flatMap(\.view.controllers)),
@@ -48,7 +48,7 @@ extension World {
     }
     let lagging = view.caches.filter { cache in
       let newest = objects(cache.kind).map(\.resourceVersion).max() ?? 0
-      // What was written just now is still on its way.
+      // The event for a very recent write may still be in flight.
       let writtenAt = causeOf(revision: newest).flatMap { trace[$0]?.at } ?? .zero
       return lane.watches.contains(cache.kind) && newest > cache.resourceVersion
         && writtenAt + .seconds(1) < now

@@ -5,7 +5,7 @@ import Inspection
 import KubeAPI
 import SimulationKernel
 
-/// What leaders and writes depend on.
+/// Why there is no leader, or why writes are not committed.
 extension World {
   func whyNoEtcdLeader() -> WhyNot {
     var chain: RequirementChain = RequirementChain("why does etcd have no leader?")
@@ -105,7 +105,7 @@ extension World {
     return WhyNot.Waiter(nil, fault?.remedy ?? "Heal the disks", suppressor: fault)
   }
 
-  /// The newest input that struck a disk so, and is not healed.
+  /// The latest active disk fault that matches `isMeant`.
   private func faultOfDisk(_ isMeant: (Fault) -> Bool) -> RecordedInput? {
     recordedInputs.last { recorded in
       guard case .fail(let fault) = recorded.input, case .disk = fault.target else { return false }

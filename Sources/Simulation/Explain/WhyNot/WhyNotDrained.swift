@@ -5,16 +5,16 @@ import KubeAPI
 import SimulationKernel
 
 extension World {
-  /// What `kubectl drain` stops on, in its order: it cordons, looks through the pods on the node
-  /// and refuses to begin where one of its filters does (`drain/filters.go`), asks for each pod's
-  /// eviction, and then waits until all are gone, for ever by default.
+  /// Why `kubectl drain` has not finished. It cordons the node, aborts if one of its filters
+  /// rejects a pod (`drain/filters.go`), requests each pod's eviction, and then waits until all are
+  /// gone, by default without a timeout.
   func whyNotDrained(_ name: String) -> WhyNot {
     var chain = RequirementChain("why is node \(name) not drained?")
     let node = object(.node, ObjectKey(name: name))?.node
     guard let node else { return chain.notFound("node") }
     let pods = objects(.pod).compactMap(\.pod).filter { $0.spec.nodeName == name }
     func names(_ pods: [Pod]) -> [String] { pods.map(\.key.text) }
-    // DaemonSets' pods stay, with a flag that nobody leaves out; mirror pods do anyway.
+    // Assume `--ignore-daemonsets`, which everyone passes. Mirror pods are always skipped.
     let plan = DrainFilters(ignoresDaemonSets: true).plan(for: pods)
     let wanted = plan.leaving + plan.errors.flatMap(\.pods)
     let staying = wanted.filter { $0.metadata.deletionTimestamp == nil }

@@ -5,29 +5,28 @@ import Inspection
 import KubeAPI
 import SimulationKernel
 
-/// The requirement chains of a node that is lost: until it is marked as not ready, then tainted, and
-/// until its pods are evicted.
+/// Why a lost node is not yet marked not ready or tainted, or its pods are not yet evicted.
 extension World {
   // MARK: The node
 
-  /// The process whose silence will make a node not ready: its kubelet, whatever keeps it from being
-  /// heard, or else the container runtime of a kubelet that is heard. Nil where neither is silent.
+  /// The process whose silence will make a node not ready: the kubelet if it is down or
+  /// unreachable, or else the container runtime. Nil if neither is silent.
   public func silentProcess(ofNode name: String) -> Process? {
     guard let host = host(named: name), let kubelet = process(.kubelet, on: host.id) else {
       return nil
     }
-    // A master's kubelet asks the API server beside it.
+    // A master's kubelet uses the local API server.
     let isCutOff = localServer(of: kubelet.id) == nil && !isOpen(host.id, 0)
     if !kubelet.isRunning || isCutOff || overdueHeartbeat(of: host) != nil { return kubelet }
     return process(.containerRuntime, on: host.id).flatMap { $0.isRunning ? nil : $0 }
   }
 
-  /// For how long no heartbeat has come from a machine's node; nil where the next is not overdue.
+  /// The time since a node's last heartbeat; nil unless the next one is overdue.
   private func overdueHeartbeat(of host: Host) -> Span? {
     // Each lease is renewed every 10 s.
     let lease = object(.lease, ObjectKey(namespace: "kube-node-lease", name: host.name))?.lease
     if let age = silence(of: host.id, lease), age > .seconds(15) { return age }
-    // Where the node's clock was set back, leases come and don't count: only a later renewTime does.
+    // If the node's clock was set back, its renewals are ignored: only a later renewTime counts.
     let node = ObjectReference(.node, ObjectKey(name: host.name))
     guard let grace = leadingControllerManager?.config.nodeLifecycle.gracePeriod,
       let verdict = next({ $0.topic == .grace && $0.subject == node && !$0.isRoutine })
@@ -35,8 +34,8 @@ extension World {
     return now + grace - verdict.due
   }
 
-  /// What is wrong with the silent process of a node: what struck it, or, where it runs, what lies
-  /// between it and etcd.
+  /// Describes why a node's process is silent: a fault on the process or, if it is running, on its
+  /// path to etcd.
   private func complaint(about silent: Process) -> String {
     guard silent.isRunning, let age = overdueHeartbeat(of: hosts[silent.host]) else {
       return state(of: silent)
@@ -46,8 +45,8 @@ extension World {
       + (struck.map { ": " + $0.text(in: self) } ?? "")
   }
 
-  /// That its container runtime is gone a kubelet says itself; one that is silent is marked by the
-  /// node lifecycle controller.
+  /// The kubelet itself reports a missing container runtime. If the kubelet is silent, the node
+  /// lifecycle controller marks the node.
   func whyStillReady(_ name: String) -> WhyNot {
     var chain = RequirementChain("why does node \(name) still count as ready?")
     let reference = ObjectReference(.node, ObjectKey(name: name))
@@ -87,7 +86,8 @@ extension World {
         ?? WhyNot.Waiter("node-lifecycle-controller", "checks the nodes"))
   }
 
-  /// From a container runtime that is gone to the node's status, which the kubelet computes each 10 s.
+  /// Why the node's status does not yet report a missing container runtime. The kubelet computes
+  /// the status every 10 s.
   private func whyNotReported(
     _ node: ObjectReference, _ runtime: Process, _ chain: RequirementChain
   ) -> WhyNot {
@@ -99,7 +99,7 @@ extension World {
     if let start = restart(of: runtime) { return chain.answer(start) }
     let kubelet = process(.kubelet, on: runtime.host)
     let look = next { $0.process == kubelet?.id && $0.topic == .status && $0.subject == node }
-    // One that is paused has not ended.
+    // A paused runtime has no exit time, so use the time of the fault.
     let silentSince = runtime.state == .paused ? suppressor(of: runtime)?.at : runtime.endedAt
     return chain.answer(
       WhyNot.Waiter(
@@ -139,7 +139,7 @@ extension World {
     return taints.isEmpty ? whyNotTainted(node, chain) : whyStillTolerated(pod, taints, chain)
   }
 
-  /// From a node that is marked to its taint, which the rate of its zone may hold back.
+  /// Why a node that is not ready has no taint yet. The zone's rate limit may delay it.
   private func whyNotTainted(_ node: Node, _ chain: RequirementChain) -> WhyNot {
     var chain = chain
     let own = NodeZone.name(of: node.metadata.labels)
@@ -166,7 +166,7 @@ extension World {
         "taints it next (node-eviction-rate: one every \(interval.brief))"))
   }
 
-  /// How much of a zone is lost, and what follows from that for its taints.
+  /// Describes how much of a zone is down, and how that affects tainting.
   private func disruption(of zone: ZoneView) -> [String] {
     let figures =
       "zone \"\(zone.name)\" is in state \(zone.state.rawValue): \(zone.notReady) of \(zone.size) "
@@ -180,7 +180,7 @@ extension World {
     ]
   }
 
-  /// From the taints to the deletion that is planned.
+  /// Why a pod on a tainted node is not deleted yet.
   private func whyStillTolerated(
     _ pod: Pod, _ taints: [Taint], _ chain: RequirementChain
   ) -> WhyNot {

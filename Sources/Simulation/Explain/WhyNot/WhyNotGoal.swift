@@ -2,21 +2,21 @@ import Engine
 import Inspection
 import KubeAPI
 
-/// What can be asked "why not?" of.
+/// The subject of a "why not?" question.
 public enum WhyNotGoal: Sendable, Hashable {
   /// The pod is not running and ready.
   case running(ObjectKey)
   /// The pod is not evicted from its node.
   case evicted(ObjectKey)
-  /// What is being deleted is still there.
+  /// An object that is being deleted still exists.
   case gone(ObjectReference)
-  /// The pod is not back on the node it once was on.
+  /// The pod has not returned to its previous node.
   case rescheduled(ObjectKey)
   /// A node that is silent, or has no container runtime, still counts as ready.
   case markedNotReady(String)
-  /// Nobody leads, by the binary's name.
+  /// The component with this binary name has no leader.
   case leader(String)
-  /// Writes are not carried out.
+  /// Writes are not committed.
   case committed
   /// Nodes still send a service's connections to an address.
   case unrouted(service: ObjectKey, address: String)
@@ -24,21 +24,21 @@ public enum WhyNotGoal: Sendable, Hashable {
   case anything
   /// The load balancer sends nothing to the API server on a host.
   case balanced(String)
-  /// The API server on a host runs and is not ready.
+  /// The API server on a host is running but not ready.
   case serving(String)
-  /// kubectl's request is not answered yet.
+  /// kubectl's request has no response yet.
   case answered
-  /// A node's drain does not end.
+  /// A node's drain does not finish.
   case drained(String)
   /// There is no Event about an object.
   case event(ObjectReference)
-  /// A restore did not bring an object.
+  /// A restore did not bring back an object.
   case restored(ObjectReference)
   /// A deployment's rollout is not done.
   case rolledOut(ObjectKey)
   /// A service has no endpoint.
   case endpoints(ObjectKey)
-  /// A controller, by its name, does nothing.
+  /// The named controller does nothing.
   case acting(String)
   /// Requests to a service fail.
   case reachable(ObjectKey)
@@ -51,7 +51,7 @@ public enum WhyNotGoal: Sendable, Hashable {
 }
 
 extension World {
-  /// Why a goal is not reached now. Read off the present state: nothing is changed.
+  /// Explains why a goal is not reached, from the current state and without changing it.
   public func whyNot(_ goal: WhyNotGoal) -> WhyNot {
     switch goal {
     case .running(let key): return whyNotRunning(key)

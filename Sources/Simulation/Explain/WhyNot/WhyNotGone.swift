@@ -5,8 +5,8 @@ import Inspection
 import KubeAPI
 import SimulationKernel
 
-/// The requirement chains of what is being deleted: a pod goes once its kubelet has ended it, a
-/// namespace once it is empty, and nothing before its last finalizer is off.
+/// Why a deleted object still exists. A pod waits for its kubelet to stop it, a namespace waits
+/// until it is empty, and every object waits for its finalizers.
 extension World {
   func whyNotGone(_ object: ObjectReference) -> WhyNot {
     var chain = RequirementChain("why is \(object.kind.singular) \(object.key.text) not gone?")
@@ -33,7 +33,7 @@ extension World {
     return found.pod.map { whyNotEnded($0, chain) } ?? chain.answer(nil)
   }
 
-  /// What keeps a pod that is being deleted, in a line of another answer.
+  /// What blocks a pod's deletion, as one line for use in another answer.
   func whatHolds(_ pod: Pod) -> String {
     whyNotGone(pod.reference).unmet?.words ?? "terminating"
   }
@@ -44,14 +44,15 @@ extension World {
     { $0.waiter?.who == nil }?.unmet?.words
   }
 
-  /// Who ends the last of these pods: whoever has no time of its own may never do it.
+  /// The waiter for the last of these pods to finish. A waiter without a scheduled time counts as
+  /// last, because it may never act.
   func lastWaiter(of pods: [Pod]) -> WhyNot.Waiter? {
     let waiters = pods.compactMap { whyNotGone($0.reference).waiter }
     return waiters.first { $0.who == nil } ?? waiters.first { $0.earliest == nil }
       ?? waiters.max { ($0.earliest ?? .zero) < ($1.earliest ?? .zero) }
   }
 
-  /// The start that is to come of a process that is missing, and what keeps it away.
+  /// The scheduled restart of a process that is down, with the fault that affects it.
   func restart(of process: Process) -> WhyNot.Waiter? {
     next { $0.topic == .start && $0.process == process.id }.map {
       WhyNot.Waiter($0, suppressor: suppressor(of: process))
@@ -68,7 +69,7 @@ extension World {
       return WhyNot.Waiter(nil, "Remove finalizer \(finalizer); no controller here handles it")
     }
     let idle = whyNotActing(controller)
-    // What a controller needs first is a process that leads.
+    // A controller first needs a leading process to run in.
     guard idle.requirements.first?.isMet ?? false else { return idle.waiter }
     let turn = next { $0.subject == object && $0.controller == controller }
     return WhyNot.Waiter(
@@ -84,8 +85,8 @@ extension World {
     }
   }
 
-  /// From what is left in a namespace to who keeps it. The controller deletes the pods first, and all
-  /// else once they are gone.
+  /// Explains what blocks the objects left in a namespace. The controller deletes the pods first,
+  /// and everything else once they are gone.
   private func whyNotEmptied(
     _ namespace: ObjectReference, _ content: [APIObject], _ chain: RequirementChain
   ) -> WhyNot {
@@ -128,7 +129,7 @@ extension World {
         "pod-garbage-collector-controller", "deletes the pod", earliest: evictionDue(of: pod.key)))
   }
 
-  /// From the kubelet to the containers.
+  /// Why the kubelet has not stopped the pod's containers.
   private func whyNotEnded(_ pod: Pod, _ chain: RequirementChain) -> WhyNot {
     var chain = chain
     guard let host = host(named: pod.spec.nodeName), let kubelet = process(.kubelet, on: host.id)

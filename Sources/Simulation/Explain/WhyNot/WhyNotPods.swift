@@ -158,7 +158,7 @@ extension World {
       return killed + "exited with code \(end.exitCode) (\(end.reason))"
     case .running:
       if !killed.isEmpty { return killed + "running again, not ready yet" }
-      // Until a startup probe has passed there is no other.
+      // Other probes do not run until the startup probe has passed.
       let statuses = pod.status.containerStatuses + pod.status.initContainerStatuses
       let isStarted = statuses.first { $0.name == container.name }?.started ?? false
       let probe = spec?.startupProbe != nil && !isStarted ? "startup" : "readiness"
@@ -168,7 +168,7 @@ extension World {
     }
   }
 
-  /// What a probe has found, in one line: what its command prints may have several, or none.
+  /// A probe's failure output as one line. An exec probe may print several lines, or none.
   private static func words(ofProblem found: String?) -> String {
     let lines = (found ?? "").split(whereSeparator: \.isNewline)
     return lines.isEmpty ? "" : ": " + lines.joined(separator: " ")

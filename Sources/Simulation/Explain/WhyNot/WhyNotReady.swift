@@ -1,10 +1,9 @@
 import Basics
 import Engine
 
-/// The requirement chain of an API server that runs and is not ready.
+/// Why a running API server is not ready.
 extension World {
-  /// `/readyz` fails while etcd does not answer. With stacked etcd that is the member beside the
-  /// server, whatever the others do.
+  /// `/readyz` fails while etcd does not respond. With stacked etcd, only the local member counts.
   func whyServerNotReady(_ place: String) -> WhyNot {
     var chain = RequirementChain("why is kube-apiserver on \(place) not ready?")
     guard let host = host(named: place), let server = process(.apiServer, on: host.id) else {
@@ -33,7 +32,8 @@ extension World {
       isLed, "its etcd member has a leader", else: "its etcd member has no leader",
       election.obstacle)
     guard isLed else {
-      // Who hears a leader grants no pre-vote: a majority that it reaches is no help then.
+      // Members that hear from a leader reject pre-votes, so while there is a leader, reaching a
+      // majority does not help.
       let missing =
         leaders(of: "etcd").first.map { "the leader, \($0)" }
         ?? "a majority"

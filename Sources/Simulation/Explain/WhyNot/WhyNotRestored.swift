@@ -3,7 +3,7 @@ import Engine
 import KubeAPI
 
 extension World {
-  /// Why the last restore did not bring an object, or not as it was.
+  /// Why an object is missing or different after the last restore.
   func whyNotRestored(_ object: ObjectReference) -> WhyNot {
     var chain = RequirementChain("why did the restore not bring \(object.text)?")
     guard let report: RestoreReport = restores.last else {

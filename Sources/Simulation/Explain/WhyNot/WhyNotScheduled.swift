@@ -95,7 +95,7 @@ extension World {
     return missing.isEmpty ? "" : " (needs \(missing.joined(separator: ",")))"
   }
 
-  /// Each reason once with the nodes that have it, that of the most nodes first.
+  /// Each rejection reason with its nodes, most common first.
   private func refusals(_ nodes: [Decision.NodeVerdict], of pod: Pod) -> [String] {
     var groups: [(words: String, nodes: [String])] = []
     for node in nodes where !node.isFeasible {
@@ -120,8 +120,8 @@ extension World {
     }
   }
 
-  /// The taint that turns the pod away, as `kubectl taint` writes it: the scheduler's own words only
-  /// say that there is one.
+  /// The taint that the pod does not tolerate, in `kubectl taint` format. The scheduler's own
+  /// message does not name it.
   private func untolerated(by pod: Pod, on node: String) -> String {
     let taints = object(.node, ObjectKey(name: node))?.node?.spec.taints ?? []
     let first = TaintToleration.firstUntolerated(pod.spec.tolerations, taints)

@@ -4,8 +4,8 @@ import Inspection
 import KubeAPI
 import SimulationKernel
 
-/// The requirement chains of what is between a client and its answer: the load balancer before the
-/// API servers, a request under way, a service's endpoints.
+/// Why a client gets no response: covers the load balancer, requests in flight and a Service's
+/// endpoints.
 extension World {
   // MARK: The load balancer
 
@@ -160,7 +160,7 @@ extension World {
       return chain.answer(
         WhyNot.Waiter(nil, "Fix the selector or the pods' labels, or create matching pods"))
     }
-    // Before readiness: a wrong name stays wrong, whatever becomes of the pods.
+    // Check port names before readiness, because a wrong name fails even when the pods are ready.
     for port in spec.ports {
       guard case .string(let name) = port.targetPort else { continue }
       let names = Self.portNames(of: chosen, port.protocolName)
@@ -204,7 +204,8 @@ extension World {
         ?? WhyNot.Waiter("endpointslice-controller", "acts on the next watch event"))
   }
 
-  /// Where else pods have the labels: a service finds those of its own namespace only.
+  /// The other namespaces that have matching pods. A Service selects only pods in its own
+  /// namespace.
   private static func namespaces(of pods: [Pod], with selector: StringMap) -> [String] {
     // Pods come sorted by namespace.
     var found: [(name: String, count: Int)] = []
@@ -217,7 +218,7 @@ extension World {
     return ["matching pods in other namespaces: \(places)\(found.count > 3 ? ", …" : "")"]
   }
 
-  /// The names a service may call the pods' ports by, each once.
+  /// The distinct port names of the pods, which a Service can use as `targetPort`.
   private static func portNames(of pods: [Pod], _ protocolName: String) -> [String] {
     func isWanted(_ port: ContainerPort) -> Bool {
       (port.protocolName.isEmpty ? "TCP" : port.protocolName)

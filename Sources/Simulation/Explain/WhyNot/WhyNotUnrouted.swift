@@ -5,8 +5,8 @@ import KubeAPI
 import KubeProxy
 import SimulationKernel
 
-/// The requirement chain of an address that a service sends to though connections to it fail: until
-/// its pod counts as not ready, the endpoint slice says so, and every node's rules do.
+/// Why a Service still routes to a failing address. The pod must become not ready, then the
+/// EndpointSlice must be updated, and then every node's rules.
 extension World {
   func whyStillRouted(_ service: ObjectKey, _ address: String) -> WhyNot {
     var chain = RequirementChain("why is service \(service.text) still sending to \(address)?")
@@ -31,8 +31,8 @@ extension World {
     return whyStillInRules(service, address, chain)
   }
 
-  /// Of a pod that is ready. Its probes come from its own node: a way that is cut elsewhere is noticed
-  /// by nobody but the clients.
+  /// Why a failing pod still counts as ready. Probes run on its own node, so only clients notice a
+  /// network cut elsewhere.
   private func whyStillCounted(_ pod: Pod, _ chain: RequirementChain) -> WhyNot {
     var chain = chain
     let node = pod.spec.nodeName
@@ -56,7 +56,7 @@ extension World {
       advice: cut?.remedy ?? "Heal the network")
   }
 
-  /// From the endpoint slice to the rules of every node.
+  /// Why the EndpointSlice change has not reached every node's rules.
   private func whyStillInRules(
     _ service: ObjectKey, _ address: String, _ chain: RequirementChain
   ) -> WhyNot {
@@ -81,7 +81,7 @@ extension World {
           nil, struck?.remedy ?? "Wait for kube-proxy to receive the change", suppressor: struck))
   }
 
-  /// The nodes whose clients have no way to a machine, though both have power.
+  /// The nodes that cannot reach a machine although both are powered on.
   public func clients(cutOffFrom host: Host) -> [Host] {
     guard host.isPowered, !network.isHealthy else { return [] }
     return processes.proxies.map { hosts[processes[$0].host] }

@@ -9,7 +9,7 @@ import Kubelet
 import MVCC
 import SimulationKernel
 
-/// What one holder takes an object for.
+/// One component's view of an object.
 public struct Belief: Sendable {
   public enum Holder: UInt8, Sendable { case etcd, watchCache, informer, own, rules }
 
@@ -17,27 +17,27 @@ public struct Belief: Sendable {
   public let who: String
   public let process: ProcessID
   public let holder: Holder
-  /// Nil where it knows no such object.
+  /// Nil if the component does not have the object.
   public let object: APIObject?
-  /// Of the object; 0 where it knows none.
+  /// The object's revision; 0 if the component does not have it.
   public let revision: Int64
-  /// Up to which revision the holder has seen its kind.
+  /// The revision up to which the component has seen the object's kind.
   public let seenRevision: Int64
-  /// In words: phase and place, conditions and taints.
+  /// A summary: phase, node, conditions and taints.
   public let value: String
-  /// Since the holder's revision of it was written, while the trace knows.
+  /// The time since this revision was written; nil if the trace no longer has the write.
   public let age: Span?
-  /// Since it last heard anything of the kind; nil where that is not kept.
+  /// The time since the component last received anything for this kind; nil if that is not tracked.
   public let silence: Span?
-  /// What differs from what etcd holds.
+  /// The fields that differ from the object in etcd.
   public let differences: [FieldChange]
   public let isCurrent: Bool
 }
 
-/// What everybody takes an object for.
+/// Every component's view of an object.
 public struct Beliefs: Sendable {
   public let subject: ObjectReference
-  /// What etcd holds: the newest any member has applied.
+  /// The object in etcd, according to the most up-to-date member.
   public let truth: Belief
   /// Members, API servers, informers, kubelet, proxies, in that order.
   public let rows: [Belief]
@@ -45,7 +45,7 @@ public struct Beliefs: Sendable {
 }
 
 extension World {
-  /// What etcd holds of an object, and what everybody who watches its kind takes it for.
+  /// An object as stored in etcd and as seen by each component that watches its kind.
   public func beliefs(about subject: ObjectReference) -> Beliefs {
     let real = object(subject.kind, subject.key)
     var written = LookupTable<Int64, Tick>()
@@ -70,8 +70,8 @@ private struct Surveyor {
   let real: APIObject?
   let written: LookupTable<Int64, Tick>
 
-  /// Whether the process runs, and is of those who watch the subject's kind: of the thousands on
-  /// the nodes few are.
+  /// Whether the process is running and watches the subject's kind. This rules out most of the
+  /// thousands of node processes.
   func mayKnow(_ id: ProcessID) -> Bool {
     let watches =
       switch world.processes.incarnations[id].role {
@@ -141,7 +141,7 @@ private struct Surveyor {
       differences: isCurrent ? [] : FieldDiff.between(real, object), isCurrent: isCurrent)
   }
 
-  /// The few fields by which people know an object.
+  /// A summary of an object's most important fields.
   static func words(_ object: APIObject) -> String {
     if let pod = object.pod {
       let ready = pod.status.conditions.isTrue("Ready") ? "ready" : "not ready"

@@ -6,8 +6,8 @@ import KubeAPI
 import KubeScheduler
 import MVCC
 
-/// What the control plane's view reads: controllers with their queues, caches with their revisions,
-/// the scheduler's queues and its last cycle.
+/// The data for the control plane view: controllers and their queues, cache revisions, and the
+/// scheduler's queues and last cycle.
 package struct ControlPlaneStatus: Sendable {
   package typealias ManagerView = ControllerHostView
   package typealias Verdict = Decision.NodeVerdict
@@ -32,26 +32,27 @@ package struct ControlPlaneStatus: Sendable {
     package let uid: UID?
   }
 
-  /// How far an API server's cache of a kind has come.
+  /// The state of an API server's cache of a kind.
   package enum Held: Sendable {
     case down
-    /// It reads the kind from etcd each time, as events unless somebody watches them.
+    /// The kind is not cached and is read from etcd each time, as Events are unless they are
+    /// watched.
     case nothing
     case revision(Int64)
   }
 
-  /// A kind's caches: revisions of each API server's, of the controller managers' informers.
+  /// The revisions of a kind in each API server's cache and in the controller managers' informers.
   package struct Cache: Sendable {
     package let kind: ResourceKind
     package let servers: [Held]
-    /// Nil where no API server holds the kind.
+    /// Nil if no API server caches the kind.
     package let objects: Int?
     package let informer: Int64?
-    /// The revision of the newest write to the kind, as far as it is not long ago.
+    /// The revision of the latest write to the kind, if it is recent.
     package let newest: Int64
   }
 
-  /// The ones that lead; where none does, the ones that run.
+  /// The leading controller managers, or the running ones if none leads.
   package private(set) var managers: [Manager] = []
   package private(set) var rows: [Row] = []
   package private(set) var servers: [String] = []
@@ -63,8 +64,8 @@ package struct ControlPlaneStatus: Sendable {
 
   private static let queueLimit = 50
 
-  /// - Parameter last: an earlier reading, whose order of the verdicts serves again if there was no
-  ///   other decision since.
+  /// - Parameter last: an earlier status. Its sorted verdicts are reused if the scheduler has made
+  ///   no decision since.
   package init(_ world: World, _ masters: [String], after last: ControlPlaneStatus? = nil) {
     let hosts = masters.compactMap { world.host(named: $0) }
     for role in [Process.Role.controllerManager, .cloudControllerManager] {
@@ -101,10 +102,10 @@ package struct ControlPlaneStatus: Sendable {
     }
   }
 
-  /// When each kind was written last, from the end of etcd's history.
+  /// The revision of the latest write to each kind, from the end of etcd's history.
   private static func newestRevisions(_ world: World) -> [ResourceKind: Int64] {
     guard let history = world.store?.history else { return [:] }
-    // Nearly all that is written is leases: they are asked for first.
+    // Test for Leases first, because they make up nearly all writes.
     let kinds = [.lease] + ResourceKind.essential.filter { $0 != .lease }
     let prefixes = kinds.map { (kind: $0, key: Key($0.registryPrefix)) }
     var found: [ResourceKind: Int64] = [:]
@@ -151,7 +152,7 @@ package struct ControlPlaneStatus: Sendable {
       verdicts = last.verdicts
       return
     }
-    // The node taken, then the best scores, then the refusals; they come by name, and stay so.
+    // The chosen node first, then by score, then the rejected nodes. Ties stay in name order.
     let nodes = decision?.nodes ?? []
     let feasible = nodes.indices.filter { nodes[$0].isFeasible }
       .map { (rank: nodes[$0].name == decision?.node ? .min : -nodes[$0].total, at: $0) }
@@ -163,7 +164,7 @@ package struct ControlPlaneStatus: Sendable {
 }
 
 extension World {
-  /// What a controller manager or a cloud controller manager shows of itself.
+  /// The view of a controller manager or a cloud controller manager.
   package func managerView(_ role: Process.Role, on host: Int) -> ControllerHostView? {
     role == .cloudControllerManager
       ? cloudControllerManagerView(on: host) : controllerManagerView(on: host)

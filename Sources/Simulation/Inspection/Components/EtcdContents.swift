@@ -2,12 +2,12 @@ import Engine
 import Etcd
 import MVCC
 
-/// The rows of etcd's view: members, and keys.
+/// The rows of the etcd view: members and keys.
 package struct EtcdContents: Sendable {
   package typealias MemberView = EtcdView
   package typealias LogEntry = EtcdMember.LogEntry
 
-  /// Keys as directories that open, or as the newest writes over all of them.
+  /// Whether keys are shown as a directory tree or as a list of the latest writes.
   package enum Arrangement: Sendable, Hashable { case tree, newest }
 
   /// A key, a directory of keys, or a write of one.
@@ -15,7 +15,7 @@ package struct EtcdContents: Sendable {
     package let id: String
     package let name: String
     package let depth: Int
-    /// Keys in a directory; nil for a key.
+    /// The number of keys in a directory; nil for a key.
     package var count: Int?
     package var isOpen = false
     package var createRevision: Int64 = 0
@@ -33,7 +33,7 @@ package struct EtcdContents: Sendable {
   package private(set) var keyCount = 0
   package let arrangement: Arrangement
 
-  /// Rows of one directory; who wants more of it narrows it.
+  /// The maximum number of rows per directory. The user can filter to see others.
   private static let directoryLimit = 500
   private static let newestLimit = 500
 
@@ -51,8 +51,7 @@ package struct EtcdContents: Sendable {
     }
   }
 
-  /// The keys under a prefix, those deeper down counted: goes from key to key and skips what a
-  /// closed directory holds.
+  /// Adds the rows under a prefix. For a closed directory, it counts the keys and skips past them.
   private mutating func addDirectory(
     _ prefix: String, depth: Int, _ store: Store, _ open: Set<String>
   ) {
@@ -63,7 +62,7 @@ package struct EtcdContents: Sendable {
         return
       }
       let rest = kv.key.text.dropFirst(prefix.count)
-      // A slash in front is part of the first name.
+      // A leading slash is part of the first name.
       guard let slash = rest.dropFirst().firstIndex(of: "/") else {
         add(kv, name: String(rest), depth: depth)
         cursor = kv.key.successor
@@ -98,7 +97,7 @@ package struct EtcdContents: Sendable {
         isDelete: kv.isTombstone))
   }
 
-  /// The history from its end, down to the compaction.
+  /// Adds the writes from the newest back to the last compaction.
   private mutating func addNewest(_ store: Store, _ filter: RowFilter) {
     var index = store.history.endIndex
     while index > store.history.startIndex, keys.count < Self.newestLimit {

@@ -4,7 +4,7 @@ import KubeAPI
 import KubeProxy
 import PersistentCollections
 
-/// The rows of the network's view: services, and each node's proxy.
+/// The rows of the network view: Services and each node's kube-proxy.
 package struct NetworkStatus: Sendable {
   package typealias Rules = ServiceRules
   package typealias ProxyView = KubeProxyView
@@ -20,15 +20,15 @@ package struct NetworkStatus: Sendable {
     package var ready = 0
     package var endpoints = 0
 
-    /// Whether the addresses of a slice are reached at a port of the service: those of pods that lack
-    /// the named `targetPort` stand in a slice without ports, and get no connection.
+    /// Whether the Service routes to a slice's addresses. Pods that lack the named `targetPort` are
+    /// in a slice without ports and get no connections.
     package func isReached(_ slice: EndpointSlice) -> Bool { ports.isEmpty || !slice.ports.isEmpty }
 
     /// How many endpoints a node's rules send connections to.
     package func reached(by rules: ServiceRules) -> Int {
       let slices = rules.slices.compactMap(\.endpointSlice)
       let reached = slices.filter { isReached($0) }
-      // Mostly all are, and have been counted.
+      // Usually all slices are reached, and the total is already known.
       guard reached.count < slices.count else { return rules.endpointCount }
       return reached.reduce(0) { $0 + $1.endpoints.count { $0.ready ?? true } }
     }
@@ -39,8 +39,7 @@ package struct NetworkStatus: Sendable {
     package let process: Process
   }
 
-  /// The nodes' proxies, read off the world's tables where one is asked for: of thousands few are
-  /// shown.
+  /// The nodes' proxies, read from the world on demand because only a few of thousands are shown.
   package struct Proxies: RandomAccessCollection, Sendable {
     private let numbers: [ProcessID]
     private let processes: ProcessTable
@@ -64,7 +63,8 @@ package struct NetworkStatus: Sendable {
 
   package private(set) var services: [Service] = []
   package let proxies: Proxies
-  /// Services of which traffic is tried; more than fit on a screen only cost time.
+  /// The maximum number of Services that get test traffic. Testing more than fit on a screen wastes
+  /// time.
   package static let trafficLimit = 60
 
   package init(_ world: World, _ filter: RowFilter, withIngresses: Bool = false) {

@@ -3,15 +3,15 @@ import Engine
 import KubeAPI
 import MVCC
 
-/// Two futures side by side: the objects that differ, and since when.
+/// A comparison of two branches: which objects differ, and since when.
 public struct BranchComparison: Sendable {
-  /// A moment, as exactly as it is known.
+  /// An exact time or an upper bound.
   public enum Since: Sendable, Equatable, Comparable {
     case at(Tick)
-    /// Not after this: what came before is compacted, and no keyframe has it.
+    /// At or before this time. Earlier history is compacted, and no keyframe has it.
     case before(Tick)
 
-    /// The latest that it can have been.
+    /// The latest possible time.
     public var latest: Tick {
       switch self {
       case .at(let tick), .before(let tick): tick
@@ -25,22 +25,22 @@ public struct BranchComparison: Sendable {
     public enum Kind: Sendable, Equatable { case onlyInFirst, onlyInSecond, changed }
     public let object: ObjectReference
     public let kind: Kind
-    /// The fields that differ; empty where one of the two has no such object.
+    /// The fields that differ; empty if only one branch has the object.
     public let fields: [FieldChange]
-    /// Since when what differs now has differed without a break: of several fields, the first. Of an
-    /// object that only one has, since when the two were not alike.
+    /// When the earliest of the current field differences began. If only one branch has the object,
+    /// when its two versions first diverged.
     public let since: Since
-    /// The write that made them differ, in which branch's trace; nil where that is not known.
+    /// The write that caused the difference, and its branch; nil if unknown.
     public let cause: (branch: BranchID, record: TraceID)?
-    /// Only what follows from something else differs, as a node's list of images does.
+    /// Whether only derived fields differ, such as a node's list of images.
     public var isMinor: Bool { kind == .changed && fields.allSatisfy(\.isMinor) }
   }
 
   public let first: BranchID
   public let second: BranchID
-  /// When they parted.
+  /// When the branches forked.
   public let forkedAt: Tick
-  /// The moment that is compared, and the two worlds then.
+  /// The time of the comparison, and the two worlds at that time.
   public let at: Tick
   public let worlds: (first: World, second: World)
   /// The earliest first.
@@ -48,8 +48,8 @@ public struct BranchComparison: Sendable {
 }
 
 extension Timeline {
-  /// Compares two branches at `tick`, or at the last moment that both have. Leases and Events,
-  /// which every future has others of, are left out, and so are times, identities and revisions.
+  /// Compares two branches at `tick`, or at the latest time that both have reached. Ignores Leases,
+  /// Events, timestamps, UIDs and revisions, which differ between any two branches.
   public func compare(
     _ first: BranchID, _ second: BranchID, at tick: Tick? = nil
   ) -> BranchComparison? {
@@ -76,7 +76,7 @@ extension Timeline {
       differences: differences)
   }
 
-  /// The last moment at which the two were one.
+  /// The last time at which the two branches were identical.
   private func forkPoint(_ a: BranchLog, _ b: BranchLog) -> Tick {
     func ancestry(_ branchLog: BranchLog) -> [(id: BranchID, until: Tick)] {
       var line: [(BranchID, Tick)] = [(branchLog.id, branchLog.end)]
@@ -98,9 +98,9 @@ extension Timeline {
   }
 }
 
-/// The objects of two futures at one moment, and their histories since the two parted.
+/// The objects of two branches at one time, and their histories since the fork.
 private struct Pair {
-  /// The store that both had then.
+  /// The store at the fork.
   let parted: Store?
   let left: BranchHistory
   let right: BranchHistory
@@ -122,7 +122,7 @@ private struct Pair {
         found += difference(nil, y)
         j += 1
       } else {
-        // What nobody has written since they parted is one and the same.
+        // An object that neither branch has written since the fork is the same instance in both.
         if let x, let y, x !== y { found += difference(x, y) }
         i += 1
         j += 1
@@ -147,12 +147,12 @@ private struct Pair {
     ]
   }
 
-  /// The write after which one of these fields has always differed: others of the object may have
-  /// differed before that, and be alike again. From the present back, the later of the two
-  /// histories' last writes is undone until each of the fields has been alike.
+  /// Finds the write since which one of these fields has differed continuously. It undoes the
+  /// writes of both branches, newest first, until each field has been equal at some point. Other
+  /// fields are ignored.
   ///
-  /// - Parameter paths: none where only one of the two has the object. Then it is the whole that
-  ///   counts: a pod on its way out has parted from the other before it is gone.
+  /// - Parameter paths: empty if only one branch has the object. The whole object is then compared,
+  ///   because a terminating pod differs before it is gone.
   private func parting(
     _ object: ObjectReference, _ paths: [String]
   ) -> (BranchComparison.Since, (branch: BranchID, record: TraceID)?) {
@@ -164,7 +164,7 @@ private struct Pair {
     var apart = paths
     var since = BranchComparison.Since.before(left.end)
     for _ in 0..<Self.depth {
-      // Of one whose known writes are all undone, nobody knows since when it was as it is.
+      // Stop when an incomplete history runs out of writes, because its earlier state is unknown.
       if a.isEmpty && !left.isWhole || b.isEmpty && !right.isWhole { break }
       let isLeft = (a.last?.at ?? .at(.zero)) >= (b.last?.at ?? .at(.zero))
       guard let undone = isLeft ? a.popLast() : b.popLast() else { break }
@@ -180,15 +180,16 @@ private struct Pair {
     return (.before(since.latest), nil)
   }
 
-  /// How many writes are looked at to tell since when an object differs: more than one that is
-  /// written every few minutes has in hours.
+  /// The maximum number of writes searched for the start of a difference. This covers hours for an
+  /// object that is written every few minutes.
   private static let depth = 100
 
   private static func json(_ kv: KeyValue?) -> JSONValue? {
     kv.flatMap { StoredObject.object(in: $0.value) }?.json()
   }
 
-  /// Without what differs between any two futures: times, identities, revisions.
+  /// The differences other than timestamps, UIDs and revisions, which differ between any two
+  /// branches.
   private static func meaningful(_ old: JSONValue?, _ new: JSONValue?) -> [FieldChange] {
     FieldDiff.between(old, new).filter { change in
       let last = change.path.split(separator: ".").last.map(String.init) ?? change.path
@@ -201,8 +202,8 @@ private struct Pair {
 }
 
 extension FieldChange {
-  /// Says nothing that another field or object does not say better: the images that a node holds
-  /// follow from its pods, addresses and generations from what was done.
+  /// Whether the change only reflects another one. A node's images follow from its pods, and
+  /// addresses and generations follow from other writes.
   var isMinor: Bool {
     let minor = [
       "status.images[", "status.podIP", "status.hostIP", "status.observedGeneration",

@@ -4,29 +4,29 @@ import KubeAPI
 import MVCC
 import SimulationKernel
 
-/// What the etcd of one future held of each object since a moment of the past: etcd compacts its
-/// history every five minutes, but a keyframe's store still has what was compacted after it.
+/// The history of each object on one branch since a given time. etcd compacts its history every
+/// five minutes, so older revisions are read from keyframes.
 struct BranchHistory {
-  /// One write of an object, and how it was after it.
+  /// One write of an object, and the resulting state.
   struct Write {
-    /// When it was written, or the latest moment at which it can have been.
+    /// The time of the write, or an upper bound.
     let at: BranchComparison.Since
     let record: TraceID?
     let kv: KeyValue
   }
 
-  /// Copies of the world since then, the oldest first.
+  /// The keyframes since the start, oldest first.
   private let copies: [Keyframe]
   /// The newest revision of each copy.
   private let revisions: [Int64]
-  /// The places of the copies whose stores together hold the history, the oldest first.
+  /// The indexes of the copies whose stores together cover the history, oldest first.
   private let readers: [Int]
   private let startRevision: Int64
-  /// Whether the history reaches back to its start: keyframes may be thinned out, and what was before
-  /// a snapshot was restored is another history.
+  /// Whether the history is complete. It is not if the keyframes were thinned too much or a
+  /// snapshot was restored.
   let isWhole: Bool
 
-  /// The history of a future from one moment of it to another.
+  /// The history of a branch between two of its states.
   init(of branchLog: BranchLog, from start: World, to world: World) {
     let copies =
       branchLog.keyframes.filter {
@@ -37,7 +37,8 @@ struct BranchHistory {
     let startRevision = start.store?.revision ?? 0
     let stores = copies.map { $0.world.store }
     let revisions = stores.map { $0?.revision ?? 0 }
-    // From the end back: each reader is the oldest copy that had what the next one has no more.
+    // Work backwards. Each reader is the oldest copy that has reached the next reader's compaction
+    // revision.
     var readers = [copies.count - 1]
     var compacted = stores[copies.count - 1]?.compactRevision ?? 0
     while compacted > startRevision {
@@ -54,10 +55,10 @@ struct BranchHistory {
     isWhole = compacted <= startRevision && start.etcd.restoreCount == world.etcd.restoreCount
   }
 
-  /// The last moment of it.
+  /// The end time of the history.
   var end: Tick { copies[copies.count - 1].world.now }
 
-  /// What the store holds of a kind at the end, in the order of the keys.
+  /// The stored objects of a kind at the end of the history, in key order.
   func newest(_ kind: ResourceKind) -> [KeyValue] {
     let all = RangeRequest(prefix: Key(kind.registryPrefix), serializable: true)
     return (try? copies[copies.count - 1].world.store?.range(all))?.kvs ?? []
@@ -74,7 +75,8 @@ struct BranchHistory {
       }
     }
     return found.map { kv in
-      // The first copy that has the revision has its record, as long as keyframes are dense.
+      // The first copy that has the revision also has its trace record, unless keyframes were
+      // thinned.
       let copy = copies[Self.first(revisions, reaching: kv.modRevision)].world
       let entry = copy.causeOf(revision: kv.modRevision).flatMap { copy.trace[$0] }
       return Write(
@@ -83,7 +85,7 @@ struct BranchHistory {
     }
   }
 
-  /// The place of the first copy that has come to a revision.
+  /// The index of the first copy that has reached a revision.
   private static func first(_ revisions: [Int64], reaching revision: Int64) -> Int {
     min(revisions.partitioningIndex { $0 >= revision }, revisions.count - 1)
   }

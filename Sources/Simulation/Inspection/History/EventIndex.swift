@@ -3,43 +3,42 @@ import Engine
 import KubeAPI
 import MVCC
 
-/// Finds the Events about an object without a walk over all Events.
+/// Finds the Events about an object without scanning all Events.
 ///
-/// Components call an Event after the object it is about, so that those stand together in etcd. The
-/// others, which people made by hand, are what this keeps: read once, then kept up with what is
-/// written.
+/// Components name an Event after its object, so a prefix lookup in etcd finds those. This index
+/// holds the rest, which users created by hand. It scans the store once and then follows the
+/// writes.
 public struct EventIndex: Sendable {
-  /// The Events that bear another name, by their keys in etcd.
+  /// The Events that are not named after their object, by etcd key.
   private var others = LookupTable<String, KubeAPI.Event>()
   private var revision: Int64 = 0
   private var now = Tick.zero
   private var restores = 0
-  /// Where the first reading goes on; nil once all is read.
+  /// The key at which the initial scan continues; nil once it is complete.
   private var rest: Key? = Key(Self.prefix)
 
   private static let prefix = ResourceKind.event.registryPrefix
 
-  /// What a look reads at most, for a big cluster has hundreds of thousands: 1,000 Events take
-  /// 2 to 3 ms (`orrery bench views-200x60-5000-nodes`).
+  /// The maximum number of Events read per update. A large cluster has hundreds of thousands, and
+  /// 1,000 take 2 to 3 ms (`orrery bench views-200x60-5000-nodes`).
   public static let piece = 250
 
-  /// Nothing is read yet.
   public init() {}
 
-  /// How many Events bear another name than that of the object they are about.
+  /// The number of Events that are not named after their object.
   public var othersCount: Int { others.count }
 
-  /// Whether all was read, at this moment of a world with this past.
+  /// Whether the index is complete and up to date for this world.
   public func isOf(_ world: World) -> Bool {
     rest == nil && now == world.now && restores == world.etcd.restoreCount
       && revision == (world.store?.revision ?? 0)
   }
 
-  /// Reads what was written since the last time, and of what it has not read yet the next `limit`
-  /// Events: of a big cluster's hundreds of thousands no more than a look at it may cost.
+  /// Reads the writes since the last update, and continues the initial scan by up to `limit`
+  /// Events.
   ///
-  /// - Parameter world: the one read before, or one that has come from it, or any earlier one. Of a
-  ///   world with another past `forget` must tell.
+  /// - Parameter world: an earlier or later state of the world that was read last. Call `forget`
+  ///   first if it has a different history.
   public mutating func update(from world: World, atMost limit: Int = Self.piece) {
     defer {
       now = world.now
@@ -59,7 +58,7 @@ public struct EventIndex: Sendable {
     }
     revision = store.revision
     guard let from = rest else { return }
-    // What is written while this goes on comes by the history, what was there before by the keys.
+    // The scan finds existing Events. Those written during the scan are picked up from the history.
     let all = RangeRequest(
       key: from, rangeEnd: Key(Self.prefix).prefixEnd, limit: limit, serializable: true)
     guard let found = try? store.range(all) else { return }
@@ -67,7 +66,7 @@ public struct EventIndex: Sendable {
     rest = found.more ? found.kvs.last.map { Key($0.key.text + "\0") } : nil
   }
 
-  /// What was read is of another past.
+  /// Clears the index. Call it when switching to a world with a different history.
   public mutating func forget() { self = EventIndex() }
 
   private mutating func take(_ kv: KeyValue) {
@@ -80,10 +79,10 @@ public struct EventIndex: Sendable {
     others[path] = StoredObject.object(in: kv.value)?.at(resourceVersion: kv.modRevision).event
   }
 
-  /// The Events about an object, in no order; of an object without a namespace, in whatever
-  /// namespace they say it is.
+  /// The Events about an object, unordered. For a cluster-scoped object, the namespace in the
+  /// Event's reference is ignored.
   ///
-  /// - Parameter world: the one that was read last.
+  /// - Parameter world: the world last passed to `update`.
   public func about(
     _ kind: ResourceKind, _ key: ObjectKey, in world: World
   ) -> [KubeAPI.Event] {
@@ -94,8 +93,8 @@ public struct EventIndex: Sendable {
 }
 
 extension World {
-  /// The Events about an object that are called after it, as components call all they record
-  /// (client-go, `record.makeEvent`).
+  /// The Events that are named after an object, as all Events from components are (client-go,
+  /// `record.makeEvent`).
   public func events(about kind: ResourceKind, _ key: ObjectKey) -> [KubeAPI.Event] {
     let namespace = key.namespace.isEmpty ? KubeAPI.Event.clusterNamespace : key.namespace
     let named = RangeRequest(
@@ -106,22 +105,22 @@ extension World {
     }.filter { $0.isAbout(kind, key) }
   }
 
-  /// All Events about an object, by a walk over all there are.
+  /// All Events about an object, found by a full scan.
   package func allEvents(about kind: ResourceKind, _ key: ObjectKey) -> [KubeAPI.Event] {
     objects(.event).compactMap(\.event).filter { $0.isAbout(kind, key) }
   }
 }
 
 extension KubeAPI.Event {
-  /// Where components record Events about objects without a namespace.
+  /// The namespace in which components record Events about cluster-scoped objects.
   fileprivate static let clusterNamespace = "default"
 
-  /// How the keys in etcd begin of the Events that are called after the object they are about.
+  /// The etcd key prefix of the Events that are named after an object.
   fileprivate static func path(namespace: String, about name: String) -> String {
     ResourceKind.event.registryPrefix + namespace + "/" + name + "."
   }
 
-  /// Whether `World.events(about:_:)` finds it by its own key in etcd.
+  /// Whether `World.events(about:_:)` can find this Event by its etcd key.
   fileprivate func bearsNameOfObject(at path: String) -> Bool {
     let namespace = involvedObject.namespace
     return path.hasPrefix(
@@ -130,7 +129,7 @@ extension KubeAPI.Event {
         about: involvedObject.name))
   }
 
-  /// Of an object without a namespace, in whatever namespace the Event says that it is.
+  /// For a cluster-scoped object, the namespace in the Event's reference is ignored.
   fileprivate func isAbout(_ kind: ResourceKind, _ key: ObjectKey) -> Bool {
     involvedObject.kind == kind.kind && involvedObject.name == key.name
       && (key.namespace.isEmpty || involvedObject.namespace == key.namespace)

@@ -2,11 +2,11 @@ import Basics
 import Engine
 import KubeAPI
 
-/// One field that two states of an object differ in.
+/// A field that differs between two states of an object.
 public struct FieldChange: Sendable, Equatable {
   /// `status.conditions[Ready].status`; items of a list are named by their type, name or key.
   public let path: String
-  /// The values in words; nil where the field is not there.
+  /// The formatted values; nil if the field is absent.
   public let old: String?
   public let new: String?
 
@@ -20,9 +20,9 @@ public struct FieldChange: Sendable, Equatable {
   public var text: String { "\(path): \(old ?? "-") -> \(new ?? "-")" }
 }
 
-/// The fields of objects side by side.
+/// Compares objects field by field.
 public enum FieldDiff {
-  /// What is written anew with each change and says nothing by itself.
+  /// Fields that change with every write and are ignored.
   public static let bookkeeping = ["metadata.resourceVersion", "metadata.managedFields"]
 
   /// The fields in which two states differ, in the order of their paths.
@@ -38,7 +38,7 @@ public enum FieldDiff {
     return changes.sorted { $0.path < $1.path }
   }
 
-  /// The value at a path of `between`'s form; nil where there is none.
+  /// The value at a path in the format that `between` returns; nil if it is absent.
   public static func value(at path: String, of object: APIObject) -> String? {
     var found: String?
     walk("", object.json()) { here, value in
@@ -97,7 +97,7 @@ public enum FieldDiff {
     path.isEmpty ? key : path + "." + key
   }
 
-  /// The items of a list by what names them: type, name or key, else their place.
+  /// The items of a list, keyed by their type, name or key, or else by index.
   private static func keyed(_ items: [JSONValue]) -> [(String, JSONValue)] {
     var keys: [(String, JSONValue)] = []
     for (index, item) in items.enumerated() {

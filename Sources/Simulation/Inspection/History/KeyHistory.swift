@@ -26,7 +26,7 @@ package struct KeyHistory: Sendable {
     compactRevision = max(store.compactRevision, 0)
   }
 
-  /// What a revision wrote: the start of its value, or the changed fields of an API object.
+  /// A summary of a revision: the start of its value, or the changed fields of an API object.
   package func summary(at index: Int) -> String {
     let revision: KeyValue = revisions[index]
     if revision.isTombstone { return "the key was deleted" }

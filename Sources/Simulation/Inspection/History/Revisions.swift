@@ -7,22 +7,22 @@ import SimulationKernel
 /// One state of an object in etcd's history.
 public struct ObjectRevision: Sendable {
   public let revision: Int64
-  /// How many writes the object had had; 0 for its deletion.
+  /// The number of writes to the object so far; 0 for a deletion.
   public let version: Int64
   /// Nil for the deletion.
   public let object: APIObject?
-  /// When it was written and what wrote it, while the trace still holds that.
+  /// The time and trace record of the write; nil if the trace no longer holds it.
   public let at: Tick?
   public let write: TraceID?
-  /// The record's words: what was done, and for whom.
+  /// The record's note: the operation and its requester.
   public let note: Note?
 
   public var isDeletion: Bool { object == nil }
 }
 
 extension World {
-  /// The states of an object that etcd still has, the oldest first: since the last compaction, and
-  /// the one that was current then.
+  /// The states of an object that etcd still has, oldest first, starting with the one that was
+  /// current at the last compaction.
   public func revisions(of reference: ObjectReference) -> [ObjectRevision] {
     guard let store else { return [] }
     let found = store.revisions(of: Key(Self.storageKey(of: reference)))
@@ -39,7 +39,7 @@ extension World {
     }
   }
 
-  /// What changed in an object from one revision to another; nil where etcd has not both.
+  /// The changes to an object between two revisions; nil unless etcd still has both.
   public func diff(
     of reference: ObjectReference, from old: Int64, to new: Int64
   ) -> [FieldChange]? {

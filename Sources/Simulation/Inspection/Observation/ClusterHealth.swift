@@ -22,14 +22,14 @@ package struct ClusterHealth: Sendable {
   package mutating func update(_ world: World, _ observation: Observation) {
     let hasServer: Bool = observation.control.contains { $0.role == .apiServer && $0.isReady }
     let outage: String? = !observation.hasQuorum ? "no quorum" : hasServer ? nil : "no API server"
-    // Before the first node registers there is no state to be frozen.
+    // Before the first node registers, there is no state that could be frozen.
     frozenBy = observation.nodes.contains { $0.age != nil } ? outage : nil
     if cachesCheckedAt != world.trace.total {
       cachesCheckedAt = world.trace.total
       staleCaches = world.staleCaches()
     }
-    // Heartbeats raise a large cluster's revision in every frame, so that goes by its last other
-    // write, which is noted a moment after etcd applies it.
+    // In a large cluster, heartbeats raise the revision in every frame. Key the cache on the last
+    // non-heartbeat write instead, which is recorded just after etcd applies it.
     let isLarge: Bool = observation.pods.count + observation.nodes.count > 600
     let version: [Int] = [
       isLarge ? Int(world.lastWorkAt.microseconds) : Int(observation.revision),

@@ -11,16 +11,15 @@ import Kubelet
 import Raft
 import SimulationKernel
 
-/// Looks into single components, for views that show one closely: nothing here costs anything
-/// until somebody looks.
+/// Detailed views of individual components, computed only on demand.
 extension World {
-  /// The entries of a member's log, each nil where it does not hold it.
+  /// The entries of a member's log, with nil for each one that it does not hold.
   public func etcdEntries(member: Int, _ range: ClosedRange<UInt64>) -> [EtcdMember.LogEntry?] {
     etcd.members[member].entries(range)
   }
 
-  /// The leases of the cluster with what is left of them, by the leader's clock; the soonest to run
-  /// out first. Empty without a leader.
+  /// The etcd leases with their remaining time on the leader's clock, soonest to expire first.
+  /// Empty without a leader.
   public func etcdLeases(limit: Int) -> [EtcdMember.LeaseView] {
     guard let leader = etcd.members.indices.first(where: { etcd.members[$0].role == .leader })
     else {
@@ -30,13 +29,13 @@ extension World {
     return etcd.members[leader].leases(at: hosts[host].clock.read(at: now).monotonic, limit: limit)
   }
 
-  /// What the controller manager on this host shows; nil while the process is not running.
+  /// The view of the controller manager on this host; nil while the process is not running.
   public func controllerManagerView(on host: HostID) -> ControllerHostView? {
     guard let process = process(.controllerManager, on: host), process.isRunning else { return nil }
     return controllerManagers[process.index].view
   }
 
-  /// The same of the cloud controller manager.
+  /// The same for the cloud controller manager.
   public func cloudControllerManagerView(on host: HostID) -> ControllerHostView? {
     guard let process = process(.cloudControllerManager, on: host), process.isRunning else {
       return nil
@@ -73,9 +72,9 @@ extension World {
     return now + max(.zero, clock.worldSpan(due - clock.read(at: now).monotonic))
   }
 
-  /// What the scheduler on this host shows, with the first `limit` pods of each queue.
+  /// The view of the scheduler on this host, with the first `limit` pods of each queue.
   ///
-  /// - Parameter earlier: what the same one showed before, to save work.
+  /// - Parameter earlier: a previous view of the same scheduler, reused to save work.
   public func schedulerView(
     on host: HostID, limit: Int, after earlier: SchedulerProcess.Observation?
   ) -> SchedulerProcess.Observation? {
@@ -83,13 +82,13 @@ extension World {
     return schedulers[process.index].observe(limit: limit, after: earlier)
   }
 
-  /// What the API server on this host shows; nil while the process is not running.
+  /// The view of the API server on this host; nil while the process is not running.
   public func apiServerView(on host: HostID) -> APIServer.View? {
     guard let process = process(.apiServer, on: host), process.isRunning else { return nil }
     return apiServers[process.index].view
   }
 
-  /// What the kube-proxy on this host shows. The rules outlive the process.
+  /// The view of the kube-proxy on this host. Its rules outlive the process.
   public func proxyView(on host: HostID) -> KubeProxyView? {
     guard let process = process(.kubeProxy, on: host) else { return nil }
     return proxies[process.index].view(at: time(of: process.id).monotonic)

@@ -1,17 +1,18 @@
 import KubeAPI
 
 extension Note {
-  /// A leader or a person's hand: what one goes back to, to take another way from there.
+  /// Whether this is a user input or a leadership change, and so a useful point to rewind to and
+  /// branch from.
   package var isTurn: Bool { kind == .input || kind == .leadership && !isPreVote }
 
-  /// A member without a leader asks who would vote for it: until a majority would, it does so every
-  /// second or two, and nothing has changed.
+  /// A member without a leader repeats its pre-vote every second or two until it has a majority,
+  /// and nothing changes meanwhile.
   private var isPreVote: Bool { if case .member(_, .preVote) = reason { true } else { false } }
 
-  /// What is tried again and again, and said each time.
+  /// Whether the note is repeated on every retry.
   package var isRetried: Bool { kind == .failure || isPreVote }
 
-  /// What goes on all the time and tells nothing: leases, heartbeats, events.
+  /// Whether the note is background noise: Leases, heartbeats and Events.
   package var isRoutine: Bool {
     guard kind == .write else { return false }
     switch subject?.kind {

@@ -6,9 +6,9 @@ import MVCC
 import Raft
 import SimulationKernel
 
-/// What can be seen of a world, as plain values: what the display draws and checks are made on.
+/// The visible state of a world as plain values, used for display and for checks.
 ///
-/// Objects are as etcd holds them: the newest state that any member has applied.
+/// Objects are read from the most up-to-date etcd member.
 public struct Observation: Sendable {
   public struct Node: Sendable {
     public let name: String
@@ -17,8 +17,8 @@ public struct Observation: Sendable {
     public let zone: String
     public let ip: String
     public let isPowered: Bool
-    /// `Ready`, `NotReady`, `NotReady,SchedulingDisabled` as kubectl says, or `-` while no Node
-    /// object is there.
+    /// The status as kubectl prints it (`Ready`, `NotReady`, `NotReady,SchedulingDisabled`), or `-`
+    /// if there is no Node object.
     public let status: String
     /// The Ready condition's status: `True`, `False`, `Unknown`, or empty.
     public let ready: String
@@ -28,7 +28,7 @@ public struct Observation: Sendable {
     public let cpuAllocatable: Int64
     public let memoryRequested: Int64
     public let memoryAllocatable: Int64
-    /// Since the node's Lease was written last, whatever its machine's clock says.
+    /// The time since the node's Lease was last written, regardless of the machine's own clock.
     public internal(set) var heartbeatAge: Span?
     public internal(set) var age: Span?
     public let faults: [Fault]
@@ -45,14 +45,14 @@ public struct Observation: Sendable {
     public let ip: String
     /// When it was created, by the API server's clock.
     let created: Timestamp?
-    /// The same as a number to sort by.
+    /// The creation time as a sort key.
     public var createdMicroseconds: Int64 { created.map { ($0 - .powerOn).microseconds } ?? 0 }
-    /// At the moment of the look.
+    /// The age at the time of the observation.
     public internal(set) var age: Span
     /// Millicores and bytes.
     public let cpuRequested: Int64
     public let memoryRequested: Int64
-    /// `ReplicaSet web-d7b8cd548`; empty for a pod of its own.
+    /// `ReplicaSet web-d7b8cd548`; empty for a pod without an owner.
     public let owner: String
   }
 
@@ -60,7 +60,7 @@ public struct Observation: Sendable {
     public let name: String
     public let process: ProcessID
     public let state: Process.State
-    /// It ended by itself or was killed, and its supervisor waits before the next try.
+    /// It exited or was killed, and its supervisor is waiting to restart it.
     public let isBackingOff: Bool
     public let isReachable: Bool
     public let role: RaftRole
@@ -80,13 +80,13 @@ public struct Observation: Sendable {
     public let state: Process.State
     public let isHeldDown: Bool
     public let restarts: Int
-    /// It holds its component's lease, as it believes.
+    /// Whether the process believes that it holds its component's lease.
     public let isLeader: Bool
-    /// An API server's `/readyz`: one that runs and has no etcd is not ready.
+    /// An API server's `/readyz`. A running server that cannot reach etcd is not ready.
     public let isReady: Bool
   }
 
-  /// Who holds a leader lease, by etcd.
+  /// The holder of a leader lease, according to etcd.
   public struct LeaseHolder: Sendable {
     public let lease: String
     public let holder: String
@@ -115,21 +115,22 @@ public struct Observation: Sendable {
   public let leases: [LeaseHolder]
   public let faults: [Fault]
   public let violations: [InvariantMonitor.Violation]
-  /// What the pods ask of each node.
+  /// The pods' resource requests on each node.
   private(set) var load: Load
-  /// Snapshots restored so far: a look from before one is no beginning for one after it.
+  /// The number of restores so far. An observation cannot be updated incrementally across a
+  /// restore.
   let etcdRestores: Int
   let machinesVersion: UInt64
-  /// Members that run and reach their leader, or one another where there is none.
+  /// The number of running members that reach the leader, or one another if there is no leader.
   public let healthyMembers: Int
-  /// Members that vote, whether they run or not.
+  /// The number of voting members, running or not.
   public let voters: Int
   /// etcd's alarms: while one is raised, no key can be put.
   public let alarms: [Alarm]
   public var quorum: Int { voters / 2 + 1 }
   public var hasQuorum: Bool { healthyMembers >= quorum }
 
-  /// Pods on each node and what they ask for, those that have ended left out.
+  /// The pod count and resource requests on each node, excluding finished pods.
   struct Load: Sendable {
     struct Entry: Sendable {
       var pods = 0
@@ -150,7 +151,7 @@ public struct Observation: Sendable {
     }
   }
 
-  /// Takes out what is kept, so that it can be changed in place.
+  /// Moves the rows out, so that they can be changed without copying.
   mutating func takeRows() -> (pods: PodTable, nodes: [Node], load: Load) {
     defer { (pods, nodes, load) = (PodTable([], wall: pods.wall), [], Load()) }
     return (pods, nodes, load)
@@ -222,9 +223,9 @@ extension World {
       faults: activeFaults.filter { $0.concerns(host.name) })
   }
 
-  /// How long a node has not been heard of: since its Lease was written, which is what the node
-  /// lifecycle controller counts from. Only of one that nobody has written in this world, as in one
-  /// made of a snapshot, does the time in it count.
+  /// The time since a node's Lease was last written, which is what the node lifecycle controller
+  /// measures. The Lease's own timestamp is used only if it was never written in this world, such
+  /// as in a world loaded from a snapshot.
   package func silence(of host: HostID, _ lease: KubeAPI.Lease?) -> Span? {
     guard let renewed = lease?.spec.renewTime else { return nil }
     return heartbeats.nodes[host].wrappedValue.map { now - $0 } ?? wallClock - renewed
@@ -296,7 +297,7 @@ extension World {
 }
 
 extension World {
-  /// Containers that run for pods etcd knows nothing of: host and pod, in order.
+  /// The hosts and pods of running containers whose pod is not in etcd, in order.
   public var phantoms: [(host: String, pod: ObjectKey)] {
     var known = LookupSet<UID>()
     for pod in objects(.pod) { known.insert(pod.metadata.uid) }
@@ -307,7 +308,7 @@ extension World {
 }
 
 extension Fault {
-  /// Whether a person looking at this host would see the fault.
+  /// Whether the fault should be shown for this host.
   public func concerns(_ host: String) -> Bool {
     switch target {
     case .host(let name), .disk(let name), .clock(let name), .cloud(let name): name == host
@@ -319,8 +320,8 @@ extension Fault {
 }
 
 extension World {
-  /// How many endpoints the kube-proxy on a node sends a service's connections to; nil where it
-  /// has no rules for the service.
+  /// The number of endpoints that a node's kube-proxy has for a Service; nil if it has no rules for
+  /// the Service.
   public func proxyEndpoints(on node: String, of service: ObjectKey) -> Int? {
     guard let host = host(named: node), let process = process(.kubeProxy, on: host.id) else {
       return nil

@@ -3,13 +3,13 @@ import Engine
 import KubeAPI
 import MVCC
 
-/// A look at a world from an earlier look at it: only what was written since is read again, so that
-/// looking at a big cluster many times a second costs what changes in it and not what it holds.
+/// Updates an observation incrementally. Only new writes are read, so the cost depends on how much
+/// changed and not on the cluster's size.
 extension World {
-  /// Makes `old` what `observe()` would give.
+  /// Updates `old` to equal `observe()`, rereading anything that cannot be updated incrementally.
   ///
-  /// - Parameter old: a look at this world, or at one that it has come from; a look at a world with
-  ///   another past gives wrong answers. What can't be brought up to date is read from the start.
+  /// - Parameter old: an observation of this world or of an earlier state of it. One from a world
+  ///   with a different history gives wrong results.
   public func update(_ old: inout Observation) {
     guard let store, old.seed == spec.seed, old.etcdRestores == etcd.restoreCount, old.now <= now,
       old.machinesVersion == machineChanges.version,
@@ -42,8 +42,8 @@ extension World {
     old = observation(pods: table, nodes: rows, load: load)
   }
 
-  /// The places in the history of all that was written after a revision; nil where they are gone,
-  /// or so many that what there is now is read sooner.
+  /// The history indexes of all writes after a revision; nil if they are compacted, or so many that
+  /// rereading the current state is faster.
   static func changes(in store: MVCC.Store, after revision: Int64) -> Range<Int>? {
     guard revision <= store.revision, revision >= max(store.compactRevision, 1) else { return nil }
     let first = store.firstPosition(atOrAfter: revision + 1)
@@ -86,8 +86,8 @@ extension World {
     }
   }
 
-  /// Reads the rows again whose node, pods or machine changed; of one whose Lease alone was renewed
-  /// only the heartbeat's age, for of 5,000 nodes 500 are so each second.
+  /// Rereads the rows whose node, pods or machine changed. A Lease renewal updates only the
+  /// heartbeat age, because 5,000 nodes renew 500 Leases per second.
   private func update(
     _ rows: inout [Observation.Node], _ load: Observation.Load, _ changed: LookupSet<String>,
     _ renewals: [(node: String, lease: KeyValue)], _ passed: Span, _ faultsBefore: [Fault]
@@ -95,7 +95,7 @@ extension World {
     var changed = changed
     let hasOtherFaults = faultsBefore != activeFaults
     for index in rows.indices {
-      // Thousands of machines are not copied to be looked at.
+      // Access the fields in place, to avoid copying thousands of rows.
       if hasOtherFaults || rows[index].isPowered != hosts[rows[index].host].isPowered {
         changed.insert(rows[index].name)
       }

@@ -1,15 +1,15 @@
 import Engine
 
-// What is observed, by the names of things.
+// Name-based lookups and helpers for observations.
 
 extension [Observation.Node] {
   package func named(_ name: String) -> Observation.Node? { place(of: name).map { self[$0] } }
 }
 
 extension Observation.Node {
-  /// No master: pods are scheduled to it.
+  /// Whether the node is a worker, not a master.
   package var isWorker: Bool { roles == "<none>" }
-  /// Closed to new pods, as `kubectl get nodes` has it.
+  /// Whether `kubectl get nodes` shows the node as unschedulable.
   package var isCordoned: Bool { status.contains("SchedulingDisabled") }
 }
 
@@ -23,6 +23,6 @@ extension Observation.LeaseHolder {
 }
 
 extension Observation.Action {
-  /// The host in `kube-scheduler@master-2`; nil for who has none.
+  /// The host in `kube-scheduler@master-2`; nil if the actor has no host.
   package var host: Substring? { who.firstIndex(of: "@").map { who[who.index(after: $0)...] } }
 }

@@ -1,29 +1,29 @@
 import Engine
 
-// Rows of thousands of machines are walked in every frame: by place, as a row of many fields that is
-// handed out is copied.
+// These scan thousands of rows in every frame. They use indexes, because iterating would copy each
+// large row.
 extension [Observation.Node] {
-  /// How many are Ready by their own condition.
+  /// The number of nodes whose Ready condition is true.
   public var readyCount: Int {
     var count = 0
     for at in indices where self[at].ready == "True" { count += 1 }
     return count
   }
 
-  /// The first without power.
+  /// The first node that is powered off.
   public var firstDark: Observation.Node? {
     for at in indices where !self[at].isPowered { return self[at] }
     return nil
   }
 
-  /// The bytes of the longest status.
+  /// The length of the longest status, in bytes.
   public var widestStatus: Int {
     var widest = 0
     for at in indices { widest = Swift.max(widest, self[at].status.utf8.count) }
     return widest
   }
 
-  /// The place of the one of this name.
+  /// The index of the node with this name.
   public func place(of name: String) -> Int? {
     for at in indices where self[at].name == name { return at }
     return nil

@@ -3,24 +3,23 @@ import Engine
 import KubeAPI
 import PersistentCollections
 
-/// All pods of a look at a world, the user's before the cluster's own: what changes between two looks
-/// is put in place, what is asked for is read out, and neither costs more in a big cluster.
+/// All pods of an observation, with the user's pods before the system pods. The table is updated
+/// incrementally and read on demand, so it stays cheap in a large cluster.
 ///
-/// A row by its number, UID or key, and the pods of a node, are found in O(log n); copies share
-/// everything.
+/// Lookups by index, UID, key or node take O(log n). Copies share storage.
 public struct PodTable: Sendable {
   public typealias Pod = Observation.Pod
 
-  /// A pod before and after a look; nil where it was not there.
+  /// A pod before and after an update; nil on the side where it did not exist.
   public struct Change: Sendable {
     public let old: Pod?
     public let new: Pod?
   }
 
-  /// Tells tables apart that have not come from one another.
+  /// An identity shared by tables that derive from one another.
   final class Lineage: Sendable {}
 
-  /// A pod's key in the order in which etcd has them: `a-b/x` comes before `a/x`.
+  /// A pod's key, sorted as in etcd: `a-b/x` comes before `a/x`.
   struct Place: Comparable, Sendable {
     let key: ObjectKey
 
@@ -33,10 +32,10 @@ public struct PodTable: Sendable {
     }
   }
 
-  /// A pod under the machine it is bound to.
+  /// An index key: a node and a pod that is bound to it.
   struct Binding: Comparable, Sendable {
     let node: String
-    /// Nil comes before all of the node's pods.
+    /// Nil sorts before all of the node's pods.
     let place: Place?
 
     static func < (a: Binding, b: Binding) -> Bool {
@@ -52,13 +51,13 @@ public struct PodTable: Sendable {
   private var bindings = PersistentMap<Binding, PodState>()
   /// How many pods are in which state.
   public private(set) var tally = PodTally()
-  /// The same without the cluster's own pods.
+  /// The same without the system pods.
   public private(set) var userTally: PodTally = PodTally()
-  /// What the last look found changed, in the order of the keys.
+  /// The changes from the last update, in key order.
   public private(set) var changes: [Change] = []
   private var lineage = Lineage()
   private var version: UInt64 = 0
-  /// The wall clock of the look: ages are counted from it.
+  /// The wall-clock time of the observation, used to compute ages.
   var wall: Timestamp
 
   init(_ pods: [Pod], wall: Timestamp) {
@@ -71,22 +70,22 @@ public struct PodTable: Sendable {
   /// How many of the user's pods are ready.
   public var readyCount: Int { userTally.ready }
 
-  /// Whether this table holds what `other` held, ages left out.
+  /// Whether both tables hold the same pods, ignoring ages.
   public func holdsSame(as other: PodTable) -> Bool {
     lineage === other.lineage && version == other.version
   }
 
-  /// Whether `changes` is all that tells this table from `other`.
+  /// Whether this table differs from `other` by exactly `changes`.
   public func follows(_ other: PodTable) -> Bool {
     lineage === other.lineage && version == other.version + 1
   }
 
   // MARK: Changing
 
-  /// Puts pods in the place of those with the same keys, or takes those away; in the order of keys.
+  /// Inserts, replaces or (for nil) removes pods. `updates` must be in key order.
   ///
-  /// - Returns: what that changed. Without news it is nothing, and `changes` stays what the last
-  ///   news brought.
+  /// - Returns: the changes. If `updates` is empty, so is the result, and `changes` keeps its
+  ///   previous value.
   mutating func update(_ updates: [(key: ObjectKey, pod: Pod?)]) -> [Change] {
     guard !updates.isEmpty else { return [] }
     version += 1
@@ -121,7 +120,7 @@ public struct PodTable: Sendable {
 
   // MARK: Asking
 
-  /// The pod as it is at this look.
+  /// The pod with its age at the time of this observation.
   private func aged(_ pod: Pod) -> Pod {
     var pod = pod
     pod.age = wall - (pod.created ?? wall)
@@ -132,10 +131,10 @@ public struct PodTable: Sendable {
 
   public subscript(key: ObjectKey) -> Pod? { rows[Place(key: key)].map(aged) }
 
-  /// The row of the pod; nil where there is none with this UID.
+  /// The row index of the pod with this UID, if any.
   public func index(of uid: UID) -> Int? { uids[uid].map { rows.rank(of: $0) } }
 
-  /// How many of the user's pods are bound to a node, those that have ended too.
+  /// How many of the user's pods are bound to a node, including finished ones.
   public func count(on node: String) -> Int { states(on: node).count }
 
   /// The first pods that are bound to a node.
@@ -145,7 +144,8 @@ public struct PodTable: Sendable {
     }
   }
 
-  /// The states of the user's first pods that are bound to a node: for thousands of cells.
+  /// The states of up to `limit` of the user's pods on a node. Cheap enough for drawing thousands
+  /// of cells.
   public func states(on node: String, limit: Int = .max) -> [PodState] {
     var states: [PodState] = []
     bindings.forEach(from: Binding(node: node, place: nil)) { binding, state in
@@ -159,7 +159,7 @@ public struct PodTable: Sendable {
   }
 
   private func bindings(to node: String) -> PersistentMap<Binding, PodState>.Slice {
-    // No machine's name holds a character below the space.
+    // No node name contains a control character, so this bound excludes all other nodes.
     bindings.range(
       from: Binding(node: node, place: nil), to: Binding(node: node + "\u{1}", place: nil))
   }

@@ -1,8 +1,8 @@
 import Engine
 
-/// What a pod looks like from afar.
+/// The part of a pod's state that overviews show.
 public struct PodState: Sendable, Equatable {
-  /// As kubectl says it: `Running`, `ContainerCreating`, …
+  /// The status as kubectl prints it: `Running`, `ContainerCreating`, …
   public let status: String
   public let isReady: Bool
   public let isTerminating: Bool
@@ -14,23 +14,23 @@ public struct PodState: Sendable, Equatable {
   }
 }
 
-/// How many pods there are of each state: kept up while they change, never counted anew.
+/// The number of pods in each state, maintained incrementally.
 public struct PodTally: Sendable {
-  /// Pods that look the same from afar.
+  /// The pods that have the same state.
   public struct Entry: Sendable {
     public let state: PodState
     public fileprivate(set) var count: Int
     public var status: String { state.status }
   }
 
-  /// A few: in the order of their names, those of one name the most frequent first where asked.
+  /// Sorted by status. There are only a few.
   public private(set) var entries: [Entry] = []
   public private(set) var total = 0
   public private(set) var ready = 0
 
   public init() {}
 
-  /// Takes a pod in, or with a `sign` of -1 out.
+  /// Adds a pod, or removes it if `sign` is -1.
   public mutating func take(_ pod: Observation.Pod, sign: Int) {
     total += sign
     if pod.isReady { ready += sign }
@@ -43,7 +43,7 @@ public struct PodTally: Sendable {
     if entries[at].count == 0 { entries.remove(at: at) }
   }
 
-  /// The states, the most frequent first, each with the look that most of its pods have.
+  /// One entry per status, most frequent first. Each has the most common state among its pods.
   public var byStatus: [Entry] {
     var found: [(entry: Entry, largest: Int)] = []
     for entry in entries {

@@ -22,14 +22,15 @@ extension Observation {
   /// How many members etcd can lose; below 0 its quorum is lost.
   package var spareMembers: Int { healthyMembers - quorum }
 
-  /// Enough members are on their way to a quorum that there has never been: nothing is lost.
+  /// Whether etcd is still starting up: it has never had a quorum, but enough members are running
+  /// or starting.
   package var isEtcdStarting: Bool {
     guard !hasQuorum, revision <= 1 else { return false }
     let coming = members.count { $0.state == .running || $0.state == .starting }
     return coming >= quorum
   }
 
-  /// The etcd members that are healthy now and end of the fault.
+  /// The healthy etcd members that the fault would take down.
   private func membersLost(to fault: Fault, in world: World) -> [String] {
     let healthy = members.filter { $0.state == .running && $0.isReachable }.map(\.name)
     func ofZone(_ zone: String) -> [String] {
@@ -43,7 +44,7 @@ extension Observation {
       (.process(let host, Process.Role.etcd.name), .removeManifest),
       (.process(let host, Process.Role.etcd.name), .pause):
       return healthy.filter { $0 == host }
-    // A member that finds an empty disk does not begin anew.
+    // A member with an empty disk fails to start again.
     case (.disk(let name), .full), (.disk(let name), .lost): return healthy.filter { $0 == name }
     case (.zone(let zone), .powerOff): return ofZone(zone)
     default: return []

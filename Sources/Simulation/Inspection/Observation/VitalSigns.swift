@@ -3,24 +3,23 @@ import Engine
 import Etcd
 import SimulationKernel
 
-/// The few figures of a world that a timeline shows. Unlike an `Observation` they cost no walk over
-/// nodes and pods, and so can be read every virtual second.
+/// The few metrics that the timeline shows. Unlike an `Observation`, they need no scan of nodes and
+/// pods, so they can be read every virtual second.
 public struct VitalSigns: Sendable, Hashable {
-  /// The components whose leaders are told.
+  /// The components whose leaders are reported.
   public static let components: [Process.Role] = [.etcd, .controllerManager, .scheduler]
 
-  /// For each of `components` the host on which it leads; empty for none.
+  /// The leader's host for each of `components`; empty if there is no leader.
   public let leaders: [String]
-  /// How many faults are in force.
+  /// The number of active faults.
   public let faults: Int
   /// etcd has a quorum, and an API server runs.
   public let canWrite: Bool
-  /// The newest of any member.
+  /// The latest revision of any member.
   public let revision: Int64
 }
 
 extension World {
-  /// Who leads now, what is broken, and whether anything can be written.
   public var vitalSigns: VitalSigns {
     let health = etcdHealth
     return VitalSigns(
@@ -37,7 +36,7 @@ extension World {
       : processes.apiServers.compactMap { process(role, on: processes[$0].host) }
     let leaders = candidates.filter { $0.isRunning && believesToLead($0) }
     guard role == .etcd else { return leaders.first?.host }
-    // One that is cut off takes itself for the leader for a while, in an older term.
+    // A partitioned member still considers itself the leader for a while, so pick the highest term.
     return leaders.max { etcd.members[$0.index].term < etcd.members[$1.index].term }?.host
   }
 }

@@ -3,7 +3,7 @@ import Engine
 import KubeAPI
 
 extension World {
-  /// The messages held back, each with what may be done with it by its `id`.
+  /// The held messages, each with the `id` needed to deliver or drop it.
   func heldItems() -> [PendingItem] {
     var items: [PendingItem] = []
     func append(_ id: DeliveryID, _ message: Message, _ cause: TraceID) {

@@ -7,23 +7,22 @@ import KubeProxy
 import Kubelet
 import SimulationKernel
 
-/// Something that will happen: a timer, a message under way, or a time that a component keeps in
-/// mind.
+/// A future event: a timer, a message in flight or a component's internal deadline.
 public struct PendingItem: Sendable {
   public enum Kind: Sendable, Equatable {
     case timer
     case message
-    /// Kept in mind by a component, without an entry of its own in the queue.
+    /// A time that a component tracks internally, with no entry in the queue.
     case deadline
-    /// A message that a person holds back.
+    /// A message that the user is holding.
     case held
   }
 
   public let kind: Kind
   public let topic: Deadline.Topic
-  /// When it happens; for a held message, when it would have come.
+  /// When it is due. For a held message, when it would have arrived.
   public let due: Tick
-  /// What to deliver, hold or drop it by; nil for a deadline.
+  /// The ID for delivering, holding or dropping it; nil for a deadline.
   public internal(set) var id: DeliveryID?
   public let process: ProcessID
   /// `kubelet@worker-2`.
@@ -35,24 +34,25 @@ public struct PendingItem: Sendable {
   /// The controller that it belongs to, in a process that runs several.
   public internal(set) var controller: String?
   let text: String
-  /// What happens. For display only.
+  /// A description, for display only.
   public var words: String { Wording.rendered(text) }
   public let cause: TraceID
-  /// It comes round again and again while all is well.
+  /// Whether it recurs periodically in a healthy cluster.
   public let isRoutine: Bool
-  /// How many of its topic it stands for, when folded.
+  /// The number of items with the same topic that were folded into this one.
   public internal(set) var count = 1
-  /// There may be more of them: not all of a big queue was looked at.
+  /// Whether `count` is a lower bound, because only part of the queue was scanned.
   public internal(set) var isCountPartial = false
 }
 
 extension World {
-  /// What will happen, the soonest first: timers and messages in the queue, and the times that
-  /// components keep in mind. What they will ignore when it comes is left out.
+  /// The queued timers and messages and the components' deadlines, soonest first. Items that their
+  /// target will ignore are omitted.
   ///
-  /// With `folding`, the routine of one topic is one item, the next of them, with its `count`.
+  /// With `folding`, the routine items of each topic are merged into the next one, which has their
+  /// `count`.
   ///
-  /// - Parameter scanning: how many of what is in the queue are looked at, the soonest first.
+  /// - Parameter scanning: the maximum number of queue entries to scan, soonest first.
   public func pending(
     limit: Int = 200, folding: Bool = true, scanning: Int = .max
   ) -> [PendingItem] {
@@ -62,7 +62,7 @@ extension World {
     var routine = [Int](repeating: 0, count: Deadline.Topic.allCases.count)
     let (standing, isWhole) = wheel.walk(
       classes: routine.count, scanning: scanning,
-      // Of the standing timers of thousands of nodes only the first is looked at closely.
+      // Thousands of nodes have the same periodic timers. Decode only the first of each topic.
       classOf: { folding ? standingTopic(of: $0).map { Int($0.rawValue) } : nil }
     ) { tick, delivery, order in
       guard var item = item(delivery, at: tick, order: 0) else { return true }
@@ -79,12 +79,12 @@ extension World {
     }
     let all = Self.merged(kept, queued)
     guard folding else { return Array(all.prefix(limit)) }
-    // The first of those that stand was met as well.
+    // Subtract the first periodic timer of each topic, which the loop above already counted.
     for topic in routine.indices where standing[topic] > 0 { routine[topic] += standing[topic] - 1 }
     return fold(all, counted: routine, limit, isPartial: !isWhole)
   }
 
-  /// By when they are due; the queue is in that order already.
+  /// Merges both lists by due time. `queued` is already sorted.
   private static func merged(_ kept: [PendingItem], _ queued: [PendingItem]) -> [PendingItem] {
     let order = kept.indices.sorted { (kept[$0].due, $0) < (kept[$1].due, $1) }
     var all: [PendingItem] = []
@@ -103,7 +103,7 @@ extension World {
   private func fold(
     _ items: [PendingItem], counted: [Int], _ limit: Int, isPartial: Bool
   ) -> [PendingItem] {
-    // What is an item of its own is counted with the items.
+    // Subtract the first item of each topic, which is in `items` and is counted below.
     var counts = counted.map { max(0, $0 - 1) }
     var first = [Int?](repeating: nil, count: counts.count)
     var folded: [PendingItem] = []
@@ -125,8 +125,8 @@ extension World {
     return folded
   }
 
-  /// The timer or message that the next `step` delivers; nil where it will be ignored, as a timer
-  /// that was called off is.
+  /// The timer or message that the next `step` delivers; nil if it will be ignored, such as a
+  /// canceled timer.
   public var nextDelivery: PendingItem? {
     var next: PendingItem?
     wheel.walk { tick, order, delivery in
@@ -136,7 +136,8 @@ extension World {
     return next
   }
 
-  /// When this etcd process ticks next, and as a leader sends its heartbeats; nil unless it runs.
+  /// The time of this etcd process's next Raft tick, at which a leader sends heartbeats; nil unless
+  /// it is running.
   public func nextRaftTick(of id: ProcessID) -> Tick? {
     guard processes.incarnations.indices.contains(id), processes.incarnations[id].role == .etcd,
       processes.incarnations[id].isRunning
@@ -155,7 +156,7 @@ extension World {
     return found
   }
 
-  /// The messages under way, the soonest first; those that arrive later than `horizon` are left out.
+  /// The messages in flight that arrive by `horizon`, soonest first.
   public func messagesInFlight(
     limit: Int = 500, through horizon: Tick = .distantFuture
   ) -> [PendingItem] {
@@ -240,7 +241,7 @@ extension World {
     }
   }
 
-  /// The topic of a timer that is in line all the time, without its words.
+  /// The topic of a periodic timer, found without building its description.
   private func standingTopic(of delivery: Delivery) -> Deadline.Topic? {
     guard case .timer(let raw) = delivery.payload else { return nil }
     let id = Int(delivery.target)
@@ -275,8 +276,8 @@ extension World {
 
   // MARK: What components keep in mind
 
-  /// - Parameter folding: of a process's routine deadlines of one topic only the soonest, with how
-  ///   many they are.
+  /// - Parameter folding: keep only the soonest routine deadline per process and topic, with a
+  ///   count.
   func deadlines(folding: Bool = false) -> [PendingItem] {
     var all: [PendingItem] = []
     var silentNodes: Set<String> = []
@@ -319,7 +320,7 @@ extension World {
     }
   }
 
-  /// A member's election timer, its leader's check of the quorum, and the leases it counts.
+  /// A member's deadlines: its election timer, the leader's quorum check and lease expiries.
   private func etcdDeadlines(_ index: Int, folding: Bool) -> [Deadline] {
     let member = etcd.members[index]
     guard let view = member.view else { return [] }

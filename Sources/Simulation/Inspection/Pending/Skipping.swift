@@ -2,7 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 
-/// A long wait that was passed over: from when to when, and what it was for.
+/// A skipped wait: its start, its end and the item that was waited for.
 public struct Skip: Sendable {
   public let from: Tick
   public let to: Tick
@@ -13,7 +13,7 @@ public struct Skip: Sendable {
 }
 
 extension World {
-  /// The first thing that will happen of those wanted.
+  /// The next pending item that matches.
   package func next(_ isWanted: (PendingItem) -> Bool) -> PendingItem? {
     let kept = deadlines().filter(isWanted).min { $0.due < $1.due }
     var queued: PendingItem?
@@ -26,14 +26,14 @@ extension World {
     return queued ?? kept
   }
 
-  /// The next thing to happen that is more than a heartbeat or a periodic look; nil in a world that
-  /// is quiescent.
+  /// The next pending item other than a heartbeat or a periodic check; nil if the world is
+  /// quiescent.
   public var nextEvent: PendingItem? { next { !$0.isRoutine && $0.due > now } }
 }
 
 extension Timeline {
-  /// Lets time pass to just before the next thing that is more than a heartbeat or a periodic look,
-  /// when that is at least `least` away, and at most to `deadline`; says what was passed over.
+  /// Advances to just before `nextEvent` if it is at least `least` away, but not past `deadline`.
+  /// Returns the skipped wait.
   public mutating func skip(
     least: Span = .seconds(1), through deadline: Tick = .distantFuture
   ) -> Skip? {

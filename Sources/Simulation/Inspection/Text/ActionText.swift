@@ -5,7 +5,7 @@ import KubeAPI
 package struct ActionText: Sendable {
   package let who: String
   package let text: String
-  /// What is dimmed behind it.
+  /// The dimmed text after the sentence.
   package let tail: String
 
   package init(_ action: Observation.Action) {
@@ -21,18 +21,18 @@ package struct ActionText: Sendable {
     text = action.role == nil || namesItself ? message : "\(action.role?.name ?? ""): \(message)"
   }
 
-  /// The machine of who did it. An API server writes for others: a kubelet's user names the node,
-  /// and the other writers of the control plane ask the server beside them.
+  /// The actor's machine. For a write, this is the client's machine: a kubelet's user name contains
+  /// its node, and other control plane components use their local API server.
   package static func place(of action: Observation.Action) -> String {
     let user = action.note.writer ?? ""
     if user.hasPrefix(nodeUser) { return String(user.dropFirst(nodeUser.count)) }
     return author(user) == "you" ? "you" : action.host.map(String.init) ?? action.who
   }
 
-  /// How the users of kubelets begin.
+  /// The prefix of kubelet user names.
   private static let nodeUser = "system:node:"
 
-  /// `master-1_692adedb-f11a-8883-187a-e4af567c0123` is master-1 to a person.
+  /// Shortens identities such as `master-1_692adedb-f11a-8883-187a-e4af567c0123` to `master-1`.
   private static func withoutIdentities(_ text: String) -> String {
     guard text.utf8.contains(UInt8(ascii: "_")) else { return text }
     var result = ""
@@ -51,13 +51,13 @@ package struct ActionText: Sendable {
     return result + rest
   }
 
-  /// A write, without its revision: that stands beside it. Who asked for it is its author, the API
-  /// server only carried it out.
+  /// Describes a write without its revision, which is shown separately. The sentence's subject is
+  /// the requester, not the API server.
   package static func predicate(of note: Note) -> String? {
     note.writer.map { author($0) + " " + withoutIdentities(note.summary) }
   }
 
-  /// Whose request a write was, where a component or a person asked for it.
+  /// The role that requested a write, if it was a component or the user.
   package static func author(of note: Note) -> Process.Role? {
     guard let user = note.writer else { return nil }
     if user.hasPrefix(nodeUser) { return .kubelet }

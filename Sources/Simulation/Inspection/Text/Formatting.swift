@@ -19,7 +19,7 @@ package func counted(_ count: some BinaryInteger, _ noun: String) -> String {
   count == 1 ? "1 \(noun)" : "\(count) \(noun)s"
 }
 
-/// `kube-controller-manager@master-1` needs half a row.
+/// Shortens a name such as `kube-controller-manager@master-1`, which would fill half a row.
 package func shortProcessName(_ owner: String) -> String {
   guard let at = owner.firstIndex(of: "@") else { return owner }
   let name =

@@ -1,4 +1,5 @@
-/// The words a row must hold: all of them, in any case; with `!` before it, none of it.
+/// A case-insensitive filter. A row must contain every word, except that words prefixed with `!`
+/// must be absent.
 package struct RowFilter: Sendable {
   private let wanted: [Substring]
   private let unwanted: [Substring]
@@ -11,7 +12,7 @@ package struct RowFilter: Sendable {
 
   package var isEmpty: Bool { wanted.isEmpty && unwanted.isEmpty }
 
-  /// Whether a row with these texts is let through.
+  /// Whether a row with these texts matches.
   package func admits(_ texts: String...) -> Bool {
     if isEmpty { return true }
     let lower = texts.map { $0.lowercased() }

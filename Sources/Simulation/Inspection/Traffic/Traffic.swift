@@ -5,7 +5,7 @@ import KubeProxy
 import Kubelet
 import SimulationKernel
 
-/// What became of client requests to a service, tried at one instant.
+/// The results of test requests to a Service at one instant.
 public struct TrafficSample: Sendable, Hashable {
   public typealias Failure = ConnectionFailure
 
@@ -46,10 +46,10 @@ extension World {
     traffic(of: services.map { TrafficProbe(ObjectReference(.service, $0)) }, requests: count)
   }
 
-  /// Tries `count` requests for each probe, through the rules and to the pods as they are now.
+  /// Sends `count` test requests for each probe, using the current rules and pods.
   ///
-  /// Nothing of it is part of the world: it changes nothing and costs nothing while nobody asks. The
-  /// clients and the backends drawn follow from the seed and the virtual second.
+  /// The requests are computed on demand and do not change the world. The choice of clients and
+  /// backends depends on the seed and the virtual second.
   public func traffic(of probes: [TrafficProbe], requests count: Int) -> [TrafficSample] {
     let nodes: [HostID] = processes.proxies.map { processes[$0].host }.filter {
       hosts[$0].isPowered
@@ -142,7 +142,7 @@ extension World {
 }
 
 extension ServiceSpec {
-  /// A number for each service, the same everywhere.
+  /// A seed for each Service that is the same in every run.
   fileprivate func seedOf(_ service: ObjectKey) -> UInt64 {
     var digest = Digest()
     digest.combine(service.namespace)
