@@ -84,7 +84,7 @@ struct DashboardCommand: ParsableCommand {
     var loop = DashboardLoop(
       state, depth: terminal.depth, isAscii: terminal.ascii, themes: user.themes)
     loop.frameTime = 1_000_000 / UInt64(fps(user))
-    loop.keepClip = { UserFiles.keep(clip: $0) }
+    loop.saveClipboard = { UserFiles.keep(clip: $0) }
     loop.noteFiles = { Terminal.noteForCrash($0) }
     loop.inputPaths = input.paths
     if let record { loop.record(to: record, force: force) }
@@ -97,7 +97,7 @@ struct DashboardCommand: ParsableCommand {
     UserFiles.keep(history: loop.state.commandHistory)
     terminal.close()
     if let problem { Failure.badInput(problem) }
-    Terminal.obeySignal()
+    Terminal.reraisePendingSignal()
   }
 
   /// For testing crash handling: `ORRERY_TRAP_AT=7m` makes the engine trap at that virtual time.

@@ -14,7 +14,7 @@ struct PlainSession {
   private var pending: [UInt8] = []
   private var isInputOpen = true
   /// False once a write to standard output has failed.
-  private var isHeard = true
+  private var isOutputOpen = true
   private let record: OutputFile?
 
   init(
@@ -30,14 +30,14 @@ struct PlainSession {
     // Handle a closed pipe and Ctrl-C in the loop, so that the recording is saved before exit.
     signal(SIGPIPE, SIG_IGN)
     Terminal.listenForEnd()
-    while !narrator.isOver(after: span), isHeard, !Terminal.isAskedToEnd {
+    while !narrator.isOver(after: span), isOutputOpen, !Terminal.isAskedToEnd {
       let now = DispatchTime.now().uptimeNanoseconds / 1000
       narrator.advance(now: now) {
         DispatchTime.now().uptimeNanoseconds / 1000 < now + 30_000
       }
       for sentence in narrator.takeSentences() { say(sentence) }
       // Poll standard input between simulation slices.
-      for line in lines(waiting: narrator.isHurried ? 0 : narrator.gateway == nil ? 50 : 5) {
+      for line in lines(waiting: narrator.needsFullSpeed ? 0 : narrator.gateway == nil ? 50 : 5) {
         narrator.submit(line)
       }
       // Exit if the clock is paused and no more input can arrive to resume it.
@@ -46,12 +46,12 @@ struct PlainSession {
     for sentence in narrator.takeSentences() { say(sentence) }
     narrator.gateway?.shut()
     record?.writeOrExit(narrator.recordingText)
-    Terminal.obeySignal()
+    Terminal.reraisePendingSignal()
   }
 
   private mutating func say(_ line: String) {
     if !StandardStream.output.print(line.escapingControls + "\n") {
-      isHeard = false
+      isOutputOpen = false
     }
   }
 

@@ -81,10 +81,10 @@ public struct APIServer: Sendable {
   var deadlines = [DeadlineQueue(), DeadlineQueue()]
 
   /// The purpose of each pending etcd request.
-  var asked = LookupTable<UInt64, Asked>()
+  var asked = LookupTable<UInt64, EtcdRequestPurpose>()
   /// The etcd watches that feed the caches. They are long-lived, so they have a separate table.
-  var feeds = LookupTable<UInt64, Asked>()
-  var nextAsked: UInt64 = 1
+  var feeds = LookupTable<UInt64, EtcdRequestPurpose>()
+  var nextEtcdRequestID: UInt64 = 1
   var isProgressArmed = false
 
   var eventLease = EventLease()
@@ -132,7 +132,7 @@ public struct APIServer: Sendable {
   }
 
   /// The purpose of an etcd request.
-  enum Asked: Sendable {
+  enum EtcdRequestPurpose: Sendable {
     case call(UInt64)
     case list(ResourceKind, revision: Int64)
     case watch(ResourceKind)
@@ -286,10 +286,10 @@ public struct APIServer: Sendable {
   /// Sends a request to etcd and records its purpose.
   @discardableResult
   mutating func ask(
-    _ request: EtcdRequest, for purpose: Asked, into effects: inout Effects
+    _ request: EtcdRequest, for purpose: EtcdRequestPurpose, into effects: inout Effects
   ) -> UInt64 {
-    let id = nextAsked
-    nextAsked += 1
+    let id = nextEtcdRequestID
+    nextEtcdRequestID += 1
     if case .watch = purpose { feeds[id] = purpose } else { asked[id] = purpose }
     effects.etcd(id, request)
     return id

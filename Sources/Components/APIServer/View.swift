@@ -83,7 +83,7 @@ extension APIServer {
 extension APIServer: Digestible {
   public func digest(into digest: inout Digest) {
     digest.combine(nextCall)
-    digest.combine(nextAsked)
+    digest.combine(nextEtcdRequestID)
     digest.combine(calls.count)
     digest.combine(watches.count)
     digest.combine(seed)

@@ -21,7 +21,7 @@ public struct APIClient<Tag: Sendable>: Sendable {
 
   /// The client's settings and rate limiter. They never change without a rate limit, so they are
   /// boxed: a cluster has thousands of such clients for heartbeats.
-  public struct Terms: Sendable {
+  public struct SharedConfig: Sendable {
     @Shared @usableFromInline var content: Content
 
     @usableFromInline struct Content: Sendable {
@@ -39,7 +39,7 @@ public struct APIClient<Tag: Sendable>: Sendable {
   public typealias PendingCalls = LookupTable<RequestID, Pending>
 
   // Visible to inlined code, so that it can be specialized for each component's `Tag`.
-  @usableFromInline var terms: Terms
+  @usableFromInline var terms: SharedConfig
   @usableFromInline var nextID: RequestID
   @usableFromInline var pending = PendingCalls()
 
@@ -47,18 +47,19 @@ public struct APIClient<Tag: Sendable>: Sendable {
   /// share a connection must use different `firstID`s.
   public init(user: String, qps: Int, burst: Int, timerTag: UInt8, firstID: RequestID = 1) {
     let limit = qps > 0 ? RateLimit(bucket: TokenBucket(qps: qps, burst: burst)) : nil
-    terms = Terms(content: Terms.Content(user: user, timerTag: timerTag, limit: limit))
+    terms = SharedConfig(
+      content: SharedConfig.Content(user: user, timerTag: timerTag, limit: limit))
     nextID = firstID
   }
 
   /// Rebuilds a client from its `parts`, for owners that store those more compactly.
-  public init(_ terms: Terms, nextID: RequestID, pending: PendingCalls) {
+  public init(_ terms: SharedConfig, nextID: RequestID, pending: PendingCalls) {
     self.terms = terms
     self.nextID = nextID
     self.pending = pending
   }
 
-  public var parts: (terms: Terms, nextID: RequestID, pending: PendingCalls) {
+  public var parts: (terms: SharedConfig, nextID: RequestID, pending: PendingCalls) {
     (terms, nextID, pending)
   }
 
@@ -96,7 +97,7 @@ public struct APIClient<Tag: Sendable>: Sendable {
     pending[id] = Pending(tag: tag, cause: effects.cause, isWatch: request.verb == .watch)
     let item = RateLimit.Waiting(
       id: id, request: request, timeout: timeout, cause: effects.cause)
-    if !isLimited || terms.limit?.letsGo(at: now) ?? true {
+    if !isLimited || terms.limit?.admitsNow(at: now) ?? true {
       send(item, into: &effects)
     } else if terms.limit?.waiting.push(item) ?? false {
       armIfNeeded(into: &effects)

@@ -190,7 +190,7 @@ public struct ControllerContext: Sendable {
   }
 
   /// Sends a controller's next Event request, if there is one.
-  mutating func send(_ turn: EventTurn?, of lane: Int) {
+  mutating func send(_ turn: EventRequest?, of lane: Int) {
     guard let turn else { return }
     let call = ControllerCall(
       key: nil, step: ControllerCall.event, verb: turn.request.verb,

@@ -7,7 +7,7 @@ extension ControllerHost {
   static let ownEvents: UInt64 = (1 << 56) - 1
 
   /// Sends an Event of the process itself.
-  mutating func send(_ turn: EventTurn?) {
+  mutating func send(_ turn: EventRequest?) {
     guard let turn else { return }
     base.call(
       turn.request, tag: .event, because: turn.cause, now: context.now, into: &context.effects)

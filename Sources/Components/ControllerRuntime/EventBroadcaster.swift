@@ -6,7 +6,7 @@ import KubeAPI
 /// s apart. Up to 1,000 more are queued, and the rest are dropped. An Event that the server rejects
 /// is not retried.
 ///
-/// The owner sends each `EventTurn` that it gets, and passes back the response.
+/// The owner sends each `EventRequest` that it gets, and passes back the response.
 public struct EventBroadcaster: Sendable {
   private struct Attempt: Sendable {
     var correlated: EventRecorder.Correlated
@@ -14,7 +14,7 @@ public struct EventBroadcaster: Sendable {
     /// The number of failed attempts.
     var failures = 0
 
-    var turn: EventTurn { EventTurn(request: correlated.request, cause: cause) }
+    var turn: EventRequest { EventRequest(request: correlated.request, cause: cause) }
   }
 
   static let maxTries = 12
@@ -22,12 +22,12 @@ public struct EventBroadcaster: Sendable {
   static let maxQueued = 1000
 
   private var recorder: EventRecorder
-  private var queue = BoundedQueue<EventRecorder.Said>(capacity: Self.maxQueued)
+  private var queue = BoundedQueue<EventRecorder.RecordedEvent>(capacity: Self.maxQueued)
   /// Boxed, because it is large and usually nil, and every controller has a broadcaster.
-  private var inHand: Shared<Attempt>?
+  private var currentAttempt: Shared<Attempt>?
   private var attempt: Attempt? {
-    get { inHand?.wrappedValue }
-    set { inHand = newValue.map { Shared(wrappedValue: $0) } }
+    get { currentAttempt?.wrappedValue }
+    set { currentAttempt = newValue.map { Shared(wrappedValue: $0) } }
   }
 
   /// `component` and the optional `host` form the source of the Events.
@@ -36,7 +36,7 @@ public struct EventBroadcaster: Sendable {
   }
 
   /// The number of queued Events, including the one being sent.
-  public var count: Int { queue.count + (inHand == nil ? 0 : 1) }
+  public var count: Int { queue.count + (currentAttempt == nil ? 0 : 1) }
 
   /// The number of failed attempts for the Event being sent.
   public var failures: Int { attempt?.failures ?? 0 }
@@ -45,7 +45,7 @@ public struct EventBroadcaster: Sendable {
   public mutating func record(
     _ object: APIObject, fieldPath: String = "", type: String = "Normal", reason: String,
     message: String, at time: HostTime, because cause: TraceID
-  ) -> EventTurn? {
+  ) -> EventRequest? {
     record(
       TargetReference(object, fieldPath: fieldPath), type: type, reason: reason, message: message,
       at: time, because: cause)
@@ -55,14 +55,14 @@ public struct EventBroadcaster: Sendable {
   public mutating func record(
     _ target: TargetReference, type: String = "Normal", reason: String, message: String,
     at time: HostTime, because cause: TraceID
-  ) -> EventTurn? {
-    let said = EventRecorder.Said(
+  ) -> EventRequest? {
+    let said = EventRecorder.RecordedEvent(
       target: target, type: type, reason: reason, message: message, time: time, cause: cause)
-    if inHand != nil {
+    if currentAttempt != nil {
       queue.push(said)
       return nil
     }
-    return take(said, at: time.monotonic).map { EventTurn(request: $0.request, cause: nil) }
+    return take(said, at: time.monotonic).map { EventRequest(request: $0.request, cause: nil) }
   }
 
   /// Handles the response to the current request.
@@ -70,7 +70,7 @@ public struct EventBroadcaster: Sendable {
   /// - Parameter seed: randomizes the first retry delay, so that clients do not all retry at once.
   public mutating func answered(
     _ response: APIResponse, at now: Tick, seed: UInt64
-  ) -> EventTurn.Next {
+  ) -> EventRequest.Next {
     guard var current = attempt else { return .nothing }
     guard case .status(let status) = response, status.code != 200 else { return next(at: now) }
     if status.isNotFound, let whole = current.correlated.whole {
@@ -88,7 +88,7 @@ public struct EventBroadcaster: Sendable {
   }
 
   /// The request to resend after the retry delay.
-  public func retry() -> EventTurn? { attempt?.turn }
+  public func retry() -> EventRequest? { attempt?.turn }
 
   /// When the spam filter will next allow an Event about an object; nil if it allows one now.
   public func heldUntil(about object: APIObject, at now: Tick) -> Tick? {
@@ -104,7 +104,7 @@ public struct EventBroadcaster: Sendable {
       "writes an Event again (try \(attempt.failures + 1) of \(Self.maxTries)\(more))")
   }
 
-  private mutating func next(at now: Tick) -> EventTurn.Next {
+  private mutating func next(at now: Tick) -> EventRequest.Next {
     attempt = nil
     while let said = queue.pop() {
       if let turn = take(said, at: now) { return .send(turn) }
@@ -114,7 +114,7 @@ public struct EventBroadcaster: Sendable {
     return .nothing
   }
 
-  private mutating func take(_ said: EventRecorder.Said, at now: Tick) -> EventTurn? {
+  private mutating func take(_ said: EventRecorder.RecordedEvent, at now: Tick) -> EventRequest? {
     guard let correlated = recorder.correlate(said, at: now) else { return nil }
     let taken = Attempt(correlated: correlated, cause: said.cause)
     attempt = taken

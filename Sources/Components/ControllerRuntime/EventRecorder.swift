@@ -7,7 +7,7 @@ import PersistentCollections
 /// Events of one type about one object, a source is limited to one every 5 minutes.
 struct EventRecorder: Sendable {
   /// An Event as the component reported it, before correlation.
-  struct Said: Sendable {
+  struct RecordedEvent: Sendable {
     var target: TargetReference
     var type: String
     var reason: String
@@ -71,13 +71,13 @@ struct EventRecorder: Sendable {
 
   /// The request that stores an Event; nil if the spam filter drops it. A dropped Event is still
   /// counted, so the next one that passes has the right `count`.
-  mutating func correlate(_ said: Said, at now: Tick) -> Correlated? {
+  mutating func correlate(_ said: RecordedEvent, at now: Tick) -> Correlated? {
     let target = said.target
     // client-go joins these fields into string keys. Digests are smaller, and there are thousands.
     let source = Self.spamKey(target, said.type)
     var key = source
     key.combine(said.reason)
-    let isCombined = isOneOfMany(key, said.message, now)
+    let isCombined = shouldAggregate(key, said.message, now)
     let text = isCombined ? "(combined from similar events): " + said.message : said.message
     // Combined Events share one key, whatever their message.
     if !isCombined {
@@ -121,7 +121,7 @@ struct EventRecorder: Sendable {
   }
 
   private mutating func creation(
-    of said: Said, _ text: String, _ seen: Seen, first: Timestamp, last: Timestamp
+    of said: RecordedEvent, _ text: String, _ seen: Seen, first: Timestamp, last: Timestamp
   ) -> APIRequest {
     let namespace = said.target.namespace.isEmpty ? "default" : said.target.namespace
     var content = Event.Content(reporter)
@@ -161,16 +161,16 @@ struct EventRecorder: Sendable {
   }
 
   /// Whether to combine the Event: true from ten distinct messages within 600 s (EventAggregator).
-  private mutating func isOneOfMany(_ key: Digest, _ message: String, _ now: Tick) -> Bool {
+  private mutating func shouldAggregate(_ key: Digest, _ message: String, _ now: Tick) -> Bool {
     var digest = Digest()
     digest.combine(message)
     var record = similar[key.value] ?? Similar(message: digest, last: now)
     if now - record.last > .seconds(600) { record = Similar(message: digest, last: now) }
     record.last = now
-    let isOneOfMany = record.reachesLimit(adding: digest)
+    let shouldAggregate = record.reachesLimit(adding: digest)
     if similar.count >= 4096 { similar.removeAll() }
     similar[key.value] = record
-    return isOneOfMany
+    return shouldAggregate
   }
 }
 

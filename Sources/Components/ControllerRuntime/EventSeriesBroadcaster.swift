@@ -6,7 +6,7 @@ import KubeAPI
 /// the same revision of an object form a series. The second occurrence is written at once; later
 /// ones every 30 minutes, or after 6 minutes without a repeat.
 ///
-/// The owner sends each `EventTurn` that it gets, and passes back the response with its number.
+/// The owner sends each `EventRequest` that it gets, and passes back the response with its number.
 public struct EventSeriesBroadcaster: Sendable {
   private struct Attempt: Sendable {
     var request: APIRequest
@@ -50,7 +50,7 @@ public struct EventSeriesBroadcaster: Sendable {
   public mutating func record(
     _ object: APIObject, related: APIObject? = nil, type: String, reason: String, action: String,
     message: String, at time: HostTime, because cause: TraceID
-  ) -> EventTurn? {
+  ) -> EventRequest? {
     record(
       TargetReference(object), related: related, type: type, reason: reason, action: action,
       message: message, at: time, because: cause)
@@ -60,7 +60,7 @@ public struct EventSeriesBroadcaster: Sendable {
   public mutating func record(
     _ target: TargetReference, related: APIObject? = nil, type: String, reason: String,
     action: String, message: String, at time: HostTime, because cause: TraceID
-  ) -> EventTurn? {
+  ) -> EventRequest? {
     var digest = Digest()
     digest.combine(type)
     digest.combine(action)
@@ -89,7 +89,7 @@ public struct EventSeriesBroadcaster: Sendable {
   /// - Parameter seed: randomizes the retry delays, so that clients do not all retry at once.
   public mutating func answered(
     _ number: UInt64, _ response: APIResponse, at now: Tick, seed: UInt64
-  ) -> EventTurn.Next {
+  ) -> EventRequest.Next {
     guard var attempt = attempts[number] else { return .nothing }
     guard case .status(let status) = response, status.code != 200 else {
       attempts.removeValue(forKey: number)
@@ -99,7 +99,7 @@ public struct EventSeriesBroadcaster: Sendable {
       attempt.request = whole
       attempt.whole = nil
       attempts[number] = attempt
-      return .send(EventTurn(number: number, request: whole, cause: attempt.cause))
+      return .send(EventRequest(number: number, request: whole, cause: attempt.cause))
     }
     attempt.failures += 1
     // Also retry a series whose first Event was stored between the failed patch and the create.
@@ -114,8 +114,8 @@ public struct EventSeriesBroadcaster: Sendable {
   }
 
   /// The request to resend after this attempt's retry delay.
-  public func retry(_ number: UInt64) -> EventTurn? {
-    attempts[number].map { EventTurn(number: number, request: $0.request, cause: $0.cause) }
+  public func retry(_ number: UInt64) -> EventRequest? {
+    attempts[number].map { EventRequest(number: number, request: $0.request, cause: $0.cause) }
   }
 
   /// Describes the retry timer.
@@ -130,8 +130,8 @@ public struct EventSeriesBroadcaster: Sendable {
 
   /// Writes finished series one last time, and forgets old single Events. Call it every
   /// `finishTime`.
-  public mutating func finishSeries(at wall: Timestamp, because cause: TraceID) -> [EventTurn] {
-    var turns: [EventTurn] = []
+  public mutating func finishSeries(at wall: Timestamp, because cause: TraceID) -> [EventRequest] {
+    var turns: [EventRequest] = []
     for key in known.sortedKeys {
       guard let event = known[key], let last = event.lastSeen, wall - last > Self.finishTime
       else { continue }
@@ -142,8 +142,8 @@ public struct EventSeriesBroadcaster: Sendable {
   }
 
   /// Writes the current state of every series. Call it every `refreshTime`.
-  public mutating func refreshSeries(because cause: TraceID) -> [EventTurn] {
-    var turns: [EventTurn] = []
+  public mutating func refreshSeries(because cause: TraceID) -> [EventRequest] {
+    var turns: [EventRequest] = []
     for key in known.sortedKeys {
       guard let event = known[key], event.series != nil else { continue }
       turns.append(write(event, because: cause))
@@ -152,7 +152,7 @@ public struct EventSeriesBroadcaster: Sendable {
   }
 
   /// Starts writing an Event. A series is patched, with a create as the fallback.
-  private mutating func write(_ event: Event, because cause: TraceID) -> EventTurn {
+  private mutating func write(_ event: Event, because cause: TraceID) -> EventRequest {
     let metadata = event.metadata
     func request(_ verb: APIRequest.Verb, _ body: APIRequest.Body) -> APIRequest {
       var request = APIRequest(verb, .event, namespace: metadata.namespace, name: metadata.name)
@@ -172,7 +172,7 @@ public struct EventSeriesBroadcaster: Sendable {
     }
     lastNumber += 1
     attempts[lastNumber] = attempt
-    return EventTurn(number: lastNumber, request: attempt.request, cause: nil)
+    return EventRequest(number: lastNumber, request: attempt.request, cause: nil)
   }
 
   private mutating func event(

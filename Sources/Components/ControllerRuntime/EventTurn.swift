@@ -2,7 +2,7 @@ import Basics
 import KubeAPI
 
 /// A request that an Event broadcaster needs its owner to send now.
-public struct EventTurn: Sendable {
+public struct EventRequest: Sendable {
   /// Identifies the request if the broadcaster sends several at once; otherwise 0.
   public var number: UInt64 = 0
   public let request: APIRequest
@@ -12,7 +12,7 @@ public struct EventTurn: Sendable {
   /// What the owner must do after a response.
   public enum Next: Sendable {
     case nothing
-    case send(EventTurn)
+    case send(EventRequest)
     /// The server is unreachable. Call `retry` after this delay.
     case wait(Span)
   }

@@ -24,7 +24,7 @@ import KubeAPI
   init(bucket: TokenBucket) { self.bucket = bucket }
 
   /// Takes a token for a new request, if one is available and no other request is waiting.
-  @inlinable mutating func letsGo(at now: Tick) -> Bool {
+  @inlinable mutating func admitsNow(at now: Tick) -> Bool {
     waiting.isEmpty && bucket.take(at: now)
   }
 

@@ -65,7 +65,7 @@ struct KubeProxyWork: Sendable {
         client.call(request, tag: .slices(call), now: now, into: &effects)
       }
       effects.arm(TimerID(tag: Timer.fullSync), after: config.fullSyncPeriod)
-      sayStarting(at: time, &effects)
+      recordStartingEvent(at: time, &effects)
     case .timer(let timer): due(timer, now, &effects)
     case .response(let id, let response):
       guard let pending = client.answered(id) else { return }
@@ -159,7 +159,7 @@ struct KubeProxyWork: Sendable {
   // MARK: Events
 
   /// Records `Starting`, the only Event that kube-proxy emits.
-  private mutating func sayStarting(at time: HostTime, _ effects: inout Effects) {
+  private mutating func recordStartingEvent(at time: HostTime, _ effects: inout Effects) {
     var target = TargetReference()
     target.kind = "Node"
     target.name = config.nodeName
@@ -181,7 +181,7 @@ struct KubeProxyWork: Sendable {
   }
 
   private mutating func send(
-    _ turn: EventTurn?, _ now: Tick, _ effects: inout Effects
+    _ turn: EventRequest?, _ now: Tick, _ effects: inout Effects
   ) {
     guard let turn else { return }
     client.call(

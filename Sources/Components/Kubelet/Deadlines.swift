@@ -23,14 +23,14 @@ extension KubeletWork {
     case Timer.leaseBackoff:
       guard heartbeat.leaseCallID == nil, !heartbeat.hasLease else { return nil }
       return Deadline(
-        .backoff, me, "fetches its lease again (\(heartbeat.seldom.leaseBackoff.brief))")
+        .backoff, me, "fetches its lease again (\(heartbeat.rarelyChanged.leaseBackoff.brief))")
     case Timer.nodeStatus:
-      guard heartbeat.seldom.restingSince != nil else { return statusPurpose }
+      guard heartbeat.rarelyChanged.restingSince != nil else { return statusPurpose }
       return Deadline(
         .status, me,
         "reports the node's status, or sooner if it changes (nodeStatusReportFrequency "
           + "\(config.nodeStatusReportFrequency.brief))", isRoutine: true)
-    case Timer.statusWake: return heartbeat.seldom.isWoken ? statusPurpose : nil
+    case Timer.statusWake: return heartbeat.rarelyChanged.isWoken ? statusPurpose : nil
     case Timer.fastStatus:
       guard !node.isFastDone else { return nil }
       return Deadline(.status, me, "reports its first Ready status")

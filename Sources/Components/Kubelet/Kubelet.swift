@@ -78,7 +78,7 @@ public struct Kubelet: Sendable {
   /// Whether the timer resumes the periodic node status computation. This check is cheaper than
   /// `purpose(of:)`.
   public func isStatusWake(_ timer: TimerID) -> Bool {
-    timer.tag == KubeletWork.Timer.statusWake && heartbeat.seldom.isWoken
+    timer.tag == KubeletWork.Timer.statusWake && heartbeat.rarelyChanged.isWoken
   }
 
   /// Whether this is a token refresh timer. All but the one in `tokens` are obsolete.

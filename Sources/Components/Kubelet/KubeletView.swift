@@ -62,7 +62,8 @@ extension KubeletWork {
   func view(at now: Tick, _ heartbeat: Heartbeat) -> KubeletView {
     KubeletView(
       nodeName: config.nodeName, isRegistered: node.isRegistered, problems: readyProblems(now),
-      leaseRenewedAt: heartbeat.leaseRenewedAt, statusReportedAt: heartbeat.seldom.statusReportedAt,
+      leaseRenewedAt: heartbeat.leaseRenewedAt,
+      statusReportedAt: heartbeat.rarelyChanged.statusReportedAt,
       pulling: pulls.current?.image ?? "", pullsWaiting: pulls.waiting.count,
       pods: workers.map { view(of: $0.value.wrappedValue) },
       isRuntimeConnected: runtime.lostAt == nil,
@@ -107,7 +108,7 @@ extension KubeletWork {
     digest.combine(startedAt)
     digest.combine(node.isRegistered)
     digest.combine(heartbeat.leaseRenewedAt ?? .zero)
-    digest.combine(heartbeat.seldom.statusReportedAt ?? .zero)
+    digest.combine(heartbeat.rarelyChanged.statusReportedAt ?? .zero)
     digest.combine(UInt64(bitPattern: pods.resourceVersion))
     digest.combine(UInt64(bitPattern: nodes.resourceVersion))
     digest.combine(client.inFlight)

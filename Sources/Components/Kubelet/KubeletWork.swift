@@ -177,7 +177,7 @@ struct KubeletWork: Sendable {
     case .runtime(.event(let event)): handle(event, &step)
     case .call(let incoming): serve(incoming, &step)
     case .runtimeConnectionLost: runtimeLost(&step)
-    case .runtimeSilent: missRuntime(&step)
+    case .runtimeSilent: markRuntimeUnresponsive(&step)
     }
   }
 

@@ -209,12 +209,12 @@ struct EtcdServer: Sendable {
     // election timers stall while it waits for the disk. At most one missed tick is delivered
     // afterwards.
     if isWriting { hasMissedTick = true } else { node.tick() }
-    keepPeers(now, &effects)
+    pingPeers(now, &effects)
     expireRequests(now, &effects)
     retryReads(now, &effects)
     retryForwarded(now, &effects)
-    watchTransfer(now, &effects)
-    watchSnapshots(now, &effects)
+    checkTransfer(now, &effects)
+    expireSnapshots(now, &effects)
     publish(now)
     if ticks % UInt64(config.electionTicks) == 0 { checkLeaderStreams(&effects) }
     if ticks % 5 == 0 { expireLeases(now, &effects) }

@@ -24,13 +24,13 @@ extension Store {
   }
 
   private mutating func take(_ kv: KeyValue, _ compactRevision: Int64) {
-    let previous = live.removeValue(forKey: kv.key) ?? graves.removeValue(forKey: kv.key)
+    let previous = live.removeValue(forKey: kv.key) ?? tombstones.removeValue(forKey: kv.key)
     // etcd keeps a tombstone at exactly the compacted revision, but no read can return it.
     let isOver = kv.isTombstone && kv.modRevision <= compactRevision
     if !kv.isTombstone {
       live.updateValue(kv, forKey: kv.key)
     } else if !isOver {
-      graves.updateValue(kv, forKey: kv.key)
+      tombstones.updateValue(kv, forKey: kv.key)
     }
     restored(
       kv, previous: previous, inHistory: kv.modRevision >= compactRevision, isKept: !isOver)

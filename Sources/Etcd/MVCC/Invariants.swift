@@ -4,7 +4,7 @@ extension Store {
     precondition(openChanges == 0, "a transaction was left open")
     precondition(compactRevision <= revision, "compacted \(compactRevision) of \(revision)")
     var size = Store.emptySize
-    for (isLive, map) in [(true, live), (false, graves)] {
+    for (isLive, map) in [(true, live), (false, tombstones)] {
       for (key, newest) in map {
         precondition(newest.isTombstone != isLive, "\(key) lies in the wrong map")
         let all = revisions(of: key)

@@ -4,7 +4,7 @@
 
 extension Store {
   /// The newest revision of `key`, which may be a tombstone; nil if the store has none.
-  func newest(_ key: Key) -> KeyValue? { live[key] ?? graves[key] }
+  func newest(_ key: Key) -> KeyValue? { live[key] ?? tombstones[key] }
 
   /// The key's revision before `kv`; nil if there is none or it was compacted.
   func revision(before kv: KeyValue) -> KeyValue? {
@@ -51,7 +51,7 @@ extension Store {
 
   /// Every revision that is kept, tombstones included, in order.
   public var revisions: [KeyValue] {
-    var all = Array(live.values) + Array(graves.values)
+    var all = Array(live.values) + Array(tombstones.values)
     for place in firstPosition(atOrAfter: compactRevision + 1)..<history.endIndex {
       guard let before = history[place].before,
         !before.isTombstone || before.modRevision > compactRevision

@@ -81,7 +81,7 @@ extension Store {
   /// Visits the contents of `range` at the past revision `at` in key order, merging live keys with
   /// keys deleted since.
   private func walk(_ range: KeyRange, at: Int64, _ visit: (KeyValue) -> Bool) {
-    var dead = graves.range(from: range.low, to: range.high).makeIterator()
+    var dead = tombstones.range(from: range.low, to: range.high).makeIterator()
     var grave = dead.next()
     let finished = live.forEach(from: range.low, to: range.high) { key, newest in
       while let (deadKey, deletion) = grave, deadKey < key {

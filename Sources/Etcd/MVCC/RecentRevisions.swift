@@ -5,7 +5,7 @@ import Basics
 ///
 /// It only saves memory: on a miss, a store creates its own object.
 public struct RecentRevisions: Sendable {
-  private struct Made: Sendable {
+  private struct CachedRevision: Sendable {
     let kv: KeyValue
     /// The value that the transaction wrote. `kv.value` may differ, because it carries the
     /// revision.
@@ -13,7 +13,7 @@ public struct RecentRevisions: Sendable {
   }
 
   /// The first change of each revision, indexed by revision modulo `capacity`.
-  private var ring: [Made?] = []
+  private var ring: [CachedRevision?] = []
   /// How many revisions a member may lag behind the fastest one and still get cache hits.
   private static let capacity = 64
 
@@ -33,7 +33,7 @@ public struct RecentRevisions: Sendable {
     let made = KeyValue(kv, after: previous)
     if kv.subRevision == 0 {
       if ring.isEmpty { ring = Array(repeating: nil, count: Self.capacity) }
-      ring[Self.slot(kv.modRevision)] = Made(kv: made, written: kv.value)
+      ring[Self.slot(kv.modRevision)] = CachedRevision(kv: made, written: kv.value)
     }
     return made
   }

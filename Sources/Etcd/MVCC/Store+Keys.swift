@@ -5,7 +5,7 @@ extension Store {
     from low: Key, to high: Key?, limit: Int, where isWanted: (Key) -> Bool = { _ in true }
   ) -> [KeyValue] {
     var found: [KeyValue] = []
-    for map in [live, graves] {
+    for map in [live, tombstones] {
       let end: Int = found.count + limit
       _ = map.forEach(from: low, to: high) { key, revision in
         if isWanted(key) { found.append(revision) }

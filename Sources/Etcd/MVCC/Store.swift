@@ -10,7 +10,7 @@ public struct Store: Sendable {
   /// The keys that exist now, each with its newest revision.
   var live = PersistentMap<Key, KeyValue>()
   /// The tombstones of deleted keys, kept until they are compacted.
-  var graves = PersistentMap<Key, KeyValue>()
+  var tombstones = PersistentMap<Key, KeyValue>()
   /// Every change since the last compaction in the order of revisions; the changes of the
   /// compacted revision itself are still here, as a watch may start at it.
   public private(set) var history = PersistentLog<Event>()
@@ -57,7 +57,7 @@ public struct Store: Sendable {
   /// Saves memory by sharing storage with another member's store wherever the contents are equal.
   public mutating func share(with other: Store) {
     live.share(with: other.live) { $0 === $1 }
-    graves.share(with: other.graves) { $0 === $1 }
+    tombstones.share(with: other.tombstones) { $0 === $1 }
     history.share(with: other.history) { $0.kv === $1.kv && $0.before === $1.before }
     // One lease holds all recent Kubernetes Events, so share the equal parts of its large key map.
     for (id, theirs) in other.leases where leases[id]?.keys.isIdentical(to: theirs.keys) == false {
@@ -113,7 +113,7 @@ public struct Store: Sendable {
         key: key, createRevision: revision + 1, modRevision: revision + 1, version: 1,
         value: value, lease: lease, subRevision: openChanges))
     live.updateValue(kv, forKey: key)
-    return Event(kv: kv, previous: graves.isEmpty ? nil : graves.removeValue(forKey: key))
+    return Event(kv: kv, previous: tombstones.isEmpty ? nil : tombstones.removeValue(forKey: key))
   }
 
   /// Deletes `key`, which must exist, in the open transaction.
@@ -123,7 +123,7 @@ public struct Store: Sendable {
       KeyValueFields(
         key: previous.key, createRevision: 0, modRevision: revision + 1, version: 0, value: .empty,
         lease: 0, subRevision: openChanges), after: previous)
-    graves.updateValue(tombstone, forKey: previous.key)
+    tombstones.updateValue(tombstone, forKey: previous.key)
     record(Event(kv: tombstone, previous: previous))
     if previous.lease != 0 { leases.modify(previous.lease) { $0.keys[key] = nil } }
   }
@@ -169,7 +169,7 @@ public struct Store: Sendable {
       if let previous = change.previous { sizeInUse -= previous.storedSize }
       guard change.kv.isTombstone else { continue }
       sizeInUse -= change.kv.storedSize
-      if graves[change.kv.key] === change.kv { graves.removeValue(forKey: change.kv.key) }
+      if tombstones[change.kv.key] === change.kv { tombstones.removeValue(forKey: change.kv.key) }
     }
     compactRevision = revision
     history.dropPrefix(before: firstPosition(atOrAfter: revision))
@@ -200,7 +200,7 @@ extension Store: Digestible {
     digest.combine(Int(compactRevision))
     digest.combine(sizeInUse)
     digest.combine(size)
-    for map in [live, graves] {
+    for map in [live, tombstones] {
       digest.combine(map.count)
       for kv in map.values { kv.digest(into: &digest) }
     }

@@ -14,7 +14,7 @@ public struct ServeLoop: Sendable {
   private var remainder: UInt64 = 0
 
   /// The maximum real time, in microseconds, that the loop catches up on after falling behind.
-  private static let mostBehind: UInt64 = 250_000
+  private static let maximumCatchUp: UInt64 = 250_000
   /// The polling interval in real microseconds while no request is waiting.
   private static let idleWait = 10_000
 
@@ -47,7 +47,7 @@ public struct ServeLoop: Sendable {
         continue
       }
       let now = clock()
-      advance(min(now - min(last, now), Self.mostBehind), clock, isOver)
+      advance(min(now - min(last, now), Self.maximumCatchUp), clock, isOver)
       last = now
       if perMille != nil { wakeup.wait(microseconds: pause) }
     }
@@ -84,7 +84,7 @@ public struct ServeLoop: Sendable {
       timeline.advance(to: min(deadline, timeline.now + slice))
       dispatcher.sendResponses(&timeline)
       dispatcher.receiveRequests(&timeline)
-      if isOver() || clock() > start + Self.mostBehind { break }
+      if isOver() || clock() > start + Self.maximumCatchUp { break }
     }
     // Requests that arrived meanwhile enter at the current virtual time.
     dispatcher.receiveRequests(&timeline)

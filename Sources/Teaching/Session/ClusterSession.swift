@@ -105,7 +105,7 @@ public struct ClusterSession: Sendable {
   public var isSlow: Bool { !isRunning || slowMotion != nil || speed.step < Speed.real.step }
 
   /// Whether the simulation needs all available CPU time.
-  public var isHurried: Bool { isBooting || seek != nil || (isRunning && fellShort) }
+  public var needsFullSpeed: Bool { isBooting || seek != nil || (isRunning && fellShort) }
 
   /// The namespace for commands that do not specify one.
   package var defaultNamespace: String { kubectlContext.defaultNamespace }

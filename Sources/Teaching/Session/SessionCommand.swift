@@ -60,7 +60,7 @@ extension ClusterSession {
     case .nextEvent: stepEvent()
     case .nextWrite: startSeek(.write(Search(from: self)))
     case .nextReconcile: startSeek(.reconcile(Search(from: self)))
-    case .nextMoment: startSeek(.moment(Moments(timeline.world), Search(from: self)))
+    case .nextMoment: startSeek(.moment(NotableState(timeline.world), Search(from: self)))
     case .rewind(let span): rewind(span)
     case .forward(let span): startSeek(.time(destination + span))
     case .jump(let tick): jump(to: tick)

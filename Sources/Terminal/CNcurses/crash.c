@@ -32,7 +32,7 @@ enum {
   SIGNAL_COUNT = sizeof fatal_signals / sizeof fatal_signals[0],
   BUG_COUNT = 7,
   TAIL = 8192,
-  PATIENCE_SECONDS = 3, /* grace period after a termination signal */
+  GRACE_SECONDS = 3, /* grace period after a termination signal */
 };
 
 static struct sigaction old_actions[SIGNAL_COUNT];
@@ -115,7 +115,7 @@ static void on_fatal(int number) {
 static void on_asked(int number) {
   if (asked != 0 || !listening) return on_fatal(number);
   asked = number;
-  alarm(PATIENCE_SECONDS);
+  alarm(GRACE_SECONDS);
   orrery_term_wake();
 }
 

@@ -32,7 +32,7 @@ static volatile sig_atomic_t stop_asked, was_continued;
 static struct sigaction old_winch, old_stop, old_continue;
 static bool pasting;
 static char *paste;
-static size_t paste_count, paste_room;
+static size_t paste_count, paste_capacity;
 static int held; /* mouse button that is down */
 static wint_t pushed;
 static bool has_pushed;
@@ -188,7 +188,7 @@ void orrery_input_close(void) {
   keys = NULL;
   free(paste);
   paste = NULL;
-  paste_count = paste_room = 0;
+  paste_count = paste_capacity = 0;
 }
 
 const char *orrery_term_paste(size_t *count) {
@@ -198,12 +198,12 @@ const char *orrery_term_paste(size_t *count) {
 
 static void paste_byte(unsigned byte) {
   if (paste_count >= PASTE_LIMIT) return;
-  if (paste_count == paste_room) {
-    size_t room = paste_room == 0 ? 4096 : paste_room * 2;
-    char *grown = realloc(paste, room);
+  if (paste_count == paste_capacity) {
+    size_t capacity = paste_capacity == 0 ? 4096 : paste_capacity * 2;
+    char *grown = realloc(paste, capacity);
     if (grown == NULL) return;
     paste = grown;
-    paste_room = room;
+    paste_capacity = capacity;
   }
   paste[paste_count++] = (char)byte;
 }

@@ -44,16 +44,16 @@ static int convert(uint32_t color) {
 
 int orrery_pairs_find(uint32_t foreground, uint32_t background) {
   if (colors < 8 || (foreground == 0 && background == 0)) return 0;
-  int ink = convert(foreground), ground = convert(background);
-  if (ink < 0 && ground < 0) return 0;
-  uint64_t key = ((uint64_t)(uint32_t)(ink + 1) << 32 | (uint32_t)(ground + 1)) + 1;
+  int fg = convert(foreground), bg = convert(background);
+  if (fg < 0 && bg < 0) return 0;
+  uint64_t key = ((uint64_t)(uint32_t)(fg + 1) << 32 | (uint32_t)(bg + 1)) + 1;
   uint64_t at = key * 0x9E3779B97F4A7C15ull >> 47;
   while (table[at].key != 0) {
     if (table[at].key == key) return table[at].pair;
     at = (at + 1) & (SLOTS - 1);
   }
   if (used + 1 >= limit) return -1;
-  if (init_extended_pair(used + 1, ink, ground) == ERR) return 0;
+  if (init_extended_pair(used + 1, fg, bg) == ERR) return 0;
   used += 1;
   table[at].key = key;
   table[at].pair = used;

@@ -306,7 +306,7 @@ bool orrery_term_put_row(int y, const orrery_cell *cells, int count) {
   if (count > COLS) count = COLS;
   if (count > MAX_COLUMNS) count = MAX_COLUMNS;
   int length = 0;
-  uint32_t ink = 0, ground = 0;
+  uint32_t fg = 0, bg = 0;
   int pair = 0;
   for (int x = 0; x < count; x++) {
     const orrery_cell *cell = &cells[x];
@@ -318,10 +318,10 @@ bool orrery_term_put_row(int y, const orrery_cell *cells, int count) {
       length++;
       continue;
     }
-    if (cell->foreground != ink || cell->background != ground) {
-      ink = cell->foreground;
-      ground = cell->background;
-      pair = orrery_pairs_find(ink, ground);
+    if (cell->foreground != fg || cell->background != bg) {
+      fg = cell->foreground;
+      bg = cell->background;
+      pair = orrery_pairs_find(fg, bg);
       if (pair < 0) {
         reset_color_pairs();
         orrery_pairs_reset(is_direct);

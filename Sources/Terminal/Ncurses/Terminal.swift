@@ -226,7 +226,7 @@ public final class Terminal {
 
   /// Re-raises the termination signal that was received, if any, so that the sender sees the
   /// process end by that signal. Call it last, after `close`.
-  public static func obeySignal() { orrery_crash_obey() }
+  public static func reraisePendingSignal() { orrery_crash_obey() }
 
   /// Ends the process with a signal's default action. Does nothing if `number` is 0.
   public static func end(bySignal number: Int32) { orrery_end_by(number) }

@@ -54,9 +54,9 @@ extension CellBuffer {
     _ text: String, _ style: Style, x: Int, y: Int, width: Int, height: Int,
     foreground: UInt32, background: UInt32
   ) -> String {
-    var runs = rgb(style.foreground, otherwise: foreground)
+    var textColor = rgb(style.foreground, otherwise: foreground)
     var ground = rgb(style.background, otherwise: background)
-    if style.attributes.contains(.reverse) { swap(&runs, &ground) }
+    if style.attributes.contains(.reverse) { swap(&textColor, &ground) }
     var out = ""
     if ground != background {
       out +=
@@ -70,7 +70,7 @@ extension CellBuffer {
     if style.attributes.contains(.underline) { more += " text-decoration=\"underline\"" }
     if style.attributes.contains(.dim) { more += " opacity=\"0.6\"" }
     return out
-      + "<text x=\"\(x)\" y=\"\(y + 14)\" textLength=\"\(width)\" fill=\"\(hex(runs))\"\(more)>"
+      + "<text x=\"\(x)\" y=\"\(y + 14)\" textLength=\"\(width)\" fill=\"\(hex(textColor))\"\(more)>"
       + escaped(text) + "</text>\n"
   }
 

@@ -46,15 +46,17 @@ extension ThemeDefinition {
   /// A theme that uses only the terminal's palette, so it works on light and dark backgrounds.
   public static let terminalColors: ThemeDefinition = {
     var theme = ThemeDefinition(name: "terminal")
-    func runs(_ slot: UInt8, _ more: Attributes = []) -> RoleDefinition {
+    func textColor(_ slot: UInt8, _ more: Attributes = []) -> RoleDefinition {
       RoleDefinition(foreground: .slot(slot), ansiForeground: .slot(slot), attributes: more)
     }
     theme.roles = [
-      .dim: runs(8), .title: RoleDefinition(attributes: .bold), .border: runs(8),
-      .borderFocused: runs(4), .header: RoleDefinition(attributes: .bold), .hintKey: runs(6, .bold),
+      .dim: textColor(8), .title: RoleDefinition(attributes: .bold), .border: textColor(8),
+      .borderFocused: textColor(4), .header: RoleDefinition(attributes: .bold),
+      .hintKey: textColor(6, .bold),
       .selection: RoleDefinition(attributes: .reverse),
       .selectionInactive: RoleDefinition(attributes: .underline),
-      .ok: runs(2), .warn: runs(3), .error: runs(1, .bold), .info: runs(4), .leader: runs(5),
+      .ok: textColor(2), .warn: textColor(3), .error: textColor(1, .bold), .info: textColor(4),
+      .leader: textColor(5),
     ]
     theme.heat = RampDefinition(
       stops: [.slot(4), .slot(6), .slot(3), .slot(1)], steps: 4,
@@ -114,23 +116,23 @@ struct RoleResolver {
 
   private func poor(_ role: Role) -> Style {
     var attributes = attributes(role)
-    var runs = first(role) { $0.ansiForeground } ?? .inherit
+    var textColor = first(role) { $0.ansiForeground } ?? .inherit
     var ground = own(role) { $0.ansiBackground } ?? .inherit
     if depth == .ansi8 {
-      if let slot = runs.slotIndex, slot >= 8 {
+      if let slot = textColor.slotIndex, slot >= 8 {
         // Bright black would become black on black, so use dim. Other bright colours become bold.
-        runs = slot == 8 ? .inherit : .slot(slot - 8)
+        textColor = slot == 8 ? .inherit : .slot(slot - 8)
         attributes.insert(slot == 8 ? .dim : .bold)
       }
       if let slot = ground.slotIndex, slot >= 8 { ground = .slot(slot - 8) }
     }
-    if ground != .inherit, ground == runs { runs = .terminal }
+    if ground != .inherit, ground == textColor { textColor = .terminal }
     // Keep the selection visible even if the theme gives it no background.
     if ground == .inherit, role == .selection || role == .inputCursor {
       attributes.insert(.reverse)
     }
     if ground == .inherit, role == .selectionInactive { attributes.insert(.underline) }
-    return Style(foreground: runs, background: ground, attributes: attributes)
+    return Style(foreground: textColor, background: ground, attributes: attributes)
   }
 
   /// Looks up a background without fallbacks, except that `inputCursor` inherits from `selection`.

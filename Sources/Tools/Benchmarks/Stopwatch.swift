@@ -60,7 +60,7 @@ struct Stopwatch {
 
   /// Asks the allocator to return unused memory to the system. The Glibc module lacks the header
   /// for this call.
-  static func giveBack() {
+  static func releaseFreeMemory() {
     guard let symbol = dlsym(nil, "malloc_trim") else { return }
     _ = unsafeBitCast(symbol, to: (@convention(c) (Int) -> Int32).self)(0)
   }

@@ -89,7 +89,7 @@ extension Timeline {
     let with = Stopwatch.residentBytes
     var last = world
     self = Timeline(last)
-    Stopwatch.giveBack()
+    Stopwatch.releaseFreeMemory()
     let without = Stopwatch.residentBytes
     last.advance(to: last.now)
     return with - without

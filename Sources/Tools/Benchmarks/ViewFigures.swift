@@ -18,7 +18,7 @@ struct ViewFigures {
   /// - Parameter loop: paused; it runs while the views are measured.
   init(_ loop: DashboardLoop) {
     var loop = loop
-    let wire = Wire(width: Self.size.width, height: Self.size.height)
+    let wire = TerminalMeter(width: Self.size.width, height: Self.size.height)
     var fields: [(String, JSONValue)] = []
     loop.take(.char(" "))
     for screen in Screen.allCases { fields += Self.figures(of: screen, &loop, wire) }
@@ -30,7 +30,7 @@ struct ViewFigures {
   }
 
   private static func figures(
-    of screen: Screen, _ loop: inout DashboardLoop, _ wire: Wire?
+    of screen: Screen, _ loop: inout DashboardLoop, _ wire: TerminalMeter?
   ) -> [(String, JSONValue)] {
     let opened = Stopwatch()
     loop.take(screen.keyStroke)
@@ -78,7 +78,7 @@ struct ViewFigures {
   }
 
   /// The terminal output while no key is pressed, which a slow link must sustain.
-  private static func steadyBytes(_ loop: inout DashboardLoop, _ wire: Wire) -> Int {
+  private static func steadyBytes(_ loop: inout DashboardLoop, _ wire: TerminalMeter) -> Int {
     var bytes = 0
     for _ in 0..<steadyFrames {
       loop.pass(.milliseconds(250))
@@ -107,7 +107,7 @@ struct ViewFigures {
 
 /// Measures real terminal output: ncurses writes to a pseudo-terminal, and the bytes are counted at
 /// the other end.
-private final class Wire {
+private final class TerminalMeter {
   private let terminal: Terminal
   private let pty: PseudoTerminal
   private let counter = Counter()

@@ -23,11 +23,11 @@ public enum RevisionOrder {
         return "\(operation) made a revision that \(newest) had seen before"
       }
     }
-    return twins(answered)
+    return duplicateRevision(answered)
   }
 
   /// Two writes that made the same revision.
-  private static func twins(_ answered: [Operation]) -> String? {
+  private static func duplicateRevision(_ answered: [Operation]) -> String? {
     let writes = answered.filter(\.isEffectiveWrite).sorted { $0.revision < $1.revision }
     for (one, other) in zip(writes, writes.dropFirst()) where one.revision == other.revision {
       return "\(one) and \(other) made the same revision"

@@ -201,7 +201,7 @@ struct Harness {
   }
 
   /// Sends a progress notification on the server's etcd watch stream.
-  mutating func tellProgress(_ server: Int = 0) {
+  mutating func sendProgressNotification(_ server: Int = 0) {
     guard let answer = hub.progress(stream: UInt64(server), store) else { return }
     step(server, .etcdWatch(answer))
   }

@@ -127,12 +127,12 @@ import Testing
     let watch = harness.watch(.configMap, from: first.resourceVersion)
     harness.endFeed(.configMap)
     harness.create(ConfigMap(name: "b", namespace: "default"))
-    harness.tellProgress()
+    harness.sendProgressNotification()
     // A second later the cache's etcd watch resumes from its last revision.
     harness.advance(.seconds(2))
     #expect(harness.seen(watch) == ["ADDED b"])
     harness.create(ConfigMap(name: "c", namespace: "default"))
-    harness.tellProgress()
+    harness.sendProgressNotification()
     #expect(harness.seen(watch) == ["ADDED c"])
   }
 

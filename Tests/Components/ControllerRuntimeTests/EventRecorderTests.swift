@@ -10,7 +10,7 @@ import Testing
   private func event(
     _ recorder: inout EventRecorder, _ pod: APIObject, _ reason: String, _ message: String
   ) throws -> Event {
-    let said = EventRecorder.Said(
+    let said = EventRecorder.RecordedEvent(
       target: TargetReference(pod), type: "Normal", reason: reason, message: message, time: time)
     let correlated = recorder.correlate(said, at: time.monotonic)
     guard case .object(let object)? = correlated?.request.body else { throw NoEvent() }
@@ -26,7 +26,7 @@ import Testing
   ) -> [JSONValue?] {
     let pod = Pod(name: "web-1", namespace: "default").boxed
     return (0..<count).map { turn in
-      let said = EventRecorder.Said(
+      let said = EventRecorder.RecordedEvent(
         target: TargetReference(pod), type: type, reason: "Scaled", message: message(turn),
         time: time)
       guard let request = recorder.correlate(said, at: time.monotonic)?.request else { return nil }
@@ -55,7 +55,7 @@ import Testing
     #expect(patches(&recorder, 1, type: "Warning") { _ in "Back-off" } == [.string("created")])
     let later = HostTime(
       monotonic: time.monotonic + .minutes(5), wall: time.wall + .minutes(5))
-    let said = EventRecorder.Said(
+    let said = EventRecorder.RecordedEvent(
       target: TargetReference(Pod(name: "web-1", namespace: "default").boxed), type: "Normal",
       reason: "Scaled", message: "Back-off", time: later)
     let request = recorder.correlate(said, at: later.monotonic)?.request

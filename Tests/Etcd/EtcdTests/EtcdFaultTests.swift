@@ -6,7 +6,7 @@ import Testing
 /// Under random faults, acknowledged writes survive, reads are never stale and members agree.
 @Suite struct EtcdFaultTests {
   /// Clients that write and read one register while members are killed and links cut.
-  private final class Drill {
+  private final class RegisterWorkload {
     let cluster: Cluster
     var random: PRNG
     /// Requests whose responses are not checked yet. A write maps to its value, a read to the
@@ -92,7 +92,7 @@ import Testing
 
   @Test(arguments: 0..<12 as Range<UInt64>)
   func acknowledgedWritesSurviveAndReadsAreFresh(seed: UInt64) throws {
-    let drill = Drill(seed: seed, lossPerMille: seed % 3 == 0 ? 30 : 0)
+    let drill = RegisterWorkload(seed: seed, lossPerMille: seed % 3 == 0 ? 30 : 0)
     let cluster = drill.cluster
     cluster.elect()
     for _ in 0..<700 { drill.act() }
@@ -113,7 +113,7 @@ import Testing
 
   @Test func theSameSeedGivesTheSameWorld() {
     func digest(_ seed: UInt64) -> UInt64 {
-      let drill = Drill(seed: seed, lossPerMille: 10)
+      let drill = RegisterWorkload(seed: seed, lossPerMille: 10)
       for _ in 0..<200 { drill.act() }
       return drill.cluster.worldDigest
     }

@@ -90,11 +90,7 @@ struct RandomCluster {
       config.preVote = preVote
       config.checkQuorum = checkQuorum
       config.stepDownOnRemoval = stepDown
-      if plant == .commitsOlderTerms {
-        config.plantedBug = .commitsOlderTerms
-        // Meant to get entries of older terms acknowledged before the current term's first entry.
-        config.maxSizePerMessage = 0
-      }
+      if plant == .commitsOlderTerms { config.plantedBug = .commitsOlderTerms }
       config.maxSizePerMessage = [20, 100, .max][prng.index(below: 3)]
       config.maxInflightMessages = 1 + prng.index(below: 5)
       config.maxCommittedSizePerReady = [30, .max][prng.index(below: 2)]
@@ -112,7 +108,7 @@ struct RandomCluster {
 
   mutating func run(rounds: Int) {
     for _ in 0..<rounds {
-      misfortune()
+      injectRandomFault()
       for position in members.indices where members[position].isUp {
         if isCalm || prng.chance(Ratio(9, 10)) { members[position].node.tick() }
         pump(position)
@@ -126,7 +122,7 @@ struct RandomCluster {
   }
 
   /// Heals everything, and lets the group settle.
-  mutating func calm(rounds: Int) {
+  mutating func healAndSettle(rounds: Int) {
     isCalm = true
     cut = []
     for position in members.indices where !members[position].isUp { restart(position) }
@@ -142,7 +138,7 @@ struct RandomCluster {
     }
   }
 
-  private mutating func misfortune() {
+  private mutating func injectRandomFault() {
     let position = prng.index(below: Self.size)
     if plant == .forgetsVote, prng.chance(Ratio(1, 4)) {
       // Force a crash and a new campaign, because a crash between two candidacies in one term is

@@ -27,9 +27,9 @@ struct RandomClusterTests {
     for seed in Self.seeds.prefix(100) {
       var cluster = try RandomCluster(seed: seed)
       cluster.run(rounds: 200)
-      cluster.calm(rounds: 150)
+      cluster.healAndSettle(rounds: 150)
       let before = cluster.checks.highestCommit
-      cluster.calm(rounds: 50)
+      cluster.healAndSettle(rounds: 50)
       #expect(cluster.checks.violations.isEmpty, "seed \(seed): \(cluster.checks.violations)")
       #expect(cluster.checks.highestCommit > before, "seed \(seed): nothing is committed any more")
       // Every voter has caught up with the leader, whatever it had missed.

@@ -29,7 +29,7 @@ struct PlantedBugTests {
     Case(rule: .volumesOnOneNode, bug: .volumesSeemShared, provoke: shareAClaim),
     Case(rule: .evictionsWithinBudget, bug: .budgetsOverlooked, provoke: evictEveryPod),
     Case(rule: .onePodPerOrdinal, bug: .controllerForcesDeletion, provoke: isolateAStatefulPod),
-    Case(rule: .revisionsGrow, bug: .storeGoesBack(member: 1), provoke: goOnUntilABreach),
+    Case(rule: .revisionsGrow, bug: .storeGoesBack(member: 1), provoke: runUntilViolation),
     Case(rule: .watchesComplete, bug: .watchEventDropped, provoke: scaleUpAndDown),
     Case(rule: .watchesComplete, bug: .watchEventRepeated, provoke: scaleUpAndDown),
     Case(rule: .podsBoundOnce, bug: .boundPodMoves(to: "worker-1"), provoke: scaleUpAndDown),
@@ -165,7 +165,7 @@ struct PlantedBugTests {
 
   /// Stops at the first violation, because a member whose store rolled back would crash on its next
   /// new watch.
-  private static let goOnUntilABreach: @Sendable (inout World) throws -> Void = { world in
+  private static let runUntilViolation: @Sendable (inout World) throws -> Void = { world in
     for _ in 0..<600 where world.monitor.violations.isEmpty {
       world.advance(to: world.now + .milliseconds(100))
     }

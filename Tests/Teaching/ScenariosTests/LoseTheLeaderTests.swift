@@ -59,7 +59,7 @@ struct LoseTheLeaderTests {
       if !holds { outcome.problems.append(what()) }
     }
     let first = world.spec.masters[Int(seed % 3)].name
-    try crown(first, &world)
+    try makeLeaderOfAll(first, &world)
     let before = incarnations(world)
 
     // Keep writing from just before the failure until new leaders are elected, and record which
@@ -160,7 +160,7 @@ struct LoseTheLeaderTests {
   }
 
   /// Makes `master` lead etcd and all three components, by stopping the others for a while.
-  private static func crown(_ master: String, _ world: inout World) throws {
+  private static func makeLeaderOfAll(_ master: String, _ world: inout World) throws {
     for _ in 0..<20 where world.leaders(of: "etcd") != [master] {
       guard let leader = world.leaders(of: "etcd").first else {
         world.advance(to: world.now + .seconds(1))

@@ -172,19 +172,19 @@ import Testing
   func firstQuorum() {
     var world = World(ClusterSpec())
     world.powerOn()
-    let before = Moments(world)
+    let before = NotableState(world)
     world.advance(to: world.now + .seconds(60))
-    #expect(Moments(world).changes(since: before).first?.text == "etcd has a quorum")
+    #expect(NotableState(world).changes(since: before).first?.text == "etcd has a quorum")
   }
 
   @Test("a Service that loses its endpoints makes a moment")
   func lostEndpoints() {
     var desk = Desk()
-    let before = Moments(desk.state.timeline.world)
+    let before = NotableState(desk.state.timeline.world)
     desk.command(#"patch service web -p '{"spec":{"selector":{"app":"none"}}}'"#)
     var world = desk.state.timeline.world
     world.advance(to: world.now + .seconds(5))
-    let told = Moments(world).changes(since: before).map(\.text)
+    let told = NotableState(world).changes(since: before).map(\.text)
     #expect(told == ["service web has 0 ready endpoints (was 6)"])
   }
 

@@ -336,11 +336,11 @@ import Testing
     var world = Desk().state.timeline.world
     world.advance(to: world.now + .seconds(1))
     try world.apply(.fail(Fault(.host("worker-1"))))
-    var last = Moments(world)
+    var last = NotableState(world)
     var told: [String] = []
     for _ in 0..<70 {
       world.advance(to: world.now + .seconds(1))
-      let next = Moments(world)
+      let next = NotableState(world)
       told += next.changes(since: last).map(\.text)
       last = next
     }

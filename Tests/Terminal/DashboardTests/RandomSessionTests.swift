@@ -122,7 +122,7 @@ struct Monkey {
       desk.loop.state.effects.append(effect)
     }
     desk.loop.perform(on: terminal, now: desk.now)
-    desk.loop.keepUp(desk.last.buffer, now: desk.now)
+    desk.loop.updateOutputFiles(desk.last.buffer, now: desk.now)
     let spent = Self.cpu() - start
     slowest = max(slowest, spent)
     turns += 1

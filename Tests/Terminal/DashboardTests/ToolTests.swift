@@ -38,7 +38,7 @@ import Themes
     // Start a new branch. The recording must hold the inputs that lead to the displayed state.
     desk.press("<")
     desk.press("5 f . . .")
-    desk.loop.keepUp(nil, now: 0)
+    desk.loop.updateOutputFiles(nil, now: 0)
     let digest = desk.state.timeline.world.digest().hexadecimal
     let problem = desk.loop.finish()
     #expect(problem == nil)

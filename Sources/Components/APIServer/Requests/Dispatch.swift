@@ -279,7 +279,7 @@ extension APIServer {
       guard let call = calls[next.call] else { continue }
       effects.because(call.cause)
       finish(call.id, .status(Self.timedOut), into: &effects)
-      outlive(call)
+      keepAsOrphan(call)
     }
     if let next = deadlines[queue].calls.first {
       deadlines[queue].isArmed = true
@@ -296,12 +296,12 @@ extension APIServer {
     parkedWatches.removeAll { $0.client == client }
     if let id = callOfClient[client], let call = calls.removeValue(forKey: id) {
       release(call, client)
-      outlive(call)
+      keepAsOrphan(call)
     }
   }
 
   /// Keeps a call whose transaction is in flight, so that the trace records it if etcd commits it.
-  private mutating func outlive(_ call: Call) {
+  private mutating func keepAsOrphan(_ call: Call) {
     guard call.stage == .committing else { return }
     var orphan = call
     orphan.requester = .nobody

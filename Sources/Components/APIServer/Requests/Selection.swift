@@ -33,12 +33,12 @@ struct Selection: Sendable {
   }
 
   /// Whether there is no filter other than the namespace.
-  var isWhole: Bool {
+  var isUnfiltered: Bool {
     name == nil && nodeName == nil && labels == nil && fields.requirements.isEmpty
   }
 
   func matches(_ object: APIObject) -> Bool {
-    if isWhole && namespace.isEmpty { return true }
+    if isUnfiltered && namespace.isEmpty { return true }
     if !namespace.isEmpty || name != nil {
       let key = object.key
       if !namespace.isEmpty && key.namespace != namespace { return false }

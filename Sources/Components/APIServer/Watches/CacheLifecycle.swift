@@ -40,8 +40,8 @@ extension APIServer {
     let stopped: WatchCache = cache(kind)
     asked[stopped.feed] = nil
     if feeds.removeValue(forKey: stopped.feed) != nil {
-      effects.etcd(nextAsked, .watchCancel(id: Int64(stopped.feed)))
-      nextAsked += 1
+      effects.etcd(nextEtcdRequestID, .watchCancel(id: Int64(stopped.feed)))
+      nextEtcdRequestID += 1
     }
     closeWatches(kind, nil, into: &effects)
     for watch in parkedWatches where watch.request.kind == kind {

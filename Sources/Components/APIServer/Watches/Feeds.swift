@@ -23,7 +23,7 @@ extension APIServer {
       prefix: StorageKey.prefix(kind), startRevision: cache(kind).revision + 1,
       progressNotify: true)
     let create = EtcdRequest.watchCreate(
-      id: Int64(nextAsked), request, requireLeader: true)
+      id: Int64(nextEtcdRequestID), request, requireLeader: true)
     caches[slots[kind]].feed = ask(create, for: .watch(kind), into: &effects)
   }
 
@@ -135,8 +135,8 @@ extension APIServer {
 
   /// etcd replies only with a progress notification, and sends none while any watch is behind.
   mutating func sendProgress(into effects: inout Effects) {
-    effects.etcd(nextAsked, .watchProgress)
-    nextAsked += 1
+    effects.etcd(nextEtcdRequestID, .watchProgress)
+    nextEtcdRequestID += 1
   }
 
   mutating func armProgress(into effects: inout Effects) {
@@ -180,7 +180,7 @@ extension APIServer {
 
   /// Dispatches an etcd response by the purpose of its request.
   mutating func answered(
-    _ purpose: Asked, _ answer: Result<EtcdResponse, EtcdError>, _ time: HostTime,
+    _ purpose: EtcdRequestPurpose, _ answer: Result<EtcdResponse, EtcdError>, _ time: HostTime,
     into effects: inout Effects
   ) {
     switch purpose {

@@ -17,7 +17,7 @@ struct WatchCache: Sendable {
   }
 
   /// A change as it is stored in the history.
-  private struct Kept: Sendable {
+  private struct HistoryEntry: Sendable {
     /// The object before the change. For a deletion, it carries the deletion's revision.
     let previous: APIObject?
     /// The object after the change; nil for a deletion.
@@ -34,7 +34,7 @@ struct WatchCache: Sendable {
       (object ?? previous).map { Change(previous: previous, object: $0, isDeletion: object == nil) }
     }
 
-    func isIdentical(to other: Kept) -> Bool {
+    func isIdentical(to other: HistoryEntry) -> Bool {
       object === other.object && previous === other.previous
     }
   }
@@ -58,7 +58,7 @@ struct WatchCache: Sendable {
   private(set) var revision: Int64 = 0
   /// True once the initial list from etcd has completed.
   private(set) var isReady = false
-  private var history = PersistentLog<Kept>()
+  private var history = PersistentLog<HistoryEntry>()
   /// The arrival time of each `history` entry. It is in whole seconds so that servers nearly always
   /// record the same values and can share them.
   private var seconds = PersistentLog<UInt32>()
@@ -199,7 +199,7 @@ struct WatchCache: Sendable {
         seconds.dropPrefix(before: first)
       }
     }
-    history.append(Kept(change))
+    history.append(HistoryEntry(change))
     seconds.append(Self.second(now))
   }
 
@@ -253,9 +253,11 @@ struct WatchCache: Sendable {
       return found
     }
     let prefix = StorageKey.prefix(kind, namespace: selection.namespace)
-    if selection.isWhole && selection.namespace.isEmpty { found.reserveCapacity(objects.count) }
+    if selection.isUnfiltered && selection.namespace.isEmpty {
+      found.reserveCapacity(objects.count)
+    }
     objects.forEach(from: prefix, to: prefix.prefixEnd) { _, object in
-      if selection.isWhole || selection.matches(object) { found.append(object) }
+      if selection.isUnfiltered || selection.matches(object) { found.append(object) }
       return true
     }
     return found

@@ -128,9 +128,9 @@ extension WatchCache.Change {
   /// The event type for a watch with this selection, or nil for no event. An object that starts to
   /// match is added, and one that stops matching is deleted.
   func seen(through selection: Selection) -> WatchEvent.Kind? {
-    let isWhole = selection.isWhole && selection.namespace.isEmpty
-    let before = previous.map { isWhole || selection.matches($0) } ?? false
-    let after = !isDeletion && (isWhole || selection.matches(object))
+    let isUnfiltered = selection.isUnfiltered && selection.namespace.isEmpty
+    let before = previous.map { isUnfiltered || selection.matches($0) } ?? false
+    let after = !isDeletion && (isUnfiltered || selection.matches(object))
     switch (before, after) {
     case (false, true): return .added
     case (true, true): return .modified

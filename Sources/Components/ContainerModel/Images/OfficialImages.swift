@@ -59,7 +59,7 @@ public enum OfficialImages {
   /// images.
   public static func isMisspelt(_ name: String) -> Bool {
     if names.contains(name) || lookalikes.contains(name) { return false }
-    return names.contains { isSlip(name, of: $0) }
+    return names.contains { isTypo(name, of: $0) }
   }
 
   static func isKnown(_ name: String) -> Bool { names.contains(name) }
@@ -70,7 +70,7 @@ public enum OfficialImages {
     let parts = tag.split(separator: "-")
     let letters = parts.map { part in String(part.prefix { $0.isLetter }) }
     if letters.contains(where: isMisspeltWord) { return false }
-    if lowNumbered.contains(name), let version = parts.first, isAbsurd(version, of: name) {
+    if lowNumbered.contains(name), let version = parts.first, isImplausible(version, of: name) {
       return false
     }
     let number = tag.hasPrefix("v") ? tag.dropFirst() : tag[...]
@@ -80,10 +80,10 @@ public enum OfficialImages {
   }
 
   private static func isMisspeltWord(_ word: String) -> Bool {
-    !words.contains(word) && words.contains { isSlip(word, of: $0) }
+    !words.contains(word) && words.contains { isTypo(word, of: $0) }
   }
 
-  private static func isAbsurd(_ version: Substring, of name: String) -> Bool {
+  private static func isImplausible(_ version: Substring, of name: String) -> Bool {
     let numbers = version.split(separator: ".").map { Int($0) ?? 0 }
     // nginx gains two minor versions a year, so `1.91` is a mistyped `1.9.1`.
     return zip(numbers, [50, name == "nginx" ? 60 : 100]).contains { $0 >= $1 }
@@ -92,7 +92,7 @@ public enum OfficialImages {
   /// Whether `typed` is `word` with two adjacent letters swapped, or with one letter added, removed
   /// or replaced. Words under five letters only match swaps, because other edits often give real
   /// words (`node`, `code`).
-  static func isSlip(_ typed: String, of word: String) -> Bool {
+  static func isTypo(_ typed: String, of word: String) -> Bool {
     if abs(typed.utf8.count - word.utf8.count) > 1 { return false }
     let (a, b) = (Array(typed.utf8), Array(word.utf8))
     let same = zip(a, b).prefix { $0 == $1 }.count

@@ -1,6 +1,6 @@
 /// The programs that manifests use most often. Image contents are not available, so missing
 /// programs are recognized by their spelling, as in `OfficialImages`.
-enum UsualPrograms {
+enum CommonPrograms {
   private static let names = [
     "bash", "cat", "curl", "echo", "java", "nginx", "node", "python", "python3", "sleep", "tail",
     "wget",
@@ -19,7 +19,7 @@ enum UsualPrograms {
     let folder = parts.dropLast().joined(separator: "/")
     guard let name = parts.last.map(String.init), ["", "bin", "usr/bin"].contains(folder),
       !names.contains(name), !lookalikes.contains(name),
-      names.contains(where: { OfficialImages.isSlip(name, of: $0) })
+      names.contains(where: { OfficialImages.isTypo(name, of: $0) })
     else { return false }
     return OfficialImages.isKnown(ImageLibrary.repository(of: image))
   }

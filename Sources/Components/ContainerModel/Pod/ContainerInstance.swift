@@ -103,7 +103,7 @@ struct ContainerInstance: Sendable {
       environment["PATH"] == ContainerSetup.defaultPath
     else { return false }
     return profile?.lacks(name, isAlpine: isBusyBox) == true
-      || UsualPrograms.isMisspelt(program, in: setup.spec.image)
+      || CommonPrograms.isMisspelt(program, in: setup.spec.image)
   }
 
   /// runc's error for a program that it cannot start.

@@ -61,7 +61,7 @@ extension PodMachine {
           guard result != .success, containers[index].mounts.contains(where: \.isPersistent) else {
             continue
           }
-        } else if let result: ProbeResult = rehearse(position, in: index, at: time) {
+        } else if let result: ProbeResult = dryRunProbe(position, in: index, at: time) {
           containers[index].probes[position].result = result
           continue
         }
@@ -71,7 +71,7 @@ extension PodMachine {
   }
 
   /// Runs an exec probe in a copy of the pod; nil if it has side effects or depends on the outside.
-  private func rehearse(_ position: Int, in index: Int, at time: HostTime) -> ProbeResult? {
+  private func dryRunProbe(_ position: Int, in index: Int, at time: HostTime) -> ProbeResult? {
     let container: ContainerInstance = containers[index]
     if container.isStartingUp(at: time.monotonic) {
       return .failure("the container is still starting up")

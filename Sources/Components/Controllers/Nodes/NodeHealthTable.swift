@@ -40,13 +40,13 @@ struct NodeHealthTable: Sendable {
 
   private mutating func moment(_ tick: Tick) -> UInt32 {
     if moments.last == tick { return UInt32(moments.count - 1) }
-    if moments.count > 2 * probes.count + 1024 { forgetMoments() }
+    if moments.count > 2 * probes.count + 1024 { compactProbeTimes() }
     moments.append(tick)
     return UInt32(moments.count - 1)
   }
 
   /// Drops the times that no entry refers to.
-  private mutating func forgetMoments() {
+  private mutating func compactProbeTimes() {
     let old = moments
     moments = PersistentLog()
     var places = LookupTable<UInt32, UInt32>()

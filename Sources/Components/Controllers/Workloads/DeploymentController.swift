@@ -15,7 +15,7 @@ public struct DeploymentController: Controller {
   }
 
   /// The scalings to report as Events once the ReplicaSet writes succeed.
-  private struct Told: Sendable {
+  private struct PendingScalingEvents: Sendable {
     var deployment: Deployment
     var scalings: [Rollout.Scaling]
     var created: ReplicaSet?
@@ -26,7 +26,7 @@ public struct DeploymentController: Controller {
   public let watches: [ResourceKind] = [.pod, .deployment, .replicaSet]
   /// `maxRetries` of deployment_controller.go.
   public let maxRetries: Int? = 15
-  private var told = LookupTable<ObjectReference, Told>()
+  private var told = LookupTable<ObjectReference, PendingScalingEvents>()
   /// Replica sets without a controller, that a deployment might adopt.
   private var orphans = PersistentMap<ObjectKey, Bool>()
 
@@ -231,7 +231,8 @@ public struct DeploymentController: Controller {
   private mutating func create(_ rollout: Rollout, _ context: inout ControllerContext) {
     let set = rollout.newSet()
     let reference = rollout.deployment.reference
-    told[reference] = Told(deployment: rollout.deployment, scalings: [], created: set)
+    told[reference] = PendingScalingEvents(
+      deployment: rollout.deployment, scalings: [], created: set)
     context.decide(
       reference,
       .createsReplicaSet(set.metadata.name, replicas: Int(set.wanted))
@@ -245,7 +246,7 @@ public struct DeploymentController: Controller {
   ) {
     let reference = rollout.original.reference
     if !rollout.scalings.isEmpty {
-      told[reference] = Told(
+      told[reference] = PendingScalingEvents(
         deployment: rollout.deployment, scalings: rollout.scalings, created: nil)
     }
     for at in rollout.changed { context.then(.update(rollout.sets[at]), step: Step.update) }

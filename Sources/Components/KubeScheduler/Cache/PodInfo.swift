@@ -32,7 +32,7 @@ final class PodInfo: Sendable {
   /// Describes a newer revision of the pod in `old`. Reuses its `Demand` if the relevant fields are
   /// unchanged, which is nearly always the case.
   convenience init(_ pod: Pod, replacing old: PodInfo) {
-    if Self.asksTheSame(pod, old.pod) {
+    if Self.hasSameDemand(pod, old.pod) {
       self.init(pod, like: old)
     } else {
       self.init(pod)
@@ -48,7 +48,7 @@ final class PodInfo: Sendable {
     isTerminating = pod.metadata.deletionTimestamp != nil
   }
 
-  private static func asksTheSame(_ new: Pod, _ old: Pod) -> Bool {
+  private static func hasSameDemand(_ new: Pod, _ old: Pod) -> Bool {
     guard new.metadata.uid == old.metadata.uid, !isResizing(new), !isResizing(old) else {
       return false
     }

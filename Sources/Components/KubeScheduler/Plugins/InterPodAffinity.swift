@@ -47,7 +47,7 @@ struct InterPodAffinity: FilterPlugin {
   private var antiAffinity: [DomainCounts] = []
   private var existing: [DomainCounts] = []
   /// Whether the pod matches its own required affinity terms.
-  private let meansItself: Bool
+  private let matchesOwnAffinity: Bool
 
   /// Nil (Skip) if the pod has no required terms and no existing pod's anti-affinity matches it.
   init?(_ info: PodInfo, _ cache: inout SchedulerCache) {
@@ -55,7 +55,7 @@ struct InterPodAffinity: FilterPlugin {
     namespaceLabels = cache.namespaces.labels(of: info.namespace)
     affinityTerms = info.terms.requiredAffinity.map { $0.merged(with: cache.namespaces) }
     antiAffinityTerms = info.terms.requiredAntiAffinity.map { $0.merged(with: cache.namespaces) }
-    meansItself = affinityTerms.allMatch(
+    matchesOwnAffinity = affinityTerms.allMatch(
       namespace: info.namespace, labels: info.labels, namespaceLabels: StringMap())
     for term in affinityTerms { Self.counts(of: term.topologyKey, in: &affinity, &cache) }
     for term in antiAffinityTerms { Self.counts(of: term.topologyKey, in: &antiAffinity, &cache) }
@@ -157,7 +157,7 @@ struct InterPodAffinity: FilterPlugin {
     }
     if hasAll { return true }
     // Allow the first pod of a group with affinity to itself, or none could ever be scheduled.
-    return meansItself && affinity.allSatisfy { $0.counts.allSatisfy { $0 == 0 } }
+    return matchesOwnAffinity && affinity.allSatisfy { $0.counts.allSatisfy { $0 == 0 } }
   }
 
   /// Updates the counts for a pod that is added to a node (`sign` 1) or removed (−1).

@@ -73,7 +73,7 @@ extension SchedulerProcess {
   }
 
   mutating func send(
-    _ turn: EventTurn?, at time: HostTime, into effects: inout Effects
+    _ turn: EventRequest?, at time: HostTime, into effects: inout Effects
   ) {
     guard let turn else { return }
     eventClient.call(
@@ -82,7 +82,7 @@ extension SchedulerProcess {
   }
 
   mutating func sendLeadership(
-    _ turn: EventTurn?, at time: HostTime, into effects: inout Effects
+    _ turn: EventRequest?, at time: HostTime, into effects: inout Effects
   ) {
     guard let turn else { return }
     eventClient.call(

@@ -192,7 +192,7 @@ extension SchedulerProcess {
       return
     }
     let info = PodInfo(pod, replacing: old)
-    if info.isTerminating { victimIsGoing(info.uid) }
+    if info.isTerminating { victimIsTerminating(info.uid) }
     if old.countsLike(info) && old.nodeName == info.nodeName {
       cache.replacePod(info)
     } else {
@@ -229,7 +229,7 @@ extension SchedulerProcess {
 
   private mutating func remove(_ pod: Pod, now: Tick, cause: TraceID) {
     let uid = pod.metadata.uid
-    victimIsGoing(uid)
+    victimIsTerminating(uid)
     if !pod.spec.nodeName.isEmpty {
       guard let info = cache.located(uid) else { return }
       cache.removePod(uid)

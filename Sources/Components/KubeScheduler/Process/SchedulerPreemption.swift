@@ -74,7 +74,7 @@ extension SchedulerProcess {
       victimRefused(victim, status, into: &effects)
       return
     }
-    victimIsGoing(victim.info.uid)
+    victimIsTerminating(victim.info.uid)
     record(
       victim.info, related: victim.preemptor, type: "Normal", reason: "Preempted",
       action: "Preempting",
@@ -86,7 +86,7 @@ extension SchedulerProcess {
   private mutating func victimRefused(
     _ victim: Victim, _ status: APIStatus, into effects: inout Effects
   ) {
-    victimIsGoing(victim.info.uid)
+    victimIsTerminating(victim.info.uid)
     if status.isNotFound { return }
     effects.note(.failure, victim.info.reference, .preemptionFailed(error: status.message))
     finish(victim.preemptor.uid)
@@ -95,7 +95,7 @@ extension SchedulerProcess {
 
   /// Records that a pod is deleted or terminating, and ungates preemptors that have no victims
   /// left.
-  mutating func victimIsGoing(_ uid: UID) {
+  mutating func victimIsTerminating(_ uid: UID) {
     if preemptions.isEmpty { return }
     for index in preemptions.indices { preemptions[index].victims.removeAll { $0 == uid } }
     for preemption in preemptions where preemption.victims.isEmpty {

@@ -4,7 +4,7 @@ import KubeAPI
 /// rejected. True is Queue, false is QueueSkip.
 enum QueueingHint {
   /// `pod` was refused by `plugin`, which is interested in `event`.
-  static func isWorthIt(_ plugin: Plugin, _ pod: PodInfo, _ event: ClusterEvent) -> Bool {
+  static func shouldRequeue(_ plugin: Plugin, _ pod: PodInfo, _ event: ClusterEvent) -> Bool {
     switch (plugin, event) {
     case (_, .wildcard): true
     case (_, .nodeUpdated(_, _, let change))

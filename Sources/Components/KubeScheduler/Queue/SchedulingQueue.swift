@@ -164,7 +164,7 @@ struct SchedulingQueue: Sendable {
     let asked = pod.rejectors.intersection(event.interest)
     if asked.isEmpty { return false }
     return Plugin.allCases.contains {
-      asked.contains($0) && QueueingHint.isWorthIt($0, pod.info, event)
+      asked.contains($0) && QueueingHint.shouldRequeue($0, pod.info, event)
     }
   }
 

@@ -94,7 +94,7 @@ extension KubeletWork {
     guard let status: NodeStatus = node.object?.status, !pressure.isReported(in: status) else {
       return
     }
-    step.heartbeat.seldom.unchanged = nil
+    step.heartbeat.rarelyChanged.unchanged = nil
     syncNodeStatus(&step)
   }
 

@@ -17,7 +17,7 @@ struct Heartbeat: Sendable {
   private var leaseCall: UInt32 = 0
   private var pending = Client.PendingCalls()
   /// The lease's resource version, the only stored part that a renewal changes. The rest is in
-  /// `seldom`.
+  /// `rarelyChanged`.
   private var leaseVersion: Int64 = 0
   @PackedTick var leaseRenewedAt: Tick?
   /// The state that a successful renewal does not change. It is boxed so that renewals do not copy
@@ -25,14 +25,14 @@ struct Heartbeat: Sendable {
   @Shared private var rest: Rest
 
   private struct Rest: Sendable {
-    let terms: Client.Terms
+    let terms: Client.SharedConfig
     /// The kubelet's state apart from its heartbeat.
     @Shared var work: KubeletWork
     @PackedBookmark var podsBookmark: Bookmark?
     @PackedBookmark var nodeBookmark: Bookmark?
-    @Shared var seldom = Seldom()
+    @Shared var rarelyChanged = RarelyChanged()
 
-    init(_ terms: Client.Terms, _ work: Shared<KubeletWork>) {
+    init(_ terms: Client.SharedConfig, _ work: Shared<KubeletWork>) {
       self.terms = terms
       _work = work
     }
@@ -63,12 +63,12 @@ struct Heartbeat: Sendable {
     get { rest.nodeBookmark }
     set { rest.nodeBookmark = newValue }
   }
-  var seldom: Seldom {
-    _read { yield rest.seldom }
-    _modify { yield &rest.seldom }
+  var rarelyChanged: RarelyChanged {
+    _read { yield rest.rarelyChanged }
+    _modify { yield &rest.rarelyChanged }
   }
 
-  struct Seldom: Sendable {
+  struct RarelyChanged: Sendable {
     /// The lease, possibly with the version and time of an earlier renewal.
     fileprivate var lease: Lease?
     var leaseTry = 0
@@ -90,17 +90,19 @@ struct Heartbeat: Sendable {
   /// The lease from the last API response. Its `renewTime` may be that of an earlier renewal.
   var lease: Lease? {
     get {
-      guard var lease = seldom.lease else { return nil }
+      guard var lease = rarelyChanged.lease else { return nil }
       lease.resourceVersion = leaseVersion
       return lease
     }
     set {
       leaseVersion = newValue?.resourceVersion ?? 0
-      if let newValue, let known = seldom.lease, newValue.differsInTimeOnly(from: known) { return }
-      if newValue != nil || seldom.lease != nil { seldom.lease = newValue }
+      if let newValue, let known = rarelyChanged.lease, newValue.differsInTimeOnly(from: known) {
+        return
+      }
+      if newValue != nil || rarelyChanged.lease != nil { rarelyChanged.lease = newValue }
     }
   }
-  var hasLease: Bool { seldom.lease != nil }
+  var hasLease: Bool { rarelyChanged.lease != nil }
 
   var leaseCallID: RequestID? {
     get { leaseCall == 0 ? nil : Self.firstID + UInt64(leaseCall - 1) }
@@ -111,8 +113,10 @@ struct Heartbeat: Sendable {
   mutating func renewed(_ lease: Lease?, at now: Tick) {
     self.lease = lease
     leaseRenewedAt = now
-    if seldom.leaseTry != 0 { seldom.leaseTry = 0 }
-    if seldom.leaseBackoff != .milliseconds(100) { seldom.leaseBackoff = .milliseconds(100) }
+    if rarelyChanged.leaseTry != 0 { rarelyChanged.leaseTry = 0 }
+    if rarelyChanged.leaseBackoff != .milliseconds(100) {
+      rarelyChanged.leaseBackoff = .milliseconds(100)
+    }
   }
 
   /// A placeholder for `work` between `takeWork` and `putBack`.
@@ -173,15 +177,15 @@ extension Step {
       switch timer.tag {
       case KubeletWork.Timer.lease:
         guard heartbeat.leaseCallID == nil, heartbeat.hasLease else { return false }
-        if heartbeat.seldom.leaseTry != 0 { heartbeat.seldom.leaseTry = 0 }
+        if heartbeat.rarelyChanged.leaseTry != 0 { heartbeat.rarelyChanged.leaseTry = 0 }
         renewLease(config, of: work.pointee.node.object)
         armLease(config)
         return true
       case KubeletWork.Timer.heartbeat:
         return timer.payload != 0 && heartbeat.client.watch(timer.payload) == nil
       case KubeletWork.Timer.nodeStatus:
-        guard hasNothingToTell(work), !isStatusOverdue(config, at: now) else { return false }
-        restUntilReport(config)
+        guard isStatusUnchanged(work), !isStatusOverdue(config, at: now) else { return false }
+        skipUntilReport(config)
         return true
       default: return false
       }

@@ -21,10 +21,10 @@ extension KubeletWork {
       hangUp(&step)
     }
     if !step.heartbeat.hasLease {
-      step.heartbeat.seldom.leaseTry = Self.leaseTries
+      step.heartbeat.rarelyChanged.leaseTry = Self.leaseTries
       ensureLease(&step)
     } else {
-      if step.heartbeat.seldom.leaseTry != 0 { step.heartbeat.seldom.leaseTry = 0 }
+      if step.heartbeat.rarelyChanged.leaseTry != 0 { step.heartbeat.rarelyChanged.leaseTry = 0 }
       renewLease(&step)
     }
     armLease(&step)
@@ -62,7 +62,7 @@ extension KubeletWork {
     switch (call, response) {
     case (.leaseGet, .object(let object)):
       step.heartbeat.lease = object.lease
-      step.heartbeat.seldom.leaseBackoff = .milliseconds(100)
+      step.heartbeat.rarelyChanged.leaseBackoff = .milliseconds(100)
       renewLease(&step)
     case (.leaseGet, .status(let status)) where status.isNotFound:
       createLease(&step)
@@ -74,9 +74,9 @@ extension KubeletWork {
       step.heartbeat.lease = nil
       ensureLease(&step)
     case (.leaseUpdate, _):
-      step.heartbeat.seldom.leaseTry += 1
-      if step.heartbeat.seldom.leaseTry % Self.leaseTries == 2 { hangUp(&step) }
-      switch step.heartbeat.seldom.leaseTry {
+      step.heartbeat.rarelyChanged.leaseTry += 1
+      if step.heartbeat.rarelyChanged.leaseTry % Self.leaseTries == 2 { hangUp(&step) }
+      switch step.heartbeat.rarelyChanged.leaseTry {
       case Self.leaseTries: ensureLease(&step)
       case 2 * Self.leaseTries: break
       default: renewLease(&step)
@@ -86,8 +86,10 @@ extension KubeletWork {
   }
 
   private mutating func leaseFailed(_ step: inout Step) {
-    step.effects.arm(TimerID(tag: Timer.leaseBackoff), after: step.heartbeat.seldom.leaseBackoff)
-    step.heartbeat.seldom.leaseBackoff = min(step.heartbeat.seldom.leaseBackoff * 2, .seconds(7))
+    step.effects.arm(
+      TimerID(tag: Timer.leaseBackoff), after: step.heartbeat.rarelyChanged.leaseBackoff)
+    step.heartbeat.rarelyChanged.leaseBackoff = min(
+      step.heartbeat.rarelyChanged.leaseBackoff * 2, .seconds(7))
   }
 }
 

@@ -63,7 +63,7 @@ extension KubeletWork {
   private mutating func registered(_ object: Node?, _ step: inout Step) {
     node.isRegistered = true
     if let object { adopt(object) }
-    step.heartbeat.seldom.leaseBackoff = .milliseconds(100)
+    step.heartbeat.rarelyChanged.leaseBackoff = .milliseconds(100)
     ensureLease(&step)
     syncNodeStatus(&step)
     armFastStatus(&step)

@@ -12,20 +12,20 @@ extension KubeletWork {
 
   mutating func nodeStatusDue(_ step: inout Step) {
     armNodeStatus(&step)
-    step.heartbeat.seldom.restingSince = nil
-    step.heartbeat.seldom.isWoken = false
-    step.heartbeat.seldom.isStatusInFlight = false
+    step.heartbeat.rarelyChanged.restingSince = nil
+    step.heartbeat.rarelyChanged.isWoken = false
+    step.heartbeat.rarelyChanged.isStatusInFlight = false
     syncNodeStatus(&step)
   }
 
   /// Computes the status between two periodic reports.
   mutating func statusWakeDue(_ step: inout Step) {
-    guard step.heartbeat.seldom.isWoken else { return }
-    step.heartbeat.seldom.isStatusInFlight = false
+    guard step.heartbeat.rarelyChanged.isWoken else { return }
+    step.heartbeat.rarelyChanged.isStatusInFlight = false
     syncNodeStatus(&step)
-    step.heartbeat.seldom.restingSince = step.now
-    if withUnsafePointer(to: self, { step.hasNothingToTell($0) }) {
-      step.heartbeat.seldom.isWoken = false
+    step.heartbeat.rarelyChanged.restingSince = step.now
+    if withUnsafePointer(to: self, { step.isStatusUnchanged($0) }) {
+      step.heartbeat.rarelyChanged.isWoken = false
     } else {
       step.armStatusWake($config)
     }
@@ -33,7 +33,8 @@ extension KubeletWork {
 
   /// `syncNodeStatus`: uses the informer's copy first, and reads from the API if that is stale.
   mutating func syncNodeStatus(_ step: inout Step) {
-    guard node.isRegistered, !step.heartbeat.seldom.isStatusInFlight, let current = node.object
+    guard node.isRegistered, !step.heartbeat.rarelyChanged.isStatusInFlight,
+      let current = node.object
     else {
       return
     }
@@ -45,30 +46,30 @@ extension KubeletWork {
     setNodeStatus(&wanted, &step)
     let isChanged = current.status.heard(when: wanted.status) != wanted.status
     let frequency = config.nodeStatusReportFrequency
-    let wasReported = step.heartbeat.seldom.statusReportedAt != nil
+    let wasReported = step.heartbeat.rarelyChanged.statusReportedAt != nil
     guard isChanged || step.isStatusOverdue($config, at: step.now) else {
-      step.heartbeat.seldom.unchanged =
+      step.heartbeat.rarelyChanged.unchanged =
         runtime.isSettled && areVolumesReported(in: current.status) ? current.$status : nil
       return
     }
     // `calculateDelay`: ±50 % after a change, and no delay after a periodic report.
     var draws = draws(.statusDelay, step.now)
-    step.heartbeat.seldom.statusDelay =
+    step.heartbeat.rarelyChanged.statusDelay =
       isChanged || !wasReported
       ? draws.span(.zero, frequency) - frequency / 2 : .zero
     var request = APIRequest(.update, .node, name: config.nodeName)
     request.subresource = .status
     request.body = .object(wanted.boxed)
-    step.heartbeat.seldom.isStatusInFlight = true
+    step.heartbeat.rarelyChanged.isStatusInFlight = true
     step.call(request, tag: .nodeStatus(tryNumber: tryNumber))
   }
 
   mutating func nodeStatusAnswered(
     _ tryNumber: Int, _ response: APIResponse, _ step: inout Step
   ) {
-    step.heartbeat.seldom.isStatusInFlight = false
+    step.heartbeat.rarelyChanged.isStatusInFlight = false
     if case .object(let object) = response {
-      step.heartbeat.seldom.statusReportedAt = step.now
+      step.heartbeat.rarelyChanged.statusReportedAt = step.now
       if let object = object.node {
         adopt(object)
         // The posted status is still current, unless the runtime has come up in the meantime.
@@ -76,13 +77,13 @@ extension KubeletWork {
           runtime.isSettled && object.status.conditions.isTrue("Ready")
           && areVolumesReported(in: object.status)
           && pressure.isReported(in: object.status)
-        step.heartbeat.seldom.unchanged = isCurrent ? object.$status : nil
+        step.heartbeat.rarelyChanged.unchanged = isCurrent ? object.$status : nil
       }
       return
     }
     guard tryNumber < 4, let status = isFailure(response), !status.isNotFound else { return }
     if tryNumber == 1 { hangUp(&step) }
-    step.heartbeat.seldom.isStatusInFlight = true
+    step.heartbeat.rarelyChanged.isStatusInFlight = true
     let get = APIRequest(.get, .node, name: config.nodeName)
     step.call(get, tag: .nodeForStatus(tryNumber: tryNumber + 1))
   }
@@ -90,7 +91,7 @@ extension KubeletWork {
   mutating func nodeForStatusAnswered(
     _ tryNumber: Int, _ response: APIResponse, _ step: inout Step
   ) {
-    step.heartbeat.seldom.isStatusInFlight = false
+    step.heartbeat.rarelyChanged.isStatusInFlight = false
     guard case .object(let object) = response, let current = object.node else {
       nodeStatusAnswered(tryNumber, response, &step)
       return
@@ -134,41 +135,42 @@ extension Step {
 
   /// Also true if the status was never reported.
   func isStatusOverdue(_ config: Shared<KubeletConfig>, at tick: Tick) -> Bool {
-    let wait = config.wrappedValue.nodeStatusReportFrequency + heartbeat.seldom.statusDelay
-    return heartbeat.seldom.statusReportedAt.map { tick - $0 >= wait } ?? true
+    let wait = config.wrappedValue.nodeStatusReportFrequency + heartbeat.rarelyChanged.statusDelay
+    return heartbeat.rarelyChanged.statusReportedAt.map { tick - $0 >= wait } ?? true
   }
 
   /// Whether computing the status now would find no change. `work` is read field by field through a
   /// pointer, because calling a method on it would copy it.
-  func hasNothingToTell(_ work: UnsafePointer<KubeletWork>) -> Bool {
-    guard work.pointee.node.isRegistered, !heartbeat.seldom.isStatusInFlight,
-      let current = work.pointee.node.object, let last = heartbeat.seldom.unchanged
+  func isStatusUnchanged(_ work: UnsafePointer<KubeletWork>) -> Bool {
+    guard work.pointee.node.isRegistered, !heartbeat.rarelyChanged.isStatusInFlight,
+      let current = work.pointee.node.object, let last = heartbeat.rarelyChanged.unchanged
     else { return false }
     return current.$status.isIdentical(to: last) && work.pointee.$runtime.wrappedValue.isSettled
   }
 
   /// Skips status computations until the next report is due.
-  mutating func restUntilReport(_ config: Shared<KubeletConfig>) {
+  mutating func skipUntilReport(_ config: Shared<KubeletConfig>) {
     guard config.wrappedValue.restsBetweenReports else { return armNodeStatus(config) }
     var next = nextComputation(config, after: now)
     while !isStatusOverdue(config, at: next) { next = nextComputation(config, after: next) }
     effects.arm(TimerID(tag: KubeletWork.Timer.nodeStatus), after: next - now)
-    heartbeat.seldom.restingSince = now
-    heartbeat.seldom.isWoken = false
+    heartbeat.rarelyChanged.restingSince = now
+    heartbeat.rarelyChanged.isWoken = false
   }
 
   /// Resumes status computations if the status may have changed. Called after every non-heartbeat
   /// event.
   mutating func wakeIfNeeded(_ work: UnsafePointer<KubeletWork>) {
-    guard heartbeat.seldom.restingSince != nil, !heartbeat.seldom.isWoken, !hasNothingToTell(work)
+    guard heartbeat.rarelyChanged.restingSince != nil, !heartbeat.rarelyChanged.isWoken,
+      !isStatusUnchanged(work)
     else { return }
-    heartbeat.seldom.isWoken = true
+    heartbeat.rarelyChanged.isWoken = true
     armStatusWake(work.pointee.$config)
   }
 
   /// Arms the timer for the first computation after now, counted from the last one.
   mutating func armStatusWake(_ config: Shared<KubeletConfig>) {
-    var next = heartbeat.seldom.restingSince ?? now
+    var next = heartbeat.rarelyChanged.restingSince ?? now
     while next <= now { next = nextComputation(config, after: next) }
     effects.arm(TimerID(tag: KubeletWork.Timer.statusWake), after: next - now)
   }

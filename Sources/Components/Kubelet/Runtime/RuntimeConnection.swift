@@ -140,7 +140,7 @@ extension KubeletWork {
   // MARK: Loss and return
 
   /// Marks the runtime as unresponsive, and polls it every second until it responds.
-  mutating func missRuntime(_ step: inout Step) {
+  mutating func markRuntimeUnresponsive(_ step: inout Step) {
     runtime.podCIDR = ""
     guard runtime.lostAt == nil else { return }
     runtime.lostAt = step.now
@@ -152,7 +152,7 @@ extension KubeletWork {
   mutating func runtimeLost(_ step: inout Step) {
     let problem = runtime.isGone ? Self.noConnection : Self.brokenConnection
     runtime.isGone = true
-    missRuntime(&step)
+    markRuntimeUnresponsive(&step)
     orphans.removeAll()
     for id in runtimeCalls.sortedKeys {
       switch runtimeCalls[id]?.purpose {

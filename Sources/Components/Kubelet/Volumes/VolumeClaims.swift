@@ -58,7 +58,7 @@ extension KubeletWork {
       if let csi: CSIVolume = volume.csi {
         worker.volumes.claims[index].attachable = csi.uniqueName
         objects.hasAttachableVolumes = true
-        step.heartbeat.seldom.unchanged = nil
+        step.heartbeat.rarelyChanged.unchanged = nil
       } else if let problem: VolumeProblem = VolumeProblem(volume.inlined) {
         worker.volumes.problems.append(problem)
       }

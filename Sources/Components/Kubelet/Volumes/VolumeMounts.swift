@@ -42,11 +42,11 @@ extension KubeletWork {
   /// Continues the sync once the volumes are mounted, after reporting any missing image pull
   /// secrets (`getPullSecretsForPod`).
   mutating func continueMounted(_ worker: inout PodWorker, _ step: inout Step) {
-    if worker.volumes.hasPullSecrets { missPullSecrets(worker, &step) }
+    if worker.volumes.hasPullSecrets { reportMissingPullSecrets(worker, &step) }
     continueSync(&worker, &step)
   }
 
-  private mutating func missPullSecrets(_ worker: PodWorker, _ step: inout Step) {
+  private mutating func reportMissingPullSecrets(_ worker: PodWorker, _ step: inout Step) {
     let missing = worker.volumes.mounts.filter { need in
       need.volume.isEmpty
         && objects.entries[reference(need, worker.key.namespace)]?.isPresent == false

@@ -23,7 +23,7 @@ extension EtcdServer {
   }
 
   /// Checks on each tick whether the transfer has finished or timed out. etcd polls too.
-  mutating func watchTransfer(_ now: Tick, _ effects: inout [EtcdEffect]) {
+  mutating func checkTransfer(_ now: Tick, _ effects: inout [EtcdEffect]) {
     guard let transfer else { return }
     if leader == transfer.to {
       self.transfer = nil

@@ -74,7 +74,7 @@ extension EtcdServer {
   /// How long a member waits for its peers to answer before it gives up on a fast election.
   private static let adjustTicks: UInt64 = 50
 
-  mutating func keepPeers(_ now: Tick, _ effects: inout [EtcdEffect]) {
+  mutating func pingPeers(_ now: Tick, _ effects: inout [EtcdEffect]) {
     peers.expire(now)
     let isStarting = !hasAdvancedElection && ticks <= EtcdServer.adjustTicks
     guard isStarting || ticks % EtcdServer.pingTicks == 0 else { return }

@@ -60,7 +60,7 @@ extension EtcdServer {
     node.readIndex(.bytes((0..<8).map { UInt8(truncatingIfNeeded: id >> UInt64(56 - $0 * 8)) }))
   }
 
-  private mutating func askAgain(_ now: Tick) {
+  private mutating func retryReadIndex(_ now: Tick) {
     guard readRound != nil, readRound?.index == nil else { return }
     let id = nextID()
     readRound?.ids.append(id)
@@ -100,7 +100,7 @@ extension EtcdServer {
   }
 
   /// A new leader answers no read before it has committed something in its term.
-  mutating func firstCommitInTerm(_ now: Tick) { askAgain(now) }
+  mutating func firstCommitInTerm(_ now: Tick) { retryReadIndex(now) }
 
   mutating func retryReads(_ now: Tick, _ effects: inout [EtcdEffect]) {
     startRound(now)
@@ -111,7 +111,7 @@ extension EtcdServer {
       startRound(now)
     } else if now - round.askedAt >= EtcdServer.retryInterval {
       effects.append(.note(.readIndexRetried))
-      askAgain(now)
+      retryReadIndex(now)
     }
   }
 }

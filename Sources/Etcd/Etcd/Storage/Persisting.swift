@@ -164,7 +164,7 @@ extension EtcdServer {
   }
 
   /// Reports timed-out snapshots to Raft, so that it retries them.
-  mutating func watchSnapshots(_ now: Tick, _ effects: inout [EtcdEffect]) {
+  mutating func expireSnapshots(_ now: Tick, _ effects: inout [EtcdEffect]) {
     guard !outgoingSnapshots.isEmpty else { return }
     var kept: [OutgoingSnapshot] = []
     for snapshot in outgoingSnapshots {

@@ -54,7 +54,7 @@ public enum WALRecord: Sendable {
   /// This record with its entry's data replaced by the object now in `log`; nil if there is nothing
   /// to replace.
   public func settled(by log: MemoryStorage) -> WALRecord? {
-    guard let entry, let known = log.entry(at: entry.index), known.isNamesake(of: entry),
+    guard let entry, let known = log.entry(at: entry.index), known.hasSameID(of: entry),
       !known.data.isIdentical(to: entry.data)
     else { return nil }
     if case .committing(_, let behind) = self { return .committing(known, behind: behind) }

@@ -103,11 +103,11 @@ public struct Entry: Sendable {
 
   /// Whether both are equal and refer to the same payload object.
   public func isIdentical(to other: Entry) -> Bool {
-    isNamesake(of: other) && data.isIdentical(to: other.data)
+    hasSameID(of: other) && data.isIdentical(to: other.data)
   }
 
   /// Whether both have the same index and term, which makes them the same log entry.
-  public func isNamesake(of other: Entry) -> Bool {
+  public func hasSameID(of other: Entry) -> Bool {
     index == other.index && term == other.term && type == other.type
       && encodedFields == other.encodedFields
   }

@@ -67,7 +67,7 @@ public enum ConfChange: Sendable {
   var entersJoint: Bool { transition != .auto || changes.count > 1 }
 
   /// Whether the leader leaves the joint configuration automatically.
-  var leavesByItself: Bool { transition != .jointExplicit }
+  var leavesAutomatically: Bool { transition != .jointExplicit }
 }
 
 extension ConfChange {

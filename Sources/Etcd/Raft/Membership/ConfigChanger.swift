@@ -40,7 +40,7 @@ struct ConfigChanger: Sendable {
     if change.leavesJoint {
       try leaveJoint()
     } else if change.entersJoint {
-      try enterJoint(autoLeave: change.leavesByItself, change.changes)
+      try enterJoint(autoLeave: change.leavesAutomatically, change.changes)
     } else {
       try simple(change.changes)
     }

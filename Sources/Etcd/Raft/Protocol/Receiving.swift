@@ -99,7 +99,7 @@ extension RaftNode {
     let isPreVote = request.type == .preVote
     let candidate = EntryID(term: request.logTerm, index: request.index)
     let response = isPreVote ? MessageType.preVoteResp : .voteResp
-    if let reason = objection(to: request, candidate), !ignoresObjections(request) {
+    if let reason = voteRejection(to: request, candidate), !ignoresObjections(request) {
       note(.voteRejected(candidate: request.from, preVote: isPreVote, reason: reason))
       send(Message(response, to: request.from, term: term, reject: true))
       return
@@ -117,7 +117,7 @@ extension RaftNode {
   }
 
   /// The reason to reject the vote request; nil to grant it (Raft thesis §3.4 and §3.6.1).
-  private func objection(
+  private func voteRejection(
     to request: Message, _ candidate: EntryID
   ) -> RaftEvent.VoteRejection? {
     let isFuturePreVote = request.type == .preVote && request.term > term

@@ -12,7 +12,7 @@ import Linearizability
 public struct EtcdFuzzer: Sendable {
   public struct Result: Sendable {
     public let seed: UInt64
-    public let breaches: [EtcdWorkload.Breach]
+    public let breaches: [EtcdWorkload.CheckFailure]
     public let violations: [InvariantMonitor.Violation]
     public let history: [Operation]
     /// The linearizability check ran out of budget on at least one key.
@@ -135,7 +135,7 @@ public struct EtcdFuzzer: Sendable {
     advance(.seconds(5))
     if isClean, clients.history.count(where: \.isEffectiveWrite) == before {
       clients.breaches.append(
-        EtcdWorkload.Breach(
+        EtcdWorkload.CheckFailure(
           check: .goesOn, at: world.now, evidence: "no write was answered for five seconds"))
       script.require("etcdctl: put recovered yes")
     }

@@ -13,7 +13,7 @@ import MVCC
 /// still be in flight.
 public struct EtcdWorkload: Sendable {
   /// A failed check and its evidence.
-  public struct Breach: Sendable, Equatable {
+  public struct CheckFailure: Sendable, Equatable {
     public let check: Check
     public let at: Tick
     public let evidence: String
@@ -37,7 +37,7 @@ public struct EtcdWorkload: Sendable {
     var connection: UInt64?
     var member = ""
     /// The request in flight and its deadline.
-    var request: (number: UInt64, asked: Asked, deadline: Tick)?
+    var request: (number: UInt64, asked: RequestPurpose, deadline: Tick)?
     /// When the client sends its next request.
     var nextAt: Tick
     /// The last value and revision that a writer saw for each key.
@@ -46,7 +46,7 @@ public struct EtcdWorkload: Sendable {
     var watchPosition: Int?
     var watchStart: Int64 = 0
     /// When the watch was requested.
-    var watchAskedAt = Tick.zero
+    var watchRequestedAt = Tick.zero
 
     /// When the client next acts: its request times out, or it sends a new one.
     var due: Tick { request.map(\.deadline) ?? nextAt }
@@ -57,7 +57,7 @@ public struct EtcdWorkload: Sendable {
     let modRevision: Int64
   }
 
-  enum Asked: Sendable {
+  enum RequestPurpose: Sendable {
     /// An operation, identified by its index in `history`.
     case operation(Int, key: Int)
     case past(Int64, isSerializable: Bool)
@@ -66,7 +66,7 @@ public struct EtcdWorkload: Sendable {
   }
 
   public private(set) var history: [Operation] = []
-  public internal(set) var breaches: [Breach] = []
+  public internal(set) var breaches: [CheckFailure] = []
   /// The numbers of historical reads and watch events checked against the ledger.
   public internal(set) var pastReads = 0
   public internal(set) var watchEvents = 0
@@ -158,7 +158,7 @@ public struct EtcdWorkload: Sendable {
 
   mutating func breach(_ check: Check, _ world: World, _ evidence: String) {
     guard !breaches.contains(where: { $0.check == check }) else { return }
-    breaches.append(Breach(check: check, at: world.now, evidence: evidence))
+    breaches.append(CheckFailure(check: check, at: world.now, evidence: evidence))
   }
 
   // MARK: Asking
@@ -200,7 +200,7 @@ public struct EtcdWorkload: Sendable {
   }
 
   mutating func ask(
-    _ request: EtcdRequest, _ asked: Asked, _ number: Int, _ world: inout World
+    _ request: EtcdRequest, _ asked: RequestPurpose, _ number: Int, _ world: inout World
   ) {
     guard let connection = clients[number].connection,
       let id = try? log.apply(.etcdRequest(client: connection, request), to: &world)
@@ -248,7 +248,7 @@ public struct EtcdWorkload: Sendable {
   // MARK: Answers
 
   private mutating func answered(
-    _ asked: Asked, _ response: EtcdResponse, _ number: Int, _ world: inout World
+    _ asked: RequestPurpose, _ response: EtcdResponse, _ number: Int, _ world: inout World
   ) {
     switch asked {
     case .operation(let line, let key):

@@ -84,7 +84,7 @@ extension EtcdWorkload {
     let oldest = max(compacted, 1)
     let start = oldest + Int64(prng.below(UInt64(ledger.revision - oldest + 2)))
     clients[number].watchStart = start
-    clients[number].watchAskedAt = world.now
+    clients[number].watchRequestedAt = world.now
     clients[number].watchPosition = ledger.position(atOrAfter: start)
     ask(
       .watchCreate(
@@ -120,12 +120,13 @@ extension EtcdWorkload {
     ledger.read(world)
     for client in clients where client.role == .watcher && client.request == nil {
       // A member syncs lagging watchers only every 100 ms, so skip new watches.
-      guard world.now - client.watchAskedAt >= .seconds(1) else { continue }
+      guard world.now - client.watchRequestedAt >= .seconds(1) else { continue }
       guard let position = client.watchPosition, position < ledger.lines.count else { continue }
       breach(
         .watches, world,
         "a watch from revision \(client.watchStart) at \(client.member), asked for at "
-          + "\(client.watchAskedAt.seconds)s, never told of \(Self.text(ledger.lines[position]))")
+          + "\(client.watchRequestedAt.seconds)s, never told of \(Self.text(ledger.lines[position]))"
+      )
     }
   }
 }

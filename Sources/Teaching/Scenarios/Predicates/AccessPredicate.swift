@@ -24,7 +24,7 @@ public struct AccessPredicate: Sendable {
   }
 }
 
-extension ScenarioReading {
+extension ScenarioParser {
   /// `{user: jane, can: list pods, namespace: shop}`, or with `cannot`.
   func access(_ user: YAMLTree, _ tree: YAMLTree) throws(ManifestProblem) -> AccessPredicate {
     let word: String = tree["cannot"] == nil ? "can" : "cannot"

@@ -5,7 +5,7 @@ import KubeAPI
 import Manifests
 
 /// Parses the predicates of `until` and `expect` steps.
-extension ScenarioReading {
+extension ScenarioParser {
   /// The two equivalent keys for a time limit.
   static let timeWords = ["within", "timeout"]
 

@@ -5,7 +5,7 @@ import Manifests
 
 /// Parses a scenario's `cluster:` section, which gives machine counts by role or a list of
 /// machines.
-extension ScenarioReading {
+extension ScenarioParser {
   func cluster(_ tree: YAMLTree) throws(ManifestProblem) -> ClusterSpec {
     try check(
       tree,

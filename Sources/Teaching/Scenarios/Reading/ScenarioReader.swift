@@ -50,12 +50,12 @@ public enum ScenarioReader {
         SourceLocation(file: file, trees[1].place),
         "expected one document in a scenario file; put objects in an apply step")
     }
-    return try ScenarioReading(file: file).scenario(tree)
+    return try ScenarioParser(file: file).scenario(tree)
   }
 }
 
 /// The state for parsing one scenario file.
-struct ScenarioReading {
+struct ScenarioParser {
   let file: String
   let tables: RecordingTables = RecordingTables()
 

@@ -6,7 +6,7 @@ import Kubectl
 import Manifests
 
 /// Parses a scenario's `timeline:` section. Each step is a verb with optional sibling fields.
-extension ScenarioReading {
+extension ScenarioParser {
   /// The key that identifies a step's type.
   private enum Verb: String, CaseIterable {
     case apply, kubectl, fail, heal, kill, wait, until, expect
@@ -18,13 +18,13 @@ extension ScenarioReading {
     static var names: String { allCases.map(\.rawValue).joined(separator: ", ") }
 
     /// The sibling fields allowed with this verb, in addition to `at` and `events`.
-    var companions: [String] {
+    var siblingKeys: [String] {
       switch self {
-      case .kubectl: ["exitCode", "output"] + ScenarioReading.timeWords
+      case .kubectl: ["exitCode", "output"] + ScenarioParser.timeWords
       case .etcdctl, .etcdutl, .etcd:
-        ["exitCode", "output", "input"] + ScenarioReading.timeWords
-      case .fail: ["how", "count"] + ScenarioReading.figures
-      case .until, .expect: ScenarioReading.timeWords
+        ["exitCode", "output", "input"] + ScenarioParser.timeWords
+      case .fail: ["how", "count"] + ScenarioParser.figures
+      case .until, .expect: ScenarioParser.timeWords
       case .reach: ["digest"]
       case .load: ["rate"]
       case .etcdClients: ["seed"]
@@ -58,7 +58,7 @@ extension ScenarioReading {
   }
 
   private func checkCompanions(of verb: Verb, in step: YAMLTree) throws(ManifestProblem) {
-    let known = verb.companions
+    let known = verb.siblingKeys
     for field in step.fields.dropFirst()
     where !known.contains(field.key) && !["at", "events"].contains(field.key) {
       throw problem(

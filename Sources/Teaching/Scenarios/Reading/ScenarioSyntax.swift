@@ -7,7 +7,7 @@ import Manifests
 public struct ScenarioSyntax: Sendable {
   /// The file that errors name, and that relative paths start from.
   public let file: String
-  private var reading: ScenarioReading { ScenarioReading(file: file) }
+  private var reading: ScenarioParser { ScenarioParser(file: file) }
 
   public init(file: String) { self.file = file }
 
@@ -43,7 +43,7 @@ public struct ScenarioSyntax: Sendable {
 
   /// Recorded steps, which may refer to earlier ones.
   public func steps(_ trees: [YAMLTree]) throws(ManifestProblem) -> [ScenarioStep] {
-    let shared: ScenarioReading = reading
+    let shared: ScenarioParser = reading
     var steps: [ScenarioStep] = []
     for tree in trees { steps.append(try shared.step(tree)) }
     return steps

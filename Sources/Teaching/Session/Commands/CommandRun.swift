@@ -24,7 +24,7 @@ package struct CommandRun: Sendable {
   package let startedAt: Tick
   /// The time of the last response, or else the start time. The timeout counts from here, because
   /// commands such as `rollout status` poll.
-  package private(set) var heardAt: Tick
+  package private(set) var lastResponseAt: Tick
   private var open: [(request: UInt64, token: Int)] = []
   /// Why the command or its watch ended, if it was interrupted or the watch closed.
   package private(set) var ending: String?
@@ -40,7 +40,7 @@ package struct CommandRun: Sendable {
     recorded = RecordedCommand(invocation)
     self.line = line
     startedAt = now
-    heardAt = now
+    lastResponseAt = now
   }
 
   package init(_ invocation: EtcdctlInvocation, line: String, at now: Tick) {
@@ -48,7 +48,7 @@ package struct CommandRun: Sendable {
     recorded = RecordedCommand(invocation.arguments)
     self.line = line
     startedAt = now
-    heardAt = now
+    lastResponseAt = now
   }
 
   /// The program's name, for a title.
@@ -116,7 +116,7 @@ package struct CommandRun: Sendable {
   /// Advances time until the command stops waiting or times out.
   package mutating func answer(_ timeline: inout Timeline) {
     pump(&timeline)
-    while isAwaited, timeline.now < heardAt + Self.responseTimeout {
+    while isAwaited, timeline.now < lastResponseAt + Self.responseTimeout {
       timeline.step(through: horizon(timeline.now))
       pump(&timeline)
     }
@@ -144,7 +144,7 @@ package struct CommandRun: Sendable {
 
   /// The latest time at which `pump` must be called again.
   package func horizon(_ now: Tick) -> Tick {
-    let limit = heardAt + Self.responseTimeout
+    let limit = lastResponseAt + Self.responseTimeout
     guard case .etcd(let invocation) = program, let wake = invocation.nextWake else { return limit }
     return min(limit, max(now, wake))
   }
@@ -185,7 +185,7 @@ package struct CommandRun: Sendable {
     open = []
     for entry in waiting {
       if let answer = timeline.takeAnswer(entry.request) {
-        heardAt = timeline.now
+        lastResponseAt = timeline.now
         invocation.receive(entry.token, answer, now: timeline.world.wallClock)
       } else {
         open.append(entry)

@@ -75,7 +75,7 @@ extension ClusterSession {
       deadline = timeline.now + .seconds(60)
     }
     while timeline.now < deadline {
-      timeline.advance(to: upToGuide(min(deadline, timeline.now + slice)))
+      timeline.advance(to: clampedToGuideWait(min(deadline, timeline.now + slice)))
       pump()
       if pausesForGuide() { return }
       if !hasTime() {
@@ -88,7 +88,7 @@ extension ClusterSession {
 
   /// Clamps `tick` to the end of the guide's current wait, so that a following check runs at
   /// exactly that time.
-  func upToGuide(_ tick: Tick) -> Tick {
+  func clampedToGuideWait(_ tick: Tick) -> Tick {
     guard setup == nil, let end = guide?.waitEnd, end > timeline.now else { return tick }
     return min(tick, end)
   }
@@ -108,7 +108,7 @@ extension ClusterSession {
   private mutating func answer(_ elapsed: UInt64, _ hasTime: () -> Bool) {
     repeat {
       guard let run = command, run.isAwaited else { return }
-      guard timeline.now < run.heardAt + CommandRun.responseTimeout else {
+      guard timeline.now < run.lastResponseAt + CommandRun.responseTimeout else {
         say(
           "no response within \(CommandRun.responseTimeout.humanDuration) of virtual time", .error)
         dropCommand()

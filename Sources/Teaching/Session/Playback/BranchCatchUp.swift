@@ -47,7 +47,7 @@ extension ClusterSession {
   /// Compares two branches at the displayed time if it is in the past, or else at the end of the
   /// longer branch. Advances the shorter branch to that time first.
   mutating func compareBranches(_ a: BranchID, _ b: BranchID) {
-    if putOff(.compareBranches(a, b)) { return }
+    if deferUntilArrival(.compareBranches(a, b)) { return }
     let branches = timeline.branches
     guard let first = branches.first(where: { $0.id == a }),
       let second = branches.first(where: { $0.id == b })

@@ -18,7 +18,7 @@ extension ClusterSession {
 
   mutating func switchBranch(_ id: BranchID) {
     let moment = destination
-    leaveMoment()
+    prepareForJump()
     guard timeline.switch(to: id, at: moment) else {
       return say("that branch no longer exists", .warn)
     }
@@ -37,12 +37,12 @@ extension ClusterSession {
       return say("topology stacked or topology external", .warn)
     }
     if let setup, setup.stage != .done { return sayBooting() }
-    if putOff(.changeTopology(name)) { return }
+    if deferUntilArrival(.changeTopology(name)) { return }
     let misses = timeline.inputs.count { Self.namesAPod($0.input) }
     guard let begun = timeline.begin(on: topology) else {
       return say("etcd is already \(name)", .warn)
     }
-    leaveMoment()
+    prepareForJump()
     seek = .time(begun.catchesUp)
     emit(.worldChanged)
     let missed =

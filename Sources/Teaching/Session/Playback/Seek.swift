@@ -9,7 +9,7 @@ extension ClusterSession {
   package enum Seek: Sendable {
     case write(Search)
     case reconcile(Search)
-    case moment(Moments, Search)
+    case moment(NotableState, Search)
     /// Advances to a time. `then` is a command that was deferred until arrival.
     case time(Tick, then: SessionCommand? = nil)
     case comparison(BranchCatchUp)
@@ -92,7 +92,7 @@ extension ClusterSession {
   }
 
   /// Defers a command until the current forward jump ends. Returns false if there is no such jump.
-  mutating func putOff(_ request: SessionCommand) -> Bool {
+  mutating func deferUntilArrival(_ request: SessionCommand) -> Bool {
     guard case .time(let tick, _)? = seek else { return false }
     seek = .time(tick, then: request)
     say("advancing to \(clockText(tick)) first")
@@ -142,7 +142,7 @@ extension ClusterSession {
   }
 
   private mutating func seekMoment(
-    _ baseline: Moments, _ begun: Search, _ hasTime: () -> Bool
+    _ baseline: NotableState, _ begun: Search, _ hasTime: () -> Bool
   ) {
     var search = begun
     repeat {
@@ -158,12 +158,13 @@ extension ClusterSession {
         // A snapshot scans the whole cluster, so take one only after a non-routine record or a
         // change in API server readiness.
         let isTold = records.contains { !$0.record.note.isRoutine }
-        let isUntold = search.isDue(timeline.now) && !baseline.hasAsManyServers(as: timeline.world)
+        let isUntold =
+          search.isDue(timeline.now) && !baseline.hasSameReadyServerCount(as: timeline.world)
         guard isTold || isUntold else { continue }
-        let current: Moments = Moments(timeline.world)
-        let changes: [Moments.Change] =
+        let current: NotableState = NotableState(timeline.world)
+        let changes: [NotableState.Change] =
           if search.isColdStart, let old = baseline.milestones, let new = current.milestones {
-            new.reached(since: old).map { Moments.Change($0) }
+            new.reached(since: old).map { NotableState.Change($0) }
           } else {
             current.changes(since: baseline)
           }
@@ -178,7 +179,7 @@ extension ClusterSession {
   }
 
   /// Describes a change, prefixed with the component that caused it if known.
-  private func words(_ change: Moments.Change, more: Int) -> String {
+  private func words(_ change: NotableState.Change, more: Int) -> String {
     let head = change.subject.flatMap { author(of: $0) }.map { $0 + ": " } ?? ""
     return head + change.text + (more > 0 ? " (and \(more) more)" : "")
   }

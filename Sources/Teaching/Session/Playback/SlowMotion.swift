@@ -16,7 +16,7 @@ package struct SlowMotion: Sendable {
   /// The remaining display time of the current sentence, in real microseconds.
   var left: UInt64 = 0
   /// The queued sentences, oldest first.
-  var untold: [Sentence] = []
+  var queuedSentences: [Sentence] = []
   /// The start of the idle period being skipped.
   var waitingSince: Tick
   /// The state at the start of the idle period, restored if nothing happens.
@@ -63,7 +63,7 @@ package struct SlowMotion: Sendable {
         // Skip kube-proxy decisions: every node makes one for each endpoint change.
         if action.role == .kubeProxy, note.kind == .decision { continue }
         add(ActionText(action).text, action)
-      } else if note.kind == .write, let turn = Moments.turn(by: note, in: world) {
+      } else if note.kind == .write, let turn = NotableState.turn(by: note, in: world) {
         add(turn, world.action(entry))
       }
     }
@@ -72,7 +72,7 @@ package struct SlowMotion: Sendable {
 
   /// Resets the narration after a jump: queued sentences are stale, and earlier events may recur.
   mutating func forget() {
-    untold = []
+    queuedSentences = []
     said = [:]
     search = nil
   }
@@ -84,7 +84,8 @@ package struct SlowMotion: Sendable {
     if said.count >= Self.memory { said = [:] }
     said[form] = action.at
     if action.note.isRetried, since < .minutes(1) { return }
-    untold.append(Sentence(text: text, length: since < .seconds(1) ? Self.glance : Self.length))
+    queuedSentences.append(
+      Sentence(text: text, length: since < .seconds(1) ? Self.glance : Self.length))
   }
 
   /// A sentence's pattern: its text without the object name and digits.
@@ -128,15 +129,15 @@ extension ClusterSession {
     }
     motion.left -= min(motion.left, max(elapsed, 1))
     fellShort = false
-    if motion.left == 0 { tellNext(&motion) }
-    guard motion.untold.isEmpty else { return }
+    if motion.left == 0 { showNextSentence(&motion) }
+    guard motion.queuedSentences.isEmpty else { return }
     if motion.left > 0 { creep(elapsed, &motion) } else { skip(&motion, hasTime) }
   }
 
   /// Shows the next sentence, if there is one.
-  private mutating func tellNext(_ motion: inout SlowMotion) {
-    guard !motion.untold.isEmpty else { return }
-    let next = motion.untold.removeFirst()
+  private mutating func showNextSentence(_ motion: inout SlowMotion) {
+    guard !motion.queuedSentences.isEmpty else { return }
+    let next = motion.queuedSentences.removeFirst()
     motion.left = next.length
     motion.search = nil
     say(next.text, .changed)
@@ -146,8 +147,8 @@ extension ClusterSession {
   private mutating func creep(_ elapsed: UInt64, _ motion: inout SlowMotion) {
     let owed = elapsed * SlowMotion.perMille + motion.remainder
     motion.remainder = owed % 1000
-    let end = upToGuide(timeline.now + TimeSpan(microseconds: Int64(owed / 1000)))
-    while motion.untold.isEmpty, hasReasonToPass, timeline.step(through: end) {
+    let end = clampedToGuideWait(timeline.now + TimeSpan(microseconds: Int64(owed / 1000)))
+    while motion.queuedSentences.isEmpty, shouldAdvance, timeline.step(through: end) {
       pump()
       motion.hear(timeline.world)
     }
@@ -156,7 +157,7 @@ extension ClusterSession {
   }
 
   /// Whether the clock is running or a command is waiting for a response.
-  private var hasReasonToPass: Bool { isRunning || command?.isAwaited ?? false }
+  private var shouldAdvance: Bool { isRunning || command?.isAwaited ?? false }
 
   /// Whether a scenario step or a command is waiting, in which case the search horizon does not
   /// apply.
@@ -175,29 +176,30 @@ extension ClusterSession {
     repeat {
       // Deliver one event at a time, to stop exactly at the notable one.
       for _ in 0..<64 {
-        let isDelivery = timeline.step(through: upToGuide(timeline.now + .seconds(1)))
+        let isDelivery = timeline.step(through: clampedToGuideWait(timeline.now + .seconds(1)))
         noteSecond()
         if pausesForGuide() { return }
         if timeline.now >= search.since + Search.horizon, !isAwaited {
-          return endInVain(search, &motion)
+          return pauseAfterIdle(search, &motion)
         }
         guard isDelivery else { continue }
         pump()
         motion.hear(timeline.world)
-        guard hasReasonToPass else { return }
-        guard !motion.untold.isEmpty else { continue }
+        guard shouldAdvance else { return }
+        guard !motion.queuedSentences.isEmpty else { continue }
         let waited = timeline.now - motion.waitingSince
         if waited >= .seconds(2) {
-          motion.untold[0].text = "skipped \(waited.wholeSeconds) s: \(motion.untold[0].text)"
+          motion.queuedSentences[0].text =
+            "skipped \(waited.wholeSeconds) s: \(motion.queuedSentences[0].text)"
         }
         motion.waitingSince = timeline.now
-        return tellNext(&motion)
+        return showNextSentence(&motion)
       }
     } while hasTime()
   }
 
   /// Pauses when nothing more happens, and returns to the last narrated event if possible.
-  private mutating func endInVain(_ search: Search, _ motion: inout SlowMotion) {
+  private mutating func pauseAfterIdle(_ search: Search, _ motion: inout SlowMotion) {
     pause()
     giveUp(
       search, "nothing happens", advice: "make a change, or press a for normal speed")

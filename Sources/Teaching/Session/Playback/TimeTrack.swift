@@ -88,7 +88,7 @@ extension ClusterSession {
       }
     }
     guard !track.reaches(timeline.now) else { return }
-    track.extend(to: timeline.world, trying: triedServices)
+    track.extend(to: timeline.world, trying: sampledServices)
   }
 
   /// Records the present, with the turning points that the front end has read from the trace.
@@ -101,7 +101,7 @@ extension ClusterSession {
 
   /// The targets of traffic sampling: the first few Services and Ingresses, plus those that the
   /// network view is filtered to.
-  private var triedServices: [ObjectReference] {
+  private var sampledServices: [ObjectReference] {
     let limit = NetworkStatus.trafficLimit
     let first =
       timeline.world.objects(.service).prefix(limit).map(\.reference)

@@ -10,15 +10,15 @@ extension ClusterSession {
   }
 
   mutating func goBack(to tick: Tick) {
-    leaveMoment()
+    prepareForJump()
     timeline.rewind(to: tick)
     emit(.worldChanged)
-    sayBack()
+    reportRewind()
   }
 
   /// Prepares for a jump: pauses, and drops the running commands, whose responses belong to the old
   /// time.
-  mutating func leaveMoment() {
+  mutating func prepareForJump() {
     pause()
     command = nil
     stream = nil
@@ -27,7 +27,7 @@ extension ClusterSession {
 
   /// Reports the time after a rewind, and that a change starts a branch. A branch started during
   /// the setup skips the rest of the setup.
-  mutating func sayBack() {
+  mutating func reportRewind() {
     let outlook: String =
       isInSetup
       ? "a branch from here skips the rest of the setup"

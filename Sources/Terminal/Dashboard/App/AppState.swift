@@ -28,7 +28,7 @@ public struct AppState: Sendable {
   var snapshot: Snapshot
   /// Whether the last key rewound to the end of the cluster setup and showed a notice about it.
   /// Pressing the same key again rewinds into the setup.
-  var wasToldOfSetup = false
+  var didReachSetup = false
   /// True until the first key press. The footer shows a greeting during that time.
   var isNew = true
 

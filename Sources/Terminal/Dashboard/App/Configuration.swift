@@ -51,12 +51,12 @@ public struct Configuration: Sendable {
     _ bytes: [UInt8], file: String, themes: [String]
   ) throws(ManifestProblem) -> Configuration {
     guard let tree = try YAMLTree.documents(bytes, file: file).first else { return Configuration() }
-    return try ConfigurationReading(file: file, themes: themes).configuration(tree)
+    return try ConfigurationParser(file: file, themes: themes).configuration(tree)
   }
 }
 
 /// Parses one configuration file.
-private struct ConfigurationReading {
+private struct ConfigurationParser {
   let file: String
   let themes: [String]
 

@@ -37,10 +37,10 @@ public struct DashboardLoop {
   public var answers: AnswersFile?
   /// Receives a message that names the recording files, to be printed if the program crashes.
   public var noteFiles: (@Sendable (String) -> Void)? {
-    didSet { noteWhatIsWritten() }
+    didSet { updateCrashNote() }
   }
   /// Saves copied text, as a fallback for terminals without clipboard support.
-  public var keepClip: (@Sendable (String) -> Void)?
+  public var saveClipboard: (@Sendable (String) -> Void)?
   /// What the user saved in the editor, until the command is done with it.
   var editedText: String?
   private var lastDraw: UInt64 = 0
@@ -147,7 +147,7 @@ public struct DashboardLoop {
     while true {
       let keys = Self.keys(from: terminal, within: keyTimeout(at: clock(), isStale: isStale))
       guard handle(keys) else {
-        keepUp(nil, now: clock())
+        updateOutputFiles(nil, now: clock())
         return
       }
       if state.effects.contains(.shell) { openShell(on: terminal, clock) }
@@ -173,7 +173,7 @@ public struct DashboardLoop {
     let isActive: Bool = state.advance(now: start, serving: &gateway) {
       clock() < start + Self.worldBudget
     }
-    keepUp(nil, now: start)
+    updateOutputFiles(nil, now: start)
     return isActive
   }
 
@@ -194,7 +194,7 @@ public struct DashboardLoop {
 
   /// How long the loop may wait for a key, in real milliseconds; -1 means forever.
   private func keyTimeout(at now: UInt64, isStale: Bool) -> Int {
-    if state.isHurried || state.command?.draft != nil { return 0 }
+    if state.needsFullSpeed || state.command?.draft != nil { return 0 }
     if let gateway, gateway.isWaiting(at: state.timeline.now) {
       return state.isRunning ? Self.gatewayPollMilliseconds : 0
     }
@@ -230,7 +230,7 @@ public struct DashboardLoop {
     let frame = draw(width: size.width, height: size.height)
     terminal.present(frame.buffer, cursor: frame.cursor)
     lastDraw = clock()
-    if keepUp(frame.buffer, now: lastDraw) {
+    if updateOutputFiles(frame.buffer, now: lastDraw) {
       let again = draw(width: size.width, height: size.height)
       terminal.present(again.buffer, cursor: again.cursor)
     }

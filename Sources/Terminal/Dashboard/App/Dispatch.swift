@@ -49,7 +49,7 @@ extension AppState {
     case .timelineReplaced: adoptTimeline()
     case .sceneFinished: showSceneResult()
     case .opened: startFresh()
-    case .reachedSetup: wasToldOfSetup = true
+    case .reachedSetup: didReachSetup = true
     case .worldChanged:
       refresh()
       updateSheets(isForced: true)

@@ -14,7 +14,7 @@ extension DashboardLoop {
       case .suspend: terminal.suspend()
       case .copy(let text):
         terminal.copy(text)
-        keepClip?(text)
+        saveClipboard?(text)
       case .export(let path, let format, let force):
         export(path, format, force: force, size: terminal.size)
       case .cast(let path, let force): startCast(path, force: force, size: terminal.size, now)
@@ -66,13 +66,13 @@ extension DashboardLoop {
     guard !path.isEmpty else {
       let old = cast?.path
       cast = nil
-      noteWhatIsWritten()
+      updateCrashNote()
       return state.report(
         old.map { "the cast is in \($0)" } ?? "no cast is running", isProblem: old == nil)
     }
     guard let file: AppendingFile = open(path, as: .cast, force: force) else { return }
     cast = SessionCast(file, width: size.width, height: size.height, depth: depth, now: now)
-    noteWhatIsWritten()
+    updateCrashNote()
     state.report(
       "casting to \(path): `:cast off` stops it",
       isProblem: false)
@@ -88,7 +88,7 @@ extension DashboardLoop {
     }
     guard let file: AppendingFile = open(path, as: .recording, force: force) else { return }
     recorder = SessionRecorder(file, state.timeline)
-    noteWhatIsWritten()
+    updateCrashNote()
     let problem = recorder?.update(state.timeline)
     state.report(
       problem ?? "recording to \(path): `:record off` stops it", isProblem: problem != nil)
@@ -98,12 +98,12 @@ extension DashboardLoop {
   mutating func finishRecording() -> String? {
     let problem = recorder?.finish(state.session.recordedTimeline)
     recorder = nil
-    noteWhatIsWritten()
+    updateCrashNote()
     return problem
   }
 
   /// Updates the message that tells the user, after a crash, where the session was saved.
-  func noteWhatIsWritten() {
+  func updateCrashNote() {
     let paths = [recorder?.path, cast?.path].compactMap { $0 }
     noteFiles?(
       paths.isEmpty
@@ -115,7 +115,7 @@ extension DashboardLoop {
   ///
   /// - Returns: true if an error was reported, which the caller should draw.
   @discardableResult
-  mutating func keepUp(_ buffer: CellBuffer?, now: UInt64) -> Bool {
+  mutating func updateOutputFiles(_ buffer: CellBuffer?, now: UInt64) -> Bool {
     settleDraft()
     var problem = recorder?.update(state.session.recordedTimeline)
     if let other: String = answers?.update(state.lesson?.answers) { problem = other }

@@ -37,7 +37,7 @@ public struct Narrator: Sendable {
   }
 
   /// Whether the simulation should run without waiting, as during a boot or a seek.
-  public var isHurried: Bool { state.isHurried }
+  public var needsFullSpeed: Bool { state.needsFullSpeed }
 
   /// Whether the user has quit, or `span` of virtual time has passed since the cluster booted.
   public func isOver(after span: Basics.Span?) -> Bool {
@@ -94,7 +94,7 @@ public struct Narrator: Sendable {
       state.show(.overview)
       state.run([.run(state.views.resources.command)])
     }
-    tellOpened()
+    narrateOverlays()
     // There is no notice line in this mode, so print the notice.
     guard let new = state.notice, new != notice, new.role == .info else { return }
     notice = new
@@ -177,7 +177,7 @@ public struct Narrator: Sendable {
   }
 
   /// Prints the popups and menus that a line opened. A confirmation stays open for the next line.
-  private mutating func tellOpened() {
+  private mutating func narrateOverlays() {
     // A command's output is printed by `answer()` once the command has finished.
     guard state.command == nil else { return }
     for overlay in state.overlays {

@@ -42,7 +42,7 @@ extension AppState {
       overlays.removeLast()
       if key == .escape || key == .enter { return }
     }
-    if prompt == nil, let plain = key.behindEscape, keys.intent(key, in: context) == nil {
+    if prompt == nil, let plain = key.withoutAlt, keys.intent(key, in: context) == nil {
       // Over a slow link, Esc and the next key can arrive together and look like Alt plus that key.
       // Handle them as two keys.
       take(.escape)
@@ -92,9 +92,9 @@ extension AppState {
 
   mutating func apply(_ intent: Intent) {
     guard !isHidden(intent) else { return say(BlindScreen.refusal, .warn) }
-    let entersSetup = wasToldOfSetup
+    let entersSetup = didReachSetup
     // Don't reset this on a click: a click on a hint calls `apply` again with the hint's intent.
-    if case .click = intent {} else { wasToldOfSetup = false }
+    if case .click = intent {} else { didReachSetup = false }
     if overlays.isEmpty, screen.presenter.handle(intent, &self) { return settleCursors() }
     switch intent {
     case .toggleRun: send(.toggleRun)
@@ -180,7 +180,7 @@ extension AppState {
 extension Key {
   /// This key without Alt, or nil if Alt is not held. Terminals send Alt plus a key as Esc followed
   /// by that key.
-  fileprivate var behindEscape: Key? {
+  fileprivate var withoutAlt: Key? {
     switch self {
     case .character(let scalar, let modifiers) where modifiers.contains(.alt):
       .character(scalar, modifiers.subtracting(.alt))

@@ -5,7 +5,7 @@ extension AppState {
   public var timeline: WorldTimeline { _read { yield session.timeline } }
   public var isRunning: Bool { session.isRunning }
   public var isBusy: Bool { session.isBusy || hasLineReady }
-  public var isHurried: Bool { session.isHurried }
+  public var needsFullSpeed: Bool { session.needsFullSpeed }
   var isBooting: Bool { session.isBooting }
   var isSlow: Bool { session.isSlow }
   var hasBranches: Bool { session.hasBranches }

@@ -147,7 +147,7 @@ struct ComparisonLines {
     var fields = difference.fields
     if x != y {
       runs += [TextRun(x, .changed), TextRun(" | ", .dim), TextRun(y, .changed)]
-      fields.removeAll { part == .pods || Self.isToldByWords($0) }
+      fields.removeAll { part == .pods || Self.isCoveredBySummary($0) }
     } else if fields.count == 1 {
       runs.append(TextRun(Self.text(fields[0]), .changed))
       fields = []
@@ -162,7 +162,7 @@ struct ComparisonLines {
 
   /// Whether the object's short description already covers this field. It covers everything except
   /// spec fields; `unschedulable` and `kubernetes.io/` keys also count as covered.
-  private static func isToldByWords(_ field: FieldChange) -> Bool {
+  private static func isCoveredBySummary(_ field: FieldChange) -> Bool {
     !field.path.hasPrefix("spec.") || field.path == "spec.unschedulable"
       || field.path.contains("kubernetes.io/")
   }

@@ -81,7 +81,7 @@ extension AppState {
 
   /// Whether a node is still marked Ready although its kubelet, or a process that the kubelet
   /// needs, is not responding.
-  private func isLostUnnoticed(_ name: String) -> Bool {
+  private func isDownButMarkedReady(_ name: String) -> Bool {
     observation.nodes.named(name)?.ready == "True"
       && timeline.world.silentProcess(ofNode: name) != nil
   }
@@ -115,16 +115,16 @@ extension AppState {
       let node = observation.nodes.named(pod.node)
       if let node, node.ready != "True" { return [.evicted(pod.key)] }
       // A pod stays marked ready until its node is marked NotReady.
-      return (isLostUnnoticed(pod.node) ? [.markedNotReady(pod.node)] : [])
+      return (isDownButMarkedReady(pod.node) ? [.markedNotReady(pod.node)] : [])
         + (pod.isReady ? [] : [.running(pod.key)])
     case .node(let name):
       if !observation.hasQuorum {
         // Without a quorum no node can heartbeat, so ask about the stale Ready status only if the
         // node is really down.
         let isDown = timeline.world.silentProcess(ofNode: name)?.isRunning == false
-        return isDown && isLostUnnoticed(name) ? [.markedNotReady(name)] : [.committed]
+        return isDown && isDownButMarkedReady(name) ? [.markedNotReady(name)] : [.committed]
       }
-      return (isLostUnnoticed(name) ? [.markedNotReady(name)] : [])
+      return (isDownButMarkedReady(name) ? [.markedNotReady(name)] : [])
         + (isDraining(name) ? [.drained(name)] : [])
     case .member(let name):
       guard observation.hasQuorum else { return [.committed] }
@@ -253,7 +253,7 @@ extension AppState {
         SheetLine(
           [
             TextRun("  Did that cause it? ", .dim),
-            TextRun("\(rehearsalKey) replays without it", .hintKey),
+            TextRun("\(replayKeyName) replays without it", .hintKey),
           ], opens: .butFor(subject, root.record)))
     }
     return lines + [SheetLine("")]
@@ -285,7 +285,7 @@ extension AppState {
   }
 
   /// The name of the replay key. If it is unbound, Enter on the replay line does the same.
-  private var rehearsalKey: String {
+  private var replayKeyName: String {
     keys.entries.first { $0.intent == .runWithout }?.keys.first?.name ?? "Enter"
   }
 

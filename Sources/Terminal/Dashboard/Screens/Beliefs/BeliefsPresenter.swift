@@ -11,9 +11,9 @@ struct BeliefsPresenter: ScreenPresenter {
 
   func handle(_ intent: Intent, _ state: inout AppState) -> Bool {
     switch intent {
-    case .arrange: state.nextBelievedKind()
-    case .move(.left): state.nextBelieved(-1)
-    case .move(.right): state.nextBelieved(1)
+    case .arrange: state.nextBeliefsKind()
+    case .move(.left): state.stepBeliefsSubject(-1)
+    case .move(.right): state.stepBeliefsSubject(1)
     default: return false
     }
     state.readModel()
@@ -29,12 +29,12 @@ struct BeliefsPresenter: ScreenPresenter {
     BeliefsScreen(model: model).render(&canvas, in: layout.main)
   }
 
-  func willOpen(_ state: inout AppState) { state.chooseBelieved() }
+  func willOpen(_ state: inout AppState) { state.chooseBeliefsSubject() }
 }
 
 extension AppState {
   /// Makes the selected object the subject of the Beliefs view when that view opens.
-  fileprivate mutating func chooseBelieved() {
+  fileprivate mutating func chooseBeliefsSubject() {
     if let chosen = reference(of: selectedRow) {
       views.beliefs.subject = chosen
     } else if views.beliefs.subject == nil {
@@ -43,7 +43,7 @@ extension AppState {
   }
 
   /// Moves to the previous or next object of the same kind.
-  fileprivate mutating func nextBelieved(_ step: Int) {
+  fileprivate mutating func stepBeliefsSubject(_ step: Int) {
     guard let now = views.beliefs.subject else { return }
     let keys =
       now.kind == .pod
@@ -54,7 +54,7 @@ extension AppState {
   }
 
   /// Moves to the next kind that has an object.
-  fileprivate mutating func nextBelievedKind() {
+  fileprivate mutating func nextBeliefsKind() {
     let kinds: [ResourceKind] = [.node, .pod, .deployment, .replicaSet, .service, .endpointSlice]
     let at = kinds.firstIndex { $0 == views.beliefs.subject?.kind } ?? kinds.count - 1
     for offset in 1...kinds.count {

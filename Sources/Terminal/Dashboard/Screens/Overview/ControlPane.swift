@@ -64,7 +64,7 @@ struct ControlPane {
     let process = state.observation.control.first { $0.role == role && $0.host == host }
     guard let process else { return .text("-", theme[.dim]) }
     let glyphs = theme.glyphs
-    let (glyph, runs): (String, Role) =
+    let (glyph, glyphRole): (String, Role) =
       switch process.state {
       case .running where process.isLeader: (glyphs.leader, .leader)
       case .running where !process.isReady: (glyphs.warn, .warn)
@@ -74,8 +74,8 @@ struct ControlPane {
       case .stopped: (glyphs.error, .error)
       }
     let isSelected = state.selectedRow(in: .control) == .control(role, host: host)
-    guard isSelected, isFocused else { return .spans([Span(" " + glyph, theme[runs])]) }
+    guard isSelected, isFocused else { return .spans([Span(" " + glyph, theme[glyphRole])]) }
     let bracket = theme[.hintKey]
-    return .spans([Span("[", bracket), Span(glyph, theme[runs]), Span("]", bracket)])
+    return .spans([Span("[", bracket), Span(glyph, theme[glyphRole]), Span("]", bracket)])
   }
 }

@@ -19,7 +19,7 @@ struct Canvas: ~Copyable {
     _ pane: Pane, in rect: Rect, title: String? = nil, subtitle: [Span] = []
   ) -> Rect {
     frame.geometry.panes[pane] = rect
-    let narrowed = state.filter.isEmpty || !pane.canBeNarrowed ? "" : " /\(state.filter)"
+    let narrowed = state.filter.isEmpty || !pane.isFilterable ? "" : " /\(state.filter)"
     return PaneFrame(
       title: (title ?? pane.title) + narrowed,
       key: state.screen == .overview && pane != .actions ? "[\(pane.home.key)]" : "",

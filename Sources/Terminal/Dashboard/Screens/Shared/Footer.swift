@@ -161,7 +161,7 @@ extension AppState {
       return "\(service) has no endpoint: select it\(place) and press w"
     }
     if !observation.faults.isEmpty { return "H heals everything; w asks why something happened" }
-    if timeline.isInPast, let lost = lostLater {
+    if timeline.isInPast, let lost = workerPoweredOffLater {
       return ":drain \(lost) before it fails, to start a new branch"
     }
     if hasBranches, timeline.branch.parent != nil {
@@ -272,7 +272,7 @@ extension AppState {
 
   /// A worker that is powered off later in the recorded timeline, so the user could drain it first.
   /// Masters are skipped because they have no pods to drain.
-  private var lostLater: String? {
+  private var workerPoweredOffLater: String? {
     for input in timeline.inputs where input.at >= timeline.now {
       if case .fail(let fault) = input.input, case .host(let name) = fault.target,
         fault.effect == .powerOff, observation.nodes.named(name)?.isWorker ?? false

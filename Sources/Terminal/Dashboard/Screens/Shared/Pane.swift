@@ -26,7 +26,7 @@ public enum Pane: Int, Sendable, Hashable, CaseIterable {
   }
 
   /// Whether `/` filters its rows.
-  var canBeNarrowed: Bool {
+  var isFilterable: Bool {
     switch self {
     case .nodes, .pods, .keys, .services, .trace, .next, .resources: true
     case .etcd, .control, .actions, .map, .controllers, .queue, .verdicts, .proxies, .beliefs:

@@ -6,7 +6,7 @@ import KubeAPI
 /// A snapshot of the state whose changes are worth stopping for: conditions, phases, leaders,
 /// membership, quorum, readiness, rollouts and faults. It deliberately omits heartbeats, lease
 /// renewals and counters.
-package struct Moments: Sendable {
+package struct NotableState: Sendable {
   /// A description of a change, and the affected object.
   struct Change: Sendable {
     let text: String
@@ -172,13 +172,13 @@ package struct Moments: Sendable {
 
   /// Whether the number of ready API servers is unchanged. This must be polled, because a server
   /// that times out on etcd becomes unready without a trace record.
-  func hasAsManyServers(as world: World) -> Bool {
+  func hasSameReadyServerCount(as world: World) -> Bool {
     let ready = world.masterHosts.count { world.isAPIServerReady(on: world.hosts[$0].name) }
     return ready == servers.ready
   }
 
   /// The changes since an earlier snapshot, most important first.
-  func changes(since old: Moments) -> [Change] {
+  func changes(since old: NotableState) -> [Change] {
     var found: [Change] = []
     if hasQuorum != old.hasQuorum {
       let gain = old.isWritten ? "etcd regained quorum" : "etcd has a quorum"
@@ -206,7 +206,7 @@ package struct Moments: Sendable {
     return found
   }
 
-  private func addLeaders(since old: Moments, to found: inout [Change]) {
+  private func addLeaders(since old: NotableState, to found: inout [Change]) {
     for name in leaders.keys.sorted() where old.leaders[name] != leaders[name] {
       found.append(Change("\(leaders[name] ?? "-") is \(name) leader"))
     }
@@ -215,7 +215,7 @@ package struct Moments: Sendable {
     }
   }
 
-  private func addWorkloads(since old: Moments, to found: inout [Change]) {
+  private func addWorkloads(since old: NotableState, to found: inout [Change]) {
     let isCrowd = pods.values.count { $0.isStarting } > Self.few
     for id in pods.keys.sorted() where old.pods[id] != pods[id] {
       guard let pod = pods[id] else { continue }
