@@ -44,7 +44,7 @@ extension World {
     begin(restored)
   }
 
-  /// Returns the objects with each pod's containers as its node's runtime holds them.
+  /// Adds each pod's containers to its node's runtime, and returns the objects with updated pods.
   private mutating func held(_ objects: [APIObject]) -> [APIObject] {
     var runtimeOf: [String: Int] = [:]
     for host in hosts {
