@@ -115,7 +115,7 @@ let gatewayPackages: [Package.Dependency] = [
 ]
 
 let gatewayTargets: [Target] = [
-  module("Gateways/GatewayCore", ["Basics", "Engine", "Platform"] + nio),
+  module("Gateways/GatewayCore", ["FileAccess", "Platform"] + nio),
   module(
     "Gateways/EtcdGateway",
     ["Basics", "Engine", "Etcd", "GatewayCore", "MVCC", "Platform"] + nio + grpc,
@@ -124,18 +124,21 @@ let gatewayTargets: [Target] = [
     "Gateways/KubeGateway",
     [
       "APIServer", "Basics", "Engine", "FileAccess", "GatewayCore", "KubeAPI", "KubeREST", "MVCC",
-      "Platform",
+      "Manifests", "Platform",
     ] + nio + https),
   tests(
     "Gateways/EtcdGateway",
     [
       "Basics", "Benchmarks", "Engine", "Etcd", "EtcdGateway", "Etcdctl", "GatewayCore", "MVCC",
-      "Ncurses", "TerminalCore",
+      "Ncurses", "Session", "TerminalCore",
     ] + nio + grpc + products("NIOHPACK", of: "swift-nio-http2")
       + products("NIOSSL", of: "swift-nio-ssl")),
   tests(
     "Gateways/KubeGateway",
-    ["Basics", "Engine", "FileAccess", "GatewayCore", "KubeAPI", "KubeGateway", "Scenarios"] + nio
+    [
+      "Basics", "Engine", "FileAccess", "GatewayCore", "KubeAPI", "KubeGateway", "Scenarios",
+      "Session",
+    ] + nio
       + https,
     exclude: ["Data"]),
 ]
@@ -231,7 +234,8 @@ let package: Package = Package(
     module(
       "Teaching/Session",
       [
-        "Basics", "ControllerRuntime", "Engine", "Etcdctl", "Explain", "FileAccess", "Inspection",
+        "Basics", "ControllerRuntime", "Engine", "Etcd", "MVCC", "Etcdctl", "Explain", "FileAccess",
+        "Inspection",
         "KubeAPI", "Kubectl", "Lessons", "Manifests", "Platform", "Scenarios", "TerminalCore",
       ]),
 

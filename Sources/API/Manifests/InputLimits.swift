@@ -1,3 +1,4 @@
+import FileAccess
 import KubeAPI
 
 /// The limits on one YAML or JSON file. Each refusal names its limit, as `Manual/limits.md` does.
@@ -16,11 +17,25 @@ public struct InputLimits: Sendable {
   private static let aliasing: String =
     "yaml: document contains excessive aliasing; the limit on alias expansion is "
 
+  private(set) var maximumBytes: Int = InputLimits.bytes
+  private(set) var maximumValues: Int = InputLimits.values
+  private(set) var maximumDepth: Int = InputLimits.depth
   private var valuesLeft: Int = InputLimits.values
   private var bytesLeft: Int = InputLimits.bytes
 
   /// Starts with the full limits, which all documents of one file share.
   public init() {}
+
+  /// The allowance for a whole file. Orrery must read whatever it wrote, so the limits of a
+  /// recording grow with its size. Those on aliases do not.
+  init(file bytes: [UInt8]) {
+    guard OutputType.holdsInputs(bytes) else { return }
+    maximumBytes += bytes.count
+    maximumValues += bytes.count
+    // A step wraps the object of its request.
+    maximumDepth += 10
+    (bytesLeft, valuesLeft) = (maximumBytes, maximumValues)
+  }
 
   /// Refuses a workload whose pods would exhaust the memory.
   static func checkReplicas(_ object: YAMLTree, file: String) throws(ManifestProblem) {

@@ -51,7 +51,8 @@ extension ManifestReader {
       case .missing:
         throw ManifestProblem(location, "the path \"\(path)\" does not exist", kind: .missingFile)
       case .tooLarge: throw ManifestProblem(location, error.reason)
-      case .occupied, .other: throw ManifestProblem(location, "cannot be read: \(error.goReason)")
+      case .occupied, .inUse, .other:
+        throw ManifestProblem(location, "cannot be read: \(error.goReason)")
       }
     }
   }

@@ -4,12 +4,15 @@ import CLibYAML
 public struct YAMLParser {
   private let errors: YAMLSyntaxErrors
   private let parser: UnsafeMutablePointer<yaml_parser_t>
+  private let limits: InputLimits
   private var anchors: [String: YAMLNode] = [:]
   private var values: Int = 0
   private var aliasedValues: Int = 0
 
   /// The root of each document in `text`.
-  public static func documents(_ text: String, file: String) throws(ManifestProblem) -> [YAMLNode] {
+  public static func documents(_ text: String, file: String, limits: InputLimits = InputLimits())
+    throws(ManifestProblem) -> [YAMLNode]
+  {
     // Add a final newline, as kubectl does.
     let source: String = text.utf8.last == UInt8(ascii: "\n") ? text : text + "\n"
     let input: UnsafeMutableBufferPointer<UInt8> = .allocate(capacity: source.utf8.count)
@@ -24,7 +27,7 @@ public struct YAMLParser {
     yaml_parser_set_encoding(parser, YAML_UTF8_ENCODING)
     yaml_parser_set_input_string(parser, input.baseAddress, input.count)
     var reader: YAMLParser = YAMLParser(
-      errors: YAMLSyntaxErrors(file: file, text: text), parser: parser)
+      errors: YAMLSyntaxErrors(file: file, text: text), parser: parser, limits: limits)
     return try reader.nodes(depth: 0)
   }
 
@@ -44,7 +47,7 @@ public struct YAMLParser {
       default: return nodes
       }
       values += 1
-      guard values <= InputLimits.values else { throw refusal(event, InputLimits.tooManyValues) }
+      guard values <= limits.maximumValues else { throw refusal(event, InputLimits.tooManyValues) }
     }
   }
 
@@ -72,14 +75,16 @@ public struct YAMLParser {
     guard aliasedValues <= InputLimits.aliasedValues else {
       throw refusal(event, InputLimits.tooManyAliases)
     }
-    guard depth + node.depth <= InputLimits.depth else { throw refusal(event, InputLimits.tooDeep) }
+    guard depth + node.depth <= limits.maximumDepth else {
+      throw refusal(event, InputLimits.tooDeep)
+    }
     return node
   }
 
   private mutating func collection(_ event: yaml_event_t, depth: Int) throws(ManifestProblem)
     -> YAMLNode
   {
-    guard depth < InputLimits.depth else { throw refusal(event, InputLimits.tooDeep) }
+    guard depth < limits.maximumDepth else { throw refusal(event, InputLimits.tooDeep) }
     let items: [YAMLNode] = try nodes(depth: depth + 1)
     let isMapping: Bool = event.type == YAML_MAPPING_START_EVENT
     let content: YAMLNode.Content =

@@ -21,7 +21,9 @@ struct YAMLReader {
 
   mutating func documents() throws(ManifestProblem) -> [YAMLTree] {
     var trees: [YAMLTree] = []
-    for node in try YAMLParser.documents(text, file: file) { trees.append(try tree(node)) }
+    for node in try YAMLParser.documents(text, file: file, limits: limits) {
+      trees.append(try tree(node))
+    }
     return trees.filter { $0.json != .null }
   }
 

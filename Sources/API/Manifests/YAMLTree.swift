@@ -80,7 +80,7 @@ extension YAMLTree {
   public static func documents(
     _ bytes: [UInt8], file: String, repeatedKeys: RepeatedKeys = .refused
   ) throws(ManifestProblem) -> [YAMLTree] {
-    var limits: InputLimits = InputLimits()
+    var limits: InputLimits = InputLimits(file: bytes)
     return try documents(bytes, file: file, repeatedKeys: repeatedKeys, limits: &limits)
   }
 
@@ -94,7 +94,7 @@ extension YAMLTree {
   public static func documents(
     _ bytes: [UInt8], file: String, repeatedKeys: RepeatedKeys, limits: inout InputLimits
   ) throws(ManifestProblem) -> [YAMLTree] {
-    guard bytes.count <= InputLimits.bytes else {
+    guard bytes.count <= limits.maximumBytes else {
       throw ManifestProblem(
         SourceLocation(file: file),
         InputFile.tooLarge(file, "\(bytes.count)", limit: InputLimits.bytes).reason)

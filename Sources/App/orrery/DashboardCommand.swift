@@ -19,7 +19,8 @@ struct DashboardCommand: ParsableCommand {
   @Argument(
     help: """
       Manifests (YAML, JSON or directories, - for standard input) to apply instead of the demo \
-      application, or a scenario, whose steps are then proposed one by one.
+      application, a scenario, whose steps are then proposed one by one, or a recording, \
+      which is played to its end.
       """)
   var files: [String] = []
   @OptionGroup var manifests: ManifestOptions
@@ -41,9 +42,8 @@ struct DashboardCommand: ParsableCommand {
   var mouse: Bool?
   @Option(help: "Pictures a second at most, 1 to 60; 4 suits a slow link. Default: 30.")
   var fps: Int?
-  @Option(help: "Write what is done as a scenario that replays bit for bit.") var record: String?
+  @OptionGroup var work: WorkOptions
   @Option(help: "Write the session as an asciicast.") var cast: String?
-  @Flag(help: "Let an output replace any file.") var force: Bool = false
   @Option(help: "The configuration. Default: $XDG_CONFIG_HOME/orrery/config.yaml.")
   var config: String?
   @Flag(help: "Serve the Kubernetes and etcd APIs, as `orrery serve` does.") var serve = false
@@ -55,47 +55,51 @@ struct DashboardCommand: ParsableCommand {
     // Everything is checked before the terminal is touched.
     let user = UserFiles(configurationPath: config)
     if plain, cast != nil { Failure.badInput("--cast records the screen, and --plain has none") }
-    let input: InputFiles = InputFiles(
-      files, cluster: cluster, options: manifests,
-      fallback: files.isEmpty ? DemoApplication.manifests : [],
-      asksFirst: isatty(STDOUT_FILENO) == 1)
-    var outputs: OutputPaths = OutputPaths(force: force, inputs: input.paths)
-    let recordFile: OutputFile? = outputs.claim("--record", record, as: .recording)
-    _ = outputs.claim("--cast", cast, as: .cast)
+    var start = SessionStart(
+      files, work, cluster: cluster, manifests: manifests, asksFirst: isatty(STDOUT_FILENO) == 1)
+    _ = start.outputs.claim("--cast", cast, as: .cast)
+    if serve { gateway.check() }
     if !plain, !files.isEmpty { Console.attachKeyboard() }
-    let options = options(user, input.scenario)
-    var served: OpenGateways? = serve ? gateway.open(for: options.spec) : nil
+    let options = options(user, start.scenario)
+    let (span, frameTime) = (plainSpan, 1_000_000 / UInt64(fps(user)))
+    var session = start.continuedSession(options.session) ?? ClusterSession(options.session)
+    let served = serve ? gateway.open(for: session, start) : nil
+    session.gateway = served?.dispatcher
+    var state = AppState(options, session: session)
+    let resumeCommand = "orrery --resume" + (plain ? " --plain" : "") + (serve ? " --serve" : "")
+    for notice in start.notices { Failure.warn(notice) }
     if plain {
-      var narration = PlainSession(
-        options, for: plainSpan, record: recordFile, gateway: served?.dispatcher)
-      return narration.run()
+      var narration = PlainSession(Narrator(state, files: start.sessionFiles(served)), for: span)
+      narration.run()
+      narration.narrator.files.end(narration.narrator.session, served, resumeCommand: resumeCommand)
+      return Terminal.reraisePendingSignal()
     }
     var configuration = Terminal.Configuration(
       depth: depth(user), ascii: ascii || user.configuration.ascii ?? false)
     configuration.mouse = mouse ?? user.configuration.mouse ?? true
     let terminal = Terminal(configuration)
+    let sessionFiles = start.sessionFiles(served)
     do throws(TerminalError) { try terminal.open() } catch {
-      served?.dispatcher.shut()
+      served?.close()
       Failure.badInput("\(error); `orrery run` and --plain need none")
     }
     defer { terminal.close() }
-    var state: AppState = AppState(options)
+    if let notice = start.notices.first { state.report(notice, isProblem: false) }
     if let lesson { state.play(lesson) }
     var loop = DashboardLoop(
       state, depth: terminal.depth, isAscii: terminal.ascii, themes: user.themes)
-    loop.frameTime = 1_000_000 / UInt64(fps(user))
+    loop.frameTime = frameTime
+    loop.files = sessionFiles
+    loop.saveHistory = { UserFiles.keep(history: $0) }
     loop.saveClipboard = { UserFiles.keep(clip: $0) }
     loop.noteFiles = { Terminal.noteForCrash($0) }
-    loop.inputPaths = input.paths
-    if let record { loop.record(to: record, force: force) }
-    if let cast { loop.cast(to: cast, force: force) }
-    loop.gateway = served?.dispatcher
+    if let cast { loop.cast(to: cast, force: work.force) }
     loop.kubeconfig = served?.kubeconfig
     loop.answers = answers
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
-    let problem = loop.finish()
-    UserFiles.keep(history: loop.state.commandHistory)
     terminal.close()
+    let problem = loop.answers?.update(nil)
+    loop.files.end(loop.state.session, served, resumeCommand: resumeCommand)
     if let problem { Failure.badInput(problem) }
     Terminal.reraisePendingSignal()
   }

@@ -2,6 +2,7 @@ import ArgumentParser
 import Engine
 import FileAccess
 import Platform
+import Session
 
 #if Gateways
   import KubeGateway
@@ -24,7 +25,10 @@ struct GatewayOptions: ParsableArguments {
   var users: [String] = []
   @Option(
     name: .customLong("etcd-listen"),
-    help: "Where the first etcd member listens; the others follow. Default: 127.0.0.1:2379.")
+    help: """
+      Where the first etcd member listens; the others follow. `off` opens no etcd port. \
+      Default: 127.0.0.1:2379, or free ports if that is taken.
+      """)
   var etcdListen: String?
   @Option(name: .customLong("etcd-cert-file"), help: "The etcd gateway's TLS certificate (PEM).")
   var certFile: String?
@@ -33,10 +37,16 @@ struct GatewayOptions: ParsableArguments {
     name: .customLong("etcd-trusted-ca-file"),
     help: "Who signs clients' certificates (PEM); required off loopback.")
   var trustedCAFile: String?
+  @Flag(
+    name: .customLong("etcd-any-user"),
+    help:
+      "Let every user of this machine use the etcd ports, which give full control of the cluster.")
+  var admitsAnyUser: Bool = false
 
   #if Gateways
     /// Exits with one line if the flags are invalid.
-    var address: ListenAddress {
+    var address: ListenAddress? {
+      if etcdListen == "off" { return nil }
       for (name, file) in [
         ("etcd-cert-file", certFile), ("etcd-key-file", keyFile),
         ("etcd-trusted-ca-file", trustedCAFile),
@@ -46,9 +56,11 @@ struct GatewayOptions: ParsableArguments {
         }
       }
       do throws(ListenAddress.Problem) {
-        return try ListenAddress(
+        var address = try ListenAddress(
           etcdListen ?? "127.0.0.1:2379", certFile: certFile, keyFile: keyFile,
           trustedCAFile: trustedCAFile)
+        address.admitsAnyUser = admitsAnyUser
+        return address
       } catch {
         Failure.badInput("--etcd-listen \(error)")
       }
@@ -85,11 +97,12 @@ struct GatewayOptions: ParsableArguments {
     /// Rejects bad flags before a cluster is booted.
     func check() { _ = (address, apiAddress, kubeconfigFile, certifiedUsers) }
   #else
-    func open(for _: ClusterSpec) -> OpenGateways { Self.notBuilt() }
+    func check() { Self.notBuilt() }
+    func open(for _: ClusterSession, _: SessionStart) -> OpenGateways { Self.notBuilt() }
   #endif
 
   static func notBuilt() -> Never {
     Failure.badInput(
-      "this build has no gateway; build one with: swift run -c release --traits Doors orrery serve")
+      "this build has no gateways; `Sources/run serve` adds them")
   }
 }

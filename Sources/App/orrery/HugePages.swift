@@ -13,6 +13,12 @@ enum HugePages {
   /// Call this before the first thread starts.
   static func enable() {
     #if canImport(Glibc)
+      // Under `ulimit -v` or `-d`, the reservation would take the space that threads need.
+      for resource in [RLIMIT_AS, RLIMIT_DATA] {
+        var limit = rlimit()
+        guard getrlimit(__rlimit_resource_t(resource.rawValue), &limit) == 0, limit.rlim_cur == .max
+        else { return }
+      }
       // Swift's Glibc module leaves out malloc.h.
       let (trimThreshold, mmapLimit): (Int32, Int32) = (-1, -4)
       let defaultMmapLimit: Int32 = 65_536

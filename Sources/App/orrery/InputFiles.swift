@@ -65,10 +65,6 @@ struct InputFiles {
     scenario.cluster = cluster.applied(to: scenario.cluster)
   }
 
-  static func scenario(_ arguments: [String], options: ClusterOptions) -> Scenario {
-    InputFiles(arguments, cluster: options).scenario
-  }
-
   private enum Contents {
     case manifests([ManifestDocument])
     case scenario([YAMLTree])

@@ -1,4 +1,3 @@
-import FileAccess
 import Basics
 import Dashboard
 import Engine
@@ -9,21 +8,16 @@ import Session
 /// `orrery --plain`: a line-based mode that prints one sentence per event and reads commands from
 /// standard input.
 struct PlainSession {
-  private var narrator: Narrator
+  var narrator: Narrator
   private let span: Span?
   private var pending: [UInt8] = []
   private var isInputOpen = true
   /// False once a write to standard output has failed.
   private var isOutputOpen = true
-  private let record: OutputFile?
 
-  init(
-    _ options: AppState.Options, for span: Span?, record: OutputFile?, gateway: (any ClientGateway)?
-  ) {
-    narrator = Narrator(options)
-    narrator.gateway = gateway
+  init(_ narrator: Narrator, for span: Span?) {
+    self.narrator = narrator
     self.span = span
-    self.record = record
   }
 
   mutating func run() {
@@ -37,16 +31,16 @@ struct PlainSession {
       }
       for sentence in narrator.takeSentences() { say(sentence) }
       // Poll standard input between simulation slices.
-      for line in lines(waiting: narrator.needsFullSpeed ? 0 : narrator.gateway == nil ? 50 : 5) {
+      for line in lines(
+        waiting: narrator.needsFullSpeed ? 0 : narrator.session.gateway == nil ? 50 : 5)
+      {
         narrator.submit(line)
       }
       // Exit if the clock is paused and no more input can arrive to resume it.
       if !isInputOpen, narrator.isStill { break }
     }
     for sentence in narrator.takeSentences() { say(sentence) }
-    narrator.gateway?.shut()
-    record?.writeOrExit(narrator.recordingText)
-    Terminal.reraisePendingSignal()
+    narrator.shutGateway()
   }
 
   private mutating func say(_ line: String) {

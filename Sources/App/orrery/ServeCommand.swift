@@ -1,5 +1,4 @@
 import ArgumentParser
-import Dashboard
 import Dispatch
 import Engine
 import Platform
@@ -7,10 +6,8 @@ import Scenarios
 import Session
 
 #if Gateways
-  import EtcdGateway
   import GatewayCore
   import Ncurses
-  import Synchronization
 #endif
 
 /// `orrery serve`: a headless cluster that real clients can reach.
@@ -20,13 +17,14 @@ struct ServeCommand: ParsableCommand {
     abstract: "Run a cluster that the real kubectl, helm, k9s and etcdctl can use.",
     discussion: """
       The load balancer, each API server and each etcd member get a port. The addresses are \
-      printed, with the line that sets KUBECONFIG. A scenario's steps run before the ports open. \
-      Needs a build with `--traits Doors`.
+      printed, with the line that sets KUBECONFIG. A scenario's steps run before the ports open.
       """)
 
-  @Argument(help: "A scenario, or manifests (YAML or JSON) in place of the demo application.")
+  @Argument(
+    help: "A scenario, a recording, or manifests (YAML or JSON) in place of the demo application.")
   var files: [String] = []
   @OptionGroup var options: GatewayOptions
+  @OptionGroup var work: WorkOptions
   @OptionGroup var cluster: ClusterOptions
   @Option(help: "How fast virtual time passes: 1/1000 to 1000, or max. Default: 1.")
   var speed: String?
@@ -35,27 +33,32 @@ struct ServeCommand: ParsableCommand {
   #if Gateways
     mutating func run() throws {
       options.check()
-      let pace: Speed = speed.map(Speed.option) ?? .real
-      let timeline: Timeline = Timeline(world())
-      let mailbox: Mailbox = Mailbox()
-      let ending = Ending(mailbox)
-      let served: OpenGateways = options.open(for: timeline, mailbox)
-      var loop = ServeLoop(
-        timeline, dispatcher: served.dispatcher, wakeup: mailbox.wakeup, perMille: pace.perMille,
-        isPaused: paused)
-      loop.run(clock: { DispatchTime.now().uptimeNanoseconds / 1000 }) { ending.isWanted }
-      ending.follow()
+      var settings = ClusterSession.Options()
+      settings.speed = speed.map(Speed.option) ?? .real
+      (settings.isPaused, settings.keepsHistory) = (paused, false)
+      let start = SessionStart(files, work, cluster: cluster)
+      for notice in start.notices { Failure.warn(notice) }
+      // Only the runner can carry out steps that were added to a recording by hand.
+      var session =
+        start.continuedSession(settings).flatMap { $0.hasStepsLeft ? nil : $0 }
+        ?? ClusterSession(settings, after: Self.run(start.scenario))
+      Terminal.listenForEnd()
+      signal(SIGPIPE, SIG_IGN)
+      let wakeup = Wakeup()
+      let served = options.open(for: session, start, wakeup: wakeup)
+      session.gateway = served.dispatcher
+      var output = start.sessionFiles(served)
+      var loop = ServeLoop(consume session, sleep: wakeup.wait)
+      loop.run(
+        clock: { DispatchTime.now().uptimeNanoseconds / 1000 }, until: { Terminal.isAskedToEnd },
+        afterTurn: { if let problem = output.update($0) { Failure.warn(problem) } })
+      output.end(loop.session, served, resumeCommand: "orrery serve --resume")
+      // As etcd does, so that the sender sees the process end by its signal.
+      Terminal.reraisePendingSignal()
     }
 
-    /// Boots the cluster, waits for convergence, and runs the input files or the demo.
-    private func world() -> World {
-      var scenario = Scenario(name: "serve")
-      if files.isEmpty {
-        scenario.cluster = cluster.applied(to: ClusterSpec())
-        scenario.steps = [ScenarioStep(.apply(DemoApplication.manifests), source: "serve")]
-      } else {
-        scenario = InputFiles.scenario(files, options: cluster)
-      }
+    /// Boots the cluster and runs the scenario's steps.
+    private static func run(_ scenario: Scenario) -> ScenarioRunner {
       var runner = ScenarioRunner(scenario)
       do throws(ScenarioProblem) { try runner.run() } catch {
         Failure.badInput("\(error.source): \(error.message)")
@@ -63,41 +66,7 @@ struct ServeCommand: ParsableCommand {
       for outcome in runner.failed {
         Failure.warn("\(outcome.source): \(outcome.text): found \(outcome.found)")
       }
-      return runner.world
-    }
-
-    /// Stops the server loop on SIGINT or SIGTERM. After cleanup, the process re-raises the signal
-    /// as etcd does, so a shell sees exit status 130 or 143.
-    private struct Ending {
-      private final class Received: Sendable {
-        let number = Atomic<Int32>(0)
-      }
-
-      private let received = Received()
-      private let sources: [any DispatchSourceSignal]
-
-      init(_ mailbox: Mailbox) {
-        let queue = DispatchQueue(label: "signals")
-        let received = received
-        sources = [SIGINT, SIGTERM].map { number in
-          signal(number, SIG_IGN)
-          let source = DispatchSource.makeSignalSource(signal: number, queue: queue)
-          source.setEventHandler {
-            received.number.store(number, ordering: .relaxed)
-            mailbox.wakeup.signal()
-          }
-          source.resume()
-          return source
-        }
-      }
-
-      private var number: Int32 { received.number.load(ordering: .relaxed) }
-      var isWanted: Bool { number != 0 }
-
-      func follow() {
-        for source in sources { source.cancel() }
-        Terminal.end(bySignal: number)
-      }
+      return runner
     }
   #else
     mutating func run() throws { GatewayOptions.notBuilt() }

@@ -72,7 +72,8 @@ public final class EtcdListeners: Sendable {
         return listeners[index].listener
       }
       let services: [any RegistrableRPCService] = services(of: member)
-      let listener: Listener = Listener(port: address.port(at: listeners.count)) { [address] in
+      let listener: Listener = Listener(port: address.port(of: member, at: listeners.count)) {
+        [address] in
         try await MemberServer(address: address, services: services, listener: $0).start()
       }
       listeners.append((member, listener))

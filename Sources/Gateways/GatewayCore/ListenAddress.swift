@@ -9,6 +9,9 @@ public struct ListenAddress: Sendable, Equatable {
   public var keyFile: String?
   /// Clients must have a certificate of one of these authorities.
   public var trustedCAFile: String?
+  public var admitsAnyUser: Bool = false
+  /// The ports that an earlier run's listeners had, by name. They take precedence over `port`.
+  public var earlierPorts: [String: Int] = [:]
 
   /// A one-line error about an address or its TLS files.
   public struct Problem: Error, Sendable, Equatable, CustomStringConvertible {
@@ -49,8 +52,13 @@ public struct ListenAddress: Sendable, Equatable {
     self.init(host: host, port: port)
   }
 
-  /// The port of the listener with this index.
-  package func port(at index: Int) -> Int { port == 0 ? 0 : port + index }
+  /// The port of the listener with this name and index.
+  package func port(of name: String, at index: Int) -> Int {
+    earlierPorts[name] ?? (port == 0 ? 0 : port + index)
+  }
+
+  /// Without client certificates, the only credential is the local user who connects.
+  public var admitsOwnerOnly: Bool { trustedCAFile == nil && !admitsAnyUser }
 
   public var isLoopback: Bool { host.hasPrefix("127.") || host == "::1" }
   public var isSecure: Bool { certFile != nil }

@@ -1,5 +1,4 @@
 import Engine
-import FileAccess
 import GatewayCore
 import NIOCore
 import Platform
@@ -10,18 +9,19 @@ import Synchronization
 public final class KubeListeners: Sendable {
   let inbox: Inbox
   let pki: ClusterPKI
-  private let seal: TokenSeal = TokenSeal()
+  private let seal: TokenSeal
   private let address: ListenAddress
   private let limits: ConnectionLimits
   /// The load balancer's listener has no master.
   private let listeners: Mutex<[(master: String?, listener: Listener)]> = Mutex([])
-  private let temporaryKubeconfig: Mutex<TemporaryFile?> = Mutex(nil)
 
   public init(
     at address: ListenAddress, users: [CertifiedUser], wakeup: Wakeup,
-    limits: ConnectionLimits = ConnectionLimits()
+    keys earlier: ClusterKeys? = nil, limits: ConnectionLimits = ConnectionLimits()
   ) throws(ListenAddress.Problem) {
-    do { pki = try ClusterPKI(host: address.host, users: users) } catch {
+    let earlier = earlier?.isUsable == true ? earlier : nil
+    seal = earlier.map { TokenSeal(key: $0.tokenKey) } ?? TokenSeal()
+    do { pki = try ClusterPKI(host: address.host, users: users, earlier: earlier) } catch {
       throw ListenAddress.Problem(description: "\(address.host): expected an IP address")
     }
     self.address = address
@@ -54,26 +54,15 @@ public final class KubeListeners: Sendable {
     }
   }
 
-  /// Returns the absolute path. Without a file, a temporary one lasts until the gateway closes.
-  public func writeKubeconfig(to file: OutputFile?) throws(FileProblem) -> String {
-    let text: String = pki.kubeconfig(endpoints: endpoints)
-    if let file {
-      try file.write(Array(text.utf8), resetsMode: true)
-      return Paths.canonical(file.path)
-    }
-    return try temporaryKubeconfig.withLock { kept throws(FileProblem) in
-      let file: TemporaryFile = try TemporaryFile(
-        prefix: "orrery-", suffix: ".kubeconfig", text: text)
-      let path: String = file.path
-      kept = file
-      return path
-    }
+  public var keys: ClusterKeys { ClusterKeys(pki, seal) }
+  public var kubeconfig: String { pki.kubeconfig(endpoints: endpoints) }
+
+  /// By master. The load balancer's name is empty.
+  public var ports: [String: Int] {
+    listeners.withLock { $0 }.reduce(into: [:]) { $0[$1.master ?? ""] = $1.listener.port }
   }
 
-  func close() {
-    follow(APIEndpoints())
-    temporaryKubeconfig.withLock { $0 = nil }
-  }
+  func close() { follow(APIEndpoints()) }
 
   /// Keeps only these ports open. A new master gets the next port.
   func follow(_ up: APIEndpoints) {
@@ -88,7 +77,7 @@ public final class KubeListeners: Sendable {
       if let known: Listener = listeners.first(where: { $0.master == master })?.listener {
         return known
       }
-      let listener: Listener = Listener(port: address.port(at: listeners.count)) {
+      let listener: Listener = Listener(port: address.port(of: master ?? "", at: listeners.count)) {
         [address, host, inbox, pki, seal, limits] listener in
         try await HTTPSServer(
           listener: listener, master: master, host: host, inbox: inbox, pki: pki, seal: seal,

@@ -3,15 +3,20 @@ import Platform
 /// An open output that grows by whole pieces, so that it stays readable when the disk fills up.
 public final class AppendingFile {
   public let path: String
-  private let descriptor: Descriptor
+  private var descriptor: Descriptor
+  private let isRegular: Bool
   private let start: off_t
   private var end: off_t
   private var pending: [UInt8] = []
+  /// The next write replaces the contents.
+  private var isRestarting: Bool
 
-  init(path: String, _ descriptor: Descriptor) {
+  init(path: String, _ descriptor: Descriptor, isRegular: Bool) {
     self.path = path
     self.descriptor = descriptor
-    start = max(0, lseek(descriptor.number, 0, SEEK_END))
+    self.isRegular = isRegular
+    isRestarting = isRegular
+    start = isRegular ? 0 : max(0, lseek(descriptor.number, 0, SEEK_END))
     end = start
   }
 
@@ -21,23 +26,44 @@ public final class AppendingFile {
   /// Adds a piece. If that fails, the piece is kept and the next call tries it again.
   public func append(_ text: String) throws(FileProblem) {
     pending += text.utf8
+    if isRestarting { try replace() } else { try write() }
+    isRestarting = false
+    pending = []
+  }
+
+  /// Makes the next piece replace the contents. They stay in place if it cannot be written.
+  public func restart() {
+    pending = []
+    isRestarting = true
+  }
+
+  private func write() throws(FileProblem) {
     do throws(FileProblem) { try descriptor.write(pending) } catch {
       truncate()
       throw error
     }
     end += off_t(pending.count)
-    pending = []
   }
 
-  /// Discards everything that was appended.
-  public func restart() {
-    pending = []
-    end = start
-    truncate()
+  private func replace() throws(FileProblem) {
+    let target = Paths.canonical(path)
+    guard isRegular, let old = FileStatus(descriptor: descriptor.number), old.size > 0,
+      let staged = try? TemporaryFile(in: Paths.folder(of: target), mode: 0o600, for: path)
+    else {
+      // An empty file needs no staging. A stream, or a file in a read-only folder, allows none.
+      end = start
+      truncate()
+      return try write()
+    }
+    staged.copyOwnership(of: old)
+    try staged.descriptor.lock()
+    try staged.commit(pending, to: target, shown: path)
+    descriptor = staged.descriptor
+    end = off_t(pending.count)
   }
 
   private func truncate() {
-    // Both calls fail on a stream, which cannot be truncated or rewound.
+    // Both calls fail on a stream, which cannot take anything back.
     _ = ftruncate(descriptor.number, end)
     _ = lseek(descriptor.number, end, SEEK_SET)
   }

@@ -1,10 +1,10 @@
 import Platform
 
 /// An open file, closed when the last reference goes.
-final class Descriptor {
+final class Descriptor: Sendable {
   let number: Int32
   /// The name that errors use.
-  private let path: String
+  let path: String
 
   /// Takes the result of `open` or `dup`.
   init(_ number: Int32, path: String) throws(FileProblem) {

@@ -7,6 +7,8 @@ public struct FileProblem: Error, Sendable, Equatable, CustomStringConvertible {
     case tooLarge
     /// Writing would destroy something. `force` overrides this refusal and no other.
     case occupied
+    /// A running Orrery holds the file's lock.
+    case inUse
     case other
   }
 

@@ -22,7 +22,7 @@ public struct FileStatus {
 
   /// A pipe, a terminal or a device such as `/dev/null`.
   var isStream: Bool { format == S_IFIFO || format == S_IFCHR }
-  var owner: uid_t { info.st_uid }
+  public var owner: uid_t { info.st_uid }
   var group: gid_t { info.st_gid }
   private var format: mode_t { info.st_mode & S_IFMT }
 

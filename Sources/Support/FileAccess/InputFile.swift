@@ -2,16 +2,24 @@ import Platform
 
 /// Reads files, always with a size limit.
 public enum InputFile {
+  /// The limit for recordings and answers, which grow for as long as the user works.
+  public static let inputLogLimit: Int = 4 << 30
+
   /// The bytes at `path`; `-` is standard input.
   public static func read(_ path: String, limit: Int = 16 << 20) throws(FileProblem) -> [UInt8] {
-    if path != "-" {
-      guard let status: FileStatus = FileStatus(path) else { throw FileProblem(path) }
-      guard status.size <= limit else { throw tooLarge(path, "\(status.size)", limit: limit) }
-    }
+    let status = FileStatus(path)
+    guard path == "-" || status != nil else { throw FileProblem(path) }
     let file: Descriptor = try Descriptor(
       path == "-" ? dup(STDIN_FILENO) : open(path, O_RDONLY | O_CLOEXEC), path: path)
+    var bytes = try file.read(upTo: min(limit + 1, OutputType.headLength))
+    let limit = OutputType.holdsInputs(bytes) ? max(limit, inputLogLimit) : limit
+    if path != "-", let size = status?.size, size > limit {
+      throw tooLarge(path, "\(size)", limit: limit)
+    }
     // A pipe or device does not report its size.
-    let bytes: [UInt8] = try file.read(upTo: limit + 1)
+    if bytes.count == OutputType.headLength {
+      bytes += try file.read(upTo: limit + 1 - bytes.count)
+    }
     guard bytes.count <= limit else { throw tooLarge(path, "more than \(limit)", limit: limit) }
     return bytes
   }

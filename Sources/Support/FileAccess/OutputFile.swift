@@ -40,18 +40,24 @@ public struct OutputFile: Sendable {
       try stage(beside: target).commit(bytes, to: target, shown: path)
     case .file(let old) where access(Paths.folder(of: target), W_OK) == 0:
       let staged: TemporaryFile = try stage(beside: target)
-      // Only root may change a file's owner, so this is allowed to fail.
-      _ = fchown(staged.descriptor.number, old.owner, old.group)
-      _ = fchmod(staged.descriptor.number, old.mode)
+      staged.copyOwnership(of: old)
       try staged.commit(bytes, to: target, shown: path)
     // A stream, or a writable file in a read-only folder, cannot be staged.
     case let other: try descriptor(for: other).write(bytes)
     }
   }
 
-  /// Empties the file and keeps it open for appending.
+  /// Opens the file for appending, and locks it. Its old contents stay until the first piece has
+  /// been written.
   public func open() throws(FileProblem) -> AppendingFile {
-    AppendingFile(path: path, try descriptor(for: destination()))
+    let destination = try destination()
+    let descriptor = try descriptor(for: destination, truncates: false)
+    switch destination {
+    case .new, .file:
+      try descriptor.lock()
+      return AppendingFile(path: path, descriptor, isRegular: true)
+    case .stream, .inherited: return AppendingFile(path: path, descriptor, isRegular: false)
+    }
   }
 
   private enum Destination {
@@ -82,6 +88,7 @@ public struct OutputFile: Sendable {
     guard access(path, W_OK) == 0 else { throw FileProblem(path) }
     if status.isStream, !type.isPrivate { return .stream }
     guard status.isRegular else { throw FileProblem(path, "the path is not a regular file") }
+    guard !FileLock.isHeld(path) else { throw .inUse(path) }
     if force { return .file(status) }
     let head: [UInt8] = try Descriptor(Platform.open(path, O_RDONLY | O_CLOEXEC), path: path)
       .read(upTo: OutputType.headLength)
@@ -91,12 +98,14 @@ public struct OutputFile: Sendable {
     return .file(status)
   }
 
-  private func descriptor(for destination: Destination) throws(FileProblem) -> Descriptor {
+  private func descriptor(for destination: Destination, truncates: Bool = true) throws(FileProblem)
+    -> Descriptor
+  {
     let flags: Int32
     switch destination {
     case .inherited(let number): return try Descriptor(dup(number), path: path)
     case .new: flags = O_CREAT | O_EXCL
-    case .file: flags = O_TRUNC
+    case .file: flags = truncates ? O_TRUNC : 0
     case .stream: flags = 0
     }
     return try Descriptor(Platform.open(path, O_WRONLY | O_CLOEXEC | flags, mode), path: path)
@@ -111,6 +120,12 @@ extension TemporaryFile {
   /// A hidden file in which the new contents of `shown` are prepared.
   convenience init(in folder: String, mode: mode_t, for shown: String) throws(FileProblem) {
     try self.init(prefix: Paths.join(folder, ".orrery-"), suffix: ".part", mode: mode, for: shown)
+  }
+
+  func copyOwnership(of old: FileStatus) {
+    // Only root may give a file away, so this is allowed to fail.
+    _ = fchown(descriptor.number, old.owner, old.group)
+    _ = fchmod(descriptor.number, old.mode)
   }
 
   func commit(_ bytes: [UInt8], to target: String, shown: String) throws(FileProblem) {

@@ -30,6 +30,14 @@ extension OutputType {
       && !["expect", "until", "wait"].contains { head.contains("\n  - \($0):") }
   }
 
+  /// Whether a file starts like a recording or an answers file.
+  public static func holdsInputs(_ bytes: [UInt8]) -> Bool {
+    let start = String(decoding: bytes.prefix(256), as: UTF8.self)
+    return start.contains("apiVersion: orrery/v1\nkind: Answers\n")
+      || start.contains("apiVersion: orrery/v1\nkind: Scenario\n")
+        && bytes.prefix(headLength).firstRange(of: "\nstart: power-on\n".utf8) != nil
+  }
+
   public static let cast: OutputType = OutputType("an Orrery asciicast") {
     firstLine(of: $0, begins: "{\"version\": 2,", has: "\"title\": \"orrery\"")
   }

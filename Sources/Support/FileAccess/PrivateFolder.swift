@@ -6,7 +6,7 @@ public struct PrivateFolder: Sendable {
 
   public init(_ path: String) { self.path = path }
 
-  /// `$XDG_STATE_HOME/orrery`, which holds the command history.
+  /// `$XDG_STATE_HOME/orrery`, which holds the command history and the saved runs.
   public static var state: PrivateFolder {
     PrivateFolder(Paths.userFolder("XDG_STATE_HOME", fallback: ".local/state"))
   }
@@ -16,14 +16,27 @@ public struct PrivateFolder: Sendable {
 
   /// Replaces a file as a whole. A symbolic link in its place is replaced, not followed.
   public func write(_ text: String, as name: String) throws(FileProblem) {
-    try? FileManager.default.createDirectory(
-      atPath: path, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
-    // The folder may already exist with a wider mode.
-    guard chmod(path, 0o700) == 0 else { throw FileProblem(path) }
+    try create()
     let target: String = Paths.join(path, name)
     try TemporaryFile(in: path, mode: 0o600, for: target)
       .commit(Array(text.utf8), to: target, shown: target)
   }
+
+  public func create() throws(FileProblem) {
+    try? FileManager.default.createDirectory(
+      atPath: path, withIntermediateDirectories: true, attributes: [.posixPermissions: 0o700])
+    // The folder may already exist with a wider mode.
+    guard chmod(path, 0o700) == 0 else { throw FileProblem(path) }
+  }
+
+  /// Opens a file of this folder for appending.
+  public func open(_ name: String) throws(FileProblem) -> AppendingFile {
+    let type = OutputType(name: "Orrery's own", isPrivate: true) { _, _ in true }
+    return try OutputFile(Paths.join(path, name), as: type).open()
+  }
+
+  /// Deletes the folder with its contents.
+  public func remove() { try? FileManager.default.removeItem(atPath: path) }
 }
 
 extension Paths {

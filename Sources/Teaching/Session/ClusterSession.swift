@@ -29,10 +29,13 @@ public struct ClusterSession: Sendable {
     /// A bug put into the world on purpose, for tests.
     public var plantedBug: PlantedBug?
 
+    /// Whether to sample the figures that the dashboard's graphs show.
+    public var keepsHistory: Bool = true
+
     public init() {}
   }
 
-  public internal(set) var timeline: Timeline
+  public package(set) var timeline: Timeline
   public internal(set) var isRunning: Bool
   package internal(set) var speed: Speed
   package internal(set) var meter: SpeedMeter = SpeedMeter()
@@ -49,18 +52,23 @@ public struct ClusterSession: Sendable {
   /// When the setup finished.
   package internal(set) var openedAt: Tick?
   var startsPaused: Bool
+  /// The command that applied the first manifests, and the number of inputs that the session
+  /// started with. Neither is a change by the user.
+  var setupCommand: RecordedCommand?
+  var givenInputs: Int = 0
   package internal(set) var guide: Guide?
   var lessonPlayback: LessonPlayback?
   /// Whether the timeline starts at a lesson scene, and so lacks the inputs since power-on.
   package internal(set) var isLessonCluster: Bool = false
   /// Whether a gateway is open. If so, a search must not be undone, because external clients may
-  /// have seen the later state.
-  var hasGateway: Bool = false
+  /// Serves external clients, if any port is open.
+  public var gateway: (any ClientGateway)?
   package internal(set) var clients: [ExternalClient] = []
 
   /// Per-second statistics of the current branch.
   package internal(set) var track: TimeTrack = TimeTrack()
   var otherTracks: [BranchID: TimeTrack] = [:]
+  let keepsHistory: Bool
   var trackBranch: BranchID = 0
   /// Services whose traffic is sampled in addition to the first few.
   package var watchedServices: [ObjectReference] = []
@@ -83,6 +91,7 @@ public struct ClusterSession: Sendable {
     kubectlContext = KubectlContext(namespace: options.namespace)
     if let step: ScenarioStep = options.steps.first { kubectlContext.files = step.files }
     speed = options.speed
+    keepsHistory = options.keepsHistory
     startsPaused = options.isPaused
     guide = options.steps.isEmpty ? nil : Guide(steps: options.steps)
     let isBooted: Bool = options.world != nil
@@ -90,9 +99,21 @@ public struct ClusterSession: Sendable {
     isRunning = (options.isCold || isBooted) && !options.isPaused
   }
 
-  /// There is more than one branch.
+  /// A session that continues where a headless run has ended.
+  public init(_ options: Options, after runner: ScenarioRunner) {
+    var options = options
+    options.world = runner.world
+    self.init(options)
+    timeline = Timeline(
+      from: .poweredOn(runner.scenario.cluster), inputs: runner.inputs, to: runner.world)
+    givenInputs = runner.inputs.count
+    openedAt = timeline.now
+  }
+
+  /// Whether there is more than one branch.
   public var hasBranches: Bool { timeline.branchCount > 1 || timeline.branchID != 0 }
 
+  public var hasStepsLeft: Bool { guide?.current != nil }
   public var isBooting: Bool { setup.map { $0.isFast && $0.stage != .done } ?? false }
 
   /// Whether the session has work to do without user input. If not, the program may sleep until the

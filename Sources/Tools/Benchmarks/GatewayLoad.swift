@@ -6,6 +6,7 @@
   import GRPCNIOTransportHTTP2Posix
   import EtcdGateway
   import GatewayCore
+  import Session
   import Synchronization
 
   /// Clients in this process that put through the gateway of a paused world. Each waits for its
@@ -56,19 +57,18 @@
         mailbox.wakeup.signal()
       }
       var loop: ServeLoop = ServeLoop(
-        Timeline(world), dispatcher: EtcdDispatcher(gateway, mailbox: mailbox),
-        wakeup: mailbox.wakeup,
-        perMille: 1000, isPaused: true)
+        world, gateway: EtcdDispatcher(gateway, mailbox: mailbox), speed: nil,
+        sleep: mailbox.wakeup.wait)
       loop.run(
         clock: { DispatchTime.now().uptimeNanoseconds / 1000 },
         until: { acknowledged.withLock { $0 != nil } })
       let seconds: Double = start.duration(to: .now) / Duration.seconds(1)
       let revisions: Int64 =
-        loop.timeline.world.monitor.appliedRevision - world.monitor.appliedRevision
+        loop.session.timeline.world.monitor.appliedRevision - world.monitor.appliedRevision
       let done: Int = min(acknowledged.withLock { $0 ?? 0 }, Int(revisions))
       return Result(
         puts: puts, failures: puts - done, putsPerSecond: Double(done) / seconds,
-        virtualSeconds: Double((loop.timeline.now - world.now).microseconds) / 1e6)
+        virtualSeconds: Double((loop.session.timeline.now - world.now).microseconds) / 1e6)
     }
 
     /// Runs one connection's share of the clients, and counts their acknowledged puts.

@@ -3,6 +3,7 @@ import Dispatch
 import Engine
 import Foundation
 import GRPCCore
+import Session
 import Synchronization
 import TestSupport
 
@@ -49,9 +50,8 @@ final class GatewayUnderTest: Sendable {
     try await gateway.open(
       members: members, stopped: members.filter { !world.runningEtcdHosts.contains($0) })
     let loop = ServeLoop(
-      Timeline(world), dispatcher: EtcdDispatcher(gateway, mailbox: mailbox),
-      wakeup: mailbox.wakeup,
-      perMille: perMille ?? 1000, isPaused: perMille == nil)
+      world, gateway: EtcdDispatcher(gateway, mailbox: mailbox),
+      speed: perMille.flatMap { Speed("\($0)/1000") }, sleep: mailbox.wakeup.wait)
     let (finished, continuation) = AsyncStream<Never>.makeStream()
     self.finished = finished
     let thread = Thread { [inputs, closedClients] in
@@ -59,13 +59,13 @@ final class GatewayUnderTest: Sendable {
       var seen = 0
       loop.run(
         clock: { DispatchTime.now().uptimeNanoseconds / 1000 }, until: { isOver.isSet },
-        eachTurn: { timeline in
-          for recorded in timeline.inputs[seen...] {
+        afterTurn: { session in
+          for recorded in session.timeline.inputs[seen...] {
             if case .etcdClose = recorded.input { closedClients.change { $0 += 1 } }
           }
-          seen = timeline.inputs.count
+          seen = session.timeline.inputs.count
           inputs.change { queue in
-            for input in queue { _ = try? timeline.apply(input) }
+            for input in queue { _ = try? session.timeline.apply(input) }
             queue = []
           }
         })

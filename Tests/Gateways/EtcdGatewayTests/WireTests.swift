@@ -7,6 +7,7 @@ import GRPCCore
 import MVCC
 import NIOCore
 import NIOPosix
+import Session
 import TestSupport
 import Testing
 
@@ -115,8 +116,7 @@ import Testing
     for _ in 0..<150 { ask(.put(PutRequest(key: key, value: .bytes([1])))) }
     ask(.range(RangeRequest(key: key, serializable: true)))
     var loop = ServeLoop(
-      Timeline(world), dispatcher: EtcdDispatcher(nil, mailbox: mailbox),
-      wakeup: mailbox.wakeup, perMille: 1000, isPaused: true)
+      world, gateway: EtcdDispatcher(nil, mailbox: mailbox), speed: nil, sleep: mailbox.wakeup.wait)
     loop.run(clock: { 0 }) { answers.value.count == 151 }
     let all = answers.value
     #expect(all.first == "answered", "it was asked last, and waits for nobody")

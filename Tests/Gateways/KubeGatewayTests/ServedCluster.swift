@@ -3,6 +3,7 @@ import Engine
 import FileAccess
 import Foundation
 import GatewayCore
+import Session
 import TestSupport
 import Testing
 
@@ -44,16 +45,17 @@ final class ServedCluster: Sendable {
       wakeup: wakeup, limits: limits)
     try await gateway.open(masters: ["master-1", "master-2", "master-3"], up: nil)
     try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
-    _ = try gateway.writeKubeconfig(to: OutputFile(folder + "/kubeconfig", as: .kubeconfig))
+    _ = try KubeconfigFile(
+      gateway.kubeconfig, at: OutputFile(folder + "/kubeconfig", as: .kubeconfig))
     let thread = Thread { [self] in
       var loop = ServeLoop(
-        Self.booted, dispatcher: APIDispatcher(gateway), wakeup: wakeup, perMille: speed * 1000,
-        isPaused: speed == 0)
+        Self.booted.world, gateway: APIDispatcher(gateway), speed: Speed("\(speed)"),
+        sleep: wakeup.wait)
       loop.run(
         clock: { DispatchTime.now().uptimeNanoseconds / 1000 }, until: { isOver.value },
-        eachTurn: { timeline in
+        afterTurn: { session in
           actions.change { queue in
-            for action in queue { action(&timeline) }
+            for action in queue { action(&session.timeline) }
             queue = []
           }
         })

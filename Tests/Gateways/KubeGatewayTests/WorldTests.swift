@@ -134,7 +134,7 @@ struct WorldTests {
     try await ServedCluster.with { cluster in
       let path = cluster.folder + "/kubeconfig"
       chmod(path, 0o644)
-      _ = try cluster.gateway.writeKubeconfig(to: OutputFile(path, as: .kubeconfig))
+      _ = try KubeconfigFile(cluster.gateway.kubeconfig, at: OutputFile(path, as: .kubeconfig))
       #expect(try await cluster.shell("ls -l kubeconfig").hasPrefix("-rw-------"))
       let other = "clusters:\n- cluster:\n    server: https://production.example\n"
       for text in [other, try InputFile.text(path) + other] {

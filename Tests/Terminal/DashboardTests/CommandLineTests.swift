@@ -40,7 +40,7 @@ struct CommandLineTests {
     #expect(desk.text.contains("Enter runs 2 commands") && desk.deployments == ["cache", "web"])
     desk.press("enter")
     desk.settle()
-    #expect(desk.deployments == ["cache"] && desk.state.commandHistory.count == 2)
+    #expect(desk.deployments == ["cache"] && desk.state.history.count == 2)
     #expect(desk.text.contains("\"web\" deleted") && desk.text.contains("UP-TO-DATE"))
   }
 

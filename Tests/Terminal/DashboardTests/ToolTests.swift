@@ -87,9 +87,9 @@ import Themes
 
   @Test func aFullDiskIsReportedOnce() throws {
     let timeline = Timeline(World(ClusterSpec(masters: 1, workers: 0)))
-    var recorder = SessionRecorder(try OutputFile("/dev/full", as: .recording).open(), timeline)
-    #expect(recorder.update(timeline)?.contains("No space left") == true)
-    #expect(recorder.update(timeline) == nil)
+    var recorder = SessionRecorder(try OutputFile("/dev/full", as: .recording).open())
+    #expect(recorder.update(timeline.branchLog)?.contains("No space left") == true)
+    #expect(recorder.update(timeline.branchLog) == nil)
   }
 
   @Test("every action is in the palette, found by parts of its name")
@@ -193,7 +193,7 @@ import Themes
     var options = Desk.options
     options.isPaused = false
     options.speed = .maximum
-    var narrator = Narrator(options)
+    var narrator = Narrator(AppState(options))
     var clock: UInt64 = 1_000_000
     var said: [String] = []
     func listen(_ turns: Int) {
@@ -227,7 +227,7 @@ import Themes
   func plainAnswers() {
     var options = Desk.options
     options.world = Desk().state.timeline.world
-    var narrator = Narrator(options)
+    var narrator = Narrator(AppState(options))
     var clock: UInt64 = 1_000_000
     func answer(_ line: String) -> String {
       narrator.submit(line)
@@ -259,7 +259,7 @@ import Themes
   func plainGoTo() {
     var options = Desk.options
     options.world = Desk().state.timeline.world
-    var narrator = Narrator(options)
+    var narrator = Narrator(AppState(options))
     for line in ["goto 120s", "fail node/worker-2", "goto 130s"] { narrator.submit(line) }
     var clock: UInt64 = 1_000_000
     var said: [String] = []

@@ -41,6 +41,9 @@ struct MemberServer: Sendable {
     }
     config.channelDebuggingCallbacks.onAcceptTCPConnection = { [self] connection in
       connection.eventLoop.makeCompletedFuture {
+        if address.admitsOwnerOnly, !LocalPeer.isOwner(of: connection) {
+          return connection.close(promise: nil)
+        }
         try ControlFrameFilter.install(on: connection)
         listener.accept(connection)
       }

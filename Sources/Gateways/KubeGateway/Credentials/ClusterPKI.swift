@@ -7,7 +7,7 @@ import SwiftASN1
 import X509
 
 /// A user who gets a client certificate.
-public struct CertifiedUser: Sendable {
+public struct CertifiedUser: Sendable, Equatable, Codable {
   public let name: String
   let groups: [String]
 
@@ -32,8 +32,7 @@ extension CertifiedUser {
   }
 }
 
-/// The cluster's certificates. The keys come from system randomness, and the CA's key is discarded
-/// once it has signed them.
+/// The cluster's certificates. The keys come from system randomness.
 struct ClusterPKI: Sendable {
   struct KeyPair: Sendable {
     let certificate: PEMDocument
@@ -41,24 +40,43 @@ struct ClusterPKI: Sendable {
   }
 
   let authority: PEMDocument
+  let authorityKey: String
   let clients: [(user: CertifiedUser, keys: KeyPair)]
   private let server: KeyPair
 
   /// - Parameter host: the IP address that the server listens on.
-  init(host: String, users: [CertifiedUser]) throws {
-    let signer: Signer = try Signer()
-    authority = try signer.sign(
-      signer.key.publicKey, subject: signer.name,
-      Certificate.Extensions {
-        Critical(BasicConstraints.isCertificateAuthority(maxPathLength: 0))
-        Critical(KeyUsage(digitalSignature: true, keyCertSign: true))
-        SubjectKeyIdentifier(hash: signer.key.publicKey)
-      })
+  /// - Parameter earlier: an earlier run's keys, whose CA and clients stay valid.
+  init(host: String, users: [CertifiedUser], earlier: ClusterKeys?) throws {
+    let signer = try Signer(
+      key: earlier.map { try Certificate.PrivateKey(pemEncoded: $0.authority.key) }
+        ?? Certificate.PrivateKey(P256.Signing.PrivateKey()))
+    authorityKey = try signer.key.serializeAsPEM().pemString
+    authority =
+      try earlier.map { try PEMDocument(pemString: $0.authority.certificate) }
+      ?? signer.sign(
+        signer.key.publicKey, subject: signer.name,
+        Certificate.Extensions {
+          Critical(BasicConstraints.isCertificateAuthority(maxPathLength: 0))
+          Critical(KeyUsage(digitalSignature: true, keyCertSign: true))
+          SubjectKeyIdentifier(hash: signer.key.publicKey)
+        })
     let addresses: [GeneralName] = try Set([host, "127.0.0.1", "::1"]).map(Self.name(ofAddress:))
     server = try signer.issue(
       CertifiedUser(name: "kube-apiserver", groups: []), for: .serverAuth,
       names: [.dnsName("kubernetes"), .dnsName("localhost")] + addresses)
-    clients = try users.map { ($0, try signer.issue($0, for: .clientAuth, names: [])) }
+    // A user who is named again with other groups gets a new certificate.
+    let kept = try (earlier?.clients ?? []).filter { client in
+      users.allSatisfy { $0 == client.user || $0.name != client.user.name }
+    }.map {
+      (
+        $0.user,
+        KeyPair(certificate: try PEMDocument(pemString: $0.pem.certificate), key: $0.pem.key)
+      )
+    }
+    clients =
+      try kept
+      + users.filter { user in !kept.contains { $0.0 == user } }
+      .map { ($0, try signer.issue($0, for: .clientAuth, names: [])) }
   }
 
   /// Asks for a client certificate without requiring one.
@@ -98,12 +116,15 @@ struct ClusterPKI: Sendable {
 }
 
 private struct Signer {
-  let key: Certificate.PrivateKey = Certificate.PrivateKey(P256.Signing.PrivateKey())
+  let key: Certificate.PrivateKey
   let name: DistinguishedName
 
   private static let day: TimeInterval = 86_400
 
-  init() throws { name = try DistinguishedName { CommonName("kubernetes") } }
+  init(key: Certificate.PrivateKey) throws {
+    self.key = key
+    name = try DistinguishedName { CommonName("kubernetes") }
+  }
 
   func issue(
     _ user: CertifiedUser, for usage: ExtendedKeyUsage.Usage, names: [GeneralName]

@@ -5,7 +5,7 @@ import KubeAPI
 /// Tokens inside the world derive from the seed, so anyone can compute them. The gateway appends an
 /// HMAC under a random key to each token that it hands out, and removes it before the world sees it.
 struct TokenSeal: Sendable {
-  private let key: [UInt8] = SymmetricKey(size: .bits256).withUnsafeBytes { Array($0) }
+  var key: [UInt8] = SymmetricKey(size: .bits256).withUnsafeBytes { Array($0) }
   /// 256 bits in base64url.
   private static let length: Int = 43
 

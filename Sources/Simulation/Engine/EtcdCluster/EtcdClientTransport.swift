@@ -13,6 +13,9 @@ extension World {
     return events
   }
 
+  /// The external etcd clients that have not hung up.
+  package var openEtcdClients: [UInt64] { etcdClients.clients.sortedKeys }
+
   public func hasEtcdEvents(_ client: UInt64) -> Bool { etcdEventCount(client) > 0 }
 
   /// The number of events queued for a client.

@@ -96,7 +96,7 @@ public struct Timeline: Sendable {
     nextID += 1
     branchLogs.append(branch)
     current = branchLogs.count - 1
-    limitMemory()
+    // The new branch shares all its keyframes, so thinning can wait for the next one.
   }
 
   /// Adds and switches to a branch that starts from `start` and will replay `inputs`.
@@ -114,6 +114,57 @@ public struct Timeline: Sendable {
     seen = 0
     limitMemory()
     return branch.id
+  }
+
+  /// Switches to a branch that was saved earlier. Advancing then replays its inputs.
+  ///
+  /// - Parameter forkedAt: the parent's keyframes before this time are reused, if it had the same
+  ///   inputs until then.
+  package mutating func reopen(
+    _ id: BranchID, name: String, parent: BranchID?, forkedAt: Tick, from start: World,
+    inputs: [Recorded]
+  ) {
+    let origin = branchLogs.first { $0.id == parent }
+    let common = zip(origin?.inputs ?? [], inputs).prefix {
+      $0.at < forkedAt && $0.at == $1.at && $0.events == $1.events
+    }.count
+    let divergence = min(forkedAt, inputs.dropFirst(common).first?.at ?? forkedAt)
+    let shared = (origin?.keyframes ?? []).filter {
+      $0.world.now < divergence && $0.inputs <= common
+    }
+    let keyframes = shared.isEmpty ? [Keyframe(world: start, inputs: 0)] : shared
+    let last = keyframes[keyframes.count - 1]
+    // A new timeline starts with an empty branch, which the first saved one replaces.
+    branchLogs.removeAll { $0.id == id }
+    branchLogs.append(
+      BranchLog(
+        id: id, name: name, parent: parent, forkedAt: forkedAt,
+        inputs: Array((origin?.inputs ?? [])[..<last.inputs] + inputs[last.inputs...]),
+        keyframes: keyframes))
+    current = branchLogs.count - 1
+    nextID = max(nextID, id + 1)
+    (world, seen) = (last.world, last.inputs)
+    branchLog.end = world.now
+  }
+
+  /// Replays the remaining inputs, and stops at `tick` after the given number of deliveries.
+  package mutating func reach(_ tick: Tick, events: UInt64?) {
+    while seen < branchLog.inputs.count {
+      world.advance(to: branchLog.inputs[seen])
+      replay()
+    }
+    world.reach(tick, events: events)
+    branchLog.end = max(branchLog.end, world.now)
+  }
+
+  /// A timeline whose present is `world`, which the inputs produced from `start`.
+  package init(from start: World, inputs: [Recorded], to world: World) {
+    self.init(start)
+    self.world = world
+    seen = inputs.count
+    branchLog.inputs = inputs
+    branchLog.end = world.now
+    branchLog.keyframes.append(Keyframe(world: world, inputs: seen))
   }
 
   /// Takes the response to a request; nil until it arrives.
@@ -181,8 +232,8 @@ public struct Timeline: Sendable {
     let recorded = branchLog.inputs[seen]
     let done = world.recordedInputs.endIndex
     _ = try? world.applyAtomically(recorded.input)
-    if recorded.events == .max {
-      // Record the input's position within its tick, which was unknown until now.
+    if recorded.events == .max || recorded.record == .none {
+      // An input from a file or another topology gets its record and event count when first played.
       let record = world.recordedInputs[done...].first?.record ?? TraceID.none
       branchLog.inputs[seen] = Recorded(
         at: world.now, events: world.events, input: recorded.input, command: recorded.command,

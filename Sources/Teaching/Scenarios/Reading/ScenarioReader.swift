@@ -167,7 +167,7 @@ struct ScenarioParser {
       default: throw problem(start, "expected power-on or at-rest")
       }
     }
-    if let timeline = tree["timeline"] {
+    if let timeline = tree["timeline"], timeline.json != .null || !scenario.startsAtPowerOn {
       guard case .array = timeline.json else {
         throw problem(timeline, "expected a list of steps")
       }

@@ -15,9 +15,7 @@ struct CommandRerun: Sendable {
   private let command: RecordedCommand
   private let source: String
   private let startedAt: Tick
-  private var invocation: KubectlInvocation
-  private var delayed: [(at: Tick, outgoing: KubectlInvocation.Outgoing)] = []
-  private var open: [(id: UInt64, token: Int)] = []
+  private var driver: KubectlDriver
 
   /// False for a command that may need a file or an editor, because that content is recorded only
   /// in its requests.
@@ -41,37 +39,28 @@ struct CommandRerun: Sendable {
     let setContext: KubectlInvocation = KubectlInvocation([
       "config", "set-context", "--current", "--namespace=" + command.namespace,
     ])
-    invocation = KubectlInvocation(
-      command.words, context: setContext.context.discovering(world.registry))
+    driver = KubectlDriver(
+      KubectlInvocation(command.words, context: setContext.context.discovering(world.registry)))
   }
 
-  var nextWake: Tick { delayed.reduce(recordedEnd + Self.grace) { min($0, $1.at) } }
+  var nextWake: Tick { min(recordedEnd + Self.grace, driver.nextWake ?? .distantFuture) }
 
-  func isOver(at now: Tick) -> Bool { invocation.isFinished || now >= recordedEnd + Self.grace }
+  func isOver(at now: Tick) -> Bool {
+    driver.invocation.isFinished || now >= recordedEnd + Self.grace
+  }
 
   /// Hands over the responses that have arrived, and sends the requests that are due.
   mutating func poll(_ world: inout World, _ log: inout InputLog) {
-    for request in open {
-      guard let response: APIResponse = world.takeAnswer(request.id) else { continue }
-      open.removeAll { $0.id == request.id }
-      invocation.receive(request.token, response, now: world.wallClock)
-    }
-    let now: Tick = world.now
-    delayed += invocation.takeRequests(seed: world.spec.seed).map { (now + $0.delay, $0) }
-    log.command = command
-    for (at, outgoing) in delayed where at <= now {
-      guard let id: UInt64 = try? log.apply(.request(outgoing.request), to: &world) else {
-        continue
-      }
-      open.append((id, outgoing.token))
-    }
-    log.command = nil
-    delayed.removeAll { $0.at <= now }
+    var cluster = LoggedWorld(world: consume world, log: InputLog(command: command))
+    driver.pump(&cluster)
+    world = cluster.world
+    log.append(contentsOf: cluster.log)
   }
 
   func act(endingAt end: Tick) -> ScenarioRunner.Act {
     ScenarioRunner.Act(
-      source: source, text: command.line, at: startedAt, end: end, output: invocation.transcript,
-      exitCode: invocation.exitCode ?? ScenarioRunner.Act.interrupted)
+      source: source, text: command.line, at: startedAt, end: end,
+      output: driver.invocation.transcript,
+      exitCode: driver.invocation.exitCode ?? ScenarioRunner.Act.interrupted)
   }
 }

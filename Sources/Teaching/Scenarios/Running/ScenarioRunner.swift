@@ -202,11 +202,10 @@ public struct ScenarioRunner: Sendable {
     let begun = world.now
     context = invocation.context
     var invocation = invocation
-    var sent: InputLog = InputLog(command: RecordedCommand(invocation))
-    world.run(&invocation, for: step.timeout ?? ScenarioStep.defaultTimeout) { request, world in
-      sent.append(.request(request), in: world)
-    }
-    log.append(contentsOf: sent)
+    var cluster = LoggedWorld(world: world, log: InputLog(command: RecordedCommand(invocation)))
+    cluster.run(&invocation, for: step.timeout ?? ScenarioStep.defaultTimeout)
+    world = cluster.world
+    log.append(contentsOf: cluster.log)
     return judge(
       Act(
         source: step.source, text: words, at: begun, end: world.now,
@@ -219,7 +218,7 @@ public struct ScenarioRunner: Sendable {
   ) -> Bool {
     let begun = world.now
     var invocation = invocation
-    var cluster = RecordedAccess(
+    var cluster = LoggedWorld(
       world: world, log: InputLog(command: RecordedCommand(invocation.arguments)))
     cluster.run(&invocation, for: step.timeout ?? .minutes(10))
     world = cluster.world
@@ -256,27 +255,4 @@ public struct ScenarioProblem: Error, Sendable, Equatable {
     self.source = source
     self.message = message
   }
-}
-
-/// Gives etcd clients access to a world and logs their inputs.
-private struct RecordedAccess: EtcdAccess {
-  var world: World
-  var log: InputLog
-
-  var now: Tick { world.now }
-  var etcdHosts: [String] { world.etcdHosts }
-  var runningEtcdHosts: [String] { world.runningEtcdHosts }
-  var etcdInitialCluster: [(name: String, peerURLs: [String])] { world.etcdInitialCluster }
-  func machine(at address: String) -> (name: String, ip: String)? { world.machine(at: address) }
-  func etcdHeader(_ client: UInt64) -> EtcdHeader? { world.etcdHeader(client) }
-
-  mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64? {
-    try log.apply(input, to: &world)
-  }
-
-  mutating func takeEtcdEvents(_ client: UInt64) -> [EtcdClientEvent] {
-    world.takeEtcdEvents(client)
-  }
-
-  mutating func step(through deadline: Tick) -> Bool { world.step(through: deadline) }
 }

@@ -9,12 +9,12 @@ import Scenarios
 /// blocking.
 package struct CommandRun: Sendable {
   private enum Program: Sendable {
-    case kubectl(KubectlInvocation)
+    case kubectl(KubectlDriver)
     case etcd(EtcdctlInvocation)
   }
 
   private var program: Program
-  private let recorded: RecordedCommand
+  let recorded: RecordedCommand
   /// The arguments, filters and redirection.
   package private(set) var line: String
   /// The command's sequence number in the session.
@@ -25,18 +25,15 @@ package struct CommandRun: Sendable {
   /// The time of the last response, or else the start time. The timeout counts from here, because
   /// commands such as `rollout status` poll.
   package private(set) var lastResponseAt: Tick
-  private var open: [(request: UInt64, token: Int)] = []
   /// Why the command or its watch ended, if it was interrupted or the watch closed.
   package private(set) var ending: String?
-  /// Requests scheduled to be sent later.
-  private var waiting: [(at: Tick, outgoing: KubectlInvocation.Outgoing)] = []
 
   /// How much virtual time to wait for a response. Matches how long kubectl waits for a dead API
   /// server.
   package static let responseTimeout = Basics.Span.seconds(90)
 
   package init(_ invocation: KubectlInvocation, line: String, at now: Tick) {
-    program = .kubectl(invocation)
+    program = .kubectl(KubectlDriver(invocation))
     recorded = RecordedCommand(invocation)
     self.line = line
     startedAt = now
@@ -61,26 +58,26 @@ package struct CommandRun: Sendable {
 
   /// The server that the command is waiting for; nil between polls, as in `kubectl wait`.
   package var server: String? {
-    guard case .kubectl = program else { return "etcd" }
-    return open.isEmpty && !waiting.isEmpty ? nil : "the API server"
+    guard case .kubectl(let driver) = program else { return "etcd" }
+    return driver.isSleeping ? nil : "the API server"
   }
 
   package var exitCode: Int32? {
     if isInterrupted { return 130 }
     return switch program {
-    case .kubectl(let invocation): invocation.exitCode
+    case .kubectl(let driver): driver.invocation.exitCode
     case .etcd(let invocation): invocation.exitCode
     }
   }
   package var output: String {
     switch program {
-    case .kubectl(let invocation): invocation.output
+    case .kubectl(let driver): driver.invocation.output
     case .etcd(let invocation): invocation.output
     }
   }
   package var errorOutput: String {
     switch program {
-    case .kubectl(let invocation): invocation.errorOutput
+    case .kubectl(let driver): driver.invocation.errorOutput
     case .etcd(let invocation): invocation.errorOutput
     }
   }
@@ -89,7 +86,7 @@ package struct CommandRun: Sendable {
   package var pieces: [(text: String, isError: Bool)] {
     if let pipeline { return [(pipeline.shown, false), (errorOutput + pipeline.problem, true)] }
     return switch program {
-    case .kubectl(let invocation): invocation.pieces.map { ($0.text, $0.isError) }
+    case .kubectl(let driver): driver.invocation.pieces.map { ($0.text, $0.isError) }
     case .etcd(let invocation): [(invocation.output, false), (invocation.errorOutput, true)]
     }
   }
@@ -100,7 +97,7 @@ package struct CommandRun: Sendable {
   package var isEndless: Bool {
     if isInterrupted { return false }
     return switch program {
-    case .kubectl(let invocation): invocation.isFollowing
+    case .kubectl(let driver): driver.invocation.isFollowing
     case .etcd(let invocation): invocation.isEndless
     }
   }
@@ -108,7 +105,7 @@ package struct CommandRun: Sendable {
   /// Whether the command is read-only.
   package var isReading: Bool {
     switch program {
-    case .kubectl(let invocation): invocation.isReading
+    case .kubectl(let driver): driver.invocation.isReading
     case .etcd(let invocation): invocation.isReading
     }
   }
@@ -127,7 +124,7 @@ package struct CommandRun: Sendable {
 
   /// The text that the command is waiting for the user to edit.
   package var draft: String? {
-    if case .kubectl(let invocation) = program { invocation.draft } else { nil }
+    if case .kubectl(let driver) = program { driver.invocation.draft } else { nil }
   }
 
   package mutating func takeEdited(_ text: String, in file: String) {
@@ -137,9 +134,9 @@ package struct CommandRun: Sendable {
   package mutating func dropDraft(_ problem: String) { changeKubectl { $0.dropDraft(problem) } }
 
   private mutating func changeKubectl(_ change: (inout KubectlInvocation) -> Void) {
-    guard case .kubectl(var invocation) = program else { return }
-    change(&invocation)
-    program = .kubectl(invocation)
+    guard case .kubectl(var driver) = program else { return }
+    change(&driver.invocation)
+    program = .kubectl(driver)
   }
 
   /// The latest time at which `pump` must be called again.
@@ -168,60 +165,14 @@ package struct CommandRun: Sendable {
     timeline.command = recorded
     defer { timeline.command = nil }
     switch program {
-    case .kubectl(var invocation):
-      pump(&invocation, &timeline)
-      program = .kubectl(invocation)
+    case .kubectl(var driver):
+      driver.pump(&timeline)
+      lastResponseAt = driver.lastResponseAt ?? lastResponseAt
+      ending = driver.watchEnd
+      program = .kubectl(driver)
     case .etcd(var invocation):
       invocation.pump(&timeline)
       program = .etcd(invocation)
-    }
-  }
-
-  private mutating func pump(
-    _ invocation: inout KubectlInvocation, _ timeline: inout Timeline
-  ) {
-    send(&invocation, &timeline)
-    let waiting = open
-    open = []
-    for entry in waiting {
-      if let answer = timeline.takeAnswer(entry.request) {
-        lastResponseAt = timeline.now
-        invocation.receive(entry.token, answer, now: timeline.world.wallClock)
-      } else {
-        open.append(entry)
-      }
-    }
-    send(&invocation, &timeline)
-    guard let number = invocation.watchNumber, let batch = timeline.takeWatchEvents(number) else {
-      return
-    }
-    invocation.follow(batch, now: timeline.world.wallClock)
-    if batch.isOver {
-      ending = "the watch has ended" + (batch.status.map { ": " + $0.message } ?? "")
-    }
-  }
-
-  private mutating func send(
-    _ invocation: inout KubectlInvocation, _ timeline: inout Timeline
-  ) {
-    waiting += invocation.takeRequests(seed: timeline.world.spec.seed).map {
-      (timeline.now + $0.delay, $0)
-    }
-    let all = waiting
-    waiting = []
-    for (at, outgoing) in all {
-      guard at <= timeline.now else {
-        waiting.append((at, outgoing))
-        continue
-      }
-      // Applying a request never throws; errors arrive in the response.
-      if let id = try? timeline.apply(.request(outgoing.request)) {
-        if outgoing.request.verb == .watch {
-          invocation.watchNumber = id
-        } else {
-          open.append((id, outgoing.token))
-        }
-      }
     }
   }
 
@@ -240,11 +191,11 @@ package struct CommandRun: Sendable {
 
   /// Whether it succeeded and printed only a line for each object that it changed.
   package var printsProgress: Bool {
-    guard case .kubectl(let invocation) = program, exitCode == 0 || isInterrupted else {
+    guard case .kubectl(let driver) = program, exitCode == 0 || isInterrupted else {
       return false
     }
-    return ["apply", "delete", "drain"].contains(invocation.arguments.first)
-      && !invocation.arguments.contains { word in
+    return ["apply", "delete", "drain"].contains(driver.invocation.arguments.first)
+      && !driver.invocation.arguments.contains { word in
         ["-o", "--output", "-v", "--v="].contains { word.hasPrefix($0) }
       }
   }

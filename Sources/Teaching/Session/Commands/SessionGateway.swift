@@ -1,31 +1,44 @@
 import Basics
 import Engine
 
+/// Serves external clients. Requests enter the world only at the end of a turn, so the front end has
+/// saved a write before its client is told that it succeeded.
 extension ClusterSession {
-  /// Applies external clients' requests to the world, and returns true while clients are active.
-  /// During the boot, requests stay queued.
-  package mutating func admit(_ gateway: inout (any ClientGateway)?) -> Bool {
-    hasGateway = gateway != nil
-    guard !isBooting else { return false }
-    return gateway?.receiveRequests(&timeline) == true
-      || gateway?.isWaiting(at: timeline.now) == true
+  var isClientWaiting: Bool { !isBooting && gateway?.isWaiting(at: timeline.now) == true }
+
+  /// The real microseconds that the front end may sleep while a client waits; nil if none does.
+  package var clientPollInterval: Int? {
+    guard isClientWaiting else { return nil }
+    guard isRunning, let perMille = speed.perMille, let next = timeline.nextTick else { return 0 }
+    return Int(min(max((next - timeline.now).microseconds * 1000 / Int64(perMille), 100), 5_000))
   }
 
-  /// Sends responses to external clients. While paused, advances virtual time only as far as the
-  /// pending requests need.
-  package mutating func answer(_ gateway: inout (any ClientGateway)?, _ hasTime: () -> Bool) {
-    guard !isBooting, var taken = gateway else { return }
-    gateway = nil
-    let before = timeline.now
-    taken.receiveRequests(&timeline)
+  /// Returns whether a client is active. During the boot, requests stay queued.
+  mutating func receiveRequests() -> Bool {
+    guard !isBooting, var taken = gateway.take() else { return false }
     taken.sendResponses(&timeline)
-    while !isBusy, taken.isWaiting(at: timeline.now), hasTime() {
-      timeline.step(through: timeline.now + .seconds(1))
-      noteSecond()
-      if taken.sendResponses(&timeline) { taken.receiveRequests(&timeline) }
-    }
+    let hasRequests = taken.receiveRequests(&timeline)
     clients = taken.clients
     gateway = taken
-    if timeline.now != before { pump() }
+    return hasRequests || isClientWaiting
+  }
+
+  /// Returns whether there were any.
+  @discardableResult
+  mutating func sendResponses() -> Bool {
+    guard !isBooting, var taken = gateway.take() else { return false }
+    defer { gateway = taken }
+    return taken.sendResponses(&timeline)
+  }
+
+  /// While the session is paused, a request gets as much virtual time as its response needs.
+  mutating func advanceForClients(_ hasTime: () -> Bool) {
+    // The limit lets new requests in while old ones wait for a timeout.
+    for _ in 0..<64 {
+      guard isClientWaiting, hasTime() else { return }
+      timeline.step(through: timeline.now + .milliseconds(20))
+      noteSecond()
+      if sendResponses() { return }
+    }
   }
 }

@@ -30,8 +30,8 @@ extension ClusterSession {
   public var lesson: LessonPlayer? { lessonPlayback?.player }
   package var isPlayingScene: Bool { lessonPlayback?.player.phase == .running }
 
-  /// The timeline that a recording follows. A lesson does not interrupt the recording.
-  package var recordedTimeline: Timeline { lessonPlayback?.suspended?.session.timeline ?? timeline }
+  /// The user's own session, which is suspended while a lesson plays.
+  var outsideLesson: ClusterSession { lessonPlayback?.suspended?.session ?? self }
 
   /// Shows the player's scene without suspending the current session.
   package mutating func play(_ player: LessonPlayer) {
@@ -94,7 +94,7 @@ extension ClusterSession {
   }
 
   private mutating func startLesson(_ name: String) throws(ManifestProblem) {
-    guard !hasGateway else { return say("Lessons cannot run with --serve", .warn) }
+    guard gateway == nil else { return say("Lessons cannot run with --serve", .warn) }
     guard name != "-" else { return say("Expected a lesson ID or a file", .warn) }
     let player: LessonPlayer = try LessonPlayer(LessonLibrary.load(name))
     dropCommand()

@@ -11,7 +11,10 @@ extension ClusterSession {
   /// true.
   ///
   /// - Parameter now: the real time in microseconds.
-  public mutating func advance(now: UInt64, hasTime: () -> Bool) {
+  /// - Returns: whether an external client is active.
+  @discardableResult
+  public mutating func advance(now: UInt64, hasTime: () -> Bool) -> Bool {
+    sendResponses()
     let elapsed = realNow == 0 ? 0 : min(now - min(realNow, now), Self.longestGap)
     realNow = max(now, 1)
     let before: Tick = timeline.now
@@ -28,7 +31,9 @@ extension ClusterSession {
     } else if command?.isAwaited ?? false {
       answer(elapsed, hasTime)
     }
+    if !isBusy { advanceForClients(hasTime) }
     if timeline.now != before || timeline.world.events != deliveries { pump() }
+    return receiveRequests()
   }
 
   /// Updates the statistics, the running commands and the setup after time has advanced.
@@ -44,6 +49,7 @@ extension ClusterSession {
 
   private mutating func pollSetup() {
     setup?.poll(&timeline)
+    setupCommand = setup?.command?.recorded ?? setupCommand
     guard let done = setup, done.stage == .done else { return }
     setup = nil
     openedAt = timeline.now
@@ -65,7 +71,8 @@ extension ClusterSession {
 
   private mutating func run(_ elapsed: UInt64, _ hasTime: () -> Bool) {
     if slowMotion != nil { return runWithSlowMotion(elapsed, hasTime) }
-    let slice: TimeSpan = command == nil ? .milliseconds(100) : .milliseconds(5)
+    let slice: TimeSpan =
+      isClientWaiting ? .microseconds(500) : command == nil ? .milliseconds(100) : .milliseconds(5)
     let deadline: Tick
     if let perMille = speed.perMille {
       let owed = elapsed * UInt64(perMille) + remainder
@@ -78,8 +85,14 @@ extension ClusterSession {
       timeline.advance(to: clampedToGuideWait(min(deadline, timeline.now + slice)))
       pump()
       if pausesForGuide() { return }
-      if !hasTime() {
+      // A client that has its response is likely to send its next request, so end the turn.
+      if sendResponses() || !hasTime() {
         fellShort = timeline.now < deadline
+        // At most one turn's time is carried over, so that a slow machine does not fall ever further behind.
+        if fellShort, let perMille = speed.perMille, hasTime() {
+          let owed = UInt64((deadline - timeline.now).microseconds) * 1000
+          remainder += min(owed, Self.longestGap * UInt64(perMille))
+        }
         return
       }
     }

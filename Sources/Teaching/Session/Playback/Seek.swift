@@ -64,7 +64,7 @@ package struct Search: Sendable {
   /// Restores the state from the start of the search. Returns false if an input was applied since,
   /// or if external clients may have seen the later state.
   func undo(_ state: inout ClusterSession) -> Bool {
-    guard !state.hasGateway, state.timeline.inputs.count == start.timeline.inputs.count else {
+    guard state.gateway == nil, state.timeline.inputs.count == start.timeline.inputs.count else {
       return false
     }
     state.timeline = start.timeline

@@ -78,6 +78,13 @@ extension ClusterSession {
   /// Samples the current second if it is new. Code that advances time must call this at least once
   /// per virtual second.
   mutating func noteSecond() {
+    followBranch()
+    guard keepsHistory, !track.reaches(timeline.now) else { return }
+    track.extend(to: timeline.world, trying: sampledServices)
+  }
+
+  /// Swaps in the track of the current branch.
+  mutating func followBranch() {
     if timeline.branchID != trackBranch {
       otherTracks[trackBranch] = track
       trackBranch = timeline.branchID
@@ -87,8 +94,6 @@ extension ClusterSession {
         track.forget(after: timeline.branch.forkedAt)
       }
     }
-    guard !track.reaches(timeline.now) else { return }
-    track.extend(to: timeline.world, trying: sampledServices)
   }
 
   /// Records the present, with the turning points that the front end has read from the trace.

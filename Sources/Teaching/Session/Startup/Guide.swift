@@ -10,7 +10,7 @@ package struct Guide: Sendable {
   package let steps: [ScenarioStep]
   package private(set) var next = 0
   /// When the previous step finished.
-  private var since = Tick.zero
+  var since = Tick.zero
 
   package init(steps: [ScenarioStep]) { self.steps = steps }
 

@@ -13,7 +13,7 @@ package struct Setup: Sendable {
   /// Whether the setup runs at full speed rather than at the selected speed.
   package let isFast: Bool
   private let manifests: [ManifestDocument]
-  private var command: CommandRun?
+  private(set) var command: CommandRun?
   private var nextLook = Tick.zero
   package private(set) var problem: String?
 

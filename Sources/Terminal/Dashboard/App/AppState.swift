@@ -22,7 +22,7 @@ public struct AppState: Sendable {
     var isSmallStep = false
   }
 
-  var session: ClusterSession
+  public internal(set) var session: ClusterSession
   /// The session commands that the reducer has queued so far.
   var commands: [SessionCommand] = []
   var snapshot: Snapshot
@@ -103,9 +103,10 @@ public struct AppState: Sendable {
     }
   }
 
-  public init(_ options: Options) {
-    session = ClusterSession(options.session)
-    snapshot = Snapshot(session.timeline.world)
+  /// - Parameter session: a session that already exists, in place of one made from the options.
+  public init(_ options: Options, session existing: ClusterSession? = nil) {
+    session = existing ?? ClusterSession(options.session)
+    snapshot = Snapshot(session.timeline.world, branch: session.timeline.branchID)
     themeName = options.themeName
     themeNames = options.themeNames
     keys = options.keys
@@ -118,9 +119,6 @@ public struct AppState: Sendable {
   }
 
   var observation: Observation { snapshot.observation }
-  /// The lines typed on the command line, the oldest first.
-  public var commandHistory: [String] { history }
-
   mutating func say(_ text: String, _ role: Role = .info) {
     notice = Notice(text: text, role: role, since: realNow)
   }

@@ -30,9 +30,10 @@ public struct DashboardLoop {
   private let isAscii: Bool
   /// User-defined themes. They override built-in themes with the same name.
   private let themes: [ThemeDefinition]
-  /// The files that the session was opened with, which no output may replace.
-  public var inputPaths: [String] = []
-  var recorder: SessionRecorder?
+  public var files: SessionFiles = SessionFiles()
+  /// Receives the command history whenever it has grown.
+  public var saveHistory: (@Sendable ([String]) -> Void)?
+  var savedHistory: [String] = []
   var cast: SessionCast?
   public var answers: AnswersFile?
   /// Receives a message that names the recording files, to be printed if the program crashes.
@@ -47,15 +48,11 @@ public struct DashboardLoop {
   /// The previous frame's buffer, reused for the next frame. Freed memory is taken by the growing
   /// world, and faulting in new pages for each frame would take as long as drawing it.
   private var spare: CellBuffer?
-  /// Serves outside clients, if any port is open.
-  public var gateway: (any ClientGateway)?
   /// The path of the kubeconfig, if the Kubernetes API is served.
   public var kubeconfig: String?
 
   /// The real microseconds per frame that the simulation may use.
   static let worldBudget: UInt64 = 12_000
-  /// The polling interval, in real milliseconds, while an external client waits for a response.
-  static let gatewayPollMilliseconds = 2
   /// The longest wait between two simulation turns, in real microseconds, even at a low frame rate.
   /// The other half of `longestGap` is left for the turn itself.
   private static let longestWait = ClusterSession.longestGap / 2
@@ -68,6 +65,7 @@ public struct DashboardLoop {
     _ state: AppState, depth: ColorDepth, isAscii: Bool, themes: [ThemeDefinition] = []
   ) {
     self.state = state
+    savedHistory = state.history
     self.depth = depth
     self.isAscii = isAscii
     self.themes = themes
@@ -109,7 +107,9 @@ public struct DashboardLoop {
   }
 
   /// Finishes the recording and the answers file. Returns an error message if that fails.
-  public mutating func finish() -> String? { finishRecording() ?? answers?.update(nil) }
+  public mutating func finish() -> String? {
+    files.finish(state.session).error ?? answers?.update(nil)
+  }
 
   /// Runs one iteration: handles the keys, advances the world and returns the frame.
   ///
@@ -140,18 +140,20 @@ public struct DashboardLoop {
 
   /// Runs until the user quits.
   public mutating func run(on terminal: some DashboardTerminal, clock: () -> UInt64) {
-    defer { gateway?.shut() }
+    defer { state.session.gateway?.shut() }
     present(on: terminal, clock)
     // Whether the state has changed since the last frame was drawn.
     var isStale = false
     while true {
-      let keys = Self.keys(from: terminal, within: keyTimeout(at: clock(), isStale: isStale))
+      let keys = Self.keys(
+        from: terminal,
+        within: state.command?.draft == nil ? keyTimeout(at: clock(), isStale: isStale) : 0)
       guard handle(keys) else {
         updateOutputFiles(nil, now: clock())
         return
       }
       if state.effects.contains(.shell) { openShell(on: terminal, clock) }
-      perform(on: terminal, now: clock())
+      perform(on: terminal, clock)
       let wasBooting: Bool = state.isBooting
       let hasClientWaiting: Bool = advance(clock)
       let mayWait = state.isBusy || hasClientWaiting || isStale
@@ -170,7 +172,7 @@ public struct DashboardLoop {
   /// Gives the world and its external clients one turn. Returns whether a client is active.
   private mutating func advance(_ clock: () -> UInt64) -> Bool {
     let start: UInt64 = clock()
-    let isActive: Bool = state.advance(now: start, serving: &gateway) {
+    let isActive: Bool = state.advance(now: start) {
       clock() < start + Self.worldBudget
     }
     updateOutputFiles(nil, now: start)
@@ -184,20 +186,27 @@ public struct DashboardLoop {
     }
     let command: [String] = ExternalShell.command(
       kubeconfig: kubeconfig, isPaused: !state.isRunning)
-    let code: Int32? = terminal.run(command) {
+    if run(command, on: terminal, clock) == nil {
+      state.report("the shell could not be started", isProblem: true)
+    }
+  }
+
+  /// Hands the terminal to a program. If clients are served, the cluster keeps running behind it.
+  mutating func run(_ command: [String], on terminal: some DashboardTerminal, _ clock: () -> UInt64)
+    -> Int32?
+  {
+    terminal.run(command) {
+      guard state.session.gateway != nil else { return -1 }
       _ = advance(clock)
       lastDraw = clock()
       return keyTimeout(at: lastDraw, isStale: false)
     }
-    if code == nil { state.report("the shell could not be started", isProblem: true) }
   }
 
   /// How long the loop may wait for a key, in real milliseconds; -1 means forever.
   private func keyTimeout(at now: UInt64, isStale: Bool) -> Int {
-    if state.needsFullSpeed || state.command?.draft != nil { return 0 }
-    if let gateway, gateway.isWaiting(at: state.timeline.now) {
-      return state.isRunning ? Self.gatewayPollMilliseconds : 0
-    }
+    if state.needsFullSpeed { return 0 }
+    if let interval = state.session.clientPollInterval { return (interval + 999) / 1000 }
     guard state.isBusy || isStale else { return -1 }
     let wait = min((lastDraw + frameTime).saturatingDifference(now), Self.longestWait)
     return Int((wait + 999) / 1000)

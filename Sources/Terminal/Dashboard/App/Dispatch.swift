@@ -17,13 +17,20 @@ extension AppState {
   }
 
   /// Lets virtual time catch up with `now`, in real microseconds, while `hasTime` allows.
-  public mutating func advance(now: UInt64, hasTime: () -> Bool) {
+  ///
+  /// - Returns: whether an external client is active.
+  @discardableResult
+  public mutating func advance(now: UInt64, hasTime: () -> Bool) -> Bool {
     realNow = max(now, 1)
     if hasLineReady { handle(Intent.submit(queuedLines.removeFirst())) }
     if let notice, isBusy, now > notice.since + 10_000_000 { self.notice = nil }
     session.watchedServices =
       (model as? NetworkStatus)?.services.prefix(NetworkStatus.trafficLimit).map(\.reference) ?? []
-    updateSession { $0.advance(now: now, hasTime: hasTime) }
+    let clients = session.clients
+    var isActive = false
+    updateSession { isActive = $0.advance(now: now, hasTime: hasTime) }
+    if session.clients != clients { updateSheets() }
+    return isActive
   }
 
   mutating func updateSession(_ change: (inout ClusterSession) -> Void) {

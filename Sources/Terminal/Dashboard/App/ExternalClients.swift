@@ -7,20 +7,6 @@ import TerminalCore
 
 /// The programs that use the cluster through `--serve`.
 extension AppState {
-  /// Advances the world and serves its clients. Returns whether a client is active.
-  @discardableResult
-  mutating func advance(
-    now: UInt64, serving gateway: inout (any ClientGateway)?, hasTime: () -> Bool
-  ) -> Bool {
-    let isActive: Bool = session.admit(&gateway)
-    advance(now: now, hasTime: hasTime)
-    guard gateway != nil else { return false }
-    let before: [ExternalClient] = session.clients
-    updateSession { $0.answer(&gateway, hasTime) }
-    if session.clients != before { updateSheets() }
-    return isActive
-  }
-
   /// The connected clients, short enough for the map.
   var clientLabel: String {
     let connected: [ExternalClient] = session.clients.filter { !$0.connections.isEmpty }

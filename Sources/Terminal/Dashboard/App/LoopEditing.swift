@@ -4,8 +4,8 @@ import Session
 /// Runs the user's editor for `kubectl edit`.
 extension DashboardLoop {
   /// Opens the text in the user's editor and passes the result to the waiting command.
-  mutating func edit(_ text: String, on terminal: some DashboardTerminal) {
-    let result: SessionCommand = ExternalEditor().edit(text) { terminal.run($0) { -1 } }
+  mutating func edit(_ text: String, on terminal: some DashboardTerminal, _ clock: () -> UInt64) {
+    let result: SessionCommand = ExternalEditor().edit(text) { run($0, on: terminal, clock) }
     if case .finishEdit(let edited, _) = result { editedText = edited }
     state.run([result])
   }

@@ -5,9 +5,9 @@ import TerminalCore
 /// Performs the side effects that `AppState` requests.
 extension DashboardLoop {
   /// Performs all pending side effects, and opens the editor if a command is waiting for it.
-  mutating func perform(on terminal: some DashboardTerminal, now: UInt64) {
+  mutating func perform(on terminal: some DashboardTerminal, _ clock: () -> UInt64) {
     settleDraft()
-    if let draft = state.command?.draft { edit(draft, on: terminal) }
+    if let draft = state.command?.draft { edit(draft, on: terminal, clock) }
     for effect in state.takeEffects() {
       switch effect {
       case .quit, .shell: break
@@ -17,7 +17,7 @@ extension DashboardLoop {
         saveClipboard?(text)
       case .export(let path, let format, let force):
         export(path, format, force: force, size: terminal.size)
-      case .cast(let path, let force): startCast(path, force: force, size: terminal.size, now)
+      case .cast(let path, let force): startCast(path, force: force, size: terminal.size, clock())
       case .record(let path, let force): startRecording(path, force: force)
       }
     }
@@ -38,7 +38,8 @@ extension DashboardLoop {
         background: theme.base.background.rgbValue ?? 0x101010)
     }
     do throws(FileProblem) {
-      try OutputFile(path, as: format.outputType, force: force, inputs: inputPaths).write(text)
+      try OutputFile(path, as: format.outputType, force: force, inputs: files.inputPaths).write(
+        text)
       state.report("written: \(path)", isProblem: false)
     } catch {
       report(error)
@@ -48,7 +49,7 @@ extension DashboardLoop {
   /// Opens an output for appending, or reports why it cannot be opened.
   private mutating func open(_ path: String, as type: OutputType, force: Bool) -> AppendingFile? {
     do throws(FileProblem) {
-      return try OutputFile(path, as: type, force: force, inputs: inputPaths).open()
+      return try OutputFile(path, as: type, force: force, inputs: files.inputPaths).open()
     } catch {
       report(error)
       return nil
@@ -56,8 +57,7 @@ extension DashboardLoop {
   }
 
   private mutating func report(_ problem: FileProblem) {
-    let outcome: String = problem.kind == .occupied ? "needs --force" : "not written"
-    state.report("\(outcome): \(problem.reasonFirst)", isProblem: true)
+    state.report(problem.refusalLine, isProblem: true)
   }
 
   private mutating func startCast(
@@ -79,35 +79,18 @@ extension DashboardLoop {
   }
 
   mutating func startRecording(_ path: String, force: Bool) {
-    guard !path.isEmpty else {
-      let old = recorder?.path
-      let problem = finishRecording()
-      return state.report(
-        problem ?? old.map { "the recording is in \($0): `orrery run` replays it" }
-          ?? "no recording is running", isProblem: problem != nil || old == nil)
-    }
-    guard let file: AppendingFile = open(path, as: .recording, force: force) else { return }
-    recorder = SessionRecorder(file, state.timeline)
+    let (text, isProblem) = files.record(state.session, to: path, force: force)
+    state.report(text, isProblem: isProblem)
     updateCrashNote()
-    let problem = recorder?.update(state.timeline)
-    state.report(
-      problem ?? "recording to \(path): `:record off` stops it", isProblem: problem != nil)
-  }
-
-  /// Ends the recording at the world's current state. Returns an error message if that fails.
-  mutating func finishRecording() -> String? {
-    let problem = recorder?.finish(state.session.recordedTimeline)
-    recorder = nil
-    updateCrashNote()
-    return problem
   }
 
   /// Updates the message that tells the user, after a crash, where the session was saved.
   func updateCrashNote() {
-    let paths = [recorder?.path, cast?.path].compactMap { $0 }
+    let paths = [files.recordingPath, cast?.path].compactMap { $0 }
     noteFiles?(
       paths.isEmpty
-        ? "nothing was recorded (`--record FILE` does)"
+        ? files.isSaved
+          ? "`orrery --resume` continues this run" : "nothing was recorded (`--record FILE` does)"
         : "your session so far is saved in \(paths.joined(separator: " and "))")
   }
 
@@ -117,7 +100,13 @@ extension DashboardLoop {
   @discardableResult
   mutating func updateOutputFiles(_ buffer: CellBuffer?, now: UInt64) -> Bool {
     settleDraft()
-    var problem = recorder?.update(state.session.recordedTimeline)
+    let wasSaved = files.isSaved
+    var problem = files.update(state.session)
+    if files.isSaved != wasSaved { updateCrashNote() }
+    if state.history != savedHistory {
+      savedHistory = state.history
+      saveHistory?(savedHistory)
+    }
     if let other: String = answers?.update(state.lesson?.answers) { problem = other }
     if let buffer, let other = cast?.add(buffer, now: now) { problem = other }
     if let problem { state.report(problem, isProblem: true) }

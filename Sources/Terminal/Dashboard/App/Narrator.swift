@@ -4,10 +4,9 @@ import Inspection
 import KubeAPI
 
 /// The dashboard's plain-text mode: it prints events as sentences, for a pipe or a screen reader.
-public struct Narrator: Sendable {
+public struct Narrator {
   private var state: AppState
-  /// Serves external clients, if any port is open.
-  public var gateway: (any ClientGateway)?
+  public var files: SessionFiles
   private var seen = TraceID.none
   private var sentences: [String] = []
   /// The latest action, held back so that repeats can be merged into it.
@@ -23,11 +22,14 @@ public struct Narrator: Sendable {
   /// The state of the whole cluster, as last announced.
   private var condition: String?
 
-  public init(_ options: AppState.Options) {
-    state = AppState(options)
+  public init(_ state: AppState, files: SessionFiles = SessionFiles()) {
+    self.state = state
+    self.files = files
+    let spec = state.timeline.world.spec
     sentences.append(
-      "A cluster of \(counted(options.spec.masters.count, "master")) and "
-        + "\(counted(options.spec.workers.count, "worker")) starts, seed \(options.spec.seed).")
+      "A cluster of \(counted(spec.masters.count, "master")) and "
+        + "\(counted(spec.workers.count, "worker")) "
+        + "\(state.timeline.now == .zero ? "starts" : "continues"), seed \(spec.seed).")
   }
 
   /// Whether the narrator is idle until the next input line.
@@ -49,7 +51,8 @@ public struct Narrator: Sendable {
   /// Advances the world to the real time `now`, in microseconds, and narrates what happened.
   public mutating func advance(now: UInt64, hasTime: () -> Bool) {
     let wasBooting = state.isBooting
-    state.advance(now: now, serving: &gateway, hasTime: hasTime)
+    state.advance(now: now, hasTime: hasTime)
+    defer { if let problem = files.update(state.session) { say(Self.sentence(problem)) } }
     if state.isBooting { return }
     if begun == nil {
       begun = state.timeline.now
@@ -77,8 +80,18 @@ public struct Narrator: Sendable {
   private mutating func beginLines() {
     while begun != nil, state.command == nil, state.seek == nil, !isQuit, !lines.isEmpty {
       begin(lines.removeFirst())
-      if state.takeEffects().contains(.quit) { isQuit = true }
+      for effect in state.takeEffects() { perform(effect) }
       read()
+    }
+  }
+
+  private mutating func perform(_ effect: Effect) {
+    switch effect {
+    case .quit: isQuit = true
+    case .record(let path, let force):
+      say(Self.sentence(files.record(state.session, to: path, force: force).text))
+    case .suspend, .shell, .copy, .export, .cast:
+      say("That needs a screen, and plain mode has none.")
     }
   }
 
@@ -107,7 +120,9 @@ public struct Narrator: Sendable {
     return sentences
   }
 
-  public var recordingText: String { state.session.recordingText }
+  public var session: ClusterSession { state.session }
+
+  public mutating func shutGateway() { state.session.gateway?.shut() }
 
   private mutating func say(_ text: String) {
     sentences.append("\(clockText(state.timeline.now))  \(text)")

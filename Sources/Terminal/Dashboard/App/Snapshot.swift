@@ -25,7 +25,8 @@ struct Snapshot: Sendable {
 
   private static let actionLimit = 500
 
-  init(_ world: World) {
+  init(_ world: World, branch: BranchID = 0) {
+    self.branch = branch
     observation = world.observe()
     masters = Self.masters(of: world)
     readActions(world)

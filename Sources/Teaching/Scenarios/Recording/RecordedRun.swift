@@ -1,0 +1,68 @@
+import Basics
+import Engine
+import Manifests
+
+/// The inputs of a recording, in the form that a timeline of this engine revision replays.
+public struct RecordedRun: Sendable {
+  public let spec: ClusterSpec
+  package private(set) var inputs: [Timeline.Recorded] = []
+  package private(set) var end: Tick = .zero
+  /// The number of deliveries at the end. A recording that was cut off has none.
+  package private(set) var endEvents: UInt64?
+  package private(set) var digest: String?
+  /// The steps that were added by hand after the recorded ones.
+  package let remainingSteps: [ScenarioStep]
+  /// What to tell the user about a recording of another engine revision.
+  public private(set) var notices: [String] = []
+
+  /// Nil if the scenario is not a recording. One of another engine revision is run once here.
+  public init?(_ scenario: Scenario) throws(ScenarioProblem) {
+    guard scenario.isRecording else { return nil }
+    spec = scenario.cluster
+    var recorded = scenario
+    recorded.steps = Array(
+      scenario.steps.prefix { step in
+        if case .reach = step.action { true } else { step.at != nil && step.recordedInput != nil }
+      })
+    remainingSteps = Array(scenario.steps.dropFirst(recorded.steps.count))
+    if let notice = scenario.replayNotice {
+      var runner = ScenarioRunner(recorded)
+      while !runner.isFinished { try runner.runNext() }
+      (inputs, end, endEvents) = (runner.inputs, runner.world.now, runner.world.events)
+      notices = [notice]
+      for case .act(let act) in runner.entries where act.text.hasPrefix("not applied") {
+        notices.append(act.text)
+      }
+      return
+    }
+    for step in recorded.steps {
+      end = max(end, step.at ?? end)
+      (endEvents, digest) = (nil, nil)
+      if let input = step.recordedInput {
+        inputs.append(
+          Timeline.Recorded(
+            at: end, events: step.events ?? .max, input: input, command: step.command))
+      } else if case .reach(let recordedDigest) = step.action {
+        (endEvents, digest) = (step.events, recordedDigest)
+      }
+    }
+  }
+
+  /// Reads a recording, without its last step if a crash cut that short.
+  public static func scenario(at path: String) throws(ManifestProblem) -> Scenario {
+    let bytes = try ManifestReader.bytes(path: path)
+    let marker = Array("\n  - ".utf8)
+    let lastStep = bytes.indices.last { bytes[$0...].starts(with: marker) } ?? bytes.count
+    let last = String(decoding: bytes[lastStep...], as: UTF8.self)
+    let isWhole =
+      last.isEmpty
+      || last.hasSuffix("\n") && ["\n    at: ", " reach: "].contains(where: last.contains)
+    return try ScenarioReader.read(bytes: isWhole ? bytes : Array(bytes[...lastStep]), file: path)
+  }
+
+  /// Whether `other` repeats all of these inputs on the same cluster.
+  package func isStart(of other: RecordedRun) -> Bool {
+    spec == other.spec
+      && other.inputs.starts(with: inputs) { $0.at == $1.at && $0.events == $1.events }
+  }
+}

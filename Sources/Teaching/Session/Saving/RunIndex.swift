@@ -1,0 +1,79 @@
+import Basics
+import Engine
+import Platform
+
+/// What a saved run holds beside its inputs: the file `run.json`.
+struct RunIndex: Codable, Equatable, Sendable {
+  /// Times are virtual microseconds since power-on.
+  struct Branch: Codable, Equatable, Sendable {
+    var id: BranchID
+    var name: String
+    var parent: BranchID?
+    var forkedAt: UInt64
+    var end: UInt64
+
+    var file: String { "branch-\(id).yaml" }
+  }
+
+  struct Mark: Codable, Equatable, Sendable {
+    var at: UInt64
+    var name: String
+    var branch: BranchID
+  }
+
+  static let file: String = "run.json"
+
+  var version: Int = 1
+  var branches: [Branch]
+  var current: BranchID
+  var bookmarks: [Mark]
+  /// When the setup finished.
+  var openedAt: UInt64?
+  var namespace: String
+  /// When the file was written, in seconds since 1970.
+  var savedAt: Double = 0
+
+  /// Whether the two differ in more than how far time has run.
+  func differs(from other: RunIndex) -> Bool {
+    var same = self
+    for index in zip(branches.indices, other.branches.indices).map(\.0) {
+      same.branches[index].end = other.branches[index].end
+    }
+    same.savedAt = other.savedAt
+    return same != other
+  }
+
+  var text: String {
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = [.prettyPrinted, .sortedKeys]
+    return String(decoding: (try? encoder.encode(self)) ?? Data(), as: UTF8.self) + "\n"
+  }
+}
+
+extension RunIndex {
+  init(_ session: ClusterSession) {
+    branches = session.timeline.branches.map {
+      Branch(
+        id: $0.id, name: $0.name, parent: $0.parent, forkedAt: $0.forkedAt.microseconds,
+        end: $0.end.microseconds)
+    }
+    current = session.timeline.branchID
+    bookmarks = session.bookmarks.map {
+      Mark(at: $0.at.microseconds, name: $0.name, branch: $0.branch)
+    }
+    openedAt = session.openedAt?.microseconds
+    namespace = session.kubectlContext.namespace
+  }
+
+  /// Nil if the text is damaged, or from a newer Orrery.
+  init?(_ text: String) {
+    guard let index = try? JSONDecoder().decode(RunIndex.self, from: Data(text.utf8)),
+      index.version == 1, index.branches.contains(where: { $0.id == index.current }),
+      Set(index.branches.map(\.id)).count == index.branches.count,
+      index.branches.allSatisfy({ (0..<1 << 30).contains($0.id) && ($0.parent ?? -1) < $0.id }),
+      (index.branches.flatMap { [$0.forkedAt, $0.end] } + index.bookmarks.map(\.at)
+        + [index.openedAt ?? 0]).allSatisfy({ $0 < 1 << 50 })
+    else { return nil }
+    self = index
+  }
+}

@@ -1,0 +1,79 @@
+import Engine
+import FileAccess
+
+/// The files that keep a session's work: the saved run, and the recording if one was asked for.
+public struct SessionFiles {
+  public var saver: RunSaver?
+  /// The files that the session was opened with, which no output may replace.
+  public var inputPaths: [String] = []
+  private var recorder: SessionRecorder?
+
+  public init() {}
+
+  public var recordingPath: String? { recorder?.path }
+  public var isSaved: Bool { saver?.isSaved ?? false }
+
+  public mutating func record(to file: OutputFile) throws(FileProblem) {
+    recorder = SessionRecorder(try file.open())
+  }
+
+  /// The command `record FILE`, or `record off` for an empty path. Returns the line to show.
+  package mutating func record(_ session: ClusterSession, to path: String, force: Bool)
+    -> (text: String, isProblem: Bool)
+  {
+    let old = recordingPath
+    guard !path.isEmpty || old != nil else { return ("no recording is running", true) }
+    do throws(FileProblem) {
+      // A refused path must not end the running recording, but its own file is locked until then.
+      if old.map(Paths.canonical) == Paths.canonical(path) { try endRecording(session) }
+      let file =
+        path.isEmpty ? nil : try OutputFile(path, as: .recording, force: force, inputs: inputPaths)
+      try endRecording(session)
+      guard let file else {
+        return ("the recording is in \(old ?? ""): `orrery run` replays it", false)
+      }
+      try record(to: file)
+    } catch {
+      return (error.refusalLine, true)
+    }
+    let problem = update(session)
+    return (problem ?? "recording to \(path): `:record off` stops it", problem != nil)
+  }
+
+  /// Writes the new inputs. Returns a problem the first time that it occurs.
+  public mutating func update(_ session: ClusterSession) -> String? {
+    let own = session.outsideLesson
+    let problem = recorder?.update(own.timeline.branchLog)
+    return saver?.update(own) ?? problem
+  }
+
+  /// Completes the files. Returns what to tell the user, and an error if the recording is incomplete.
+  public mutating func finish(_ session: ClusterSession) -> (notes: [String], error: String?) {
+    let own = session.outsideLesson
+    var notes: [String] = []
+    do throws(FileProblem) { try saver?.save(own, isFinal: true) } catch {
+      notes.append("this run could not be saved: \(error)")
+    }
+    if let path = recordingPath, own.hasBranches {
+      notes.append(
+        "\(path) holds only \(own.timeline.branch.name)"
+          + (isSaved ? "; the saved run has all \(own.timeline.branchCount) branches" : ""))
+    }
+    do throws(FileProblem) { try endRecording(session) } catch {
+      return (notes, "the recording is incomplete: \(error)")
+    }
+    return (notes, nil)
+  }
+
+  private mutating func endRecording(_ session: ClusterSession) throws(FileProblem) {
+    try recorder?.finish(session.outsideLesson.timeline)
+    recorder = nil
+  }
+}
+
+extension FileProblem {
+  /// Why an output was refused, for the status line.
+  package var refusalLine: String {
+    "\(kind == .occupied ? "needs --force" : "not written"): \(reasonFirst)"
+  }
+}
