@@ -21,16 +21,16 @@ struct ViewFigures {
     let wire = TerminalMeter(width: Self.size.width, height: Self.size.height)
     var fields: [(String, JSONValue)] = []
     loop.take(.char(" "))
-    for screen in Screen.allCases { fields += Self.figures(of: screen, &loop, wire) }
+    for screen in ScreenID.allCases { fields += Self.figures(of: screen, &loop, wire) }
     loop.take(.char(" "))
-    loop.take(Screen.overview.keyStroke)
+    loop.take(ScreenID.overview.keyStroke)
     fields += Self.growth(&loop)
     wire?.close()
     self.fields = fields
   }
 
   private static func figures(
-    of screen: Screen, _ loop: inout DashboardLoop, _ wire: TerminalMeter?
+    of screen: ScreenID, _ loop: inout DashboardLoop, _ wire: TerminalMeter?
   ) -> [(String, JSONValue)] {
     let opened = Stopwatch()
     loop.take(screen.keyStroke)

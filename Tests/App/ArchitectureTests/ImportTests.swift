@@ -75,6 +75,17 @@ struct ImportTests {
     }
   }
 
+  @Test func screensReadValuesAndNeverTheWorld() throws {
+    let screens = Self.root.appending(path: "Sources/Terminal/Dashboard/Screens")
+    let imported = try Self.imports(in: screens)
+    #expect(imported.contains("Inspection") && !imported.contains("Engine"))
+    for path in try FileManager.default.subpathsOfDirectory(atPath: screens.path)
+    where path.hasSuffix(".swift") && !path.hasSuffix("/ScreenContext.swift") {
+      let text = try String(contentsOf: screens.appending(path: path), encoding: .utf8)
+      #expect(!text.contains(/AppState|\.world\b/), "\(path)")
+    }
+  }
+
   @Test func theDashboardImportsNoComponent() throws {
     let allowed = [
       "Basics", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI", "Lessons", "Manifests",

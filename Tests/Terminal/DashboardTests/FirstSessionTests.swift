@@ -43,7 +43,7 @@ import Testing
     var desk = Desk(width: 120, height: 40)
     desk.press("9")
     for _ in 0..<12 {
-      let words = (desk.state.model as? NextModel)?.item(desk.state.selectedRow)?.words ?? "?"
+      let words = (desk.state[NextScreen.self].rows)?.item(desk.state.selectedRow)?.words ?? "?"
       #expect(why(desk.state.selectedRow ?? .pending(""), desk).contains(words))
       desk.press("w")
       #expect(desk.text.contains("why is this scheduled: "))

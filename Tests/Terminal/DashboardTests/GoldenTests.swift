@@ -6,8 +6,8 @@ import Testing
 /// Golden screenshots, with a fixed seed and a stopped clock.
 @Suite struct GoldenTests {
   /// Every view at every size in every colour mode, one file a view and size.
-  @Test(arguments: Screen.allCases, [(80, 24), (120, 40), (200, 60)])
-  func view(screen: Screen, size: (width: Int, height: Int)) {
+  @Test(arguments: ScreenID.allCases, [(80, 24), (120, 40), (200, 60)])
+  func view(screen: ScreenID, size: (width: Int, height: Int)) {
     let buffers = GoldenModes.depths.map { depth in
       var desk = Desk(width: size.width, height: size.height, depth: depth)
       desk.press(screen.key)

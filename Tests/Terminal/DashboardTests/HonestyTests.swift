@@ -138,7 +138,7 @@ import Testing
   @Test("no digit is cut off a time")
   func times() {
     func short(_ seconds: Double) -> String {
-      TraceScreen.shortClock(Tick(microseconds: UInt64(seconds * 1_000_000)))
+      TraceView.shortClock(Tick(microseconds: UInt64(seconds * 1_000_000)))
     }
     #expect(short(83.456) == "1:23.45")
     #expect(short(2_483.456) == "41:23.4")

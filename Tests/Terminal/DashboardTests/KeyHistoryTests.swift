@@ -29,7 +29,7 @@ import Testing
   func filter() throws {
     var desk = Desk()
     desk.press("5 / w e b enter")
-    let keys = try #require(desk.state.model as? EtcdContents).keys
+    let keys = try #require(desk.state[EtcdScreen.self].rows).keys
     #expect(keys.allSatisfy { $0.id.contains("web") })
     #expect(desk.text.contains("Revisions of /registry/deployments/default/web"))
   }

@@ -131,7 +131,7 @@ import Testing
     var desk = Desk(cold: options)
     while desk.state.isBooting { desk.frame() }
     desk.press("5")
-    let count = try #require(desk.state.model as? EtcdContents).keys.first?.count ?? 0
+    let count = try #require(desk.state[EtcdScreen.self].rows).keys.first?.count ?? 0
     #expect(count > 1000 && desk.line(with: "/registry/").contains(" \(count) keys"))
   }
 

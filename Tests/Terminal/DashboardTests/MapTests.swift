@@ -82,7 +82,7 @@ import Testing
   func bigMode() {
     var desk = Desk(width: 120, height: 40)
     desk.press("Z")
-    #expect(desk.last.geometry.panes.count == Screen.overview.panes.count)
+    #expect(desk.last.geometry.panes.count == ScreenID.overview.panes.count)
     desk.press("2")
     #expect(Set(desk.last.geometry.spots.map(\.index)).count == desk.state.rowCount(.map))
     #expect(!desk.text.contains("Esc Back"))

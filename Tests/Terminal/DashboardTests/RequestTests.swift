@@ -10,7 +10,7 @@ import Testing
     desk.press("esc .")
     desk.settle()
     desk.command("request")
-    return try #require(desk.state.model as? RequestModel).steps
+    return try #require(desk.state[TraceScreen.self].rows?.request).steps
   }
 
   @Test("a new pod passes every stage, with the revision that it really got")
@@ -31,11 +31,11 @@ import Testing
     desk.press("j j")
     expectGolden(desk.text, "request-80x24")
     desk.press("esc")
-    #expect(desk.state.model is TraceModel)
+    #expect(desk.state[TraceScreen.self].rows?.trace != nil)
     desk.press("enter")
     #expect(desk.text.contains("step 1 of \(steps.count)"))
     desk.press("<")
-    #expect(desk.state.model is TraceModel)
+    #expect(desk.state[TraceScreen.self].rows?.trace != nil)
   }
 
   @Test(

@@ -26,7 +26,7 @@ import Testing
   @Test("every view is a key away, named in the tab row, and opens by a click on its name")
   func tabs() {
     var desk = Desk()
-    for screen in Screen.allCases {
+    for screen in ScreenID.allCases {
       desk.press(screen.key)
       #expect(desk.state.screen == screen)
       #expect(desk.lines[1].contains("\(screen.key) \(screen.shortTitle)"))
@@ -49,7 +49,7 @@ import Testing
     (desk.width, desk.height) = size
     desk.press("space")
     desk.watch(seconds: 1)
-    for screen in Screen.allCases {
+    for screen in ScreenID.allCases {
       desk.press(screen.key)
       #expect(desk.state.screen == screen)
     }
@@ -241,7 +241,7 @@ import Testing
     desk.press("6")
     let start = desk.microseconds
     var pod: String? {
-      (desk.state.model as? ControlPlaneStatus)?.scheduler?.lastDecision?.pod.name
+      (desk.state[ControlScreen.self].rows)?.scheduler?.lastDecision?.pod.name
     }
     let first = pod
     desk.command("create deployment late --image=nginx")

@@ -33,16 +33,17 @@ public struct AppState: Sendable {
   var isNew = true
 
   /// The view that is open.
-  public internal(set) var screen = Screen.overview
+  public internal(set) var screen: ScreenID = .overview
   public internal(set) var focus = Pane.nodes
-  /// Each view's settings, such as sort order, grouping and filter.
-  var views = ViewState()
-  /// The data that the open view has read from the world.
-  var model: any ViewModel = PlainModel()
+  var screens: [ScreenID: any Screen] = AppState.freshScreens
+  /// The pane that had the focus when each screen closed.
+  var lastFocus: [ScreenID: Pane] = [:]
+  /// Each screen's filter text; see `RowFilter`.
+  var filters: [ScreenID: String] = [:]
   /// The revision that the user marked as the base for an object's diffs.
   var diffBase: DiffBase?
   var isZoomed = false
-  var cursors: [PaneCursor] = Array(repeating: PaneCursor(), count: Pane.allCases.count)
+  var cursors: PaneCursors = PaneCursors()
   var overlays: [Overlay] = []
   var prompt: TextInput?
   var promptKind = PromptKind.command
@@ -114,7 +115,8 @@ public struct AppState: Sendable {
     history = options.history
     // Select the first worker, because the first suggestion is to fail a worker.
     let worker = snapshot.observation.nodes.first { $0.isWorker }
-    if let worker { cursors[Pane.nodes.rawValue].id = .node(worker.name) }
+    if let worker { cursors[.nodes].id = .node(worker.name) }
+    readRows()
     settleCursors()
   }
 

@@ -24,8 +24,7 @@ extension AppState {
     realNow = max(now, 1)
     if hasLineReady { handle(Intent.submit(queuedLines.removeFirst())) }
     if let notice, isBusy, now > notice.since + 10_000_000 { self.notice = nil }
-    session.watchedServices =
-      (model as? NetworkStatus)?.services.prefix(NetworkStatus.trafficLimit).map(\.reference) ?? []
+    session.watchedServices = openScreen.watchedServices
     let clients = session.clients
     var isActive = false
     updateSession { isActive = $0.advance(now: now, hasTime: hasTime) }
@@ -50,7 +49,7 @@ extension AppState {
     case .foundRecord:
       refresh()
       snapshot.listNewestWrite()
-      cursors[Pane.actions.rawValue].id = nil
+      cursors[.actions].id = nil
       settleCursors()
     case .arrived: notice = nil
     case .timelineReplaced: adoptTimeline()
@@ -92,14 +91,13 @@ extension AppState {
     lastRefresh = realNow
     let isOtherBranch = snapshot.branch != timeline.branchID
     // Reset the model, or a view that reads incrementally would keep the previous branch's rows.
-    if isOtherBranch { model = PlainModel() }
+    if isOtherBranch { screens[screen]?.dropRows() }
     if isOtherBranch || snapshot.isStale(timeline.world) || observation.now != timeline.now {
-      // `NodeList` shares the node array, so drop it to avoid a copy on write.
-      if model is NodeList { model = PlainModel() }
+      screens[screen]?.willRefresh()
       snapshot.refresh(timeline.world, branch: timeline.branchID)
       session.noteMoment(turns: snapshot.turns)
       updateSheets()
-      readModel()
+      readRows()
       settleCursors()
     }
   }

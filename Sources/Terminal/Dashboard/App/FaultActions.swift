@@ -78,7 +78,7 @@ extension AppState {
   /// fix: stale caches, etcd alarms and processes that keep exiting.
   var nothingBroken: String {
     if let advice: String = staleCacheAdvice { return advice }
-    let wrong = (alarmText.map { ["etcd raised \($0)"] } ?? []) + exits.map { $0.words }
+    let wrong = (observation.alarmText.map { ["etcd raised \($0)"] } ?? []) + exits.map { $0.words }
     return wrong.isEmpty
       ? "nothing is broken" : "no active faults; " + wrong.joined(separator: "; ")
   }

@@ -10,3 +10,13 @@ typealias Span = TerminalCore.Span
 typealias TimeSpan = Basics.Span
 /// The engine's timeline, as opposed to the `Timeline` widget.
 public typealias WorldTimeline = Engine.Timeline
+
+// The engine's value types that screens name. Screens do not import `Engine`, so they cannot name a
+// world or a timeline.
+typealias ClusterSpec = Engine.ClusterSpec
+typealias Fault = Engine.Fault
+typealias Host = Engine.Host
+typealias Load = Engine.Load
+typealias Process = Engine.Process
+typealias ProcessID = Engine.ProcessID
+typealias Trace = Engine.Trace

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Inspection
 import KubeAPI
+import Session
 
 /// The dashboard's plain-text mode: it prints events as sentences, for a pipe or a screen reader.
 public struct Narrator {
@@ -105,7 +106,7 @@ public struct Narrator {
     if state.screen == .resources {
       // There is no screen for a live list, so print it once.
       state.show(.overview)
-      state.run([.run(state.views.resources.command)])
+      state.run([.run(state[ResourcesScreen.self].settings.command)])
     }
     narrateOverlays()
     // There is no notice line in this mode, so print the notice.

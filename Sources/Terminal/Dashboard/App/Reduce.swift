@@ -95,7 +95,7 @@ extension AppState {
     let entersSetup = didReachSetup
     // Don't reset this on a click: a click on a hint calls `apply` again with the hint's intent.
     if case .click = intent {} else { didReachSetup = false }
-    if overlays.isEmpty, screen.presenter.handle(intent, &self) { return settleCursors() }
+    if overlays.isEmpty, offerToScreen(intent) { return settleCursors() }
     switch intent {
     case .toggleRun: send(.toggleRun)
     case .tick: send(.step(.milliseconds(100)))
@@ -109,15 +109,17 @@ extension AppState {
     case .forward: send(.forward(.seconds(10)))
     case .focus(let pane): focus = pane
     case .view(let screen): show(screen)
-    case .sort: say("sorting is available in the Pods view (4)")
+    case .screenKey:
+      let owner = ScreenID.screens.first { $0.bindings.contains { $0.intent == intent } }
+      if let entry = owner?.bindings.first(where: { $0.intent == intent }), let view = owner?.id {
+        say("\(entry.title): open the \(view.title) view first (\(view.key))")
+      }
     case .columns: say("columns can be changed in the Pods view (4)")
-    case .reverseSort: say("sorting is available in the Pods view (4)")
     case .arrange:
       if overlays.isEmpty { say("this view has only one layout") } else { markRevision() }
     case .fold: break
     case .changeBefore: send(.previousChange(entersSetup: entersSetup))
     case .changeAfter: send(.nextChange)
-    case .message: say("select a message in view 9, then d delivers, b holds and D drops it")
     case .focusNext: moveFocus(1)
     case .focusPrevious: moveFocus(-1)
     case .move(let direction): move(direction)

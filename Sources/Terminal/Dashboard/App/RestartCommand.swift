@@ -10,7 +10,7 @@ extension AppState {
       return say("usage: restart [control-plane | all]; for pods, use rollout restart", .warn)
     }
     let isAll: Bool = words == ["all"]
-    let roles: [Process.Role] = Self.controlRoles + (isAll ? [.kubelet, .kubeProxy] : [])
+    let roles: [Process.Role] = PaneRows.controlRoles + (isAll ? [.kubelet, .kubeProxy] : [])
     let notice: String = "restarting the control plane" + (isAll ? ", kubelets and proxies" : "")
     let world: World = timeline.world
     for host in world.hosts {

@@ -13,17 +13,15 @@ public enum Intent: Sendable, Hashable {
   case changeBefore, changeAfter
   case focus(Pane)
   /// Opens a view.
-  case view(Screen)
+  case view(ScreenID)
   /// Switches to another set of columns.
   case columns
-  /// Sorts by the next column, or reverses the order.
-  case sort, reverseSort
+  /// A key that one screen declares, by the ID of its binding.
+  case screenKey(String)
   /// Switches to the view's next layout, such as a grouping, a map or a scope.
   case arrange
   /// Folds or unfolds rows.
   case fold
-  /// Delivers, holds or drops the selected in-flight message.
-  case message(MessageAction)
   case focusNext, focusPrevious
   case move(Direction)
   /// Scrolls the pane or popup. A page is the pane's height.
@@ -70,8 +68,6 @@ public enum Intent: Sendable, Hashable {
   case typed(Key)
   case submit(String)
 
-  /// An action on an in-flight message.
-  public enum MessageAction: Sendable, Hashable { case deliver, hold, drop }
   public enum Direction: Sendable, Hashable { case up, down, left, right }
   public enum Scroll: Sendable, Hashable { case pageUp, pageDown, top, bottom, lines(Int) }
 }

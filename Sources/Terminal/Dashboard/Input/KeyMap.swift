@@ -37,6 +37,11 @@ enum KeyMap {
       self.priority = priority
       self.intent = intent
     }
+
+    /// A key that one screen declares.
+    init(screenKey id: String, _ title: String, _ group: String, _ key: Key, priority: Int = 0) {
+      self.init(id, title, group, [key], priority: priority, .screenKey(id))
+    }
   }
 
   static let time = "Time"
@@ -86,15 +91,9 @@ enum KeyMap {
         "right", "Pane to the right", view, [.right, .char("l")], [.main, .popup], .move(.right)),
       Entry("next-pane", "Next pane", view, [.tab], [.main], priority: 5, .focusNext),
       Entry("previous-pane", "Previous pane", view, [.backTab], [.main], .focusPrevious),
-      Entry(
-        "sort", "Sort by the next column", view, [.char("s")], [.main], priority: 4, .sort),
       Entry("columns", "Columns", view, [.char("c")], [.main], priority: 3, .columns),
-      Entry("reverse", "Reverse the sort", view, [.char("S")], [.main], .reverseSort),
       Entry(
         "arrange", "Change the layout", view, [.char("v")], [.main, .popup], priority: 6, .arrange),
-      Entry("deliver", "Deliver the message", cluster, [.char("d")], [.main], .message(.deliver)),
-      Entry("hold", "Hold the message", cluster, [.char("b")], [.main], .message(.hold)),
-      Entry("drop", "Drop the message", cluster, [.char("D")], [.main], .message(.drop)),
       Entry("fold", "Fold", view, [.char("o")], [.main], priority: 4, .fold),
       Entry("zoom", "Zoom the pane", view, [.char("z")], [.main], priority: 2, .zoom),
       Entry(
@@ -106,7 +105,7 @@ enum KeyMap {
       Entry("bottom", "To the end", view, [.end, .char("G")], [.main, .popup], .scroll(.bottom)),
       Entry("theme", "Next theme", view, [.char("t")], [.main], .nextTheme),
     ]
-    + Screen.allCases.map { screen in
+    + ScreenID.allCases.map { screen in
       Entry(
         "view-\(screen.key)", screen.title, "Views",
         screen.key.unicodeScalars.map { Key.char($0) }, [.main], .view(screen))
@@ -120,10 +119,14 @@ enum KeyMap {
       Entry("quit", "Quit", program, [.char("q"), .ctrl("c")], [.main], priority: 8, .quit),
     ]
 
-  /// All bindings, in the order used by hints and help. `tools` is inserted after `f`, next to the
-  /// related fault key.
+  /// All bindings, in the order used by hints and help.
   static let entries: [Entry] = {
-    let at = (first.firstIndex { $0.id == "fail" } ?? first.count - 1) + 1
-    return Array(first[..<at]) + tools + Array(first[at...])
+    var entries = first
+    for (id, added) in [
+      ("fail", tools), ("previous-pane", ScreenID.screens.flatMap { $0.bindings }),
+    ] {
+      entries.insert(contentsOf: added, at: (entries.firstIndex { $0.id == id } ?? -1) + 1)
+    }
+    return entries
   }()
 }

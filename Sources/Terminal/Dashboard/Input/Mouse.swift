@@ -63,10 +63,10 @@ extension AppState {
     guard let pane = pane(at: point) else { return }
     focus = pane
     guard let row = geometry.tables[pane]?.row(at: point) else { return }
-    if pane == .control, Self.controlRoles.indices.contains(row) {
+    if pane == .control, PaneRows.controlRoles.indices.contains(row) {
       let host = geometry.masters.first { point.x >= $0.value.x && point.x < $0.value.right }?.key
-      if let host = host ?? selectedMaster {
-        cursors[pane.rawValue].id = .control(Self.controlRoles[row], host: host)
+      if let host = host ?? rows.selectedMaster {
+        cursors[pane].id = .control(PaneRows.controlRoles[row], host: host)
       }
     } else {
       select(pane, index: row)

@@ -48,7 +48,7 @@ extension AppState {
     let nearest = beside.min { a, b in
       let distances = [a, b].map { abs($0.value.y + $0.value.height / 2 - middle) }
       return distances[0] == distances[1]
-        ? a.key.rawValue < b.key.rawValue : distances[0] < distances[1]
+        ? a.value.y < b.value.y : distances[0] < distances[1]
     }
     return nearest?.key ?? focus
   }

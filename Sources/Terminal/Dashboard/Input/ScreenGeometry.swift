@@ -27,7 +27,7 @@ struct ScreenGeometry: Sendable, Hashable {
   /// If spots overlap, the smaller ones come first.
   var spots: [Spot] = []
   /// The tabs of the views.
-  var screens: [Screen: Rect] = [:]
+  var screens: [ScreenID: Rect] = [:]
   /// Whether the caches are drawn beside the controllers.
   var hasCaches = false
   /// The track of the timeline strip.
@@ -50,9 +50,9 @@ extension AppState {
   /// frame must be drawn again.
   mutating func adopt(_ new: ScreenGeometry) -> Bool {
     guard new != geometry else { return false }
-    let before = (cursors, screen.presenter.hint(for: .arrange, self))
+    let before = (cursors, openScreen.hints(ScreenContext(self)))
     geometry = new
     settleCursors()
-    return before != (cursors, screen.presenter.hint(for: .arrange, self))
+    return before != (cursors, openScreen.hints(ScreenContext(self)))
   }
 }

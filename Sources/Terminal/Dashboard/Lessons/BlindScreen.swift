@@ -11,15 +11,15 @@ struct BlindScreen {
     "  describe pod X   logs X                   etcdctl endpoint status",
   ]
 
-  static func render(_ canvas: inout Canvas, in rect: Rect) {
+  static func render(_ state: AppState, _ canvas: inout Canvas, in rect: Rect) {
     let frame: PaneFrame = PaneFrame(
       title: "On call", key: "", isFocused: true, style: .rules, subtitle: [])
     let theme: Theme = canvas.theme
     let inner: Rect = frame.render(into: &canvas.frame.buffer, in: rect, theme: theme).inset(
       horizontal: 1)
-    let log: [SheetLine] = canvas.state.commandLog.entries.suffix(20).flatMap(\.lines)
+    let log: [SheetLine] = state.commandLog.entries.suffix(20).flatMap(\.lines)
     let lines: [SheetLine] = tips.map { SheetLine($0, .dim) } + log
-    let rows: [TextRun] = CommandLogView(state: canvas.state).wrapped(
+    let rows: [TextRun] = CommandLogView(state: state).wrapped(
       lines.suffix(max(0, inner.height)))
     for (row, runs) in rows.suffix(max(0, inner.height)).enumerated() {
       canvas.frame.buffer.line(runs.text, in: inner, row: row, style: theme[runs.role])

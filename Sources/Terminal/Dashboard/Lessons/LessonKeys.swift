@@ -88,33 +88,20 @@ extension AppState {
   /// Discards everything read from the previous timeline, and opens the scene's view.
   mutating func adoptTimeline() {
     snapshot = Snapshot(timeline.world)
-    model = PlainModel()
-    views = ViewState()
-    cursors = cursors.map { _ in PaneCursor() }
+    (screens, lastFocus, filters, cursors) = (Self.freshScreens, [:], [:], PaneCursors())
     (overlays, diffBase, isZoomed, isNew) = ([], nil, false, false)
     narration = NarrationState()
     commandLog = CommandLog()
     queuedLines = []
-    screen = lesson.map { Screen($0.scene.view) } ?? .overview
+    screen = lesson.map { ScreenID($0.scene.view) } ?? .overview
     focus = screen.panes[0]
     filter = lesson.map { $0.start.state.figures.fill($0.scene.filter) } ?? ""
     refresh()
   }
 }
 
-extension Screen {
+extension ScreenID {
   fileprivate init(_ view: Scene.View) {
-    switch view {
-    case .overview: self = .overview
-    case .topology: self = .topology
-    case .nodes: self = .nodes
-    case .pods: self = .pods
-    case .etcd: self = .etcd
-    case .control: self = .control
-    case .network: self = .network
-    case .trace, .request: self = .trace
-    case .next: self = .next
-    case .beliefs: self = .beliefs
-    }
+    self = Self.allCases.first { $0.description == view.rawValue } ?? .trace
   }
 }

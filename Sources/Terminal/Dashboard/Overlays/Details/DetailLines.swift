@@ -18,7 +18,7 @@ extension AppState {
       timeline.world.trace[id].map { $0.record.note.message }
         ?? "expired record"
     case .group(let name), .host(let name), .key(let name): name
-    case .pending: (model as? NextModel)?.item(row)?.words ?? "past event"
+    case .pending: self[NextScreen.self].rows?.item(row)?.words ?? "past event"
     case .object(let kind, let key): "\(kind.singular) \(key.text)"
     case .controller(_, let name): name
     }
@@ -189,7 +189,7 @@ extension AppState {
       .field(
         "Log", "up to \(member.lastIndex), committed \(member.commit), applied \(member.applied)"),
       .field("Revision", "\(member.revision)"), .field("Data", bytesText(Int64(member.dbSize))),
-      .field("Quorum", quorumText, observation.hasQuorum ? .text : .error),
+      .field("Quorum", observation.quorumText, observation.hasQuorum ? .text : .error),
     ]
     let host = timeline.world.host(named: name)
     let processes = host.map { processSection(on: $0.id, isNamed: true) } ?? []

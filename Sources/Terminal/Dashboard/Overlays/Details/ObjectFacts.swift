@@ -11,7 +11,7 @@ extension AppState {
     case .deployment: object.deployment.map { Self.deploymentLines($0) } ?? []
     case .replicaSet: object.replicaSet.map { Self.replicaSetLines($0) } ?? []
     case .service: object.service.map { serviceLines($0) } ?? []
-    case .ingress: Self.ingressLines(Ingress(object))
+    case .ingress: Ingress(object).lines
     case .networkPolicy: Self.policyLines(NetworkPolicy(object))
     case .horizontalPodAutoscaler: Self.autoscalerLines(HorizontalPodAutoscaler(object))
     default: object.workload.map(Self.workloadLines) ?? []

@@ -5,13 +5,6 @@ import TerminalCore
 
 /// The details of Ingresses, NetworkPolicies and autoscalers.
 extension AppState {
-  static func ingressLines(_ ingress: Ingress) -> [SheetLine] {
-    [.field("Address", ingress.addresses.first ?? "none yet")]
-      + ingress.routes.map { route in
-        guard let type: String = route.pathType else { return .field("Default", route.backendText) }
-        return .field("Rule", "\(route.host)\(route.path) (\(type)) to \(route.backendText)")
-      }
-  }
 
   static func policyLines(_ policy: NetworkPolicy) -> [SheetLine] {
     let pods: String = policy.podSelector.isEmpty ? "all in its namespace" : policy.podSelector.text
@@ -34,5 +27,15 @@ extension AppState {
       .field("Metric", "\($0.name) \($0.currentText), target \($0.targetText)")
     }
     return fields + metrics + autoscaler.conditions.map { .field("Status", $0.message) }
+  }
+}
+
+extension Ingress {
+  var lines: [SheetLine] {
+    [.field("Address", addresses.first ?? "none yet")]
+      + routes.map { route in
+        guard let type: String = route.pathType else { return .field("Default", route.backendText) }
+        return .field("Rule", "\(route.host)\(route.path) (\(type)) to \(route.backendText)")
+      }
   }
 }

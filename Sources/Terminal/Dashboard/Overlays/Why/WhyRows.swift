@@ -121,7 +121,7 @@ extension AppState {
 
   /// Explains what scheduled a pending timer or message.
   func originLines(of row: RowID) -> [SheetLine] {
-    guard let item = (model as? NextModel)?.item(row) else {
+    guard let item = self[NextScreen.self].rows?.item(row) else {
       return [SheetLine("It has already happened or was canceled.", .dim)]
     }
     let lines: [SheetLine] = [

@@ -30,7 +30,7 @@ extension AppState {
   /// owner, or nil if they have none.
   func subject(of row: RowID) -> RowID? {
     guard case .group(let name) = row else { return row }
-    switch views.pods.group {
+    switch self[PodsScreen.self].arrangement.group {
     case .node: return observation.nodes.named(name).map { RowID.node($0.name) }
     case .namespace: return .object(.namespace, ObjectKey(name: name))
     case .owner:

@@ -1,6 +1,6 @@
 import Inspection
 
-extension ControlPlaneStatus: ViewModel {
+extension ControlPlaneStatus: RowSource {
   func count(_ pane: Pane) -> Int? {
     switch pane {
     case .controllers: rows.count

@@ -1,4 +1,3 @@
-import Engine
 import Inspection
 import TerminalCore
 import Widgets
@@ -9,8 +8,8 @@ struct EtcdLogs {
   let model: EtcdContents
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    let world = canvas.state.timeline.world
-    let views = model.members.indices.map { world.etcdView(at: $0) }
+    let cluster = canvas.context.cluster
+    let views = model.members.indices.map { cluster.etcdView(at: $0) }
     guard let last = views.compactMap({ $0?.lastIndex }).max() else {
       return canvas.line(" No member is running", .error, in: rect)
     }
@@ -28,7 +27,7 @@ struct EtcdLogs {
     let rows = UInt64(max(rect.height - 1, 0))
     let first = last >= rows ? last - rows + 1 : 1
     guard last > 0, rows > 0 else { return }
-    let logs = model.members.indices.map { world.etcdEntries(member: $0, first...last) }
+    let logs = model.members.indices.map { cluster.etcdEntries(member: $0, first...last) }
     for (row, index) in (first...last).enumerated() {
       // Draw the index and the entry in one colour. Only they change as the log scrolls, and over a
       // slow link a colour change costs more bytes than both.

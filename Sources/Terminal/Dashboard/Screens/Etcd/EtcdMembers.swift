@@ -1,5 +1,4 @@
 import Basics
-import Engine
 import Inspection
 import TerminalCore
 import Widgets
@@ -38,16 +37,16 @@ struct EtcdMembers {
   static let fewestRows = 9
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    let world = canvas.state.timeline.world
+    let cluster = canvas.context.cluster
     let label = 12
     for (row, line) in Line.allCases.enumerated() where row < rect.height {
       canvas.line(" " + line.label, .dim, in: rect, row: row)
     }
     let count = max(model.members.count, 1)
     let width = max((rect.width - label) / count, 10)
-    let leader = model.members.indices.lazy.compactMap { world.etcdView(at: $0) }
+    let leader = model.members.indices.lazy.compactMap { cluster.etcdView(at: $0) }
       .filter { $0.role == .leader }.max { $0.term < $1.term }
-    let flights = Flight.all(in: world, limit: 500).filter { $0.kind == .raft }
+    let flights = Flight.all(in: cluster, limit: 500).filter { $0.kind == .raft }
     for (index, name) in model.members.enumerated() {
       let column = Rect(
         x: rect.x + label + index * width, y: rect.y, width: width, height: rect.height)
@@ -62,9 +61,9 @@ struct EtcdMembers {
     _ index: Int, _ name: String, _ leader: EtcdContents.MemberView?, _ flights: [Flight],
     _ canvas: inout Canvas, _ rect: Rect
   ) {
-    let state = canvas.state
-    guard let member = state.observation.members.named(name) else { return }
-    let isSelected = state.cursor(.etcd).index == index
+    let context = canvas.context
+    guard let member = context.observation.members.named(name) else { return }
+    let isSelected = context.cursor(.etcd).index == index
     let (glyph, role) = EtcdPane.mark(member, canvas.glyphs)
     let head = rect.row(0)
     var base = canvas.theme[.title]
@@ -73,7 +72,7 @@ struct EtcdMembers {
       canvas.frame.buffer.fill(head.cut(right: 1).rest, base)
     }
     canvas.frame.buffer.spans([canvas.span(glyph + " ", role), Span(name)], in: head, base: base)
-    guard let view = state.timeline.world.etcdView(at: index) else {
+    guard let view = context.cluster.etcdView(at: index) else {
       canvas.line(member.state.word, role, in: rect, row: 1)
       return
     }
@@ -87,7 +86,7 @@ struct EtcdMembers {
     _ leader: EtcdContents.MemberView?,
     _ flights: [Flight], _ canvas: inout Canvas, _ rect: Rect
   ) {
-    let world = canvas.state.timeline.world
+    let cluster = canvas.context.cluster
     switch line {
     case .name: break
     case .role:
@@ -100,7 +99,7 @@ struct EtcdMembers {
       canvas.line(name, role, in: rect)
     case .term: canvas.line("\(view.term)", in: rect)
     case .vote:
-      let vote = world.etcdMemberName(view.vote)
+      let vote = cluster.etcdMemberName(view.vote)
       let isOwn = view.vote == view.id
       canvas.line(
         vote.isEmpty ? "nobody yet" : isOwn ? "itself" : vote, .dim, in: rect)
@@ -162,7 +161,7 @@ struct EtcdMembers {
   /// Draws the time until the election timeout, or until a leader's next quorum check.
   private func renderTimer(_ view: EtcdContents.MemberView, _ canvas: inout Canvas, _ rect: Rect) {
     let isLeader = view.role == .leader
-    let timing = RaftTiming(canvas.state.timeline.world.spec)
+    let timing = canvas.context.cluster.raftTiming
     let total = isLeader ? timing.electionTicks : max(view.randomizedElectionTimeout, 1)
     let left = max(total - view.electionElapsed, 0)
     let text = isLeader ? "quorum" : "election"
@@ -186,12 +185,12 @@ struct EtcdMembers {
     guard view.role == .leader, member.state == .running else {
       return canvas.line("-", .dim, in: rect)
     }
-    let state = canvas.state
-    let interval = RaftTiming(state.timeline.world.spec).heartbeat
-    guard state.isSlow, let due = state.timeline.world.nextRaftTick(of: member.process) else {
+    let context = canvas.context
+    let interval = context.cluster.raftTiming.heartbeat
+    guard context.isSlow, let due = context.cluster.nextRaftTick(of: member.process) else {
       return canvas.line("every \(interval.brief)", .dim, in: rect)
     }
-    let left = due - state.timeline.now
+    let left = due - context.cluster.now
     let (bar, rest) = rect.cut(left: min(max(rect.width - 13, 3), 12))
     canvas.frame.buffer.bar(
       bar, value: Int(left.microseconds), of: Int(interval.microseconds), glyphs: canvas.glyphs,

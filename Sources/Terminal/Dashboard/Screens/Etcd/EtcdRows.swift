@@ -1,6 +1,6 @@
 import Inspection
 
-extension EtcdContents: ViewModel {
+extension EtcdContents: RowSource {
   func count(_ pane: Pane) -> Int? {
     switch pane {
     case .keys: keys.count

@@ -1,7 +1,7 @@
 import Inspection
 import KubeAPI
 
-extension NetworkStatus: ViewModel {
+extension NetworkStatus: RowSource {
   func service(_ id: RowID?) -> Service? {
     guard case .object(let kind, let key)? = id else { return nil }
     return services.first { $0.reference == ObjectReference(kind, key) }

@@ -1,10 +1,9 @@
 import Basics
-import Engine
 import Inspection
 import KubeAPI
 
 /// The rows of the Next view.
-struct NextModel: ViewModel {
+struct NextModel: RowSource {
   private(set) var items: [PendingItem] = []
   private(set) var total = 0
   private let names: [String]
@@ -14,9 +13,9 @@ struct NextModel: ViewModel {
   /// of the frame budget (`orrery bench views-200x60-5000-nodes`).
   static let scan = 10_000
 
-  init(_ world: World, showsRoutine: Bool, filter: RowFilter) {
-    total = world.pendingDeliveries
-    items = world.pending(limit: Self.limit, folding: !showsRoutine, scanning: Self.scan).filter {
+  init(_ cluster: ClusterView, showsRoutine: Bool, filter: RowFilter) {
+    total = cluster.pendingDeliveries
+    items = cluster.pending(limit: Self.limit, folding: !showsRoutine, scanning: Self.scan).filter {
       item in
       filter.isEmpty
         || filter.admits(item.words, item.owner, item.topic.name, item.subject?.key.text ?? "")

@@ -1,4 +1,3 @@
-import Engine
 import Inspection
 import KubeAPI
 
@@ -6,7 +5,7 @@ import KubeAPI
 enum NodeArrangement: Sendable, Hashable { case table, zones }
 
 /// The rows of the Nodes view.
-struct NodeList: ViewModel {
+struct NodeList: RowSource {
   struct Zone: Sendable {
     let name: String
     /// Indices into `order`.

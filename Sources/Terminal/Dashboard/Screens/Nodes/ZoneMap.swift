@@ -1,4 +1,3 @@
-import Engine
 import Inspection
 import TerminalCore
 import Widgets
@@ -8,7 +7,7 @@ struct ZoneMap {
   let list: NodeList
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    let states = canvas.state.timeline.world.zoneStates
+    let states = canvas.context.cluster.zoneStates
     let chip = list.widestName + 4
     let perRow = max((rect.width - 2) / chip, 1)
     let named = wantedRows(perRow: perRow)
@@ -53,7 +52,7 @@ struct ZoneMap {
   private func renderChips(
     _ zone: NodeList.Zone, width: Int, perRow: Int, _ canvas: inout Canvas, in rect: Rect
   ) {
-    let selected = canvas.state.cursor(.nodes).index
+    let selected = canvas.context.cursor(.nodes).index
     for (number, place) in zone.members.enumerated() {
       let chip = Rect(
         x: rect.x + number % perRow * width, y: rect.y + number / perRow, width: width - 1,
@@ -64,7 +63,7 @@ struct ZoneMap {
 
   private func renderCells(_ zone: NodeList.Zone, _ canvas: inout Canvas, in rect: Rect) {
     let theme = canvas.theme
-    let selected = zone.members.firstIndex(of: canvas.state.cursor(.nodes).index)
+    let selected = zone.members.firstIndex(of: canvas.context.cursor(.nodes).index)
     let map = HeatMap(count: zone.members.count, selected: selected)
     map.render(into: &canvas.frame.buffer, in: rect, theme: theme) { index in
       guard let node = list.node(zone.members[index]) else { return .empty }

@@ -1,15 +1,14 @@
-import Engine
 import TerminalCore
 import Widgets
 
 /// The control plane as a matrix, with a row per component and a column per master. Leaders are
 /// starred.
 struct ControlPane {
-  let state: AppState
+  let context: ScreenContext
   let isNarrow: Bool
   let isFocused: Bool
 
-  private var masters: [String] { state.masters }
+  private var masters: [String] { context.masters }
 
   /// The columns: the component, one per master, the lease holder, and the time since the last
   /// renewal.
@@ -35,13 +34,13 @@ struct ControlPane {
   }
 
   func cell(_ row: Int, _ column: Int, _ theme: Theme) -> TableCell {
-    let role = AppState.controlRoles[row]
-    let lease = state.observation.leases.first { $0.lease == role.name }
+    let role = PaneRows.controlRoles[row]
+    let lease = context.observation.leases.first { $0.lease == role.name }
     if column == 0 { return .text(isNarrow ? role.shortName : role.name) }
     if column <= masters.count { return process(role, on: masters[column - 1], theme) }
     if column == masters.count + 1 {
       guard role != .apiServer else {
-        let up = state.observation.control.filter { $0.role == role && $0.state == .running }
+        let up = context.observation.control.filter { $0.role == role && $0.state == .running }
         let ready = up.count { $0.isReady }
         guard ready == up.count else {
           return .text("\(ready) of \(masters.count) ready", theme[ready == 0 ? .error : .warn])
@@ -49,7 +48,7 @@ struct ControlPane {
         return .text("\(ready) of \(masters.count) up", theme[ready == 0 ? .error : .dim])
       }
       guard let lease, !lease.holder.isEmpty else { return .text("none", theme[.error]) }
-      let isAlive = state.observation.control.contains {
+      let isAlive = context.observation.control.contains {
         $0.role == role && $0.host == lease.holderHost && $0.isLeader
       }
       return isAlive
@@ -61,7 +60,7 @@ struct ControlPane {
   }
 
   private func process(_ role: Process.Role, on host: String, _ theme: Theme) -> TableCell {
-    let process = state.observation.control.first { $0.role == role && $0.host == host }
+    let process = context.observation.control.first { $0.role == role && $0.host == host }
     guard let process else { return .text("-", theme[.dim]) }
     let glyphs = theme.glyphs
     let (glyph, glyphRole): (String, Role) =
@@ -73,7 +72,7 @@ struct ControlPane {
       case .paused: (glyphs.warn, .warn)
       case .stopped: (glyphs.error, .error)
       }
-    let isSelected = state.selectedRow(in: .control) == .control(role, host: host)
+    let isSelected = context.selectedRow(in: .control) == .control(role, host: host)
     guard isSelected, isFocused else { return .spans([Span(" " + glyph, theme[glyphRole])]) }
     let bracket = theme[.hintKey]
     return .spans([Span("[", bracket), Span(glyph, theme[glyphRole]), Span("]", bracket)])

@@ -1,110 +1,45 @@
-import Engine
+import Inspection
 import TerminalCore
-import Widgets
 
-/// The Overview: nodes, pods, etcd, the control plane and controller actions on one screen.
-struct OverviewScreen {
-  let layout: ScreenLayout
+/// Nodes, pods, etcd, the control plane and controller actions on one screen.
+struct OverviewScreen: Screen {
+  static let id: ScreenID = .overview
 
-  func render(_ canvas: inout Canvas) {
-    if !layout.tabs.isEmpty { renderTabs(&canvas, layout.tabs) }
-    for pane in Screen.overview.panes {
-      guard let rect = layout.panes[pane], !rect.isEmpty else { continue }
-      render(pane, &canvas, rect)
+  /// Its rows are all in the observation.
+  var rows: NodeList?
+
+  func read(_ context: ScreenContext) {}
+
+  func keys(_ context: ScreenContext) -> [ScreenKey<Self>] {
+    guard context.focus == .control, case .control(let role, let host) = context.selectedRow,
+      let index = context.masters.firstIndex(of: host)
+    else { return [] }
+    return ScreenKey.sideways { step in
+      guard context.masters.indices.contains(index + step) else { return nil }
+      var cursor = context.cursor(.control)
+      cursor.id = .control(role, host: context.masters[index + step])
+      return { _ in [.setCursor(.control, cursor)] }
     }
   }
 
-  /// Draws the pane tabs for the smallest layout, which shows one pane at a time.
-  private func renderTabs(_ canvas: inout Canvas, _ rect: Rect) {
-    var x = rect.x + 1
-    for pane in Screen.overview.panes {
-      let short = pane == .control ? "Control" : pane == .actions ? "Actions" : pane.title
-      let width = canvas.frame.buffer.text(
-        " \(short) ", x: x, y: rect.y,
-        style: canvas.theme[pane == canvas.state.focus ? .tabActive : .tab], clip: rect)
-      canvas.frame.geometry.tabs[pane] = Rect(x: x, y: rect.y, width: width, height: 1)
-      x += width + 1
-    }
+  func render(_ canvas: inout Canvas, in rect: Rect) {
+    OverviewView(layout: TableLayout(canvas, in: rect)).render(&canvas)
   }
+}
 
-  private func render(_ pane: Pane, _ canvas: inout Canvas, _ rect: Rect) {
-    switch pane {
-    case .nodes: renderNodes(&canvas, rect)
-    case .pods: renderPods(&canvas, rect)
-    case .etcd: renderEtcd(&canvas, rect)
-    case .control: renderControl(&canvas, rect)
-    case .actions: renderActions(&canvas, rect)
-    default: break
-    }
+extension Pane {
+  /// The screen that shows one of the overview's panes in full.
+  var fullView: ScreenID {
+    [.nodes: .nodes, .pods: .pods, .etcd: .etcd, .control: .control][self] ?? .trace
   }
+}
 
-  private func renderNodes(_ canvas: inout Canvas, _ rect: Rect) {
-    let theme = canvas.theme
-    let view = NodesPane(
-      nodes: canvas.state.observation.nodes, isFrozen: canvas.state.snapshot.health.frozenBy != nil)
-    let inner = canvas.framed(.nodes, in: rect, subtitle: canvas.subtitle(counts: view.counts))
-    canvas.table(.nodes, view.columns(width: inner.width), in: inner) { view.cell($0, $1, theme) }
-  }
+extension ScreenID {
+  public static let overview: ScreenID = ScreenID(
+    "overview", "Overview", key: "1", panes: [.nodes, .pods, .etcd, .control, .actions])
+}
 
-  private func renderPods(_ canvas: inout Canvas, _ rect: Rect) {
-    let theme = canvas.theme
-    let view = PodsPane(pods: canvas.state.observation.pods)
-    let inner = canvas.framed(.pods, in: rect, subtitle: canvas.subtitle(counts: view.counts))
-    canvas.table(.pods, view.columns(width: inner.width), in: inner, placeholder: "no pods") {
-      view.cell($0, $1, theme)
-    }
-  }
-
-  /// The members, with the quorum in the frame's last row or in its title.
-  private func renderEtcd(_ canvas: inout Canvas, _ rect: Rect) {
-    let (state, theme) = (canvas.state, canvas.theme)
-    let view = EtcdPane(members: state.observation.members)
-    guard canvas.style == .boxes else {
-      let quorum = canvas.span(state.quorumLine(columns: rect.width - 14), state.quorumRole)
-      let inner = canvas.framed(.etcd, in: rect, subtitle: [quorum])
-      canvas.table(.etcd, view.columns, in: inner) { view.cell($0, $1, theme) }
-      return
-    }
-    let (body, last) = canvas.framed(.etcd, in: rect).cut(bottom: 1)
-    canvas.table(.etcd, view.columns, in: body) { view.cell($0, $1, theme) }
-    canvas.line(
-      state.quorumLine(columns: last.width - 2), state.quorumRole, in: last.inset(horizontal: 1))
-  }
-
-  private func renderControl(_ canvas: inout Canvas, _ rect: Rect) {
-    let (state, theme) = (canvas.state, canvas.theme)
-    let inner = canvas.framed(.control, in: rect)
-    let view = ControlPane(
-      state: state, isNarrow: inner.width < 70, isFocused: canvas.isFocused(.control))
-    let columns = view.columns(width: inner.width)
-    canvas.table(.control, columns, in: inner) { view.cell($0, $1, theme) }
-    guard let geometry = canvas.frame.geometry.tables[.control] else { return }
-    // Column 0 holds the component names, and the masters follow it.
-    for place in geometry.columns where state.masters.indices.contains(place.index - 1) {
-      canvas.frame.geometry.masters[state.masters[place.index - 1]] = Rect(
-        x: place.x, y: geometry.body.y, width: place.width, height: geometry.body.height)
-    }
-  }
-
-  private func renderActions(_ canvas: inout Canvas, _ rect: Rect) {
-    let (snapshot, theme) = (canvas.state.snapshot, canvas.theme)
-    let view: ActionsPane = ActionsPane(
-      decisions: snapshot.decisions, width: canvas.style == .boxes ? rect.width - 2 : rect.width)
-    let subtitle: [Span] = [
-      Span("\(snapshot.folded) writes and heartbeats folded; see [\(Screen.trace.key)]")
-    ]
-    guard canvas.style == .rules, !view.hasColumns else {
-      let inner = canvas.framed(.actions, in: rect, subtitle: subtitle)
-      canvas.table(.actions, view.columns, in: inner) {
-        view.cell($0, $1, theme)
-      }
-      return
-    }
-    // To save a row, draw the pane's title rule over the table's header.
-    canvas.table(.actions, view.columns, in: rect) {
-      view.cell($0, $1, theme)
-    }
-    canvas.frame.buffer.fill(rect.cut(top: 1).top, theme.base)
-    _ = canvas.framed(.actions, in: rect, subtitle: subtitle)
-  }
+extension Pane {
+  static let control: Pane = Pane(title: "Control plane")
+  static let actions: Pane = Pane(title: "Controller actions", followsNewest: true)
 }

@@ -1,13 +1,12 @@
-import Engine
 import Inspection
 import KubeAPI
 
 /// The objects of one kind, as etcd holds them.
-struct ResourceList: ViewModel {
+struct ResourceList: RowSource {
   let objects: [APIObject]
 
-  init(_ world: World, _ settings: ResourceSettings, _ filter: RowFilter) {
-    let all: [APIObject] = world.objects(settings.kind).filter {
+  init(_ cluster: ClusterView, _ settings: ResourceSettings, _ filter: RowFilter) {
+    let all: [APIObject] = cluster.objects(settings.kind).filter {
       !settings.kind.isNamespaced || settings.showsAllNamespaces
         || $0.key.namespace == settings.namespace
     }
@@ -16,7 +15,7 @@ struct ResourceList: ViewModel {
       return
     }
     let rows: [[String]] = ResourceTable(
-      settings.kind, all, isWide: settings.isWide, now: world.wallClock
+      settings.kind, all, isWide: settings.isWide, now: cluster.wallClock
     ).rows
     objects = zip(all, rows).filter { filter.admits($0.key.namespace, $1.joined(separator: " ")) }
       .map(\.0)

@@ -1,50 +1,73 @@
-import Basics
 import Inspection
 import KubeAPI
 import TerminalCore
-import Widgets
 
-/// A live list with the columns of `kubectl get`.
-struct ResourcesScreen {
-  let list: ResourceList
-  let settings: ResourceSettings
+struct ResourceSettings: Sendable {
+  var kind: ResourceKind = .deployment
+  var namespace: String = "default"
+  var showsAllNamespaces: Bool = false
+  var isWide: Bool = false
+  var skippedColumns: Int = 0
+  /// Where Esc returns to.
+  var previous: ScreenID = .overview
+
+  var title: String {
+    kind.isNamespaced
+      ? "\(kind.plural) in \(showsAllNamespaces ? "all namespaces" : namespace)" : kind.plural
+  }
+
+  /// The kubectl command that prints the same list.
+  var command: String { "get \(kind.plural) " + (showsAllNamespaces ? "-A" : "-n " + namespace) }
+
+  var columnCount: Int { ResourceTable(kind, [], isWide: isWide, now: .powerOn).headings.count }
+}
+
+/// A live list of one kind. It opens from the command line and has no tab.
+struct ResourcesScreen: Screen {
+  static let id: ScreenID = .resources
+
+  var rows: ResourceList?
+  var settings: ResourceSettings = ResourceSettings()
+
+  mutating func read(_ context: ScreenContext) {
+    rows = ResourceList(context.cluster, settings, RowFilter(context.filter))
+  }
+
+  func keys(_ context: ScreenContext) -> [ScreenKey<Self>] {
+    let scope = settings.showsAllNamespaces ? "One namespace" : "All namespaces"
+    return [
+      ScreenKey(.arrange, hint: settings.kind.isNamespaced ? scope : nil) {
+        $0.settings.showsAllNamespaces.toggle()
+        return []
+      },
+      ScreenKey(.columns, hint: settings.isWide ? "Narrow" : "Wide") {
+        $0.settings.isWide.toggle()
+        $0.settings.skippedColumns = 0
+        return []
+      },
+      ScreenKey(.back, hint: "Back", priority: 9) {
+        [context.hasSomethingToClose ? .passOn : .show($0.settings.previous)]
+      },
+    ]
+      + ScreenKey.sideways { step in
+        { screen in
+          let last = screen.settings.columnCount - 2
+          screen.settings.skippedColumns = max(min(screen.settings.skippedColumns + step, last), 0)
+          return []
+        }
+      }
+  }
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    var subtitle: [Span] = canvas.subtitle(counts: counted(list.objects.count, "object"))
-    // Format only the rows that can be visible.
-    let cursor: Int = canvas.state.cursor(.resources).index
-    let window: Range<Int> = (cursor - rect.height..<cursor + rect.height + 1).clamped(
-      to: list.objects.indices)
-    let cells: [[String]] = cells(
-      of: Array(list.objects[window]), now: canvas.state.timeline.world.wallClock)
-    var columns: [Column] = []
-    var space: Int = rect.width - 5
-    for (index, title) in cells[0].enumerated() {
-      let width: Int = cells.map { TextWidth.of($0[index]) }.max() ?? 0
-      if space >= min(width, 12) { columns.append(Column(title, width: min(width + 1, space))) }
-      space -= width + 2
-    }
-    if space < -2 || settings.skippedColumns > 0 {
-      subtitle.insert(canvas.span("h l Scroll  ", .hintKey), at: 0)
-    }
-    let inner: Rect = canvas.framed(.resources, in: rect, title: settings.title, subtitle: subtitle)
-    let placeholder: String =
-      canvas.state.filter.isEmpty
-      ? "No \(settings.title)" : "No \(settings.kind.plural) match \"\(canvas.state.filter)\""
-    canvas.table(.resources, columns, in: inner, placeholder: placeholder) { row, column in
-      .text(window.contains(row) ? cells[row - window.lowerBound + 1][column] : "")
-    }
+    if let rows { ResourcesView(list: rows, settings: settings).render(&canvas, in: rect) }
   }
+}
 
-  /// The heading row, then one row for each object. The first column does not scroll.
-  private func cells(of objects: [APIObject], now: Timestamp) -> [[String]] {
-    let table: ResourceTable = ResourceTable(
-      settings.kind, objects, isWide: settings.isWide, now: now)
-    let rows: [[String]] = ([table.headings] + table.rows).map {
-      Array($0.prefix(1) + $0.dropFirst(1 + settings.skippedColumns))
-    }
-    let namespaces: [String] = ["NAMESPACE"] + objects.map(\.key.namespace)
-    let showsNamespace: Bool = settings.kind.isNamespaced && settings.showsAllNamespaces
-    return zip(namespaces, rows).map { namespace, row in (showsNamespace ? [namespace] : []) + row }
-  }
+extension ScreenID {
+  public static let resources: ScreenID = ScreenID(
+    "resources", "Resources", key: "", panes: [.resources])
+}
+
+extension Pane {
+  static let resources: Pane = Pane(title: "Resources", isFilterable: true)
 }

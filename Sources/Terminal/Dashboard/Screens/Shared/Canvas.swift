@@ -1,38 +1,36 @@
 import TerminalCore
 import Widgets
 
-/// A frame that is being drawn, with the state and theme needed to draw it.
-///
-/// It is noncopyable because the compiler would otherwise copy the whole state for many cells.
+/// A frame that is being drawn, with the context and theme needed to draw it.
 struct Canvas: ~Copyable {
-  let state: AppState
+  let context: ScreenContext
   var frame: MainScreen.Frame
   let theme: Theme
   let style: ScreenLayout.Style
 
   var glyphs: Glyphs { theme.glyphs }
 
-  func isFocused(_ pane: Pane) -> Bool { pane == state.focus && state.overlays.isEmpty }
+  func isFocused(_ pane: Pane) -> Bool { pane == context.focus && !context.hasOverlay }
 
   /// Draws a pane's frame, records its position, and returns the area inside.
   mutating func framed(
     _ pane: Pane, in rect: Rect, title: String? = nil, subtitle: [Span] = []
   ) -> Rect {
     frame.geometry.panes[pane] = rect
-    let narrowed = state.filter.isEmpty || !pane.isFilterable ? "" : " /\(state.filter)"
+    let narrowed = context.filter.isEmpty || !pane.isFilterable ? "" : " /\(context.filter)"
     return PaneFrame(
       title: (title ?? pane.title) + narrowed,
-      key: state.screen == .overview && pane != .actions ? "[\(pane.home.key)]" : "",
+      key: context.screen == .overview && pane != .actions ? "[\(pane.fullView.key)]" : "",
       isFocused: isFocused(pane), style: style, subtitle: subtitle
     ).render(into: &frame.buffer, in: rect, theme: theme)
   }
 
   /// The subtitle of a table of API objects: `counts`, or why the table cannot be trusted.
   func subtitle(counts: String) -> [Span] {
-    if let reason: String = state.snapshot.health.frozenBy {
+    if let reason: String = context.snapshot.health.frozenBy {
       return [span("frozen: " + reason, .error)]
     }
-    return state.snapshot.health.staleCaches.isEmpty
+    return context.snapshot.health.staleCaches.isEmpty
       ? [Span(counts)] : [span("stale caches", .warn)]
   }
 
@@ -48,9 +46,9 @@ struct Canvas: ~Copyable {
     sortedBy sort: Int? = nil, descending: Bool = false,
     rowStyle: (Int) -> Style = { _ in .plain }, cell: (Int, Int) -> TableCell
   ) {
-    let cursor = state.cursor(pane)
+    let cursor = context.cursor(pane)
     var table = Table(
-      columns: columns, rowCount: state.rowCount(pane),
+      columns: columns, rowCount: context.rows.count(pane),
       cursor: ListCursor(selected: cursor.index, offset: cursor.offset), focused: isFocused(pane))
     table.placeholder = placeholder
     table.sortColumn = sort

@@ -1,63 +1,18 @@
 import Basics
-import Engine
 import Inspection
 import KubeAPI
 
-/// A list that can have the focus. The first five appear on the Overview, and some of those also
-/// have a full view.
-public enum Pane: Int, Sendable, Hashable, CaseIterable {
-  case nodes, pods, etcd, control, actions
-  case map, keys, controllers, queue, verdicts, services, proxies, trace, next, beliefs, resources
-
-  /// The view that shows it in full.
-  var home: Screen {
-    switch self {
-    case .nodes: .nodes
-    case .pods: .pods
-    case .etcd, .keys: .etcd
-    case .control, .controllers, .queue, .verdicts: .control
-    case .actions, .trace: .trace
-    case .map: .topology
-    case .services, .proxies: .network
-    case .next: .next
-    case .beliefs: .beliefs
-    case .resources: .resources
-    }
-  }
-
+/// A list that can have the focus. Each screen declares its own.
+public struct Pane: Sendable, Hashable {
+  let title: String
   /// Whether `/` filters its rows.
-  var isFilterable: Bool {
-    switch self {
-    case .nodes, .pods, .keys, .services, .trace, .next, .resources: true
-    case .etcd, .control, .actions, .map, .controllers, .queue, .verdicts, .proxies, .beliefs:
-      false
-    }
-  }
-
-  var title: String {
-    switch self {
-    case .nodes: "Nodes"
-    case .pods: "Pods"
-    case .etcd: "etcd"
-    case .control: "Control plane"
-    case .actions: "Controller actions"
-    case .map: "Topology"
-    case .keys: "Keys"
-    case .controllers: "Controllers"
-    case .queue: "Scheduling queue"
-    case .verdicts: "Last scheduling cycle"
-    case .services: "Services"
-    case .proxies: "Proxies"
-    case .trace: "Trace"
-    case .next: "Next"
-    case .beliefs: "Beliefs"
-    case .resources: "Resources"
-    }
-  }
+  var isFilterable: Bool = false
+  /// Whether the cursor stays on the newest row while nothing is selected.
+  var followsNewest: Bool = false
 }
 
 /// A row's stable identity, so that the selection follows the row when the list changes.
-public enum RowID: Sendable, Hashable {
+enum RowID: Sendable, Hashable {
   case node(String)
   case pod(UID)
   case member(String)
@@ -85,4 +40,14 @@ struct PaneCursor: Sendable, Hashable {
   /// The row's last known index, used to select a neighbour if the row disappears.
   var index = 0
   var offset = 0
+}
+
+/// Every pane's cursor. Screens that show the same pane share its selection.
+struct PaneCursors: Sendable, Hashable {
+  private var cursors: [Pane: PaneCursor] = [:]
+
+  subscript(pane: Pane) -> PaneCursor {
+    get { cursors[pane] ?? PaneCursor() }
+    set { cursors[pane] = newValue }
+  }
 }

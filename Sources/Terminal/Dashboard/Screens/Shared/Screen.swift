@@ -1,102 +1,125 @@
-import Engine
 import Inspection
+import KubeAPI
+import Session
 import TerminalCore
 
-/// The ten views, in the order of their keys: `1` to `9`, then `0`.
-public enum Screen: Int, Sendable, Hashable, CaseIterable {
-  case overview, topology, nodes, pods, etcd, control, network, trace, next, beliefs
-  /// A live list of one kind. It opens from the command line and has no tab.
-  case resources
+/// One view of the cluster: a value that holds its own settings and rows, lists its own keys, and
+/// draws itself. It only reads its context, and asks for anything else with actions.
+protocol Screen: Sendable {
+  associatedtype Rows: RowSource
 
-  public static let allCases: [Screen] = [
-    .overview, .topology, .nodes, .pods, .etcd, .control, .network, .trace, .next, .beliefs,
-  ]
+  static var id: ScreenID { get }
+  /// The keys that only this screen uses. They join the help, the palette and `config.yaml`.
+  static var bindings: [KeyMap.Entry] { get }
 
-  /// The label of the key that opens the view: `1` to `9`, or `0`.
-  var key: String { String((rawValue + 1) % 10) }
+  init()
 
-  /// The key that opens it.
-  public var keyStroke: Key { .char(Unicode.Scalar(UInt8(48 + (rawValue + 1) % 10))) }
+  /// Nil while the screen is closed.
+  var rows: Rows? { get set }
+  /// Called before the screen opens, with the context of the screen that closes.
+  mutating func willOpen(_ context: ScreenContext) -> [ScreenAction]
+  /// Called before the observation changes. Rows that share its storage would make it copy that.
+  mutating func willRefresh()
+  mutating func read(_ context: ScreenContext)
+  /// What keys do here at the moment. Any other key has its usual meaning.
+  func keys(_ context: ScreenContext) -> [ScreenKey<Self>]
+  func render(_ canvas: inout Canvas, in rect: Rect)
 
-  var title: String {
-    switch self {
-    case .overview: "Overview"
-    case .topology: "Topology"
-    case .nodes: "Nodes"
-    case .pods: "Pods"
-    case .etcd: "etcd"
-    case .control: "Control plane"
-    case .network: "Network"
-    case .trace: "Trace"
-    case .next: "Next"
-    case .beliefs: "Beliefs"
-    case .resources: "Resources"
-    }
+  /// The object that a row of this screen is about, if its ID does not say.
+  func subject(of row: RowID) -> ObjectReference?
+  /// The Services whose traffic this screen needs sampled.
+  var watchedServices: [ObjectReference] { get }
+  /// Whether it shows Events in every frame, so that indexing them pays.
+  var showsEvents: Bool { get }
+}
+
+extension Screen {
+  static var bindings: [KeyMap.Entry] { [] }
+  mutating func willOpen(_ context: ScreenContext) -> [ScreenAction] { [] }
+  mutating func willRefresh() {}
+  func keys(_ context: ScreenContext) -> [ScreenKey<Self>] { [] }
+  func subject(of row: RowID) -> ObjectReference? { nil }
+  var watchedServices: [ObjectReference] { [] }
+  var showsEvents: Bool { false }
+
+  mutating func dropRows() { rows = nil }
+
+  /// Nil if the screen leaves the intent to the shared reducer.
+  mutating func handle(_ intent: Intent, _ context: ScreenContext) -> [ScreenAction]? {
+    keys(context).first { $0.intent == intent }?.perform(&self)
   }
 
-  /// The tab title for narrow screens.
-  var shortTitle: String {
-    switch self {
-    case .topology: "Map"
-    case .control: "Control"
-    case .network: "Net"
-    default: title
-    }
-  }
-
-  /// The view's panes in Tab order. The first one has the focus initially.
-  var panes: [Pane] {
-    switch self {
-    case .overview: [.nodes, .pods, .etcd, .control, .actions]
-    case .topology: [.map]
-    case .nodes: [.nodes]
-    case .pods: [.pods]
-    case .etcd: [.etcd, .keys]
-    case .control: [.controllers, .queue, .verdicts]
-    case .network: [.services, .proxies]
-    case .trace: [.trace]
-    case .next: [.next]
-    case .beliefs: [.beliefs]
-    case .resources: [.resources]
-    }
+  func hints(_ context: ScreenContext) -> [Intent: ScreenHint?] {
+    keys(context).reduce(into: [:]) { $0.updateValue($1.hint, forKey: $1.intent) }
   }
 }
 
-/// The row of view tabs.
-struct TabRow {
-  let active: Screen
+/// A screen's name, key and panes.
+public struct ScreenID: Sendable, Hashable, CustomStringConvertible {
+  /// As lessons and `orrery bench` write it.
+  public let description: String
+  let title: String
+  /// The tab's title on narrow screens.
+  let shortTitle: String
+  /// The key that opens it. Empty for a screen without a tab.
+  let key: String
+  /// In Tab order. The first one has the focus initially.
+  let panes: [Pane]
 
-  /// Draws the tabs with the longest titles that fit. Returns the area of each tab.
-  func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) -> [Screen: Rect] {
-    var places: [Screen: Rect] = [:]
-    let style = fittingStyle(rect.width)
-    var x = rect.x
-    for screen in Screen.allCases {
-      let isActive = screen == active
-      let title =
-        style == .bare && !isActive ? "" : style == .full ? screen.title : screen.shortTitle
-      let pad = style == .full ? " " : ""
-      let start = x
-      let ground = theme[isActive ? .tabActive : .tab]
-      x += buffer.text(
-        pad + screen.key, x: x, y: rect.y,
-        style: isActive ? ground : theme[.hintKey].on(ground.background), clip: rect)
-      if !title.isEmpty {
-        x += buffer.text(" " + title + pad, x: x, y: rect.y, style: ground, clip: rect)
-      }
-      places[screen] = Rect(x: start, y: rect.y, width: x - start, height: 1)
-      x += 1
-    }
-    return places
+  init(_ name: String, _ title: String, short: String? = nil, key: String, panes: [Pane]) {
+    (description, self.title, shortTitle) = (name, title, short ?? title)
+    (self.key, self.panes) = (key, panes)
   }
 
-  private enum Style { case full, short, bare }
+  public var keyStroke: Key { .char(key.unicodeScalars.first ?? " ") }
+}
 
-  private func fittingStyle(_ width: Int) -> Style {
-    func needed(_ title: (Screen) -> Int, pad: Int) -> Int {
-      Screen.allCases.reduce(-1) { $0 + 2 + title($1) + 2 * pad + 1 }
+/// One row of a screen's key table.
+struct ScreenKey<Owner: Screen> {
+  let intent: Intent
+  /// Nil keeps the key out of the footer.
+  let hint: ScreenHint?
+  let perform: (inout Owner) -> [ScreenAction]
+
+  init(
+    _ intent: Intent, hint: String? = nil, priority: Int? = nil,
+    perform: @escaping (inout Owner) -> [ScreenAction]
+  ) {
+    self.intent = intent
+    self.hint = hint.map { ScreenHint(title: $0, priority: priority) }
+    self.perform = perform
+  }
+
+  /// A key that keeps its usual meaning, with another hint.
+  init(_ intent: Intent, hint: String?, priority: Int?) {
+    self.init(intent, hint: hint, priority: priority) { _ in [.passOn] }
+  }
+}
+
+struct ScreenHint: Hashable {
+  let title: String
+  /// Nil for the priority of the key's binding.
+  let priority: Int?
+}
+
+/// What a screen asks of the dashboard.
+enum ScreenAction {
+  case say(String, Role = .info)
+  case send(SessionCommand)
+  case focus(Pane)
+  case select(Pane, index: Int)
+  case setCursor(Pane, PaneCursor)
+  case show(ScreenID)
+  case clearFilter
+  /// Gives the key its usual meaning as well.
+  case passOn
+}
+
+extension ScreenKey {
+  /// The keys for left and right. `action` takes -1 or 1, and returns nil to leave that key alone.
+  static func sideways(_ action: (Int) -> ((inout Owner) -> [ScreenAction])?) -> [Self] {
+    [(Intent.Direction.left, -1), (.right, 1)].compactMap { direction, step in
+      action(step).map { Self(.move(direction), perform: $0) }
     }
-    if needed({ TextWidth.of($0.title) }, pad: 1) <= width { return .full }
-    return needed({ TextWidth.of($0.shortTitle) }, pad: 0) <= width ? .short : .bare
   }
 }

@@ -1,13 +1,12 @@
-import Engine
+import Inspection
 
-extension AppState {
+extension ClusterView {
   /// What a component or machine does, in two sentences.
   func purpose(of row: RowID) -> String? {
     switch row {
     case .member: Process.Role.etcd.purpose
     case .control(let role, _): role.purpose
-    case .node where screen != .topology: nil
-    case .node(let name), .host(let name): timeline.world.host(named: name)?.role.purpose
+    case .node(let name), .host(let name): host(named: name)?.role.purpose
     default: nil
     }
   }

@@ -1,5 +1,4 @@
 import Basics
-import Engine
 import Inspection
 import TerminalCore
 
@@ -23,14 +22,14 @@ struct Flight {
 
   /// The messages due within 500 ms, soonest first. A message on a slow link appears only when it
   /// is that close to arriving.
-  static func all(in world: World, limit: Int) -> [Flight] {
-    let horizon = world.now + .milliseconds(500)
-    return world.messagesInFlight(limit: limit, through: horizon).compactMap { item in
+  static func all(in cluster: ClusterView, limit: Int) -> [Flight] {
+    let horizon = cluster.now + .milliseconds(500)
+    return cluster.messagesInFlight(limit: limit, through: horizon).compactMap { item in
       guard let from = item.from else { return nil }
       let kind = Kind(
-        item, from: world.processes[from].role, to: world.processes[item.process].role)
+        item, from: cluster.processes[from].role, to: cluster.processes[item.process].role)
       return Flight(
-        kind: kind, from: from, to: item.process, progress: progress(of: item, at: world.now),
+        kind: kind, from: from, to: item.process, progress: progress(of: item, at: cluster.now),
         words: item.words)
     }
   }

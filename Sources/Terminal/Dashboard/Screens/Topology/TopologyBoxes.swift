@@ -1,4 +1,3 @@
-import Engine
 import Inspection
 import TerminalCore
 import Widgets
@@ -7,9 +6,9 @@ import Widgets
 extension TopologyMap {
   /// What is wrong with a machine, if anything.
   private func problem(of box: TopologyModel.Box) -> String? {
-    if !state.timeline.world.hosts[box.host].isPowered { return "OFF" }
-    if state.timeline.world.network.isIsolated(box.host) { return "cut off" }
-    guard let node = state.observation.nodes.named(box.name), !node.ready.isEmpty else {
+    if !context.cluster.hosts[box.host].isPowered { return "OFF" }
+    if context.cluster.network.isIsolated(box.host) { return "cut off" }
+    guard let node = context.observation.nodes.named(box.name), !node.ready.isEmpty else {
       return nil
     }
     return node.ready == "True" ? nil : "NotReady"
@@ -17,7 +16,7 @@ extension TopologyMap {
 
   func drawFrame(of box: TopologyModel.Box, _ canvas: inout Canvas) {
     guard let rect: Rect = layout.machines[box.host], rect.height > 1 else { return }
-    let isSelected: Bool = state.selectedRow(in: .map) == box.id
+    let isSelected: Bool = context.selectedRow(in: .map) == box.id
     let role: Role = problem(of: box) != nil ? .error : isSelected ? .borderFocused : .border
     // Only the colour: some themes underline errors.
     canvas.frame.buffer.box(
@@ -29,7 +28,7 @@ extension TopologyMap {
   private mutating func label(_ id: RowID, _ spans: [Span], in rect: Rect, _ canvas: inout Canvas)
     -> Rect
   {
-    let isSelected: Bool = state.selectedRow(in: .map) == id
+    let isSelected: Bool = context.selectedRow(in: .map) == id
     var spans: [Span] =
       [canvas.span(isSelected ? canvas.glyphs.selected : " ")] + spans + [Span(" ")]
     if isSelected {
@@ -79,14 +78,14 @@ extension TopologyMap {
   private func pods(on node: String, columns: Int, isStale: Bool, _ canvas: borrowing Canvas)
     -> [Span]
   {
-    let count: Int = state.observation.pods.count(on: node)
+    let count: Int = context.observation.pods.count(on: node)
     guard count > 0 else { return [] }
     guard !isStale, count + 6 <= columns else {
       let text: String = " " + counted(count, "pod")
       return text.count <= columns ? [canvas.span(text, .dim)] : []
     }
     var spans: [Span] = [canvas.span(" pods ", .dim)]
-    for pod in state.observation.pods.states(on: node, limit: count) {
+    for pod in context.observation.pods.states(on: node, limit: count) {
       spans.append(canvas.span(PodsPane.glyph(pod.role, canvas.glyphs), pod.role))
     }
     return spans
@@ -94,7 +93,7 @@ extension TopologyMap {
 
   /// Why a running process cannot do its work.
   private func problem(of process: Process) -> String? {
-    let observation: Observation = state.observation
+    let observation: Observation = context.observation
     if let member = observation.members.first(where: { $0.process == process.id }) {
       if !observation.hasQuorum { return "no quorum" }
       return member.leader.isEmpty ? "no leader" : nil
@@ -104,13 +103,13 @@ extension TopologyMap {
   }
 
   private mutating func draw(_ entry: TopologyModel.Entry, in rect: Rect, _ canvas: inout Canvas) {
-    let process: Process = state.timeline.world.processes[entry.process]
+    let process: Process = context.cluster.processes[entry.process]
     let problem: String? = process.isRunning ? problem(of: process) : nil
     let glyphs: Glyphs = canvas.glyphs
     let (glyph, role): (String, Role) =
       switch process.state {
       case .running where problem != nil: (glyphs.warn, .warn)
-      case .running where state.timeline.world.believesToLead(process): (glyphs.leader, .leader)
+      case .running where context.cluster.believesToLead(process): (glyphs.leader, .leader)
       case .running: (glyphs.ok, .ok)
       case .starting: (glyphs.pending, .pending)
       case .paused: (glyphs.paused, .warn)
@@ -160,20 +159,20 @@ extension TopologyMap {
   }
 
   private func status(of box: TopologyModel.Box, isShort: Bool) -> TextRun {
-    let world: World = state.timeline.world
+    let cluster = context.cluster
     if let problem: String = problem(of: box) { return TextRun(problem, .error) }
     switch box.role {
     case .loadBalancer:
-      if let process: Process = world.process(.loadBalancer, on: box.host), !process.isRunning {
+      if let process: Process = cluster.process(.loadBalancer, on: box.host), !process.isRunning {
         return TextRun(process.state.word, .error)
       }
-      let (ready, all): (Int, Int) = state.observation.apiServerCounts
+      let (ready, all): (Int, Int) = context.observation.apiServerCounts
       return TextRun(
         isShort ? "\(ready)/\(all) ready" : "\(ready) of \(all) API servers ready",
         ready == all ? .ok : ready > 0 ? .warn : .error)
     case .cloud:
-      return world.cloud.outage == nil ? TextRun("provider API") : TextRun("outage", .error)
-    default: return TextRun(state.clientLabel)
+      return cluster.isCloudDown ? TextRun("outage", .error) : TextRun("provider API")
+    default: return TextRun(context.clientLabel)
     }
   }
 
@@ -181,16 +180,16 @@ extension TopologyMap {
 
   /// All workers in one box, by name or as cells, with the selected one's processes below.
   mutating func drawWorkerSummary(_ canvas: inout Canvas) {
-    let nodes: [Observation.Node] = state.observation.nodes
+    let nodes: [Observation.Node] = context.observation.nodes
     let workers: [Int] = nodes.indices.filter { nodes[$0].isWorker }
     let ready: Int = workers.count { nodes[$0].ready == "True" }
     let inner: Rect = Panel(
       counted(workers.count, "worker"),
-      subtitle: state.snapshot.health.frozenBy != nil
+      subtitle: context.snapshot.health.frozenBy != nil
         ? [canvas.span("frozen", .error)]
         : [canvas.span("\(ready) Ready", ready == workers.count ? .ok : .warn)]
     ).render(into: &canvas.frame.buffer, in: layout.summary, theme: canvas.theme)
-    let selected: TopologyModel.Box? = state.selectedRow(in: .map).flatMap(model.box)
+    let selected: TopologyModel.Box? = context.selectedRow(in: .map).flatMap(model.box)
     let perRow: Int = inner.width / model.labelWidth
     if model.workers.count <= min(perRow * inner.height, TopologyModel.workerLimit) {
       for (index, box) in model.workers.enumerated() {

@@ -1,4 +1,3 @@
-import Engine
 import TerminalCore
 
 /// The position of each machine and process on the map.

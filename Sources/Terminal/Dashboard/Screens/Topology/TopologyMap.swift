@@ -1,4 +1,3 @@
-import Engine
 import Inspection
 import TerminalCore
 import Widgets
@@ -6,7 +5,7 @@ import Widgets
 /// Draws the map in layers: frames, lines, labels, and then messages and link faults.
 struct TopologyMap {
   let layout: TopologyLayout
-  let state: AppState
+  let context: ScreenContext
   /// The cells that hold text, which messages and fault marks must not cover.
   var labels: [Rect] = []
   /// The cell after each process's name.
@@ -27,7 +26,7 @@ struct TopologyMap {
     drawRaftLine(&canvas)
     for box in boxes { drawContents(of: box, &canvas) }
     for box in model.middle { drawExternalHost(box, &canvas) }
-    for flight in Flight.all(in: state.timeline.world, limit: 400) { draw(flight, &canvas) }
+    for flight in Flight.all(in: context.cluster, limit: 400) { draw(flight, &canvas) }
     drawLinkFaults(&canvas)
   }
 
@@ -96,7 +95,7 @@ struct TopologyMap {
   }
 
   private func draw(_ flight: Flight, _ canvas: inout Canvas) {
-    let processes: ProcessTable = state.timeline.world.processes
+    let processes = context.cluster.processes
     guard let from = model.box(on: processes[flight.from].host),
       let to = model.box(on: processes[flight.to].host)
     else { return }
@@ -111,9 +110,9 @@ struct TopologyMap {
   }
 
   private func drawLinkFaults(_ canvas: inout Canvas) {
-    let world: World = state.timeline.world
+    let cluster = context.cluster
     let cross: Span = canvas.span(canvas.glyphs.cross, .error)
-    for (a, b, fault) in world.network.faultyDirections {
+    for (a, b, fault) in cluster.network.faultyDirections {
       guard let from = model.box(on: min(a, b)), let to = model.box(on: max(a, b)) else { continue }
       let isRaft: Bool = members.count { $0.host == a || $0.host == b } == 2
       let path: [Point] = visible(wires.route(from: from, to: to, isRaft: isRaft))
@@ -121,7 +120,8 @@ struct TopologyMap {
       let sign: Span = fault.isCut ? cross : canvas.span(fault.lossPercent > 0 ? "%" : "~", .warn)
       mark(path[path.count / 2], sign, &canvas)
     }
-    for box in boxes where world.network.isIsolated(box.host) || !world.hosts[box.host].isPowered {
+    for box in boxes
+    where cluster.network.isIsolated(box.host) || !cluster.hosts[box.host].isPowered {
       guard let rect: Rect = layout.machines[box.host] else { continue }
       let paths: [[Point]] =
         [wires.toBalancer(from: box)]

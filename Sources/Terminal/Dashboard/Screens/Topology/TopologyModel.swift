@@ -1,8 +1,8 @@
-import Engine
+import Inspection
 import KubeAPI
 
 /// The machines and processes of the map, in keyboard navigation order.
-struct TopologyModel: ViewModel {
+struct TopologyModel: RowSource {
   /// A box of the map: a machine with the processes that are drawn in it.
   struct Box: Sendable {
     let name: String
@@ -40,22 +40,22 @@ struct TopologyModel: ViewModel {
   private let machinesVersion: UInt64
 
   /// The last model is reused until a machine is added or removed.
-  static func of(_ world: World, after last: TopologyModel?) -> TopologyModel {
-    if let last, last.spec == world.spec, last.machinesVersion == world.machineChanges.version {
+  static func of(_ cluster: ClusterView, after last: TopologyModel?) -> TopologyModel {
+    if let last, last.spec == cluster.spec, last.machinesVersion == cluster.machinesVersion {
       return last
     }
-    return TopologyModel(world)
+    return TopologyModel(cluster)
   }
 
-  init(_ world: World) {
-    spec = world.spec
-    machinesVersion = world.machineChanges.version
-    let hosts: [Host] = world.hosts.filter { !$0.isRemoved }
+  init(_ cluster: ClusterView) {
+    spec = cluster.spec
+    machinesVersion = cluster.machinesVersion
+    let hosts: [Host] = cluster.hosts.filter { !$0.isRemoved }
     let many = hosts.count { $0.role == .worker } > Self.workerLimit
     for host in hosts {
       let isNode = host.role == .master || host.role == .worker
       let shown = host.role == .worker && many ? [] : host.processes
-      let entries: [Entry] = shown.compactMap { Self.entry(world.processes[$0], host) }
+      let entries: [Entry] = shown.compactMap { Self.entry(cluster.processes[$0], host) }
       let box = Box(
         name: host.name, host: host.id, role: host.role,
         id: isNode ? .node(host.name) : .host(host.name),

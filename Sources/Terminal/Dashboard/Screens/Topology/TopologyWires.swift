@@ -1,4 +1,3 @@
-import Engine
 import TerminalCore
 
 /// The lines of the map, as the cells they pass through. Messages travel along the same cells.

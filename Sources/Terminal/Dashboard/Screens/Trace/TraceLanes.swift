@@ -1,4 +1,3 @@
-import Engine
 import Inspection
 import KubeAPI
 
@@ -7,19 +6,19 @@ struct TraceLanes {
   private(set) var lanes: [TraceLane] = []
   let width: Int
 
-  init(_ state: AppState, _ columns: Int) {
-    let world: World = state.timeline.world
+  init(_ context: ScreenContext, _ columns: Int) {
+    let cluster = context.cluster
     // A write does not record which external member took it, so those share a lane.
-    let members: [String] = world.spec.etcd == .external ? [] : world.etcdMemberNames
+    let members: [String] = cluster.spec.etcd == .external ? [] : cluster.etcdMemberNames
     let roles: [Process.Role?] = TraceLane.roles.filter {
       columns >= 100 || $0 != .containerRuntime
     }
     // The records of a removed master would have no lane of their own.
-    let hasRemovedMaster: Bool = world.hosts.contains { $0.role == .master && $0.isRemoved }
+    let hasRemovedMaster: Bool = cluster.hosts.contains { $0.role == .master && $0.isRemoved }
     let isPerHost: Bool =
-      !hasRemovedMaster && columns >= 62 + (members.count + state.masters.count + roles.count) * 4
+      !hasRemovedMaster && columns >= 62 + (members.count + context.masters.count + roles.count) * 4
     for role in roles {
-      let hosts: [String] = role == .etcd ? members : role == .apiServer ? state.masters : []
+      let hosts: [String] = role == .etcd ? members : role == .apiServer ? context.masters : []
       lanes += (isPerHost && !hosts.isEmpty ? hosts : [""]).map { TraceLane(role: role, host: $0) }
     }
     width = columns >= 44 + lanes.count * 4 ? 4 : 3
@@ -32,38 +31,39 @@ struct TraceLanes {
 
   /// The lane of a record's symbol. A rejected request goes in the API server's lane, although
   /// kubectl records it.
-  func lane(of entry: Trace.Entry, _ world: World) -> Int {
+  func lane(of entry: Trace.Entry, _ cluster: ClusterView) -> Int {
     let note: Note = entry.record.note
     if case .requestRefused = note.reason { return index(.apiServer) }
     if let backend: String = note.backend { return index(.apiServer, on: backend) }
-    return index(entry.record.process.map { world.processes[$0].role }, on: host(of: entry, world))
+    return index(
+      entry.record.process.map { cluster.processes[$0].role }, on: host(of: entry, cluster))
   }
 
   /// The lane that the arrow to a record starts in, if it has a known cause.
-  func origin(of entry: Trace.Entry, _ world: World) -> Int? {
+  func origin(of entry: Trace.Entry, _ cluster: ClusterView) -> Int? {
     if case .requestRefused = entry.record.note.reason { return index(.user) }
     if let author: Process.Role = ActionText.author(of: entry.record.note) {
-      return index(author, on: host(of: entry, world))
+      return index(author, on: host(of: entry, cluster))
     }
-    guard let cause: Trace.Entry = world.trace[entry.cause] else { return nil }
-    let origin: Int = lane(of: cause, world)
+    guard let cause: Trace.Entry = cluster.trace[entry.cause] else { return nil }
+    let origin: Int = lane(of: cause, cluster)
     // An arrow only joins components that talk to each other.
-    switch (lanes[origin].role, lanes[lane(of: entry, world)].role) {
+    switch (lanes[origin].role, lanes[lane(of: entry, cluster)].role) {
     case (let from, let to) where from == to: return origin
     case (_, .containerRuntime): return index(.kubelet)
     case (nil, _), (.apiServer, _), (_, .apiServer), (.containerRuntime, .kubelet): return origin
-    default: return index(.apiServer, on: host(of: entry, world))
+    default: return index(.apiServer, on: host(of: entry, cluster))
     }
   }
 
   /// The lane of the etcd member that received a write.
-  func store(of entry: Trace.Entry, _ world: World) -> Int? {
-    let host: String = host(of: entry, world)
+  func store(of entry: Trace.Entry, _ cluster: ClusterView) -> Int? {
+    let host: String = host(of: entry, cluster)
     return lanes.firstIndex { $0.role == .etcd && ($0.host.isEmpty || $0.host == host) }
   }
 
-  private func host(of entry: Trace.Entry, _ world: World) -> String {
-    entry.record.process.map { world.hosts[world.processes[$0].host].name } ?? ""
+  private func host(of entry: Trace.Entry, _ cluster: ClusterView) -> String {
+    entry.record.process.map { cluster.hosts[cluster.processes[$0].host].name } ?? ""
   }
 
   private func index(_ role: Process.Role?, on host: String = "") -> Int {

@@ -1,4 +1,3 @@
-import Engine
 import KubeAPI
 import TerminalCore
 import Widgets

@@ -1,5 +1,4 @@
 import Basics
-import Engine
 import Inspection
 import KubeAPI
 
@@ -48,7 +47,7 @@ struct TraceLane: Sendable, Hashable {
 }
 
 /// The rows of the Trace view: trace record IDs, or Events.
-struct TraceModel: ViewModel {
+struct TraceModel: RowSource {
   struct EventRow: Sendable {
     let key: ObjectKey
     let event: Event
@@ -79,10 +78,10 @@ struct TraceModel: ViewModel {
   }
 
   /// Reads the records added since the last call. After a rewind, it reads all of them again.
-  mutating func read(_ world: World) {
-    if scope == .events { return readEvents(world) }
+  mutating func read(_ cluster: ClusterView) {
+    if scope == .events { return readEvents(cluster) }
     if case .causes = scope { ids = [] }
-    if world.trace.total < seen.rawValue {
+    if cluster.trace.total < seen.rawValue {
       ids = []
       folded = 0
       more = [:]
@@ -92,18 +91,18 @@ struct TraceModel: ViewModel {
     let words = RowFilter(filter)
     var related: Set<TraceID> = []
     if case .causes(let id) = scope {
-      related = Self.effects(of: id, world.trace).union(world.trace.chain(from: id).map(\.id))
+      related = Self.effects(of: id, cluster.trace).union(cluster.trace.chain(from: id).map(\.id))
     }
-    for entry in unread(world.trace) {
+    for entry in unread(cluster.trace) {
       if case .causes = scope {
         guard related.contains(entry.id) else { continue }
       } else if !showsRoutine, entry.record.note.isRoutine {
         folded += 1
         continue
       }
-      if admits(entry, world, words) { add(entry, world) }
+      if admits(entry, cluster, words) { add(entry, cluster) }
     }
-    seen = TraceID(world.trace.total)
+    seen = TraceID(cluster.trace.total)
     if case .causes = scope {
       seen = .none
     }
@@ -137,12 +136,12 @@ struct TraceModel: ViewModel {
     return effects
   }
 
-  private mutating func add(_ entry: Trace.Entry, _ world: World) {
+  private mutating func add(_ entry: Trace.Entry, _ cluster: ClusterView) {
     if !showsRoutine, scope == .all {
       let isFoldable =
         entry.record.note.isRetried
-        || entry.record.process.map { world.processes[$0].role == .kubeProxy } ?? false
-      let row = isFoldable ? ActionRow(world.action(entry)) : nil
+        || entry.record.process.map { cluster.processes[$0].role == .kubeProxy } ?? false
+      let row = isFoldable ? ActionRow(cluster.action(entry)) : nil
       if let row, let same = latest.last(where: { $0?.absorbs(row) ?? false }) {
         if let same { more[same.id, default: 0] += 1 }
         return
@@ -153,10 +152,10 @@ struct TraceModel: ViewModel {
     ids.append(entry.id)
   }
 
-  private func admits(_ entry: Trace.Entry, _ world: World, _ words: RowFilter) -> Bool {
+  private func admits(_ entry: Trace.Entry, _ cluster: ClusterView, _ words: RowFilter) -> Bool {
     switch scope {
     case .component(let role):
-      guard let process = entry.record.process, world.processes[process].role == role else {
+      guard let process = entry.record.process, cluster.processes[process].role == role else {
         return false
       }
     case .object(let object):
@@ -165,13 +164,13 @@ struct TraceModel: ViewModel {
     }
     return words.isEmpty
       || words.admits(
-        entry.record.note.message, ActionText(world.action(entry)).text,
-        world.name(of: entry.record.process), entry.record.note.subject?.key.text ?? "")
+        entry.record.note.message, ActionText(cluster.action(entry)).text,
+        cluster.name(of: entry.record.process), entry.record.note.subject?.key.text ?? "")
   }
 
-  private mutating func readEvents(_ world: World) {
+  private mutating func readEvents(_ cluster: ClusterView) {
     let words = RowFilter(filter)
-    events = world.objects(.event).compactMap { object in
+    events = cluster.objects(.event).compactMap { object in
       guard let event = object.event else { return nil }
       guard
         words.admits(

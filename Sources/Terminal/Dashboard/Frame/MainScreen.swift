@@ -37,13 +37,12 @@ public enum MainScreen {
       return frame
     }
     let layout = ScreenLayout(
-      width: width, height: height, focus: state.focus, isZoomed: state.isZoomed,
-      rows: max(state.observation.nodes.count, state.observation.pods.userCount),
-      members: state.observation.members.count,
+      width: width, height: height,
       messageRows: Footer(state: state).messageRows(width: width))
-    var canvas = Canvas(state: state, frame: frame, theme: theme, style: layout.style)
+    var canvas = Canvas(
+      context: ScreenContext(state), frame: frame, theme: theme, style: layout.style)
     frame.buffer = CellBuffer(width: 0, height: 0)
-    renderView(&canvas, layout)
+    renderView(state, &canvas, layout)
     frame = canvas.frame
     // Keep overlays above the notice line.
     let area = Rect(x: 0, y: 1, width: width, height: layout.message.y - 1)
@@ -60,16 +59,18 @@ public enum MainScreen {
   }
 
   /// Draws everything below the overlays: the header, tabs, view and footer.
-  private static func renderView(_ canvas: inout Canvas, _ layout: ScreenLayout) {
-    let (state, theme) = (canvas.state, canvas.theme)
+  private static func renderView(_ state: AppState, _ canvas: inout Canvas, _ layout: ScreenLayout)
+  {
+    let theme = canvas.theme
     Header(state: state).render(into: &canvas.frame.buffer, in: layout.header, theme: theme)
     if state.isBlind {
       BlindScreen.render(
-        &canvas, in: Rect(x: 0, y: 1, width: layout.header.width, height: layout.message.y - 1))
+        state, &canvas,
+        in: Rect(x: 0, y: 1, width: layout.header.width, height: layout.message.y - 1))
     } else {
       canvas.frame.geometry.screens = TabRow(active: state.screen)
         .render(into: &canvas.frame.buffer, in: layout.screens, theme: theme)
-      state.screen.presenter.render(&canvas, layout: layout)
+      state.openScreen.render(&canvas, in: layout.main)
       TimelineStrip(state: state).render(&canvas, in: layout.strip)
     }
     Footer(state: state).render(into: &canvas.frame, layout: layout, theme: theme)

@@ -1,19 +1,18 @@
 import Basics
-import Engine
 import Inspection
 import KubeAPI
 import TerminalCore
 import Widgets
 
 /// One request: the stages it passed, its steps in order, and the selected step in full.
-struct RequestScreen {
+struct RequestView {
   let model: RequestModel
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    let index: Int = min(canvas.state.cursor(.trace).index, model.steps.count - 1)
+    let index: Int = min(canvas.context.cursor(.trace).index, model.steps.count - 1)
     let step: RequestSteps.Step = model.steps[index]
-    let request: APIRequest = model.replay.request
-    let soFar: String = canvas.state.timeline.now < model.replay.deadline ? " so far" : ""
+    let request: APIRequest = model.followed.request
+    let soFar: String = canvas.context.cluster.now < model.followed.deadline ? " so far" : ""
     let inner: Rect = canvas.framed(
       .trace, in: rect, title: "Request: \(request.verb.rawValue) \(request.kind.singular)",
       subtitle: [

@@ -1,51 +1,24 @@
 import TerminalCore
 
-/// The positions of the panes for a given screen size.
-struct ScreenLayout: Sendable, Hashable {
-  enum Style: Sendable { case boxes, rules }
-
-  var header = Rect.zero
-  /// The row of view tabs.
-  var screens = Rect.zero
-  /// The area for the open view.
-  var main = Rect.zero
+/// The positions of the overview's five tables.
+struct TableLayout {
   /// The tabs of the smallest layout; empty in the others.
-  var tabs = Rect.zero
-  var panes: [Pane: Rect] = [:]
-  /// The timeline strip. Empty on small screens.
-  var strip = Rect.zero
-  var message = Rect.zero
-  var hints = Rect.zero
-  var style = Style.rules
+  private(set) var tabs: Rect = .zero
+  private(set) var panes: [Pane: Rect] = [:]
+  private let style: ScreenLayout.Style
 
-  static let minimum = (width: 60, height: 16)
-
-  /// - Parameters:
-  ///   - rows: the length of the node list or the pod list, whichever is longer.
-  init(
-    width: Int, height: Int, focus: Pane, isZoomed: Bool, rows: Int, members: Int,
-    messageRows: Int = 1
-  ) {
-    let screen = Rect(x: 0, y: 0, width: width, height: height)
-    let (top, below) = screen.cut(top: 1)
-    header = top
-    let (second, rest) = below.cut(top: 1)
-    screens = second
-    let (upper, hintRow) = rest.cut(bottom: 1)
-    hints = hintRow
-    let (content, messageRow) = upper.cut(bottom: messageRows)
-    let (main, past) = content.cut(bottom: height >= 50 ? 5 : height >= 34 && width >= 76 ? 3 : 0)
-    self.main = main
-    strip = past
-    message = messageRow
-    let isRoomy = width >= 100 && height >= 34
-    style = isRoomy ? .boxes : .rules
-    if isZoomed {
-      panes[focus] = main
-    } else if width < 76 || height < 22 {
-      tabbed(main, focus)
+  init(_ canvas: borrowing Canvas, in main: Rect) {
+    let (context, height) = (canvas.context, canvas.frame.buffer.height)
+    style = canvas.style
+    if context.isZoomed {
+      panes[context.focus] = main
+    } else if main.width < 76 || height < 22 {
+      tabbed(main, context.focus)
     } else {
-      grid(main, rows: min(rows, Self.listLimit(height: height)), members: members)
+      let rows = max(context.observation.nodes.count, context.observation.pods.userCount)
+      grid(
+        main, rows: min(rows, Self.listLimit(height: height)),
+        members: context.observation.members.count)
     }
   }
 

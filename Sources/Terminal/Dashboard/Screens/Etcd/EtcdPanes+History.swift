@@ -2,7 +2,7 @@ import Inspection
 import TerminalCore
 
 /// The history that etcd keeps, of the whole store and of one key.
-extension EtcdScreen {
+extension EtcdPanes {
   /// The store's revisions as a bar, split at the compaction.
   func renderRevisionBar(_ canvas: inout Canvas, in rect: Rect) {
     let isAscii: Bool = canvas.glyphs.alphabet == .ascii
@@ -29,8 +29,9 @@ extension EtcdScreen {
     let (keys, rest): (Rect, Rect) = rect.cut(
       top: max(min(model.keys.count + frame + 1, share), frame + 2))
     renderKeys(&canvas, in: keys)
-    guard case .key(let row)? = canvas.state.selectedRow(in: .keys),
-      let history: KeyHistory = canvas.state.history(ofKey: row), !history.revisions.isEmpty
+    guard case .key(let row)? = canvas.context.selectedRow(in: .keys),
+      let history: KeyHistory = canvas.context.cluster.history(ofKey: row),
+      !history.revisions.isEmpty
     else {
       let inner: Rect = canvas.framed("Revisions", in: rest)
       return canvas.line("  Select a key to see its revisions.", .dim, in: inner)

@@ -100,7 +100,7 @@ struct Header {
         : Span("\(theme.glyphs.error) NO ETCD QUORUM", theme[.error])
       segments.append(StatusLine.Segment([quorum], priority: 8))
     }
-    if let alarm = state.alarmText, !state.isBooting {
+    if let alarm = state.observation.alarmText, !state.isBooting {
       segments.append(
         StatusLine.Segment(
           [Span("\(theme.glyphs.error) etcd \(alarm)", theme[.error])], priority: 7))

@@ -1,0 +1,136 @@
+import Basics
+import Controllers
+import Engine
+import Etcd
+import KubeAPI
+import KubeProxy
+import MVCC
+import SimulationKernel
+
+/// Read-only access to the present of a timeline, for screens.
+///
+/// Make one for a single frame or key and then drop it: while it exists, every change to the
+/// timeline has to copy the storage that they share.
+package final class ClusterView: Sendable {
+  private let timeline: Timeline
+  /// For the queries of `Inspection` and `Explain`. Screens use those instead.
+  package var world: World { _read { yield timeline.world } }
+
+  package init(_ timeline: Timeline) { self.timeline = timeline }
+
+  // MARK: Machines and processes
+
+  package var now: Tick { world.now }
+  package var wallClock: Timestamp { world.wallClock }
+  package var spec: ClusterSpec { world.spec }
+  package var hosts: [Host] { world.hosts }
+  package var processes: ProcessTable { world.processes }
+  package var network: Network { world.network }
+  package var isCloudDown: Bool { world.cloud.outage != nil }
+  /// Changes whenever a machine is added or removed.
+  package var machinesVersion: UInt64 { world.machineChanges.version }
+  package func host(named name: String) -> Host? { world.host(named: name) }
+  package func name(of process: ProcessID?) -> String { world.name(of: process) }
+  package func believesToLead(_ process: Process) -> Bool { world.believesToLead(process) }
+
+  package func process(_ role: Process.Role, on host: HostID) -> Process? {
+    world.process(role, on: host)
+  }
+
+  // MARK: Objects
+
+  package var registry: ResourceRegistry { world.registry }
+  package var zoneStates: [ZoneView] { world.zoneStates }
+  package var loads: [Load] { world.loads }
+  package func objects(_ kind: ResourceKind) -> [APIObject] { world.objects(kind) }
+  package func object(_ kind: ResourceKind, _ key: ObjectKey) -> APIObject? {
+    world.object(kind, key)
+  }
+  package func beliefs(about subject: ObjectReference) -> Beliefs { world.beliefs(about: subject) }
+  package func proxyView(on host: HostID) -> KubeProxyView? { world.proxyView(on: host) }
+  package func proxyRules(on host: HostID) -> RuleTable? { world.proxyRules(on: host) }
+
+  package func networkStatus(_ filter: RowFilter) -> NetworkStatus {
+    NetworkStatus(world, filter, withIngresses: true)
+  }
+
+  package func controlPlane(_ masters: [String], after last: ControlPlaneStatus?)
+    -> ControlPlaneStatus
+  {
+    ControlPlaneStatus(world, masters, after: last)
+  }
+
+  // MARK: etcd
+
+  package var etcdMemberNames: [String] { world.etcdMemberNames }
+  package var raftTiming: RaftTiming { RaftTiming(world.spec) }
+  package var etcdQuotaBytes: Int { Int(world.etcdConfig(at: 0)?.quotaBackendBytes ?? 1) }
+  package func etcdView(at index: Int) -> EtcdView? { world.etcdView(at: index) }
+  package func etcdMemberName(_ id: UInt64) -> String { world.etcdMemberName(id) }
+  package func etcdLeases(limit: Int) -> [EtcdMember.LeaseView] { world.etcdLeases(limit: limit) }
+  package func nextRaftTick(of process: ProcessID) -> Tick? { world.nextRaftTick(of: process) }
+  package func history(ofKey row: String) -> KeyHistory? {
+    world.store.map { KeyHistory(row: row, in: $0) }
+  }
+
+  package func etcdEntries(member: Int, _ range: ClosedRange<UInt64>) -> [EtcdMember.LogEntry?] {
+    world.etcdEntries(member: member, range)
+  }
+
+  package func etcdContents(
+    _ arrangement: EtcdContents.Arrangement, open: Set<String>, filter: String
+  ) -> EtcdContents {
+    EtcdContents(world, arrangement: arrangement, open: open, filter)
+  }
+
+  // MARK: The trace, and what is pending
+
+  package var trace: Trace { world.trace }
+  package var pendingDeliveries: Int { world.pendingDeliveries }
+  package func action(_ entry: Trace.Entry) -> Observation.Action { world.action(entry) }
+
+  package func pending(limit: Int, folding: Bool, scanning: Int) -> [PendingItem] {
+    world.pending(limit: limit, folding: folding, scanning: scanning)
+  }
+
+  package func messagesInFlight(limit: Int, through horizon: Tick) -> [PendingItem] {
+    world.messagesInFlight(limit: limit, through: horizon)
+  }
+
+  /// The record of the user's latest write.
+  package var lastWrite: TraceID? {
+    world.recordedInputs.last { recorded in
+      if case .request(let request) = recorded.input { request.isMutating } else { false }
+    }?.record
+  }
+
+  /// A request's steps up to the present. Nil if it was sent before this timeline began.
+  ///
+  /// - Parameter last: an earlier result, which is continued if it is for the same request.
+  package func steps(ofRequest record: TraceID, after last: FollowedRequest?) -> FollowedRequest? {
+    let earlier = last.flatMap {
+      $0.replay.record == record && $0.replay.world.events <= world.events ? $0 : nil
+    }
+    guard var replay = earlier?.replay ?? RequestReplay(of: record, in: timeline) else {
+      return nil
+    }
+    replay.catchUp(with: timeline)
+    let unchanged = earlier?.replay.events.count == replay.events.count ? earlier : nil
+    return FollowedRequest(replay: replay, steps: unchanged?.steps ?? RequestSteps(replay).steps)
+  }
+}
+
+/// One request, replayed to find out what happened to it.
+package final class FollowedRequest: Sendable {
+  fileprivate let replay: RequestReplay
+  package let steps: [RequestSteps.Step]
+
+  fileprivate init(replay: RequestReplay, steps: [RequestSteps.Step]) {
+    self.replay = replay
+    self.steps = steps
+  }
+
+  package var request: APIRequest { replay.request }
+  /// No step happens after this time.
+  package var deadline: Tick { replay.deadline }
+}

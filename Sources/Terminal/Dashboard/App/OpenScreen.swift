@@ -1,0 +1,135 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+import Session
+
+/// Opens screens, gives them their context, and carries out their actions.
+extension AppState {
+  static var freshScreens: [ScreenID: any Screen] {
+    ScreenID.screens.reduce(into: [:]) { $0[$1.id] = $1.init() }
+  }
+
+  subscript<Kind: Screen>(_: Kind.Type) -> Kind {
+    get { screens[Kind.id] as? Kind ?? Kind() }
+    set { screens[Kind.id] = newValue }
+  }
+
+  var openScreen: any Screen { screens[screen] ?? OverviewScreen() }
+
+  mutating func show(_ new: ScreenID) {
+    guard new != screen else { return }
+    let actions = withScreen(new) { $0.willOpen($1) }
+    let selected = selectedRow
+    let usesMap = new == .topology || screen == .topology
+    screens[screen]?.dropRows()
+    lastFocus[screen] = focus
+    screen = new
+    focus = lastFocus[new] ?? new.panes[0]
+    isZoomed = false
+    perform(actions ?? [])
+    if usesMap { carry(selected) }
+    settleCursors()
+  }
+
+  /// Carries the selection between a list and the map, so that keys act on the same item.
+  private mutating func carry(_ selected: RowID?) {
+    guard var row = selected else { return }
+    // The map does not show individual pods, so select the pod's node.
+    if case .pod(let uid) = row, let pod = observation.pods[uid] { row = .node(pod.node) }
+    // The index may belong to a different kind of row. If so, keep the previous selection.
+    guard let index = rows.index(of: row, in: focus), rows.row(focus, index) == row else { return }
+    (cursors[focus].id, cursors[focus].index) = (row, index)
+  }
+
+  /// The open screen's filter text. Empty shows all rows.
+  var filter: String {
+    get { filters[screen] ?? "" }
+    set {
+      // The overview cannot be filtered, so open the focused pane's full view.
+      if screen == .overview, !newValue.isEmpty { show(focus.fullView) }
+      filters[screen] = newValue.isEmpty ? nil : newValue
+      readRows()
+      settleCursors()
+    }
+  }
+
+  mutating func readRows() {
+    if openScreen.showsEvents { snapshot.readEvents(timeline.world) }
+    withScreen(screen) { $0.read($1) }
+  }
+
+  /// Offers an intent to the open screen. Returns whether that settles it.
+  mutating func offerToScreen(_ intent: Intent) -> Bool {
+    guard case let actions?? = withScreen(screen, { $0.handle(intent, $1) }) else { return false }
+    perform(actions)
+    return !actions.contains { if case .passOn = $0 { true } else { false } }
+  }
+
+  @discardableResult
+  private mutating func withScreen<Result>(
+    _ id: ScreenID, _ body: (inout any Screen, ScreenContext) -> Result
+  ) -> Result? {
+    let context = ScreenContext(self)
+    guard var target = screens[id] else { return nil }
+    defer { screens[id] = target }
+    return body(&target, context)
+  }
+
+  private mutating func perform(_ actions: [ScreenAction]) {
+    readRows()
+    for action in actions {
+      switch action {
+      case .say(let text, let role): say(text, role)
+      case .send(let command): send(command)
+      case .focus(let pane): focus = pane
+      case .select(let pane, let index): select(pane, index: index)
+      case .setCursor(let pane, let cursor): cursors[pane] = cursor
+      case .show(let screen): show(screen)
+      case .clearFilter: filter = ""
+      case .passOn: break
+      }
+    }
+  }
+
+  /// Steps through the user's latest write.
+  mutating func showLastRequest() {
+    guard let record = ClusterView(timeline).lastWrite else {
+      return say("No write to step through yet. Try :run test --image=nginx", .warn)
+    }
+    var trace = self[TraceScreen.self]
+    let actions = trace.follow(record, ScreenContext(self))
+    if trace.isFollowingRequest {
+      while !overlays.isEmpty { back() }
+      show(.trace)
+      self[TraceScreen.self] = trace
+    }
+    perform(actions)
+  }
+}
+
+extension AppState {
+  /// The API object for a row, or nil if it has none.
+  func reference(of row: RowID?) -> ObjectReference? {
+    switch row {
+    case .node(let name): return ObjectReference(.node, ObjectKey(name: name))
+    case .pod(let uid):
+      return observation.pods[uid].map { ObjectReference(.pod, $0.key) }
+    case .object(let kind, let key): return ObjectReference(kind, key)
+    case .action(let id): return timeline.world.trace[id]?.record.note.subject
+    case .pending: return row.flatMap(openScreen.subject)
+    // Strip the revision from a key such as `/registry/pods/default/web-1@812`.
+    case .key(let key):
+      return timeline.world.registry.reference(storedAs: String(key.prefix { $0 != "@" }))
+    case .member, .control, .group, .controller, .host, nil: return nil
+    }
+  }
+
+}
+
+extension AppState {
+  /// What a component or machine does. Outside the map, a node's details do without.
+  func purpose(of row: RowID) -> String? {
+    if case .node = row, screen != .topology { nil } else { ClusterView(timeline).purpose(of: row) }
+  }
+}

@@ -1,0 +1,72 @@
+import Engine
+import Inspection
+import Session
+import TerminalCore
+import Widgets
+
+extension AppState {
+  /// The key hints that apply now, with titles adapted to the selection.
+  func hints(_ glyphs: Glyphs) -> [HintLine.Hint] {
+    let context = context
+    let isNarrow = screenSize.width < 100
+    let own = context == .main ? openScreen.hints(ScreenContext(self)) : [:]
+    var hints: [HintLine.Hint] = []
+    for (index, entry) in keys.entries.enumerated() where entry.contexts.contains(context) {
+      guard let key = entry.keys.first, !isHidden(entry.intent) else { continue }
+      var title = entry.title
+      var priority = entry.priority
+      switch entry.id {
+      case _ where own[entry.intent].flatMap({ $0 }) != nil:
+        title = own[entry.intent]??.title ?? title
+        priority = own[entry.intent]??.priority ?? priority
+      // These keys mean something only where a screen says so.
+      case "arrange", "fold", "columns": continue
+      case entry.id where entry.intent == .screenKey(entry.id): continue
+      case "run": title = seek != nil ? "Stop" : isRunning ? "Pause" : "Run"
+      case "fail":
+        guard let target = failTarget else { continue }
+        title = failTitle(target)
+      case "load-up" where timeline.world.usesLoad,
+        "load-down" where !timeline.world.loads.isEmpty:
+        priority = 8
+      case "lessons" where isNew: priority = 9
+      case "next-moment" where isNarrow: title = "Next"
+      case "slow-motion" where lesson != nil || (isNew && isNarrow): continue
+      case "slow-motion": title = slowMotion == nil ? "Skip waits" : "No skips"
+      case "heal-all" where observation.faults.isEmpty: continue
+      case "broken" where observation.faults.isEmpty && exits.isEmpty: continue
+      case "branches" where !hasBranches: continue
+      case "fault-menu" where faultSubject == nil: continue
+      case "fault-menu" where isNarrow: title = "Faults"
+      case "do-step" where guide?.current == nil: continue
+      case "open" where context == .main && selectedRow == nil: continue
+      case "why" where context == .main && selectedRow == nil: continue
+      case "open" where focus.followsNewest: continue
+      case "open" where context == .popup: continue
+      case "back":
+        guard context != .main || isZoomed else { continue }
+        priority = 9
+      case "help" where context == .popup: priority = 2
+      case "why" where context == .popup && !isInDetails: continue
+      default: break
+      }
+      guard priority > 0 else { continue }
+      hints.append(HintLine.Hint(key.label(glyphs), title, priority: priority, number: index))
+    }
+    return hints
+  }
+
+  private var isInDetails: Bool {
+    if case .details? = topSheet?.content { true } else { false }
+  }
+
+  private func failTitle(_ target: Fault.Target) -> String {
+    switch target {
+    case .host(let name)
+    where isBroken(target) && timeline.world.host(named: name)?.isPowered == true: "Heal"
+    case .host: isBroken(target) ? "Power on" : "Cut power"
+    case .process: isBroken(target) ? "Start it" : "Stop it"
+    default: isBroken(target) ? "Heal" : "Fail"
+    }
+  }
+}

@@ -1,0 +1,37 @@
+import TerminalCore
+
+/// The positions of the header, the open screen and the footer for a given screen size.
+struct ScreenLayout: Sendable, Hashable {
+  enum Style: Sendable { case boxes, rules }
+
+  var header = Rect.zero
+  /// The row of view tabs.
+  var screens = Rect.zero
+  /// The area for the open view.
+  var main = Rect.zero
+  /// The timeline strip. Empty on small screens.
+  var strip = Rect.zero
+  var message = Rect.zero
+  var hints = Rect.zero
+  var style = Style.rules
+
+  static let minimum = (width: 60, height: 16)
+
+  init(width: Int, height: Int, messageRows: Int = 1) {
+    let screen = Rect(x: 0, y: 0, width: width, height: height)
+    let (top, below) = screen.cut(top: 1)
+    header = top
+    let (second, rest) = below.cut(top: 1)
+    screens = second
+    let (upper, hintRow) = rest.cut(bottom: 1)
+    hints = hintRow
+    let (content, messageRow) = upper.cut(bottom: messageRows)
+    let (main, past) = content.cut(bottom: height >= 50 ? 5 : height >= 34 && width >= 76 ? 3 : 0)
+    self.main = main
+    strip = past
+    message = messageRow
+    let isRoomy = width >= 100 && height >= 34
+    style = isRoomy ? .boxes : .rules
+  }
+
+}

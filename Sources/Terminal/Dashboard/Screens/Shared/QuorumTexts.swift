@@ -1,0 +1,43 @@
+import Basics
+import Inspection
+import TerminalCore
+
+/// Short texts about etcd's quorum.
+extension Observation {
+  /// The first etcd alarm, such as `alarm NOSPACE`. etcd rejects puts while an alarm is raised.
+  var alarmText: String? {
+    alarms.first.map { "alarm " + $0.kind.name }
+  }
+
+  /// The text to show when there is no quorum.
+  private var missingQuorum: String { isEtcdStarting ? "no quorum yet" : "QUORUM LOST" }
+
+  /// `3 members, 3 healthy, quorum 2, can lose 1 more`.
+  var quorumText: String {
+    let rest =
+      alarmText
+      ?? (spareMembers >= 0
+        ? "can lose \(spareMembers) more" : missingQuorum)
+    return "\(counted(voters, "member")), \(healthyMembers) healthy, "
+      + "quorum \(quorum), \(rest)"
+  }
+
+  var quorumRole: Role {
+    if isEtcdStarting { return .pending }
+    if spareMembers < 0 || !alarms.isEmpty { return .error }
+    let isWhole = healthyMembers == voters
+    return spareMembers == 0 && !isWhole ? .warn : .text
+  }
+
+  /// The longest form of the quorum line that fits.
+  func quorumLine(columns: Int) -> String {
+    let healthy = "\(healthyMembers)/\(voters) healthy"
+    let rest =
+      alarmText
+      ?? (spareMembers >= 0 ? "can lose \(spareMembers)" : missingQuorum)
+    let lines = [
+      quorumText, "\(healthy), quorum \(quorum), \(rest)", "\(healthy), \(rest)",
+    ]
+    return lines.first { $0.count <= columns } ?? rest
+  }
+}

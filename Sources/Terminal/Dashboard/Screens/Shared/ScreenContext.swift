@@ -1,0 +1,50 @@
+import Basics
+import Inspection
+import KubeAPI
+import Session
+
+/// What a screen may read. Like `ClusterView`, it lasts for one frame or key.
+final class ScreenContext {
+  let cluster: ClusterView
+  let rows: PaneRows
+  let screen: ScreenID
+  let focus: Pane
+  let filter: String
+  let isZoomed: Bool
+  let isBig: Bool
+  let hasOverlay: Bool
+  /// Whether time is stopped or slow enough to follow single messages.
+  let isSlow: Bool
+  /// Whether Esc has something to close or stop before it leaves a screen.
+  let hasSomethingToClose: Bool
+  let track: TimeTrack
+  /// The connected external clients, short enough for the map.
+  let clientLabel: String
+  /// Where the last frame drew things.
+  let geometry: ScreenGeometry
+  /// The object that the selected row is about.
+  let selectedObject: () -> ObjectReference?
+  /// The title and lines of a pod's details.
+  let podDetails: (UID) -> (title: String, lines: [SheetLine])
+
+  init(_ state: AppState) {
+    cluster = ClusterView(state.timeline)
+    rows = state.rows
+    (screen, focus, filter) = (state.screen, state.focus, state.filter)
+    (isZoomed, isBig, isSlow) = (state.isZoomed, state.isBig, state.isSlow)
+    hasOverlay = !state.overlays.isEmpty
+    hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
+    (track, clientLabel, geometry) = (state.track, state.clientLabel, state.geometry)
+    selectedObject = { state.reference(of: state.selectedRow) }
+    podDetails = {
+      (state.title(of: .pod($0)), state.podLines($0) + state.eventLines(of: .pod($0)))
+    }
+  }
+
+  var snapshot: Snapshot { _read { yield rows.snapshot } }
+  var observation: Observation { _read { yield rows.snapshot.observation } }
+  var masters: [String] { rows.snapshot.masters }
+  var selectedRow: RowID? { rows.selected(in: focus) }
+  func selectedRow(in pane: Pane) -> RowID? { rows.selected(in: pane) }
+  func cursor(_ pane: Pane) -> PaneCursor { rows.cursors[pane] }
+}

@@ -1,0 +1,88 @@
+import Inspection
+import TerminalCore
+import Widgets
+
+/// The cluster as an architecture diagram, with the messages in flight.
+struct TopologyView {
+  let model: TopologyModel
+
+  func render(_ canvas: inout Canvas, in rect: Rect) {
+    canvas.frame.geometry.panes[.map] = rect
+    // The smallest diagram needs all twelve rows.
+    let inner: Rect =
+      rect.height <= 12 ? rect : canvas.framed(.map, in: rect, subtitle: legend(canvas, rect))
+    guard !inner.isEmpty else { return }
+    let layout: TopologyLayout = TopologyLayout.fitting(model, in: inner)
+    guard layout.bottom <= inner.bottom else {
+      return renderScrolled(&canvas, in: inner, height: layout.bottom - inner.y)
+    }
+    var map: TopologyMap = TopologyMap(layout: layout, context: canvas.context)
+    map.render(&canvas)
+    renderDescription(&canvas, in: inner.cut(top: layout.bottom - inner.y + 1).rest)
+  }
+
+  /// Uses spare rows to say what the selected component does.
+  private func renderDescription(_ canvas: inout Canvas, in rect: Rect) {
+    guard let row: RowID = canvas.context.selectedRow(in: .map),
+      let text: String = canvas.context.cluster.purpose(of: row)
+    else { return }
+    let area: Rect = rect.centered(width: min(rect.width - 2, 116), height: rect.height)
+    guard TextWidth.wrapped(text, columns: area.width - 1).count <= rect.height else { return }
+    canvas.lines([SheetLine(text)], in: area)
+  }
+
+  /// Draws the whole map off screen and shows the part that holds the selection.
+  private func renderScrolled(_ canvas: inout Canvas, in rect: Rect, height: Int) {
+    let frame: MainScreen.Frame = MainScreen.Frame(
+      buffer: CellBuffer(width: rect.width, height: height, style: canvas.theme.base))
+    var whole: Canvas = Canvas(
+      context: canvas.context, frame: frame, theme: canvas.theme, style: canvas.style)
+    var map: TopologyMap = TopologyMap(
+      layout: TopologyLayout(model, in: frame.buffer.bounds, .tightest), context: canvas.context)
+    map.render(&whole)
+    let index: Int = canvas.context.cursor(.map).index
+    let bottom: Int = whole.frame.geometry.spots.last { $0.index == index }?.rect.bottom ?? 0
+    let hidden: Int = min(max(bottom - rect.height, 0), height - rect.height)
+    canvas.frame.buffer.copy(
+      rows: hidden..<hidden + rect.height, of: whole.frame.buffer, x: rect.x, y: rect.y)
+    for spot in whole.frame.geometry.spots {
+      let place: Rect = Rect(
+        x: rect.x + spot.rect.x, y: rect.y + spot.rect.y - hidden, width: spot.rect.width,
+        height: spot.rect.height
+      ).intersection(rect)
+      guard !place.isEmpty else { continue }
+      canvas.frame.geometry.spots.append(
+        ScreenGeometry.Spot(pane: spot.pane, index: spot.index, rect: place))
+    }
+  }
+
+  /// Link faults, the status signs and the message letters, as far as they fit.
+  private func legend(_ canvas: borrowing Canvas, _ rect: Rect) -> [Span] {
+    var items: [[Span]] = []
+    let links: [Fault] = canvas.context.observation.faults.filter { fault in
+      if case .link = fault.target { true } else { false }
+    }
+    if let first: Fault = links.first {
+      let more: String = links.count > 1 ? " and \(links.count - 1) more" : ""
+      items.append([canvas.span(first.text + more, .error)])
+    }
+    let glyphs: Glyphs = canvas.glyphs
+    let signs: [(String, Role, String)] = [
+      (glyphs.ok, .ok, "up"), (glyphs.leader, .leader, "leader"), (glyphs.warn, .warn, "not ready"),
+      (glyphs.error, .error, "down"),
+    ]
+    for (sign, role, word) in signs {
+      items.append([canvas.span(sign, role), canvas.span(" " + word, .dim)])
+    }
+    for kind in Flight.Kind.allCases {
+      items.append([kind.badge(canvas.theme), canvas.span(" " + kind.rawValue, .dim)])
+    }
+    var spans: [Span] = items.removeFirst()
+    let space: Int = rect.width - (canvas.style == .boxes ? 17 : 14)
+    for item in items {
+      guard spans.width + item.width + 2 <= space else { break }
+      spans += [Span("  ")] + item
+    }
+    return spans
+  }
+}
