@@ -51,7 +51,7 @@ struct RegistryTests {
     #expect(ResourceKind.pod.root["metadata"]["finalizers"].listType == .set)
   }
 
-  @Test(.enabled(if: facts != nil)) func agreesWithTheRealServer() throws {
+  @Test(.enabled(if: facts != nil, "needs ../shared")) func agreesWithTheRealServer() throws {
     let facts = try #require(Self.facts)
     for resource in facts.items("resources") where !resource.string("name").contains("/") {
       let name = resource.string("kind")

@@ -10,7 +10,9 @@ import Testing
     return names.filter { $0.hasSuffix(".yaml") }.sorted().map { path + "/" + $0 }
   }
 
-  @Test(.enabled(if: !files("basics").isEmpty), arguments: files("basics") + files("cluster"))
+  @Test(
+    .enabled(if: !files("basics").isEmpty, "needs ../shared"),
+    arguments: files("basics") + files("cluster"))
   func aScenarioPasses(path: String) throws {
     let folder = try TemporaryFolder()
     let run = try OrreryCommand(["run", path], environment: ["TMPDIR": folder.url.path])
@@ -19,7 +21,7 @@ import Testing
   }
 
   /// The limit on CPU time, unlike a stopwatch, does not depend on the machine's load.
-  @Test(.enabled(if: !files("refused").isEmpty), arguments: files("refused"))
+  @Test(.enabled(if: !files("refused").isEmpty, "needs ../shared"), arguments: files("refused"))
   func aRefusalIsCheapAndNamesTheLimit(path: String) throws {
     let run = try OrreryCommand(["run", path], after: "ulimit -v 4000000; ulimit -t 2")
     #expect(run.exitCode == 2)

@@ -108,7 +108,8 @@ struct SnapshotTests {
   /// Reads a snapshot taken from a real single-member etcd.
   @Test(
     .enabled(
-      if: ["/usr/bin/etcd", "/usr/bin/etcdctl"].allSatisfy(FileManager.default.isExecutableFile)))
+      if: ["/usr/bin/etcd", "/usr/bin/etcdctl"].allSatisfy(FileManager.default.isExecutableFile),
+      "needs etcd"))
   func aSnapshotOfARealEtcdIsRestored() throws {
     let etcd = "/usr/bin/etcd"
     let etcdctl = "/usr/bin/etcdctl"

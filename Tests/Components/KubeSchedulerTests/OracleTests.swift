@@ -12,7 +12,7 @@ import Testing
     "large", "preemption", "declared-features", "volumes",
   ]
 
-  @Test(.enabled(if: OracleCase.folder != nil), arguments: families)
+  @Test(.enabled(if: OracleCase.folder != nil, "needs ../shared"), arguments: families)
   func agrees(with family: String) throws {
     let cases = try OracleCase.load(family)
     #expect(!cases.isEmpty)

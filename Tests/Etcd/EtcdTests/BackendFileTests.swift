@@ -111,7 +111,8 @@ struct BackendFileTests {
   }
 
   /// Debian's etcdctl reads the file and reports the same contents.
-  @Test(.enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/etcdctl")))
+  @Test(
+    .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/etcdctl"), "needs etcdctl"))
   func etcdsOwnToolReadsTheFile() throws {
     let tool = "/usr/bin/etcdctl"
     let bytes = BackendFile.snapshot(of: try state(of: try used()))

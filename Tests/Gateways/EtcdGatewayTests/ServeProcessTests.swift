@@ -35,7 +35,7 @@ struct ServeProcessTests {
     kill(server.process.identifier, signal)
     let status = try await server.exitCode()
     #expect(status == 128 + signal, "\(server.errors)")
-    #expect(server.errors.isEmpty, "\(server.errors)")
+    #expect(server.errors == "orrery: this run is saved; continue it with: orrery serve --resume\n")
     for address in addresses { #expect(!Port.isOpen(Port.number(of: address))) }
   }
 

@@ -48,6 +48,9 @@ struct Footer {
     if let setup = state.setup, !setup.isFast {
       return [Span(setup.progress(state.observation), theme[.dim])]
     }
+    if let broken = state.observation.violations.first {
+      return [Span("\(broken.rule): \(broken.evidence)", theme[.error])]
+    }
     guard state.overlays.isEmpty, state.lesson == nil, let text = state.suggestion else {
       return []
     }

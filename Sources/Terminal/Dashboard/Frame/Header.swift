@@ -87,11 +87,9 @@ struct Header {
   private func right(_ theme: Theme) -> [StatusLine.Segment] {
     let observation = state.observation
     var segments: [StatusLine.Segment] = []
-    if let broken = observation.violations.first {
-      segments.append(
-        StatusLine.Segment(
-          [Span("INVARIANT VIOLATED: \(broken.rule): \(broken.evidence)", theme[.error])],
-          priority: 6))
+    if !observation.violations.isEmpty {
+      // The evidence is too long for this line, and would push everything else out of it.
+      segments.append(StatusLine.Segment([Span("INVARIANT VIOLATED", theme[.error])], priority: 9))
     }
     if !observation.hasQuorum, !state.isBooting {
       let quorum =
