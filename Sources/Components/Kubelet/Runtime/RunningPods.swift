@@ -3,6 +3,14 @@ import Basics
 import KubeAPI
 
 extension ContainerRuntime {
+  /// The pods that have a running container here, whatever the API says about them.
+  package var runningPods: [(key: ObjectKey, uid: UID)] {
+    sandboxes.compactMap { _, sandbox in
+      sandbox.containers.contains { containers[$0]?.state == .running }
+        ? (sandbox.config.pod, sandbox.config.uid) : nil
+    }
+  }
+
   /// Adds a sandbox and running containers for `pod`, as if this runtime had started them at the
   /// times in its status. Used for a world that starts with running applications.
   ///
