@@ -60,6 +60,10 @@ package final class ClusterView: Sendable {
     ControlPlaneStatus(world, masters, after: last)
   }
 
+  package func picture(_ observation: Observation, after last: ClusterPicture?) -> ClusterPicture {
+    ClusterPicture(world, observation, after: last)
+  }
+
   // MARK: etcd
 
   package var etcdMemberNames: [String] { world.etcdMemberNames }

@@ -24,6 +24,8 @@ public struct ClusterSession: Sendable {
     public var isPaused = false
     /// Opens at power-on instead of after the cluster has converged.
     public var isCold = false
+    /// Starts at the guided pace, and shows the manifests being applied.
+    public var isGuided: Bool = false
     /// Scenario steps to offer to the user one at a time.
     public var steps: [ScenarioStep] = []
     /// A bug put into the world on purpose, for tests.
@@ -40,7 +42,7 @@ public struct ClusterSession: Sendable {
   package internal(set) var speed: Speed
   package internal(set) var meter: SpeedMeter = SpeedMeter()
   package internal(set) var seek: Seek?
-  package internal(set) var slowMotion: SlowMotion?
+  package internal(set) var guidedPace: GuidedPace?
   /// Whether the last frame simulated less virtual time than the speed required.
   var fellShort: Bool = false
   /// The fraction of virtual time carried to the next frame, in thousandths of a microsecond.
@@ -51,6 +53,8 @@ public struct ClusterSession: Sendable {
   package internal(set) var setup: Setup?
   /// When the setup finished.
   package internal(set) var openedAt: Tick?
+  /// When the setup began to apply its manifests in sight of the user.
+  package internal(set) var appliedAt: Tick?
   var startsPaused: Bool
   /// The command that applied the first manifests, and the number of inputs that the session
   /// started with. Neither is a change by the user.
@@ -95,7 +99,8 @@ public struct ClusterSession: Sendable {
     startsPaused = options.isPaused
     guide = options.steps.isEmpty ? nil : Guide(steps: options.steps)
     let isBooted: Bool = options.world != nil
-    setup = isBooted ? nil : Setup(manifests: options.manifests, isFast: !options.isCold)
+    setup = isBooted ? nil : Setup(manifests: options.manifests, isFast: !options.isCold, showsApply: options.isGuided)
+    if options.isGuided, isBooted || options.isCold { guidedPace = GuidedPace(timeline) }
     isRunning = (options.isCold || isBooted) && !options.isPaused
   }
 
@@ -123,7 +128,7 @@ public struct ClusterSession: Sendable {
   }
 
   /// Whether time is paused or slower than real time, so that millisecond-scale events are visible.
-  public var isSlow: Bool { !isRunning || slowMotion != nil || speed.step < Speed.real.step }
+  public var isSlow: Bool { !isRunning || guidedPace != nil || speed.step < Speed.real.step }
 
   /// Whether the simulation needs all available CPU time.
   public var needsFullSpeed: Bool { isBooting || seek != nil || (isRunning && fellShort) }

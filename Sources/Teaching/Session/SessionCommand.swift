@@ -9,7 +9,11 @@ package enum SessionCommand: Sendable {
   case toggleRun
   case pause
   case setSpeed(Speed)
-  case toggleSlowMotion
+  case toggleGuidedPace
+  /// One notch faster or slower: the guided pace if that is on, or else the speed.
+  case changePace(Int)
+  /// Runs the rest of the setup at once.
+  case finishSetup
   case step(Basics.Span)
   case nextEvent
   case nextWrite
@@ -55,11 +59,14 @@ extension ClusterSession {
     case .toggleRun: toggleRun()
     case .pause: pause()
     case .setSpeed(let speed): setSpeed(speed)
-    case .toggleSlowMotion: toggleSlowMotion()
+    case .toggleGuidedPace: toggleGuidedPace()
     case .step(let span): stepTime(span)
     case .nextEvent: stepEvent()
     case .nextWrite: startSeek(.write(Search(from: self)))
     case .nextReconcile: startSeek(.reconcile(Search(from: self)))
+    case .changePace(let change): changePace(by: change)
+    case .finishSetup: finishSetup()
+    case .nextMoment where guidedPace != nil: startSeek(.step(Search(from: self)))
     case .nextMoment: startSeek(.moment(NotableState(timeline.world), Search(from: self)))
     case .rewind(let span): rewind(span)
     case .forward(let span): startSeek(.time(destination + span))

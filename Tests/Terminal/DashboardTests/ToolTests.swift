@@ -273,7 +273,7 @@ import Themes
   }
 
   @Test("waits are skipped and moments are slow, and it is said how much was skipped")
-  func slowMotion() {
+  func guidedPace() {
     var desk = Desk()
     desk.press("j f a space")
     var notices: [String] = []

@@ -48,7 +48,12 @@ extension ClusterSession {
   }
 
   private mutating func pollSetup() {
+    let wasBooting = isBooting
     setup?.poll(&timeline)
+    if wasBooting, setup?.isFast == false {
+      (guidedPace, appliedAt, isRunning) = (GuidedPace(timeline), timeline.now, !startsPaused)
+      emit(.opened)
+    }
     setupCommand = setup?.command?.recorded ?? setupCommand
     guard let done = setup, done.stage == .done else { return }
     setup = nil
@@ -61,6 +66,15 @@ extension ClusterSession {
     if let problem = done.problem { say(problem, .error) }
   }
 
+  mutating func finishSetup() {
+    guard appliedAt != nil, !timeline.isInPast else { return }
+    while setup != nil {
+      timeline.advance(to: timeline.now + .milliseconds(100))
+      pump()
+    }
+    emit(.worldChanged)
+  }
+
   private mutating func boot(_ hasTime: () -> Bool) {
     repeat {
       timeline.advance(to: timeline.now + .milliseconds(100))
@@ -70,7 +84,7 @@ extension ClusterSession {
   }
 
   private mutating func run(_ elapsed: UInt64, _ hasTime: () -> Bool) {
-    if slowMotion != nil { return runWithSlowMotion(elapsed, hasTime) }
+    if guidedPace != nil { return runGuided(elapsed, hasTime) }
     let slice: TimeSpan =
       isClientWaiting ? .microseconds(500) : command == nil ? .milliseconds(100) : .milliseconds(5)
     let deadline: Tick
@@ -127,9 +141,9 @@ extension ClusterSession {
         dropCommand()
         return
       }
-      if slowMotion != nil {
+      if guidedPace != nil, !run.isReading {
         // Narrate the command's effects as they happen, rather than at the end.
-        runWithSlowMotion(elapsed, hasTime)
+        runGuided(elapsed, hasTime)
         if !(command?.isAwaited ?? false) { answered(run) }
         return
       }

@@ -93,11 +93,6 @@ package struct NotableState: Sendable {
     /// Whether the pod is waiting to be scheduled or its containers are being created.
     var isStarting: Bool { PodHealth(status: status, isReady: isReady) == .starting }
 
-    /// Whether readiness changed, or the pod entered a different failing status.
-    func hasChanged(since old: PodState?) -> Bool {
-      isReady != (old?.isReady ?? false)
-        || status != old?.status && PodHealth(status: status, isReady: isReady) == .failing
-    }
 
     /// A short description of the change that fits on one line.
     func change(since old: PodState?) -> String {
@@ -239,26 +234,6 @@ package struct NotableState: Sendable {
     }
   }
 
-  /// Describes how a write changed a pod's or a rollout's state, which the writing component does
-  /// not report itself.
-  static func turn(by write: Note, in world: World) -> String? {
-    guard let subject = write.subject, !subject.key.isSystemComponent,
-      subject.kind == .pod || subject.kind == .deployment
-    else {
-      return nil
-    }
-    let states = world.revisions(of: subject).filter { $0.revision <= write.revision }.suffix(2)
-    guard let new = states.last?.object else { return nil }
-    let old = states.count > 1 ? states.first?.object : nil
-    if let pod = new.pod.map({ PodState($0) }) {
-      let before = old?.pod.map { PodState($0) }
-      return before != nil && pod.hasChanged(since: before) ? pod.change(since: before) : nil
-    }
-    guard let rollout = new.deployment.map({ Rollout($0) }), rollout != .underWay,
-      rollout != old?.deployment.map({ Rollout($0) })
-    else { return nil }
-    return rollout.text(subject.key)
-  }
 }
 
 extension ObjectKey {

@@ -8,6 +8,8 @@ extension ClusterSession {
   /// A search or a forward jump, which runs in slices between frames.
   package enum Seek: Sendable {
     case write(Search)
+    /// The next step of the guided pace.
+    case step(Search)
     case reconcile(Search)
     case moment(NotableState, Search)
     /// Advances to a time. `then` is a command that was deferred until arrival.
@@ -80,7 +82,7 @@ extension ClusterSession {
   /// Whether a search is in progress. Restarting one midway could skip a match.
   var isSearching: Bool {
     switch seek {
-    case .write?, .reconcile?, .moment?: true
+    case .write?, .step?, .reconcile?, .moment?: true
     case .time?, .comparison?, nil: false
     }
   }
@@ -102,6 +104,7 @@ extension ClusterSession {
   mutating func continueSeek(_ hasTime: () -> Bool) {
     switch seek {
     case .time(let tick, let request): goOn(to: tick, then: request, hasTime)
+    case .step(let search): seekStep(search, hasTime)
     case .write(let search): seekWrite(search, hasTime)
     case .reconcile(let search): seekReconcile(search, hasTime)
     case .moment(let baseline, let search): seekMoment(baseline, search, hasTime)

@@ -11,6 +11,8 @@ package struct TimeTrack: Sendable {
   package struct Moment: Sendable, Hashable {
     package let second: UInt64
     package let signs: VitalSigns
+    /// The percentage of requests to the user's Services that succeed; nil if there are none.
+    package let requests: Int?
   }
 
   private static let limit = 20_000
@@ -29,15 +31,36 @@ package struct TimeTrack: Sendable {
 
   /// Appends a sample for a new second.
   package mutating func extend(to world: World, trying services: [ObjectReference]) {
-    moments.append(Moment(second: world.now.second, signs: world.vitalSigns))
-    traffic.sample(world, services: services)
+    let samples = traffic.sample(world, services: services)
+    moments.append(
+      Moment(second: world.now.second, signs: world.vitalSigns, requests: Self.success(services, samples)))
     if moments.count > Self.limit { thin() }
   }
 
   /// Updates the sample of the current second, for example after a fault is injected while paused.
-  package mutating func amend(from world: World) {
+  package mutating func amend(from world: World, trying services: [ObjectReference]) {
     guard moments.last?.second == world.now.second else { return }
-    moments[moments.count - 1] = Moment(second: world.now.second, signs: world.vitalSigns)
+    let (signs, last) = (world.vitalSigns, moments[moments.count - 1])
+    var requests = last.requests
+    // kube-proxy's rules follow a write, so sample for a little longer than the write takes.
+    if signs.faults != last.signs.faults || world.now - world.lastWorkAt < .milliseconds(100) {
+      requests = Self.success(services, world.traffic(of: services.map(TrafficProbe.init), requests: TrafficHistory.requests))
+    }
+    moments[moments.count - 1] = Moment(second: world.now.second, signs: signs, requests: requests)
+  }
+
+  /// The moments of the last `seconds` seconds up to `now`.
+  package func moments(upTo now: Tick, seconds: UInt64) -> ArraySlice<Moment> {
+    let end = moments.partitioningIndex { $0.second > now.second }
+    return moments[moments.partitioningIndex { $0.second + seconds > now.second }..<end]
+  }
+
+  private static func success(_ services: [ObjectReference], _ samples: [TrafficSample]) -> Int? {
+    let own = zip(services, samples).filter { service, _ in
+      service.key.namespace != "kube-system" && service.key != ObjectKey(namespace: "default", name: "kubernetes")
+    }.map(\.1)
+    let total = own.reduce(0) { $0 + $1.total }
+    return total == 0 ? nil : own.reduce(0) { $0 + $1.succeeded } * 100 / total
   }
 
   /// - Parameter new: sorted times, which may include ones already added.
@@ -99,7 +122,7 @@ extension ClusterSession {
   /// Records the present, with the turning points that the front end has read from the trace.
   package mutating func noteMoment(turns: [Tick]) {
     noteSecond()
-    if !timeline.isInPast { track.amend(from: timeline.world) }
+    if !timeline.isInPast { track.amend(from: timeline.world, trying: sampledServices) }
     track.add(turns: turns)
     if setup == nil { guide?.poll(timeline.world) }
   }

@@ -22,7 +22,6 @@ extension ClusterSession {
     pause()
     command = nil
     stream = nil
-    slowMotion?.forget()
   }
 
   /// Reports the time after a rewind, and that a change starts a branch. A branch started during
@@ -84,6 +83,7 @@ extension ClusterSession {
   /// Jumps to the next leader change or user action, or to just before the previous one. Rewinding
   /// into the setup requires `entersSetup`, because a branch from there skips part of the setup.
   mutating func jumpToChange(isForward: Bool, entersSetup: Bool = false) {
+    if !isForward, stepBack() { return }
     let found = track.turn(from: timeline.now, isForward: isForward)
     if isForward, timeline.isInPast, found.map({ $0 > timeline.end }) ?? true {
       jump(to: timeline.end)

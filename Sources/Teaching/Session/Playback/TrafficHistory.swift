@@ -21,12 +21,14 @@ package struct TrafficHistory: Sendable {
   private var runs: [ObjectReference: [Run]] = [:]
 
   /// Samples the current second, which must be later than all earlier samples.
-  package mutating func sample(_ world: World, services: [ObjectReference]) {
+  package mutating func sample(_ world: World, services: [ObjectReference]) -> [TrafficSample] {
     let second = world.now.second
     let probes: [TrafficProbe] = services.map(TrafficProbe.init)
-    for (key, sample) in zip(services, world.traffic(of: probes, requests: Self.requests)) {
+    let samples = world.traffic(of: probes, requests: Self.requests)
+    for (key, sample) in zip(services, samples) {
       Self.add(sample, at: second, to: &runs[key, default: []])
     }
+    return samples
   }
 
   private static func add(_ sample: TrafficSample, at second: UInt64, to runs: inout [Run]) {

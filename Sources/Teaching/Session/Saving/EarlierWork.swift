@@ -87,6 +87,7 @@ public struct EarlierWork: Sendable {
       _ = try? session.timeline.apply(.etcdClose(client: client))
     }
     session.noteSecond()
+    if options.isGuided { session.guidedPace = GuidedPace(session.timeline) }
     session.givenInputs = session.timeline.inputs.count
     session.openedAt = index.openedAt.map { Tick(microseconds: $0) }
     session.bookmarks = index.bookmarks.map {

@@ -11,7 +11,9 @@ package struct Setup: Sendable {
 
   package private(set) var stage = Stage.booting
   /// Whether the setup runs at full speed rather than at the selected speed.
-  package let isFast: Bool
+  package fileprivate(set) var isFast: Bool
+  /// Whether the setup slows to the guided pace once the machines are up.
+  let showsApply: Bool
   private let manifests: [ManifestDocument]
   private(set) var command: CommandRun?
   private var nextLook = Tick.zero
@@ -20,7 +22,8 @@ package struct Setup: Sendable {
   /// The setup ends at this time even if the cluster has not converged.
   private static let deadline = Tick.zero + .minutes(10)
 
-  package init(manifests: [ManifestDocument], isFast: Bool) {
+  package init(manifests: [ManifestDocument], isFast: Bool, showsApply: Bool = false) {
+    self.showsApply = showsApply
     self.manifests = manifests
     self.isFast = isFast
   }
@@ -34,6 +37,13 @@ package struct Setup: Sendable {
       guard timeline.now >= nextLook else { return }
       nextLook = timeline.now + .milliseconds(500)
       guard timeline.world.convergence().missing.isEmpty else { return }
+      if showsApply, isFast {
+        // The machines come to rest first, so that the story starts with the user's manifests.
+        guard timeline.now - timeline.world.lastWorkAt >= Convergence.quietSpan else { return }
+        isFast = false
+        nextLook = timeline.now
+        return
+      }
       guard !manifests.isEmpty else {
         stage = .settling
         return

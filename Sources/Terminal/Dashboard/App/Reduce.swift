@@ -164,7 +164,7 @@ extension AppState {
       click(point)
       openFaultMenu()
     case .drag(let point): drag(point)
-    case .slowMotion: send(.toggleSlowMotion)
+    case .guidedPace: send(.toggleGuidedPace)
     case .typed(let key): type(key)
     case .submit(let line): submit(line)
     }

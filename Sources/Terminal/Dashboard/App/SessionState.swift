@@ -12,7 +12,7 @@ extension AppState {
   var speed: Speed { session.speed }
   var meter: SpeedMeter { session.meter }
   var seek: ClusterSession.Seek? { session.seek }
-  var slowMotion: SlowMotion? { session.slowMotion }
+  var guidedPace: GuidedPace? { session.guidedPace }
   var setup: Setup? { session.setup }
   var guide: Guide? { session.guide }
   var track: TimeTrack { session.track }

@@ -56,9 +56,9 @@ struct Header {
     ]
     if !state.isBooting {
       var speed = [
-        Span(state.session.isPlayingScene ? "auto" : state.slowMotion?.label ?? state.speed.text)
+        Span(state.session.isPlayingScene ? "auto" : state.guidedPace?.label ?? state.speed.text)
       ]
-      if state.isRunning, state.slowMotion == nil,
+      if state.isRunning, state.guidedPace == nil,
         let reached = state.meter.shortfall(of: state.speed)
       {
         speed.append(Span(" (reached \(reached))", theme[.warn]))
@@ -78,7 +78,7 @@ struct Header {
 
   /// The clock text. It includes milliseconds while paused or running slower than real time.
   private var clock: String {
-    let isSlow = state.slowMotion != nil || state.speed.perMille.map { $0 < 1000 } ?? false
+    let isSlow = state.guidedPace != nil || state.speed.perMille.map { $0 < 1000 } ?? false
     let isStanding = !state.isRunning && !state.isBooting && state.seek == nil
     return isStanding || isSlow
       ? preciseClockText(state.timeline.now) : clockText(state.timeline.now)

@@ -32,7 +32,7 @@ extension AppState {
       case "lessons" where isNew: priority = 9
       case "next-moment" where isNarrow: title = "Next"
       case "slow-motion" where lesson != nil || (isNew && isNarrow): continue
-      case "slow-motion": title = slowMotion == nil ? "Skip waits" : "No skips"
+      case "slow-motion": title = guidedPace == nil ? "Skip waits" : "No skips"
       case "heal-all" where observation.faults.isEmpty: continue
       case "broken" where observation.faults.isEmpty && exits.isEmpty: continue
       case "branches" where !hasBranches: continue

@@ -7,7 +7,7 @@ public enum Intent: Sendable, Hashable {
   case toggleRun, tick, nextEvent, nextWrite, nextReconcile, nextMoment
   case faster, slower
   /// Toggles the mode that skips idle periods and slows down for changes.
-  case slowMotion
+  case guidedPace
   case rewind, forward
   /// Jumps to the previous or next change of leader, faults or quorum.
   case changeBefore, changeAfter

@@ -1,0 +1,185 @@
+import Basics
+import Engine
+import KubeAPI
+import Kubelet
+
+/// What the overview draws: each pod as it really is and as etcd has it, each workload's desired
+/// and current state, and what everything is waiting for.
+package struct ClusterPicture: Sendable {
+  package struct Tile: Sendable {
+    package enum State: Sendable, Comparable {
+      case ready, completed
+      /// It has no node yet.
+      case unscheduled
+      case starting, notReady, failing, terminating
+      /// Its machine is off, whatever etcd says.
+      case dead
+      /// Its containers run, but etcd no longer has the pod.
+      case ghost
+    }
+
+    package let uid: UID
+    package let key: ObjectKey
+    package let node: String
+    package let state: State
+    /// The STATUS that kubectl prints.
+    package let status: String
+    /// Whether etcd has it as ready.
+    package let isBelievedReady: Bool
+    package let isTerminating: Bool
+    /// The index of its workload; nil for a ghost.
+    package let workload: Int?
+    /// Which of the workload's templates it has, counted from 1.
+    package let revision: Int
+  }
+
+  package struct Workload: Sendable {
+    package let reference: ObjectReference
+    package let desired: Int
+    /// The ready pods according to etcd, or the completions of a Job.
+    package internal(set) var ready: Int
+    /// The ready pods whose machines are off.
+    package internal(set) var dead: Int = 0
+    /// Its pods, oldest first. Empty in a large cluster.
+    package internal(set) var tiles: [Tile] = []
+    package internal(set) var newestRevision: Int = 1
+
+    /// Whether pods of more than one template exist.
+    package var isMixed: Bool { tiles.contains { $0.revision != newestRevision && $0.state != .completed } }
+  }
+
+  /// Oldest first, so that each keeps its colour.
+  package private(set) var workloads: [Workload] = []
+  /// The pods without a node, oldest first.
+  package private(set) var queue: [Tile] = []
+  package private(set) var waits: [Wait]
+  /// False in a cluster with too many pods to draw one by one.
+  package let hasTiles: Bool
+  /// A pod keeps its slot for life; a new one takes the first that is free.
+  private var slots: [String: [Tile?]] = [:]
+
+  package static let tileLimit: Int = 600
+
+  package func tiles(on node: String) -> [Tile?] { slots[node] ?? [] }
+
+  package init(_ world: World, _ observation: Observation, after last: ClusterPicture?) {
+    hasTiles = observation.pods.userCount <= Self.tileLimit
+    waits = world.waits(observation)
+    let kinds: [ResourceKind] = [.deployment, .statefulSet, .daemonSet, .replicaSet, .replicationController, .job]
+    let owners = kinds.flatMap(world.userObjects).filter { world.workload(of: $0) == $0.reference }
+    workloads = owners.sorted { $0.creationOrder < $1.creationOrder }.map(Workload.init)
+    var indices = Dictionary(workloads.enumerated().map { ($1.reference, $0) }) { first, _ in first }
+    let darkNodes = Set(observation.nodes.lazy.filter { !$0.isPowered }.map(\.name))
+    guard hasTiles else {
+      for pod in darkNodes.sorted().flatMap({ observation.pods.pods(on: $0) }) where pod.isReady {
+        guard let object = world.object(.pod, pod.key), let index = indices[world.workload(of: object)] else { continue }
+        workloads[index].dead += 1
+      }
+      return
+    }
+    let pods = observation.pods.userPods.compactMap { pod in world.object(.pod, pod.key).map { (pod, $0) } }
+    var placed: [String: [Tile]] = [:]
+    for index in workloads.indices where workloads[index].reference.kind != .job { workloads[index].ready = 0 }
+    for (pod, object) in pods.sorted(by: { $0.1.creationOrder < $1.1.creationOrder }) {
+      let owner = world.workload(of: object)
+      if indices[owner] == nil {
+        // A pod without a workload, or one whose workload is gone, stands for itself.
+        indices[owner] = workloads.count
+        workloads.append(Workload(reference: owner, desired: owner.kind == .pod ? 1 : 0, ready: 0))
+      }
+      guard let index = indices[owner] else { continue }
+      let tile = Tile(pod, of: index, revision: world.templateRevision(of: object), isDark: darkNodes.contains(pod.node))
+      workloads[index].add(tile)
+      if pod.node.isEmpty { queue.append(tile) } else { placed[pod.node, default: []].append(tile) }
+    }
+    for node in observation.nodes {
+      let ghosts = node.isPowered ? world.ghosts(on: node, observation) : []
+      let tiles = (placed[node.name] ?? []) + ghosts
+      if !tiles.isEmpty { slots[node.name] = Self.arrange(tiles, like: last?.slots[node.name] ?? []) }
+    }
+  }
+
+  private static func arrange(_ tiles: [Tile], like earlier: [Tile?]) -> [Tile?] {
+    var slots = earlier.map { old in tiles.first { $0.uid == old?.uid } }
+    for tile in tiles where !slots.contains(where: { $0?.uid == tile.uid }) {
+      if let free = slots.firstIndex(where: { $0 == nil }) { slots[free] = tile } else { slots.append(tile) }
+    }
+    while let last = slots.last, last == nil { slots.removeLast() }
+    return slots
+  }
+}
+
+extension ClusterPicture.Tile {
+  fileprivate init(_ pod: Observation.Pod, of workload: Int, revision: Int, isDark: Bool) {
+    let state: State =
+      switch PodHealth(status: pod.summary.status, isReady: pod.isReady) {
+      case .completed: .completed
+      case _ where isDark: .dead
+      case _ where pod.isTerminating: .terminating
+      case _ where pod.node.isEmpty: .unscheduled
+      case .ready: .ready
+      case .notReady: .notReady
+      case .starting: .starting
+      case .terminating: .terminating
+      case .failing: .failing
+      }
+    self.init(
+      uid: pod.uid, key: pod.key, node: pod.node, state: state, status: pod.summary.status,
+      isBelievedReady: pod.isReady && !pod.isTerminating, isTerminating: pod.isTerminating,
+      workload: workload, revision: revision)
+  }
+}
+
+extension ClusterPicture.Workload {
+  fileprivate init(_ object: APIObject) {
+    let json = object.json()
+    func number(_ part: String, _ field: String) -> Int? { json[part]?[field]?.integerValue.map(Int.init) }
+    let (desired, ready): (Int?, Int?) =
+      switch object.kind {
+      case .daemonSet: (number("status", "desiredNumberScheduled") ?? 0, number("status", "numberReady"))
+      case .job: (number("spec", "completions"), number("status", "succeeded"))
+      default: (number("spec", "replicas"), number("status", "readyReplicas"))
+      }
+    self.init(reference: object.reference, desired: desired ?? 1, ready: ready ?? 0, newestRevision: object.rolloutRevision)
+  }
+
+  fileprivate mutating func add(_ tile: ClusterPicture.Tile) {
+    tiles.append(tile)
+    newestRevision = max(newestRevision, tile.revision)
+    guard tile.isBelievedReady, reference.kind != .job else { return }
+    ready += 1
+    if tile.state == .dead { dead += 1 }
+  }
+}
+
+extension APIObject {
+  /// Timestamps have whole seconds, so names break their ties.
+  fileprivate var creationOrder: (Timestamp, ObjectKey) { (metadata.creationTimestamp ?? .powerOn, key) }
+}
+
+extension World {
+  fileprivate func templateRevision(of pod: APIObject) -> Int {
+    let namespace = pod.key.namespace
+    guard let owner = pod.metadata.controller else { return 1 }
+    if owner.kind == "ReplicaSet" {
+      return object(.replicaSet, ObjectKey(namespace: namespace, name: owner.name))?.rolloutRevision ?? 1
+    }
+    // A StatefulSet's pods name the revision in full, and a DaemonSet's only by its hash.
+    guard let hash = pod.metadata.labels["controller-revision-hash"] else { return 1 }
+    let revision = [hash, owner.name + "-" + hash].lazy.compactMap {
+      self.object(.controllerRevision, ObjectKey(namespace: namespace, name: $0))
+    }.first
+    return revision?.json()["revision"]?.integerValue.map(Int.init) ?? 1
+  }
+
+  fileprivate func ghosts(on node: Observation.Node, _ observation: Observation) -> [ClusterPicture.Tile] {
+    guard let runtime = process(.containerRuntime, on: node.host) else { return [] }
+    return runtimes[runtime.index].runningPods
+      .filter { !$0.key.isSystemComponent && observation.pods[$0.uid] == nil }
+      .map {
+        ClusterPicture.Tile(
+          uid: $0.uid, key: $0.key, node: node.name, state: .ghost, status: "deleted", isBelievedReady: false,
+          isTerminating: false, workload: nil, revision: 1)
+      }
+  }
+}

@@ -1,0 +1,35 @@
+import Basics
+import Engine
+import KubeAPI
+
+extension World {
+  /// The Deployment, StatefulSet or other workload at the top of an object's owners.
+  func workload(of object: APIObject) -> ObjectReference {
+    guard let owner = object.metadata.controller else { return object.reference }
+    let kinds: [ResourceKind] = [.replicaSet, .deployment, .statefulSet, .daemonSet, .replicationController, .job]
+    guard let kind = kinds.first(where: { $0.singular == owner.kind.lowercased() }) else { return object.reference }
+    let key = ObjectKey(namespace: object.key.namespace, name: owner.name)
+    guard kind == .replicaSet, let set = self.object(kind, key) else { return ObjectReference(kind, key) }
+    return set.metadata.controller?.kind == "Deployment" ? workload(of: set) : set.reference
+  }
+
+  /// The name of a pod's workload, even just after the pod was deleted.
+  func workloadName(ofPod pod: ObjectReference) -> String {
+    (object(pod.kind, pod.key) ?? revisions(of: pod).compactMap(\.object).last)
+      .map { workload(of: $0).key.name } ?? pod.key.name
+  }
+
+  func isNewestReplicaSet(_ name: String, of deployment: APIObject?) -> Bool {
+    guard let deployment,
+      let set = object(.replicaSet, ObjectKey(namespace: deployment.key.namespace, name: name))
+    else { return true }
+    return set.rolloutRevision >= deployment.rolloutRevision
+  }
+}
+
+extension APIObject {
+  /// Which of its Deployment's templates a ReplicaSet has, counted from 1.
+  var rolloutRevision: Int {
+    metadata.annotations["deployment.kubernetes.io/revision"].flatMap { Int($0) } ?? 1
+  }
+}

@@ -1,0 +1,218 @@
+import Basics
+import Engine
+import Inspection
+
+/// Plays the cluster one decision at a time. Each step is held long enough to read, and waits run
+/// quickly. It only chooses how far virtual time advances in a frame, so it never changes the run.
+package struct GuidedPace: Sendable {
+  /// The step whose caption is shown.
+  package private(set) var step: Step?
+  /// The step that is lit: the shown one, or a later repeat of an earlier one.
+  package private(set) var lit: Step?
+  /// Steps that have happened and wait for their turn.
+  private var queue: [(step: Step, isRepeat: Bool)] = []
+  private var story: Story
+  /// Real microseconds for which the lit step is still held.
+  private var hold: UInt64 = 0
+  /// Virtual microseconds per 1,000 real ones between steps.
+  package private(set) var perMille: UInt64 = 1_000
+  /// Real microseconds until `perMille` is chosen again.
+  private var untilReview: UInt64 = 0
+  private var remainder: UInt64 = 0
+  /// The deliveries after the last frame. If they differ now, something else has moved the clock.
+  private var reached: (events: UInt64, branch: BranchID)
+  /// An index into `paces`.
+  fileprivate var level: Int
+
+  private static let paces: [(text: String, percent: UInt64)] = [
+    ("1/4", 25), ("1/2", 50), ("1", 100), ("2", 200), ("4", 400), ("8", 800),
+  ]
+  private static let glance: UInt64 = 300_000
+  /// How long a wait takes on screen, in real microseconds.
+  private static let waitTime: UInt64 = 5_000_000
+  /// A decision's write is committed within this time, so the picture then shows its effect.
+  static let settleTime: TimeSpan = .milliseconds(20)
+
+  init(_ timeline: Timeline, level: Int = 2) {
+    story = Story(after: TraceID(timeline.world.trace.total))
+    reached = (timeline.world.events, timeline.branchID)
+    self.level = level
+  }
+
+  package var isHolding: Bool { hold > 0 || !queue.isEmpty }
+  /// `pace 2`; nil at the normal pace.
+  package var paceText: String? { level == 2 ? nil : "pace " + Self.paces[level].text }
+  /// The first record that the viewer has not been shown yet.
+  package var firstUnshown: TraceID? { queue.first?.step.id }
+
+  /// Queues the steps of the new records. Returns whether any are waiting.
+  @discardableResult
+  mutating func notice(_ timeline: Timeline) -> Bool {
+    queue += story.read(timeline.world)
+    // In a burst of hundreds of like decisions, only some get a glance.
+    if queue.count > 12 { queue.removeAll(where: \.isRepeat) }
+    if queue.count > 24 { queue.removeFirst(queue.count - 24) }
+    reached = (timeline.world.events, timeline.branchID)
+    return !queue.isEmpty
+  }
+
+  /// Starts over if something else has moved the clock, so that no step is shown late.
+  mutating func follow(_ timeline: Timeline) {
+    guard reached.events != timeline.world.events else { return }
+    let last = Self.steps(before: timeline).last
+    self = GuidedPace(timeline, level: level)
+    step = last.flatMap { timeline.now - $0.at < .seconds(10) ? $0 : nil }
+  }
+
+  /// Lets real time pass, and shows the next step once the hold is over.
+  ///
+  /// - Returns: how much virtual time may pass in this frame.
+  mutating func allowance(after elapsed: UInt64, _ timeline: Timeline) -> TimeSpan {
+    let elapsed = elapsed * Self.paces[level].percent / 100
+    notice(timeline)
+    hold -= min(hold, elapsed)
+    if hold == 0 { showNext() }
+    guard queue.isEmpty else { return .zero }
+    untilReview -= min(untilReview, elapsed)
+    if hold == 0, untilReview == 0 { review(timeline.world) }
+    // During a hold, messages are seen in flight. A vote takes less than a millisecond.
+    let rate = hold == 0 ? perMille : lit?.isElection == true ? 1 : lit == step ? 8 : 40
+    let owed = elapsed * rate + remainder
+    remainder = owed % 1000
+    return TimeSpan(microseconds: Int64(owed / 1000))
+  }
+
+  private mutating func showNext() {
+    lit = nil
+    guard !queue.isEmpty else { return }
+    let (next, isRepeat) = queue.removeFirst()
+    let repeats = story.steps.last { $0.actor == next.actor }?.count ?? 1
+    lit = next
+    if !isRepeat { step = next }
+    // About 50 characters a second, because the picture says most of it.
+    hold = !isRepeat ? 600_000 + UInt64(min(next.caption.count, 150)) * 16_000 : repeats > 12 ? 0 : Self.glance
+    untilReview = 0
+  }
+
+  /// Chooses the speed at which the nearest wait takes `waitTime`.
+  private mutating func review(_ world: World) {
+    untilReview = 500_000
+    let observation = world.observe()
+    var health = ClusterHealth()
+    health.update(world, observation)
+    let wait = world.waits(observation).first { $0.kind != .termination }
+    let isStarting = observation.pods.userTally.byStatus.contains { $0.status == "ContainerCreating" }
+    if let wait, !isStarting || wait.kind == .election {
+      perMille = max(UInt64(wait.length.microseconds) * 1000 / Self.waitTime, 100)
+    } else {
+      perMille = health.outstanding.isEmpty || isStarting ? 1_000 : 5_000
+    }
+  }
+
+  /// Shows the next step that is not a repeat, if one is queued.
+  fileprivate mutating func skipToQueuedStep() -> Bool {
+    queue = Array(queue.drop(while: \.isRepeat))
+    guard !queue.isEmpty else { return false }
+    showNext()
+    return true
+  }
+
+  fileprivate mutating func show(_ shown: Step, in timeline: Timeline) {
+    self = GuidedPace(timeline, level: level)
+    // The story must know the earlier steps, or it would take their repeats for new ones.
+    story = Self.story(before: timeline)
+    queue = story.steps.filter { $0.id >= shown.id }.map { ($0, false) }
+    showNext()
+  }
+
+  fileprivate mutating func changePace(by change: Int) {
+    level = min(max(level + change, 0), Self.paces.count - 1)
+  }
+
+  private static func story(before timeline: Timeline) -> Story {
+    var story = Story(after: TraceID(timeline.world.trace.total - min(timeline.world.trace.total, 20_000)))
+    story.read(timeline.world)
+    return story
+  }
+
+  fileprivate static func steps(before timeline: Timeline) -> [Step] { story(before: timeline).steps }
+}
+
+extension ClusterSession {
+  mutating func toggleGuidedPace() {
+    guidedPace = guidedPace == nil ? GuidedPace(timeline) : nil
+    say(
+      guidedPace == nil
+        ? "speed \(speed.text); press a for the guided pace"
+        : "guided pace: one decision at a time, and waits run quickly; press a to stop")
+  }
+
+  mutating func changePace(by change: Int) {
+    guard guidedPace != nil else { return setSpeed(change > 0 ? speed.faster : speed.slower) }
+    guidedPace?.changePace(by: change)
+    say((guidedPace?.paceText ?? "normal pace") + "; press a for a steady speed")
+  }
+
+  mutating func runGuided(_ elapsed: UInt64, _ hasTime: () -> Bool) {
+    guard var pace = guidedPace.take() else { return }
+    defer { guidedPace = pace }
+    pace.follow(timeline)
+    let end = clampedToGuideWait(timeline.now + pace.allowance(after: elapsed, timeline))
+    fellShort = false
+    guard end > timeline.now else { return }
+    advance(&pace, to: end, hasTime)
+    _ = pausesForGuide()
+  }
+
+  /// Delivers one event at a time, to stop exactly at the next step.
+  private mutating func advance(_ pace: inout GuidedPace, to end: Tick, _ hasTime: () -> Bool) {
+    repeat {
+      for _ in 0..<64 {
+        let isDelivery = timeline.step(through: end)
+        if !isDelivery { timeline.advance(to: end) }
+        pump()
+        if pace.notice(timeline) || !isDelivery { return }
+      }
+    } while hasTime()
+  }
+
+  /// Goes on to the next step, a little each frame. The seek ends when that is shown.
+  mutating func seekStep(_ search: Search, _ hasTime: () -> Bool) {
+    guard var pace = guidedPace.take() else { return seek = nil }
+    defer { guidedPace = pace }
+    pace.follow(timeline)
+    pace.notice(timeline)
+    let horizon = search.since + Search.horizon
+    while !pace.skipToQueuedStep() {
+      guard timeline.now < horizon else {
+        giveUp(search, "nothing happens", advice: "make a change, such as f on a node")
+        pace = GuidedPace(timeline, level: pace.level)
+        return
+      }
+      guard hasTime() else { return }
+      advance(&pace, to: horizon, hasTime)
+    }
+    seek = nil
+    if pace.firstUnshown == nil { advance(&pace, to: timeline.now + GuidedPace.settleTime) { true } }
+    emit(.arrived)
+  }
+
+  /// Rewinds to the step before the one that is shown. Returns false if there is none.
+  mutating func stepBack() -> Bool {
+    guard var pace = guidedPace else { return false }
+    pace.follow(timeline)
+    let steps = GuidedPace.steps(before: timeline)
+    // Long after a step, going back means going to that step.
+    let shown = pace.step.flatMap { timeline.now - $0.at > .seconds(1) ? nil : $0.id }
+    guard let index = steps.lastIndex(where: { $0.id < shown ?? pace.firstUnshown ?? TraceID(.max) }),
+      steps[index].at >= max(appliedAt ?? openedAt ?? .zero, timeline.start)
+    else { return false }
+    let next = steps.dropFirst(index + 1).first?.at ?? timeline.now
+    prepareForJump()
+    timeline.rewind(to: max(steps[index].at, min(steps[index].at + GuidedPace.settleTime, next - .microseconds(1))))
+    pace.show(steps[index], in: timeline)
+    guidedPace = pace
+    emit(.worldChanged)
+    return true
+  }
+}
