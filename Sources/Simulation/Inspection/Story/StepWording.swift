@@ -175,7 +175,7 @@ extension Step.Words {
     }
   }
 
-  private init?(_ event: MemberEvent, of member: String, _ note: Note) {
+  private init?(_ event: Note.MemberEvent, of member: String, _ note: Note) {
     switch event {
     case .preVote(_, let trigger):
       let cause = if case .timeout(let span) = trigger { "has heard from no leader for \(span.brief)" } else { "wants to lead" }
