@@ -117,25 +117,16 @@ public struct Protobuf {
   /// Nil if the bytes are malformed.
   public init?(_ bytes: [UInt8]) {
     var at = 0
-    func varint() -> UInt64? {
-      var value: UInt64 = 0
-      for shift in stride(from: UInt64(0), to: 64, by: 7) {
-        guard at < bytes.count else { return nil }
-        let byte = bytes[at]
-        at += 1
-        value |= UInt64(byte & 0x7F) << shift
-        if byte < 0x80 { return value }
-      }
-      return nil
-    }
     while at < bytes.count {
-      guard let tag = varint() else { return nil }
+      guard let tag = Varint.read(bytes, at: &at) else { return nil }
       switch tag & 7 {
       case 0:
-        guard let value = varint() else { return nil }
+        guard let value = Varint.read(bytes, at: &at) else { return nil }
         numbers[tag >> 3] = value
       case 2:
-        guard let length = varint(), length <= UInt64(bytes.count - at) else { return nil }
+        guard let length = Varint.read(bytes, at: &at), length <= UInt64(bytes.count - at) else {
+          return nil
+        }
         strings[tag >> 3] = Array(bytes[at..<(at + Int(length))])
         at += Int(length)
       default: return nil

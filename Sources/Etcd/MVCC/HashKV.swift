@@ -69,24 +69,16 @@ extension KeyValue {
   /// The bytes of `mvccpb.KeyValue`.
   public var protobuf: [UInt8] {
     var out: [UInt8] = []
-    func varint(_ value: UInt64) {
-      var rest = value
-      while rest >= 0x80 {
-        out.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-        rest >>= 7
-      }
-      out.append(UInt8(rest))
-    }
     func bytes(_ field: UInt64, _ value: [UInt8]) {
       guard !value.isEmpty else { return }
-      varint(field << 3 | 2)
-      varint(UInt64(value.count))
+      Varint.append(field << 3 | 2, to: &out)
+      Varint.append(UInt64(value.count), to: &out)
       out += value
     }
     func number(_ field: UInt64, _ value: Int64) {
       guard value != 0 else { return }
-      varint(field << 3)
-      varint(UInt64(bitPattern: value))
+      Varint.append(field << 3, to: &out)
+      Varint.append(UInt64(bitPattern: value), to: &out)
     }
     bytes(1, key.bytes)
     // A tombstone stores only its key.

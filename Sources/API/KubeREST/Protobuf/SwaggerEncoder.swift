@@ -1,3 +1,4 @@
+import Basics
 import KubeAPI
 
 /// Encodes an OpenAPI v2 document in gnostic's `OpenAPIv2.proto`, the only form that client-go reads.
@@ -90,13 +91,8 @@ struct SwaggerEncoder {
   }
 
   private mutating func field(_ number: Int, _ content: [UInt8]) {
-    varint(number << 3 | 2)
-    varint(content.count)
+    Varint.append(UInt64(number << 3 | 2), to: &bytes)
+    Varint.append(UInt64(content.count), to: &bytes)
     bytes += content
-  }
-
-  private mutating func varint(_ value: Int) {
-    bytes.append(UInt8(value & 0x7F) | (value > 0x7F ? 0x80 : 0))
-    if value > 0x7F { varint(value >> 7) }
   }
 }

@@ -1,3 +1,5 @@
+import Basics
+
 struct ProtobufProblem: Error {
   let message: String
 
@@ -75,12 +77,9 @@ struct WireMessage {
   }
 
   static func varint(_ rest: inout ArraySlice<UInt8>) throws(ProtobufProblem) -> UInt64 {
-    var value: UInt64 = 0
-    for shift in stride(from: 0, to: 64, by: 7) {
-      guard let byte: UInt8 = rest.popFirst() else { throw .truncated }
-      value |= UInt64(byte & 0x7F) << shift
-      if byte < 0x80 { return value }
-    }
+    let available = rest.count
+    if let value = Varint.read(from: &rest) { return value }
+    guard available >= 10 else { throw .truncated }
     throw ProtobufProblem(message: "proto: integer overflow")
   }
 

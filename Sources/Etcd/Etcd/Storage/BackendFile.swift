@@ -99,17 +99,9 @@ public struct BackendFile: Sendable {
   /// A protobuf message of varints.
   fileprivate static func message(_ fields: [(UInt64, Int64)]) -> [UInt8] {
     var out: [UInt8] = []
-    func varint(_ value: UInt64) {
-      var rest = value
-      while rest >= 0x80 {
-        out.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-        rest >>= 7
-      }
-      out.append(UInt8(rest))
-    }
     for (field, value) in fields where value != 0 {
-      varint(field << 3)
-      varint(UInt64(bitPattern: value))
+      Varint.append(field << 3, to: &out)
+      Varint.append(UInt64(bitPattern: value), to: &out)
     }
     return out
   }

@@ -121,8 +121,8 @@ private struct FieldReader {
 
   mutating func next() throws(RaftError) -> Field? {
     guard position < bytes.count else { return nil }
-    guard let key = Varint.read(bytes, at: &position, end: bytes.count),
-      let value = Varint.read(bytes, at: &position, end: bytes.count)
+    guard let key = Varint.read(bytes, at: &position),
+      let value = Varint.read(bytes, at: &position)
     else { throw .malformedConfChange }
     switch key & 7 {
     case 0: return Field(number: key >> 3, value: value)
