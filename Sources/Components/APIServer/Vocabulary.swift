@@ -48,7 +48,7 @@ extension APIServer {
   }
 
   /// An output of an API server.
-  public enum Effect: Sendable {
+  public enum Effect: ComponentEffect {
     /// The response to a request.
     case respond(ConnectionID, RequestID, APIResponse)
     /// Events of an open watch, in order.
@@ -69,55 +69,7 @@ extension APIServer {
     case exit(code: Int, reason: String)
   }
 
-  /// The effects of a step, in order. The buffer is reused from step to step.
-  public struct Effects: Sendable {
-    public private(set) var list: [Effect] = []
-    /// The trace record that caused the current event, or the one last passed to `because`.
-    public private(set) var cause: TraceID
-    // A note replaces `cause` for later effects, but its trace ID is not known here.
-    private var hasNoted = false
-
-    public init(cause: TraceID = .none) { self.cause = cause }
-
-    /// Empties the buffer for an event caused by `cause`.
-    public mutating func reset(cause: TraceID) {
-      list.removeAll(keepingCapacity: true)
-      self.cause = cause
-      hasNoted = false
-    }
-
-    mutating func respond(_ client: Client, _ response: APIResponse) {
-      list.append(.respond(client.connection, client.request, response))
-    }
-    mutating func watchEvents(_ client: Client, _ events: [WatchEvent]) {
-      list.append(.watchEvents(client.connection, client.request, events))
-    }
-    mutating func watchClosed(_ client: Client, _ status: APIStatus?) {
-      list.append(.watchClosed(client.connection, client.request, status))
-    }
-    mutating func etcd(_ id: UInt64, _ request: EtcdRequest) { list.append(.etcd(id, request)) }
-    mutating func kubelet(_ id: UInt64, node: String, _ request: KubeletRequest) {
-      list.append(.kubelet(id, node: node, request))
-    }
-    mutating func arm(_ timer: TimerID, after span: Span) {
-      list.append(.arm(timer, max(span, .zero)))
-    }
-    mutating func note(
-      _ kind: Note.Kind, _ subject: ObjectReference? = nil, _ reason: Note.Reason
-    ) {
-      note(Note(kind, subject, reason))
-    }
-    mutating func note(_ note: Note) {
-      list.append(.note(note))
-      hasNoted = true
-    }
-    mutating func because(_ cause: TraceID) {
-      guard cause != self.cause || hasNoted else { return }
-      self.cause = cause
-      hasNoted = false
-      list.append(.because(cause))
-    }
-  }
+  public typealias Effects = EffectBuffer<Effect>
 
   /// Identifies a client's request by its connection and request ID.
   struct Client: Hashable, Comparable, Sendable {
@@ -126,5 +78,21 @@ extension APIServer {
     static func < (a: Client, b: Client) -> Bool {
       a.connection == b.connection ? a.request < b.request : a.connection < b.connection
     }
+  }
+}
+
+extension EffectBuffer<APIServer.Effect> {
+  mutating func respond(_ client: APIServer.Client, _ response: APIResponse) {
+    append(.respond(client.connection, client.request, response))
+  }
+  mutating func watchEvents(_ client: APIServer.Client, _ events: [WatchEvent]) {
+    append(.watchEvents(client.connection, client.request, events))
+  }
+  mutating func watchClosed(_ client: APIServer.Client, _ status: APIStatus?) {
+    append(.watchClosed(client.connection, client.request, status))
+  }
+  mutating func etcd(_ id: UInt64, _ request: EtcdRequest) { append(.etcd(id, request)) }
+  mutating func kubelet(_ id: UInt64, node: String, _ request: KubeletRequest) {
+    append(.kubelet(id, node: node, request))
   }
 }

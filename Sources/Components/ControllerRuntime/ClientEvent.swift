@@ -36,7 +36,7 @@ public struct TimerID: Hashable, Sendable {
 }
 
 /// An output of a component.
-public enum ClientEffect: Sendable {
+public enum ClientEffect: ComponentEffect {
   /// Send a request to the API server. A watch stays open under the request's ID.
   case request(RequestID, APIRequest)
   /// Close a watch, or give up on a request.
@@ -54,47 +54,13 @@ public enum ClientEffect: Sendable {
   case exit(code: Int, reason: String)
 }
 
-/// The effects of a step, in order. The buffer is reused from step to step.
-public struct Effects: Sendable {
-  public private(set) var list: [ClientEffect] = []
-  /// The trace record that caused the current event, or the one last passed to `because`.
-  public private(set) var cause: TraceID
-  // A note replaces `cause` for later effects, but its trace ID is not known here.
-  private var hasNoted = false
+public typealias Effects = EffectBuffer<ClientEffect>
 
-  public init(cause: TraceID = .none) { self.cause = cause }
-
-  /// Empties the buffer for an event caused by `cause`.
-  public mutating func reset(cause: TraceID) {
-    list.removeAll(keepingCapacity: true)
-    self.cause = cause
-    hasNoted = false
-  }
-
+extension EffectBuffer<ClientEffect> {
   public mutating func request(_ id: RequestID, _ request: APIRequest) {
-    list.append(.request(id, request))
+    append(.request(id, request))
   }
-  public mutating func cancel(_ id: RequestID) { list.append(.cancel(id)) }
-  public mutating func hangUp() { list.append(.hangUp) }
-  public mutating func arm(_ timer: TimerID, after span: Span) {
-    list.append(.arm(timer, max(span, .zero)))
-  }
-  public mutating func note(_ note: Note) {
-    list.append(.note(note))
-    hasNoted = true
-  }
-  public mutating func note(
-    _ kind: Note.Kind, _ subject: ObjectReference? = nil, _ reason: Note.Reason
-  ) {
-    note(Note(kind, subject, reason))
-  }
-  public mutating func because(_ cause: TraceID) {
-    guard cause != self.cause || hasNoted else { return }
-    self.cause = cause
-    hasNoted = false
-    list.append(.because(cause))
-  }
-  public mutating func exit(code: Int, reason: String) {
-    list.append(.exit(code: code, reason: reason))
-  }
+  public mutating func cancel(_ id: RequestID) { append(.cancel(id)) }
+  public mutating func hangUp() { append(.hangUp) }
+  public mutating func exit(code: Int, reason: String) { append(.exit(code: code, reason: reason)) }
 }

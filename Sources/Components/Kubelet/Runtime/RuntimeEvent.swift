@@ -59,7 +59,7 @@ public struct ContainerFault: Sendable {
 }
 
 /// An output of a container runtime's step.
-public enum RuntimeEffect: Sendable {
+public enum RuntimeEffect: ComponentEffect {
   case respond(CRIResponse)
   /// To the kubelet, if it is connected; lost otherwise.
   case event(ContainerEvent)
@@ -72,41 +72,18 @@ public enum RuntimeEffect: Sendable {
   case because(TraceID)
 }
 
-/// The effects of a runtime's step, in order.
-public struct RuntimeEffects: Sendable {
-  public private(set) var list: [RuntimeEffect] = []
-  public private(set) var cause: TraceID
-  // A note becomes the cause of later effects. Its trace ID is not known here, so `cause` is then
-  // stale.
-  private var hasNoted = false
+public typealias RuntimeEffects = EffectBuffer<RuntimeEffect>
 
-  public init(cause: TraceID = .none) { self.cause = cause }
-
-  public mutating func reset(cause: TraceID) {
-    list.removeAll(keepingCapacity: true)
-    self.cause = cause
-    hasNoted = false
-  }
-
+extension EffectBuffer<RuntimeEffect> {
   mutating func respond(_ id: UInt64, _ result: CRIResponse.Result) {
-    list.append(.respond(CRIResponse(id: id, result: result)))
+    append(.respond(CRIResponse(id: id, result: result)))
   }
-  mutating func event(_ event: ContainerEvent) { list.append(.event(event)) }
-  mutating func arm(_ timer: TimerID, after span: Span) {
-    list.append(.arm(timer, max(span, .zero)))
-  }
-  mutating func send(_ request: OutboundRequest) { list.append(.outbound(request)) }
-  mutating func served(_ page: Page) { list.append(.served(page)) }
+  mutating func event(_ event: ContainerEvent) { append(.event(event)) }
+  mutating func send(_ request: OutboundRequest) { append(.outbound(request)) }
+  mutating func served(_ page: Page) { append(.served(page)) }
   mutating func note(
     _ kind: Note.Kind, _ pod: ObjectKey, _ reason: Note.Reason, basis: Basis? = nil
   ) {
-    list.append(.note(Note(kind, ObjectReference(.pod, pod), reason, basis: basis)))
-    hasNoted = true
-  }
-  mutating func because(_ cause: TraceID) {
-    guard cause != self.cause || hasNoted else { return }
-    self.cause = cause
-    hasNoted = false
-    list.append(.because(cause))
+    note(Note(kind, ObjectReference(.pod, pod), reason, basis: basis))
   }
 }
