@@ -33,7 +33,7 @@ public struct APIServer: Sendable {
     /// `--event-ttl`.
     public var eventTTL = Span.hours(1)
     /// `--service-cluster-ip-range`; kubeadm's default.
-    public var serviceClusterIPRange = IPv4Range(base: 10 << 24 | 96 << 16, prefixLength: 12)
+    public var serviceClusterIPRange = CIDR(base: 10 << 24 | 96 << 16, prefix: 12)
     /// `--service-node-port-range`.
     public var serviceNodePortRange: ClosedRange<Int32> = 30000...32767
     /// The key that service account tokens are signed with; one for all servers of a cluster.

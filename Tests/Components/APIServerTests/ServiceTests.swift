@@ -26,7 +26,7 @@ import Testing
     for i in 0..<40 {
       let created = try #require(harness.create(service("s\(i)"), to: i % 2).object?.service)
       #expect(created.spec.clusterIPs == [created.spec.clusterIP])
-      let address = try #require(IPv4Range.parse(created.spec.clusterIP))
+      let address = try #require(IPv4.parse(created.spec.clusterIP))
       #expect(harness.servers[0].configuration.serviceClusterIPRange.contains(address))
       #expect(seen.insert(created.spec.clusterIP).inserted)
     }

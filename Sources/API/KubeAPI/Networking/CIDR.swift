@@ -10,28 +10,24 @@ public struct CIDR: Hashable, Sendable {
 
   public init?(_ text: String) {
     let halves = text.split(separator: "/")
-    guard halves.count == 2, let prefix = Int(halves[1]), (0...32).contains(prefix) else {
-      return nil
-    }
-    let parts = halves[0].split(separator: ".", omittingEmptySubsequences: false)
-    guard parts.count == 4 else { return nil }
-    var base: UInt32 = 0
-    for part in parts {
-      guard let byte = UInt8(part) else { return nil }
-      base = base << 8 | UInt32(byte)
-    }
+    guard halves.count == 2, let base = IPv4.parse(halves[0]), let prefix = Int(halves[1]),
+      (0...32).contains(prefix)
+    else { return nil }
     self.init(base: base, prefix: prefix)
   }
 
-  public var text: String {
-    "\(base >> 24).\(base >> 16 & 255).\(base >> 8 & 255).\(base & 255)/\(prefix)"
-  }
+  public var text: String { "\(IPv4.text(base))/\(prefix)" }
 
-  public func contains(_ other: CIDR) -> Bool {
-    other.prefix >= prefix && (base ^ other.base) >> (32 - prefix) == 0
-  }
+  /// The number of addresses in the block.
+  public var size: UInt64 { 1 << UInt64(32 - prefix) }
+
+  public func address(_ offset: UInt64) -> UInt32 { base | UInt32(truncatingIfNeeded: offset) }
+
+  public func contains(_ address: UInt32) -> Bool { UInt64(address ^ base) < size }
+
+  public func contains(_ other: CIDR) -> Bool { other.prefix >= prefix && contains(other.base) }
 
   public func contains(_ address: String) -> Bool {
-    CIDR(address + "/32").map { contains($0) } ?? false
+    IPv4.parse(address).map { contains($0) } ?? false
   }
 }

@@ -9,7 +9,7 @@ extension String {
     case "date-time", "datetime": Timestamp(rfc3339: uppercased()) != nil
     case "date": Timestamp(rfc3339: self + "T00:00:00Z") != nil
     case "duration": Span(goDuration: self) != nil || matches(#"\d+\s*[A-Za-zµ]+"#)
-    case "ipv4": IPAddress.ipv4(self[...]) != nil
+    case "ipv4": IPv4.parse(self[...]) != nil
     case "ipv6": IPAddress.isIPv6(self)
     case "cidr": CIDR(self) != nil || IPAddress.rangeProblem(self) == nil
     case "hostname": NameRules.dns1123Subdomain(lowercased()).isEmpty

@@ -63,7 +63,7 @@ extension Validator {
       if let node: String = entry.nodeName {
         check(path + ".nodeName", node, NameRules.dns1123Subdomain(node))
       }
-      if let problem: String = IPAddress.ipv4(entry.ip[...]).flatMap(IPAddress.endpointProblem) {
+      if let problem: String = IPv4.parse(entry.ip[...]).flatMap(IPAddress.endpointProblem) {
         invalid(path + ".ip", entry.ip.json, problem)
       }
     }

@@ -1,6 +1,6 @@
 import KubeAPI
 
-/// Parses and validates IP addresses.
+/// Validates IP addresses.
 enum IPAddress {
   static let problem = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"
 
@@ -20,7 +20,7 @@ enum IPAddress {
   /// The error if `text` is not a valid CIDR range, or nil.
   static func rangeProblem(_ text: String) -> String? {
     let parts = text.split(separator: "/", omittingEmptySubsequences: false)
-    let number = parts.first.flatMap(ipv4)
+    let number = parts.first.flatMap(IPv4.parse)
     guard parts.count == 2, let length = Int(parts[1]), number != nil || isIPv6(String(parts[0])),
       (0...(number == nil ? 128 : 32)).contains(length)
     else { return "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)" }
@@ -28,31 +28,7 @@ enum IPAddress {
     return rest == 0 ? nil : "must not have bits set beyond the prefix length"
   }
 
-  static func isValid(_ text: String) -> Bool { ipv4(text[...]) != nil || isIPv6(text) }
-
-  /// Parses a dotted-decimal IPv4 address; nil if it is invalid.
-  static func ipv4(_ text: Substring) -> UInt32? {
-    var address: UInt32 = 0
-    var octet: UInt32 = 0
-    var digits = 0
-    var octets = 1
-    for byte in text.utf8 {
-      if byte == UInt8(ascii: ".") {
-        guard digits > 0, octets < 4 else { return nil }
-        address = address << 8 | octet
-        octets += 1
-        octet = 0
-        digits = 0
-      } else {
-        // Reject leading zeros, which some programs read as octal.
-        guard (48...57).contains(byte), digits == 0 || octet != 0 else { return nil }
-        octet = octet * 10 + UInt32(byte - 48)
-        digits += 1
-        if octet > 255 { return nil }
-      }
-    }
-    return octets == 4 && digits > 0 ? address << 8 | octet : nil
-  }
+  static func isValid(_ text: String) -> Bool { IPv4.parse(text[...]) != nil || isIPv6(text) }
 
   static func isIPv6(_ text: String) -> Bool {
     guard text.utf8.contains(UInt8(ascii: ":")) else { return false }
@@ -63,7 +39,7 @@ enum IPAddress {
       let parts = half.split(separator: ":", omittingEmptySubsequences: false)
       for (index, part) in parts.enumerated() {
         if index == parts.count - 1, part.contains(".") {
-          guard ipv4(part) != nil else { return false }
+          guard IPv4.parse(part) != nil else { return false }
           groups += 2
           continue
         }

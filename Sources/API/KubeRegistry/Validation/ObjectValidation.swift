@@ -161,7 +161,7 @@ extension Validator {
       if endpoint.addresses.isEmpty { required(place, "must contain at least 1 address") }
       guard addressType == "IPv4" else { continue }
       for (at, address) in endpoint.addresses.enumerated() {
-        if let number = IPAddress.ipv4(address[...]) {
+        if let number = IPv4.parse(address[...]) {
           guard let problem = IPAddress.endpointProblem(number) else { continue }
           invalid("\(place)[\(at)]", address.json, problem)
         } else if IPAddress.isIPv6(address) {

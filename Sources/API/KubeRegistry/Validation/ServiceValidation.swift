@@ -100,7 +100,7 @@ extension Validator {
     for (index, address) in (addresses?.arrayValue ?? []).enumerated() {
       let text = address.stringValue ?? ""
       self.address("spec.externalIPs[\(index)]", text)
-      if let problem = IPAddress.ipv4(text[...]).flatMap(IPAddress.endpointProblem) {
+      if let problem = IPv4.parse(text[...]).flatMap(IPAddress.endpointProblem) {
         invalid("spec.externalIPs[\(index)]", text.json, problem)
       }
     }

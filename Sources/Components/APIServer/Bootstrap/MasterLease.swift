@@ -58,7 +58,7 @@ extension APIServer {
     service.metadata.labels = ["component": "apiserver", "provider": "kubernetes"]
     service.spec.type = "ClusterIP"
     service.spec.sessionAffinity = "None"
-    service.spec.clusterIP = IPv4Range.text(configuration.serviceClusterIPRange.address(1))
+    service.spec.clusterIP = IPv4.text(configuration.serviceClusterIPRange.address(1))
     var port = ServicePort()
     port.name = "https"
     port.protocolName = "TCP"
@@ -68,9 +68,9 @@ extension APIServer {
     var request = APIRequest(.create, .service, namespace: "default", name: "kubernetes")
     request.body = .object(service.boxed)
     own(.kubernetesService, request, time, into: &effects)
-    let range: IPv4Range = configuration.serviceClusterIPRange
+    let range: CIDR = configuration.serviceClusterIPRange
     let spec: JSONValue = .fields([
-      "cidrs": [CIDR(base: range.base, prefix: range.prefixLength).text]
+      "cidrs": [CIDR(base: range.base, prefix: range.prefix).text]
     ])
     request = APIRequest(.create, .serviceCIDR, name: key.name)
     request.body = .object(

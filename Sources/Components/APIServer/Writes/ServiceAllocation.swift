@@ -3,43 +3,6 @@ import KubeAPI
 import KubeRegistry
 import MVCC
 
-/// A range of IPv4 addresses, such as `10.96.0.0/12`.
-public struct IPv4Range: Sendable, Equatable {
-  public var base: UInt32
-  public var prefixLength: Int
-
-  public init(base: UInt32, prefixLength: Int) {
-    precondition((0...32).contains(prefixLength), "a prefix of \(prefixLength) bits")
-    self.base = base
-    self.prefixLength = prefixLength
-  }
-
-  public var size: UInt64 { 1 << UInt64(32 - prefixLength) }
-
-  public func contains(_ address: UInt32) -> Bool {
-    UInt64(address ^ base) < size
-  }
-
-  public func address(_ offset: UInt64) -> UInt32 { base | UInt32(truncatingIfNeeded: offset) }
-
-  /// Formats an address as dotted decimal.
-  public static func text(_ address: UInt32) -> String {
-    "\(address >> 24).\(address >> 16 & 255).\(address >> 8 & 255).\(address & 255)"
-  }
-
-  /// Reads dotted decimal; nil for anything else.
-  public static func parse(_ text: String) -> UInt32? {
-    let parts = text.split(separator: ".", omittingEmptySubsequences: false)
-    guard parts.count == 4 else { return nil }
-    var address: UInt32 = 0
-    for part in parts {
-      guard let byte = UInt8(part) else { return nil }
-      address = address << 8 | UInt32(byte)
-    }
-    return address
-  }
-}
-
 /// Allocates cluster IPs and node ports. Each has its own etcd key, created in the transaction that
 /// writes the Service, so two servers cannot allocate the same one.
 extension APIServer {
@@ -108,10 +71,10 @@ extension APIServer {
       return nil
     }
     let isDrawn = spec.clusterIP.isEmpty
-    if isDrawn { spec.clusterIP = IPv4Range.text(drawAddress(for: result.service)) }
+    if isDrawn { spec.clusterIP = IPv4.text(drawAddress(for: result.service)) }
     let range = configuration.serviceClusterIPRange
     let name = result.service.metadata.name
-    guard let address = IPv4Range.parse(spec.clusterIP), range.contains(address) else {
+    guard let address = IPv4.parse(spec.clusterIP), range.contains(address) else {
       return .invalid(
         .service, name, field: "spec.clusterIPs",
         "Invalid value: [\"\(spec.clusterIP)\"]: failed to allocate IP \(spec.clusterIP): the "

@@ -17,7 +17,7 @@ extension ContainerRuntime {
       config: SandboxConfig(
         pod: key, uid: pod.metadata.uid, hostNetwork: pod.spec.hostNetwork, attempt: 0),
       isReady: true, ip: pod.spec.hostNetwork ? "" : pod.status.podIP,
-      address: AddressPool.parse(pod.status.podIP) ?? 0,
+      address: IPv4.parse(pod.status.podIP) ?? 0,
       createdAt: pod.status.startTime ?? now)
     for at in pod.status.containerStatuses.indices {
       let status = pod.status.containerStatuses[at]

@@ -136,7 +136,7 @@ extension ContainerRuntime {
       address = taken
     }
     let number = nextNumber()
-    let ip = sandbox.hostNetwork ? "" : AddressPool.text(address)
+    let ip = sandbox.hostNetwork ? "" : IPv4.text(address)
     sandboxes[number] = Sandbox(
       config: sandbox, isReady: true, ip: ip, address: address, createdAt: time.wall)
     if !sandbox.hostNetwork, let pool = addresses {
