@@ -13,7 +13,7 @@ extension CreateVerb {
     guard let image = arguments.nonEmpty("image") else {
       throw KubectlProblem(message: "error: --image is required")
     }
-    guard ImageReference.isOne(image) else {
+    guard ImageName.isWellFormed(image) else {
       throw KubectlProblem(
         message: "error: Invalid image name \"\(image)\": invalid reference format")
     }

@@ -1,9 +1,9 @@
 /// The syntax of an image reference, `registry:5000/path/name:tag@digest`
 /// (`distribution/reference`).
-struct ImageReference {
+public enum ImageName {
   /// Whether `text` is a valid reference. The registry must be a host name, and the repository
   /// lowercase.
-  static func isOne(_ text: String) -> Bool {
+  public static func isWellFormed(_ text: String) -> Bool {
     let halves = split(text[...], "@", most: 2)
     guard halves.count == 1 || isDigest(halves[1]) else { return false }
     var parts = split(halves[0], "/")
@@ -13,6 +13,47 @@ struct ImageReference {
     parts.append(tagged[0])
     if let host = parts.first, parts.count > 1, isHost(host) { parts.removeFirst() }
     return parts.allSatisfy(isComponent)
+  }
+
+  /// Why the kubelet would refuse to pull `image`; nil if the name is valid
+  /// (`pkg/util/parsers/parsers.go`). This checks more than the syntax.
+  public static func problem(_ image: String) -> String? {
+    if image.utf8.count == 64, image.utf8.allSatisfy({ isHexadecimal($0) && isLower($0) }) {
+      return "invalid repository name (\(image)), cannot specify 64-byte hexadecimal strings"
+    }
+    let (registry, rest) = splitRegistry(image)
+    let repository = String(rest.prefix { $0 != ":" })
+    if repository.lowercased() != repository {
+      return "invalid reference format: repository name (\(repository)) must be lowercase"
+    }
+    guard isWellFormed(registry + "/" + rest) else { return "invalid reference format" }
+    let halves = split(rest[...], "@", most: 2)
+    if halves.count > 1, let problem = digestProblem(halves[1]) { return problem }
+    return split(halves[0], ":")[0].utf8.count > 255
+      ? "repository name must not be more than 255 characters" : nil
+  }
+
+  /// The error in a well-formed digest (`opencontainers/go-digest`).
+  private static func digestProblem(_ text: Substring) -> String? {
+    let parts = split(text, ":")
+    guard let digits = ["sha256": 64, "sha384": 96, "sha512": 128][String(parts[0])] else {
+      return "unsupported digest algorithm"
+    }
+    if parts[1].count != digits { return "invalid checksum digest length" }
+    return parts[1].utf8.allSatisfy(isLower) ? nil : "invalid checksum digest format"
+  }
+
+  /// Splits off the registry, which defaults to Docker Hub.
+  private static func splitRegistry(_ image: String) -> (registry: String, rest: String) {
+    let hub = "docker.io"
+    let first = String(image.prefix { $0 != "/" })
+    guard first.count < image.count else { return (hub, "library/" + image) }
+    let isHost =
+      first == "localhost" || first.contains(".") || first.contains(":")
+      || first.lowercased() != first
+    let isHub = !isHost || first == hub || first == "index.docker.io"
+    let rest = isHost ? String(image.dropFirst(first.count + 1)) : image
+    return (isHub ? hub : first, isHub && !rest.contains("/") ? "library/" + rest : rest)
   }
 
   private static func split(
