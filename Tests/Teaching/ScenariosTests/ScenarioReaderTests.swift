@@ -54,7 +54,7 @@ struct ScenarioReaderTests {
     ),
     (
       head + "timeline:\n  - fail: node/worker-2\n    how: badly\n",
-      "s.yaml:5:10: \"badly\" is not an effect; expected one of cut, crash"
+      "s.yaml:5:10: \"badly\" is not an effect; expected one of corrupt-log, corrupt-value"
     ),
     (
       head + "timeline:\n  - fail: link/a/b\n    loss: 120\n",
@@ -276,7 +276,11 @@ struct FaultTargetTests {
     (Fault(.disk("worker-1")), "worker-1 has no etcd member"),
     (Fault(.zone("zone-9")), "no zone \"zone-9\""),
     (Fault(.link(from: "worker-1", to: "worker-1", isOneWay: false)), "a link needs two hosts"),
-    (Fault(.host("worker-1"), .loss(percent: 3)), "node/worker-1 does not support that fault"),
+    (
+      Fault(.host("worker-1"), .loss(percent: 3)),
+      "node/worker-1 does not support that fault; expected power, shutdown, cut, "
+        + "memory-pressure, disk-pressure"
+    ),
     (Fault(.clock("worker-1"), .rate(perMillion: 0)), "a clock's rate must be above 0"),
   ])
   func worldRefuses(_ fault: Fault, _ words: String) {

@@ -41,15 +41,12 @@ extension World {
   /// How many members would be healthy if `fault` were injected now and stopped the members on
   /// `lost`.
   public func healthyMembers(after fault: Fault, losing lost: [String]) -> Int {
-    switch fault.effect {
-    case .cut, .flap:
-      // Simulate the cut only if it can separate members.
-      guard concernsMembers(fault.target) else { return healthyMembers() }
-      var copy = self
-      do { try copy.apply(.fail(fault)) } catch { return healthyMembers() }
-      return copy.healthyMembers()
-    default: return healthyMembers(without: lost)
-    }
+    guard fault.use?.impact == .disconnects else { return healthyMembers(without: lost) }
+    // Simulate the cut only if it can separate members.
+    guard concernsMembers(fault.target) else { return healthyMembers() }
+    var copy = self
+    do { try copy.apply(.fail(fault)) } catch { return healthyMembers() }
+    return copy.healthyMembers()
   }
 
   private func concernsMembers(_ target: Fault.Target) -> Bool {
@@ -57,7 +54,7 @@ extension World {
     case .host(let name): etcdHosts.contains(name)
     case .link(let a, let b, _): etcdHosts.contains(a) && etcdHosts.contains(b)
     case .zone: true
-    default: false
+    case .process, .disk, .clock, .cloud, .container: false
     }
   }
 

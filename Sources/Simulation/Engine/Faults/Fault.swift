@@ -1,7 +1,5 @@
 import Basics
 import KubeAPI
-import Kubelet
-import SimulationKernel
 
 /// A failure injected by the user or a scenario. It lasts until it is healed.
 public struct Fault: Sendable, Hashable {
@@ -23,52 +21,6 @@ public struct Fault: Sendable, Hashable {
     case cloud(String)
     /// `container/default/web-1/nginx`; without a name, the pod's first running container.
     case container(pod: ObjectKey, name: String)
-  }
-
-  public enum Effect: Sendable, Hashable {
-    /// Powers off a machine, or terminates a cloud instance.
-    case powerOff
-    /// Shuts a machine down: its processes get SIGTERM, and then it powers off.
-    case shutdown
-    /// Disconnects a machine, cuts a link, or partitions a zone from the rest.
-    case cut
-    case delay(Span)
-    case loss(percent: Int)
-    /// Repeatedly cuts and restores a link.
-    case flap(up: Span, down: Span)
-    /// Kills a process with SIGKILL and keeps it from restarting.
-    case stop
-    /// Sends a process SIGTERM and keeps it from restarting.
-    case terminate
-    /// Suspends a process with SIGSTOP.
-    case pause
-    /// A static pod's file is moved out of `/etc/kubernetes/manifests`.
-    case removeManifest
-    /// A process outside all pods uses up the rest of a node's resource.
-    case pressure(NodeResource)
-    case slow(Span)
-    case full
-    /// Simulates a brief power loss: etcd loses the writes that its disk had not synced.
-    case unsynced
-    /// Replaces a disk with an empty one. Its data is lost permanently.
-    case lost
-    /// Corrupts the write-ahead log. etcd detects this when it starts.
-    case corruptLog
-    /// Corrupts one stored value. Only a hash comparison detects this.
-    case corruptValue
-    case offset(Span)
-    /// Moves a wall clock by this amount. The list of active faults shows the resulting offset.
-    case jump(Span)
-    /// Sets a clock's speed, in millionths of the true rate.
-    case rate(perMillion: Int)
-    /// Makes an API server spend this much CPU time on each request.
-    case overload(Span)
-    /// Makes a container's process exit once.
-    case crash(exitCode: Int32)
-    /// OOM-kills a container once.
-    case oomKill
-    /// Makes a container's probes fail.
-    case probes(ProbeFaults)
   }
 
   public var target: Target
@@ -149,79 +101,54 @@ extension Fault.Target {
   }
 }
 
-extension Fault {
-  /// A description for display: "worker-2 loses power".
-  public var text: String {
-    switch (target, effect) {
-    case (.host(let name), .powerOff): "\(name) loses power"
-    case (.host(let name), .shutdown): "\(name) is shut down"
-    case (.host(let name), .cut): "\(name) is cut off from the network"
-    case (.zone(let name), .powerOff): "zone \(name) loses power"
-    case (.zone(let name), .cut): "zone \(name) is cut off from the others"
-    case (.cloud(let name), _): "instance \(name) is terminated in the cloud"
-    case (.process(let host, let name), .stop): "\(name) on \(host) is stopped"
-    case (.process(let host, let name), .terminate): "\(name) on \(host) is sent SIGTERM"
-    case (.process(let host, let name), .removeManifest):
-      "the manifest of \(name) is removed from \(host)"
-    case (.host(let name), .pressure(let resource)): "\(name) runs out of \(resource.noun)"
-    case (.process(let host, let name), .pause): "\(name) on \(host) is paused"
-    case (.process(let host, let name), .overload(let span)):
-      "\(name) on \(host) is overloaded: \(span.text) per request"
-    case (.container(let pod, let name), .crash(let code)):
-      "\(Self.container(name, of: pod)) crashes with exit code \(code)"
-    case (.container(let pod, let name), .oomKill):
-      "\(Self.container(name, of: pod)) runs out of memory"
-    case (.container(let pod, let name), .probes(let probes)):
-      probes.isEmpty
-        ? "probes of \(Self.container(name, of: pod)) succeed again"
-        : "\(probes.words.joined(separator: " and ")) of \(Self.container(name, of: pod)) fails"
-    case (.link, .cut): "\(place) is cut"
-    case (_, .delay(let span)): "\(place): \(span.text) more each way"
-    case (_, .loss(let percent)): "\(place): \(percent) % of packets lost"
-    case (_, .slow(let span)): "\(place): fsync takes \(span.text) more"
-    case (_, .full): "\(place) is full"
-    case (.link, .flap(let up, let down)):
-      "\(place) flaps: \(up.text) up, \(down.text) down"
-    case (.disk(let name), .unsynced): "the disk of \(name) loses its unsynced writes"
-    case (.disk(let name), .lost): "the disk of \(name) is replaced with an empty one"
-    case (.disk(let name), .corruptLog): "the write-ahead log of \(name) is corrupted"
-    case (.disk(let name), .corruptValue): "a value on the disk of \(name) is corrupted"
-    case (_, .offset(let span)):
-      "\(place) is \(Self.size(span)) \(span < .zero ? "behind" : "ahead")"
-    case (_, .jump(let span)):
-      "\(place) jumps \(Self.size(span)) \(span < .zero ? "back" : "ahead")"
-    case (_, .rate(let rate)): "\(place) runs \(Self.deviation(rate))"
-    default: "\(target.text) fails"
+extension Fault.Target {
+  public enum Kind: String, Sendable, CaseIterable {
+    case host = "node"
+    case process, link, disk, clock, zone, cloud, container
+  }
+
+  public var kind: Kind {
+    switch self {
+    case .host: .host
+    case .process: .process
+    case .link: .link
+    case .disk: .disk
+    case .clock: .clock
+    case .zone: .zone
+    case .cloud: .cloud
+    case .container: .container
     }
   }
 
-  /// A description of the target, for display.
-  private var place: String {
-    switch target {
+  /// The name of the machine that the target is or is on. For a link this is its first end, for a
+  /// zone the zone, and for a container the pod.
+  package var place: String {
+    switch self {
+    case .host(let name), .disk(let name), .clock(let name), .zone(let name), .cloud(let name),
+      .process(let name, _), .link(let name, _, _):
+      name
+    case .container(let pod, _): pod.text
+    }
+  }
+
+  /// The role of the process, if the target is one.
+  package var role: Process.Role? {
+    guard case .process(_, let name) = self else { return nil }
+    return Process.Role.allCases.first { $0.name == name }
+  }
+
+  /// The target as the subject of a sentence.
+  var noun: String {
+    switch self {
+    case .host(let name): name
+    case .process(let host, let name): "\(name) on \(host)"
     case .link(let from, let to, let isOneWay): "link \(from) \(isOneWay ? "->" : "-") \(to)"
     case .disk(let name): "the disk of \(name)"
     case .clock(let name): "the clock of \(name)"
-    default: target.text
+    case .zone(let name): "zone \(name)"
+    case .cloud(let name): "instance \(name)"
+    case .container(let pod, let name): name.isEmpty ? "pod \(pod.text)" : "\(name) in \(pod.text)"
     }
-  }
-
-  private static func size(_ span: Span) -> String {
-    Span(microseconds: Int64(clamping: span.microseconds.magnitude)).text
-  }
-
-  /// Formats a clock rate given in millionths: `5 % fast`.
-  private static func deviation(_ rate: Int) -> String {
-    let parts = rate - 1_000_000
-    let size = parts.magnitude
-    guard size > 0 else { return "at the true rate" }
-    let decimals = String(String(size % 10_000 + 10_000).dropFirst())
-    let tail = decimals.reversed().drop { $0 == "0" }.reversed()
-    return "\(size / 10_000)\(tail.isEmpty ? "" : "." + String(tail)) % "
-      + (parts > 0 ? "fast" : "slow")
-  }
-
-  private static func container(_ name: String, of pod: ObjectKey) -> String {
-    name.isEmpty ? "pod \(pod.text)" : "\(name) in \(pod.text)"
   }
 }
 

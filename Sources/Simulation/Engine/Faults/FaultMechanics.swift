@@ -206,36 +206,32 @@ extension World {
   }
 
   mutating func inflict(
-    _ effect: Fault.Effect, on pod: ObjectKey, container: String, cause: TraceID
+    _ kind: ContainerFault.Kind, on target: Fault.Target, cause: TraceID
   ) throws(FaultProblem) {
+    guard case .container(let pod, let container) = target else {
+      throw FaultProblem(message: "\(target.text) is not a container")
+    }
     if let component: Process = object(.pod, pod)?.pod.flatMap({ process(runBy: $0) }) {
-      switch effect {
+      switch kind {
       case .crash(let code): return kill(component.id, code: Int(code), cause: cause)
       case .oomKill: return kill(component.id, cause: cause)
-      default:
+      case .probes:
         throw FaultProblem(
           message: "the container of \(component.role.name) can only crash or run out of memory")
       }
     }
-    let kind: ContainerFault.Kind
-    switch effect {
-    case .crash(let code): kind = .crash(exitCode: code)
-    case .oomKill: kind = .oomKill
-    case .probes(let probes): kind = .probes(probes)
-    default: throw FaultProblem(message: "a container can crash, run out of memory or fail probes")
-    }
     let runtime = try runtime(of: pod, container: container)
-    faultImpacts(runtime, ContainerFault(pod: pod, container: container, kind: kind), cause: cause)
+    notifyRuntime(runtime, ContainerFault(pod: pod, container: container, kind: kind), cause: cause)
   }
 
   /// Lets a container's probes succeed again. Does nothing if the container is gone.
   mutating func heal(container: String, of pod: ObjectKey, cause: TraceID) {
     guard let runtime = try? runtime(of: pod, container: container) else { return }
-    faultImpacts(
+    notifyRuntime(
       runtime, ContainerFault(pod: pod, container: container, kind: .probes([])), cause: cause)
   }
 
-  private mutating func faultImpacts(_ runtime: ProcessID, _ fault: ContainerFault, cause: TraceID)
+  private mutating func notifyRuntime(_ runtime: ProcessID, _ fault: ContainerFault, cause: TraceID)
   {
     stepRuntime(runtime, .fault(fault), cause: cause)
   }
@@ -248,7 +244,7 @@ extension World {
         let now = runtimes[processes[runtime].index].probeFaults(of: pod, container: name),
         now != probes
       else { continue }
-      faultImpacts(
+      notifyRuntime(
         runtime, ContainerFault(pod: pod, container: name, kind: .probes(probes)), cause: cause)
     }
   }

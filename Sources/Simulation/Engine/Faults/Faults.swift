@@ -98,91 +98,125 @@ extension World {
       }
     case .container(let pod, let name): _ = try runtime(of: pod, container: name)
     }
+    guard fault.use != nil else {
+      throw FaultProblem(
+        message: "\(fault.target.text) does not support that fault; expected "
+          + fault.target.effectNames.joined(separator: ", "))
+    }
     let cause = record(
       Note(
         .input, subject(of: fault),
         .faultInjected(target: fault.target.text, description: fault.text)), by: nil, cause: .none)
-    switch (fault.target, fault.effect) {
-    case (.host(let name), .powerOff): powerOff(try hostID(name), cause: cause)
-    case (.host(let name), .cut):
-      network.setIsolated(true, host: try hostID(name))
-      reviewConnections()
-      etcdServersReview()
-    case (.host(let name), .shutdown): shutDown(try hostID(name), cause: cause)
-    case (.zone(let name), .powerOff):
-      for host in hosts where host.zone == name { powerOff(host.id, cause: cause) }
-    case (.zone(let name), .cut): setZone(name, isCut: true)
-    case (.cloud(let name), .powerOff):
-      cloud.terminate(name)
-      powerOff(try hostID(name), cause: cause)
-    case (.process(let host, let name), .stop):
-      let id = try process(name, on: host)
-      processes[id].isHeldDown = true
-      if processes[id].state == .starting { endIncarnation(of: id) }
-      kill(id, cause: cause)
-      setState(of: id, to: .stopped)
-    case (.process(let host, let name), .terminate):
-      terminate(try process(name, on: host), cause: cause)
-    case (.process(let host, let name), .pause): pause(try process(name, on: host), cause: cause)
-    case (.process(let host, let name), .removeManifest):
-      let id: ProcessID = try process(name, on: host)
-      guard processes[id].isStaticPod else {
-        throw FaultProblem(message: "\(name) on \(host) is not a static pod, so it has no manifest")
+    try inject(fault, cause: cause)
+  }
+
+  /// The mechanics of each effect. The target exists, and its kind supports the effect.
+  private mutating func inject(_ fault: Fault, cause: TraceID) throws(FaultProblem) {
+    let target = fault.target
+    let name = target.place
+    switch fault.effect {
+    case .powerOff:
+      if target.kind == .cloud { cloud.terminate(name) }
+      if target.kind == .zone {
+        for host in hosts where host.zone == name { powerOff(host.id, cause: cause) }
+      } else {
+        powerOff(try hostID(name), cause: cause)
       }
-      containerChanged(id, cause: cause)
-    case (.host(let name), .pressure):
-      let id: HostID = try hostID(name)
+    case .shutdown: shutDown(try hostID(name), cause: cause)
+    case .cut:
+      if target.kind == .zone {
+        setZone(name, isCut: true)
+      } else if target.kind == .link {
+        try changeLink(target) { $0.isCut = true }
+      } else {
+        network.setIsolated(true, host: try hostID(name))
+        reviewConnections()
+        etcdServersReview()
+      }
+    case .pressure:
+      let id = try hostID(name)
       guard process(.kubelet, on: id) != nil else {
         throw FaultProblem(message: "\(name) is not a node; expected a worker or a master")
       }
       scheduleReport(on: id, cause: cause)
-    case (.process(let host, let name), .overload(let span)):
-      try overload(try process(name, on: host), by: span)
-    case (.container(let pod, let name), let effect):
-      try inflict(effect, on: pod, container: name, cause: cause)
-    case (.link(let from, let to, let isOneWay), .flap(let up, let down)):
-      try flap(
-        from: try hostID(from), to: try hostID(to), isOneWay: isOneWay, up: up, down: down)
-    case (.link(let from, let to, let isOneWay), let effect):
-      let a = try hostID(from)
-      let b = try hostID(to)
-      try change(effect, from: a, to: b)
-      if !isOneWay { try change(effect, from: b, to: a) }
-      reviewConnections()
-      etcdServersReview()
-    case (.disk(let name), .slow(let span)): etcd.disks[try disk(name)].delay = span
-    case (.disk(let name), .full): etcd.disks[try disk(name)].isFull = true
-    case (.disk(let name), .unsynced): loseUnsynced(try disk(name), cause: cause)
-    case (.disk(let name), .lost): loseDisk(try disk(name), cause: cause)
-    case (.disk(let name), .corruptLog):
+
+    case .delay(let span): try changeLink(target) { $0.delay = span }
+    case .loss(let percent):
+      guard (0...100).contains(percent) else {
+        throw FaultProblem(message: "packet loss must be 0 to 100 percent")
+      }
+      try changeLink(target) { $0.lossPercent = UInt64(percent) }
+    case .flap(let up, let down):
+      let link = try ends(of: target)
+      try flap(from: link.from, to: link.to, isOneWay: link.isOneWay, up: up, down: down)
+
+    case .stop:
+      let id = try processID(of: target)
+      processes[id].isHeldDown = true
+      if processes[id].state == .starting { endIncarnation(of: id) }
+      kill(id, cause: cause)
+      setState(of: id, to: .stopped)
+    case .terminate: terminate(try processID(of: target), cause: cause)
+    case .pause: pause(try processID(of: target), cause: cause)
+    case .removeManifest:
+      let id = try processID(of: target)
+      guard processes[id].isStaticPod else {
+        throw FaultProblem(message: "\(target.noun) is not a static pod, so it has no manifest")
+      }
+      containerChanged(id, cause: cause)
+    case .overload(let span): try overload(try processID(of: target), by: span)
+
+    case .slow(let span): etcd.disks[try disk(name)].delay = span
+    case .full: etcd.disks[try disk(name)].isFull = true
+    case .unsynced: loseUnsynced(try disk(name), cause: cause)
+    case .lost: loseDisk(try disk(name), cause: cause)
+    case .corruptLog:
       let log = etcd.disks[try disk(name)].durable
       etcd.disks[try disk(name)].corrupt((log.startIndex + log.endIndex) / 2)
-    case (.disk(let name), .corruptValue):
+    case .corruptValue:
       guard let key = etcd.members[try disk(name)].corruptValue() else {
         throw FaultProblem(message: "etcd on \(name) is not running or has no keys")
       }
       _ = record(
         Note(.observation, nil, .valueCorrupted(path: "\(key)", host: name)), by: nil,
         cause: cause)
-    case (.clock(let name), .offset(let span)):
-      hosts[try hostID(name)].clock.setOffset(span)
-    case (.clock(let name), .rate(let rate)):
+
+    case .offset(let span): hosts[try hostID(name)].clock.setOffset(span)
+    case .rate(let rate):
       guard rate > 0 else { throw FaultProblem(message: "a clock's rate must be above 0") }
       setClockRate(of: try hostID(name), perMillion: Int64(rate))
-    case (.clock(let name), .jump(let span)):
+    case .jump(let span):
       let id = try hostID(name)
       hosts[id].clock.setOffset(hosts[id].clock.offset + span)
-      return list(Fault(fault.target, .offset(hosts[id].clock.offset)))
-    default:
-      throw FaultProblem(message: "\(fault.target.text) does not support that fault")
+      return list(Fault(target, .offset(hosts[id].clock.offset)))
+
+    case .crash(let code): try inflict(.crash(exitCode: code), on: target, cause: cause)
+    case .oomKill: try inflict(.oomKill, on: target, cause: cause)
+    case .probes(let probes): try inflict(.probes(probes), on: target, cause: cause)
     }
     if !fault.isMomentary { list(fault) }
+  }
+
+  private func processID(of target: Fault.Target) throws(FaultProblem) -> ProcessID {
+    guard case .process(let host, let name) = target else {
+      throw FaultProblem(message: "\(target.text) is not a process")
+    }
+    return try process(name, on: host)
+  }
+
+  private func ends(
+    of target: Fault.Target
+  ) throws(FaultProblem) -> (from: HostID, to: HostID, isOneWay: Bool) {
+    guard case .link(let from, let to, let isOneWay) = target else {
+      throw FaultProblem(message: "\(target.text) is not a link")
+    }
+    return (try hostID(from), try hostID(to), isOneWay)
   }
 
   /// Adds a fault to the active list, replacing an older one of the same kind.
   private mutating func list(_ fault: Fault) {
     faultState.active.removeAll {
-      $0.target == fault.target && $0.effect.words.first == fault.effect.words.first
+      $0.target == fault.target && $0.effect.name == fault.effect.name
     }
     faultState.active.append(fault)
   }
@@ -205,21 +239,17 @@ extension World {
     if processes[process].isAlive { kill(process, cause: cause) }
   }
 
-  private mutating func change(
-    _ effect: Fault.Effect, from: HostID, to: HostID
+  private mutating func changeLink(
+    _ target: Fault.Target, _ change: (inout Network.Fault) -> Void
   ) throws(FaultProblem) {
-    var state = network.fault(from: from, to: to)
-    switch effect {
-    case .cut: state.isCut = true
-    case .delay(let span): state.delay = span
-    case .loss(let percent):
-      guard (0...100).contains(percent) else {
-        throw FaultProblem(message: "packet loss must be 0 to 100 percent")
-      }
-      state.lossPercent = UInt64(percent)
-    default: throw FaultProblem(message: "a link can be cut, delayed or lossy")
+    let (a, b, isOneWay) = try ends(of: target)
+    for (from, to) in isOneWay ? [(a, b)] : [(a, b), (b, a)] {
+      var state = network.fault(from: from, to: to)
+      change(&state)
+      network.setFault(state, from: from, to: to)
     }
-    network.setFault(state, from: from, to: to)
+    reviewConnections()
+    etcdServersReview()
   }
 
   private func disk(_ name: String) throws(FaultProblem) -> Int {
@@ -289,7 +319,7 @@ extension World {
     case .host(let name), .disk(let name), .clock(let name), .cloud(let name):
       ObjectReference(.node, ObjectKey(name: name))
     case .container(let pod, _): ObjectReference(.pod, pod)
-    default: nil
+    case .process, .link, .zone: nil
     }
   }
 }

@@ -32,22 +32,14 @@ extension Observation {
 
   /// The healthy etcd members that the fault would take down.
   private func membersLost(to fault: Fault, in world: World) -> [String] {
+    guard let impact = fault.use?.impact, impact == .stops || impact == .erases else { return [] }
     let healthy = members.filter { $0.state == .running && $0.isReachable }.map(\.name)
-    func ofZone(_ zone: String) -> [String] {
-      healthy.filter { world.host(named: $0)?.zone == zone }
-    }
-    switch (fault.target, fault.effect) {
-    case (.host(let name), .powerOff), (.host(let name), .shutdown), (.cloud(let name), _):
-      return healthy.filter { $0 == name }
-    case (.process(let host, Process.Role.etcd.name), .stop),
-      (.process(let host, Process.Role.etcd.name), .terminate),
-      (.process(let host, Process.Role.etcd.name), .removeManifest),
-      (.process(let host, Process.Role.etcd.name), .pause):
-      return healthy.filter { $0 == host }
-    // A member with an empty disk fails to start again.
-    case (.disk(let name), .full), (.disk(let name), .lost): return healthy.filter { $0 == name }
-    case (.zone(let zone), .powerOff): return ofZone(zone)
-    default: return []
+    let target = fault.target
+    switch target.kind {
+    case .host, .cloud, .disk: return healthy.filter { $0 == target.place }
+    case .process: return healthy.filter { $0 == target.place && target.role == .etcd }
+    case .zone: return healthy.filter { world.host(named: $0)?.zone == target.place }
+    case .link, .clock, .container: return []
     }
   }
 }

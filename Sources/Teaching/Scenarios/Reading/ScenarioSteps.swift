@@ -23,7 +23,7 @@ extension ScenarioParser {
       case .kubectl: ["exitCode", "output"] + ScenarioParser.timeWords
       case .etcdctl, .etcdutl, .etcd:
         ["exitCode", "output", "input"] + ScenarioParser.timeWords
-      case .fail: ["how", "count"] + ScenarioParser.figures
+      case .fail: ["how", "count"] + Fault.Effect.namesWithArgument
       case .until, .expect: ScenarioParser.timeWords
       case .reach: ["digest"]
       case .load: ["rate"]
@@ -227,19 +227,14 @@ extension ScenarioParser {
     }
     if let how = step["how"] {
       let word = try text(how)
-      guard !Self.figures.contains(word) else {
+      guard !Fault.Effect.namesWithArgument.contains(word) else {
         throw problem(how, "\"\(word)\" needs a figure: write \(word): … instead of how")
       }
       try set([word], how)
     }
-    for name in Self.figures {
+    for name in Fault.Effect.namesWithArgument {
       if let figure = step[name] { try set([name, try text(figure)], figure) }
     }
     return fault
   }
-
-  /// The fault effects that take a value.
-  private static let figures = [
-    "delay", "loss", "slow", "offset", "rate", "flap", "jump", "overload", "crash", "probes",
-  ]
 }

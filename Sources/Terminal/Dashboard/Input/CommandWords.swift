@@ -161,10 +161,7 @@ extension AppState {
     case ("speed", 1): return ["1", "10", "100", "1/10", "1/100", "max"]
     case ("fail", 1): return targets
     case ("fail", 2):
-      guard let target = Fault.Target(words[1]) else { return Fault.Effect.names }
-      return target.effects.map { $0.words[0] }.reduce(into: []) {
-        if !$0.contains($1) { $0.append($1) }
-      }
+      return Fault.Target(words[1])?.effectNames ?? Fault.Effect.names
     case ("fail", 3):
       guard let target = Fault.Target(words[1]) else { return [] }
       return target.effects.filter { $0.words[0] == words[2] }.compactMap {

@@ -19,7 +19,7 @@ extension AppState {
     guard warning(before: fault) != nil else { return nil }
     let forecast: QuorumForecast = observation.quorumForecast(for: fault, in: timeline.world)
     let end =
-      fault.effect == .lost
+      fault.use?.impact == .erases
       ? "another is back or etcd is restored from a snapshot (a member with an empty disk cannot rejoin)"
       : "one is back"
     return Question(
@@ -57,7 +57,7 @@ extension AppState {
     {
       parts.append("it was the leader")
     }
-    if fault.effect == .lost { parts.append("its data is gone") }
+    if fault.use?.impact == .erases { parts.append("its data is gone") }
     if case .disk(let name) = fault.target,
       observation.members.contains(where: { $0.name == name && $0.role == .leader })
     {
@@ -70,7 +70,7 @@ extension AppState {
     switch fault.target {
     case .host(let name), .cloud(let name): [name]
     case .zone(let zone): observation.nodes.filter { $0.zone == zone }.map(\.name)
-    default: []
+    case .process, .link, .disk, .clock, .container: []
     }
   }
 }

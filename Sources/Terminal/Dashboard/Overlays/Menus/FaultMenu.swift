@@ -63,17 +63,25 @@ extension AppState {
 
   /// A menu item that injects the fault, or heals it if it is already active.
   private func item(
-    _ key: Unicode.Scalar, _ title: String, _ fault: Fault, heal: String = "Undo"
+    _ key: Unicode.Scalar, _ title: String, _ fault: Fault, detail: String? = nil
   ) -> MenuItem {
-    let isThere = observation.faults.contains {
-      $0.target == fault.target && $0.effect.words.first == fault.effect.words.first
+    let isActive = observation.faults.contains {
+      $0.target == fault.target && $0.effect.name == fault.effect.name
     }
-    if isThere {
-      return MenuItem(key, "\(heal) (\(title.lowercased()))", .heal(fault.target))
-    }
-    let cost = cost(of: fault)
+    if isActive { return MenuItem(key, "Undo (\(title.lowercased()))", .heal(fault.target)) }
     return MenuItem(
-      key, title, cost, warning: warning(before: fault) ?? "", .fault(fault))
+      key, title, detail ?? cost(of: fault), warning: warning(before: fault) ?? "", .fault(fault))
+  }
+
+  /// The menu items that the faults' definitions give for a target.
+  private func entries(
+    _ target: Fault.Target, in section: Fault.MenuSection = .general, prefix: String = ""
+  ) -> [MenuItem] {
+    target.effects.compactMap { effect in
+      let fault = Fault(target, effect)
+      guard let use = fault.use, use.section == section else { return nil }
+      return item(use.key, prefix + use.title, fault, detail: use.detail)
+    }
   }
 
   // MARK: Machines
@@ -83,21 +91,18 @@ extension AppState {
     let isNode = host.role == .master || host.role == .worker
     var items = [MenuItem.heading("Power")]
     if host.isPowered {
-      items += [
-        item("o", "Power off", Fault(.host(name))),
-        item("s", "Shut down (stop gracefully)", Fault(.host(name), .shutdown)),
-      ]
+      items += entries(.host(name), in: .power)
     } else {
       items.append(
         MenuItem(
           "o", "Power on (start)", .input(.heal(.host(name)), said: "\(name) is powered on")))
     }
-    items += [
-      .heading("Network"), item("c", "Isolate from the network", Fault(.host(name), .cut)),
-      MenuItem("l", "A link to another machine", "cut, delay, loss, flap", .menu(.linkTo(name))),
-    ]
+    items += entries(.host(name))
+    items += [.heading("Network")] + entries(.host(name), in: .network)
+    items.append(
+      MenuItem("l", "A link to another machine", "cut, delay, loss, flap", .menu(.linkTo(name))))
     items += diskItems(name)
-    items += clockItems(name)
+    items += [.heading("Clock")] + entries(.clock(name))
     if isNode { items += nodeItems(name, host) }
     items.append(.heading("Processes"))
     let keys = Array("1234567890".unicodeScalars)
@@ -113,35 +118,13 @@ extension AppState {
 
   private func diskItems(_ name: String) -> [MenuItem] {
     guard observation.members.contains(where: { $0.name == name }) else { return [] }
-    var items = [MenuItem.heading("etcd disk")]
-    let keys: [String: (Unicode.Scalar, String)] = [
-      "slow": ("d", "Slow: fsync takes 500 ms more"), "full": ("f", "Full: no write succeeds"),
-      "unsynced": ("u", "Lose unsynced writes: etcd crashes before fsync"),
-      "corrupt-log": ("b", "Corrupt log: etcd fails at its next start"),
-      "corrupt-value": ("v", "Corrupt value: only a hash check detects it"),
-      "lost": ("e", "Lost: replaced by an empty disk"),
-    ]
-    for effect in Fault.Target.disk(name).effects {
-      let word = effect.words.first ?? ""
-      let (key, title) = keys[word] ?? ("-", word.prefix(1).uppercased() + word.dropFirst())
-      items.append(item(key, title, Fault(.disk(name), effect)))
-    }
-    return items
-  }
-
-  private func clockItems(_ name: String) -> [MenuItem] {
-    [
-      .heading("Clock"), item("a", "Ahead by a minute", Fault(.clock(name), .offset(.seconds(60)))),
-      MenuItem(
-        "w", "Wall clock jumps back 30 s", .fault(Fault(.clock(name), .jump(.seconds(-30))))),
-      item("r", "Runs 5 % fast", Fault(.clock(name), .rate(perMillion: 1_050_000))),
-    ]
+    return [.heading("etcd disk")] + entries(.disk(name))
   }
 
   private func nodeItems(_ name: String, _ host: Host) -> [MenuItem] {
     let isCordoned = observation.nodes.named(name)?.isCordoned ?? false
     let pods = observation.pods.states(on: name).count { !$0.isTerminating }
-    return [
+    var items: [MenuItem] = [
       .heading("kubectl"),
       MenuItem(
         "D", "Drain", "evicts \(counted(pods, "pod"))",
@@ -152,13 +135,10 @@ extension AppState {
       MenuItem(
         "T", "Taint", "NoExecute: evicts pods without a toleration",
         .kubectl("taint nodes \(name) experiment=yes:NoExecute")),
-      .heading("Node pressure"),
-      item("M", "Use up its memory", Fault(.host(name), .pressure(.memory))),
-      item("F", "Use up its disk space", Fault(.host(name), .pressure(.disk))),
-      .heading("Cloud and zone"), item("X", "Terminate the instance", Fault(.cloud(name))),
-      item("Z", "Zone \(host.zone): power off", Fault(.zone(host.zone))),
-      item("Y", "Zone \(host.zone): isolate", Fault(.zone(host.zone), .cut)),
     ]
+    items += [.heading("Node pressure")] + entries(.host(name), in: .pressure)
+    items += [.heading("Cloud and zone")] + entries(.cloud(name))
+    return items + entries(.zone(host.zone), prefix: "Zone \(host.zone): ")
   }
 
   // MARK: Processes
@@ -180,22 +160,14 @@ extension AppState {
       items.append(
         MenuItem("p", "Continue (SIGCONT)", .input(.heal(target), said: "\(name) is resumed")))
     case .running:
-      items += [
+      items.append(
         MenuItem(
           "x", "Kill (crash)", "restarts automatically",
-          .input(.kill(host: host, process: name), said: "\(name) on \(host) is killed")),
-        item("h", "Stop immediately", Fault(target, .stop)),
-        item("g", "Stop gracefully", Fault(target, .terminate)),
-        item("p", "Pause (SIGSTOP)", Fault(target, .pause)),
-      ]
+          .input(.kill(host: host, process: name), said: "\(name) on \(host) is killed")))
+      items += entries(target, in: .signals)
     }
-    if process.isStaticPod {
-      items.append(item("r", "Remove its manifest", Fault(target, .removeManifest)))
-    }
-    if name == Process.Role.apiServer.name {
-      items.append(
-        item("v", "Overload: 500 ms per request", Fault(target, .overload(.milliseconds(500)))))
-    }
+    if process.isStaticPod { items += entries(target, in: .manifest) }
+    items += entries(target)
     if name == Process.Role.etcd.name {
       items += diskItems(host)
       items += [.heading("Links of \(host) to other members")]
@@ -219,14 +191,13 @@ extension AppState {
 
   private func linkItems(_ a: String, _ b: String) -> [MenuItem] {
     let both = Fault.Target.link(from: a, to: b, isOneWay: false).canonical
-    return [
-      item("c", "Cut", Fault(both)),
+    let oneWay = [
       item("o", "Cut one way: \(a) to \(b)", Fault(.link(from: a, to: b, isOneWay: true))),
       item("i", "Cut one way: \(b) to \(a)", Fault(.link(from: b, to: a, isOneWay: true))),
-      item("d", "Delay of 200 ms", Fault(both, .delay(.milliseconds(200)))),
-      item("p", "Loss of 20 % of packets", Fault(both, .loss(percent: 20))),
-      item("f", "Flap: 10 s up, 5 s down", Fault(both, .flap(up: .seconds(10), down: .seconds(5)))),
     ]
+    var items = entries(both)
+    items.insert(contentsOf: oneWay, at: 1)
+    return items
   }
 
   // MARK: Pods
@@ -254,24 +225,21 @@ extension AppState {
     _ container: Container, of pod: Pod, _ key: ObjectKey
   ) -> [MenuItem] {
     let target = Fault.Target.container(pod: key, name: container.name)
-    var items: [MenuItem] = [
-      .heading("Container \(container.name)"),
-      MenuItem("c", "Crash", "exit code 1", .fault(Fault(target))),
-      MenuItem("o", "Out of memory", "OOMKilled, 137", .fault(Fault(target, .oomKill))),
+    let hasProbe = [
+      "readiness": container.readinessProbe != nil, "liveness": container.livenessProbe != nil,
+      "startup": container.startupProbe != nil,
     ]
-    let probes: [(Unicode.Scalar, String, Probe?, Fault.Effect)] = [
-      ("r", "readiness", container.readinessProbe, .probes(.readiness)),
-      ("l", "liveness", container.livenessProbe, .probes(.liveness)),
-      ("s", "startup", container.startupProbe, .probes(.startup)),
-    ]
-    for (letter, name, probe, effect) in probes {
-      if probe == nil {
+    var items = [MenuItem.heading("Container \(container.name)")]
+    for effect in target.effects {
+      let fault = Fault(target, effect)
+      guard let use = fault.use else { continue }
+      if case .probes = effect, let name = effect.words.last, hasProbe[name] == false {
         items.append(
           MenuItem(
-            letter, "Failing \(name) probe", "not configured",
+            use.key, use.title, "not configured",
             warning: "\(container.name) has no \(name) probe", nil))
       } else {
-        items.append(item(letter, "Failing \(name) probe", Fault(target, effect)))
+        items.append(item(use.key, use.title, fault, detail: use.detail))
       }
     }
     return items + [badImage(pod, container)]
