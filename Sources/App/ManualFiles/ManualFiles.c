@@ -5,6 +5,7 @@
   X(keys_page, "keys") \
   X(overview_page, "overview") \
   X(architecture_page, "architecture") \
+  X(faults_page, "faults") \
   X(why_page, "why") \
   X(lessons_page, "lessons") \
   X(scenarios_page, "scenarios") \
@@ -38,6 +39,9 @@ static const unsigned char overview_page[] = {
 };
 static const unsigned char architecture_page[] = {
 #embed "../../Manual/architecture.md" suffix(, 0)
+};
+static const unsigned char faults_page[] = {
+#embed "../../Manual/faults.md" suffix(, 0)
 };
 static const unsigned char why_page[] = {
 #embed "../../Manual/why.md" suffix(, 0)

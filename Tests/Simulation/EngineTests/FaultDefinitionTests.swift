@@ -1,0 +1,80 @@
+import Engine
+import Foundation
+import TestSupport
+import Testing
+
+/// The faults' definitions agree with the manual and with each other.
+@Suite struct FaultDefinitionTests {
+  /// The cells of the manual's table rows that have this many columns, without backticks.
+  private func rows(columns: Int) throws -> [[String]] {
+    let page = try String(
+      contentsOf: Repository.root.appending(path: "Sources/Manual/faults.md"), encoding: .utf8)
+    return page.split(separator: "\n").filter { $0.hasPrefix("| `") }
+      .map { line in
+        line.split(separator: "|").map { cell in
+          String(cell.dropFirst().dropLast().filter { $0 != "`" })
+        }
+      }
+      .filter { $0.count == columns }
+  }
+
+  @Test func theManualListsEveryEffect() throws {
+    let rows = try rows(columns: 4)
+    var names: [String] = []
+    for row in rows {
+      let words = row[0].split(separator: " ").map(String.init)
+      let effect = try Fault.Effect(words: words)
+      let definition = effect.definition
+      names.append(effect.name)
+      #expect(effect.words == words)
+      let hasArgument = Fault.Effect.namesWithArgument.contains(effect.name)
+      #expect(row[1] == (hasArgument ? words : ["how"] + words).joined(separator: ": "))
+      #expect(row[2] == definition.uses.map(\.kind.rawValue).joined(separator: ", "))
+      #expect(row[3].hasPrefix("Once:") == definition.isMomentary, "\(row)")
+    }
+    #expect(names.sorted() == Fault.Effect.names)
+  }
+
+  @Test func theManualListsEveryTarget() throws {
+    var kinds: Set<Fault.Target.Kind> = []
+    for row in try rows(columns: 3) {
+      let fault = try Fault(words: [row[0]])
+      kinds.insert(fault.target.kind)
+      #expect(fault.effect.words.joined(separator: " ") == row[1])
+      #expect(fault.effect == fault.target.effects.first)
+    }
+    #expect(kinds == Set(Fault.Target.Kind.allCases))
+  }
+
+  @Test func faultsInOneMenuHaveDifferentKeys() {
+    let menus: [[String]] = [
+      ["node/a", "disk/a", "clock/a", "cloud/a", "zone/a"], ["process/a/etcd", "disk/a"],
+      ["process/a/kube-apiserver"], ["link/a/b"], ["container/default/a"],
+    ]
+    for menu in menus {
+      let keys = menu.compactMap { Fault.Target($0) }.flatMap { target in
+        target.effects.compactMap { Fault(target, $0).use?.key }
+      }
+      #expect(keys.count >= 4)
+      #expect(Set(keys).count == keys.count, "\(keys)")
+    }
+  }
+
+  @Test func aTargetAcceptsExactlyItsEffects() throws {
+    let world = try World.booted(masters: 1, workers: 1)
+    let zone = try #require(world.host(named: "worker-1")).zone
+    let targets: [Fault.Target] = [
+      .host("worker-1"), .process(host: "master-1", name: "kube-apiserver"),
+      .process(host: "worker-1", name: "kubelet"), .disk("master-1"), .clock("worker-1"),
+      .link(from: "master-1", to: "worker-1", isOneWay: true), .zone(zone), .cloud("worker-1"),
+    ]
+    for target in targets {
+      for effect in Fault.Effect.examples {
+        var copy = world
+        var isAccepted = true
+        do { try copy.apply(.fail(Fault(target, effect))) } catch { isAccepted = false }
+        #expect(isAccepted == target.effects.contains(effect), "\(target.text) \(effect.name)")
+      }
+    }
+  }
+}
