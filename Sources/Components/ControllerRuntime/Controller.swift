@@ -94,7 +94,6 @@ extension Controller {
     if case .failed(let message) = result { return .retry(message) }
     return .ok
   }
-  public func digest(into digest: inout Digest) {}
 }
 
 /// The context of a controller's call, which is passed back with the response.

@@ -218,4 +218,13 @@ struct HorizontalPodAutoscalerController: Controller {
       }
     }
   }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(table: syncs) {
+      $0.combine($1.current)
+      $0.combine($1.desired)
+    }
+    digest.combine(table: histories) { $1.digest(into: &$0) }
+    digest.combine(table: selectors)
+  }
 }

@@ -60,6 +60,17 @@ struct ScalingHistory: Sendable {
     return (isUp == (rules.string("selectPolicy") == "Max") ? limits.max() : limits.min())
       ?? current
   }
+
+  func digest(into digest: inout Digest) {
+    for entry in recommendations {
+      digest.combine(entry.replicas)
+      digest.combine(entry.at)
+    }
+    for change in changes {
+      digest.combine(change.delta)
+      digest.combine(change.at)
+    }
+  }
 }
 
 extension HorizontalPodAutoscaler {

@@ -139,4 +139,10 @@ public struct CloudNodeController: Controller {
     }
     return .unlessGone(response)
   }
+
+  public func digest(into digest: inout Digest) {
+    digest.combine(keys: refreshing.nodes)
+    digest.combine(refreshing.next)
+    digest.combine(keys: toRefresh.sorted)
+  }
 }

@@ -84,4 +84,7 @@ public struct CloudNodeLifecycleController: Controller {
   public mutating func answered(
     _ call: ControllerCall, _ response: APIResponse, _ context: inout ControllerContext
   ) -> CallOutcome { .unlessGone(response) }
+
+  // It keeps no state.
+  public func digest(into digest: inout Digest) {}
 }

@@ -68,4 +68,7 @@ struct DiskAttacher: Controller {
   func condition(forRemoving finalizer: String) -> String? {
     finalizer == Self.finalizer ? "the cloud has detached the volume" : nil
   }
+
+  // It keeps no state.
+  func digest(into digest: inout Digest) {}
 }

@@ -182,4 +182,8 @@ struct DiskProvisioner: Controller {
     )
     context.ask(.disk(.delete, handle: csi.handle))
   }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(table: plans) { $0.combine($1.1.count) }
+  }
 }

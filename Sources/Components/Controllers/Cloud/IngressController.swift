@@ -22,4 +22,7 @@ struct IngressController: Controller {
     context.decide(key, .publishesAddress(Ingress.proxyAddress))
     context.call(.update(object: published, .status))
   }
+
+  // It keeps no state.
+  func digest(into digest: inout Digest) {}
 }

@@ -86,4 +86,8 @@ public struct NodeRouteController: Controller {
   public mutating func answered(
     _ call: ControllerCall, _ response: APIResponse, _ context: inout ControllerContext
   ) -> CallOutcome { .unlessGone(response) }
+
+  public func digest(into digest: inout Digest) {
+    digest.combine(table: routed) { $0.combine($1) }
+  }
 }

@@ -230,4 +230,14 @@ public struct ServiceLBController: Controller {
     }
     return .unlessGone(response)
   }
+
+  public func digest(into digest: inout Digest) {
+    for table in [applied, asked] {
+      digest.combine(table: table) {
+        $1.uid.add(to: &$0)
+        for port in $1.ports { $0.combine(Int(port)) }
+        $0.combine(keys: $1.nodes)
+      }
+    }
+  }
 }

@@ -129,4 +129,13 @@ struct DaemonRoster: Sendable {
       name, context.get(ObjectKey(name: name)), pods: pods, template,
       isRolling: set.isRollingUpdate, now: context.time.wall)
   }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(map: entries) {
+      $0.combine(keys: $1.pods)
+      $0.combine(Int($1.marks))
+    }
+    digest.combine(map: changed)
+    digest.combine(map: failures) { $0.combine($1.at + $1.delay) }
+  }
 }

@@ -147,4 +147,12 @@ struct DaemonSetController: Controller {
   func waits(_ context: ControllerContext) -> [ControllerWait] {
     context.waitsForReadyPods(of: .daemonSet)
   }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(map: rosters) { $1.digest(into: &$0) }
+    pods.digest(into: &digest)
+    ownership.digest(into: &digest)
+    writes.digest(into: &digest)
+    wakeups.digest(into: &digest)
+  }
 }

@@ -307,4 +307,9 @@ public struct EndpointSliceController: Controller {
       service, type: "Warning", reason: "FailedToUpdateEndpointSlices",
       message: "Error updating Endpoint Slices for Service \(service.key.text): \(problem)")
   }
+
+  public func digest(into digest: inout Digest) {
+    tracker.digest(into: &digest)
+    triggers.digest(into: &digest)
+  }
 }

@@ -112,4 +112,7 @@ struct EndpointSliceMirroringController: Controller {
     }
     return slices
   }
+
+  // It keeps no state.
+  func digest(into digest: inout Digest) {}
 }

@@ -58,4 +58,8 @@ struct EndpointSliceTracker: Sendable {
     records.append(new)
     written[service] = records
   }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(table: written) { for slice in $1 { $0.combine(Int(slice.resourceVersion)) } }
+  }
 }

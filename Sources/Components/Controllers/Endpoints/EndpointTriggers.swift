@@ -48,4 +48,8 @@ struct EndpointTriggers: Sendable {
   }
 
   mutating func forget(_ service: ObjectKey) { seen.removeValue(forKey: service) }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(table: seen) { $0.combine($1.pods.count) }
+  }
 }

@@ -134,6 +134,11 @@ struct EndpointsController: Controller {
       message: "Failed to \(call.verb) endpoint \(key.text): \(refusal.message)")
     return .retry(refusal.message)
   }
+
+  func digest(into digest: inout Digest) {
+    triggers.digest(into: &digest)
+    digest.combine(table: written) { $0.combine(Int($1.resourceVersion)) }
+  }
 }
 
 enum EndpointsDecision: ControllerDecision {

@@ -348,4 +348,14 @@ public struct GarbageCollectorController: Controller {
   ) {
     suspects.removeValue(forKey: key)
   }
+
+  public func digest(into digest: inout Digest) {
+    digest.combine(table: suspects) {
+      $0.combine($1.unanswered)
+      $0.combine(keys: $1.solid)
+      $0.combine(keys: $1.dangling)
+      $0.combine(keys: $1.waiting)
+    }
+    digest.combine(keys: absent.sorted)
+  }
 }

@@ -154,4 +154,13 @@ public struct PodGCController: Controller {
   ) {
     if !failed { reasons.removeValue(forKey: key) }
   }
+
+  public func digest(into digest: inout Digest) {
+    for entry in missing {
+      digest.combine(entry.node)
+      digest.combine(entry.askAt)
+    }
+    digest.combine(nextPass)
+    digest.combine(table: reasons)
+  }
 }

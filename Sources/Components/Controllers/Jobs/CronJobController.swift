@@ -228,4 +228,10 @@ struct CronJobController: Controller {
   }
 
   func purpose(ofDelayed key: ObjectReference) -> Deadline? { wakeups[key] }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(table: work) { $0.combine($1.active.count) }
+    writes.digest(into: &digest)
+    wakeups.digest(into: &digest)
+  }
 }

@@ -244,4 +244,17 @@ struct JobController: Controller {
         unit: "completions")
     }
   }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(table: work) { $0.combine($1.stages.count) }
+    digest.combine(table: backoffs) {
+      $0.combine($1.failures)
+      $0.combine(Int($1.lastFailure.microseconds))
+    }
+    digest.combine(keys: released.sorted)
+    pods.digest(into: &digest)
+    ownership.digest(into: &digest)
+    writes.digest(into: &digest)
+    wakeups.digest(into: &digest)
+  }
 }

@@ -39,4 +39,8 @@ struct TTLAfterFinishedController: Controller {
   func plannedDeletion(of object: ObjectReference, _ context: ControllerContext) -> Tick? {
     object.kind == .job ? wakeups[object]?.due : nil
   }
+
+  func digest(into digest: inout Digest) {
+    wakeups.digest(into: &digest)
+  }
 }

@@ -270,4 +270,12 @@ public struct NamespaceController: Controller {
   ) {
     work.removeValue(forKey: key)
   }
+
+  public func digest(into digest: inout Digest) {
+    digest.combine(table: work) {
+      $0.combine($1.kinds.count)
+      $0.combine($1.estimate)
+      $0.combine($1.podsRemain)
+    }
+  }
 }

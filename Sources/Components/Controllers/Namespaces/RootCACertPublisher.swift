@@ -49,4 +49,7 @@ public struct RootCACertPublisher: Controller {
   public mutating func answered(
     _ call: ControllerCall, _ response: APIResponse, _ context: inout ControllerContext
   ) -> CallOutcome { .ofCreationInNamespace(response) }
+
+  // It keeps no state.
+  public func digest(into digest: inout Digest) {}
 }

@@ -36,4 +36,7 @@ public struct ServiceAccountController: Controller {
   public mutating func answered(
     _ call: ControllerCall, _ response: APIResponse, _ context: inout ControllerContext
   ) -> CallOutcome { .ofCreationInNamespace(response) }
+
+  // It keeps no state.
+  public func digest(into digest: inout Digest) {}
 }

@@ -85,4 +85,7 @@ public struct TokensController: Controller {
     context.call(.update(copy), step: Step.write)
     return .ok
   }
+
+  // It keeps no state.
+  public func digest(into digest: inout Digest) {}
 }

@@ -220,4 +220,12 @@ public struct TaintEvictionController: Controller {
     guard let plan = plans[key.key], plan.tries > 0 else { return }
     if !failed || plan.tries == Self.maxTries { plans.removeValue(forKey: key.key) }
   }
+
+  public func digest(into digest: inout Digest) {
+    digest.combine(table: tainted) { $0.combine(keys: $1.map(\.key)) }
+    digest.combine(table: plans) {
+      $0.combine($1.dueAt)
+      $0.combine($1.tries)
+    }
+  }
 }

@@ -1,3 +1,4 @@
+import Basics
 import ControllerRuntime
 import KubeAPI
 
@@ -35,6 +36,10 @@ struct ClusterRoleAggregationController: Controller {
       key, RoleAggregation(sources: sources.count, desired: rules.count, current: role.rules.count),
       Basis("aggregationRule", inputs: inputs))
     context.call(.update(object: role.object.withFields { $0["rules"] = rules.map(\.json).json }))
+  }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(keys: aggregated)
   }
 }
 

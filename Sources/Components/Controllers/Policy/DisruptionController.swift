@@ -169,6 +169,10 @@ struct DisruptionController: Controller {
           unit: "healthy pods needed to allow an eviction")
       }
   }
+
+  func digest(into digest: inout Digest) {
+    recent.digest(into: &digest)
+  }
 }
 
 private struct Allowance: ControllerDecision {

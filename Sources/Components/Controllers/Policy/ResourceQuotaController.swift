@@ -85,6 +85,10 @@ struct ResourceQuotaController: Controller {
     Deadline(
       .sync, "\(name) recounts all quotas (every \(Self.resyncPeriod.brief))", isRoutine: true)
   }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(isResyncArmed)
+  }
 }
 
 struct QuotaCount: ControllerDecision {

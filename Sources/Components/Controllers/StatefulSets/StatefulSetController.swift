@@ -182,4 +182,12 @@ struct StatefulSetController: Controller {
   func waits(_ context: ControllerContext) -> [ControllerWait] {
     context.waitsForReadyPods(of: .statefulSet)
   }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(table: work) { $0.combine($1.podCount) }
+    digest.combine(table: announced)
+    ownership.digest(into: &digest)
+    writes.digest(into: &digest)
+    wakeups.digest(into: &digest)
+  }
 }

@@ -316,4 +316,10 @@ struct AttachDetachController: Controller {
       }
     }
   }
+
+  func digest(into digest: inout Digest) {
+    recent.digest(into: &digest)
+    digest.combine(map: consumers) { $0.combine(keys: $1) }
+    digest.combine(map: waiting) { for wait in $1 { $0.combine(wait.due ?? wait.since) } }
+  }
 }

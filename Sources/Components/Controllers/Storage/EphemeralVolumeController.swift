@@ -1,3 +1,4 @@
+import Basics
 import ControllerRuntime
 import KubeAPI
 
@@ -63,4 +64,7 @@ struct EphemeralVolumeController: Controller {
       pod.boxed, type: "Warning", reason: "FailedBinding",
       message: "ephemeral volume \(use.volume): \(error)")
   }
+
+  // It keeps no state.
+  func digest(into digest: inout Digest) {}
 }

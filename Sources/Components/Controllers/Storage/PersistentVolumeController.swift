@@ -206,4 +206,8 @@ struct PersistentVolumeController: Controller {
       context.call(.update(object: claim.object.withFields { $0["status"] = status }, .status))
     }
   }
+
+  func digest(into digest: inout Digest) {
+    recent.digest(into: &digest)
+  }
 }

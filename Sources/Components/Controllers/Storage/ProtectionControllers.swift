@@ -1,3 +1,4 @@
+import Basics
 import ControllerRuntime
 import KubeAPI
 
@@ -41,6 +42,9 @@ struct ClaimProtectionController: Controller {
   func condition(forRemoving finalizer: String) -> String? {
     finalizer == PersistentVolumeClaim.protection ? "no pod uses the claim" : nil
   }
+
+  // It keeps no state.
+  func digest(into digest: inout Digest) {}
 }
 
 /// Keeps a deleted volume while it is bound (`pkg/controller/volume/pvprotection`).
@@ -67,6 +71,9 @@ struct VolumeProtectionController: Controller {
   func condition(forRemoving finalizer: String) -> String? {
     finalizer == PersistentVolume.protection ? "no claim is bound to the volume" : nil
   }
+
+  // It keeps no state.
+  func digest(into digest: inout Digest) {}
 }
 
 extension StorageView {

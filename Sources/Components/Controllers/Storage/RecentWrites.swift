@@ -1,3 +1,4 @@
+import Basics
 import ControllerRuntime
 import KubeAPI
 import PersistentCollections
@@ -32,6 +33,10 @@ struct RecentWrites: Sendable {
 
   func view<View: ObjectView>(_ key: ObjectKey, _ context: ControllerContext) -> View? {
     context[View.kind][key].map { View(newest($0)) }
+  }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(map: objects) { $0.combine(Int($1.resourceVersion)) }
   }
 }
 

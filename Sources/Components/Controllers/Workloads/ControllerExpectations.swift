@@ -40,4 +40,12 @@ struct ControllerExpectations: Sendable {
     return (entry.creations <= 0 && entry.deletions.isEmpty)
       || now - entry.setAt > Self.timeout
   }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(table: entries) {
+      $0.combine($1.creations)
+      $0.combine(keys: $1.deletions.sorted)
+      $0.combine($1.setAt)
+    }
+  }
 }

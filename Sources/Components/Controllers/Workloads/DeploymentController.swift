@@ -369,4 +369,9 @@ public struct DeploymentController: Controller {
   ) {
     told.removeValue(forKey: key)
   }
+
+  public func digest(into digest: inout Digest) {
+    digest.combine(table: told) { $0.combine($1.scalings.count) }
+    digest.combine(map: orphans)
+  }
 }

@@ -136,6 +136,11 @@ struct PodControl: Sendable {
       run.owner, type: "Warning", reason: "FailedDelete",
       message: "Error deleting: \(refusal.message)")
   }
+
+  func digest(into digest: inout Digest) {
+    expectations.digest(into: &digest)
+    digest.combine(table: runs)
+  }
 }
 
 extension Pod {

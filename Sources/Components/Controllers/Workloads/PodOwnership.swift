@@ -136,4 +136,8 @@ struct PodOwnership: Sendable {
     if context.outstanding == 0 { unsettled.remove(owner.key) }
     return context.outstanding == 0
   }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(keys: unsettled.sorted)
+  }
 }

@@ -318,4 +318,10 @@ public struct ReplicaSetController: Controller {
   ) {
     work.removeValue(forKey: key)
   }
+
+  public func digest(into digest: inout Digest) {
+    pods.digest(into: &digest)
+    digest.combine(table: work) { $0.combine($1.have) }
+    digest.combine(map: orphans)
+  }
 }

@@ -38,4 +38,8 @@ struct StatusWrites: Sendable {
     }
     return response.refusal?.isConflict == true ? .ok : .unlessGone(response)
   }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(table: superseded) { $0.combine(Int($1.upperBound)) }
+  }
 }

@@ -24,4 +24,8 @@ struct Wakeups: Sendable {
     planned[key.key] = Deadline(topic, due: due, key, words)
     context.enqueue(key, after: span)
   }
+
+  func digest(into digest: inout Digest) {
+    digest.combine(table: planned) { $0.combine($1.due) }
+  }
 }
