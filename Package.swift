@@ -304,8 +304,8 @@ let package: Package = Package(
     tests(
       "Teaching/Scenarios",
       [
-        "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Explain", "Inspection",
-        "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests", "Scenarios",
+        "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Etcdctl", "Explain",
+        "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests", "Scenarios",
         "SimulationKernel",
       ], exclude: ["Data"]),
     tests("Teaching/Lessons", ["Engine", "Lessons", "Manifests"]),

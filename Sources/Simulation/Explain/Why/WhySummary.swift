@@ -6,6 +6,37 @@ import KubeAPI
 /// The summary of an answer to "why?": the current state, its root cause and advice.
 extension Inquiry {
   func answer(_ subject: WhySubject) -> Explanation {
+    var answer: Explanation = summarized(subject)
+    if let preemption: String = preemption(behind: answer, subject) {
+      answer.summary += " " + preemption.asSentence
+    }
+    if answer.advice.isEmpty { answer.advice = world.allClear(concern(of: answer, subject)) }
+    return answer
+  }
+
+  private func concern(of answer: Explanation, _ subject: WhySubject) -> Concern {
+    switch subject {
+    case .field(let object, _), .object(let object), .copies(let object): return .object(object)
+    case .process(let id): return .process(id)
+    case .backend(let host): return world.concern(ofServerOn: host)
+    case .leader, .restore: return .cluster
+    case .revision, .record, .request:
+      let note: Note? = answer.steps.first.flatMap { evidence[$0.record] }?.record.note
+      return note?.subject.map { .object($0) } ?? .cluster
+    }
+  }
+
+  /// A preemption in the chain, or of the pod in question.
+  private func preemption(behind answer: Explanation, _ subject: WhySubject) -> String? {
+    let notes: [Note] = answer.steps.compactMap { evidence[$0.record]?.record.note }
+    if let found: String = notes.compactMap({ world.preemption(in: $0) }).first { return found }
+    guard case .object(let object) = concern(of: answer, subject), object.kind == .pod else {
+      return nil
+    }
+    return world.preemption { $0 == object.key }
+  }
+
+  private func summarized(_ subject: WhySubject) -> Explanation {
     var answer: Explanation = chain(for: subject)
     if let authorization: Explanation = authorization(in: answer) { return authorization }
     guard let effect: Explanation.Step = answer.steps.first else {

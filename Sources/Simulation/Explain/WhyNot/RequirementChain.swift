@@ -21,6 +21,18 @@ struct RequirementChain {
         words: problem, isMet: false, details: details, cause: cause, advice: advice))
   }
 
+  /// Records why the goal is not reached, where that is as it should be.
+  mutating func excuse(_ reason: String, _ details: [String] = []) {
+    requirements.append(
+      WhyNot.Requirement(words: reason, isMet: false, details: details, isHarmless: true))
+  }
+
+  func excused(_ reason: String) -> WhyNot {
+    var chain: RequirementChain = self
+    chain.excuse(reason)
+    return chain.answer(nil)
+  }
+
   /// Records a problem that follows from another goal not being reached.
   mutating func fail(_ problem: String, because other: WhyNot, _ details: [String]? = nil) {
     fail(

@@ -29,8 +29,7 @@ extension World {
     }.first
     let reporters = self.reporters(of: object)
     guard said != nil || written != nil else {
-      return chain.blocked(
-        "no component has reported anything about it recently", advice: "No action is needed")
+      return chain.excused("no component has reported anything about it recently")
     }
     if let said { chain.pass("last activity at \(said.at.clock): \(said.record.note.message)") }
     if let written {

@@ -16,6 +16,8 @@ public struct WhyNot: Sendable {
     var cause: String?
     /// What the user must do, if waiting will not help.
     var advice: String?
+    /// Whether it is normal for the requirement to be unmet.
+    var isHarmless: Bool = false
   }
 
   /// Who acts next.
@@ -42,21 +44,27 @@ public struct WhyNot: Sendable {
   public let question: String
   public let requirements: [Requirement]
   public let waiter: Waiter?
+  /// The advice if the answer itself finds nothing wrong.
+  var allClear: String = ""
 
   /// The first unmet requirement; nil if the goal is reached.
   public var unmet: Requirement? { requirements.first { !$0.isMet } }
 
   /// The answer in one sentence.
-  public var summary: String {
+  public var summary: String { requirements.isEmpty ? "" : clause.asSentence }
+
+  var isFailing: Bool { unmet?.isHarmless == false }
+
+  var clause: String {
     guard let fact: Requirement = unmet ?? requirements.last else { return "" }
-    return (fact.words + (fact.cause.map { " because " + $0 } ?? "")).asSentence
+    return fact.words + (fact.cause.map { " because " + $0 } ?? "")
   }
 
   /// What to do about it, in one sentence.
   public var advice: String {
     if let advice: String = unmet?.advice { return advice.asSentence }
     if let waiter, waiter.who == nil { return waiter.evidence.asSentence }
-    guard unmet != nil else { return "No action is needed." }
+    guard isFailing else { return allClear }
     let wait: String = waiter?.who.map { "for \(waiter?.item?.controller ?? $0)" } ?? "a moment"
     return waiter?.suppressor?.remedy.map { "\($0), or wait \(wait)." } ?? "Wait \(wait)."
   }

@@ -89,8 +89,7 @@ extension World {
     } else if lane.delayed > 0 {
       chain.fail("it has \(Wording.count(lane.delayed, "item")) scheduled for later", details)
     } else {
-      chain.fail(
-        "it has nothing to do: its work queue is empty", details, advice: "No action is needed")
+      chain.excuse("it has nothing to do: its work queue is empty", details)
     }
     return chain.answer(
       own.map { WhyNot.Waiter($0) }
@@ -151,6 +150,16 @@ extension World {
       return whyNoDisruption(budget, chain)
     }
     if let (retry, problem) = failedReconcile(of: object) {
+      if let change: String = change(since: problem, in: object.key.namespace) {
+        // Any write to a ReplicaSet makes its controller look at it again.
+        let nudge: String = object.kubectl(
+          "annotate", "retried=\(now.microseconds / 1_000_000)s --overwrite")
+        chain.fail(
+          "\(change), but \(retry.controller ?? retry.owner) is still backing off", [problem],
+          advice: "Wait for its retry at \(retry.due.clock)"
+            + (object.kind == .replicaSet ? ", or trigger one with \(nudge)" : ""))
+        return chain.answer(WhyNot.Waiter(retry))
+      }
       chain.fail(problem, advice: "Fix that error; the controller retries by itself")
       return chain.answer(WhyNot.Waiter(retry))
     }

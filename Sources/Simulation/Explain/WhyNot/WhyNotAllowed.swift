@@ -25,8 +25,8 @@ extension World {
     var chain: RequirementChain = start
     let flows: [NetworkFlow] = flows(to: service, from: source)
     if let answer: WhyNot = blockedByPolicy(flows, chain) { return answer }
-    if let answer: WhyNot = blockedByPolicy(
-      [dnsQuery(from: source)], chain, problem: "the pod cannot look up the service's name")
+    if let answer: WhyNot = dnsBlocked(
+      from: source, chain, problem: "the pod cannot look up the service's name")
     {
       return answer
     }
@@ -37,7 +37,7 @@ extension World {
   }
 
   /// The connections to each endpoint of the Service's first port.
-  private func flows(to service: Service, from source: TrafficSource) -> [NetworkFlow] {
+  func flows(to service: Service, from source: TrafficSource) -> [NetworkFlow] {
     guard let port: ServicePort = service.spec.ports.first else { return [] }
     return backends(of: service.key, portName: port.name)
       .filter { source.pod == nil || $0.target != source.pod }
@@ -65,8 +65,9 @@ extension World {
   }
 
   /// Explains the first flow that is dropped; nil if none is.
-  private func blockedByPolicy(
-    _ flows: [NetworkFlow], _ start: RequirementChain, problem: String = "the connection times out"
+  func blockedByPolicy(
+    _ flows: [NetworkFlow], _ start: RequirementChain, problem: String = "the connection times out",
+    advice: String? = nil
   ) -> WhyNot? {
     let policies: [NetworkPolicy] = networkPolicies
     for flow in flows {
@@ -84,7 +85,9 @@ extension World {
       return chain.answer(
         WhyNot.Waiter(
           nil,
-          "Allow it in the policy's \(direction.rawValue) rules, or check the labels and the port")
+          advice
+            ?? "Allow it in the policy's \(direction.rawValue) rules, or check the labels and the port"
+        )
       )
     }
     return nil

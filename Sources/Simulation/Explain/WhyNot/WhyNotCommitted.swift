@@ -58,9 +58,11 @@ extension World {
     {
       return nil
     }
+    let revision: Int64 = newestEtcdState?.store.revision ?? 0
     let advice: String =
       alarms.contains { $0.kind == .noSpace }
-      ? "Free space with etcdctl compaction REV, then defrag, then alarm disarm"
+      ? "Delete any large keys, then run `etcdctl compaction \(revision)`, `etcdctl defrag --cluster` "
+        + "and `etcdctl alarm disarm`"
       : "Replace the corrupt member, then run etcdctl alarm disarm"
     let isCorrupt: Bool = alarms.contains { $0.kind == .corrupt }
     return WhyNot.Waiter(
@@ -73,6 +75,7 @@ extension World {
         "the load balancer is down, so clients cannot reach an API server", [state(of: balancer)])
       return recovery(of: balancer)
     }
+    if !isLocal, let overload: WhyNot.Waiter = checkOverload(&chain) { return overload }
     let servers: [Process] = processes.apiServers.map { processes[$0] }
     let isUp: Bool =
       isLocal ? servers.contains(where: \.isRunning) : loadBalancer.backends.contains(where: \.isUp)
@@ -87,6 +90,32 @@ extension World {
       return recovery(of: balancer)
     }
     return recovery(of: servers, needing: 1, "Bring back an API server")
+  }
+
+  /// An overloaded server counts unless the load balancer has another that it uses instead.
+  private func checkOverload(_ chain: inout RequirementChain) -> WhyNot.Waiter? {
+    let running: [Process] = processes.apiServers.map { processes[$0] }.filter(\.isRunning)
+    let used: [Process] = running.filter { server in
+      loadBalancer.backends.contains { $0.server == server.id && $0.isUp }
+    }
+    let servers: [Process] = used.isEmpty ? running : used
+    let overloads: [FaultImpact] = servers.compactMap { server in
+      faultImpacts(to: server.id).first {
+        if case .overload = $0.fault.effect { true } else { false }
+      }
+    }
+    guard let first: FaultImpact = overloads.first else { return nil }
+    let which: String =
+      overloads.count == running.count
+      ? "every API server is"
+      : "\(overloads.count) of \(running.count) API servers \(overloads.count == 1 ? "is" : "are")"
+    let advice: String =
+      "End the overload with "
+      + overloads.map { "`:heal \($0.fault.target.text)`" }.joined(separator: ", ")
+    chain.fail(
+      "\(which) overloaded, so requests are queued, and rejected with 429 if they wait too long",
+      overloads.map(\.fault.text), advice: advice)
+    return WhyNot.Waiter(nil, advice, suppressor: first.recordedInput)
   }
 
   /// A bad disk delays writes only if the other members are not a majority.
@@ -136,6 +165,7 @@ extension World {
       chain.pass("\(leader) is the leader")
       return chain.answer(nil)
     }
+    if let overload: WhyNot.Waiter = checkOverload(&chain) { return chain.answer(overload) }
     chain.fail("no replica has taken over the leader lease yet")
     let takeover: PendingItem? = next { item in
       item.topic == .lease && item.kind == .deadline && running.contains { $0.id == item.process }

@@ -18,9 +18,15 @@ extension World {
     let plan = DrainFilters(ignoresDaemonSets: true).plan(for: pods)
     let wanted = plan.leaving + plan.errors.flatMap(\.pods)
     let staying = wanted.filter { $0.metadata.deletionTimestamp == nil }
+    func refuses(_ filters: DrainFilters) -> Bool { !filters.plan(for: staying).errors.isEmpty }
+    let flags: String =
+      (refuses(DrainFilters(ignoresDaemonSets: true, deletesEmptyDirData: true)) ? " --force" : "")
+      + (refuses(DrainFilters(ignoresDaemonSets: true, isForced: true))
+        ? " --delete-emptydir-data" : "")
+    let drain: String = "`kubectl drain \(name) --ignore-daemonsets\(flags)`"
     guard node.spec.unschedulable else {
       return chain.blocked(
-        "the node is not cordoned, so no drain is in progress", advice: "Run kubectl drain \(name)")
+        "the node is not cordoned, so no drain is in progress", advice: "Run \(drain)")
     }
     chain.pass("the node is cordoned")
     let refused = plan.errors.map { error in
@@ -29,7 +35,7 @@ extension World {
     if let error = refused.first(where: { !$0.pods.isEmpty }) {
       return chain.blocked(
         "kubectl cannot delete \(error.words)", names(error.pods),
-        advice: "Drain again with that flag, or delete those pods")
+        advice: "If you can afford to lose them, run \(drain)")
     }
     let budgets: [PodDisruptionBudget] = objects(.podDisruptionBudget).map(PodDisruptionBudget.init)
     for pod in staying where pod.isSubjectToBudgets {
@@ -59,7 +65,7 @@ extension World {
           ? writes.waiter
           : asked.map { WhyNot.Waiter($0) }
             ?? WhyNot.Waiter(
-              nil, "Run kubectl drain \(name) --ignore-daemonsets"))
+              nil, "Run \(drain)"))
     }
     let leaving = wanted.filter { $0.metadata.deletionTimestamp != nil }
     chain.require(

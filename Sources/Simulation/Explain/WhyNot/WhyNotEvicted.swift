@@ -58,7 +58,7 @@ extension World {
       return chain.answer(nil)
     }
     guard let silent = silentProcess(ofNode: name) else {
-      return chain.blocked("\(name) is healthy", advice: "No action is needed")
+      return chain.excused("\(name) is healthy")
     }
     chain.pass(complaint(about: silent))
     let etcd = whyNoEtcdLeader()
@@ -113,7 +113,7 @@ extension World {
     var chain = RequirementChain("why is pod \(key.text) not evicted yet?")
     guard let pod: Pod = object(.pod, key)?.pod else { return chain.notFound("pod") }
     guard !pod.spec.nodeName.isEmpty else {
-      return chain.blocked("the pod has no node to be evicted from", advice: "No action is needed")
+      return chain.excused("the pod has no node to be evicted from")
     }
     chain.pass("the pod is bound to \(pod.spec.nodeName)")
     if pod.metadata.deletionTimestamp != nil {

@@ -16,7 +16,8 @@ extension World {
     }
     let isDeleted = found.metadata.deletionTimestamp != nil
     guard isDeleted else {
-      return chain.blocked("it has not been deleted", advice: "Delete it with kubectl delete")
+      return chain.blocked(
+        "it has not been deleted", advice: "Delete it with " + object.kubectl("delete"))
     }
     chain.pass("deletion was requested")
     if found.kind == .namespace {
@@ -152,7 +153,8 @@ extension World {
       return chain.answer(recovery(of: runtime))
     }
     let grace: Int = Int(pod.metadata.deletionGracePeriodSeconds ?? 30)
-    chain.fail("the containers are still stopping (grace period \(grace)s)")
+    let preemption: String = self.preemption { $0 == pod.key }.map { " after " + $0 } ?? ""
+    chain.fail("the containers are still stopping (grace period \(grace)s)" + preemption)
     let step = next { $0.subject == pod.reference && processes[$0.process].host == host.id }
     return chain.answer(
       step.map { WhyNot.Waiter($0) }

@@ -84,7 +84,10 @@ extension World {
     if worker.operation == .mounting, let volume: WhyNot = volumeObstacle(of: pod, chain) {
       return volume
     }
-    let unready: [KubeletView.Container] = worker.containers.filter { !$0.isReady }
+    let unready: [KubeletView.Container] = worker.containers.filter {
+      !$0.isReady && !Self.hasFinished($0, of: pod)
+    }
+    let regular: [KubeletView.Container] = worker.containers.filter { !$0.isInit }
     let states: [String] = unready.map {
       "container \($0.name): \(Self.words($0, of: pod))"
     }
@@ -92,10 +95,29 @@ extension World {
       chain.fail(
         "the kubelet cannot mount a volume: \(error)", states,
         advice: "Create what the volume refers to, or fix the pod's volumes")
+    } else if let first: KubeletView.Container = unready.first,
+      first.state.isRunning || first.restartCount > 0, faultImpacts(toPod: pod.key).isEmpty,
+      let service: Service = serviceHidingPeers(from: first.name, of: pod)
+    {
+      chain.fail(
+        "the container \(first.name) \(Self.headline(for: first))", states,
+        cause: "the pod looks for its peers through headless service "
+          + "\(service.key.name), which has no DNS records for pods that are not ready",
+        advice: advice(toPublish: service, for: pod))
     } else if let first: KubeletView.Container = unready.first {
       chain.fail(
         "the container \(first.name) \(Self.headline(for: first))", states,
         advice: faultImpacts(toPod: pod.key).first?.fault.remedy ?? Self.advice(for: first))
+    } else if let done: KubeletView.Container = regular.first(where: {
+      Self.hasFinished($0, of: pod)
+    }) {
+      if let running: KubeletView.Container = regular.first(where: \.state.isRunning) {
+        return chain.blocked(
+          "the container \(running.name) is still running, although \(done.name) has finished",
+          advice: "If \(running.name) never exits, make it a sidecar: move it to initContainers "
+            + "with restartPolicy: Always")
+      }
+      chain.fail("the containers have finished, but the pod's status does not say so yet")
     } else if chain.require(
       pod.status.conditions.isTrue("Ready"), "the pod is running and ready",
       else: "the containers are ready, but the pod's status does not say so yet")
@@ -113,6 +135,12 @@ extension World {
           name(of: kubelet.id),
           worker.operation.map { "is \($0.rawValue)" }
             ?? "waits for a probe or a container to change"))
+  }
+
+  /// Whether a container has succeeded and will not be restarted.
+  private static func hasFinished(_ container: KubeletView.Container, of pod: Pod) -> Bool {
+    guard case .terminated(let end) = container.state else { return false }
+    return end.exitCode == 0 && pod.spec.restartPolicy != "Always"
   }
 
   private static func headline(for container: KubeletView.Container) -> String {

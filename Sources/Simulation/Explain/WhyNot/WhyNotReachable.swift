@@ -44,14 +44,14 @@ extension World {
       return chain.answer(
         WhyNot.Waiter(
           nil,
-          "Restart the control plane, the kubelets and kube-proxy (:restart all)"
+          "Restart the control plane, the kubelets and kube-proxy with `:restart all`"
         ))
     }
     if let (retry, error) = failedReconcile(of: service.reference) {
       chain.fail(
         problem, cause: error,
         advice: wasRolledBack
-          ? "Restart \(retry.owner) to clear its state from before the restore (:restart control-plane)"
+          ? "Restart \(retry.owner) to clear its state from before the restore: `:restart control-plane`"
           : nil)
       return chain.answer(WhyNot.Waiter(retry))
     }
@@ -79,6 +79,18 @@ extension World {
     return object(reference.kind, reference.key)?.resourceVersion ?? 0 <= report.snapshotRevision
   }
 
+  /// Why a backend no longer listens, and what to do; nil if its pod is up.
+  private func departure(of backend: Backend) -> (cause: String, advice: String?)? {
+    guard let key: ObjectKey = backend.target else { return nil }
+    guard let pod: Pod = object(.pod, key)?.pod, pod.metadata.deletionTimestamp == nil else {
+      return (
+        "pod \(key.name) was deleted and has stopped listening",
+        "Give its containers a preStop sleep, so that they serve until every node has new rules"
+      )
+    }
+    return whyNotRunning(key).unmet.map { ("in pod \(key.name), \($0.words)", $0.advice) }
+  }
+
   /// Explains the first connection that fails in this way.
   private func whyConnectionsFail(
     to service: Service, with failure: ConnectionFailure, _ problem: String,
@@ -99,6 +111,13 @@ extension World {
           proxy.isRunning ? WhyNot.Waiter(name(of: id), "syncs its rules") : recovery(of: proxy))
       }
       guard let broken else { continue }
+      if failure == .refused, let (cause, advice) = departure(of: broken) {
+        chain.fail(
+          problem, cause: "\(cause), but \(name(of: id)) still routes to it", advice: advice)
+        return chain.answer(
+          whyStillRouted(service.key, broken.ip).waiter
+            ?? WhyNot.Waiter(name(of: id), "syncs its rules"))
+      }
       if failure == .refused {
         chain.fail(problem, cause: "nothing is listening on \(broken.ip):\(broken.port)")
         return chain.answer(

@@ -7,7 +7,7 @@ extension World {
   func whyNotRestored(_ object: ObjectReference) -> WhyNot {
     var chain = RequirementChain("why did the restore not bring \(object.text)?")
     guard let report: RestoreReport = restores.last else {
-      return chain.blocked("no snapshot has been restored", advice: "Run etcdutl snapshot restore")
+      return chain.blocked("no snapshot has been restored", advice: "Ask again after a restore")
     }
     chain.pass("revision \(report.snapshotRevision) was restored at \(report.at.clock)")
     let loss: RestoreReport.Loss? = report.loss(of: object)

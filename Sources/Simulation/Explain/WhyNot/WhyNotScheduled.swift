@@ -45,46 +45,23 @@ extension World {
       return chain.answer((retry ?? cycle).map { WhyNot.Waiter($0) })
     }
     let (problem, advice): (String, String) = diagnosis(of: pod, nodes)
-    chain.fail(problem, refusals(nodes, of: pod), advice: advice)
+    if !pod.status.nominatedNodeName.isEmpty {
+      chain.fail(
+        "the pod is waiting for the lower-priority pods that it preempted on "
+          + "\(pod.status.nominatedNodeName) to terminate", refusals(nodes, of: pod))
+    } else if let preemption: String = preemption(ofPodLike: pod) {
+      chain.fail(
+        "\(preemption), and now \(problem)", refusals(nodes, of: pod),
+        advice: "Give the pod a priorityClassName that is at least as high, or make room for both")
+    } else {
+      chain.fail(problem, refusals(nodes, of: pod), advice: advice)
+    }
     let trigger: String = "retries when a node is added or changed, or a pod is deleted"
     return chain.answer(
       WhyNot.Waiter(
         who: name(of: process.id),
         evidence: trigger + (retry.map { "; otherwise " + $0.words } ?? ""), earliest: retry?.due,
         item: retry, suppressor: nil))
-  }
-
-  /// Names the filter that stopped the nodes that came closest to fitting.
-  private func diagnosis(of pod: Pod, _ nodes: [Decision.NodeVerdict]) -> (String, String) {
-    let selector: StringMap = pod.spec.nodeSelector
-    let labeled: Set<String> = Set(
-      objects(.node).filter { selector.isSubset(of: $0.metadata.labels) }.map(\.key.name))
-    if labeled.isEmpty, !selector.isEmpty {
-      return (
-        "the pod needs \(selector.text); no node has it",
-        "Label a node with \(selector.text), or change the nodeSelector"
-      )
-    }
-    let eligible: [Decision.NodeVerdict] = nodes.filter { labeled.contains($0.name) }
-    let untainted: [Decision.NodeVerdict] = eligible.filter { $0.plugin != .taintToleration }
-    let noNode: String = selector.isEmpty ? "no node" : "no node with \(selector.text)"
-    guard
-      let closest: Decision.NodeVerdict = untainted.first(where: { $0.plugin != .nodeUnschedulable }
-      ) ?? untainted.first ?? eligible.first
-    else {
-      return ("no node is available", "Add a node")
-    }
-    let advice: String =
-      switch closest.plugin {
-      case .nodeResourcesFit?: "Lower its requests, delete other pods, or add a node"
-      case .taintToleration?: "Add a toleration, or remove a taint"
-      case .nodeUnschedulable?: "Uncordon a node"
-      case .volumeBinding?, .volumeZone?:
-        "Provide a node that can reach its volumes, or a volume that matches its claim"
-      case .volumeRestrictions?: "Delete the other pod that uses the volume"
-      default: "Relax the pod's constraints, or add a node that meets them"
-      }
-    return ("\(noNode) fits the pod: \(closest.reasons.joined(separator: ", "))", advice)
   }
 
   /// The entries of the pod's node selector that a node lacks.

@@ -36,7 +36,8 @@ extension World {
     {
       return chain.blocked(
         "pod \(stuck.key.name) has an old template, and is not replaced until it is ready",
-        [whatIsMissing(to: stuck)], advice: "If it cannot become ready, delete it")
+        [whatIsMissing(to: stuck)],
+        advice: "If it cannot become ready, delete it with " + stuck.reference.kubectl("delete"))
     }
     return workload.progress?.isComplete == true ? nil : lackOfLeader(chain)
   }
@@ -58,12 +59,19 @@ extension World {
     let failed: [String] = pods.filter { $0.status.phase == "Failed" }.prefix(4)
       .map { "\($0.key.name): \(PodSummary($0).status)" }
     if let target: Condition = job.conditions["FailureTarget"], target.status == "True" {
+      let again: String = "Fix the cause, then delete the job and create it again"
+      let isDeleting: Bool =
+        job.object.workload?.template.spec.restartPolicy == "OnFailure" && failed.isEmpty
       return chain.blocked(
-        "it has failed: \(target.message)", failed,
-        advice: "Fix the cause, then delete the job and create it again")
+        "it has failed: \(target.message)" + (lastExit(in: job).map { "; " + $0 } ?? ""), failed,
+        advice: isDeleting
+          ? "With restartPolicy OnFailure, the job deletes its pod and the logs; Never keeps them. \(again)"
+          : again)
     }
     guard job.outcome == nil else { return nil }
-    if job.isSuspended { return chain.blocked("it is suspended", advice: Self.resumeAdvice) }
+    if job.isSuspended {
+      return chain.blocked("it is suspended", advice: Self.resume(job.reference))
+    }
     if job.parallelism == 0 { return chain.blocked("its parallelism is 0", advice: "Raise it") }
     if job.isManagedElsewhere {
       return chain.blocked(
@@ -92,11 +100,31 @@ extension World {
       plannedStep(for: job.reference) ?? WhyNot.Waiter("job-controller", "acts when a pod ends"))
   }
 
+  /// The last failure of one of the job's containers. The trace has it even if the pod is gone.
+  private func lastExit(in job: Job) -> String? {
+    var words: String?
+    _ = trace.newest(1, scanning: .max) { entry in
+      guard case .containerExited(let name, let code, let reason) = entry.record.note.reason,
+        code != 0, let pod: ObjectKey = entry.record.note.subject?.key,
+        pod.namespace == job.key.namespace, pod.name.hasPrefix(job.key.name + "-"),
+        pod.name.dropFirst(job.key.name.count).split(separator: "-").count
+          == (job.isIndexed ? 2 : 1)
+      else { return false }
+      // Deleting the pod kills its container, which is not why the job failed.
+      let isKilled: Bool = [137, 143].contains(code) && reason != "OOMKilled"
+      if words == nil || !isKilled {
+        words = "container \(name) exited with code \(code) (\(reason))"
+      }
+      return !isKilled
+    }
+    return words
+  }
+
   private func whyNoRun(_ cron: CronJob) -> WhyNot {
     var chain: RequirementChain = RequirementChain(
       "why is cronjob \(cron.key.text) not starting a job?")
     if cron.spec.isTrue("suspend") {
-      return chain.blocked("it is suspended", advice: Self.resumeAdvice)
+      return chain.blocked("it is suspended", advice: Self.resume(cron.reference))
     }
     if let leaderless: WhyNot = lackOfLeader(chain) { return leaderless }
     if cron.spec.string("concurrencyPolicy") == "Forbid", let job: String = cron.active.first?.name
@@ -106,10 +134,14 @@ extension World {
     }
     chain.fail(
       "no run is due (schedule \"\(cron.schedule)\")",
-      advice: "To run it now: kubectl create job NAME --from=cronjob/\(cron.key.name)")
+      advice:
+        "To run it now, use `kubectl create job \(cron.key.name.prefix(40))-at-\(now.microseconds / 1_000_000) "
+        + "--from=cronjob/\(cron.key.name)\(cron.key.namespaceFlag)`")
     return chain.answer(
       plannedStep(for: cron.reference) ?? WhyNot.Waiter(nil, "Check the schedule"))
   }
 
-  private static let resumeAdvice: String = "Set spec.suspend to false"
+  private static func resume(_ object: ObjectReference) -> String {
+    "Set spec.suspend to false with " + object.patchSpec("\"suspend\":false")
+  }
 }

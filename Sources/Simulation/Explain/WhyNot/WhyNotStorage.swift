@@ -75,6 +75,11 @@ extension World {
       .view()
     if claim.bestMatch(among: volumes) == nil {
       guard let storageClass, storageClass.canProvision, claim.volumeName.isEmpty else {
+        if let near: WhyNot = reservedVolume(among: volumes, for: claim, chain)
+          ?? missingDefaultClass(for: claim, chain)
+        {
+          return near
+        }
         let absent: Bool = storageClass == nil && !claim.className.isEmpty
         return chain.blocked(
           "no volume matches \(name)"
@@ -84,7 +89,7 @@ extension World {
               volume.claim.map { "\(volume.phase), claimed by \($0.text)" } ?? "labels do not match"
             return "\(volume.key.name): " + (volume.mismatch(with: claim) ?? other)
           },
-          advice: "Create a matching PersistentVolume, or recreate the claim with the default class"
+          advice: "Create a matching PersistentVolume, or recreate the claim with another class"
         )
       }
       guard CloudDriver.serves(storageClass.provisioner) else {
@@ -99,6 +104,51 @@ extension World {
       }
     }
     return awaiting(Self.binder, "\(name) is not bound yet", about: claim.reference, chain)
+  }
+
+  /// Nil unless a volume would match the claim but for its `claimRef`.
+  private func reservedVolume(
+    among volumes: [PersistentVolume], for claim: PersistentVolumeClaim, _ chain: RequirementChain
+  ) -> WhyNot? {
+    for volume in volumes where volume.mismatch(with: claim) == nil {
+      guard let holder: ObjectKey = volume.claim,
+        claim.selector?.matches(volume.metadata.labels) != false
+      else { continue }
+      let name: String = "the volume \(volume.key.name)"
+      if !volume.claimUID.isNone, volume.reclaimPolicy == "Retain" || volume.phase == "Failed",
+        object(.persistentVolumeClaim, holder)?.metadata.uid != volume.claimUID
+      {
+        return chain.blocked(
+          "\(name) is \(volume.phase), and its claimRef still names the deleted claim \(holder.text)",
+          advice: "To reuse it with its data, run "
+            + volume.reference.patchSpec("\"claimRef\":null"))
+      }
+      if !claim.volumeName.isEmpty {
+        return chain.blocked(
+          "\(name) is reserved: its claimRef names claim \(holder.text)",
+          advice: "Use that claim, or recreate this one with another volume")
+      }
+    }
+    return nil
+  }
+
+  /// Nil unless the claim relies on a default class and there is none.
+  private func missingDefaultClass(for claim: PersistentVolumeClaim, _ chain: RequirementChain)
+    -> WhyNot?
+  {
+    guard !claim.namesClass, claim.volumeName.isEmpty else { return nil }
+    let classes: [StorageClass] = objects(.storageClass).map(StorageClass.init)
+    let name: String = "claim \(claim.key.name)"
+    if classes.contains(where: \.isDefault) {
+      return awaiting(Self.binder, "\(name) has no class yet", about: claim.reference, chain)
+    }
+    let command: String? = classes.first { CloudDriver.serves($0.provisioner) }?.reference
+      .kubectl("annotate", "\(StorageAnnotation.defaultClass)=true --overwrite")
+    return chain.blocked(
+      "\(name) names no StorageClass, and the cluster has no default",
+      advice: command.map { "Mark one as the default with \($0)" }
+        ?? "Create a default StorageClass with provisioner \(CloudDriver.name), or a matching PersistentVolume"
+    )
   }
 
   // MARK: Attaching
@@ -135,7 +185,7 @@ extension World {
           "csi-attacher", in: "cloud-controller-manager", problem, about: busy.reference, chain)
       }
       if let holder: String = attachments.first?.node, holder != node {
-        return whyNotDetached(claim, from: holder, chain)
+        return whyNotDetached(claim, from: holder, for: pod, chain)
       }
       return awaiting(Self.attachDetach, problem, about: volume.reference, chain)
     }
@@ -143,7 +193,7 @@ extension World {
   }
 
   private func whyNotDetached(
-    _ claim: PersistentVolumeClaim, from holder: String, _ chain: RequirementChain
+    _ claim: PersistentVolumeClaim, from holder: String, for pod: Pod, _ chain: RequirementChain
   )
     -> WhyNot
   {
@@ -157,20 +207,31 @@ extension World {
     let details: [String] = user.map { ["pod \($0.metadata.name) on \(holder) uses it"] } ?? []
     if object(.node, ObjectKey(name: holder))?.node?.status.conditions.isTrue("Ready") == false {
       let advice: String =
-        "Repair \(holder) or, if it is powered off, run kubectl taint node \(holder) "
-        + "\(Taint.outOfService)=nodeshutdown:NoExecute"
+        "Repair \(holder) or, if it is powered off, run `kubectl taint node \(holder) "
+        + "\(Taint.outOfService)=nodeshutdown:NoExecute`"
       chain.fail(problem + ", which is not Ready", details, advice: advice)
       let forced: PendingItem? = next { $0.subject == volume && $0.controller == Self.attachDetach }
       return chain.answer(forced.map { WhyNot.Waiter($0) } ?? WhyNot.Waiter(nil, advice))
     }
     guard let user else { return awaiting(Self.attachDetach, problem, about: volume, chain) }
     guard user.metadata.deletionTimestamp != nil else {
-      return chain.blocked(
-        problem, details, advice: "Delete pod \(user.metadata.name), or give each pod its own claim"
-      )
+      return chain.blocked(problem, details, advice: advice(toMoveVolumeFrom: user, to: pod))
     }
     chain.fail(problem, details)
     return chain.answer(whyNotGone(user.reference).waiter)
+  }
+
+  private func advice(toMoveVolumeFrom user: Pod, to pod: Pod) -> String {
+    if user.metadata.controller == nil {
+      return
+        "Delete pod \(user.key.name) with \(user.reference.kubectl("delete")), or give each pod its own claim"
+    }
+    // Deleting the pod would only start a race with its replacement.
+    guard let rollout: Deployment = deployment(replacing: user, with: pod),
+      rollout.spec.replicas ?? 1 == 1
+    else { return "Give each pod its own claim, as a StatefulSet does, or run them on one node" }
+    return "The rollout keeps the old pod until the new one is ready. Switch to Recreate with "
+      + rollout.reference.patchSpec(#""strategy":{"type":"Recreate","rollingUpdate":null}"#)
   }
 
   // MARK: Deleting
@@ -190,6 +251,10 @@ extension World {
     chain.fail("the claim is still used by pod \(pod.metadata.name)")
     return chain.answer(
       pod.metadata.deletionTimestamp == nil
-        ? WhyNot.Waiter(nil, "Delete that pod") : whyNotGone(pod.reference).waiter)
+        ? WhyNot.Waiter(
+          nil,
+          pod.metadata.controller == nil
+            ? "Delete that pod with " + pod.reference.kubectl("delete")
+            : "Delete that pod or its owner") : whyNotGone(pod.reference).waiter)
   }
 }

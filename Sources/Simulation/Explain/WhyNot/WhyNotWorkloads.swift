@@ -13,7 +13,8 @@ extension World {
     guard let deployment = found else { return chain.notFound("deployment") }
     if deployment.spec.paused {
       return chain.blocked(
-        "the deployment is paused", advice: "Resume it with kubectl rollout resume")
+        "the deployment is paused",
+        advice: "Resume it with " + deployment.reference.kubectl("rollout resume"))
     }
     let election = whyNoLeader("kube-controller-manager")
     guard

@@ -135,7 +135,7 @@ extension AppState {
     }
     let summary: String =
       item.isRoutine ? "It repeats for as long as \(item.owner) runs." : "No cause is recorded."
-    return Self.opening(summary, "No action is needed.") + lines
+    return Self.opening(summary, timeline.world.advice(about: item)) + lines
   }
 }
 

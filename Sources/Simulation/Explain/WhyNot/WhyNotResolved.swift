@@ -1,0 +1,93 @@
+import Engine
+import Inspection
+import KubeAPI
+
+/// Why a pod cannot look up a name.
+extension World {
+  /// Nil unless the pod is running and its DNS queries get no answer.
+  func whyNoDNS(in pod: Pod) -> WhyNot? {
+    guard !pod.spec.hostNetwork, !pod.key.isSystemComponent,
+      let source: TrafficSource = source(in: pod.key)
+    else { return nil }
+    var chain: RequirementChain = RequirementChain("why do DNS lookups fail?")
+    let problem: String = "pod \(pod.key.name) cannot look up names"
+    if let answer: WhyNot = dnsBlocked(from: source, chain, problem: problem) { return answer }
+    guard !resolvesNames(from: source.host) else { return nil }
+    let servers: WhyNot = whyNotReachable(ObjectKey(namespace: "kube-system", name: "kube-dns"))
+    chain.fail(problem, because: servers)
+    return chain.answer(servers.waiter ?? WhyNot.Waiter(nil, "Check the CoreDNS pods"))
+  }
+
+  /// Nil unless a likely client cannot look up the Service: a pod in its namespace, or one that may
+  /// connect to it.
+  func whyNotResolved(_ service: Service) -> WhyNot? {
+    let policies: [NetworkPolicy] = networkPolicies
+    for pod in PolicyCheck.clients(in: self).compactMap(\.pod) {
+      guard let source: TrafficSource = source(in: pod.key), let answer: WhyNot = whyNoDNS(in: pod)
+      else { continue }
+      if pod.key.namespace == service.key.namespace
+        || flows(to: service, from: source).contains(where: { policies.denial(of: $0) == nil })
+      {
+        return answer
+      }
+    }
+    return nil
+  }
+
+  /// Nil unless a NetworkPolicy drops the source's DNS queries.
+  func dnsBlocked(from source: TrafficSource, _ chain: RequirementChain, problem: String) -> WhyNot?
+  {
+    let query: NetworkFlow = dnsQuery(from: source)
+    let policies: [NetworkPolicy] = networkPolicies
+    let rule: String = #"{"ports":[{"port":53,"protocol":"UDP"},{"port":53,"protocol":"TCP"}]}"#
+    let command: String? = policies.isolating(query, .egress).first.map {
+      $0.rules(.egress).isEmpty
+        ? $0.reference.patchSpec("\"egress\":[\(rule)]")
+        : $0.reference.patch(adding: rule, at: "/spec/egress/-")
+    }
+    return blockedByPolicy(
+      [query], chain, problem: problem,
+      advice: policies.denial(of: query) == .egress ? command.map { "Allow DNS with \($0)" } : nil)
+  }
+
+  /// The headless Service through which a container looks for its peers, if that Service hides them
+  /// until they are ready.
+  func serviceHidingPeers(from name: String, of pod: Pod) -> Service? {
+    let services: [Service] = objects(.service).compactMap(\.service).filter {
+      $0.spec.isHeadless && !$0.spec.publishNotReadyAddresses && $0.selects(pod)
+    }
+    guard !services.isEmpty, let spec: JSONValue = object(.pod, pod.key)?.json()["spec"],
+      let container: JSONValue = (spec.items("containers") + spec.items("initContainers"))
+        .first(where: { $0.string("name") == name })
+    else { return nil }
+    var texts: [String] = ["readinessProbe", "startupProbe", "livenessProbe"].flatMap {
+      container[$0]?["exec"]?.strings("command").dropFirst() ?? []
+    }
+    let command: [String] = container.strings("command") + container.strings("args")
+    if command.first?.hasSuffix("sh") == true { texts += command.dropFirst() }
+    let script: String = texts.joined(separator: " ")
+    func words(_ text: String) -> [Substring] {
+      text.split { !$0.isLetter && !$0.isNumber && !"-_./".contains($0) }
+    }
+    var mentioned: [Substring] = words(script)
+    for variable in container.items("env") where mentioned.contains(variable.string("name")[...]) {
+      mentioned += words(variable.string("value"))
+    }
+    // `db`, `db-1.db` or `http://db.default`, but not the path `/var/db`.
+    let hosts: [[Substring]] = mentioned.map {
+      ($0.hasPrefix("//") ? $0.dropFirst(2) : $0).prefix { $0 != "/" }.split(separator: ".")
+    }
+    return services.first { service in
+      hosts.contains { $0.prefix(2).contains(service.key.name[...]) }
+    }
+  }
+
+  func advice(toPublish service: Service, for pod: Pod) -> String {
+    let set: StatefulSet? = pod.metadata.controller.flatMap {
+      object(.statefulSet, ObjectKey(namespace: pod.key.namespace, name: $0.name))?.view()
+    }
+    return "Publish them with " + service.reference.patchSpec("\"publishNotReadyAddresses\":true")
+      + (set?.isOrdered == true
+        ? ". To wait for later pods, the StatefulSet also needs podManagementPolicy: Parallel" : "")
+  }
+}
