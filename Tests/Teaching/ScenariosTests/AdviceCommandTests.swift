@@ -11,22 +11,25 @@ import Testing
 
 /// Sets up each incident, asks why, and runs the commands in the advice. The problem must end.
 struct AdviceCommandTests {
-  /// One booted cluster for each seed, with a worker in each of two zones.
-  static let clusters: [World] = {
+  static let clusters: [World] = boot(zones: 1)
+  private static let zonedClusters: [World] = boot(zones: 2)
+
+  /// One cluster for each seed.
+  private static func boot(zones: Int) -> [World] {
     let count = ProcessInfo.processInfo.environment["ORRERY_ADVICE_SEEDS"].flatMap(UInt64.init) ?? 5
     return (1...max(1, count)).map { seed in
-      var spec = ClusterSpec(masters: 1, workers: 2, zones: 2, seed: seed)
+      var spec = ClusterSpec(masters: 1, workers: 2, zones: zones, seed: seed)
       spec.flags = [.init(component: "etcd", name: "quota-backend-bytes", value: "4000000")]
       var world = World(spec)
       world.powerOn()
       _ = world.converge(deadline: world.now + .minutes(5))
       return world
     }
-  }()
+  }
 
   @Test(arguments: Incident.all)
   func followingTheAdviceEndsTheProblem(_ incident: Incident) throws {
-    for var world in Self.clusters {
+    for var world in incident.hasZones ? Self.zonedClusters : Self.clusters {
       let advice = try world.suffer(incident)
       let commands = advice.split(separator: "`").enumerated().filter { $0.offset % 2 == 1 }
       try #require(!commands.isEmpty, "\(advice)")

@@ -13,6 +13,7 @@ struct Incident: Sendable, CustomTestStringConvertible {
   let steps: [String]
   let marks: [String]
   let goal: WhyNotGoal
+  var hasZones: Bool = false
   var interval: Span = .seconds(1)
   var prepare: @Sendable (inout World) throws -> Void = { _ in }
   /// By default, the problem is over when no action is needed.
@@ -178,20 +179,20 @@ struct Incident: Sendable, CustomTestStringConvertible {
     Incident(
       "rollout holds its disk", rollout, says: "still attached", "Recreate",
       after: [
-        zoneless, claim("storageClassName: ''"), web(pod: disk, container: "\(mount), \(large)"),
+        claim(), web(pod: disk, container: "\(mount), \(large)"),
         rolledOut, "rollout restart deploy/web",
       ]),
     Incident(
       "pod holds the disk", .running(key("b")), says: "Delete pod a",
       after: [
-        zoneless, claim("storageClassName: ''"),
+        claim(),
         pod("a", "\(disk), \(onWorker1)", container: mount), readyA,
         pod("b", "\(disk), \(onWorker2)", container: mount),
       ]),
     Incident(
       "dead node holds the disk", .running(key("b")), says: "out-of-service",
       after: [
-        zoneless, claim("storageClassName: ''"),
+        claim(),
         pod("a", "\(disk), \(onWorker1)", container: mount), readyA,
         ":fail node/worker-1", pod("b", "\(disk), \(onWorker2)", container: mount),
       ]),
@@ -199,6 +200,7 @@ struct Incident: Sendable, CustomTestStringConvertible {
       "drained zone", rollout, says: "is in zone", "is cordoned",
       after: [claim(), web(pod: disk, container: mount), rolledOut]
     ).with {
+      $0.hasZones = true
       $0.prepare = { world in
         let node = try #require(world.pods(app: "web").first).spec.nodeName
         try world.perform("drain \(node) --ignore-daemonsets")
@@ -207,7 +209,7 @@ struct Incident: Sendable, CustomTestStringConvertible {
     Incident(
       "released volume", settled(.persistentVolumeClaim, "data"), says: "Released", "claimRef",
       after: [
-        zoneless, claim("storageClassName: ''"), ":sleep 2", "delete pvc data",
+        volume, claim("storageClassName: ''"), ":sleep 2", "delete pvc data",
         claim("storageClassName: ''"),
       ]),
     Incident(
@@ -222,8 +224,7 @@ struct Incident: Sendable, CustomTestStringConvertible {
       after: [claim(), pod("a", disk, container: mount), readyA, "delete pvc data --wait=false"]),
   ]
 
-  /// A disk that any node can attach.
-  private static let zoneless: String = manifest(
+  private static let volume: String = manifest(
     "v1", "PersistentVolume", "disk",
     "capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], csi: {driver: disk.csi.orrery, volumeHandle: d}"
   )
@@ -262,7 +263,9 @@ struct Incident: Sendable, CustomTestStringConvertible {
     Incident("etcd is full", .committed, says: "NOSPACE", after: []).with {
       $0.prepare = { world in
         for _ in 0..<20 {
-          var put = EtcdctlInvocation(["put", "/big", String(repeating: "x", count: 300_000)])
+          var put = EtcdctlInvocation([
+            "etcdctl", "put", "/big", String(repeating: "x", count: 300_000),
+          ])
           world.run(&put, for: .seconds(5))
         }
       }
@@ -306,9 +309,9 @@ struct Incident: Sendable, CustomTestStringConvertible {
     Incident(
       "termination race", .reachable(key("web")), says: "was deleted", "preStop",
       after: [
-        web("Deployment", "replicas: 4"), "expose deploy web --port=80", rolledOut, ":sleep 2",
+        web("Deployment", "replicas: 16"), "expose deploy web --port=80", rolledOut, ":sleep 2",
         "rollout restart deploy/web",
       ]
-    ).with { $0.interval = .milliseconds(50) },
+    ).with { $0.interval = .milliseconds(40) },
   ]
 }
