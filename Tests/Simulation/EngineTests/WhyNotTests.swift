@@ -218,7 +218,8 @@ struct WhyNotTests {
     #expect(answer.unmet?.words == "no controller manager is active")
     #expect(answer.unmet?.details.contains(alarm) == true, "\(answer.lines(20))")
     #expect(answer.waiter?.evidence == writes.waiter?.evidence)
-    #expect(answer.waiter?.evidence.hasSuffix("then defrag, then alarm disarm") == true)
+    #expect(
+      answer.waiter?.evidence.hasSuffix("defrag --cluster` and `etcdctl alarm disarm`") == true)
     #expect(answer.lines().count <= 6)
   }
 
