@@ -70,4 +70,17 @@ import Testing
   }
 
   @Test func isSmall() { #expect(MemoryLayout<Quantity>.size <= 16) }
+
+  @Test func amountsOfDifferentPrecisionAreOrdered() throws {
+    let texts = [
+      "-12E", "-1", "-1001u", "-1m", "-2u", "-1500n", "-1u", "0", "1n", "1u", "1500n", "2u", "999u",
+      "1m", "1000001n", "1", "9E", "12E",
+    ]
+    let ascending = try texts.map { try #require(Quantity($0)) }
+    for (i, a) in ascending.enumerated() {
+      for (j, b) in ascending.enumerated() {
+        #expect((a < b) == (i < j), "\(texts[i]) < \(texts[j])")
+      }
+    }
+  }
 }

@@ -83,9 +83,9 @@ public struct Quantity: Sendable, Hashable {
 extension Quantity: Comparable {
   public static func < (a: Quantity, b: Quantity) -> Bool {
     if a.scale == b.scale { return a.mantissa < b.mantissa }
-    let (x, y) = (a.milliValue, b.milliValue)
-    // Both saturated or rounded to the same value, so treat the larger scale as the larger
-    // magnitude.
+    let finer = min(a.scale, b.scale)
+    let (x, y) = (a.scaled(to: finer), b.scaled(to: finer))
+    // A tie means that the amount with the larger scale saturated, so it has the larger magnitude.
     if x == y { return a.mantissa < 0 ? a.scale > b.scale : a.scale < b.scale }
     return x < y
   }
