@@ -90,11 +90,21 @@ def shape(go, package, used):
     return inner.split("=")[0] + "=" + go_name(key)
 
 
+def is_embedded(key):
+    """Whether a kind is also a field's type, as a claim is in a StatefulSet. Lists do not count."""
+    return key in kinds and any(
+        resolve(go.lstrip("[]*"), owner.split(".")[0]) == key
+        for owner, body in structs.items() if not owner.endswith("List") for _, _, go, _ in body)
+
+
 def fields(key, used, outer=""):
     package = key.split(".")[0]
     for tags, member, go, literal in structs[key]:
         tag = dict(re.findall(r'(\w+):"(.*?)"', literal))
         name, *options = tag["json"].split(",")
+        if go.endswith("TypeMeta") and is_embedded(key):
+            # Protobuf has no place for these two, so they have no number.
+            yield from ((field, field + ":string#") for field in ("apiVersion", "kind"))
         if go.endswith("TypeMeta") or name == "-":
             continue
         spellings = re.findall(r"name=(\w+)", tag.get("protobuf", ""))

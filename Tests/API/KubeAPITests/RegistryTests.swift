@@ -39,7 +39,9 @@ struct RegistryTests {
     let names = Set(Schema.essentialTypes.sortedKeys + Schema.otherTypes.sortedKeys)
     for name in names {
       let fields = Schema.named(name).fields
-      #expect(Set(fields.map(\.protobufPath)).subtracting([[]]).count == fields.count, "\(name)")
+      // An embedded kind's `apiVersion` and `kind` exist only in JSON.
+      let numbered = fields.count - (name == "PersistentVolumeClaim" ? 2 : 0)
+      #expect(Set(fields.map(\.protobufPath)).subtracting([[]]).count == numbered, "\(name)")
       #expect(names.isSuperset(of: fields.compactMap(\.shape.leafType)), "\(name)")
     }
     #expect(Schema.named("Volume").field("emptyDir")?.protobufPath == [2, 2])

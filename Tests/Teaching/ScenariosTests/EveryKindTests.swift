@@ -2,7 +2,10 @@ import Basics
 import Engine
 import Etcd
 import KubeAPI
+import Kubectl
+import MVCC
 import Manifests
+import Scenarios
 import Testing
 
 /// Takes one object of every registered kind, and a custom one, through its whole lifecycle.
@@ -11,6 +14,8 @@ struct EveryKindTests {
   private static let template = "template: {metadata: {labels: {a: b}}, spec: \(pod)}"
   private static let job =
     "spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: nginx}]}}}"
+  private static let claim =
+    "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}"
   private static let workload = "selector: {matchLabels: {a: b}}, \(template)"
 
   private static func definition(_ kind: String) -> String {
@@ -31,15 +36,15 @@ struct EveryKindTests {
     "customresourcedefinitions": definition("Gadget"),
     "ipaddresses": "spec: {parentRef: {resource: services, name: a}}",
     "ingresses": "spec: {rules: [{host: example.com}]}",
-    "persistentvolumeclaims":
-      "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}",
+    "persistentvolumeclaims": claim,
     "persistentvolumes":
       "spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /a}}",
     "podtemplates": template,
     "replicationcontrollers": "spec: {\(template)}",
     "controllerrevisions": "data: {a: b}",
     "daemonsets": "spec: {\(workload)}",
-    "statefulsets": "spec: {\(workload)}",
+    "statefulsets":
+      "spec: {\(workload), volumeClaimTemplates: [{metadata: {name: data}, \(claim)}]}",
     "horizontalpodautoscalers":
       "spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a}}",
     "jobs": job,
@@ -140,6 +145,22 @@ struct EveryKindTests {
     world.advance(to: world.now + .seconds(5))
     let saved = try kinds.map { try #require(world.object($0, key($0)), "\($0)").json() }
     let snapshot = BackendFile.snapshot(of: try #require(world.etcdState(on: "master-1")))
+    let everything = kinds.flatMap(world.objects)
+
+    var reapplied = world
+    for kind in kinds {
+      let name = "\(kind.groupResource) \(key(kind).name)"
+      var get = KubectlInvocation(
+        ShellWords.split("get \(name) -o yaml"),
+        context: KubectlContext().discovering(world.registry))
+      reapplied.run(&get, for: .seconds(10))
+      let documents = try ManifestReader.read(
+        bytes: Array(get.output.utf8), file: name, registry: world.registry)
+      var apply = KubectlInvocation.apply(documents)
+      reapplied.run(&apply, for: .seconds(10))
+      #expect(documents.count == 1 && apply.exitCode == 0, "\(name): \(apply.errorOutput)")
+      #expect(reapplied.object(kind, key(kind))?.json()["spec"] == documents.first?.json["spec"])
+    }
 
     func collect(_ world: inout World) throws {
       try send(.delete, .namespace, owner.key, nil, &world)
@@ -157,6 +178,10 @@ struct EveryKindTests {
           host: "master-1", cluster: fresh.etcdInitialCluster, token: "restored",
           snapshot: snapshot, bump: 1_000_000)))
     for (kind, json) in zip(kinds, saved) { #expect(fresh.object(kind, key(kind))?.json() == json) }
+    // So does everything that the cluster's own components wrote.
+    for object in everything {
+      #expect(fresh.object(object.kind, object.key)?.storedJSON() == object.storedJSON())
+    }
     fresh.advance(to: fresh.now + .seconds(40))
     try collect(&fresh)
   }

@@ -55,8 +55,9 @@ extension ResourceKind {
 
   /// The fields of its objects, sorted by name.
   public var outline: [FieldOutline] {
-    // Built-in schemas do not list `apiVersion` and `kind`.
-    let implied: [FieldOutline] = isCustom ? [] : Schema.typeMeta.map(FieldOutline.init)
+    // A built-in schema lists `apiVersion` and `kind` only if another kind embeds it.
+    let isListed: Bool = isCustom || Schema.named(definition.schema).field("kind") != nil
+    let implied: [FieldOutline] = isListed ? [] : Schema.typeMeta.map(FieldOutline.init)
     return (implied + root.fields).sorted { $0.name < $1.name }
   }
 }
