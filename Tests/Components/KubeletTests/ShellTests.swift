@@ -103,9 +103,44 @@ struct ShellTests {
 
   @Test(arguments: [
     "crash", "{", "{ports: [80", "{ports: [0]}", "exitCode: 256", "runFor: -1s", "cpu: 1e99",
-    "logs: 'a", "{} x", "color: red",
+    "logs: 'a", "{} x", "color: red", #"logs: "\u12""#,
   ])
   func badAnnotationsAreRefused(text: String) {
     #expect(throws: Behavior.Problem.self) { try Behavior(text) }
+  }
+
+  @Test func annotationsKeepTheirEscapes() throws {
+    let behavior = try Behavior(
+      #"{"logs": ["\u003ca\u003e \ud83d\ude00", "\r\b\f\/\"\\", "\e\x41"]}"#)
+    #expect(behavior.logs == ["<a> \u{1F600}", "\r\u{8}\u{C}/\"\\", "\u{1B}A"])
+  }
+
+  @Test(arguments: [
+    ("wc -c", 65_536, ""), ("wc -c", 2_000_000, "input"),
+    ("cat >/f; cat /f; cat /f; cat /f", 60_000, "output"),
+  ])
+  func execSaysWhatItCut(script: String, bytes: Int, cut: String) throws {
+    var container = Container()
+    container.image = "nginx"
+    var pod = Pod(name: "pod", namespace: "default")
+    pod.spec.containers = [container]
+    var (machine, disks) = (PodMachine(), VolumeStore())
+    var time = HostTime(monotonic: .zero, wall: .powerOn)
+    let setup = ContainerSetup(pod, container: 0, podIP: "10.244.0.2", nodeIP: "10.4.0.2")
+    #expect(machine.start(1, setup, disks: disks, at: time) == nil)
+    var options = ExecOptions(command: ["sh", "-c", script])
+    options.stdin = String(repeating: "x", count: bytes)
+    #expect(machine.exec(options, in: 1, token: 1, at: .zero) == nil)
+    var errors: String?
+    while errors == nil {
+      for case .finished(_, let output) in machine.run(disks: &disks, at: time) {
+        errors = output.stderr
+      }
+      if errors == nil {
+        time = HostTime(monotonic: try #require(machine.wakeTime), wall: .powerOn)
+      }
+    }
+    #expect(
+      errors == (cut.isEmpty ? "" : "[orrery] not simulated: \(cut) beyond the first 64 KiB\n"))
   }
 }

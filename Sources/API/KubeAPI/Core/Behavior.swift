@@ -126,12 +126,37 @@ public struct Behavior: Sendable, Equatable {
       while let next: Character = rest.popFirst() {
         if next == quote, quote == "\"" || !take("'") { return text }
         if next == "\\", quote == "\"", let escaped: Character = rest.popFirst() {
-          text.append(escaped == "n" ? "\n" : escaped == "t" ? "\t" : escaped)
+          text.append(try unescape(escaped))
         } else {
           text.append(next)
         }
       }
       throw Problem(message: "expected a closing \(quote)")
+    }
+
+    /// The character that a JSON or YAML escape stands for. `letter` follows the backslash.
+    private mutating func unescape(_ letter: Character) throws(Problem) -> Character {
+      let named: [(Character, Character)] = [
+        ("0", "\0"), ("a", "\u{7}"), ("b", "\u{8}"), ("t", "\t"), ("n", "\n"), ("v", "\u{B}"),
+        ("f", "\u{C}"), ("r", "\r"), ("e", "\u{1B}"), ("N", "\u{85}"), ("_", "\u{A0}"),
+        ("L", "\u{2028}"), ("P", "\u{2029}"),
+      ]
+      guard "xuU".contains(letter) else { return named.first { $0.0 == letter }?.1 ?? letter }
+      var code: UInt32 = try hexadecimal(digits: letter == "x" ? 2 : letter == "u" ? 4 : 8)
+      if (0xD800..<0xDC00).contains(code), rest.hasPrefix("\\u") {
+        rest.removeFirst(2)
+        code = 0x10000 + (code & 0x3FF) << 10 + (try hexadecimal(digits: 4) & 0x3FF)
+      }
+      return Character(Unicode.Scalar(code) ?? "\u{FFFD}")
+    }
+
+    private mutating func hexadecimal(digits: Int) throws(Problem) -> UInt32 {
+      let text: Substring = rest.prefix(digits)
+      guard text.count(where: \.isHexDigit) == digits, let code = UInt32(text, radix: 16) else {
+        throw Problem(message: "expected \(digits) hexadecimal digits in an escape")
+      }
+      rest.removeFirst(digits)
+      return code
     }
   }
 }

@@ -149,9 +149,14 @@ public struct PodMachine: Sendable {
     if let problem: String = containers[index].execProblem(options.command, volumes) {
       return problem
     }
-    containers[index].begin(
+    let session: Int = containers[index].begin(
       .exec(token: token), .invoke(options.command), deadline: now + Limits.execTime,
       input: options.stdin)
+    if options.stdin.utf8.count > Limits.textBytes {
+      containers[index].sessions.modify(session) {
+        $0.output.stderr = Shell.remarkLine("input beyond the first 64 KiB")
+      }
+    }
     return nil
   }
 

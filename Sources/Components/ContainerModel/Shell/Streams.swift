@@ -37,6 +37,8 @@ extension Shell {
     case .stdout, .stderr:
       container.sessions.modify(process.session) {
         guard $0.output.stdout.utf8.count + $0.output.stderr.utf8.count < Limits.textBytes else {
+          let line: String = Self.remarkLine("output beyond the first 64 KiB")
+          if case .exec = $0.kind, !$0.output.stderr.hasSuffix(line) { $0.output.stderr += line }
           return
         }
         if stream == .stdout { $0.output.stdout += text } else { $0.output.stderr += text }
