@@ -24,10 +24,15 @@ public struct InputLimits: Sendable {
 
   /// Refuses a workload whose pods would exhaust the memory.
   static func checkReplicas(_ object: YAMLTree, file: String) throws(ManifestProblem) {
-    guard object.json["apiVersion"] == .string("apps/v1"),
-      let field: YAMLTree = object["spec"]?["replicas"], case .integer(let count) = field.json,
-      count > replicas
-    else { return }
+    let spec: YAMLTree? = object["spec"]
+    let field: YAMLTree? =
+      switch (object.json.string("apiVersion"), object.json.string("kind")) {
+      case ("apps/v1", _), ("v1", "ReplicationController"): spec?["replicas"]
+      case ("batch/v1", "Job"): spec?["parallelism"]
+      case ("batch/v1", "CronJob"): spec?["jobTemplate"]?["spec"]?["parallelism"]
+      default: nil
+      }
+    guard let field, case .integer(let count) = field.json, count > replicas else { return }
     throw ManifestProblem(
       SourceLocation(file: file, field.place), "\(count) replicas exceed the limit of \(replicas)")
   }

@@ -48,7 +48,7 @@ struct ClusterOptions: ParsableArguments {
   @Option(
     name: .customLong("flag"),
     help: ArgumentHelp(
-      "A flag of a component, as etcd.quota-backend-bytes=700000; may be given again.",
+      "A flag of a component, as etcd.quota-backend-bytes=67108864; may be given again.",
       valueName: "component.name=value"))
   var flags: [String] = []
 

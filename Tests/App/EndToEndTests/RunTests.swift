@@ -179,4 +179,15 @@ struct RunTests {
     #expect(command.exitCode == 0)
     #expect(command.output.contains("\"name\": \"alone\""))
   }
+
+  @Test func theFlagExampleInTheHelpLetsTheDemoStart() throws {
+    let help = try OrreryCommand(["run", "--help"]).output
+    let flag = try #require(help.firstMatch(of: /etcd\.quota-backend-bytes=\d+/)).output
+    let folder = try TemporaryFolder()
+    let run = try OrreryCommand(
+      ["--plain", "--flag", String(flag)], input: Data("get deployments\nquit\n".utf8),
+      environment: ["XDG_STATE_HOME": folder.url.path])
+    withExtendedLifetime(folder) { #expect(run.exitCode == 0) }
+    #expect(run.output.contains("AVAILABLE") && !run.output.contains("space exceeded"))
+  }
 }

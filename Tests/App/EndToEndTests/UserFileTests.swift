@@ -58,6 +58,12 @@ import Testing
     (header + "- {fail: clock/worker-1, offset: -900000h}", "876000h"),
     (header + "- wait: 1s\n---\n" + map, "one document"),
     ("apiVersion: apps/v1\nkind: Deployment\nspec: {replicas: 3000000000}", "150000"),
+    ("apiVersion: v1\nkind: ReplicationController\nspec: {replicas: 150001}", "150000"),
+    ("apiVersion: batch/v1\nkind: Job\nspec: {parallelism: 150001}", "150000"),
+    (
+      "apiVersion: batch/v1\nkind: CronJob\nspec: {jobTemplate: {spec: {parallelism: 150001}}}",
+      "150000"
+    ),
     (
       header + "- wait: 1s\ncluster:\n  machines:\n"
         + (1...8).map { "  - {name: m\($0), role: master}\n" }.joined(), "at most 7"
