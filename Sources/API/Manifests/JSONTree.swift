@@ -78,7 +78,8 @@ struct JSONTree {
       for value in values { items.append(try tree(value, depth: depth + 1)) }
       return YAMLTree(place: start, json: .array(items.map(\.json)), items: items)
     // A whole number becomes an integer, however it is written.
-    case .number(let text): return YAMLTree(place: start, json: YAMLScalar.resolve(text))
+    case .number(let text):
+      return YAMLTree(place: start, json: YAMLScalar.resolve(text), spelling: text)
     default: return YAMLTree(place: start, json: value)
     }
   }

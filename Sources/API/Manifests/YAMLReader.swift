@@ -35,7 +35,8 @@ struct YAMLReader {
     defer { depth -= 1 }
     switch node.content {
     case .scalar(let text, let tag):
-      return YAMLTree(place: node.place, json: try value(text, tag: tag, node))
+      let json: JSONValue = try value(text, tag: tag, node)
+      return YAMLTree(place: node.place, json: json, spelling: json.stringValue == nil ? text : nil)
     case .sequence(let sequence):
       var items: [YAMLTree] = []
       for item in sequence { items.append(try tree(item)) }

@@ -31,6 +31,8 @@ public struct YAMLTree: Sendable {
   public var fields: [Field] = []
   /// The items of a sequence.
   public var items: [YAMLTree] = []
+  /// How a number or boolean was written, such as `1.0` or `yes`.
+  public var spelling: String?
 
   public subscript(key: String) -> YAMLTree? { fields.first { $0.key == key }?.tree }
 

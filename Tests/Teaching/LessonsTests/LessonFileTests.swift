@@ -59,4 +59,14 @@ func lesson(_ scene: String) throws(ManifestProblem) -> Lesson {
     #expect(handout.contains("- [ ] c) Neither") && handout.contains("**Task:** Stop as many"))
     for scene in lesson.scenes { #expect(!handout.contains(scene.explanation)) }
   }
+
+  @Test func optionsKeepTheirSpelling() throws {
+    let read = try lesson(
+      """
+      say: x
+      predict: {question: Q, options: [1.0, 05, 010, 1.5], answer: a}
+      run: [{check: Healthy, that: {etcd: {healthy: 3}}}]
+      """)
+    #expect(read.scenes[0].prediction?.options == ["1.0", "05", "010", "1.5"])
+  }
 }

@@ -2,6 +2,7 @@ import Engine
 import KubeAPI
 import Kubectl
 import Manifests
+import Scenarios
 import Testing
 
 /// Manifests that come with a scenario are applied as `kubectl apply -f` would apply the file.
@@ -33,5 +34,16 @@ struct ManifestApplyTests {
     let world = try World.withShop(try ManifestReader.read(text: text, file: "n.yaml"), seed: 3)
     let notes = world.objects(.configMap).filter { $0.metadata.name.hasPrefix("note-") }
     #expect(notes.count == 1 && notes[0].metadata.annotations.isEmpty)
+  }
+
+  @Test func anObjectTooLargeForTheLastAppliedAnnotationIsAppliedWithoutIt() throws {
+    func step(_ letter: String) -> String {
+      "- apply: {apiVersion: v1, kind: ConfigMap, metadata: {name: a}, "
+        + "data: {a: \(String(repeating: letter, count: 300_000))}}\n"
+    }
+    let world = try expectPasses(step("x") + step("z")).world
+    let object = try #require(world.object(.configMap, ObjectKey(namespace: "default", name: "a")))
+    #expect(object.json()["data"]?.string("a") == String(repeating: "z", count: 300_000))
+    #expect(object.metadata.annotations.isEmpty)
   }
 }

@@ -245,6 +245,22 @@ struct ScenarioReaderTests {
     }
     #expect(pods.ready == 6 && within == .minutes(10))
   }
+
+  @Test func unquotedScalarsMeanWhatTheySay() throws {
+    try expectPasses(
+      """
+      - expect: {node: worker-1, condition: Ready, status: True}
+      - expect: {node: worker-1, condition: DiskPressure, status: false}
+      - expect:
+          object:
+            {kind: node, name: worker-1, path: "status.conditions[?(@.type=='Ready')].status",
+             equals: True}
+      - {kubectl: auth can-i list pods, output: yes}
+      - etcdctl: put 010 1.0
+      - {etcdctl: get 010, output: 010}
+      - {etcdctl: get 010, output: 1.0}
+      """)
+  }
 }
 
 /// Parsing and printing fault targets.

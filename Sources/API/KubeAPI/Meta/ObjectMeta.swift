@@ -2,6 +2,9 @@ import Basics
 
 /// `metav1.ObjectMeta` without the resource version, which the object itself holds.
 public struct ObjectMeta: Sendable, Equatable {
+  /// The most bytes that the keys and values of an object's annotations may have together.
+  package static let annotationLimit: Int = 256 << 10
+
   public var name = ""
   public var generateName = ""
   public var namespace = ""

@@ -89,7 +89,7 @@ extension Validator {
       }
       size += entry.key.utf8.count + entry.value.utf8.count
     }
-    if size > 256 << 10 { tooLong(path, bytes: 256 << 10) }
+    if size > ObjectMeta.annotationLimit { tooLong(path, bytes: ObjectMeta.annotationLimit) }
   }
 
   private mutating func owners(_ owners: [OwnerReference]) {

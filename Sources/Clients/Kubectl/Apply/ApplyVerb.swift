@@ -8,8 +8,9 @@ struct ApplyVerb: KubectlVerb {
   private var problems: FileProblems
   private let namespace: String
   private let dryRun: DryRun
-  /// Whether objects with only a `generateName` are created. kubectl allows that only in `create`.
-  private let createsUnnamed: Bool
+  /// Whether to accept what kubectl allows only in `create`: objects with only a `generateName`, and
+  /// objects too large for the last-applied annotation.
+  private let isLenient: Bool
   /// Whether an object that cannot be patched is deleted and recreated (`--force`).
   private let isForced: Bool
   /// Whether the current object is being deleted in order to recreate it.
@@ -25,7 +26,7 @@ struct ApplyVerb: KubectlVerb {
     for refusal in documents.compactMap(\.refusal) { problems.add(refusal, ResourceRegistry()) }
     self.namespace = namespace
     dryRun = .none
-    createsUnnamed = true
+    isLenient = true
     isForced = false
   }
 
@@ -35,7 +36,7 @@ struct ApplyVerb: KubectlVerb {
     problems = files.problems
     namespace = arguments.namespace
     dryRun = try DryRun(arguments)
-    createsUnnamed = false
+    isLenient = false
     isForced = arguments.isSet("force") && dryRun == .none
   }
 
@@ -53,7 +54,7 @@ struct ApplyVerb: KubectlVerb {
         .words(
           "error when \(retrieving(request)) \"\(object.file)\": \(WrittenObject.emptyName)"), &io)
     }
-    if createsUnnamed { create(object, &io) } else { failed(.words(refusal), &io) }
+    if isLenient { create(object, &io) } else { failed(.words(refusal), &io) }
   }
 
   mutating func receive(
@@ -126,13 +127,23 @@ struct ApplyVerb: KubectlVerb {
     step(&io)
   }
 
+  /// The manifest with its last-applied annotation, unless that is optional and does not fit.
+  private func annotated(_ manifest: JSONValue) -> JSONValue {
+    let annotated: JSONValue = ClientSideApply.withLastApplied(manifest)
+    let fields = annotated["metadata"]?["annotations"]?.objectValue?.fields ?? []
+    let bytes: Int = fields.reduce(0) {
+      $0 + $1.key.utf8.count + ($1.value.stringValue?.utf8.count ?? 0)
+    }
+    return isLenient && bytes > ObjectMeta.annotationLimit ? manifest : annotated
+  }
+
   private mutating func create(_ written: WrittenObject, _ io: inout KubectlIO) {
     if dryRun == .client { return done("created", &io) }
     let key = written.key(in: namespace)
     let plain = written.json(in: namespace)
     // An object with a generated name cannot be applied again, so it needs no last-applied
     // annotation.
-    let json = written.name.isEmpty ? plain : ClientSideApply.withLastApplied(plain)
+    let json = written.name.isEmpty ? plain : annotated(plain)
     let object: APIObject
     do throws(DecodingProblem) { object = try APIObject(json: json, as: written.kind) } catch {
       // An undecodable object cannot be sent, so report the error that the server would return.
@@ -149,8 +160,10 @@ struct ApplyVerb: KubectlVerb {
     _ current: APIObject, _ written: WrittenObject, _ io: inout KubectlIO
   ) {
     let key = written.key(in: namespace)
-    let modified = ClientSideApply.withLastApplied(written.json(in: namespace))
-    if current.metadata.annotations[ClientSideApply.annotation] == nil {
+    let modified = annotated(written.json(in: namespace))
+    if current.metadata.annotations[ClientSideApply.annotation] == nil,
+      modified["metadata"]?["annotations"]?[ClientSideApply.annotation] != nil
+    {
       io.warn(
         "Warning: resource \(current.kind.plural)/\(current.metadata.name) is missing the "
           + "\(ClientSideApply.annotation) annotation which is required by kubectl apply. kubectl "

@@ -99,7 +99,11 @@ extension ScenarioParser {
     guard let condition = tree["condition"], let status = tree["status"] else {
       throw problem(tree, "a node's predicate needs condition and status, or taint")
     }
-    return .node(name, condition: try text(condition), status: try text(status))
+    let wanted: String =
+      if case .bool(let isTrue) = status.json { isTrue ? "True" : "False" } else {
+        try text(status)
+      }
+    return .node(name, condition: try text(condition), status: wanted)
   }
 
   private func leader(

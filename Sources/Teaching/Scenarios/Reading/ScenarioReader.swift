@@ -90,11 +90,11 @@ struct ScenarioParser {
     return try read(tree)
   }
 
+  /// A scalar as it was written: `1.0`, `010` and `yes` are not converted.
   func text(_ tree: YAMLTree) throws(ManifestProblem) -> String {
     switch tree.json {
     case .string(let text): return text
-    case .integer(let number): return String(number)
-    case .bool(let value): return value ? "true" : "false"
+    case .integer, .number, .bool: return tree.spelling ?? tree.json.text()
     default: throw problem(tree, "expected a string")
     }
   }
