@@ -262,12 +262,19 @@ let package: Package = Package(
         "MVCC", "Ncurses", "Platform", "Raft", "Scenarios", "Session", "SimulationKernel",
         "TerminalCore",
       ]),
+    module(
+      "Tools/Fuzzing",
+      [
+        "Basics", "Engine", "Etcd", "Etcdctl", "KubeAPI", "Kubectl", "Linearizability", "Manifests",
+        "Scenarios",
+      ]),
     module("Tools/Linearizability", ["Basics"]),
 
     .executableTarget(
       name: "orrery",
       dependencies: [
-        "Basics", "Benchmarks", "Dashboard", "Engine", "FileAccess", "Inspection", "KubeAPI",
+        "Basics", "Benchmarks", "Dashboard", "Engine", "FileAccess", "Fuzzing", "Inspection",
+        "KubeAPI",
         "Lessons", "Manifests", "ManualFiles", "Ncurses", "Platform", "Scenarios", "Session",
         "TerminalCore", "Themes",
       ] + products("ArgumentParser", of: "swift-argument-parser"),
@@ -316,6 +323,8 @@ let package: Package = Package(
         "Basics", "Dashboard", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI",
         "Kubectl", "Lessons", "Manifests", "Scenarios", "Session", "TerminalCore", "Themes",
       ], exclude: ["Golden"]),
+    tests(
+      "Tools/Fuzzing", ["Basics", "Engine", "Etcd", "Fuzzing", "Linearizability", "Scenarios"]),
     tests("Tools/Linearizability", ["Basics", "Linearizability"]),
     tests("App/Architecture", []),
     tests("App/EndToEnd", ["Ncurses", "TerminalCore"], exclude: ["Stories"]),

@@ -1,7 +1,8 @@
-import FileAccess
 import ArgumentParser
 import Basics
 import Engine
+import FileAccess
+import Fuzzing
 import Platform
 import Scenarios
 

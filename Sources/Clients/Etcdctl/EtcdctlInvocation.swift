@@ -12,6 +12,8 @@ public protocol EtcdAccess {
   var etcdHosts: [String] { get }
   var runningEtcdHosts: [String] { get }
   var etcdInitialCluster: [(name: String, peerURLs: [String])] { get }
+  /// False for a standalone etcd cluster.
+  var hasKubernetes: Bool { get }
   /// The machine of this name or IP address.
   func machine(at address: String) -> (name: String, ip: String)?
   func etcdHeader(_ client: UInt64) -> EtcdHeader?
@@ -24,12 +26,14 @@ public protocol EtcdAccess {
 }
 
 extension World: EtcdAccess {
+  public var hasKubernetes: Bool { !spec.masters.isEmpty }
   public func machine(at address: String) -> (name: String, ip: String)? {
     (host(named: address) ?? hosts.first { $0.ip == address }).map { ($0.name, $0.ip) }
   }
 }
 
 extension Timeline: EtcdAccess {
+  public var hasKubernetes: Bool { world.hasKubernetes }
   public var etcdInitialCluster: [(name: String, peerURLs: [String])] { world.etcdInitialCluster }
   public func machine(at address: String) -> (name: String, ip: String)? {
     world.machine(at: address)
@@ -42,6 +46,7 @@ private struct DryRunAccess: EtcdAccess {
   let etcdHosts: [String]
   let runningEtcdHosts: [String]
   let etcdInitialCluster: [(name: String, peerURLs: [String])]
+  let hasKubernetes: Bool
   private let machines: [(name: String, ip: String)]
   private(set) var restored: [String] = []
 
@@ -50,6 +55,7 @@ private struct DryRunAccess: EtcdAccess {
     etcdHosts = cluster.etcdHosts
     runningEtcdHosts = cluster.runningEtcdHosts
     etcdInitialCluster = cluster.etcdInitialCluster
+    hasKubernetes = cluster.hasKubernetes
     machines = cluster.etcdHosts.compactMap(cluster.machine)
   }
 
@@ -202,7 +208,7 @@ public struct EtcdctlInvocation: Sendable {
     var io = EtcdctlIO(
       now: cluster.now, arguments: flags, members: cluster.etcdHosts,
       running: cluster.runningEtcdHosts,
-      initialCluster: cluster.etcdInitialCluster,
+      initialCluster: cluster.etcdInitialCluster, hasKubernetes: cluster.hasKubernetes,
       addresses: cluster.etcdHosts.map { cluster.machine(at: $0)?.ip }, printer: printer)
     io.isStreaming = isStreaming
     io.wakeAt = wakeAt

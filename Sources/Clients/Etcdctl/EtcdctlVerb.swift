@@ -54,6 +54,7 @@ struct EtcdctlIO {
   /// Hosts where etcd is running, in order.
   let running: [String]
   let initialCluster: [(name: String, peerURLs: [String])]
+  let hasKubernetes: Bool
   /// The IP addresses of `members`.
   let addresses: [String?]
   let printer: EtcdctlPrinter

@@ -141,13 +141,15 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
     }
     let token = arguments["initial-cluster-token"] ?? "etcd-cluster"
     // Reject an invalid file before changing anything.
+    let restored: RestoredCluster
     do throws(BackendFile.Problem) {
       let file = try BackendFile(
-        snapshot: bytes, skipHashCheck: arguments.isSet("skip-hash-check"))
-      _ = try RestoredCluster(file, cluster: cluster, token: token, bump: bump)
+        snapshot: bytes, skipHashCheck: arguments.isSet("skip-hash-check"), box: StoredObject.box)
+      restored = try RestoredCluster(file, cluster: cluster, token: token, bump: bump)
     } catch {
       throw EtcdctlProblem(error.description, code: 1)
     }
+    if io.hasKubernetes { try Self.checkObjects(in: restored.state.store, &io) }
     let hosts = arguments["name"].map { [hostName(of: $0)] } ?? cluster.map(\.name)
     for host in hosts {
       if let url = arguments["initial-advertise-peer-urls"],
@@ -169,6 +171,31 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
     }
     io.end()
   }
+
+  /// Refuses a real cluster's snapshot, and names the values that API servers will not be able to
+  /// read in any other.
+  private static func checkObjects(in store: MVCC.Store, _ io: inout EtcdctlIO)
+    throws(EtcdctlProblem)
+  {
+    let unreadable: [KeyValue] = StoredObject.unreadable(in: store)
+    let system: KeyValue? = store.get(Key(ResourceKind.namespace.registryPrefix + "kube-system"))
+    if system.flatMap({ StoredObject.object(in: $0.value) }) == nil,
+      let foreign = unreadable.first(where: { APIObject.isProtobufOrEncrypted($0.value.encoded()) })
+    {
+      throw EtcdctlProblem(
+        "\(io.arguments.words[0]) is from a real Kubernetes cluster: \(foreign.key.text) is protobuf "
+          + "or encrypted, and simulated API servers read only JSON. Export the objects with "
+          + "kubectl get -o yaml instead", code: 1)
+    }
+    for kv in unreadable.prefix(namedKeys) {
+      io.warn("warn\t\(kv.key.text) cannot be decoded; requests that read it will fail")
+    }
+    if unreadable.count > namedKeys {
+      io.warn("warn\t\(unreadable.count - namedKeys) more keys cannot be decoded")
+    }
+  }
+
+  private static let namedKeys: Int = 20
 
   /// Parses `--initial-cluster a=https://a:2380,b=…`. Defaults to all members of the cluster.
   private static func cluster(

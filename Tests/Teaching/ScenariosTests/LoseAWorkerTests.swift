@@ -2,6 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import Manifests
+import TestSupport
 import Testing
 
 /// A worker loses power, over many seeds. Checks where the pods end up, and that timings match a

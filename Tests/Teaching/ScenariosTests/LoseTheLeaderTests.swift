@@ -4,6 +4,7 @@ import Inspection
 import KubeAPI
 import Kubectl
 import Manifests
+import TestSupport
 import Testing
 
 /// The master that leads everything loses power, then a second one, over many seeds.

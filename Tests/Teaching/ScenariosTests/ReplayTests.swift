@@ -160,14 +160,4 @@ struct ReplayTests {
       replay.outcomes.map(\.holds) == [true],
       "the engine changed: raise Recording.engineRevision if it was released, then use RECORD=1")
   }
-
-  @Test func aFuzzFailureShrinksToAScenarioThatStillFails() throws {
-    // With no time to recover, some faults leave the cluster unconverged.
-    let result = Fuzzer(seed: 2, span: .seconds(60), recovery: .zero).run()
-    try #require(!result.isGood, "\(result.scenario.text)")
-    #expect(try Self.play(result.scenario.text).world.digest().hexadecimal == result.digest)
-    let shrunk = try #require(result.scenario.shrunk())
-    #expect((1...2).contains(shrunk.inputCount) && result.scenario.inputCount > 3, "\(shrunk.text)")
-    #expect(try Self.play(shrunk.text).failed.count == 1)
-  }
 }

@@ -99,24 +99,3 @@ extension ResourceKind {
     self.init(.custom(ResourceDefinition(.object(entry))))
   }
 }
-
-extension APIObject {
-  /// Decodes the JSON stored under an etcd key; nil if it is not of the key's kind. Custom objects
-  /// are under `/registry/GROUP/PLURAL/`, so they can be read without their definition.
-  public static func stored(_ bytes: [UInt8], underKey key: String) -> APIObject? {
-    guard let json: JSONValue = try? JSONParser.parse(bytes) else { return nil }
-    let parts: [Substring] = key.split(separator: "/")
-    var kind: ResourceKind? = ResourceKind(
-      apiVersion: json.string("apiVersion"), kind: json.string("kind"))
-    if kind == nil, (4...5).contains(parts.count), parts[1].contains("."),
-      !ResourceDefinition.builtIn.contains(where: { key.hasPrefix($0.storagePrefix) })
-    {
-      kind = ResourceKind(
-        custom: json.string("kind"), apiVersion: json.string("apiVersion"),
-        plural: String(parts[2]),
-        isNamespaced: parts.count == 5)
-    }
-    guard let kind, key.hasPrefix(kind.registryPrefix) else { return nil }
-    return try? APIObject(json: json, as: kind)
-  }
-}

@@ -16,6 +16,7 @@ public struct APIStatus: Error, Sendable, Equatable {
     case badRequest = "BadRequest"
     case methodNotAllowed = "MethodNotAllowed"
     case internalError = "InternalError"
+    case storageReadError = "StorageReadError"
     case serviceUnavailable = "ServiceUnavailable"
     case unsupportedMediaType = "UnsupportedMediaType"
     case notAcceptable = "NotAcceptable"

@@ -14,7 +14,8 @@ extension APIServer {
     guard cache(.customResourceDefinition).isReady else { return false }
     guard request.kind.isCustom else { return true }
     guard let resource: CustomResource = registry.customResource(request.kind) else {
-      throw .unknownResource
+      let definition: ObjectKey = ObjectKey(name: request.kind.groupResource)
+      throw cache(.customResourceDefinition).readError(definition) ?? .unknownResource
     }
     let versions: [ResourceKind] =
       request.user == Self.loopbackUser ? [resource.storage] : resource.served

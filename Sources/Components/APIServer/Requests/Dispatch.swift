@@ -156,6 +156,9 @@ extension APIServer {
       failed(call, error, into: &effects)
       return
     }
+    if case .range(let found) = response, let status: APIStatus = call.readError(found) {
+      return finish(id, .status(status), into: &effects)
+    }
     switch (call.stage, response) {
     case (.getting, .range(let found)): finishGet(call, found, into: &effects)
     case (.askingRevision, .range(let found)):

@@ -14,7 +14,9 @@ extension APIServer {
   mutating func startGet(_ id: UInt64, into effects: inout Effects) {
     guard let call = calls[id] else { return }
     let cache = cache(call.request.kind)
-    if call.request.options.resourceVersion == 0, cache.isReady {
+    if call.request.options.resourceVersion == 0, cache.isReady,
+      cache.readError(call.request.key) == nil
+    {
       answerGet(call, cache.get(call.request.key), into: &effects)
       return
     }
@@ -125,6 +127,9 @@ extension APIServer {
       return
     }
     let cache = cache(call.request.kind)
+    if let status: APIStatus = cache.readError(selection) {
+      return finish(id, .status(status), into: &effects)
+    }
     if call.request.verb == .deletecollection {
       collect(id, cache.select(selection), into: &effects)
       return

@@ -32,6 +32,10 @@ package struct DetachedWatch: Sendable {
     }
     var events: [WatchEvent] = []
     for event in store.events(under: prefix, after: revision) {
+      // The client must list again, because this change cannot be expressed as an event.
+      if let status: APIStatus = .unreadable(event.kv) ?? .unreadable(event.previous) {
+        throw status
+      }
       let previous: APIObject? = event.previous?.object
       guard
         let object: APIObject = event.kv.isTombstone

@@ -51,6 +51,9 @@ struct WatchCache: Sendable {
 
   let kind: ResourceKind
   private(set) var objects = PersistentMap<Key, APIObject>()
+  /// The values that cannot be decoded. `objects` keeps their last readable state, if it had one,
+  /// as the informers behind admission and authorization do in a real server.
+  private(set) var unreadable = PersistentMap<Key, KeyValue>()
   /// The index of pods by `spec.nodeName`, which serves the kubelets' lists
   /// (registry/core/pod/strategy.go, `NodeNameIndexFunc`).
   private var bindings = PersistentMap<Binding, Bool>()
@@ -96,9 +99,13 @@ struct WatchCache: Sendable {
   /// Replaces the contents with the result of a list at `revision`.
   mutating func replace(_ kvs: [KeyValue], revision: Int64) {
     objects = PersistentMap()
+    unreadable = PersistentMap()
     bindings = PersistentMap()
     for kv in kvs {
-      guard let object = kv.object else { continue }
+      guard let object = kv.object else {
+        unreadable[kv.key] = kv
+        continue
+      }
       objects.updateValue(object, forKey: kv.key)
       index(kv.key, nil, object)
     }
@@ -111,6 +118,7 @@ struct WatchCache: Sendable {
   /// Empties the cache, for when the changes that it missed are no longer available.
   mutating func reset() {
     objects = PersistentMap()
+    unreadable = PersistentMap()
     bindings = PersistentMap()
     forgetHistory()
     isReady = false
@@ -168,6 +176,7 @@ struct WatchCache: Sendable {
   ) -> Change? {
     let kv = event.kv
     guard kv.modRevision >= revision else { return nil }
+    if kv.isUnreadable || !unreadable.isEmpty { unreadable[kv.key] = kv.isUnreadable ? kv : nil }
     var change: Change
     if kv.isTombstone {
       guard let previous = objects.removeValue(forKey: kv.key) else { return nil }

@@ -44,6 +44,9 @@ extension APIServer {
         return effects.watchClosed(
           watch.client, APIStatus(code: 410, reason: .expired, message: message))
       }
+      if let status: APIStatus = caches[index].readError(selection) {
+        return effects.watchClosed(watch.client, status)
+      }
       missed = caches[index].select(selection).map { WatchEvent(.added, $0) }
       if options.sendInitialEvents != nil, options.allowWatchBookmarks {
         let end: APIObject = kind.empty(at: revision).withMetadata {

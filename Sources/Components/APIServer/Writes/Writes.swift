@@ -200,6 +200,9 @@ extension APIServer {
       existsAlready(call, current?.object, time, into: &effects)
       return
     }
+    if let status: APIStatus = .unreadable(current) {
+      return finish(call.id, .status(status), into: &effects)
+    }
     calls[call.id]?.current = current?.object
     calls[call.id]?.isCurrentFresh = true
     attempt(call.id, time, into: &effects)

@@ -9,16 +9,23 @@ package enum StoredObject {
   static let registry = Key("/registry/")
 
   /// The value to store for bytes that the user wrote: the decoded object if they describe one.
-  static func box(_ key: Key, _ bytes: [UInt8]) -> Blob {
-    guard bytes.first == UInt8(ascii: "{"), key.bytes.starts(with: registry.bytes),
-      let object = object(under: key, bytes: bytes)
+  /// Other bytes are kept as they are, and whoever reads them as an object reports their key.
+  package static func box(_ key: Key, _ bytes: [UInt8]) -> Blob {
+    guard key.bytes.starts(with: registry.bytes),
+      let object = try? APIObject.stored(bytes, underKey: key.text)
     else { return .bytes(bytes) }
     return .boxed(object)
   }
 
-  /// Decodes the JSON under a registry key; nil unless it is an object of the key's kind.
-  package static func object(under key: Key, bytes: [UInt8]) -> APIObject? {
-    APIObject.stored(bytes, underKey: key.text)
+  /// The values that are stored under an object's key, but cannot be decoded.
+  package static func unreadable(in store: MVCC.Store) -> [KeyValue] {
+    let all: [KeyValue] =
+      (try? store.range(RangeRequest(prefix: registry, serializable: true)))?.kvs ?? []
+    let resources: ResourceRegistry = ResourceRegistry(
+      definitions: all.compactMap { object(in: $0.value) })
+    return all.filter {
+      object(in: $0.value) == nil && resources.reference(storedAs: $0.key.text) != nil
+    }
   }
 
   package static func object(in blob: Blob) -> APIObject? {
@@ -60,6 +67,11 @@ extension World {
     let path = Self.storageKey(of: ObjectReference(kind, key))
     guard let kv = store?.get(Key(path)) else { return nil }
     return StoredObject.object(in: kv.value)?.at(resourceVersion: kv.modRevision)
+  }
+
+  /// Whether etcd has a value under an object's key, even one that cannot be decoded.
+  package func isStored(_ reference: ObjectReference) -> Bool {
+    store?.get(Key(Self.storageKey(of: reference))) != nil
   }
 
   /// An object's etcd key, such as `/registry/pods/default/web-1`.

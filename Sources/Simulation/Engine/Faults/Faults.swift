@@ -7,7 +7,7 @@ extension World {
   mutating func carryOut(_ input: Input) throws(FaultProblem) -> UInt64? {
     switch input {
     case .request(let request):
-      monitor.ordinals.observe(userRequest: request)
+      monitor.observe(userRequest: request, in: store)
       return submit(request)
     case .fail(let fault): try fail(fault)
     case .heal(let target): try heal(target)

@@ -75,6 +75,9 @@ public struct InvariantMonitor: Sendable {
   /// The highest revision before a restore. Revision numbers up to it may be used twice.
   private var reused: Int64 = 0
   private var nodes = PersistentMap<String, NodeCharge>()
+  /// Pods that got their node without the scheduler. It is for the kubelet to reject them if they
+  /// do not fit, so they are not charged.
+  private var pinned = PersistentMap<ObjectKey, Bool>()
   /// The key ranges that the user wrote directly to etcd. The object rules skip them.
   public private(set) var interventions: [KeyRange] = []
 
@@ -140,8 +143,7 @@ public struct InvariantMonitor: Sendable {
     }
   }
 
-  /// Resets the monitor after a snapshot restore, which starts a new cluster and history. Each
-  /// node's resource usage is recomputed from the store.
+  /// Resets the monitor after a snapshot restore, which starts a new cluster and history.
   mutating func restored(_ store: Store, index: UInt64, at now: Tick) {
     leaders = PersistentMap()
     log = PersistentLog(startIndex: Int(index) + 1)
@@ -154,6 +156,7 @@ public struct InvariantMonitor: Sendable {
     firstRevision = store.revision
     kindRevisions = KindTable(repeating: PersistentLog())
     nodes = PersistentMap()
+    pinned = PersistentMap()
     (attachments, evictions) = (AttachmentLedger(), EvictionLedger())
     for kind in [
       ResourceKind.node, .pod, .persistentVolume, .volumeAttachment, .podDisruptionBudget,
@@ -165,6 +168,8 @@ public struct InvariantMonitor: Sendable {
         if let node = object.node {
           nodes[node.metadata.name] = NodeCharge(allocatable: node.status.allocatable)
         } else if let pod = object.pod, Self.isCharged(pod) {
+          // A snapshot does not say who bound a pod, so only running pods are sure to fit.
+          if pod.status.phase != "Running" { pinned[pod.key] = true }
           charge(pod, sign: 1, at: now)
         }
       }
@@ -312,8 +317,10 @@ public struct InvariantMonitor: Sendable {
     let new = event.kv.isTombstone ? nil : StoredObject.object(in: event.kv.value)
     guard let kind = (new ?? old)?.kind else { return }
     let isIntervention = interventions.contains { $0.contains(event.kv.key) }
-    kindRevisions[kind].append(
-      UInt32(clamping: event.kv.modRevision - firstRevision))
+    // A value that cannot be decoded causes no watch event.
+    if new != nil || event.kv.isTombstone {
+      kindRevisions[kind].append(UInt32(clamping: event.kv.modRevision - firstRevision))
+    }
     if kindRevisions[kind].count > 40_000 {
       let end = kindRevisions[kind].endIndex
       kindRevisions[kind].dropPrefix(before: end - 20_000)
@@ -344,9 +351,25 @@ public struct InvariantMonitor: Sendable {
     if !evictions.isEmpty { checkEviction(old: old, new: new, at: now) }
     let isNewlyCharged = new.map(Self.isCharged) ?? false
     let wasCharged = old.map(Self.isCharged) ?? false
-    guard isNewlyCharged != wasCharged else { return }
-    if let old, wasCharged { charge(old, sign: -1, at: now) }
-    if let new, isNewlyCharged { charge(new, sign: 1, at: now) }
+    // A direct write may change anything, including the node and the requests.
+    if isNewlyCharged != wasCharged || isIntervention {
+      if let old, wasCharged { charge(old, sign: -1, at: now) }
+      if let new, isNewlyCharged {
+        if old == nil || isIntervention { pinned[new.key] = true }
+        charge(new, sign: 1, at: now)
+      }
+    }
+    if let old, new == nil, !pinned.isEmpty { pinned[old.key] = nil }
+  }
+
+  /// Notes the user's requests that excuse a pod from a rule.
+  mutating func observe(userRequest request: APIRequest, in store: Store?) {
+    ordinals.observe(userRequest: request)
+    guard request.subresource == .binding || request.kind.kind == "Binding" else { return }
+    var key: ObjectKey = request.key
+    if key.name.isEmpty, case .object(let binding) = request.body { key.name = binding.key.name }
+    let path: String = World.storageKey(of: ObjectReference(.pod, key))
+    if store?.get(Key(path))?.value.storedObject?.pod?.spec.nodeName == "" { pinned[key] = true }
   }
 
   private static func isCharged(_ pod: Pod) -> Bool {
@@ -355,6 +378,7 @@ public struct InvariantMonitor: Sendable {
   }
 
   private mutating func charge(_ pod: Pod, sign: Int64, at now: Tick) {
+    guard pinned[pod.key] == nil else { return }
     var cpu: Int64 = 0
     var memory: Int64 = 0
     for container in pod.spec.containers {
@@ -443,7 +467,7 @@ public struct InvariantMonitor: Sendable {
         continue
       }
       count(.watchesComplete)
-      if revision <= last && last > 0 {
+      if last > 0, revision < last || revision == last && !mayShare(revision, state.kind) {
         breach(
           .watchesComplete, at: now,
           "the watch of \(state.kind.plural) of \(state.who) got revision \(revision) after \(last)"
@@ -459,6 +483,17 @@ public struct InvariantMonitor: Sendable {
       last = revision
     }
     if last != before { sent.modify(key) { $0 = last } }
+  }
+
+  /// Whether several objects of a kind may have changed in one revision, as they do when a range is
+  /// deleted, a transaction writes several keys, or a lease expires.
+  private func mayShare(_ revision: Int64, _ kind: ResourceKind) -> Bool {
+    // The log lacks the revisions before a restore, and the deletions of unreadable values.
+    let prefix: KeyRange = KeyRange(prefix: Key(kind.registryPrefix))
+    if revision <= reused || interventions.contains(where: { $0.overlaps(prefix) }) { return true }
+    let log = kindRevisions[kind]
+    let second: Int = log.partitioningIndex { firstRevision + Int64($0) >= revision } + 1
+    return second < log.endIndex && firstRevision + Int64(log[second]) == revision
   }
 
   /// A revision of this kind strictly between `low` and `high`, if there is one.

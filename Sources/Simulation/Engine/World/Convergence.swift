@@ -1,8 +1,10 @@
 import Basics
+import Etcd
 import KubeAPI
+import MVCC
 
-/// Whether a cluster has converged: it has reached its desired state, and only heartbeats are being
-/// written.
+/// Whether a cluster has converged: it accepts writes, has reached its desired state, and only
+/// heartbeats are being written.
 public struct Convergence: Sendable, Equatable {
   /// Descriptions of the parts of the desired state that are not reached yet.
   public let missing: [String]
@@ -24,11 +26,34 @@ extension World {
   }
 
   public func convergence() -> Convergence {
+    Convergence(missing: outages + unmetGoals(), quietFor: now - lastWorkAt)
+  }
+
+  /// Why nothing can be written. The objects then show only their last known state, and the absence
+  /// of writes means nothing.
+  private var outages: [String] {
+    guard etcdHealth.hasQuorum else { return ["etcd has no quorum"] }
+    if let alarm: Alarm = newestEtcdState?.alarms.first {
+      return ["etcd has raised alarm \(alarm.kind.name)"]
+    }
+    let isServing: Bool = loadBalancer.backends.contains {
+      $0.isUp && isAPIServerReady(on: hosts[processes[$0.server].host].name)
+    }
+    return isServing && processes[processes.balancer].isRunning
+      ? [] : ["no API server is available"]
+  }
+
+  /// The parts of the desired state that the objects in etcd have not reached.
+  package func unmetGoals() -> [String] {
     var missing: [String] = []
     func miss(_ text: @autoclosure () -> String) {
       if missing.count < 20 { missing.append(text()) }
     }
 
+    // Only the user can store such a value.
+    if let store, !monitor.interventions.isEmpty || etcd.restoreCount > 0 {
+      for kv in StoredObject.unreadable(in: store) { miss("\(kv.key.text) cannot be decoded") }
+    }
     for change in unfinishedMachineChanges { miss(change) }
     let machines = hosts.filter { ($0.role == .master || $0.role == .worker) && $0.isPowered }
     var nodes = LookupTable<String, Node>()
@@ -98,7 +123,7 @@ extension World {
     where service.spec.type == "LoadBalancer" && service.status.ingress.isEmpty {
       miss("service \(service.key.text) waits for its load balancer")
     }
-    return Convergence(missing: missing, quietFor: now - lastWorkAt)
+    return missing
   }
 
   /// Advances until the cluster has converged. Returns false if `deadline` comes first.

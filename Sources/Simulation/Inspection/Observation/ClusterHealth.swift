@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Etcd
 import KubeAPI
 
 /// Whether the cluster has converged, what is outstanding, and whether its objects can be trusted.
@@ -41,6 +42,7 @@ package struct ClusterHealth: Sendable {
     }
     outstanding = outage.map { [$0] } ?? Self.leaders(observation) + (workloads?.outstanding ?? [])
     if outage == nil, !staleCaches.isEmpty { outstanding.insert("stale caches", at: 0) }
+    if let alarm = observation.alarms.first { outstanding.append("alarm \(alarm.kind.name)") }
     isConverged = outstanding.isEmpty && world.now - world.lastWorkAt >= Convergence.quietSpan
   }
 
@@ -94,6 +96,6 @@ package struct ClusterHealth: Sendable {
       default: break
       }
     }
-    return found.isEmpty ? world.convergence().missing : found
+    return found.isEmpty ? world.unmetGoals() : found
   }
 }

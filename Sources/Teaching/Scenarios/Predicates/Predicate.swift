@@ -156,6 +156,10 @@ extension Predicate {
       return expected.evaluate(value ?? nil, path)
     case .object(let kind, let key, let isPresent):
       let has = world.object(kind, key) != nil
+      if !has, world.isStored(ObjectReference(kind, key)) {
+        return Finding(
+          false, "\(World.storageKey(of: ObjectReference(kind, key))) cannot be decoded")
+      }
       return Finding(has == isPresent, has ? "it exists" : "it does not exist")
     case .proxy(let node, let service, let endpoints):
       guard let have = world.proxyEndpoints(on: node, of: service) else {
@@ -303,7 +307,12 @@ extension Predicate.Expected {
   func evaluate(_ value: JSONValue?, _ path: String) -> Finding {
     let found = value.map { "\(path) is \($0.text())" } ?? "\(path) is not there"
     switch self {
-    case .equals(let wanted): return Finding(value == wanted, found)
+    case .equals(let wanted):
+      // YAML reads an unquoted True as a boolean, but a condition's status is a string.
+      if case .bool(let isTrue) = wanted, value == .string(isTrue ? "True" : "False") {
+        return Finding(true, found)
+      }
+      return Finding(value == wanted, found)
     case .exists(let wanted): return Finding((value != nil) == wanted, found)
     case .atLeast(let number):
       if case .integer(let have)? = value { return Finding(have >= number, found) }

@@ -36,7 +36,7 @@ public struct Recording: Sendable {
   }
 
   /// The first lines of any scenario on this cluster.
-  func preamble(name: String) -> String {
+  package func preamble(name: String) -> String {
     var cluster = JSONObject([
       ("etcd", .string(spec.etcd.rawValue)), ("seed", .unsigned(spec.seed)),
     ])
@@ -117,7 +117,7 @@ public struct Recording: Sendable {
   }
 
   /// The first line of an input's step.
-  mutating func action(_ input: Input) -> String {
+  package mutating func action(_ input: Input) -> String {
     switch input {
     case .request(let request): "request: \(Self.yaml(RequestCoding.encode(request)))"
     case .fail(let fault): "fault: \(Self.quoted(Self.shellLine(fault.words)))"

@@ -30,7 +30,7 @@ public struct ScenarioRunner: Sendable {
     if scenario.startsAtPowerOn { return }
     if scenario.cluster.masters.isEmpty {
       // Convergence does not apply to a standalone etcd cluster, so wait a fixed time.
-      world.advance(to: .zero + EtcdFuzzer.boot)
+      world.advance(to: .zero + EtcdWorkload.bootTime)
     } else {
       world.converge(deadline: world.now + .minutes(5))
     }
@@ -267,6 +267,7 @@ private struct RecordedAccess: EtcdAccess {
   var etcdHosts: [String] { world.etcdHosts }
   var runningEtcdHosts: [String] { world.runningEtcdHosts }
   var etcdInitialCluster: [(name: String, peerURLs: [String])] { world.etcdInitialCluster }
+  var hasKubernetes: Bool { world.hasKubernetes }
   func machine(at address: String) -> (name: String, ip: String)? { world.machine(at: address) }
   func etcdHeader(_ client: UInt64) -> EtcdHeader? { world.etcdHeader(client) }
 

@@ -8,6 +8,7 @@ struct FuzzWorkloads: Sendable {
     /// One object, as a line of YAML.
     case apply(String)
     case kubectl(String)
+    case etcdctl(String)
     case input(Input)
   }
 
@@ -47,7 +48,6 @@ struct FuzzWorkloads: Sendable {
         pick([
           "scale statefulset db --replicas=\(count)", "rollout restart statefulset db",
           "delete pod db-\(count % 2) --wait=false", "delete pod db-0 --wait=false --force",
-
         ]))
     case .daemonSet:
       return .kubectl(

@@ -1,8 +1,10 @@
 import Basics
 import Engine
 import Etcd
+import Fuzzing
 import Linearizability
 import Scenarios
+import TestSupport
 import Testing
 
 /// The histories that etcd clients observe under faults are consistent, and the checks detect

@@ -65,6 +65,9 @@ public struct EtcdWorkload: Sendable {
     case watch
   }
 
+  /// Time allowed for a standalone etcd cluster to boot and elect a leader.
+  package static let bootTime: Span = .seconds(15)
+
   public private(set) var history: [Operation] = []
   public internal(set) var breaches: [CheckFailure] = []
   /// The numbers of historical reads and watch events checked against the ledger.
@@ -156,7 +159,7 @@ public struct EtcdWorkload: Sendable {
     }
   }
 
-  mutating func breach(_ check: Check, _ world: World, _ evidence: String) {
+  package mutating func breach(_ check: Check, _ world: World, _ evidence: String) {
     guard !breaches.contains(where: { $0.check == check }) else { return }
     breaches.append(CheckFailure(check: check, at: world.now, evidence: evidence))
   }

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Scenarios
 
 /// A fuzzer's run as a scenario file, which can be shrunk to the steps that make it fail.
 public struct FuzzScenario: Sendable {
@@ -27,6 +28,16 @@ public struct FuzzScenario: Sendable {
   mutating func kubectl(_ line: String, timeout: Span, isRequired: Bool = false) {
     let step: String = "kubectl: \(line)\n    exitCode: any\n    timeout: \(timeout.text)"
     steps.append(isRequired ? .required(step) : .optional(step))
+  }
+
+  mutating func etcdctl(_ line: String, timeout: Span) {
+    steps.append(.optional("etcdctl: \(line)\n    exitCode: any\n    timeout: \(timeout.text)"))
+  }
+
+  /// Adds inputs that shrinking keeps or removes together.
+  mutating func add(together inputs: [Input]) {
+    var recording: Recording = Recording(spec)
+    steps.append(.optional(inputs.map { recording.action($0) }.joined(separator: "\n  - ")))
   }
 
   mutating func apply(_ object: String) { steps.append(.optional("apply: \(object)")) }

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import Linearizability
+import Scenarios
 
 /// Fuzzes a standalone etcd cluster with one seed: external clients read and write while random
 /// faults are injected.
@@ -83,13 +84,10 @@ public struct EtcdFuzzer: Sendable {
     world = World(spec, traceCapacity: 2_000)
     if let bug { world.plant(bug) }
     world.powerOn()
-    world.advance(to: .zero + Self.boot)
+    world.advance(to: .zero + EtcdWorkload.bootTime)
     clients = EtcdWorkload(seed: seed, members: spec.machines.map(\.name), at: world.now)
     script.require("etcdClients: start\n    seed: \(seed)")
   }
-
-  /// Time allowed for the machines to boot and the members to elect a leader.
-  static let boot = Span.seconds(15)
 
   /// Runs the whole test. The same seed gives the same result.
   public func run() -> Result {
@@ -134,9 +132,7 @@ public struct EtcdFuzzer: Sendable {
     let before = clients.history.count { $0.isEffectiveWrite }
     advance(.seconds(5))
     if isClean, clients.history.count(where: \.isEffectiveWrite) == before {
-      clients.breaches.append(
-        EtcdWorkload.CheckFailure(
-          check: .goesOn, at: world.now, evidence: "no write was answered for five seconds"))
+      clients.breach(.goesOn, world, "no write was answered for five seconds")
       script.require("etcdctl: put recovered yes")
     }
     clients.stop()

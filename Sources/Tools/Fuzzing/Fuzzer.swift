@@ -1,8 +1,11 @@
 import Basics
 import Engine
+import Etcd
+import Etcdctl
 import KubeAPI
 import Kubectl
 import Manifests
+import Scenarios
 
 /// Fuzzes a cluster with one seed: builds a random cluster and workload, injects random faults,
 /// then heals them all and requires convergence. The invariants are checked throughout.
@@ -40,9 +43,10 @@ public struct Fuzzer: Sendable {
   private var world: World
   private var scenario: FuzzScenario
   private var workloads: FuzzWorkloads
+  private var interventions: FuzzInterventions
   private let recovery: Span
   private var faults = 0
-  /// Workloads that the healthy cluster did not accept.
+  /// Workloads and restores that the healthy cluster did not accept.
   private var refused: [String] = []
 
   /// - Parameter recovery: how long the cluster has to converge once everything is healed.
@@ -60,6 +64,7 @@ public struct Fuzzer: Sendable {
     self.prng = prng
     scenario = FuzzScenario(name: "fuzz-\(seed)", world.spec)
     workloads = FuzzWorkloads(world.spec)
+    interventions = FuzzInterventions(world.spec)
     world.powerOn()
   }
 
@@ -74,15 +79,17 @@ public struct Fuzzer: Sendable {
     load()
     for action in workloads.setUp() where !perform(action) { refused.append("\(action)") }
     wait(.seconds(30))
+    if interventions.restoresSnapshot { restoreSnapshot() }
     let end = world.now + span
     while world.now < end, world.monitor.violations.isEmpty {
       act()
       if let action: FuzzWorkloads.Action = workloads.next() { perform(action) }
+      if let action: FuzzWorkloads.Action = interventions.next() { perform(action) }
       wait(prng.span(.milliseconds(100), .seconds(40)))
     }
     give(.healAll)
     repair()
-    // Wait first: a cluster that could not write has no recent writes, so it would look converged.
+    // Wait first: the components have yet to react to the repairs.
     wait(Convergence.quietSpan)
     scenario.require("until: converged\n    timeout: \(recovery.text)")
     world.advance(to: world.now + recovery, every: .seconds(1)) { world in
@@ -124,6 +131,11 @@ public struct Fuzzer: Sendable {
   private mutating func perform(_ action: FuzzWorkloads.Action) -> Bool {
     switch action {
     case .kubectl(let line): return kubectl(line, timeout: .seconds(12)).exitCode == 0
+    case .etcdctl(let line):
+      scenario.etcdctl(line, timeout: .seconds(12))
+      var invocation: EtcdctlInvocation = EtcdctlInvocation(line: "etcdctl " + line)
+      world.run(&invocation, for: .seconds(12))
+      return invocation.exitCode == 0
     case .input(let input):
       give(input)
       return true
@@ -137,6 +149,25 @@ public struct Fuzzer: Sendable {
       world.run(&invocation, for: .minutes(1))
       return invocation.exitCode == 0
     }
+  }
+
+  /// Takes a snapshot, makes a change, and restores the snapshot on every member. A value that does
+  /// not survive this keeps the cluster from converging.
+  private mutating func restoreSnapshot() {
+    guard let state: AppliedState = world.newestEtcdState else { return }
+    let snapshot: [UInt8] = BackendFile.snapshot(of: state)
+    kubectl("scale deployment app-0 --replicas=9")
+    wait(.seconds(5))
+    let cluster = world.etcdInitialCluster
+    let inputs: [Input] = cluster.map {
+      .etcdRestore(
+        EtcdRestore(host: $0.name, cluster: cluster, snapshot: snapshot, bump: 1_000_000))
+    }
+    do throws(FaultProblem) { for input in inputs { try world.applyAtomically(input) } } catch {
+      refused.append("restore: \(error.message)")
+    }
+    scenario.add(together: inputs)
+    wait(.seconds(5))
   }
 
   /// Undoes cordons, taints and oversized Deployments, once delayed requests have arrived.
