@@ -14,7 +14,7 @@ public struct ManifestDocument: Sendable {
 }
 
 /// An object from a file, as written. Its kind is known, but it has not been validated.
-public struct WrittenObject: Sendable {
+public struct RawManifestObject: Sendable {
   public var kind: ResourceKind
   public var json: JSONValue
   public var file: String
@@ -58,15 +58,15 @@ public enum ManifestReader {
   /// errors for objects of unknown kinds.
   public static func written(
     in tree: YAMLTree, file: String, registry: ResourceRegistry = ResourceRegistry()
-  ) -> (objects: [WrittenObject], unknown: [ManifestProblem]) {
-    var written: [WrittenObject] = []
+  ) -> (objects: [RawManifestObject], unknown: [ManifestProblem]) {
+    var written: [RawManifestObject] = []
     var unknown: [ManifestProblem] = []
     do throws(ManifestProblem) {
       try objects(tree, file) { tree in
         let version = tree.json["apiVersion"]?.stringValue ?? ""
         let name = tree.json["kind"]?.stringValue ?? ""
         if let kind = registry.kind(apiVersion: version, kind: name) {
-          return written.append(WrittenObject(kind: kind, json: tree.json, file: file))
+          return written.append(RawManifestObject(kind: kind, json: tree.json, file: file))
         }
         do throws(ManifestProblem) { _ = try document(tree, file, registry) } catch {
           unknown.append(error)

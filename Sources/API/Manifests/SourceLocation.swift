@@ -45,7 +45,7 @@ public struct ManifestProblem: Error, Sendable, Equatable, CustomStringConvertib
   var hint: String = ""
   /// The syntax error as kubectl's go-yaml reports it, with its own line numbering: `line 5: did
   /// not find expected key`.
-  public var yamlWords = ""
+  public var yamlMessage = ""
 
   public init(
     _ location: SourceLocation, _ message: String, decoding: DecodingProblem? = nil,
@@ -67,13 +67,13 @@ public struct ManifestProblem: Error, Sendable, Equatable, CustomStringConvertib
   /// The error as `kubectl apply -f` prints it, or `description` if kubectl's text would add
   /// nothing.
   public var kubectlText: String {
-    guard let decoding, decoding.kind != .unknownKind else { return "error: " + kubectlWords }
+    guard let decoding, decoding.kind != .unknownKind else { return "error: " + kubectlMessage }
     return "Error from server (BadRequest): error when creating \"\(location.file)\": "
       + decoding.message
   }
 
   /// The error as kubectl prints it in a list of errors.
-  public var kubectlWords: String {
+  public var kubectlMessage: String {
     if kind == .unknownKind { return message + "\nensure CRDs are installed first" }
     // Here `.unknownKind` means that `apiVersion` or `kind` is missing.
     guard let decoding, decoding.kind == .unknownKind else { return description }

@@ -68,7 +68,7 @@ public struct YAMLParser {
     let name: String = String(cString: event.data.alias.anchor)
     guard let node: YAMLNode = anchors[name] else {
       var problem: ManifestProblem = refusal(event, "yaml: found undefined alias")
-      problem.yamlWords = "unknown anchor '\(name)' referenced"
+      problem.yamlMessage = "unknown anchor '\(name)' referenced"
       throw problem
     }
     aliasedValues += node.size

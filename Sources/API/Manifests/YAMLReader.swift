@@ -112,7 +112,7 @@ struct YAMLReader {
       return try YAMLScalar.value(text, tag: tag)
     } catch {
       var found: ManifestProblem = problem(node, error.message + error.hint)
-      found.yamlWords = error.message
+      found.yamlMessage = error.message
       throw found
     }
   }

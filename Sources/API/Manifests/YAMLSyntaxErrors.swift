@@ -17,7 +17,7 @@ struct YAMLSyntaxErrors {
       of: parser.problem_offset, in: Array(text.utf8))
     var found: ManifestProblem = problem(
       YAMLTree.Place(line: line, column: column), "yaml: \(reason)")
-    found.yamlWords = reason
+    found.yamlMessage = reason
     return found
   }
 
@@ -41,7 +41,7 @@ struct YAMLSyntaxErrors {
     var found: ManifestProblem = problem(place, message)
     // go-yaml counts lines from 0, except in the scanner's errors.
     let line: Int = min(parser.problem_mark.line, lines.count - 1)
-    found.yamlWords =
+    found.yamlMessage =
       line == 0 ? reason : "line \(parser.error == YAML_SCANNER_ERROR ? line + 1 : line): \(reason)"
     return found
   }

@@ -6,7 +6,7 @@ import MVCC
 
 /// Sends the same request to each endpoint in turn. With `--cluster`, the endpoints come from the
 /// member list.
-struct EndpointRounds: Sendable {
+struct EndpointSequence: Sendable {
   private(set) var request = EtcdRequest.status
   private var left: [(name: String, host: String)] = []
   private var current = ""
@@ -52,7 +52,7 @@ struct EndpointRounds: Sendable {
 /// `endpoint status`.
 struct EndpointStatusVerb: EtcdctlVerb {
   var isReading: Bool { true }
-  private var rounds = EndpointRounds()
+  private var rounds = EndpointSequence()
   private var found: [(endpoint: String, status: StatusResponse, header: EtcdHeader)] = []
 
   mutating func begin(_ io: inout EtcdctlIO) throws(EtcdctlProblem) { rounds.begin(.status, &io) }
@@ -236,7 +236,7 @@ struct EndpointHealthVerb: EtcdctlVerb {
 /// `endpoint hashkv`: prints the hash of each member's key-value history.
 struct EndpointHashKVVerb: EtcdctlVerb {
   var isReading: Bool { true }
-  private var rounds = EndpointRounds()
+  private var rounds = EndpointSequence()
   private var found: [(endpoint: String, hash: HashKV, header: EtcdHeader)] = []
 
   mutating func begin(_ io: inout EtcdctlIO) throws(EtcdctlProblem) {

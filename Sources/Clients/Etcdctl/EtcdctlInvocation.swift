@@ -98,14 +98,14 @@ public struct EtcdctlInvocation: Sendable {
   private var flags: EtcdctlArguments?
   private var printer = EtcdctlPrinter(format: .simple)
   private var hasBegun = false
-  private var flights: [Flight] = []
+  private var flights: [PendingCall] = []
   private var clients: [(host: String, client: UInt64)] = []
   private var wakeAt: Tick?
   private var isStreaming = false
   private var hasHeard = false
 
   /// A call in progress.
-  private struct Flight: Sendable {
+  private struct PendingCall: Sendable {
     var call: EtcdctlCall
     var deadline: Tick?
     /// The index of the host being tried.
@@ -229,7 +229,7 @@ public struct EtcdctlInvocation: Sendable {
       }
     }
     for call in io.calls {
-      var flight = Flight(call: call, deadline: call.timeout.map { io.now + $0 })
+      var flight = PendingCall(call: call, deadline: call.timeout.map { io.now + $0 })
       flight.call.hosts = call.hosts.map { cluster.machine(at: $0)?.name ?? $0 }
       flight.sendAt = io.now
       if case .watchCreate = call.request { flight.isStream = true }
@@ -280,7 +280,7 @@ public struct EtcdctlInvocation: Sendable {
 
   /// The current host, or the next one that is running. clientv3 dials all endpoints and uses those
   /// that connect.
-  private func host(for flight: Flight, _ cluster: some EtcdAccess) -> String {
+  private func host(for flight: PendingCall, _ cluster: some EtcdAccess) -> String {
     let hosts = flight.call.hosts
     guard !hosts.isEmpty else { return "" }
     let running = cluster.runningEtcdHosts

@@ -29,7 +29,7 @@ struct CompactionVerb: EtcdctlVerb {
 
 /// `defrag`: rebuilds each member's database file, one member at a time.
 struct DefragVerb: EtcdctlVerb {
-  private var rounds = EndpointRounds()
+  private var rounds = EndpointSequence()
 
   mutating func begin(_ io: inout EtcdctlIO) throws(EtcdctlProblem) {
     rounds.begin(.defragment, &io)

@@ -254,7 +254,7 @@ public struct KubectlInvocation: Sendable {
     self.verb = verb
     take(io)
     for request in io.requests {
-      if request.isInTurn { queue.append(request) } else { emit(request) }
+      if request.isSequential { queue.append(request) } else { emit(request) }
     }
     if turn == nil, !queue.isEmpty {
       turn = nextToken
@@ -273,7 +273,7 @@ struct KubectlRequest: Sendable {
 
   /// Whether the request is sent sequentially, as kubectl handles one object at a time. Delayed
   /// requests and evictions run concurrently.
-  var isInTurn: Bool { delay == .zero && request.subresource != .eviction }
+  var isSequential: Bool { delay == .zero && request.subresource != .eviction }
 }
 
 /// The output and requests of one step of a verb.

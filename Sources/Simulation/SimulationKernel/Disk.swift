@@ -15,7 +15,7 @@ public struct Disk<Record: Sendable>: Sendable {
     }
   }
 
-  @usableFromInline var platter = PersistentLog<Record>()
+  @usableFromInline var durableRecords = PersistentLog<Record>()
   @usableFromInline var pending = BoundedQueue<Write>(capacity: 1 << 16)
   @usableFromInline var busyUntil = Tick.zero
   /// The range of fsync latencies, sampled uniformly. The default is typical of a data center SSD.
@@ -25,17 +25,17 @@ public struct Disk<Record: Sendable>: Sendable {
   /// On a full disk no file can grow. Records are still written, as if into preallocated space. The
   /// disk's owner decides which writes need more space and fail.
   public var isFull = false
-  @usableFromInline var rotten: Int?
+  @usableFromInline var corruptIndex: Int?
   /// The index at which the next `replaceRecent` starts.
-  @usableFromInline var looked = 0
+  @usableFromInline var replacedUpTo = 0
 
   @inlinable public init() {}
 
   /// The records that survive a power loss, in write order.
-  @inlinable public var durable: PersistentLog<Record> { _read { yield platter } }
+  @inlinable public var durable: PersistentLog<Record> { _read { yield durableRecords } }
 
   /// The index of the corrupt record, if any.
-  public var corruptRecord: Int? { rotten }
+  public var corruptRecord: Int? { corruptIndex }
 
   public var pendingWrites: Int { pending.count }
 
@@ -55,7 +55,7 @@ public struct Disk<Record: Sendable>: Sendable {
   /// Completes the oldest pending write and returns its ID.
   @inlinable public mutating func completeOldest() -> UInt64? {
     guard let write = pending.pop() else { return nil }
-    for record in write.records { platter.append(record) }
+    for record in write.records { durableRecords.append(record) }
     return write.id
   }
 
@@ -72,9 +72,9 @@ public struct Disk<Record: Sendable>: Sendable {
       var survivors = draws.index(below: records.reduce(1) { $0 + $1.count })
       for parts in records where survivors > 0 {
         if survivors >= parts.count {
-          platter.append(parts[parts.count - 1])
+          durableRecords.append(parts[parts.count - 1])
         } else {
-          for part in parts.prefix(survivors) { platter.append(part) }
+          for part in parts.prefix(survivors) { durableRecords.append(part) }
         }
         survivors -= min(survivors, parts.count)
       }
@@ -85,7 +85,7 @@ public struct Disk<Record: Sendable>: Sendable {
   /// Completes the pending writes, as the kernel does when only the writing process is killed.
   @inlinable public mutating func loseWriter() {
     while let write = pending.pop() {
-      for record in write.records { platter.append(record) }
+      for record in write.records { durableRecords.append(record) }
     }
     busyUntil = .zero
   }
@@ -93,18 +93,18 @@ public struct Disk<Record: Sendable>: Sendable {
   /// Drops the newest durable records, like a faulty disk that acknowledges writes from its cache.
   /// For tests only.
   @inlinable public mutating func loseTail(_ count: Int) {
-    platter.dropSuffix(from: max(platter.startIndex, platter.endIndex - count))
+    durableRecords.dropSuffix(from: max(durableRecords.startIndex, durableRecords.endIndex - count))
   }
 
   /// Frees the records that a snapshot has made unnecessary.
   @inlinable public mutating func dropPrefix(before index: Int) {
-    platter.dropPrefix(before: index)
-    if let record = rotten, record < platter.startIndex { rotten = nil }
+    durableRecords.dropPrefix(before: index)
+    if let record = corruptIndex, record < durableRecords.startIndex { corruptIndex = nil }
   }
 
   /// Shares another disk's storage for the records that `isSame` considers equal.
   @inlinable public mutating func share(with other: Disk, where isSame: (Record, Record) -> Bool) {
-    platter.share(with: other.platter, where: isSame)
+    durableRecords.share(with: other.durableRecords, where: isSame)
   }
 
   /// Replaces records with smaller equivalents. Covers those written since the last call and those
@@ -115,34 +115,34 @@ public struct Disk<Record: Sendable>: Sendable {
   @inlinable public mutating func replaceRecent(
     unless isOpen: (Record) -> Bool, by twin: (Record) -> Record?
   ) {
-    let first = max(platter.startIndex, min(looked, platter.endIndex))
-    looked = platter.endIndex
-    for place in first..<platter.endIndex {
-      if isOpen(platter[place]) {
-        looked = min(looked, place)
-      } else if let record = twin(platter[place]) {
-        platter[place] = record
+    let first = max(durableRecords.startIndex, min(replacedUpTo, durableRecords.endIndex))
+    replacedUpTo = durableRecords.endIndex
+    for place in first..<durableRecords.endIndex {
+      if isOpen(durableRecords[place]) {
+        replacedUpTo = min(replacedUpTo, place)
+      } else if let record = twin(durableRecords[place]) {
+        durableRecords[place] = record
       }
     }
   }
 
   /// Replaces the disk with an empty one.
   @inlinable public mutating func erase() {
-    platter = PersistentLog()
-    looked = 0
-    rotten = nil
+    durableRecords = PersistentLog()
+    replacedUpTo = 0
+    corruptIndex = nil
     clearPending()
   }
 
   /// Replaces the disk's contents, as a restore from a backup does.
   public mutating func replace(with records: [Record]) {
     erase()
-    for record in records { platter.append(record) }
+    for record in records { durableRecords.append(record) }
   }
 
   /// Corrupts a durable record, so that its checksum fails on the next read.
   public mutating func corrupt(_ index: Int) {
-    if index >= platter.startIndex, index < platter.endIndex { rotten = index }
+    if index >= durableRecords.startIndex, index < durableRecords.endIndex { corruptIndex = index }
   }
 
   @inlinable mutating func clearPending() {

@@ -103,7 +103,7 @@ package enum NameRules {
             + "'-', or '.', and must not start with a digit",
           "[-._a-zA-Z][-._a-zA-Z0-9]*", "my.env-name", "MY_ENV.NAME", "MyEnvName1"))
     }
-    return problems + aboveFolder(text)
+    return problems + parentDirectoryProblems(text)
   }
 
   /// A key of a config map's or secret's data.
@@ -122,11 +122,11 @@ package enum NameRules {
           "a valid config key must consist of alphanumeric characters, '-', '_' or '.'",
           "[-._a-zA-Z0-9]+", "key.name", "KEY_NAME", "key-name"))
     }
-    return problems + aboveFolder(text)
+    return problems + parentDirectoryProblems(text)
   }
 
   /// Rejects `.` and names that start with `..` (`hasChDirPrefix`).
-  private static func aboveFolder(_ text: String) -> [String] {
+  private static func parentDirectoryProblems(_ text: String) -> [String] {
     var problems: [String] = []
     if text == "." || text == ".." {
       problems.append("must not be '\(text)'")

@@ -50,7 +50,7 @@ extension APIObject {
     guard kind.isCustom else {
       return try SchemaCheck.check(object, as: schema, ignoring: ["apiVersion", "kind"])
     }
-    if let mistake: String = SchemaCheck.metadataMistake(in: object) {
+    if let mistake: String = SchemaCheck.metadataError(in: object) {
       throw DecodingProblem(
         .type, [DecodingProblem.Detail(path: FieldPath([.key("metadata")]), message: mistake)])
     }

@@ -33,7 +33,7 @@ extension Schema {
 
   /// The type error from decoding a document as a built-in struct, or nil. Unknown fields are
   /// ignored.
-  package static func typeMistake(in document: JSONValue, as type: String) -> String? {
+  package static func typeError(in document: JSONValue, as type: String) -> String? {
     guard let object: JSONObject = document.objectValue else { return "expected an object" }
     do { try SchemaCheck.check(object, as: .builtIn(type)) } catch {
       if error.kind == .type { return error.reason }

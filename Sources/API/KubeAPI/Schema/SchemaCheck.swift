@@ -25,7 +25,7 @@ struct SchemaCheck {
   }
 
   /// The error from decoding an object's metadata, or nil.
-  static func metadataMistake(in object: JSONObject) -> String? {
+  static func metadataError(in object: JSONObject) -> String? {
     var check = SchemaCheck()
     check.structName = "metadataOnlyObject"
     check.path.elements = [.key("metadata")]
@@ -200,8 +200,8 @@ extension Schema.Shape {
 extension APIObject {
   /// The error that kubectl gets from decoding only a document's metadata, or nil
   /// (cli-runtime/pkg/resource/metadata_decoder.go).
-  public static func metadataMistake(in document: JSONValue) -> String? {
+  public static func metadataError(in document: JSONValue) -> String? {
     guard case .object(let object) = document else { return nil }
-    return SchemaCheck.metadataMistake(in: object)
+    return SchemaCheck.metadataError(in: object)
   }
 }

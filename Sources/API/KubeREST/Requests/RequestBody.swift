@@ -31,7 +31,7 @@ extension RESTRequest {
   func message(_ typeName: String) throws(APIStatus) -> JSONValue {
     let type: Schema.Struct = Schema.named(typeName)
     let json: JSONValue = try document(type.name, type)
-    if let mistake: String = Schema.typeMistake(in: json, as: typeName) {
+    if let mistake: String = Schema.typeError(in: json, as: typeName) {
       throw Self.unreadable(type.name, as: type.name, mistake)
     }
     return json
@@ -78,7 +78,7 @@ extension RESTRequest {
       return try YAMLTree.documents(body, file: "body", repeatedKeys: .lastWins).first?.json
         ?? .fields([:])
     } catch {
-      throw .badRequest("error decoding YAML: " + error.kubectlWords)
+      throw .badRequest("error decoding YAML: " + error.kubectlMessage)
     }
   }
 

@@ -24,7 +24,7 @@ extension ServiceSpec {
     if needsHealthCheck, old.needsHealthCheck, healthCheckNodePort == 0 {
       healthCheckNodePort = old.healthCheckNodePort
     }
-    guard drawsNodePorts, old.drawsNodePorts else { return }
+    guard allocatesNodePorts, old.allocatesNodePorts else { return }
     // Ports are matched by name, even if their other fields changed.
     let given = ports.map(\.nodePort)
     for at in ports.indices where ports[at].nodePort == 0 {
@@ -70,10 +70,10 @@ extension ServiceSpec {
   /// left for validation to reject.
   mutating func setFamilies(old: ServiceSpec?) {
     guard hasClusterIP else { return }
-    let isOnItsOwn = isHeadless && selector.isEmpty
+    let isHeadlessWithoutSelector = isHeadless && selector.isEmpty
     if ipFamilyPolicy == nil {
       ipFamilyPolicy =
-        old?.ipFamilyPolicy ?? (isOnItsOwn ? "RequireDualStack" : "SingleStack")
+        old?.ipFamilyPolicy ?? (isHeadlessWithoutSelector ? "RequireDualStack" : "SingleStack")
     }
     if let old, ipFamilyPolicy == "SingleStack" {
       if clusterIPs == old.clusterIPs { clusterIPs = Array(clusterIPs.prefix(1)) }
@@ -84,7 +84,7 @@ extension ServiceSpec {
     }
     if ipFamilies.isEmpty { ipFamilies = ["IPv4"] }
     // A headless Service without a selector may have endpoints of both families.
-    if isOnItsOwn, ipFamilies.count == 1, ipFamilyPolicy != "SingleStack" {
+    if isHeadlessWithoutSelector, ipFamilies.count == 1, ipFamilyPolicy != "SingleStack" {
       ipFamilies.append(ipFamilies[0] == "IPv4" ? "IPv6" : "IPv4")
     }
   }
@@ -92,7 +92,7 @@ extension ServiceSpec {
   private var hasClusterIP: Bool { type != "ExternalName" }
   package var hasNodePorts: Bool { type == "NodePort" || type == "LoadBalancer" }
   /// Whether node ports are allocated for ports that specify none.
-  package var drawsNodePorts: Bool {
+  package var allocatesNodePorts: Bool {
     type == "NodePort" || type == "LoadBalancer" && allocateLoadBalancerNodePorts ?? true
   }
   /// Whether the Service needs a health check node port, which the load balancer probes to find the

@@ -68,9 +68,9 @@ extension Validator {
   }
 
   /// - Parameter isOfVolume: whether the reference is in a volume, so it must name a container.
-  mutating func resourceField(_ path: Path, _ reference: JSONValue, isOfVolume: Bool = false) {
+  mutating func resourceField(_ path: Path, _ reference: JSONValue, isInVolume: Bool = false) {
     let resource = reference["resource"]?.stringValue ?? ""
-    if isOfVolume, reference["containerName"]?.stringValue?.isEmpty ?? true {
+    if isInVolume, reference["containerName"]?.stringValue?.isEmpty ?? true {
       return required(path + ".containerName")
     }
     let known = [

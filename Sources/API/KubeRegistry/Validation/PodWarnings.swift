@@ -165,7 +165,7 @@ struct PodWarnings {
   // MARK: Ports
 
   /// A container port and its position in the pod spec.
-  private struct PlacedPort {
+  private struct IndexedPort {
     var list: String
     var container: Int
     var index: Int
@@ -174,7 +174,7 @@ struct PodWarnings {
     func path(_ place: Path) -> String { "\(place).\(list)[\(container)].ports[\(index)]" }
 
     /// The warning if this port conflicts with another of the same number, or nil.
-    func clash(with other: PlacedPort) -> String? {
+    func clash(with other: IndexedPort) -> String? {
       let (a, b) = (port, other.port)
       if a.hostIP == b.hostIP, a.hostPort == b.hostPort { return "duplicate" }
       if a.hostPort == 0 || b.hostPort == 0 { return "overlapping" }
@@ -184,13 +184,13 @@ struct PodWarnings {
   }
 
   private mutating func ports(_ spec: PodSpec, _ place: Path) {
-    var ports: [PlacedPort] = []
+    var ports: [IndexedPort] = []
     for (list, containers) in [
       ("initContainers", spec.initContainers), ("containers", spec.containers),
     ] {
       for (at, container) in containers.enumerated() {
         for (index, port) in container.ports.enumerated() {
-          ports.append(PlacedPort(list: list, container: at, index: index, port: port))
+          ports.append(IndexedPort(list: list, container: at, index: index, port: port))
         }
       }
     }

@@ -25,7 +25,7 @@ extension Validator {
             "fieldRef and resourceFieldRef can not be specified simultaneously")
         }
       case (nil, let resource?):
-        resourceField(path + ".resourceFieldRef", resource, isOfVolume: true)
+        resourceField(path + ".resourceFieldRef", resource, isInVolume: true)
       case (nil, nil): required(path, "one of fieldRef and resourceFieldRef is required")
       }
       fileMode(path + ".mode", file["mode"])

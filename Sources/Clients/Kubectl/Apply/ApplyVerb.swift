@@ -4,7 +4,7 @@ import Manifests
 
 /// `kubectl apply -f`: client-side apply with the last-applied annotation and a three-way patch.
 struct ApplyVerb: KubectlVerb {
-  private let objects: [WrittenObject]
+  private let objects: [RawManifestObject]
   private var problems: FileProblems
   private let namespace: String
   private let dryRun: DryRun
@@ -20,7 +20,7 @@ struct ApplyVerb: KubectlVerb {
   /// Applies parsed objects. `namespace` is the default for objects that have none.
   init(_ documents: [ManifestDocument], in namespace: String) {
     objects = documents.filter { $0.refusal == nil }.map {
-      WrittenObject(kind: $0.object.kind, json: $0.json, file: $0.location.file)
+      RawManifestObject(kind: $0.object.kind, json: $0.json, file: $0.location.file)
     }
     problems = FileProblems()
     for refusal in documents.compactMap(\.refusal) { problems.add(refusal, ResourceRegistry()) }
@@ -49,10 +49,11 @@ struct ApplyVerb: KubectlVerb {
     let key = object.key(in: namespace)
     let request = APIRequest(.get, object.kind, namespace: key.namespace, name: key.name)
     guard object.name.isEmpty else { return io.send(request) }
-    guard let refusal = object.refusalOfDrawnName else {
+    guard let refusal = object.generateNameError else {
       return failed(
         .words(
-          "error when \(retrieving(request)) \"\(object.file)\": \(WrittenObject.emptyName)"), &io)
+          "error when \(retrieving(request)) \"\(object.file)\": \(RawManifestObject.emptyName)"),
+        &io)
     }
     if isLenient { create(object, &io) } else { failed(.words(refusal), &io) }
   }
@@ -72,8 +73,8 @@ struct ApplyVerb: KubectlVerb {
       io.send(deletion)
     case (.delete, .status(let status)) where status.code >= 400 || status.code == 0:
       failed(.status(status), &io)
-    case (.delete, _): lookAgain(request.request, &io)
-    case (.get, .object) where isReplacing: lookAgain(request.request, &io)
+    case (.delete, _): pollForDeletion(request.request, &io)
+    case (.get, .object) where isReplacing: pollForDeletion(request.request, &io)
     case (.get, .object(let current)): patch(current, object, &io)
     case (.get, .status(let status)) where status.isNotFound: create(object, &io)
     case (.create, .object(let created)):
@@ -93,7 +94,7 @@ struct ApplyVerb: KubectlVerb {
   }
 
   /// Polls every second until the object being replaced is gone.
-  private func lookAgain(_ request: APIRequest, _ io: inout KubectlIO) {
+  private func pollForDeletion(_ request: APIRequest, _ io: inout KubectlIO) {
     io.send(
       APIRequest(.get, request.kind, namespace: request.namespace, name: request.name),
       after: .seconds(1))
@@ -137,7 +138,7 @@ struct ApplyVerb: KubectlVerb {
     return isLenient && bytes > ObjectMeta.annotationLimit ? manifest : annotated
   }
 
-  private mutating func create(_ written: WrittenObject, _ io: inout KubectlIO) {
+  private mutating func create(_ written: RawManifestObject, _ io: inout KubectlIO) {
     if dryRun == .client { return done("created", &io) }
     let key = written.key(in: namespace)
     let plain = written.json(in: namespace)
@@ -157,7 +158,7 @@ struct ApplyVerb: KubectlVerb {
   }
 
   private mutating func patch(
-    _ current: APIObject, _ written: WrittenObject, _ io: inout KubectlIO
+    _ current: APIObject, _ written: RawManifestObject, _ io: inout KubectlIO
   ) {
     let key = written.key(in: namespace)
     let modified = annotated(written.json(in: namespace))

@@ -8,7 +8,7 @@ import Manifests
 struct DiffVerb: KubectlVerb {
   static var isReading: Bool { true }
 
-  private let objects: [WrittenObject]
+  private let objects: [RawManifestObject]
   private let problems: FileProblems
   private let namespace: String
   private let showsSecrets: Bool

@@ -5,7 +5,7 @@ import Manifests
 /// `kubectl replace -f`: sends a PUT for each object. With `--force`, it deletes the objects, waits
 /// until they are gone, and recreates them.
 struct ReplaceVerb: KubectlVerb {
-  private let objects: [WrittenObject]
+  private let objects: [RawManifestObject]
   private var problems: FileProblems
   private let namespace: String
   private let dryRun: DryRun
@@ -93,7 +93,7 @@ struct ReplaceVerb: KubectlVerb {
     }
     guard !written.name.isEmpty else {
       problems.add(
-        .words("error when replacing \"\(written.file)\": \(WrittenObject.emptyName)"))
+        .words("error when replacing \"\(written.file)\": \(RawManifestObject.emptyName)"))
       next += 1
       return goOn(&io)
     }
@@ -107,7 +107,7 @@ struct ReplaceVerb: KubectlVerb {
 
   /// - Parameter version: the resource version to replace; nil uses the one in the manifest.
   private mutating func send(
-    _ written: WrittenObject, at version: Int64?, _ io: inout KubectlIO
+    _ written: RawManifestObject, at version: Int64?, _ io: inout KubectlIO
   ) {
     let key = written.key(in: namespace)
     var request = APIRequest(

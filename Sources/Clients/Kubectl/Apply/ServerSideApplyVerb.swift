@@ -21,7 +21,7 @@ extension ApplyVerb {
 /// `kubectl apply --server-side -f`: sends the objects as written. The API server merges them and
 /// tracks field ownership.
 struct ServerSideApplyVerb: KubectlVerb {
-  private let objects: [WrittenObject]
+  private let objects: [RawManifestObject]
   private var problems: FileProblems
   private let namespace: String
   private let manager: String
@@ -48,7 +48,7 @@ struct ServerSideApplyVerb: KubectlVerb {
 
   private mutating func sendNext(_ io: inout KubectlIO) {
     while next < objects.count, objects[next].name.isEmpty {
-      problems.add(.words(objects[next].refusalOfDrawnName ?? WrittenObject.emptyName))
+      problems.add(.words(objects[next].generateNameError ?? RawManifestObject.emptyName))
       next += 1
     }
     guard next < objects.count else { return problems.say(&io) }

@@ -12,7 +12,7 @@ struct UnifiedDiff {
   private static let context = 3
   /// If more lines than this remain after trimming the common prefix and suffix, all of them count
   /// as changed, because a minimal diff takes quadratic time.
-  private static let mostCompared = 4000
+  private static let comparedLineLimit = 4000
 
   init(_ old: String, _ new: String) {
     let (old, new) = (Self.lines(of: old), Self.lines(of: new))
@@ -48,7 +48,8 @@ struct UnifiedDiff {
     let (oldCore, newCore) = (rest.0.dropLast(end), rest.1.dropLast(end))
     var isGone = Array(repeating: false, count: old.count)
     var isNew = Array(repeating: false, count: new.count)
-    guard !oldCore.isEmpty, !newCore.isEmpty, oldCore.count + newCore.count <= mostCompared else {
+    guard !oldCore.isEmpty, !newCore.isEmpty, oldCore.count + newCore.count <= comparedLineLimit
+    else {
       for at in oldCore.indices { isGone[at] = true }
       for at in newCore.indices { isNew[at] = true }
       return (isGone, isNew)

@@ -11,9 +11,9 @@ extension KubectlFlags {
     if name == "context", !["", KubectlContext.name].contains(value) {
       throw KubectlProblem(message: "error: context \"\(value)\" does not exist")
     }
-    if valueAlone(of: name) == "true" { return String(try bool(value, of: name)) }
+    if impliedValue(of: name) == "true" { return String(try bool(value, of: name)) }
     // `--port` is an integer for `create`, and a string for other verbs.
-    if Self.integers.contains(name) || (name == "port" && isOfCreation) {
+    if Self.integers.contains(name) || (name == "port" && isCreateCommand) {
       _ = try integer(value, of: name)
     } else if name == "timeout" {
       _ = try duration(value, of: name)
@@ -29,7 +29,7 @@ extension KubectlFlags {
 
   func integer(_ text: String, of name: String) throws(KubectlProblem) -> Int {
     // The integer flags of `create` have 32 bits, except `--node-port`.
-    let isShort = isOfCreation && name != "node-port"
+    let isShort = isCreateCommand && name != "node-port"
     if let number = Int(text), !isShort || Int32(exactly: number) != nil { return number }
     let digits = text.hasPrefix("-") || text.hasPrefix("+") ? text.dropFirst() : text[...]
     let isNumber = !digits.isEmpty && digits.allSatisfy { "0123456789".contains($0) }

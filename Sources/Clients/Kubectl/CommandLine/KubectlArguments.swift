@@ -47,7 +47,7 @@ struct KubectlArguments {
     let name = parts[0]
     if name == "kustomize" { throw Self.kustomization(parts.dropFirst().first ?? rest.first) }
     if let refusal = known.refusal(of: name, written: "flag: --\(name)") { throw refusal }
-    let value = parts.count == 2 ? parts[1] : known.valueAlone(of: name) ?? rest.popFirst()
+    let value = parts.count == 2 ? parts[1] : known.impliedValue(of: name) ?? rest.popFirst()
     guard let value else { throw known.problem("flag needs an argument: --\(name)") }
     flags.append((name, try known.checked(value, of: name)))
   }
@@ -63,7 +63,7 @@ struct KubectlArguments {
       let name = known.name(of: letter) ?? ""
       if word == "-k" { throw Self.kustomization(rest.first) }
       if let refusal = known.refusal(of: name, written: written) { throw refusal }
-      if letters.first != "=", let alone = known.valueAlone(of: name) {
+      if letters.first != "=", let alone = known.impliedValue(of: name) {
         flags.append((name, alone))
         continue
       }

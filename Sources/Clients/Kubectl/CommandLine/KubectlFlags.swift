@@ -55,7 +55,7 @@ struct KubectlFlags {
   }
 
   /// The implied value of a flag given without one; nil if a value is required.
-  func valueAlone(of name: String) -> String? {
+  func impliedValue(of name: String) -> String? {
     switch name {
     case "dry-run": DryRun.unchanged
     case "cascade": "background"
@@ -68,7 +68,7 @@ struct KubectlFlags {
     // `--raw` is a boolean for `config view`, and takes a path for other verbs.
     if name == "raw" { return verb == "config" }
     if Self.ownSwitches[verb]?.contains(name) == true { return true }
-    return Self.switches.contains(name) || Self.switchesOfAll.contains(name)
+    return Self.switches.contains(name) || Self.globalSwitches.contains(name)
   }
 
   /// Whether the next word is this flag's value. Before the verb, only global flags are recognized
@@ -78,10 +78,10 @@ struct KubectlFlags {
     let isLong = word.hasPrefix("--")
     guard isLong || word.count == 2, let letter = word.last else { return false }
     guard let name = isLong ? String(word.dropFirst(2)) : name(of: letter) else { return true }
-    return verb.isEmpty ? !Self.switchesOfAll.contains(name) : valueAlone(of: name) == nil
+    return verb.isEmpty ? !Self.globalSwitches.contains(name) : impliedValue(of: name) == nil
   }
 
-  var isOfCreation: Bool { verb == "create" }
+  var isCreateCommand: Bool { verb == "create" }
 
   /// A flag as pflag names it: `-w, --watch`.
   func shown(_ name: String) -> String {
@@ -116,7 +116,7 @@ struct KubectlFlags {
   private static let attaching = ["attach", "leave-stdin-open", "rm", "stdin", "tty"]
 
   /// The global boolean flags.
-  private static let switchesOfAll = [
+  private static let globalSwitches = [
     "disable-compression", "insecure-skip-tls-verify", "match-server-version", "warnings-as-errors",
   ]
 

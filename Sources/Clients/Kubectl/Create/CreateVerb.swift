@@ -16,7 +16,7 @@ struct CreateVerb: KubectlVerb {
   private var next = 0
   /// The objects that `run --expose` has created but not yet printed. The pod is created first but
   /// printed last.
-  private var untold: [APIObject]?
+  private var unprinted: [APIObject]?
 
   /// `run --expose`: creates a pod and a Service for it.
   init(
@@ -24,7 +24,7 @@ struct CreateVerb: KubectlVerb {
   ) throws(KubectlProblem) {
     try self.init(pod, arguments, as: "kubectl-run")
     objects.append(service)
-    untold = []
+    unprinted = []
   }
 
   /// Creates one object that was built from arguments.
@@ -155,7 +155,7 @@ struct CreateVerb: KubectlVerb {
 
   private mutating func sendNext(_ io: inout KubectlIO) {
     guard next < objects.count else {
-      for object in (untold ?? []).reversed() {
+      for object in (unprinted ?? []).reversed() {
         output.print(object, "created", isMade: true, &io)
       }
       return problems.say(&io)
@@ -184,7 +184,7 @@ struct CreateVerb: KubectlVerb {
     case .status(let status):
       refused(request.request.kind, status, &io)
       // If the pod was not created, skip its Service.
-      if untold?.isEmpty == true { next = objects.count }
+      if unprinted?.isEmpty == true { next = objects.count }
     default: break
     }
     next += 1
@@ -192,8 +192,8 @@ struct CreateVerb: KubectlVerb {
   }
 
   private mutating func say(_ object: APIObject, isMade: Bool = false, _ io: inout KubectlIO) {
-    guard untold == nil else {
-      untold?.append(object)
+    guard unprinted == nil else {
+      unprinted?.append(object)
       return
     }
     output.print(object, "created", isMade: isMade, &io)

@@ -3,7 +3,7 @@ import KubeAPI
 /// `describe hpa`.
 extension DescriptionText {
   mutating func autoscaler(_ autoscaler: HorizontalPodAutoscaler) {
-    pairsOfHead(autoscaler.metadata, isNamespaced: true)
+    metadataHeader(autoscaler.metadata, isNamespaced: true)
     field("CreationTimestamp", autoscaler.metadata.creationTimestamp.rfc1123Z)
     field("Reference", "\(autoscaler.targetKind)/\(autoscaler.targetName)")
     field("Metrics", "( current / target )")

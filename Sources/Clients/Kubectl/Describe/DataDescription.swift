@@ -3,7 +3,7 @@ import KubeAPI
 /// `describe` for ConfigMaps and Secrets.
 extension DescriptionText {
   mutating func configMap(_ map: ConfigMap) {
-    pairsOfHead(map.metadata, isNamespaced: true)
+    metadataHeader(map.metadata, isNamespaced: true)
     block("Data")
     for entry in map.data.entries {
       line(0, "\(entry.key):\n----\n\(entry.value)\n")
@@ -17,7 +17,7 @@ extension DescriptionText {
 
   /// Shows only the sizes of a Secret's values, except for a service account token.
   mutating func secret(_ secret: Secret) {
-    pairsOfHead(secret.metadata, isNamespaced: true)
+    metadataHeader(secret.metadata, isNamespaced: true)
     line(0, "")
     field("Type", secret.type)
     block("Data")

@@ -14,7 +14,7 @@ struct DescribeVerb: KubectlVerb {
   private let showsEvents: Bool?
   private var objects: [APIObject] = []
   /// Whether the objects were found by name prefix.
-  private var areMatches = false
+  private var arePrefixMatches = false
   private var related = Related()
   private var pending = 0
 
@@ -46,8 +46,8 @@ struct DescribeVerb: KubectlVerb {
       }
       guard let found = query.receive(request, response, &io) else { return }
       objects = found
-      if found.isEmpty { return query.sayNothingFound(&io) }
-      askMore(&io)
+      if found.isEmpty { return query.reportNoResources(&io) }
+      requestRelated(&io)
     }
     if pending == 0 { print(now, &io) }
   }
@@ -59,9 +59,9 @@ struct DescribeVerb: KubectlVerb {
     switch response {
     case .list(let all, _, _):
       objects = all.filter { $0.metadata.name.hasPrefix(name) }
-      areMatches = true
+      arePrefixMatches = true
       if objects.isEmpty { io.fail(.notFound(request.request.kind, name)) }
-      askMore(&io)
+      requestRelated(&io)
     case .status(let status): io.fail(status)
     case .object, .token, .output, .warned: break
     }
@@ -69,9 +69,9 @@ struct DescribeVerb: KubectlVerb {
 
   private func print(_ now: Timestamp, _ io: inout KubectlIO) {
     for (index, object) in objects.enumerated() {
-      if index > 0, !areMatches { io.write("\n\n") }
+      if index > 0, !arePrefixMatches { io.write("\n\n") }
       io.write(related.description(of: object, now))
-      if areMatches { io.write("\n") }
+      if arePrefixMatches { io.write("\n") }
     }
   }
 
@@ -81,9 +81,9 @@ struct DescribeVerb: KubectlVerb {
   }
 
   /// Requests related objects, such as events, a node's pods and lease, and ReplicaSets.
-  private mutating func askMore(_ io: inout KubectlIO) {
+  private mutating func requestRelated(_ io: inout KubectlIO) {
     // By default, kubectl shows events only when describing a single object.
-    related.hasEvents = showsEvents ?? (objects.count == 1 && !areMatches && !query.hasFailed)
+    related.hasEvents = showsEvents ?? (objects.count == 1 && !arePrefixMatches && !query.hasFailed)
     var places = LookupSet<String>()
     for object in objects where related.hasEvents && object.kind != .namespace {
       let place = object.eventsNamespace
@@ -243,7 +243,7 @@ private struct Related {
 
 extension DescriptionText {
   /// Name, namespace, labels and annotations.
-  mutating func pairsOfHead(_ metadata: ObjectMeta, isNamespaced: Bool) {
+  mutating func metadataHeader(_ metadata: ObjectMeta, isNamespaced: Bool) {
     field("Name", metadata.name)
     if isNamespaced { field("Namespace", metadata.namespace) }
     pairs("Labels", metadata.labels)

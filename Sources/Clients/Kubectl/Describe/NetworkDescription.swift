@@ -7,7 +7,7 @@ extension DescriptionText {
     func list(_ addresses: [EndpointAddress]) -> String {
       addresses.isEmpty ? "<none>" : addresses.map(\.ip).joined(separator: ",")
     }
-    pairsOfHead(endpoints.metadata, isNamespaced: true)
+    metadataHeader(endpoints.metadata, isNamespaced: true)
     line(0, "Subsets:")
     for subset in endpoints.subsets {
       field("Addresses", list(subset.addresses), depth: 1)
@@ -60,7 +60,7 @@ extension DescriptionText {
   }
 
   mutating func ingressClass(_ object: APIObject) {
-    pairsOfHead(object.metadata, isNamespaced: false)
+    metadataHeader(object.metadata, isNamespaced: false)
     field("Controller", object.fields["spec"]?.string("controller") ?? "")
     guard let parameters: JSONValue = object.fields[path: "spec.parameters"] else { return }
     line(0, "Parameters:")
@@ -70,7 +70,7 @@ extension DescriptionText {
   }
 
   mutating func ipAddress(_ object: APIObject) {
-    pairsOfHead(object.metadata, isNamespaced: false)
+    metadataHeader(object.metadata, isNamespaced: false)
     line(0, "Parent Reference:")
     for name in ["Group", "Resource", "Namespace", "Name"] {
       field(name, object.fields[path: "spec.parentRef"]?.string(name.lowercased()) ?? "", depth: 1)
@@ -78,7 +78,7 @@ extension DescriptionText {
   }
 
   mutating func serviceCIDR(_ object: APIObject) {
-    pairsOfHead(object.metadata, isNamespaced: false)
+    metadataHeader(object.metadata, isNamespaced: false)
     field("CIDRs", (object.fields["spec"]?.strings("cidrs") ?? []).joined(separator: ", "))
     line(0, "Status:")
     timedConditions(JSONValue.object(object.fields).field("status", "conditions"))

@@ -4,13 +4,13 @@ import KubeAPI
 /// use kubectl's generic describer.
 extension DescriptionText {
   mutating func namespace(_ namespace: Namespace) {
-    pairsOfHead(namespace.metadata, isNamespaced: false)
+    metadataHeader(namespace.metadata, isNamespaced: false)
     field("Status", namespace.status.phase)
     timedConditions(namespace.status.conditions)
   }
 
   mutating func serviceAccount(_ account: ServiceAccount) {
-    pairsOfHead(account.metadata, isNamespaced: true)
+    metadataHeader(account.metadata, isNamespaced: true)
     list("Image pull secrets", account.imagePullSecrets)
   }
 
@@ -29,7 +29,7 @@ extension DescriptionText {
 
   mutating func endpointSlice(_ slice: EndpointSlice) {
     let unset = "<unset>"
-    pairsOfHead(slice.metadata, isNamespaced: true)
+    metadataHeader(slice.metadata, isNamespaced: true)
     field("AddressType", slice.addressType)
     line(0, slice.ports.isEmpty ? "Ports: \(unset)" : "Ports:")
     if !slice.ports.isEmpty { heading("Name\tPort\tProtocol") }
@@ -55,7 +55,7 @@ extension DescriptionText {
 
   /// Every field of an object, by name (kubectl's `genericDescriber`).
   mutating func fields(of object: APIObject) {
-    pairsOfHead(object.metadata, isNamespaced: true)
+    metadataHeader(object.metadata, isNamespaced: true)
     guard var all = object.json().objectValue else { return }
     if var metadata = all["metadata"]?.objectValue {
       for shown in ["name", "namespace", "labels", "annotations", "managedFields"] {

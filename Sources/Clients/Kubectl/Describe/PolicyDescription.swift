@@ -6,13 +6,13 @@ extension DescriptionText {
   mutating func policy(_ object: APIObject) -> Bool {
     switch object.kind {
     case .role, .clusterRole:
-      pairsOfHead(object.metadata, isNamespaced: false)
+      metadataHeader(object.metadata, isNamespaced: false)
       line(0, "PolicyRule:")
       heading(PolicyRule.headings.joined(separator: "\t"))
       for row in RBACRole(object).rules.rows { line(1, row.joined(separator: "\t")) }
     case .roleBinding, .clusterRoleBinding:
       let binding: RBACBinding = RBACBinding(object)
-      pairsOfHead(object.metadata, isNamespaced: false)
+      metadataHeader(object.metadata, isNamespaced: false)
       line(0, "Role:")
       field("Kind", binding.role.kind.kind, depth: 1)
       field("Name", binding.role.key.name, depth: 1)

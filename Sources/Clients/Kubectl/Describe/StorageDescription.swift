@@ -4,7 +4,7 @@ import KubeAPI
 /// Volumes, claims, storage classes and disruption budgets.
 extension DescriptionText {
   mutating func persistentVolume(_ volume: PersistentVolume, _ now: Timestamp) {
-    pairsOfHead(volume.metadata, isNamespaced: false)
+    metadataHeader(volume.metadata, isNamespaced: false)
     field("Finalizers", volume.finalizerList)
     field("StorageClass", volume.className)
     field("Status", volume.statusText(now))

@@ -31,7 +31,7 @@ protocol ContainerVerb: KubectlVerb {
     _ container: inout Container, of object: APIObject, _ io: inout KubectlIO
   ) -> String?
   /// Called if no container of `object` matches the requested names.
-  func tellOfNone(in object: APIObject, _ io: inout KubectlIO)
+  func reportNoMatchingContainer(in object: APIObject, _ io: inout KubectlIO)
   /// Called after all containers of an object are processed, for final output or changes.
   func conclude(_ object: inout APIObject, _ io: inout KubectlIO)
 }
@@ -115,7 +115,7 @@ extension ContainerVerb {
         if let why = change(&spec[keyPath: list][at], of: object, &io) { return fail(why) }
       }
     }
-    guard count > 0 else { return tellOfNone(in: object, &io) }
+    guard count > 0 else { return reportNoMatchingContainer(in: object, &io) }
     var changed = object.with(podSpec: spec)
     conclude(&changed, &io)
     if !isListing { send(object, changed, &io) }

@@ -226,7 +226,7 @@ struct DeleteVerb: KubectlVerb {
   }
 }
 
-extension WrittenObject {
+extension RawManifestObject {
   fileprivate var labels: StringMap {
     var labels = StringMap()
     for field in json["metadata"]?["labels"]?.objectValue?.fields ?? [] {

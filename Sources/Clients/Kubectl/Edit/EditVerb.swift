@@ -79,7 +79,7 @@ struct EditVerb: KubectlVerb {
         let trees = try YAMLTree.documents(bare, file: "edited-file", repeatedKeys: .lastWins)
         self = .document(trees.first?.json ?? .null)
       } catch {
-        self = .text(bare, problem: "yaml: " + ManifestStream.goWords(error))
+        self = .text(bare, problem: "yaml: " + ManifestStream.goYAMLMessage(error))
       }
     }
 
@@ -112,7 +112,7 @@ struct EditVerb: KubectlVerb {
     }
     let original = object.json()
     if document == original { return io.warn("Edit cancelled, no changes made.") }
-    if let mistake = APIObject.metadataMistake(in: document) {
+    if let mistake = APIObject.metadataError(in: document) {
       return reopen(
         Reason(
           head: "The edited file had a syntax error: unable to decode \"edited-file\": " + mistake),

@@ -174,7 +174,7 @@ struct SetEnvVerb: ContainerVerb {
       + text(reference["resource"])
   }
 
-  func tellOfNone(in object: APIObject, _ io: inout KubectlIO) {
+  func reportNoMatchingContainer(in object: APIObject, _ io: inout KubectlIO) {
     io.warn(
       "Warning: \(object.kind.kind)/\(object.metadata.name) does not have any containers matching "
         + "\"\(targets.pattern)\"")

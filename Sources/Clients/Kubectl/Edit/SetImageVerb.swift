@@ -58,5 +58,5 @@ struct SetImageVerb: ContainerVerb {
     object = object.withMetadata { $0.annotations[RolloutRevisions.changeCause] = changeCause }
   }
 
-  func tellOfNone(in object: APIObject, _ io: inout KubectlIO) {}
+  func reportNoMatchingContainer(in object: APIObject, _ io: inout KubectlIO) {}
 }

@@ -46,7 +46,7 @@ struct SetResourcesVerb: ContainerVerb {
     return nil
   }
 
-  func tellOfNone(in object: APIObject, _ io: inout KubectlIO) {
+  func reportNoMatchingContainer(in object: APIObject, _ io: inout KubectlIO) {
     io.fail(atEnd: .words("error: unable to find container named \(targets.pattern)"))
   }
 }

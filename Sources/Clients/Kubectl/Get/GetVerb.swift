@@ -16,7 +16,7 @@ struct GetVerb: KubectlVerb {
   private var query: ObjectQuery
   private let arguments: KubectlArguments
   private let format: Format
-  private let sorting: SortingByPath?
+  private let sorting: PathSorter?
   /// Labels that have a column of their own.
   private let labelColumns: [String]
   private var watch: GetWatch?
@@ -44,7 +44,7 @@ struct GetVerb: KubectlVerb {
     watch = try GetWatch(arguments, query)
     self.arguments = arguments
     let path = arguments["sort-by"] ?? ""
-    sorting = path.isEmpty ? nil : try SortingByPath(path)
+    sorting = path.isEmpty ? nil : try PathSorter(path)
     labelColumns = arguments.all("label-columns").flatMap {
       $0.split(separator: ",").map(String.init)
     }
@@ -179,7 +179,7 @@ struct GetVerb: KubectlVerb {
     }
     guard !groups.isEmpty else {
       guard !arguments.isSet("ignore-not-found") else { return }
-      return query.sayNothingFound(
+      return query.reportNoResources(
         &io, isInNamespace: query.kinds.allSatisfy(\.isNamespaced))
     }
     let hasPrefix = groups.count > 1 || query.kinds.count > 1 || arguments.isSet("show-kind")

@@ -1,7 +1,7 @@
 import KubeAPI
 
 /// `get --sort-by=PATH`: sorts objects by their value at the path (`get/sorter.go`).
-struct SortingByPath {
+struct PathSorter {
   private let path: RelaxedPath
 
   /// - Parameter text: `spec.nodeName` or `.spec.nodeName`, in braces or not.

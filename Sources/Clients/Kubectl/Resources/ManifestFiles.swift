@@ -4,7 +4,7 @@ import Manifests
 /// The objects in the `-f` files, as written. Errors in other objects do not stop the command, and
 /// are reported at the end.
 struct ManifestFiles {
-  private(set) var objects: [WrittenObject] = []
+  private(set) var objects: [RawManifestObject] = []
   private(set) var problems = FileProblems()
 
   /// The verbs that create objects. They require each document to have `apiVersion` and `kind`.
@@ -96,7 +96,7 @@ struct ManifestFiles {
   }
 }
 
-extension WrittenObject {
+extension RawManifestObject {
   /// The object's key, with `namespace` as the default namespace.
   func key(in namespace: String) -> ObjectKey {
     guard kind.isNamespaced else { return ObjectKey(name: name) }
@@ -136,7 +136,7 @@ extension WrittenObject {
 
   /// The `apply` error for an object with only a `generateName`, which a later apply could not
   /// find.
-  var refusalOfDrawnName: String? {
+  var generateNameError: String? {
     let prefix = json["metadata"]?["generateName"]?.stringValue ?? ""
     guard name.isEmpty, !prefix.isEmpty else { return nil }
     return "from \(prefix): cannot use generate name with apply"
@@ -172,7 +172,7 @@ struct FileProblems {
   mutating func add(_ failure: KubectlIO.Failure) { failures.append(failure) }
 
   mutating func add(_ problem: ManifestProblem, _ registry: ResourceRegistry) {
-    failures.append(.words(problem.kubectlWords))
+    failures.append(.words(problem.kubectlMessage))
     guard problem.kind == .unknownKind else { return }
     let name = problem.objectKind.lowercased()
     if let meant = registry.kinds.first(where: { $0.kind.lowercased() == name }) {

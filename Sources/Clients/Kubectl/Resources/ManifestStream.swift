@@ -8,7 +8,7 @@ struct ManifestStream {
   /// Whether each document must have `apiVersion` and `kind`. `delete` does not check this.
   private let isValidated: Bool
   private let registry: ResourceRegistry
-  private(set) var objects: [WrittenObject] = []
+  private(set) var objects: [RawManifestObject] = []
 
   init(
     _ bytes: [UInt8], of file: String, isValidated: Bool, registry: ResourceRegistry,
@@ -31,10 +31,10 @@ struct ManifestStream {
           guard take(tree, &problems) else { return }
         }
       } catch {
-        let parser: String = error.yamlWords.hasPrefix("json: ") ? "" : "yaml: "
+        let parser: String = error.yamlMessage.hasPrefix("json: ") ? "" : "yaml: "
         let why =
-          Self.jsonWords(index == 0 ? document : [])
-          ?? "error converting YAML to JSON: " + parser + Self.goWords(error)
+          Self.jsonMessage(index == 0 ? document : [])
+          ?? "error converting YAML to JSON: " + parser + Self.goYAMLMessage(error)
         return problems.add(.words("error parsing \(file): \(why)"))
       }
     }
@@ -52,7 +52,7 @@ struct ManifestStream {
     }
     let written = ManifestReader.written(in: tree, file: file, registry: registry)
     for object in written.objects {
-      if let mistake = APIObject.metadataMistake(in: object.json) {
+      if let mistake = APIObject.metadataError(in: object.json) {
         problems.add(.words("unable to decode \"\(file)\": \(mistake)"))
       } else {
         objects.append(object)
@@ -103,7 +103,7 @@ struct ManifestStream {
   }
 
   /// If a file starts like JSON, kubectl reports the JSON error, although it also tried YAML.
-  private static func jsonWords(_ document: [UInt8]) -> String? {
+  private static func jsonMessage(_ document: [UInt8]) -> String? {
     let isSpace = { (byte: UInt8) in " \t\r\n".utf8.contains(byte) }
     guard document.first(where: { !isSpace($0) }) == UInt8(ascii: "{") else { return nil }
     if let error: JSONSyntaxError = JSONStream.error(in: document) {
@@ -114,8 +114,8 @@ struct ManifestStream {
   }
 
   /// go-yaml's syntax error, such as `line 5: did not find expected key`.
-  static func goWords(_ problem: ManifestProblem) -> String {
-    guard problem.yamlWords.isEmpty else { return problem.yamlWords }
+  static func goYAMLMessage(_ problem: ManifestProblem) -> String {
+    guard problem.yamlMessage.isEmpty else { return problem.yamlMessage }
     let message = problem.message
     return message.hasPrefix("yaml: ")
       ? String(message.dropFirst("yaml: ".count)) : "line \(problem.location.line): \(message)"

@@ -119,7 +119,7 @@ struct ObjectQuery {
   ///
   /// - Parameter isInNamespace: whether the message names the namespace. Most verbs do not check
   ///   whether the kinds are namespaced.
-  func sayNothingFound(_ io: inout KubectlIO, isInNamespace: Bool = true) {
+  func reportNoResources(_ io: inout KubectlIO, isInNamespace: Bool = true) {
     guard !hasFailed, named.isEmpty else { return }
     io.warn(
       isInNamespace && !isEverywhere

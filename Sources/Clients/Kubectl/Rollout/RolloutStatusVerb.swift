@@ -37,7 +37,7 @@ struct RolloutStatusVerb: KubectlVerb {
   ) {
     if request.tag >= 0 {
       guard let objects = query.receive(request, response, &io) else { return }
-      if objects.isEmpty { query.sayNothingFound(&io) }
+      if objects.isEmpty { query.reportNoResources(&io) }
       waiting = objects
       return start(now, &io)
     }

@@ -57,7 +57,7 @@ struct RolloutChangeVerb: KubectlVerb {
       default: break
       }
     } else if let objects = query.receive(request, response, &io) {
-      if objects.isEmpty { query.sayNothingFound(&io) }
+      if objects.isEmpty { query.reportNoResources(&io) }
       for object in objects { patch(object, now, &io) }
     }
   }

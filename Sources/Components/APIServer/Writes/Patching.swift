@@ -115,7 +115,7 @@ extension APIServer {
     } else {
       scale = scale.mergePatched(with: patch.document)
     }
-    if let mistake: String = Schema.typeMistake(in: scale, as: "Scale") {
+    if let mistake: String = Schema.typeError(in: scale, as: "Scale") {
       throw .badRequest(mistake)
     }
     let revision: String = scale.field("metadata", "resourceVersion")

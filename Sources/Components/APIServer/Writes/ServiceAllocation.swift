@@ -187,7 +187,9 @@ extension APIServer {
     _ service: inout Service, besides before: [Int32], isNew: Bool
   ) -> [Int32] {
     var spec = service.spec
-    guard spec.drawsNodePorts, spec.ports.contains(where: { $0.nodePort == 0 }) else { return [] }
+    guard spec.allocatesNodePorts, spec.ports.contains(where: { $0.nodePort == 0 }) else {
+      return []
+    }
     var drawn: [Int32] = []
     var draws = allocationDraws(service)
     for at in spec.ports.indices where spec.ports[at].nodePort == 0 {

@@ -19,7 +19,7 @@ package struct EtcdCluster: Sendable {
   /// The hosts that have received the latest restore.
   var restoredHosts: [String] = []
   /// Pairs of members that have noticed they belong to different clusters.
-  var strangers: LookupSet<Int> = LookupSet()
+  var mismatchedPairs: LookupSet<Int> = LookupSet()
   /// The newest store of a stopped member, shown while no member is running.
   var lastStore: MVCC.Store?
   /// Revisions built by the first member to apply them, reused by the others.

@@ -199,7 +199,7 @@ extension World {
 
   /// Whether this snapshot has already been restored on another member, but not yet on this one.
   private func continuesRestore(_ restored: RestoredCluster, of restore: EtcdRestore) -> Bool {
-    etcd.clusterID == restored.clusterID && restores.last?.isAlso(restore) == true
+    etcd.clusterID == restored.clusterID && restores.last?.restoresSameSnapshot(restore) == true
       && !etcd.restoredHosts.contains(restore.host)
   }
 
@@ -294,7 +294,7 @@ extension World {
 
   /// Handles a message for a member that is no longer at its known address. A member of another
   /// cluster may be listening there, in which case the two reject each other.
-  mutating func meetStranger(_ from: Int, _ id: UInt64, cause: TraceID) {
+  mutating func handleClusterMismatch(_ from: Int, _ id: UInt64, cause: TraceID) {
     guard let state = etcd.members[from].state,
       let url = state.member(id)?.peerURLs.first,
       let other = etcd.launches.indices.first(where: {
@@ -302,7 +302,7 @@ extension World {
       }),
       processes[processes.etcd[other]].isRunning,
       !rejectFormerMember(from, at: other, cause: cause),
-      etcd.strangers.insert(from * etcd.members.count + other)
+      etcd.mismatchedPairs.insert(from * etcd.members.count + other)
     else { return }
     let name = hosts[processes[processes.etcd[from]].host].name
     let peer = hosts[processes[processes.etcd[other]].host].name

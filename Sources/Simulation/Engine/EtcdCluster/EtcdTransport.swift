@@ -201,7 +201,7 @@ extension World {
     }
     let sender = etcdProcess(from)
     guard let index = memberIndex(to, in: etcd.launches[from].clusterID) else {
-      return meetStranger(from, to, cause: cause)
+      return handleClusterMismatch(from, to, cause: cause)
     }
     let receiver = etcdProcess(index)
     let here = processes[sender].host

@@ -62,7 +62,7 @@ public final class RestoreReport: Sendable {
   }
 
   /// Whether `other` restores the same snapshot with the same revision bump.
-  func isAlso(_ other: EtcdRestore) -> Bool {
+  func restoresSameSnapshot(_ other: EtcdRestore) -> Bool {
     restore.bump == other.bump && restore.snapshot == other.snapshot
   }
 

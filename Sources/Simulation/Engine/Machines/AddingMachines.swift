@@ -126,6 +126,6 @@ extension EtcdCluster {
         return arrivals[sender * old.count + receiver]
       }
     }
-    strangers = LookupSet()
+    mismatchedPairs = LookupSet()
   }
 }

@@ -5,9 +5,9 @@ import KubeAPI
 /// The user's API client: its open requests and the responses received.
 package struct UserClient: Sendable {
   private var nextID: RequestID = 1
-  private var open = LookupTable<RequestID, Asked>()
+  private var open = LookupTable<RequestID, SentRequest>()
   /// A request that the user has sent.
-  package struct Asked: Sendable {
+  package struct SentRequest: Sendable {
     package let at: Tick
     package let words: String
     let isMutating: Bool
@@ -34,7 +34,7 @@ package struct UserClient: Sendable {
       liveWatches.append(id)
       return id
     }
-    open[id] = Asked(
+    open[id] = SentRequest(
       at: now, words: "\(request.verb.rawValue) \(request.path)", isMutating: request.isMutating,
       subject: request.isMutating ? ObjectReference(request.kind, request.key) : nil,
       client: request.clientName, isExternal: request.options.origin != nil)
@@ -45,7 +45,7 @@ package struct UserClient: Sendable {
   var isIdle: Bool { open.isEmpty && liveWatches.isEmpty }
 
   /// The requests that are waiting for a response, in order.
-  package var waiting: [(id: RequestID, asked: Asked)] {
+  package var waiting: [(id: RequestID, asked: SentRequest)] {
     open.sortedKeys.compactMap { id in open[id].map { (id, $0) } }
   }
 

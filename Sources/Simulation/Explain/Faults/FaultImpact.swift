@@ -22,7 +22,7 @@ public struct FaultImpact: Sendable {
 extension World {
   /// The active faults on a process and on its machine, disk and links, newest first.
   public func faultImpacts(to process: ProcessID) -> [FaultImpact] {
-    faultImpacts { strikes($0, processes[process]) }
+    faultImpacts { affects($0, processes[process]) }
   }
 
   /// The active faults on a machine and its processes.

@@ -6,7 +6,7 @@ import KubeAPI
 extension World {
   /// The input that keeps a process from working now.
   func suppressor(of process: Process) -> RecordedInput? {
-    suppressors(of: process, from: now, to: now).first { strikes($0, process) }
+    suppressors(of: process, from: now, to: now).first { affects($0, process) }
   }
 
   /// The fault that reduced the working `processes` to fewer than `needed`. Earlier faults were

@@ -14,7 +14,7 @@ extension World {
   /// `localPath`.
   func suppressors(of process: Process, from start: Tick, to end: Tick) -> [RecordedInput] {
     let inForce = faults(from: start, to: end)
-    let direct = inForce.filter { strikes($0, process) }
+    let direct = inForce.filter { affects($0, process) }
     // A kubelet reaches its container runtime through a local socket, so network faults do not
     // apply.
     if process.role == .containerRuntime { return direct.filter { !$0.isBetweenMachines } }
@@ -22,10 +22,10 @@ extension World {
     let between = installedProcesses.filter {
       $0.role == .apiServer || $0.role == .etcd || $0.role == .loadBalancer
     }
-    let found = inForce.filter { recorded in between.contains { strikes(recorded, $0) } }
+    let found = inForce.filter { recorded in between.contains { affects(recorded, $0) } }
     let beside = localPath(of: process)
     let isNear = { (recorded: RecordedInput) in
-      recorded.silences && beside.contains { strikes(recorded, $0) }
+      recorded.silences && beside.contains { affects(recorded, $0) }
     }
     return found.filter(isNear) + found.filter { !isNear($0) }
   }
@@ -43,7 +43,7 @@ extension World {
   func silencers(of process: Process, since: Tick, until: Tick) -> [RecordedInput] {
     let found = suppressors(of: process, from: since, to: until)
     let first = found.last { recorded in
-      recorded.at >= since && strikes(recorded, process) && recorded.silences
+      recorded.at >= since && affects(recorded, process) && recorded.silences
         && self.end(of: recorded) ?? .distantFuture >= until
     }
     guard let first else { return found }
@@ -56,9 +56,9 @@ extension World {
     ofMajorityFor waiting: ProcessID?, from start: Tick, to end: Tick
   ) -> [RecordedInput] {
     let members = etcdHosts
-    let found = faults(from: start, to: end).filter { strikesMembers($0, members) }
+    let found = faults(from: start, to: end).filter { affectsMembers($0, members) }
     guard let process = waiting.map({ processes[$0] }) else { return found }
-    return found.filter { strikes($0, process) } + found.filter { !strikes($0, process) }
+    return found.filter { affects($0, process) } + found.filter { !affects($0, process) }
   }
 
   /// The active faults that could delay etcd's disk writes on a host, latest first: a slow disk, or
@@ -103,7 +103,7 @@ extension World {
   }
 
   /// Whether an input affects etcd members or the traffic between them.
-  private func strikesMembers(_ recorded: RecordedInput, _ members: [String]) -> Bool {
+  private func affectsMembers(_ recorded: RecordedInput, _ members: [String]) -> Bool {
     switch recorded.input {
     case .kill(let host, let binary): return binary == "etcd" && members.contains(host)
     case .hold(let id), .drop(let id): return processes[id.process].role == .etcd
@@ -123,17 +123,17 @@ extension World {
   }
 
   /// Whether an input affects this process, its machine or one of its machine's links.
-  func strikes(_ recorded: RecordedInput, _ process: Process) -> Bool {
+  func affects(_ recorded: RecordedInput, _ process: Process) -> Bool {
     switch recorded.input {
     case .kill(let name, let binary):
       return name == hosts[process.host].name && binary == process.role.name
     case .hold(let id), .drop(let id): return id.process == process.id
-    case .fail(let fault): return strikes(fault, process)
+    case .fail(let fault): return affects(fault, process)
     default: return false
     }
   }
 
-  func strikes(_ fault: Fault, _ process: Process) -> Bool {
+  func affects(_ fault: Fault, _ process: Process) -> Bool {
     if case .pressure = fault.effect { return false }
     let host = hosts[process.host]
     switch fault.target {

@@ -13,7 +13,7 @@ struct Evidence {
   let older: [Keyframe]
   /// The record of each revision's write, and of the controller decision logged after a write.
   private var writes = LookupTable<Int64, TraceID>()
-  private var tales = LookupTable<TraceID, TraceID>()
+  private var decisionsByWrite = LookupTable<TraceID, TraceID>()
 
   init(_ world: World, older: [Keyframe] = []) {
     self.world = world
@@ -39,7 +39,7 @@ struct Evidence {
       return false
     }
     for (revision, id) in found { writes[revision] = id }
-    for (cause, id) in told { tales[cause] = id }
+    for (cause, id) in told { decisionsByWrite[cause] = id }
   }
 
   /// A record, from the trace or from that of a keyframe that still has it.
@@ -70,7 +70,9 @@ struct Evidence {
   }
 
   /// The controller decision that was logged after a write succeeded.
-  func tale(of write: TraceID) -> Trace.Entry? { tales[write].flatMap { self[$0] } }
+  func loggedDecision(of write: TraceID) -> Trace.Entry? {
+    decisionsByWrite[write].flatMap { self[$0] }
+  }
 
   /// The write that gave the field its current value, or removed it. Falls back to earlier
   /// keyframes if etcd has compacted the history.

@@ -106,8 +106,9 @@ struct Inquiry {
     var edge = Explanation.Edge.effect
     while let entry = here, steps.count < 200 {
       guard seen.insert(entry.id) else { break }
-      if let tale = evidence.tale(of: entry.id), seen.insert(tale.id) {
-        steps.append(step(tale, edge))
+      if let loggedDecision = evidence.loggedDecision(of: entry.id), seen.insert(loggedDecision.id)
+      {
+        steps.append(step(loggedDecision, edge))
         edge = .program
       }
       let root = isRoot(entry)
@@ -220,11 +221,11 @@ struct Inquiry {
   /// that server or its etcd member.
   private func way(of process: Process, struckBy recorded: RecordedInput) -> Explanation.Step? {
     let path = world.localPath(of: process)
-    guard !world.strikes(recorded, process), let server = path.first,
-      path.contains(where: { world.strikes(recorded, $0) })
+    guard !world.affects(recorded, process), let server = path.first,
+      path.contains(where: { world.affects(recorded, $0) })
     else { return nil }
     let only = "the only API server that \(world.name(of: process.id)) uses"
-    let isStruck = world.strikes(recorded, server)
+    let isStruck = world.affects(recorded, server)
     return Explanation.Step(
       record: recorded.record, at: recorded.at, who: world.name(of: server.id),
       words: isStruck ? only : only + ", and it uses only its local etcd member",
@@ -319,7 +320,7 @@ struct Inquiry {
     if user.hasPrefix("system:node:") { return "kubelet@" + user.dropFirst("system:node:".count) }
     if user == "kubernetes-admin" { return "you" }
     if user.hasPrefix("system:apiserver") { return world.name(of: entry.record.process) }
-    if let tale = evidence.tale(of: entry.id) { return who(tale) }
+    if let loggedDecision = evidence.loggedDecision(of: entry.id) { return who(loggedDecision) }
     guard user.hasPrefix("system:") else { return user }
     let role = String(user.dropFirst("system:".count))
     var next = evidence[entry.cause]

@@ -142,7 +142,7 @@ extension Inquiry {
     let repair = world.recordedInputs.last { recorded in
       guard recorded.record < entry.id else { return false }
       switch recorded.input {
-      case .heal(let target): return needed.contains { world.strikes(Fault(target), $0) }
+      case .heal(let target): return needed.contains { world.affects(Fault(target), $0) }
       case .healAll: return true
       default: return false
       }

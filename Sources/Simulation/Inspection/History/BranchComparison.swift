@@ -139,7 +139,7 @@ private struct Pair {
     if x != nil, y != nil, fields.isEmpty { return [] }
     let isMinor = !fields.isEmpty && fields.allSatisfy(\.isMinor)
     let shown = isMinor ? fields : fields.filter { !$0.isMinor }
-    let (since, cause) = parting(object, shown.map(\.path))
+    let (since, cause) = divergence(object, shown.map(\.path))
     return [
       BranchComparison.Difference(
         object: object, kind: y == nil ? .onlyInFirst : x == nil ? .onlyInSecond : .changed,
@@ -153,7 +153,7 @@ private struct Pair {
   ///
   /// - Parameter paths: empty if only one branch has the object. The whole object is then compared,
   ///   because a terminating pod differs before it is gone.
-  private func parting(
+  private func divergence(
     _ object: ObjectReference, _ paths: [String]
   ) -> (BranchComparison.Since, (branch: BranchID, record: TraceID)?) {
     var a = left.writes(of: object)

@@ -21,7 +21,7 @@ public struct EventIndex: Sendable {
 
   /// The maximum number of Events read per update. A large cluster has hundreds of thousands, and
   /// 1,000 take 2 to 3 ms (`orrery bench views-200x60-5000-nodes`).
-  public static let piece = 250
+  public static let batchSize = 250
 
   public init() {}
 
@@ -39,7 +39,7 @@ public struct EventIndex: Sendable {
   ///
   /// - Parameter world: an earlier or later state of the world that was read last. Call `forget`
   ///   first if it has a different history.
-  public mutating func update(from world: World, atMost limit: Int = Self.piece) {
+  public mutating func update(from world: World, atMost limit: Int = Self.batchSize) {
     defer {
       now = world.now
       restores = world.etcd.restoreCount
@@ -74,7 +74,7 @@ public struct EventIndex: Sendable {
     guard path.hasPrefix(Self.prefix) else { return }
     if !others.isEmpty { others.removeValue(forKey: path) }
     guard !kv.isTombstone, let event = StoredObject.object(in: kv.value)?.event,
-      !event.bearsNameOfObject(at: path)
+      !event.isNamedAfterObject(at: path)
     else { return }
     others[path] = StoredObject.object(in: kv.value)?.at(resourceVersion: kv.modRevision).event
   }
@@ -121,7 +121,7 @@ extension KubeAPI.Event {
   }
 
   /// Whether `World.events(about:_:)` can find this Event by its etcd key.
-  fileprivate func bearsNameOfObject(at path: String) -> Bool {
+  fileprivate func isNamedAfterObject(at path: String) -> Bool {
     let namespace = involvedObject.namespace
     return path.hasPrefix(
       Self.path(

@@ -11,7 +11,7 @@ extension [Observation.Node] {
   }
 
   /// The first node that is powered off.
-  public var firstDark: Observation.Node? {
+  public var firstPoweredOff: Observation.Node? {
     for at in indices where !self[at].isPowered { return self[at] }
     return nil
   }

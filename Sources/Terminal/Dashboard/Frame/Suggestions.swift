@@ -22,7 +22,7 @@ extension AppState {
     if let advice: String = staleCacheAdvice { return advice }
     if let name = unseenDeployment { return "press N to follow deployment \(name)" }
     if let stuck = stuckPod { return stuck }
-    if let dark = observation.nodes.firstDark { return suggestion(dark) }
+    if let dark = observation.nodes.firstPoweredOff { return suggestion(dark) }
     if let service = deadService {
       let place = screen == .network ? "" : " (\(ScreenID.network.key))"
       return "\(service) has no endpoint: select it\(place) and press w"
