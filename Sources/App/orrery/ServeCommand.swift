@@ -48,7 +48,7 @@ struct ServeCommand: ParsableCommand {
       let served = options.open(for: session, start, wakeup: wakeup)
       session.gateway = served.dispatcher
       var output = start.sessionFiles(served)
-      var loop = ServeLoop(consume session, sleep: wakeup.wait)
+      var loop = ServeLoop(session, sleep: wakeup.wait)
       loop.run(
         clock: { DispatchTime.now().uptimeNanoseconds / 1000 }, until: { Terminal.isAskedToEnd },
         afterTurn: { if let problem = output.update($0) { Failure.warn(problem) } })

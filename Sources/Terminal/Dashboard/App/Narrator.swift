@@ -73,7 +73,8 @@ public struct Narrator {
 
   /// Queues an input line. A trailing backslash continues it on the next line.
   public mutating func submit(_ line: String) {
-    let whole: String = continued + line
+    // Advice and the manual write commands with the colon that opens the dashboard's line.
+    let whole: String = continued + (continued.isEmpty ? line.trimmingPrefix(":") : line[...])
     continued = whole.hasSuffix("\\") ? String(whole.dropLast()) : ""
     if continued.isEmpty, !whole.allSatisfy(\.isWhitespace) { lines.append(whole) }
   }
