@@ -266,12 +266,19 @@ let package: Package = Package(
         "MVCC", "Ncurses", "Platform", "Raft", "Scenarios", "Session", "SimulationKernel",
         "TerminalCore",
       ]),
+    module(
+      "Tools/Fuzzing",
+      [
+        "Basics", "Engine", "Etcd", "Etcdctl", "KubeAPI", "Kubectl", "Linearizability", "Manifests",
+        "Scenarios",
+      ]),
     module("Tools/Linearizability", ["Basics"]),
 
     .executableTarget(
       name: "orrery",
       dependencies: [
-        "Basics", "Benchmarks", "Dashboard", "Engine", "FileAccess", "Inspection", "KubeAPI",
+        "Basics", "Benchmarks", "Dashboard", "Engine", "FileAccess", "Fuzzing", "Inspection",
+        "KubeAPI",
         "Lessons", "Manifests", "ManualFiles", "Ncurses", "Platform", "Scenarios", "Session",
         "TerminalCore", "Themes",
       ] + products("ArgumentParser", of: "swift-argument-parser"),
@@ -308,8 +315,8 @@ let package: Package = Package(
     tests(
       "Teaching/Scenarios",
       [
-        "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Explain", "Inspection",
-        "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests", "Scenarios",
+        "Basics", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Etcdctl", "Explain",
+        "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests", "Scenarios",
         "SimulationKernel",
       ], exclude: ["Data"]),
     tests("Teaching/Lessons", ["Engine", "Lessons", "Manifests"]),
@@ -320,6 +327,8 @@ let package: Package = Package(
         "Basics", "Dashboard", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI",
         "Kubectl", "Lessons", "Manifests", "Scenarios", "Session", "TerminalCore", "Themes",
       ], exclude: ["Golden"]),
+    tests(
+      "Tools/Fuzzing", ["Basics", "Engine", "Etcd", "Fuzzing", "Linearizability", "Scenarios"]),
     tests("Tools/Linearizability", ["Basics", "Linearizability"]),
     tests("App/Architecture", []),
     tests("App/EndToEnd", ["Ncurses", "TerminalCore"], exclude: ["Stories"]),

@@ -12,6 +12,8 @@ public protocol EtcdAccess {
   var etcdHosts: [String] { get }
   var runningEtcdHosts: [String] { get }
   var etcdInitialCluster: [(name: String, peerURLs: [String])] { get }
+  /// False for a standalone etcd cluster.
+  var hasKubernetes: Bool { get }
   /// The machine of this name or IP address.
   func machine(at address: String) -> (name: String, ip: String)?
   func etcdHeader(_ client: UInt64) -> EtcdHeader?
@@ -24,12 +26,14 @@ public protocol EtcdAccess {
 }
 
 extension World: EtcdAccess {
+  public var hasKubernetes: Bool { !spec.masters.isEmpty }
   public func machine(at address: String) -> (name: String, ip: String)? {
     (host(named: address) ?? hosts.first { $0.ip == address }).map { ($0.name, $0.ip) }
   }
 }
 
 extension Timeline: EtcdAccess {
+  public var hasKubernetes: Bool { world.hasKubernetes }
   public var etcdInitialCluster: [(name: String, peerURLs: [String])] { world.etcdInitialCluster }
   public func machine(at address: String) -> (name: String, ip: String)? {
     world.machine(at: address)
@@ -42,6 +46,7 @@ private struct DryRunAccess: EtcdAccess {
   let etcdHosts: [String]
   let runningEtcdHosts: [String]
   let etcdInitialCluster: [(name: String, peerURLs: [String])]
+  let hasKubernetes: Bool
   private let machines: [(name: String, ip: String)]
   private(set) var restored: [String] = []
 
@@ -50,6 +55,7 @@ private struct DryRunAccess: EtcdAccess {
     etcdHosts = cluster.etcdHosts
     runningEtcdHosts = cluster.runningEtcdHosts
     etcdInitialCluster = cluster.etcdInitialCluster
+    hasKubernetes = cluster.hasKubernetes
     machines = cluster.etcdHosts.compactMap(cluster.machine)
   }
 
@@ -92,14 +98,14 @@ public struct EtcdctlInvocation: Sendable {
   private var flags: EtcdctlArguments?
   private var printer = EtcdctlPrinter(format: .simple)
   private var hasBegun = false
-  private var flights: [Flight] = []
+  private var flights: [PendingCall] = []
   private var clients: [(host: String, client: UInt64)] = []
   private var wakeAt: Tick?
   private var isStreaming = false
   private var hasHeard = false
 
   /// A call in progress.
-  private struct Flight: Sendable {
+  private struct PendingCall: Sendable {
     var call: EtcdctlCall
     var deadline: Tick?
     /// The index of the host being tried.
@@ -202,7 +208,7 @@ public struct EtcdctlInvocation: Sendable {
     var io = EtcdctlIO(
       now: cluster.now, arguments: flags, members: cluster.etcdHosts,
       running: cluster.runningEtcdHosts,
-      initialCluster: cluster.etcdInitialCluster,
+      initialCluster: cluster.etcdInitialCluster, hasKubernetes: cluster.hasKubernetes,
       addresses: cluster.etcdHosts.map { cluster.machine(at: $0)?.ip }, printer: printer)
     io.isStreaming = isStreaming
     io.wakeAt = wakeAt
@@ -223,7 +229,7 @@ public struct EtcdctlInvocation: Sendable {
       }
     }
     for call in io.calls {
-      var flight = Flight(call: call, deadline: call.timeout.map { io.now + $0 })
+      var flight = PendingCall(call: call, deadline: call.timeout.map { io.now + $0 })
       flight.call.hosts = call.hosts.map { cluster.machine(at: $0)?.name ?? $0 }
       flight.sendAt = io.now
       if case .watchCreate = call.request { flight.isStream = true }
@@ -274,7 +280,7 @@ public struct EtcdctlInvocation: Sendable {
 
   /// The current host, or the next one that is running. clientv3 dials all endpoints and uses those
   /// that connect.
-  private func host(for flight: Flight, _ cluster: some EtcdAccess) -> String {
+  private func host(for flight: PendingCall, _ cluster: some EtcdAccess) -> String {
     let hosts = flight.call.hosts
     guard !hosts.isEmpty else { return "" }
     let running = cluster.runningEtcdHosts

@@ -54,7 +54,7 @@ struct ScenarioReaderTests {
     ),
     (
       head + "timeline:\n  - fail: node/worker-2\n    how: badly\n",
-      "s.yaml:5:10: \"badly\" is not an effect; expected one of cut, crash"
+      "s.yaml:5:10: \"badly\" is not an effect; expected one of corrupt-log, corrupt-value"
     ),
     (
       head + "timeline:\n  - fail: link/a/b\n    loss: 120\n",
@@ -245,6 +245,22 @@ struct ScenarioReaderTests {
     }
     #expect(pods.ready == 6 && within == .minutes(10))
   }
+
+  @Test func unquotedScalarsMeanWhatTheySay() throws {
+    try expectPasses(
+      """
+      - expect: {node: worker-1, condition: Ready, status: True}
+      - expect: {node: worker-1, condition: DiskPressure, status: false}
+      - expect:
+          object:
+            {kind: node, name: worker-1, path: "status.conditions[?(@.type=='Ready')].status",
+             equals: True}
+      - {kubectl: auth can-i list pods, output: yes}
+      - etcdctl: put 010 1.0
+      - {etcdctl: get 010, output: 010}
+      - {etcdctl: get 010, output: 1.0}
+      """)
+  }
 }
 
 /// Parsing and printing fault targets.
@@ -276,7 +292,11 @@ struct FaultTargetTests {
     (Fault(.disk("worker-1")), "worker-1 has no etcd member"),
     (Fault(.zone("zone-9")), "no zone \"zone-9\""),
     (Fault(.link(from: "worker-1", to: "worker-1", isOneWay: false)), "a link needs two hosts"),
-    (Fault(.host("worker-1"), .loss(percent: 3)), "node/worker-1 does not support that fault"),
+    (
+      Fault(.host("worker-1"), .loss(percent: 3)),
+      "node/worker-1 does not support that fault; expected power, shutdown, cut, "
+        + "memory-pressure, disk-pressure"
+    ),
     (Fault(.clock("worker-1"), .rate(perMillion: 0)), "a clock's rate must be above 0"),
   ])
   func worldRefuses(_ fault: Fault, _ words: String) {

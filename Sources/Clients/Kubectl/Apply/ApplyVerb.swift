@@ -4,12 +4,13 @@ import Manifests
 
 /// `kubectl apply -f`: client-side apply with the last-applied annotation and a three-way patch.
 struct ApplyVerb: KubectlVerb {
-  private let objects: [WrittenObject]
+  private let objects: [RawManifestObject]
   private var problems: FileProblems
   private let namespace: String
   private let dryRun: DryRun
-  /// Whether objects with only a `generateName` are created. kubectl allows that only in `create`.
-  private let createsUnnamed: Bool
+  /// Whether to accept what kubectl allows only in `create`: objects with only a `generateName`, and
+  /// objects too large for the last-applied annotation.
+  private let isLenient: Bool
   /// Whether an object that cannot be patched is deleted and recreated (`--force`).
   private let isForced: Bool
   /// Whether the current object is being deleted in order to recreate it.
@@ -19,13 +20,13 @@ struct ApplyVerb: KubectlVerb {
   /// Applies parsed objects. `namespace` is the default for objects that have none.
   init(_ documents: [ManifestDocument], in namespace: String) {
     objects = documents.filter { $0.refusal == nil }.map {
-      WrittenObject(kind: $0.object.kind, json: $0.json, file: $0.location.file)
+      RawManifestObject(kind: $0.object.kind, json: $0.json, file: $0.location.file)
     }
     problems = FileProblems()
     for refusal in documents.compactMap(\.refusal) { problems.add(refusal, ResourceRegistry()) }
     self.namespace = namespace
     dryRun = .none
-    createsUnnamed = true
+    isLenient = true
     isForced = false
   }
 
@@ -35,7 +36,7 @@ struct ApplyVerb: KubectlVerb {
     problems = files.problems
     namespace = arguments.namespace
     dryRun = try DryRun(arguments)
-    createsUnnamed = false
+    isLenient = false
     isForced = arguments.isSet("force") && dryRun == .none
   }
 
@@ -48,12 +49,13 @@ struct ApplyVerb: KubectlVerb {
     let key = object.key(in: namespace)
     let request = APIRequest(.get, object.kind, namespace: key.namespace, name: key.name)
     guard object.name.isEmpty else { return io.send(request) }
-    guard let refusal = object.refusalOfDrawnName else {
+    guard let refusal = object.generateNameError else {
       return failed(
         .words(
-          "error when \(retrieving(request)) \"\(object.file)\": \(WrittenObject.emptyName)"), &io)
+          "error when \(retrieving(request)) \"\(object.file)\": \(RawManifestObject.emptyName)"),
+        &io)
     }
-    if createsUnnamed { create(object, &io) } else { failed(.words(refusal), &io) }
+    if isLenient { create(object, &io) } else { failed(.words(refusal), &io) }
   }
 
   mutating func receive(
@@ -71,8 +73,8 @@ struct ApplyVerb: KubectlVerb {
       io.send(deletion)
     case (.delete, .status(let status)) where status.code >= 400 || status.code == 0:
       failed(.status(status), &io)
-    case (.delete, _): lookAgain(request.request, &io)
-    case (.get, .object) where isReplacing: lookAgain(request.request, &io)
+    case (.delete, _): pollForDeletion(request.request, &io)
+    case (.get, .object) where isReplacing: pollForDeletion(request.request, &io)
     case (.get, .object(let current)): patch(current, object, &io)
     case (.get, .status(let status)) where status.isNotFound: create(object, &io)
     case (.create, .object(let created)):
@@ -92,7 +94,7 @@ struct ApplyVerb: KubectlVerb {
   }
 
   /// Polls every second until the object being replaced is gone.
-  private func lookAgain(_ request: APIRequest, _ io: inout KubectlIO) {
+  private func pollForDeletion(_ request: APIRequest, _ io: inout KubectlIO) {
     io.send(
       APIRequest(.get, request.kind, namespace: request.namespace, name: request.name),
       after: .seconds(1))
@@ -126,13 +128,23 @@ struct ApplyVerb: KubectlVerb {
     step(&io)
   }
 
-  private mutating func create(_ written: WrittenObject, _ io: inout KubectlIO) {
+  /// The manifest with its last-applied annotation, unless that is optional and does not fit.
+  private func annotated(_ manifest: JSONValue) -> JSONValue {
+    let annotated: JSONValue = ClientSideApply.withLastApplied(manifest)
+    let fields = annotated["metadata"]?["annotations"]?.objectValue?.fields ?? []
+    let bytes: Int = fields.reduce(0) {
+      $0 + $1.key.utf8.count + ($1.value.stringValue?.utf8.count ?? 0)
+    }
+    return isLenient && bytes > ObjectMeta.annotationLimit ? manifest : annotated
+  }
+
+  private mutating func create(_ written: RawManifestObject, _ io: inout KubectlIO) {
     if dryRun == .client { return done("created", &io) }
     let key = written.key(in: namespace)
     let plain = written.json(in: namespace)
     // An object with a generated name cannot be applied again, so it needs no last-applied
     // annotation.
-    let json = written.name.isEmpty ? plain : ClientSideApply.withLastApplied(plain)
+    let json = written.name.isEmpty ? plain : annotated(plain)
     let object: APIObject
     do throws(DecodingProblem) { object = try APIObject(json: json, as: written.kind) } catch {
       // An undecodable object cannot be sent, so report the error that the server would return.
@@ -146,11 +158,13 @@ struct ApplyVerb: KubectlVerb {
   }
 
   private mutating func patch(
-    _ current: APIObject, _ written: WrittenObject, _ io: inout KubectlIO
+    _ current: APIObject, _ written: RawManifestObject, _ io: inout KubectlIO
   ) {
     let key = written.key(in: namespace)
-    let modified = ClientSideApply.withLastApplied(written.json(in: namespace))
-    if current.metadata.annotations[ClientSideApply.annotation] == nil {
+    let modified = annotated(written.json(in: namespace))
+    if current.metadata.annotations[ClientSideApply.annotation] == nil,
+      modified["metadata"]?["annotations"]?[ClientSideApply.annotation] != nil
+    {
       io.warn(
         "Warning: resource \(current.kind.plural)/\(current.metadata.name) is missing the "
           + "\(ClientSideApply.annotation) annotation which is required by kubectl apply. kubectl "

@@ -14,6 +14,7 @@ struct LoggedWorld: APIAccess, EtcdAccess {
   var etcdHosts: [String] { world.etcdHosts }
   var runningEtcdHosts: [String] { world.runningEtcdHosts }
   var etcdInitialCluster: [(name: String, peerURLs: [String])] { world.etcdInitialCluster }
+  var hasKubernetes: Bool { world.hasKubernetes }
   func machine(at address: String) -> (name: String, ip: String)? { world.machine(at: address) }
   func etcdHeader(_ client: UInt64) -> EtcdHeader? { world.etcdHeader(client) }
 

@@ -30,7 +30,7 @@ public struct ScenarioRunner: Sendable {
     if scenario.startsAtPowerOn { return }
     if scenario.cluster.masters.isEmpty {
       // Convergence does not apply to a standalone etcd cluster, so wait a fixed time.
-      world.advance(to: .zero + EtcdFuzzer.boot)
+      world.advance(to: .zero + EtcdWorkload.bootTime)
     } else {
       world.converge(deadline: world.now + .minutes(5))
     }
