@@ -25,7 +25,7 @@ struct DashboardCommand: ParsableCommand {
   var files: [String] = []
   @OptionGroup var manifests: ManifestOptions
   @OptionGroup var cluster: ClusterOptions
-  @Option(help: "How fast virtual time passes: 1/1000 to 1000, or max. Default: 1.")
+  @Option(help: "How fast virtual time passes: 1/1000 to 1000, or max. Default: the guided pace.")
   var speed: String?
   @Flag(help: "Wait for a key before time passes.") var paused = false
   @Flag(help: "Open at power-on instead of on a cluster at rest.") var cold = false
@@ -144,6 +144,10 @@ struct DashboardCommand: ParsableCommand {
     options.speed = speed.map(Speed.option) ?? user.configuration.speed ?? options.speed
     options.isPaused = paused || user.configuration.paused ?? false
     options.isCold = cold
+    options.isGuided =
+      speed == nil && user.configuration.speed == nil && !options.isPaused && !plain && !serve
+      && !cold
+    options.overview = user.configuration.overview ?? .picture
     options.isBig = big || user.configuration.big ?? false
     options.keys = user.configuration.keys
     options.history = UserFiles.history

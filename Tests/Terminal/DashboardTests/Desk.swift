@@ -31,7 +31,9 @@ struct Desk {
   }
 
   /// A dashboard whose cluster has not booted yet.
-  init(cold options: AppState.Options) {
+  init(cold options: AppState.Options, overview: OverviewLayout = .tables) {
+    var options = options
+    options.overview = overview
     width = 80
     height = 24
     loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)

@@ -92,6 +92,7 @@ public struct AppState: Sendable {
     public var themeNames: [String] = []
     public var keys = KeyTable()
     public var isBig = false
+    public var overview: OverviewLayout = .picture
     /// The initial command history.
     public var history: [String] = []
     public init() {}
@@ -113,6 +114,7 @@ public struct AppState: Sendable {
     keys = options.keys
     isBig = options.isBig
     history = options.history
+    self[OverviewScreen.self].layout = options.overview
     // Select the first worker, because the first suggestion is to fail a worker.
     let worker = snapshot.observation.nodes.first { $0.isWorker }
     if let worker { cursors[.nodes].id = .node(worker.name) }

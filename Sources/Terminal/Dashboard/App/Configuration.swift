@@ -28,6 +28,7 @@ public struct Configuration: Sendable {
   public var big: Bool?
   /// The maximum number of frames per second.
   public var fps: Int?
+  public var overview: OverviewLayout?
   public var keys = KeyTable()
 
   public init() {}
@@ -61,7 +62,7 @@ private struct ConfigurationParser {
   let themes: [String]
 
   private static let options = [
-    "theme", "color", "ascii", "speed", "paused", "mouse", "big", "fps", "keys",
+    "theme", "color", "ascii", "speed", "paused", "mouse", "big", "fps", "overview", "keys",
   ].joined(separator: ", ")
 
   func configuration(_ tree: YAMLTree) throws(ManifestProblem) -> Configuration {
@@ -100,6 +101,11 @@ private struct ConfigurationParser {
         throw problem(tree.place, "expected a number from 1 to 60")
       }
       result.fps = Int(number)
+    case "overview":
+      guard let layout = OverviewLayout(rawValue: try text(tree)) else {
+        throw problem(tree.place, "expected picture or tables")
+      }
+      result.overview = layout
     case "keys": try bind(tree, in: &result.keys)
     default:
       throw problem(

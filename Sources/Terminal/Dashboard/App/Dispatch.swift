@@ -34,7 +34,18 @@ extension AppState {
 
   mutating func updateSession(_ change: (inout ClusterSession) -> Void) {
     let before: Tick = timeline.now
+    let shown = (guidedPace?.step?.id, guidedPace?.firstUnshown)
     change(&session)
+    // A caption replaces whatever was said before it.
+    if shown.0 != guidedPace?.step?.id, guidedPace?.step != nil, notice?.role != .error {
+      notice = nil
+    }
+    defer {
+      if shown != (guidedPace?.step?.id, guidedPace?.firstUnshown) {
+        readRows()
+        settleCursors()
+      }
+    }
     for event in session.takeEvents() { receive(event) }
     if timeline.now != before || snapshot.isStale(timeline.world) { refreshIfDue() }
   }

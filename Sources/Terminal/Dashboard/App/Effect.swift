@@ -25,7 +25,7 @@ public enum ExportFormat: String, Sendable, Hashable, CaseIterable {
     guard self != .svg else { return .svg }
     return OutputType("an Orrery screenshot") { head in
       head.prefix(2000).prefix { $0 != "\n" }.replacing(/\e\[[0-9;]*m/, with: "")
-        .contains(/^ \S{1,2} [A-Z]+ +\d+:\d\d:\d\d\.\d/)
+        .contains(/^ \S{1,2} [A-Z]+ +\d+:\d\d:\d\d/)
     }
   }
 

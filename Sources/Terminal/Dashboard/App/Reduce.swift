@@ -37,6 +37,9 @@ extension AppState {
       return
     default: isNew = false
     }
+    // Any key but those that control time ends the opening sequence.
+    let controlsTime = keys.entries.contains { $0.group == KeyMap.time && $0.keys.contains(key) }
+    if setup != nil, !isBooting, !controlsTime { send(.finishSetup) }
     if prompt == nil, topSheet?.content == .message {
       if case .mouse = key { return }
       overlays.removeLast()
@@ -103,8 +106,8 @@ extension AppState {
     case .nextReconcile: send(.nextReconcile)
     case .nextWrite: send(.nextWrite)
     case .nextMoment: send(.nextMoment)
-    case .faster: send(.setSpeed(speed.faster))
-    case .slower: send(.setSpeed(speed.slower))
+    case .faster: send(.changePace(1))
+    case .slower: send(.changePace(-1))
     case .rewind: send(.rewind(.seconds(10)))
     case .forward: send(.forward(.seconds(10)))
     case .focus(let pane): focus = pane

@@ -19,6 +19,7 @@ struct Snapshot: Sendable {
   private(set) var events = EventIndex()
   /// The times of the user inputs and leadership changes that the last refresh read.
   private(set) var turns: [Tick] = []
+  private(set) var story: Story = Story()
   private var lastTrace = TraceID.none
   /// The branch that this snapshot was read from.
   private(set) var branch: BranchID = 0
@@ -49,6 +50,7 @@ struct Snapshot: Sendable {
       observation = world.observe()
       events.forget()
       actions = []
+      story = Story()
       decisions = []
       health = ClusterHealth()
       folded = 0
@@ -69,6 +71,7 @@ struct Snapshot: Sendable {
 
   private mutating func readActions(_ world: World) {
     turns = []
+    story.read(world)
     for entry in world.trace.after(lastTrace) {
       if entry.record.note.isTurn { turns.append(entry.at) }
       let isListed: Bool = entry.record.note.isListedAsAction && !entry.record.note.isRoutine

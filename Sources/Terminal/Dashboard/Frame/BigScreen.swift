@@ -38,8 +38,11 @@ enum BigScreen {
       board = frame.buffer.bounds.row(tab.y)
       frame.geometry.screens = [:]
     }
-    StatusBoard(observation: state.observation, isFrozen: state.snapshot.health.frozenBy != nil)
-      .render(into: &frame.buffer, in: board, theme: theme)
+    StatusBoard(
+      observation: state.observation, isFrozen: state.snapshot.health.frozenBy != nil,
+      requests: state.track.moments(upTo: state.timeline.now, seconds: 2).last?.requests
+    )
+    .render(into: &frame.buffer, in: board, theme: theme)
     return frame
   }
 }

@@ -12,7 +12,8 @@ struct Footer {
   /// The height of the command log and notice. On a narrow screen, every single-step notice gets
   /// two rows, so that the panes don't jump from step to step.
   func messageRows(width: Int) -> Int {
-    CommandLogView(state: state).height + (state.notice?.isSmallStep == true && width < 140 ? 2 : 1)
+    let isLong = state.guidedPace != nil || state.notice?.isSmallStep == true && width < 140
+    return CommandLogView(state: state).height + (isLong ? 2 : 1)
   }
 
   func render(into frame: inout MainScreen.Frame, layout: ScreenLayout, theme: Theme) {
@@ -25,6 +26,13 @@ struct Footer {
         frame.buffer.line(
           line, in: message, row: row, style: theme[notice.role], ellipsis: theme.glyphs.ellipsis)
       }
+    } else if let caption {
+      for (row, line) in Self.lines(of: caption.escapingControls, in: message).enumerated() {
+        frame.buffer.line(
+          line, in: message, row: row,
+          style: Style(foreground: theme[.changed].foreground, attributes: .bold),
+          ellipsis: theme.glyphs.ellipsis)
+      }
     } else {
       let words = proposal(theme)
       let greeting = state.isNew ? Self.greeting(columns: message.width - words.width) : ""
@@ -33,6 +41,16 @@ struct Footer {
     let places = HintLine(state.hints(theme.glyphs))
       .render(into: &frame.buffer, in: layout.hints, theme: theme)
     for (hint, area) in places { frame.geometry.hints[hint.number] = area }
+  }
+
+  /// The current step's caption. It gives way to a suggestion once the cluster has settled.
+  private var caption: String? {
+    guard let pace = state.guidedPace, let step = pace.step, state.observation.violations.isEmpty
+    else { return nil }
+    let isOver =
+      state.snapshot.health.isConverged
+      && state[OverviewScreen.self].rows?.picture.waits.isEmpty != false
+    return pace.isHolding || !isOver && state.guide?.current == nil ? step.caption : nil
   }
 
   /// Splits the text over two rows if the area has two.

@@ -46,7 +46,8 @@ struct Header {
     } else if state.seek != nil {
       mode = Span("\(glyphs.running) SEEKING", theme[.changed])
     } else if state.isRunning {
-      mode = Span("\(glyphs.running) RUN", theme[.ok].adding(.bold))
+      mode = Span(
+        "\(glyphs.running) \(state.guidedPace == nil ? "RUN" : "GUIDED")", theme[.ok].adding(.bold))
     } else {
       mode = Span("\(glyphs.paused) PAUSE", theme[.warn].adding(.bold))
     }
@@ -54,13 +55,15 @@ struct Header {
       StatusLine.Segment([mode], priority: 9),
       StatusLine.Segment([Span(clock, theme[.title])], priority: 8),
     ]
-    if !state.isBooting {
-      var speed = [
-        Span(state.session.isPlayingScene ? "auto" : state.guidedPace?.label ?? state.speed.text)
-      ]
-      if state.isRunning, state.guidedPace == nil,
-        let reached = state.meter.shortfall(of: state.speed)
-      {
+    if let pace = state.guidedPace {
+      // The clock races through a wait, and this says how fast.
+      let isRacing = state.isRunning && !pace.isHolding && pace.perMille >= 2_000
+      if let text = isRacing ? "\(pace.perMille / 1000)x" : pace.paceText {
+        segments.append(StatusLine.Segment([Span(text, theme[.changed])], priority: 7))
+      }
+    } else if !state.isBooting {
+      var speed = [Span(state.session.isPlayingScene ? "auto" : state.speed.text)]
+      if state.isRunning, let reached = state.meter.shortfall(of: state.speed) {
         speed.append(Span(" (reached \(reached))", theme[.warn]))
       }
       segments.append(StatusLine.Segment(speed, priority: 7))
@@ -78,10 +81,33 @@ struct Header {
 
   /// The clock text. It includes milliseconds while paused or running slower than real time.
   private var clock: String {
-    let isSlow = state.guidedPace != nil || state.speed.perMille.map { $0 < 1000 } ?? false
+    if state.guidedPace != nil { return String(clockText(state.timeline.now).prefix { $0 != "." }) }
+    let isSlow = state.speed.perMille.map { $0 < 1000 } ?? false
     let isStanding = !state.isRunning && !state.isBooting && state.seek == nil
     return isStanding || isSlow
       ? preciseClockText(state.timeline.now) : clockText(state.timeline.now)
+  }
+
+  /// How many of the users' requests succeed, now and over the last minute.
+  private func requests(_ theme: Theme) -> [StatusLine.Segment] {
+    let recent = state.track.moments(upTo: state.timeline.now, seconds: 60)
+    guard let percent = recent.last?.requests else { return [] }
+    func style(_ percent: Int) -> Style {
+      Style(foreground: theme[percent == 100 ? .ok : .error].foreground)
+    }
+    let sparks = theme.glyphs.sparks
+    let bars = stride(from: recent.startIndex, to: recent.endIndex, by: 10).compactMap {
+      first -> Span? in
+      recent[first...].prefix(10).compactMap(\.requests).min().map {
+        Span(String(sparks[max($0 * (sparks.count - 2) / 100, 1)]), style($0))
+      }
+    }
+    return [
+      StatusLine.Segment(
+        [Span("requests "), Span("\(percent)%", style(percent).adding(.bold))], priority: 7),
+      StatusLine.Segment(
+        [Span(String(repeating: " ", count: max(6 - bars.count, 0)))] + bars, priority: 3),
+    ]
   }
 
   private func right(_ theme: Theme) -> [StatusLine.Segment] {
@@ -103,6 +129,7 @@ struct Header {
         StatusLine.Segment(
           [Span("\(theme.glyphs.error) etcd \(alarm)", theme[.error])], priority: 7))
     }
+    segments += requests(theme)
     let faults = Span(state.faultsText, theme[state.faultsRole])
     segments.append(StatusLine.Segment([faults], priority: 5))
     segments.append(

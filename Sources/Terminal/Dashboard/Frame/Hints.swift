@@ -31,8 +31,9 @@ extension AppState {
         priority = 8
       case "lessons" where isNew: priority = 9
       case "next-moment" where isNarrow: title = "Next"
-      case "slow-motion" where lesson != nil || (isNew && isNarrow): continue
-      case "slow-motion": title = guidedPace == nil ? "Skip waits" : "No skips"
+      case "slow-motion": title = guidedPace == nil ? "Guided" : "Steady"
+      case "next-moment" where guidedPace != nil: title = "Next step"
+      case "change-before" where guidedPace != nil: (title, priority) = ("Back", 9)
       case "heal-all" where observation.faults.isEmpty: continue
       case "broken" where observation.faults.isEmpty && exits.isEmpty: continue
       case "branches" where !hasBranches: continue

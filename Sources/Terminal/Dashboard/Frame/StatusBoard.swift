@@ -7,6 +7,9 @@ struct StatusBoard {
   /// No status can be written, so the counts of nodes and pods are out of date.
   let isFrozen: Bool
 
+  /// The percentage of users' requests that succeed.
+  let requests: Int?
+
   static let rows: Int = 3
 
   private struct Tile {
@@ -16,7 +19,9 @@ struct StatusBoard {
     let all: Int
     var alert: Role?
 
-    var figure: String { "\(good)/\(all)" }
+    var isPercentage: Bool = false
+
+    var figure: String { isPercentage ? "\(good)%" : "\(good)/\(all)" }
     var role: Role { alert ?? (good == all ? .ok : good == 0 ? .error : .warn) }
   }
 
@@ -24,13 +29,27 @@ struct StatusBoard {
     let servers: (ready: Int, all: Int) = observation.apiServerCounts
     let hasLostQuorum: Bool = !observation.hasQuorum && !observation.isEtcdStarting
     let (status, alert): (String, Role?) = isFrozen ? ("frozen", .warn) : ("ready", nil)
-    return [
+    // The board shows what is true: a machine that is off is not ready, whatever etcd says.
+    let dark = observation.nodes.filter { !$0.isPowered }
+    let deadPods = dark.flatMap { observation.pods.pods(on: $0.name) }.count {
+      $0.isReady && !$0.key.isSystemComponent
+    }
+    let leaving = observation.pods.userTally.byStatus.filter {
+      ["Terminating", "Completed"].contains($0.status)
+    }
+    let users = requests.map {
       Tile(
-        name: "nodes", status: status, good: observation.nodes.readyCount,
+        name: "requests", status: "succeed", good: $0, all: 100, alert: $0 < 100 ? .error : nil,
+        isPercentage: true)
+    }
+    return (users.map { [$0] } ?? []) + [
+      Tile(
+        name: "nodes", status: status,
+        good: observation.nodes.readyCount - dark.count { $0.ready == "True" },
         all: observation.nodes.count, alert: alert),
       Tile(
-        name: "pods", status: status, good: observation.pods.readyCount,
-        all: observation.pods.userCount, alert: alert),
+        name: "pods", status: status, good: max(observation.pods.readyCount - deadPods, 0),
+        all: leaving.reduce(observation.pods.userCount) { $0 - $1.count }, alert: alert),
       Tile(name: "API", status: "ready", good: servers.ready, all: servers.all),
       Tile(
         name: "etcd", status: hasLostQuorum ? "no quorum" : "healthy",
@@ -43,13 +62,17 @@ struct StatusBoard {
     guard !rect.isEmpty else { return }
     buffer.fill(rect, theme.base)
     let tiles: [Tile] = tiles
-    let width: Int = rect.width / tiles.count
+    // Each figure gets the columns that it needs, and an equal share of the rest.
+    let needs = tiles.map { $0.figure.count * 4 + $0.name.count + 2 }
+    let spare = (rect.width - needs.reduce(0, +)) / tiles.count
     let isLarge: Bool =
       rect.height >= Self.rows && theme.glyphs.alphabet != .ascii
-      && tiles.allSatisfy { $0.figure.count * 4 + $0.status.count + 3 <= width }
+      && spare >= 0
+    let widths = needs.map { isLarge ? $0 + spare : rect.width / tiles.count }
     for (index, tile) in tiles.enumerated() {
       let place: Rect = Rect(
-        x: rect.x + index * width, y: rect.y, width: width - 1, height: rect.height)
+        x: widths[..<index].reduce(rect.x, +), y: rect.y, width: widths[index] - 1,
+        height: rect.height)
       let style: Style = theme[tile.role].adding(.bold)
       guard isLarge else {
         let short: String = "\(tile.name) \(tile.figure)"
@@ -64,9 +87,11 @@ struct StatusBoard {
         let line: String = tile.figure.compactMap { Self.font[$0]?[row] }.joined(separator: " ")
         buffer.line(" " + line, in: place, row: row, style: style)
       }
-      let words: Rect = place.cut(left: tile.figure.count * 4 + 2).rest
+      let words: Rect = place.cut(left: tile.figure.count * 4 + 1).rest
       buffer.line(tile.name, in: words, style: theme[.text].adding(.bold))
-      buffer.line(tile.status, in: words, row: 1, style: style)
+      if tile.status.count <= words.width {
+        buffer.line(tile.status, in: words, row: 1, style: style)
+      }
     }
   }
 
@@ -74,6 +99,6 @@ struct StatusBoard {
     "0": ["█▀█", "█ █", "▀▀▀"], "1": ["▄█ ", " █ ", "▀▀▀"], "2": ["▀▀█", "█▀▀", "▀▀▀"],
     "3": ["▀▀█", "▀▀█", "▀▀▀"], "4": ["█ █", "▀▀█", "  ▀"], "5": ["█▀▀", "▀▀█", "▀▀▀"],
     "6": ["█▀▀", "█▀█", "▀▀▀"], "7": ["▀▀█", "  █", "  ▀"], "8": ["█▀█", "█▀█", "▀▀▀"],
-    "9": ["█▀█", "▀▀█", "▀▀▀"], "/": ["  █", "▄▀ ", "▀  "],
+    "9": ["█▀█", "▀▀█", "▀▀▀"], "%": ["▀ █", "▄▀ ", "▀ ▀"], "/": ["  █", "▄▀ ", "▀  "],
   ]
 }

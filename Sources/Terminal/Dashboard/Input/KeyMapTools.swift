@@ -10,8 +10,8 @@ extension KeyMap {
     Entry(
       "broken", "Active faults", cluster, [.char("A")], [.main, .popup], priority: 4, .broken),
     Entry(
-      "slow-motion", "Skip waits, slow for changes", time, [.char("a")], [.main, .popup],
-      priority: 9, .guidedPace),
+      "slow-motion", "Guided pace on or off", time, [.char("a")], [.main, .popup],
+      priority: 5, .guidedPace),
     Entry("node-menu", "Add or remove a node", cluster, [.char("J")], [.main], .nodeMenu),
     Entry("load-up", "More load", cluster, [.char("u")], [.main], .turnLoad(isUp: true)),
     Entry("load-down", "Less load", cluster, [.char("U")], [.main], .turnLoad(isUp: false)),

@@ -88,8 +88,10 @@ extension AppState {
   /// Discards everything read from the previous timeline, and opens the scene's view.
   mutating func adoptTimeline() {
     snapshot = Snapshot(timeline.world)
+    let layout = self[OverviewScreen.self].layout
     (screens, lastFocus, filters, cursors) = (Self.freshScreens, [:], [:], PaneCursors())
     (overlays, diffBase, isZoomed, isNew) = ([], nil, false, false)
+    self[OverviewScreen.self].layout = layout
     narration = NarrationState()
     commandLog = CommandLog()
     queuedLines = []

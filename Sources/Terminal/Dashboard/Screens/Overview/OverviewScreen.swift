@@ -1,16 +1,34 @@
 import Inspection
 import TerminalCore
 
-/// Nodes, pods, etcd, the control plane and controller actions on one screen.
+/// The whole cluster on one screen, as a picture or as tables.
 struct OverviewScreen: Screen {
   static let id: ScreenID = .overview
 
-  /// Its rows are all in the observation.
-  var rows: NodeList?
+  /// Nil for the tables, whose rows are all in the observation.
+  var rows: PictureRows?
+  var layout: OverviewLayout = .picture
 
-  func read(_ context: ScreenContext) {}
+  mutating func read(_ context: ScreenContext) {
+    rows = layout == .picture ? PictureRows(context, after: rows) : nil
+  }
 
   func keys(_ context: ScreenContext) -> [ScreenKey<Self>] {
+    let toggle = ScreenKey<Self>(
+      .arrange, hint: layout == .picture ? "Tables" : "Picture", priority: 4
+    ) {
+      $0.layout = layout == .picture ? .tables : .picture
+      return []
+    }
+    guard layout == .picture, context.focus == .nodes else { return [toggle] + masterKeys(context) }
+    // Cards stand side by side.
+    return [toggle]
+      + ScreenKey.sideways { step in
+        { _ in [.select(.nodes, index: context.cursor(.nodes).index + step)] }
+      }
+  }
+
+  private func masterKeys(_ context: ScreenContext) -> [ScreenKey<Self>] {
     guard context.focus == .control, case .control(let role, let host) = context.selectedRow,
       let index = context.masters.firstIndex(of: host)
     else { return [] }
@@ -23,9 +41,12 @@ struct OverviewScreen: Screen {
   }
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
+    if let rows { return PictureView(rows: rows).render(&canvas, in: rect) }
     OverviewView(layout: TableLayout(canvas, in: rect)).render(&canvas)
   }
 }
+
+public enum OverviewLayout: String, Sendable { case picture, tables }
 
 extension Pane {
   /// The screen that shows one of the overview's panes in full.

@@ -17,6 +17,9 @@ final class ScreenContext {
   let isSlow: Bool
   /// Whether Esc has something to close or stop before it leaves a screen.
   let hasSomethingToClose: Bool
+  /// The step of the guided pace that is lit, and the first one that has not been shown yet.
+  let step: Step?
+  let firstUnshownStep: TraceID?
   let track: TimeTrack
   /// The connected external clients, short enough for the map.
   let clientLabel: String
@@ -32,6 +35,7 @@ final class ScreenContext {
     rows = state.rows
     (screen, focus, filter) = (state.screen, state.focus, state.filter)
     (isZoomed, isBig, isSlow) = (state.isZoomed, state.isBig, state.isSlow)
+    (step, firstUnshownStep) = (state.guidedPace?.lit, state.guidedPace?.firstUnshown)
     hasOverlay = !state.overlays.isEmpty
     hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
     (track, clientLabel, geometry) = (state.track, state.clientLabel, state.geometry)

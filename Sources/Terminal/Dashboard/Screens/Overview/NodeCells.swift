@@ -1,0 +1,97 @@
+import Basics
+import Inspection
+import TerminalCore
+
+/// Workers that are too many for cards: a cell each, grouped by zone. Those in trouble are also
+/// listed by name.
+struct NodeCells {
+  let picture: ClusterPicture
+
+  func render(_ canvas: inout Canvas, in area: Rect) {
+    let nodes = canvas.context.observation.nodes
+    var zones: [(name: String, members: [Int])] = []
+    var troubled: [Int] = []
+    var roles = [Role](repeating: .ok, count: nodes.count)
+    for index in nodes.indices where nodes[index].isWorker {
+      roles[index] = nodes[index].health
+      if roles[index] != .ok { troubled.append(index) }
+      if let zone = zones.firstIndex(where: { $0.name == nodes[index].zone }) {
+        zones[zone].members.append(index)
+      } else {
+        zones.append((nodes[index].zone, [index]))
+      }
+    }
+    let selected = canvas.isFocused(.nodes) ? canvas.context.cursor(.nodes).index : -1
+    let (upper, legend) = area.inset(horizontal: 1).cut(bottom: 1)
+    let (cells, named) = upper.cut(bottom: min(troubled.count, max(upper.height / 3, 1)))
+    let perCell = renderCells(zones, roles, selected: selected, &canvas, in: cells)
+    for (row, index) in troubled.sorted(by: { !nodes[$0].isPowered && nodes[$1].isPowered }).prefix(
+      named.height
+    ).enumerated() {
+      let node = nodes[index]
+      let more =
+        row == named.height - 1 && troubled.count > named.height
+        ? " +\(troubled.count - named.height)" : ""
+      let (words, bar) = named.row(row).cut(left: named.width * 3 / 5)
+      let state = [node.isPowered ? nil : "OFF", node.belief?.forms[0] ?? node.faults.first?.text]
+        .compactMap { $0 }
+      canvas.line(
+        "\(PodsPane.glyph(node.health, canvas.glyphs)) \(node.name) \(state.joined(separator: ", "))\(more)",
+        node.health, in: words)
+      canvas.spot(.node(node.name), of: .nodes, in: words)
+      if let wait = picture.waits.first(where: { $0.host == node.name }) {
+        canvas.waitBar(wait, labels: wait.kind.labels, in: bar)
+      }
+    }
+    let name =
+      nodes.indices.contains(selected) ? "  \(canvas.glyphs.selected) \(nodes[selected].name)" : ""
+    canvas.line(
+      [
+        (Role.ok, perCell == 1 ? "a Ready worker" : "\(perCell) Ready workers"), (.warn, "warning"),
+        (.error, "down"),
+      ]
+      .flatMap { [Span(sign($0, canvas), canvas.colour($0)), canvas.span(" \($1)  ", .dim)] } + [
+        canvas.span(name, .title)
+      ],
+      in: legend)
+  }
+
+  private func sign(_ role: Role, _ canvas: borrowing Canvas) -> String {
+    role != .ok ? PodsPane.glyph(role, canvas.glyphs) : canvas.glyphs.alphabet == .ascii ? "#" : "■"
+  }
+
+  /// Returns how many workers one cell stands for.
+  private func renderCells(
+    _ zones: [(name: String, members: [Int])], _ roles: [Role], selected: Int,
+    _ canvas: inout Canvas, in rect: Rect
+  ) -> Int {
+    guard !rect.isEmpty, !zones.isEmpty else { return 1 }
+    let width = max(rect.width / zones.count, 2)
+    let rows = max(rect.height - (zones.count > 1 && rect.height > 1 ? 1 : 0), 1)
+    let largest = zones.map(\.members.count).max() ?? 1
+    let step = (1...4).last { (width - 1) / $0 * rows >= largest } ?? 1
+    let perRow = max((width - 1) / step, 1)
+    let perCell = (largest + perRow * rows - 1) / (perRow * rows)
+    for (number, zone) in zones.enumerated() {
+      let (head, body) = rect.cut(left: number * width).rest.cut(left: width).left.cut(
+        top: rect.height - rows)
+      canvas.line(zone.name, .dim, in: head)
+      for (cell, first) in stride(from: 0, to: zone.members.count, by: perCell).enumerated() {
+        let members = zone.members[first...].prefix(perCell)
+        let worst =
+          members.first { roles[$0] == .error } ?? members.first { roles[$0] != .ok }
+          ?? zone.members[first]
+        let place = Rect(
+          x: body.x + cell % perRow * step, y: body.y + cell / perRow, width: max(step - 1, 1),
+          height: 1)
+        let style = canvas.colour(roles[worst])
+        canvas.frame.buffer.text(
+          String(repeating: sign(roles[worst], canvas), count: place.width), x: place.x, y: place.y,
+          style: members.contains(selected) ? style.adding(.reverse) : style, clip: body)
+        canvas.frame.geometry.spots.append(
+          ScreenGeometry.Spot(pane: .nodes, index: worst, rect: place))
+      }
+    }
+    return perCell
+  }
+}
