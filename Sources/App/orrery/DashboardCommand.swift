@@ -43,7 +43,7 @@ struct DashboardCommand: ParsableCommand {
   @Option(help: "Pictures a second at most, 1 to 60; 4 suits a slow link. Default: 30.")
   var fps: Int?
   @OptionGroup var work: WorkOptions
-  @Option(help: "Write the session as an asciicast.") var cast: String?
+  @Option(help: "Write the session as an asciicast, or as a moving picture if the name ends in .svg.") var cast: String?
   @Option(help: "The configuration. Default: $XDG_CONFIG_HOME/orrery/config.yaml.")
   var config: String?
   @Flag(help: "Serve the Kubernetes and etcd APIs, as `orrery serve` does.") var serve = false
@@ -57,7 +57,7 @@ struct DashboardCommand: ParsableCommand {
     if plain, cast != nil { Failure.badInput("--cast records the screen, and --plain has none") }
     var start = SessionStart(
       files, work, cluster: cluster, manifests: manifests, asksFirst: isatty(STDOUT_FILENO) == 1)
-    _ = start.outputs.claim("--cast", cast, as: .cast)
+    _ = start.outputs.claim("--cast", cast, as: DashboardLoop.castType(cast ?? ""))
     if serve { gateway.check() }
     if !plain, !files.isEmpty { Console.attachKeyboard() }
     let options = options(user, start.scenario)
@@ -98,7 +98,7 @@ struct DashboardCommand: ParsableCommand {
     loop.answers = answers
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
     terminal.close()
-    let problem = loop.answers?.update(nil)
+    let problem = [loop.finishCast(), loop.answers?.update(nil)].compactMap { $0 }.first
     loop.files.end(loop.state.session, served, resumeCommand: resumeCommand)
     if let problem { Failure.badInput(problem) }
     Terminal.reraisePendingSignal()

@@ -52,6 +52,9 @@ package enum SessionCommand: Sendable {
 
 extension ClusterSession {
   package mutating func perform(_ request: SessionCommand) {
+    // Before the command, so that its own records become steps, and after it for the caption.
+    guidedPace?.follow(timeline)
+    defer { guidedPace?.follow(timeline) }
     switch request {
     case .nextWrite where isSearching, .nextReconcile where isSearching,
       .nextMoment where isSearching:

@@ -21,33 +21,42 @@ extension CellBuffer {
   /// The buffer as a standalone SVG. `foreground` and `background` replace the terminal's default
   /// colours.
   public func svg(foreground: UInt32 = 0xD0D0D0, background: UInt32 = 0x101010) -> String {
-    let (cellWidth, cellHeight) = (9, 18)
-    var out =
-      "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width * cellWidth)\""
-      + " height=\"\(height * cellHeight)\" font-family=\"monospace\" font-size=\"15\""
+    svgOpening(background: background)
+      + (0..<height).map { svg(row: $0, foreground: foreground, background: background) }.joined()
+      + "</svg>\n"
+  }
+
+  private static let cellWidth: Int = 9
+  private static let cellHeight: Int = 18
+
+  func svgOpening(background: UInt32) -> String {
+    "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width * Self.cellWidth)\""
+      + " height=\"\(height * Self.cellHeight)\" font-family=\"monospace\" font-size=\"15\""
       + " xml:space=\"preserve\">\n"
       + "<rect width=\"100%\" height=\"100%\" fill=\"\(Self.hex(background))\"/>\n"
-    for y in 0..<height {
-      let line = row(y)
-      var x = 0
-      while x < width {
-        let first = line[line.startIndex + x]
-        var end = x
-        var text = ""
-        while end < width {
-          let cell = line[line.startIndex + end]
-          guard cell.width == 0 || cell.style == first.style else { break }
-          text += cell.character
-          end += 1
-        }
-        out += Self.svgRun(
-          text, first.style, x: x * cellWidth, y: y * cellHeight,
-          width: (end - x) * cellWidth, height: cellHeight, foreground: foreground,
-          background: background)
-        x = end
+  }
+
+  func svg(row y: Int, foreground: UInt32, background: UInt32) -> String {
+    let line = row(y)
+    var out = ""
+    var x = 0
+    while x < width {
+      let first = line[line.startIndex + x]
+      var end = x
+      var text = ""
+      while end < width {
+        let cell = line[line.startIndex + end]
+        guard cell.width == 0 || cell.style == first.style else { break }
+        text += cell.character
+        end += 1
       }
+      out += Self.svgRun(
+        text, first.style, x: x * Self.cellWidth, y: y * Self.cellHeight,
+        width: (end - x) * Self.cellWidth, height: Self.cellHeight, foreground: foreground,
+        background: background)
+      x = end
     }
-    return out + "</svg>\n"
+    return out
   }
 
   private static func svgRun(

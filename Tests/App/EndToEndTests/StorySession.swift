@@ -25,6 +25,13 @@ final class StorySession {
         at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
       try Data(file.text.utf8).write(to: url)
     }
+    // Most stories read the tables at a steady speed. One that names a layout gets the defaults.
+    let config = folder.read("orrery/config.yaml")
+    if !config.contains("overview:") {
+      try FileManager.default.createDirectory(at: folder.url.appending(path: "orrery"), withIntermediateDirectories: true)
+      let speed = config.contains("speed:") ? "" : "speed: 1\n"
+      _ = try folder.write("orrery/config.yaml", Data((config + "overview: tables\n" + speed).utf8))
+    }
     for link in story.links {
       try FileManager.default.createSymbolicLink(
         atPath: folder.url.appendingPathComponent(link.name).path, withDestinationPath: link.target)

@@ -223,7 +223,7 @@ import Testing
     var told: Set<String> = []
     for _ in 0..<4000 where desk.state.command?.isAwaited ?? false {
       desk.frame()
-      if let text = desk.state.notice?.text { told.insert(text) }
+      told.insert(desk.caption)
     }
     #expect(desk.state.command?.isFinished ?? false)
     #expect(told.count > 2, "\(told)")

@@ -1,25 +1,43 @@
 import Foundation
+import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
 
+/// The pictures of the README and the manual are the dashboard's own exports.
 struct ReadmePictureTests {
-  @Test func thePictureIsTheDashboardsOwnExport() throws {
-    var desk = Desk(width: 132, height: 32)
-    desk.command("scale deployment web --replicas 8")
-    desk.press("esc")
-    desk.command("fail node/worker-2")
-    for _ in 0..<6 {
-      desk.press(">")
-      desk.settle()
+  private let folder: TemporaryFolder
+
+  init() throws { folder = try TemporaryFolder() }
+
+  private func perform(_ line: String, _ desk: inout Desk) {
+    desk.loop.edit { $0.handle(Intent.submit(line)) }
+    desk.loop.perform(on: IdleTerminal(from: 0, seconds: 0, size: (desk.width, desk.height))) { [now = desk.now] in now }
+    desk.loop.edit { $0.notice = nil }
+  }
+
+  @Test func theMovingPictureOfALostWorker() throws {
+    var desk = Desk(picture: (96, 26))
+    desk.press("j space")
+    perform("cast \(folder.url.path)/lost.svg", &desk)
+    for frame in 0..<3_000 where frame < 90 || !desk.caption.contains("adds each ready pod") {
+      desk.frame(keys: frame == 45 ? [.char("f")] : [])
+      desk.loop.updateOutputFiles(desk.last.buffer, now: desk.now)
     }
-    desk.watch(seconds: 10)
-    #expect(desk.text.contains("NotReady"))
-    let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).svg")
-    defer { try? FileManager.default.removeItem(at: file) }
-    desk.command("export \(file.path)")
-    desk.loop.perform(on: IdleTerminal(from: 0, seconds: 0, size: (132, 32)), now: desk.now)
-    expectGolden(
-      try String(contentsOf: file, encoding: .utf8), path: "../../../Sources/Manual/overview.svg")
+    perform("cast off", &desk)
+    let svg = folder.read("lost.svg")
+    #expect(["<animate", "Ready in etcd", "NotReady", "evict"].allSatisfy(svg.contains))
+    expectGolden(svg, path: "../../../Sources/Manual/lost-worker.svg")
+  }
+
+  @Test(arguments: [("1", "overview"), ("2", "map"), ("4", "pods"), ("5", "etcd"), ("7", "network"), ("8", "trace")])
+  func aView(key: String, name: String) throws {
+    var desk = Desk(picture: (96, 26))
+    desk.press("j f")
+    desk.step(until: "tolerate that for 5m")
+    desk.press(key)
+    perform("export \(folder.url.path)/view.svg", &desk)
+    expectGolden(folder.read("view.svg"), path: "../../../Sources/Manual/\(name).svg")
   }
 }

@@ -272,19 +272,18 @@ import Themes
     #expect(loss.hasPrefix("0:02:00"), "\(said)")
   }
 
-  @Test("waits are skipped and moments are slow, and it is said how much was skipped")
+  @Test("a turns the guided pace on: waits run quickly, and each step has its caption")
   func guidedPace() {
     var desk = Desk()
-    desk.press("j f a space")
-    var notices: [String] = []
+    desk.press("a j f space")
+    var captions: Set<String> = []
     for _ in 0..<400 {
       desk.frame()
-      if let text = desk.state.notice?.text, notices.last != text { notices.append(text) }
+      captions.insert(desk.caption)
     }
-    let skipped = notices.first { $0.hasPrefix("skipped ") } ?? ""
-    #expect(skipped.contains(" s: "), "\(notices)")
+    #expect(captions.contains { $0.contains("heard nothing from worker-2") }, "\(captions)")
     #expect(desk.microseconds > 60_000_000, "a minute's wait takes no minute")
-    #expect(desk.text.contains("slow motion") || desk.text.contains("skipping"))
+    #expect(desk.text.contains("GUIDED"))
   }
 
   @Test("in steady running a slow link is enough: at most 10 kB/s at 4 pictures a second")

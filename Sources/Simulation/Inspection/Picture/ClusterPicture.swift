@@ -2,6 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import Kubelet
+import MVCC
 
 /// What the overview draws: each pod as it really is and as etcd has it, each workload's desired
 /// and current state, and what everything is waiting for.
@@ -67,7 +68,7 @@ package struct ClusterPicture: Sendable {
     waits = world.waits(observation)
     let kinds: [ResourceKind] = [.deployment, .statefulSet, .daemonSet, .replicaSet, .replicationController, .job]
     let owners = kinds.flatMap(world.userObjects).filter { world.workload(of: $0) == $0.reference }
-    workloads = owners.sorted { $0.creationOrder < $1.creationOrder }.map(Workload.init)
+    workloads = world.oldestFirst(owners).map(Workload.init)
     var indices = Dictionary(workloads.enumerated().map { ($1.reference, $0) }) { first, _ in first }
     let darkNodes = Set(observation.nodes.lazy.filter { !$0.isPowered }.map(\.name))
     guard hasTiles else {
@@ -77,10 +78,11 @@ package struct ClusterPicture: Sendable {
       }
       return
     }
-    let pods = observation.pods.userPods.compactMap { pod in world.object(.pod, pod.key).map { (pod, $0) } }
+    let pods = world.oldestFirst(observation.pods.userPods.compactMap { world.object(.pod, $0.key) })
     var placed: [String: [Tile]] = [:]
     for index in workloads.indices where workloads[index].reference.kind != .job { workloads[index].ready = 0 }
-    for (pod, object) in pods.sorted(by: { $0.1.creationOrder < $1.1.creationOrder }) {
+    for object in pods {
+      guard let pod = observation.pods[object.key] else { continue }
       let owner = world.workload(of: object)
       if indices[owner] == nil {
         // A pod without a workload, or one whose workload is gone, stands for itself.
@@ -152,12 +154,14 @@ extension ClusterPicture.Workload {
   }
 }
 
-extension APIObject {
-  /// Timestamps have whole seconds, so names break their ties.
-  fileprivate var creationOrder: (Timestamp, ObjectKey) { (metadata.creationTimestamp ?? .powerOn, key) }
-}
-
 extension World {
+  /// By the revision that created them, because timestamps have only whole seconds.
+  fileprivate func oldestFirst(_ objects: [APIObject]) -> [APIObject] {
+    let store = store
+    return objects.map { ($0, store?.get(Key(Self.storageKey(of: $0.reference)))?.createRevision ?? 0) }
+      .sorted { $0.1 < $1.1 }.map(\.0)
+  }
+
   fileprivate func templateRevision(of pod: APIObject) -> Int {
     let namespace = pod.key.namespace
     guard let owner = pod.metadata.controller else { return 1 }

@@ -5,6 +5,8 @@ import KubeAPI
 extension Step.Words {
   /// A controller's decision; nil for housekeeping.
   init?(_ action: Note.ControllerAction, of controller: String, _ note: Note, in world: World) {
+    // It only mirrors the EndpointSlices.
+    guard controller != "endpoints-controller" else { return nil }
     let name = note.subject?.key.name ?? ""
     let object = note.subject.flatMap { world.object($0.kind, $0.key) }
     let who = "The " + Self.title(of: controller)

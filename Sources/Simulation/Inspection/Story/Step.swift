@@ -54,7 +54,8 @@ package struct Story: Sendable {
 
   private mutating func add(_ step: Step) -> Bool {
     // What the user does starts a new story, even if it is like the last one.
-    if step.role == nil || recent.count > Self.limit { recent = recent.filter { $0.key == step.form } }
+    let isNewStory = step.role == nil && steps.last.map { step.at - $0.at > .seconds(1) } != false
+    if isNewStory || recent.count > Self.limit { recent = recent.filter { $0.key == step.form } }
     // Retries go on for as long as the trouble lasts, at growing intervals.
     let window = step.isTrouble ? .minutes(6) : Self.mergeWindow
     let isRecent = recent.updateValue(step.at, forKey: step.form).map { step.at - $0 < window }

@@ -111,7 +111,7 @@ extension Step.Words {
     if ActionText.author(of: note) == .user {
       let action = note.summary.replacing(" default/", with: " ")
       self.init(
-        action, "You \(action). The API server stores that in etcd, where the controllers watch for it.",
+        action, "You \(action). The API server has stored that in etcd, and tells the components that watch for it.",
         like: note.summary.filter { !$0.isNumber }.prefix { $0 != "/" } + "")
       return
     }

@@ -59,7 +59,7 @@ package struct GuidedPace: Sendable {
   /// Starts over if something else has moved the clock, so that no step is shown late.
   mutating func follow(_ timeline: Timeline) {
     guard reached.events != timeline.world.events else { return }
-    let last = Self.steps(before: timeline).last
+    let last = Self.story(before: timeline, records: 300).steps.last
     self = GuidedPace(timeline, level: level)
     step = last.flatMap { timeline.now - $0.at < .seconds(10) ? $0 : nil }
   }
@@ -129,8 +129,8 @@ package struct GuidedPace: Sendable {
     level = min(max(level + change, 0), Self.paces.count - 1)
   }
 
-  private static func story(before timeline: Timeline) -> Story {
-    var story = Story(after: TraceID(timeline.world.trace.total - min(timeline.world.trace.total, 20_000)))
+  private static func story(before timeline: Timeline, records: UInt64 = 20_000) -> Story {
+    var story = Story(after: TraceID(timeline.world.trace.total - min(timeline.world.trace.total, records)))
     story.read(timeline.world)
     return story
   }

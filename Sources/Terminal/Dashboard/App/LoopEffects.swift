@@ -34,8 +34,7 @@ extension DashboardLoop {
     case .ansi: text = buffer.ansiText(depth: depth)
     case .svg:
       text = buffer.svg(
-        foreground: theme.base.foreground.rgbValue ?? 0xD0D0D0,
-        background: theme.base.background.rgbValue ?? 0x101010)
+foreground: svgColours.foreground, background: svgColours.background)
     }
     do throws(FileProblem) {
       try OutputFile(path, as: format.outputType, force: force, inputs: files.inputPaths).write(
@@ -65,18 +64,30 @@ extension DashboardLoop {
   ) {
     guard !path.isEmpty else {
       let old = cast?.path
-      cast = nil
+      let problem = finishCast()
       updateCrashNote()
       return state.report(
-        old.map { "the cast is in \($0)" } ?? "no cast is running", isProblem: old == nil)
+        problem ?? old.map { "the cast is in \($0)" } ?? "no cast is running",
+        isProblem: old == nil || problem != nil)
     }
-    guard let file: AppendingFile = open(path, as: .cast, force: force) else { return }
-    cast = SessionCast(file, width: size.width, height: size.height, depth: depth, now: now)
+    guard let file: AppendingFile = open(path, as: Self.castType(path), force: force) else { return }
+    _ = finishCast()
+    let animation = AnimatedSVG(foreground: svgColours.foreground, background: svgColours.background)
+    cast = SessionCast(file, width: size.width, height: size.height, depth: depth, now: now, animation: path.hasSuffix(".svg") ? animation : nil)
     updateCrashNote()
     state.report(
       "casting to \(path): `:cast off` stops it",
       isProblem: false)
   }
+
+  public static func castType(_ path: String) -> OutputType { path.hasSuffix(".svg") ? .svg : .cast }
+
+  private var svgColours: (foreground: UInt32, background: UInt32) {
+    (theme.base.foreground.rgbValue ?? 0xD0D0D0, theme.base.background.rgbValue ?? 0x101010)
+  }
+
+  /// Returns the problem, if any.
+  public mutating func finishCast() -> String? { cast.take()?.finish() }
 
   mutating func startRecording(_ path: String, force: Bool) {
     let (text, isProblem) = files.record(state.session, to: path, force: force)

@@ -1,7 +1,8 @@
-# Waits are skipped and moments are slow.
+# At the guided pace, waits run quickly and each step has a caption.
 see PAUSE
-press j f a space
-see skipped
+press a j f space
+see GUIDED
+see heard nothing from worker-2
 press space
 see PAUSE
 press a

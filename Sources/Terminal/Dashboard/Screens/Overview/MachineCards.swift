@@ -54,7 +54,7 @@ struct MachineCards {
 
   private static func grid(_ count: Int, columns: Int, in area: Rect, widest: Int) -> [Rect] {
     guard count > 0 else { return [] }
-    let gap = area.width / columns >= 20 ? 1 : 0
+    let gap = area.width / columns >= 28 ? 1 : 0
     let width = min((area.width + gap) / columns, widest)
     let height = area.height / ((count + columns - 1) / columns)
     let left = area.x + (area.width + gap - width * columns) / 2

@@ -14,12 +14,13 @@ struct MasterCard {
       .apiServer, .scheduler, hasMember ? .etcd : .cloudControllerManager, .controllerManager,
     ]
     if hasMember, inner.height > 2 { roles += [.kubelet, .cloudControllerManager] }
-    let leftWidth = inner.width >= 24 ? min(max(inner.width / 2 - 6, 12), 18) : inner.width / 2
     // The processes of a machine that is off say nothing, so its card has room for what is awaited.
     let waits = picture.waits.filter { $0.host == node.name && $0.kind != .election }
     if node.isPowered || inner.height > 2 {
       for (index, role) in roles.enumerated() {
-        let (left, right) = inner.row(index / 2).cut(left: leftWidth)
+        // At 24 columns the full names fit only if the rows are split at different places.
+        let split = inner.width >= 28 ? min(max(inner.width / 2 - 6, 14), 18) : inner.width < 24 ? (inner.width + 1) / 2 : index < 2 ? 13 : 11
+        let (left, right) = inner.row(index / 2).cut(left: split)
         render(role, &canvas, in: index % 2 == 0 ? left : right)
       }
     } else if let (forms, role) = node.belief {

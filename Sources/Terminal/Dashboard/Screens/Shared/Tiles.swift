@@ -9,7 +9,7 @@ struct Tiles {
 
   let picture: ClusterPicture
 
-  private static let colours: [Role] = [.accent1, .accent3, .accent2, .accent5, .accent6, .accent4]
+  private static let colours: [Role] = [.accent1, .accent3, .accent2, .accent6, .accent5, .accent4]
 
   /// Each template of a workload has another colour, so a rollout is one colour replacing another.
   static func role(workload: Int, revision: Int) -> Role {

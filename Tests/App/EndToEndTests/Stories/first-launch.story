@@ -1,0 +1,14 @@
+# A plain orrery deploys the demo in sight, and a lost worker is drawn as it really is.
+run --masters 3
+file orrery/config.yaml
+overview: picture
+end
+see GUIDED
+see You created deployment web
+press j
+see want 6, ready 6
+press f
+see Ready in etcd
+see heard nothing from worker-2
+press v
+see POWER

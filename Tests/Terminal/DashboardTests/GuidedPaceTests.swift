@@ -1,0 +1,68 @@
+import Basics
+import Engine
+import Foundation
+import Scenarios
+import Testing
+
+@testable import Dashboard
+@testable import Session
+
+struct GuidedPaceTests {
+  @Test func aPlainStartShowsTheDemoBeingDeployedUntilAKeyIsPressed() {
+    var desk = Desk(opening: (80, 24))
+    #expect(desk.state.observation.pods.userCount == 0 && desk.text.contains("GUIDED"))
+    desk.watch(seconds: 2)
+    #expect(desk.text.contains("You created deployment web"))
+    desk.watch(seconds: 9)
+    #expect(desk.caption.contains("The scheduler sees a pod of web"), "\(desk.text)")
+    desk.press("j")
+    #expect(desk.state.observation.pods.readyCount == 8 && desk.state.setup == nil)
+  }
+
+  @Test func aLostWorkerIsToldInOrderWithoutHousekeeping() {
+    var desk = Desk(picture: (80, 24))
+    desk.press("j f")
+    #expect(desk.text.contains("Ready in etcd") && !desk.text.contains("requests 100%"), "\(desk.text)")
+    let captions = desk.step(until: "reports that the pod is ready")
+    let order = [
+      "loses power", "heard nothing from worker-2", "out of the Service", "tolerate that for 5m",
+      "have waited 5m", "so it creates more", "it chooses worker-",
+    ].map { part in captions.firstIndex { $0.contains(part) } ?? -1 }
+    #expect(order == order.sorted() && !order.contains(-1), "\(captions)")
+    #expect(!captions.contains { $0.contains(/routes|kube-system|Endpoints |synced/) })
+    #expect(captions.allSatisfy { $0.count <= 150 })
+  }
+
+  @Test func backReturnsToTheStepBefore() {
+    var desk = Desk(picture: (80, 24))
+    desk.press("j f")
+    let captions = desk.step(until: "have waited 5m")
+    desk.press("[")
+    #expect(desk.caption == captions[captions.count - 2] && desk.state.timeline.isInPast)
+    desk.press("[")
+    #expect(desk.caption == captions[captions.count - 3])
+    #expect(desk.step(until: "have waited 5m") == Array(captions.suffix(2)))
+  }
+
+  @Test func anElectionHasACandidateAndThenALeader() throws {
+    var desk = Desk(picture: (80, 24))
+    let leader = try #require(desk.state.observation.members.first { $0.role == .leader }).name
+    desk.command("fail process/\(leader)/etcd")
+    desk.press("esc")
+    #expect(desk.state[OverviewScreen.self].rows?.picture.waits.count { $0.kind == .election } == 2)
+    let captions = desk.step(until: "has the votes of a majority")
+    #expect(captions.suffix(3).map { $0.contains(/would vote|votes for itself|majority, and leads/) } == [true, true, true], "\(captions)")
+  }
+
+  @Test(arguments: ["", "+ +", "-"])
+  func theRunDoesNotDependOnThePace(keys: String) throws {
+    var desk = Desk(picture: (80, 24))
+    desk.press("j f space " + keys)
+    desk.watch(seconds: 20)
+    #expect(desk.state.timeline.now > .zero + .seconds(70), "the wait for the heartbeat runs quickly")
+    let text = Recording.text(of: desk.state.timeline, name: "paced")
+    var runner = ScenarioRunner(try ScenarioReader.read(bytes: Array(text.utf8), file: "paced"))
+    try runner.run()
+    #expect(runner.failed.isEmpty && runner.world.digest() == desk.state.timeline.world.digest())
+  }
+}

@@ -1,0 +1,116 @@
+import Basics
+import Engine
+import Inspection
+import KubeAPI
+import TerminalCore
+import Testing
+
+@testable import Dashboard
+@testable import Session
+
+struct PictureTests {
+  @Test(arguments: [(80, 24), (120, 40), (200, 60)])
+  func aLostWorker(width: Int, height: Int) {
+    var desk = Desk(picture: (width, height)) { $0.isBig = width == 120 }
+    desk.press("j f")
+    desk.step(until: "tolerate that for 5m")
+    expectGolden(desk.text, "picture-worker-lost-\(width)x\(height)")
+  }
+
+  @Test func aRolloutIsOneColourReplacingAnother() {
+    var desk = Desk(picture: (80, 24))
+    desk.command("set image deployment/web nginx=nginx:1.28")
+    desk.step(until: "scales the old ReplicaSet")
+    #expect(desk.text.contains("web v1") && desk.text.contains("web v2"), "\(desk.text)")
+    #expect(Tiles.role(workload: 0, revision: 1) != Tiles.role(workload: 0, revision: 2))
+  }
+
+  @Test func aPodThatRunsAlthoughItWasDeletedIsAnOutline() throws {
+    var desk = Desk(picture: (120, 40))
+    let pod = try #require(desk.state.observation.pods.userPods.first { $0.node == "worker-2" })
+    desk.command("fail process/worker-2/kubelet")
+    desk.command("delete pod \(pod.key.name) --force --grace-period 0")
+    let tiles = desk.state[OverviewScreen.self].rows?.picture.tiles(on: "worker-2") ?? []
+    #expect(tiles.contains { $0?.uid == pod.uid && $0?.state == .ghost })
+    #expect(desk.text.contains("[web") || desk.text.contains("[cache"), "\(desk.text)")
+  }
+
+  @Test func withEveryMasterOffRequestsSucceedAndTheScreenSaysWhy() {
+    var desk = Desk(picture: (80, 24))
+    for number in 1...3 { desk.loop.edit { $0.give(.fail(Fault(.host("master-\(number)"))), said: "") } }
+    desk.press(">")
+    desk.settle()
+    #expect(desk.text.contains("requests 100%") && desk.text.contains("Running pods do not need it"), "\(desk.text)")
+  }
+
+  @Test func aLargeClusterNamesWhatIsUnhealthy() {
+    var desk = Desk(picture: (80, 24)) { $0.spec = ClusterSpec(masters: 7, workers: 40, zones: 3, etcd: .external) }
+    desk.command("fail node/worker-33")
+    desk.press("esc")
+    #expect(desk.text.contains("worker-33 OFF") && desk.text.contains("a Ready worker"), "\(desk.text)")
+    expectGolden(desk.text, "picture-large-80x24")
+  }
+
+  @Test("tiles, counts and bars agree with the world under random faults", arguments: 1...4)
+  func thePictureIsTrue(seed: UInt64) throws {
+    var desk = Desk(picture: (200, 60)) { $0.spec.seed = seed }
+    var prng = PRNG(seed: seed)
+    var slots: [UID: (node: String, slot: Int)] = [:]
+    for _ in 0..<14 {
+      let worker = "worker-\(1 + prng.index(below: 5))"
+      let lines = [
+        "fail node/\(worker)", "fail process/\(worker)/kubelet", "heal all", "fail node/master-1",
+        "scale deployment web --replicas \(1 + prng.index(below: 12))",
+        "set image deployment/web nginx=nginx:1.\(25 + prng.index(below: 4))",
+      ]
+      desk.command(lines[prng.index(below: lines.count)])
+      desk.loop.edit { $0.send(.step(.milliseconds([30, 2_000, 20_000, 70_000][prng.index(below: 4)]))) }
+      desk.press("esc")
+      let world = desk.state.timeline.world
+      let picture = try #require(desk.state[OverviewScreen.self].rows?.picture)
+      let pods = world.userObjects(.pod).compactMap(\.pod)
+      for host in world.hosts {
+        let tiles = picture.tiles(on: host.name)
+        let bound = pods.filter { $0.spec.nodeName == host.name }.map(\.metadata.uid)
+        #expect(Set(tiles.compactMap { $0?.state == .ghost ? nil : $0?.uid }) == Set(bound))
+        for case (let slot, let tile?) in tiles.enumerated() {
+          #expect((tile.state == .dead) == !host.isPowered)
+          if let old = slots[tile.uid] { #expect(old == (host.name, slot), "a tile keeps its place") }
+          slots[tile.uid] = (host.name, slot)
+        }
+      }
+      #expect(picture.queue.count == pods.count { $0.spec.nodeName.isEmpty })
+      for deployment in world.userObjects(.deployment).compactMap(\.deployment) {
+        let name = deployment.metadata.name
+        let working = pods.count {
+          $0.metadata.labels["app"] == name && $0.status.conditions.isTrue("Ready")
+            && $0.metadata.deletionTimestamp == nil && world.host(named: $0.spec.nodeName)?.isPowered == true
+        }
+        let line = desk.lines.first { $0.contains(" \(name) ") && $0.contains("want ") } ?? ""
+        #expect(line.contains(try Regex("want \(deployment.spec.replicas ?? 1), (ready|alive) \(working)\\b")), "\(line)")
+      }
+      // When a node's bar is empty, the node is marked at the monitor's next pass.
+      for wait in picture.waits where wait.kind == .heartbeat && world.host(named: wait.host)?.isPowered == false {
+        var later = world
+        func isReady() -> Bool? { later.object(.node, ObjectKey(name: wait.host))?.node?.status.conditions.isTrue("Ready") }
+        later.advance(to: max(wait.due - .milliseconds(1), later.now))
+        #expect(isReady() == true)
+        // A heartbeat that the monitor has not seen yet, or a new leader, restarts the wait.
+        later.advance(to: wait.due + .seconds(90))
+        #expect(isReady() == false)
+      }
+      for wait in picture.waits where wait.kind == .eviction {
+        #expect(wait.pod.flatMap(world.evictionDue) == wait.due && wait.remaining(at: world.now) <= wait.length)
+      }
+    }
+  }
+
+  @Test func itIsReadableWithoutColourOrUnicode() {
+    var desk = Desk(picture: (80, 24))
+    desk.press("j f")
+    desk.loop = DashboardLoop(desk.state, depth: .mono, isAscii: true)
+    desk.frame()
+    #expect(desk.text.unicodeScalars.allSatisfy(\.isASCII))
+    #expect(["OFF", "Xweb", "Ready in etcd", "alive 5"].allSatisfy(desk.text.contains), "\(desk.text)")
+  }
+}
