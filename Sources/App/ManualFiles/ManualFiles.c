@@ -4,6 +4,7 @@
 #define PAGES(X) \
   X(keys_page, "keys") \
   X(overview_page, "overview") \
+  X(views_page, "views") \
   X(architecture_page, "architecture") \
   X(faults_page, "faults") \
   X(why_page, "why") \
@@ -36,6 +37,9 @@ static const unsigned char keys_page[] = {
 };
 static const unsigned char overview_page[] = {
 #embed "../../Manual/overview.md" suffix(, 0)
+};
+static const unsigned char views_page[] = {
+#embed "../../Manual/views.md" suffix(, 0)
 };
 static const unsigned char architecture_page[] = {
 #embed "../../Manual/architecture.md" suffix(, 0)
