@@ -188,7 +188,7 @@ import Testing
     #expect(told == ["service web has 0 ready endpoints (was 6)"])
   }
 
-  @Test("slow motion tells that a rollout is bad")
+  @Test("the guided pace tells that a rollout is bad")
   func badRollout() {
     var desk = Desk()
     desk.press("a")
@@ -214,7 +214,7 @@ import Testing
     #expect(desk.text.contains("make a change, or press a for normal speed"), "\(desk.text)")
   }
 
-  @Test("slow motion tells what a command does while it does it, also where time stands")
+  @Test("the guided pace tells what a command does while it does it, also where time stands")
   func drainInSlowMotion() {
     var desk = Desk()
     desk.press("a :")

@@ -87,7 +87,8 @@ struct PictureTests {
             && $0.metadata.deletionTimestamp == nil && world.host(named: $0.spec.nodeName)?.isPowered == true
         }
         let line = desk.lines.first { $0.contains(" \(name) ") && $0.contains("want ") } ?? ""
-        #expect(line.contains(try Regex("want \(deployment.spec.replicas ?? 1), (ready|alive) \(working)\\b")), "\(line)")
+        let counts = try Regex("want \(deployment.spec.replicas ?? 1), (ready|alive) \(working)\\b")
+        #expect(line.contains(counts), "\(line)")
       }
       // When a node's bar is empty, the node is marked at the monitor's next pass.
       for wait in picture.waits where wait.kind == .heartbeat && world.host(named: wait.host)?.isPowered == false {
