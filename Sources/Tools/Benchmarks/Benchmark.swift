@@ -23,7 +23,9 @@ package struct Benchmark: Sendable {
     + [timelineSmall, timeline, sceneOpening]
     + gateway
   /// Run only when named.
-  package static let onRequest = [converge1000Defaults, converge5000, views5000, history]
+  package static let onRequest = [
+    converge1000Defaults, converge5000, views5000, link10, link1000, history,
+  ]
 
   #if Gateways
     private static let gateway = [etcdGatewayPuts, etcdGatewayPuts3]

@@ -34,6 +34,17 @@ extension Benchmark {
       ] + ViewFigures(loop).fields)
   }
 
+  static let link10: Benchmark = link("link-200x60", workers: 7)
+  static let link1000: Benchmark = link("link-200x60-1000-nodes", workers: 1000)
+
+  /// Only the bytes that each view of a steady cluster sends to the terminal.
+  private static func link(_ name: String, workers: Int) -> Benchmark {
+    Benchmark(name: name) {
+      figures(
+        name, Stopwatch(), ViewFigures(bytesOf: warm(workers: workers, isPaused: true)).fields)
+    }
+  }
+
   /// Measures each view at 200x60, `seconds` of virtual time after the cluster has started.
   private static func views(_ name: String, workers: Int, seconds: Int = 0) -> Benchmark {
     Benchmark(name: name) {

@@ -29,6 +29,21 @@ struct ViewFigures {
     self.fields = fields
   }
 
+  /// Measures only the bytes that each view sends while nothing happens.
+  init(bytesOf loop: DashboardLoop) {
+    var loop = loop
+    let wire = TerminalMeter(width: Self.size.width, height: Self.size.height)
+    defer { wire?.close() }
+    loop.take(.char(" "))
+    fields = ScreenID.allCases.compactMap { screen in
+      guard let wire else { return nil }
+      loop.take(screen.keyStroke)
+      _ = wire.present(Self.draw(&loop))
+      let bytes = Self.steadyBytes(&loop, wire) / Self.steadyFrames
+      return ("\(screen)SteadyBytesPerFrame", .integer(Int64(bytes)))
+    }
+  }
+
   private static func figures(
     of screen: ScreenID, _ loop: inout DashboardLoop, _ wire: TerminalMeter?
   ) -> [(String, JSONValue)] {

@@ -46,13 +46,15 @@ struct SavedWorkTests {
       small, "create namespace lab", "config set-context --current --namespace lab", "goto 2m",
       "mark before", "goto 3m", "create configmap undone", "goto 2m30s", "create configmap mine")
     #expect(first.errors.contains("orrery --resume"))
-    let next = try plain(["--resume"], "get configmaps", "marks", "branches", "goto 20s", "get ns")
+    let next = try plain(["--resume"], "get configmaps", "branches", "goto 20s", "get ns")
     #expect(next.exitCode == 0, "\(next.errors)")
     #expect(next.output.contains("  mine ") && !next.output.contains("  undone "))
-    #expect(next.output.contains("before") && next.output.contains("branch 1"), "\(next.output)")
+    #expect(next.output.contains("branch 1"), "\(next.output)")
     #expect(!next.output.contains("  lab "), "the history reaches back before the first change")
     let run = try #require(runs.first)
     #expect(runs.count == 1)
+    // Resuming rewrote the index from the restored session.
+    #expect(try String(contentsOfFile: run + "/run.json", encoding: .utf8).contains("before"))
     for name in try FileManager.default.contentsOfDirectory(atPath: run) {
       let mode = try FileManager.default.attributesOfItem(atPath: run + "/" + name)[
         .posixPermissions]

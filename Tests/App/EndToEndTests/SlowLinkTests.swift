@@ -5,7 +5,7 @@ import Testing
 @Suite struct SlowLinkTests {
   @Test(
     "every view of a steady cluster keeps within 10 kB/s at 4 pictures a second",
-    arguments: ["views-200x60", "views-200x60-1000-nodes"])
+    arguments: ["link-200x60", "link-200x60-1000-nodes"])
   func steady(benchmark: String) throws {
     let output = try OrreryCommand(["bench", benchmark]).output
     let figures = try #require(

@@ -15,6 +15,7 @@ kind: Service
 metadata: {name: db}
 spec: {ports: [{port: 5432}]}
 end
+see PAUSE
 press 4
 see 8 Running
 press :

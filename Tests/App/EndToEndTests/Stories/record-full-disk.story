@@ -1,4 +1,4 @@
-# A recording that finds the disk full: said at once, and the session goes on.
+# A recording that finds the disk full is reported at once, and is an error on exit.
 link mine.yaml /dev/full
 see PAUSE
 press :
@@ -7,3 +7,5 @@ press enter
 see No space left on device
 press j f
 see 1 fault
+press q
+ends 2
