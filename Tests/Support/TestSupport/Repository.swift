@@ -23,6 +23,14 @@ package enum Repository {
     return URL(fileURLWithPath: own).deletingLastPathComponent().appendingPathComponent("orrery")
   }
 
+  /// The sweeps over many seeds are whole with `Tests/run --all`, and cut to their first seeds without.
+  package static func sweep(_ seeds: ClosedRange<UInt64>, cutTo count: UInt64) -> ClosedRange<
+    UInt64
+  > {
+    ProcessInfo.processInfo.environment["ORRERY_ALL_SEEDS"] != nil
+      ? seeds : seeds.lowerBound...seeds.lowerBound + count - 1
+  }
+
   /// `Tests/run` optimises the engine. In a plain debug build the longest simulations are shortened.
   package static var isEngineOptimised: Bool {
     #if DEBUG
