@@ -40,7 +40,7 @@ roles:
   warn: { rgb: yellow, ansi: yellow, style: bold, mono: bold }
   error: { rgb: red, ansi: bright-red, mono: "bold reverse" }
   info: { rgb: sapphire, ansi: cyan, mono: "" }
-  leader: { rgb: yellow, ansi: bright-yellow, style: bold }
+  leader: { rgb: pink, ansi: bright-blue, style: bold }
   follower: { rgb: teal, ansi: cyan }
   candidate: { rgb: peach, ansi: bright-magenta }
   terminating: { rgb: peach, ansi: magenta }

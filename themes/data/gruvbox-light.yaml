@@ -37,7 +37,7 @@ roles:
   warn: { rgb: yellow, ansi: magenta, style: bold, mono: bold }
   error: { rgb: red, ansi: red, style: "bold underline", mono: "bold reverse" }
   info: { rgb: blue, ansi: cyan, mono: "" }
-  leader: { rgb: yellow, ansi: magenta, style: bold }
+  leader: { rgb: purple, ansi: blue, style: bold }
   follower: { rgb: cyan, ansi: cyan }
   candidate: { rgb: orange, ansi: magenta }
   terminating: { rgb: orange, ansi: magenta }

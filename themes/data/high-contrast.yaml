@@ -18,7 +18,7 @@ roles:
   warn: { rgb: amber, ansi: bright-yellow, style: bold }
   error: { rgb: coral, ansi: bright-red, style: bold }
   info: { rgb: sky, ansi: bright-cyan }
-  leader: { rgb: amber, ansi: bright-yellow, style: bold }
+  leader: { rgb: violet, ansi: bright-magenta, style: bold }
   terminating: { rgb: yellow, ansi: bright-yellow }
   accent1: { rgb: sky, ansi: bright-cyan }
   accent2: { rgb: violet, ansi: bright-magenta }

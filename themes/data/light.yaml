@@ -39,7 +39,7 @@ roles:
   warn: { rgb: yellow, ansi: magenta, style: bold, mono: bold }
   error: { rgb: red, ansi: red, style: "bold underline", mono: "bold reverse" }
   info: { rgb: sapphire, ansi: blue, mono: "" }
-  leader: { rgb: mauve, ansi: magenta, style: bold }
+  leader: { rgb: mauve, ansi: blue, style: bold }
   follower: { rgb: teal, ansi: cyan }
   candidate: { rgb: peach, ansi: magenta }
   terminating: { rgb: peach, ansi: magenta }

@@ -37,7 +37,7 @@ roles:
   warn: { rgb: yellow, ansi: yellow, mono: bold }
   error: { rgb: red, ansi: bright-red, style: bold, mono: "bold reverse" }
   info: { rgb: cyan, ansi: cyan, mono: "" }
-  leader: { rgb: yellow, ansi: bright-yellow, style: bold }
+  leader: { rgb: purple, ansi: bright-blue, style: bold }
   follower: { rgb: cyan, ansi: cyan }
   candidate: { rgb: orange, ansi: magenta }
   terminating: { rgb: orange, ansi: magenta }
