@@ -21,7 +21,9 @@ package struct ClusterHealth: Sendable {
 
   /// Reads a later state of the same branch.
   package mutating func update(_ world: World, _ observation: Observation) {
-    let hasServer: Bool = observation.control.contains { $0.role == .apiServer && $0.isReady }
+    let isEtcdOnly: Bool = observation.control.isEmpty && observation.nodes.isEmpty
+    let hasServer: Bool =
+      isEtcdOnly || observation.control.contains { $0.role == .apiServer && $0.isReady }
     let outage: String? = !observation.hasQuorum ? "no quorum" : hasServer ? nil : "no API server"
     // Before the first node registers, there is no state that could be frozen.
     frozenBy = observation.nodes.contains { $0.age != nil } ? outage : nil
@@ -40,7 +42,9 @@ package struct ClusterHealth: Sendable {
     if workloads?.version != version || workloads?.faults != observation.faults {
       workloads = (version, observation.faults, Self.objects(world, observation))
     }
-    outstanding = outage.map { [$0] } ?? Self.leaders(observation) + (workloads?.outstanding ?? [])
+    let unmet: [String] =
+      isEtcdOnly ? [] : Self.leaders(observation) + (workloads?.outstanding ?? [])
+    outstanding = outage.map { [$0] } ?? unmet
     if outage == nil, !staleCaches.isEmpty { outstanding.insert("stale caches", at: 0) }
     if let alarm = observation.alarms.first { outstanding.append("alarm \(alarm.kind.name)") }
     isConverged = outstanding.isEmpty && world.now - world.lastWorkAt >= Convergence.quietSpan

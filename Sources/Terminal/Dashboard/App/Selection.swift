@@ -23,6 +23,8 @@ extension AppState {
     for pane in screen.panes {
       let count = rowCount(pane)
       var cursor = cursors[pane]
+      let isStandIn = pane == .pods && cursor.id == cursor.standIn
+      if isStandIn, cursor.id != nil, observation.pods.userCount > 0 { cursor = PaneCursor() }
       if pane.followsNewest, cursor.id == nil {
         cursor.index = max(count - 1, 0)
       } else {
@@ -35,6 +37,7 @@ extension AppState {
         cursor.index = min(max(cursor.index, 0), max(count - 1, 0))
         cursors[pane] = cursor
         cursor.id = row(pane, cursor.index)
+        if isStandIn, observation.pods.userCount == 0 { cursor.standIn = cursor.id }
       }
       // A pane that was not in the last frame has no known height, so it keeps its scroll offset.
       if let visible = geometry.rows[pane] {
@@ -58,7 +61,7 @@ extension AppState {
   mutating func select(_ pane: Pane, index: Int) {
     let count = rowCount(pane)
     let index = min(max(index, 0), max(count - 1, 0))
-    cursors[pane].index = index
+    (cursors[pane].index, cursors[pane].standIn) = (index, nil)
     // Selecting the last action resumes following the newest one.
     let follows = pane.followsNewest && index == count - 1
     cursors[pane].id = follows ? nil : row(pane, index)

@@ -79,9 +79,24 @@ struct Snapshot: Sendable {
       if entry.record.note.isRoutine { continue }
       let row: ActionRow = ActionRow(world.action(entry))
       Self.add(row, to: &actions)
-      if isListed { Self.add(row, to: &decisions) }
+      if isListed { list(row) }
     }
     lastTrace = TraceID(world.trace.total)
+  }
+
+  /// A row about endpoints or routes replaces its controller's recent one, so that these cannot
+  /// bury the other decisions.
+  private mutating func list(_ row: ActionRow) {
+    var row = row
+    let note = row.action.note
+    if note.isPlumbing,
+      let index = decisions.indices.suffix(12).last(where: {
+        decisions[$0].action.note.controller == note.controller
+      })
+    {
+      row.more = decisions.remove(at: index).more + 1
+    }
+    Self.add(row, to: &decisions)
   }
 
   /// Lists the newest write, which the user has just searched for, even if it would be folded.

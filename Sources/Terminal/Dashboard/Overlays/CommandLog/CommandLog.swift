@@ -19,6 +19,8 @@ struct CommandLog: Sendable {
 
   private(set) var entries: [Entry] = []
   var isVisible: Bool = false
+  /// When the last command finished, in real microseconds.
+  private var finishedAt: UInt64?
 
   var lines: [SheetLine] {
     entries.isEmpty
@@ -31,6 +33,16 @@ struct CommandLog: Sendable {
     entries.append(Entry(line: line, output: output, running: running, isDocked: isDocked))
     if entries.count > Self.entryLimit { entries.removeFirst() }
     if isDocked { isVisible = true }
+    finishedAt = nil
+  }
+
+  /// Gives the dock's rows back to the view once its output has been up for eight seconds and time
+  /// is moving.
+  mutating func expire(now: UInt64, isBusy: Bool) {
+    guard isVisible, entries.allSatisfy({ $0.running == nil }) else { return }
+    let since = finishedAt ?? now
+    finishedAt = since
+    if isBusy, now > since + 8_000_000 { isVisible = false }
   }
 
   /// Updates the entries with the latest output of `runs`. Other unfinished entries are marked as

@@ -72,7 +72,7 @@ struct SheetView {
   private static let about = [
     "A simulated Kubernetes cluster in virtual time. Type :help for commands.",
     "You can pause, skip and rewind time. A change in the past starts a branch.",
-    "Click to select, click again to open, and right-click for faults.",
+    "Click to select, again to open. f fails or heals; right-click for more.",
   ]
   private static let strip =
     "The timeline at the bottom shows writes over time. Click it to jump there."

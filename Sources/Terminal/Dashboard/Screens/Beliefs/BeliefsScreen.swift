@@ -14,7 +14,9 @@ struct BeliefsScreen: Screen {
 
   /// Starts with the object that was selected on the previous screen.
   mutating func willOpen(_ context: ScreenContext) -> [ScreenAction] {
-    subject = context.selectedObject() ?? subject
+    // The next timer is usually a Lease's renewal, which the user did not choose to look at.
+    let selected = context.selectedObject()
+    if context.screen != .next || selected?.kind != .lease { subject = selected ?? subject }
     if subject == nil, case .node(let name)? = context.selectedRow(in: .nodes) {
       subject = ObjectReference(.node, ObjectKey(name: name))
     }

@@ -25,7 +25,8 @@ struct BeliefsView {
       ])
     let (head, body) = inner.cut(top: 2)
     renderTruth(beliefs.truth, &canvas, in: head)
-    let (list, last) = body.cut(bottom: min(max(body.height / 4, 4), 12))
+    let (list, last) = body.cut(
+      bottom: max(min(max(body.height / 4, 4), 12), body.height - max(beliefs.rows.count, 1) - 2))
     renderTable(beliefs, &canvas, in: list)
     renderDifferences(&canvas, in: last)
   }

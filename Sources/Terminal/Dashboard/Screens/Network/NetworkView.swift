@@ -38,6 +38,8 @@ struct NetworkView {
 
   /// The range of heights for the two graphs and their time axis.
   private static let graphHeights = 5...13
+  /// The graphs span a little more than it takes to notice a lost node.
+  private static let graphSeconds: Int = 90
 
   /// Draws the selected Service's successful and failed requests per second, newest at the right.
   private func renderTraffic(_ canvas: inout Canvas, in rect: Rect) {
@@ -50,6 +52,8 @@ struct NetworkView {
     let (curves, axis) = graphs.cut(bottom: 1)
     let (answered, failed) = curves.cut(top: (curves.height * 2 + 1) / 3)
     let theme = canvas.theme
+    let dots = axis.width * (theme.glyphs.hasBraille ? 2 : 1)
+    let seconds = min(dots, Self.graphSeconds)
     for (label, values, role, place) in [
       (
         "succeeded", traffic.series(of: service.reference, upTo: now, \.succeeded), Role.ok,
@@ -58,11 +62,12 @@ struct NetworkView {
       ("failed", traffic.series(of: service.reference, upTo: now, \.failed), Role.error, failed),
     ] {
       canvas.frame.buffer.text(label, x: labels.x + 1, y: place.y, style: theme[role], clip: labels)
+      let stretched = (0..<max(dots, 0)).map { values.count - seconds + $0 * seconds / dots }
+        .filter { $0 >= 0 }.map { values[$0] }
       canvas.frame.buffer.brailleGraph(
-        place, values: values, ceiling: TrafficHistory.requests, glyphs: theme.glyphs,
+        place, values: stretched, ceiling: TrafficHistory.requests, glyphs: theme.glyphs,
         styles: [theme[role]])
     }
-    let seconds = axis.width * (theme.glyphs.hasBraille ? 2 : 1)
     canvas.frame.buffer.line(
       TimeSpan.seconds(seconds).humanDuration + " ago", in: axis, style: theme[.dim])
     canvas.frame.buffer.line("now", in: axis, style: theme[.dim], align: .right)

@@ -23,13 +23,15 @@ struct NextView {
     let theme = canvas.theme
     let now = canvas.context.cluster.now
     // The countdown bar is full at one minute, because the nearest items matter most.
+    let longest = model.items.prefix(100).map { shortProcessName($0.owner).count }.max() ?? 0
     let columns = [
       Column("IN", width: 8, alignment: .right, priority: 9),
       Column(" ", width: 8, priority: 3),
       Column("KIND", width: 10, priority: 6),
       Column("WHAT", width: 36, weight: 4, priority: 10),
-      Column("WHO", width: 18, priority: 8),
-      Column("OBJECT", width: 18, weight: 2, priority: 2, cutsMiddle: true),
+      Column("WHO", width: rect.width >= 150 ? max(longest, 18) : 18, priority: 8),
+      Column(
+        "OBJECT", width: rect.width >= 180 ? 46 : 18, weight: 2, priority: 2, cutsMiddle: true),
       Column("TOPIC", width: 10, priority: 1),
       Column("COUNT", width: 5, alignment: .right, priority: 4),
     ]

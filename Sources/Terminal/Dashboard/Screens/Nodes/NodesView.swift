@@ -12,7 +12,8 @@ struct NodesView {
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let context = canvas.context
     var rest = rect
-    if rect.width >= 150, !context.isZoomed {
+    // A short table takes the whole width, with the details below it.
+    if rect.width >= 150, !context.isZoomed, list.order.count + 24 > rect.height {
       let parts = rect.cut(right: rect.width * 34 / 100)
       rest = parts.rest
       renderDetails(&canvas, in: parts.right)
@@ -46,6 +47,8 @@ struct NodesView {
     let sample: ArraySlice<Observation.Node> = list.nodes.prefix(100)
     let name: Int = sample.map(\.name.count).max() ?? 0
     let labels: Int = sample.map { Self.labels(of: $0, context).count }.max() ?? 0
+    // Taints explain what happens to the pods of a node that is not Ready.
+    let taints: Int = list.readyCount < list.order.count ? 8 : 4
     return [
       Column(" ", width: 1, priority: 12),
       Column("NAME", width: min(max(name, 8), 30), priority: 11),
@@ -57,7 +60,9 @@ struct NodesView {
       Column("REQUESTED", width: bar, priority: 5),
       Column("PODS", width: 4, alignment: .right, priority: 9),
       Column(" ", width: min(max(list.widest.pods, 1), 8), weight: 4, priority: 3),
-      Column("TAINTS", width: min(max(list.widest.taints, 6), 26), weight: 1, priority: 4),
+      Column(
+        "TAINTS", width: min(max(list.widest.taints, 6), width >= 180 ? 50 : 26), weight: 1,
+        priority: taints),
       Column("LABELS", width: min(max(labels, 6), 24), weight: 1, priority: labels > 0 ? 7 : 0),
       Column("ZONE", width: 6, priority: 2),
       Column("AGE", width: 5, alignment: .right, priority: 1),

@@ -8,6 +8,17 @@ import Widgets
 struct ActionsPane {
   let decisions: [ActionRow]
   let width: Int
+  /// The widths of DESIRED and CURRENT; nil if no visible row has either.
+  private let comparison: (desired: Int, current: Int)?
+
+  init(decisions: [ActionRow], width: Int, visible: Range<Int>) {
+    (self.decisions, self.width) = (decisions, width)
+    let pairs = decisions[visible.clamped(to: decisions.indices)].compactMap(
+      \.action.note.comparison)
+    let desired = pairs.reduce(7) { max($0, $1.desired.count) }
+    let current = pairs.reduce(7) { max($0, $1.current.count) }
+    comparison = pairs.isEmpty ? nil : (min(desired, 20), min(current, 13))
+  }
 
   /// Below this width, a decision is one sentence instead of four columns.
   var hasColumns: Bool { width >= 116 }
@@ -17,9 +28,11 @@ struct ActionsPane {
     let clock: Int = decisions.last.map { self.time($0).count } ?? 7
     let time: Column = Column("TIME", width: clock, alignment: .right)
     guard hasColumns else { return [time] }
+    let actor: Column = Column("CONTROLLER", width: hasDetail ? 28 : 17)
+    guard let comparison else { return [time, actor] }
     return [
-      time, Column("CONTROLLER", width: hasDetail ? 28 : 17), Column("DESIRED", width: 20),
-      Column("CURRENT", width: 13),
+      time, actor, Column("DESIRED", width: comparison.desired),
+      Column("CURRENT", width: comparison.current),
     ]
   }
 
@@ -29,7 +42,7 @@ struct ActionsPane {
     let row: ActionRow = decisions[index]
     let note: Note = row.action.note
     if column == 0 { return .text(time(row), theme[.dim]) }
-    if hasColumns, column < 4 {
+    if hasColumns, column < (comparison == nil ? 2 : 4) {
       if column == 1 { return .text(Self.actor(row.action), theme[.accent2]) }
       return .text((column == 2 ? note.comparison?.desired : note.comparison?.current) ?? "")
     }
@@ -53,7 +66,9 @@ struct ActionsPane {
 
   private static func actor(_ action: Observation.Action) -> String {
     if let name: String = action.note.controller { return name.replacing("-controller", with: "") }
+    if case .poweredOn = action.note.reason { return "machine" }
     switch ActionText.author(of: action.note) ?? action.role {
+    case nil where action.note.kind != .input: return "machine"
     case nil, .user?: return "you"
     case let role?: return role.shortName
     }
@@ -93,6 +108,11 @@ struct ActionsPane {
 }
 
 extension Note {
+  /// Whether the record only keeps endpoints or routes in step with pods and nodes.
+  var isPlumbing: Bool {
+    controller.map { $0.hasPrefix("endpoint") || $0.hasPrefix("node-route") } ?? false
+  }
+
   /// Whether the overview lists this record. Components' writes are omitted because they only carry
   /// out decisions that are already listed.
   var isListedAsAction: Bool {

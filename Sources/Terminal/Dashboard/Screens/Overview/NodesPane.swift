@@ -11,6 +11,17 @@ struct NodesPane {
 
   var counts: String { "\(nodes.readyCount) of \(nodes.count) Ready" }
 
+  /// A line that names the nodes that are off or not Ready, for a table too long to show them all.
+  func unhealthy(_ theme: Theme) -> [Span]? {
+    let found = nodes.indices.filter { nodes[$0].health == .error }
+    guard !found.isEmpty else { return nil }
+    let names = found.prefix(8).map {
+      nodes[$0].name + (nodes[$0].isPowered ? " NotReady" : " OFF")
+    }
+    let count = found.count > 1 ? "\(found.count) down: " : ""
+    return [Span(" \(theme.glyphs.error) " + count + names.joined(separator: ", "), theme[.error])]
+  }
+
   /// Widens STATUS to fit `Ready,SchedulingDisabled` if that displaces no essential column.
   func columns(width: Int) -> [Column] {
     let widest = max(nodes.widestStatus, 8)

@@ -42,7 +42,12 @@ struct OverviewView {
     let view = NodesPane(
       nodes: canvas.context.observation.nodes,
       isFrozen: canvas.context.snapshot.health.frozenBy != nil)
-    let inner = canvas.framed(.nodes, in: rect, subtitle: canvas.subtitle(counts: view.counts))
+    var inner = canvas.framed(.nodes, in: rect, subtitle: canvas.subtitle(counts: view.counts))
+    if view.nodes.count >= inner.height, let summary = view.unhealthy(theme) {
+      let parts = inner.cut(bottom: 1)
+      inner = parts.rest
+      canvas.line(summary, in: parts.bottom)
+    }
     canvas.table(.nodes, view.columns(width: inner.width), in: inner) { view.cell($0, $1, theme) }
   }
 
@@ -90,8 +95,10 @@ struct OverviewView {
 
   private func renderActions(_ canvas: inout Canvas, _ rect: Rect) {
     let (snapshot, theme) = (canvas.context.snapshot, canvas.theme)
+    let cursor = canvas.context.cursor(.actions).index
     let view: ActionsPane = ActionsPane(
-      decisions: snapshot.decisions, width: canvas.style == .boxes ? rect.width - 2 : rect.width)
+      decisions: snapshot.decisions, width: canvas.style == .boxes ? rect.width - 2 : rect.width,
+      visible: (cursor - rect.height + 1)..<(cursor + rect.height))
     let subtitle: [Span] = [
       Span("\(snapshot.folded) writes and heartbeats folded; see [\(ScreenID.trace.key)]")
     ]

@@ -40,6 +40,8 @@ struct PaneCursor: Sendable, Hashable {
   /// The row's last known index, used to select a neighbour if the row disappears.
   var index = 0
   var offset = 0
+  /// The row that was selected only because the user had no pods yet.
+  var standIn: RowID?
 }
 
 /// Every pane's cursor. Screens that show the same pane share its selection.
