@@ -7,6 +7,7 @@
   X(architecture_page, "architecture") \
   X(faults_page, "faults") \
   X(why_page, "why") \
+  X(history_page, "history") \
   X(lessons_page, "lessons") \
   X(scenarios_page, "scenarios") \
   X(recordings_page, "recordings") \
@@ -45,6 +46,9 @@ static const unsigned char faults_page[] = {
 };
 static const unsigned char why_page[] = {
 #embed "../../Manual/why.md" suffix(, 0)
+};
+static const unsigned char history_page[] = {
+#embed "../../Manual/history.md" suffix(, 0)
 };
 static const unsigned char lessons_page[] = {
 #embed "../../Manual/lessons.md" suffix(, 0)

@@ -391,7 +391,7 @@ import Testing
     desk.press("enter")
     #expect(desk.text.contains("2 of 33 pods"))
     desk.press("esc")
-    #expect(desk.text.contains("─ 33 pods"))
+    #expect(desk.text.contains("8 of 33 pods, system pods hidden"))
   }
 
   @Test("a second filter takes the place of the first; one that finds nothing says how to go on")

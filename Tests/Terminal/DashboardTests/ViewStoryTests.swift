@@ -113,7 +113,7 @@ import Testing
     #expect(own > 0 && desk.text.contains("\(own) of 33 pods"))
     desk.loop.edit { $0.filter = "" }
     desk.frame()
-    #expect(desk.text.contains("─ 33 pods"))
+    #expect(desk.text.contains("8 of 33 pods, system pods hidden"))
   }
 
   @Test("nodes show requests, conditions and taints of a dead machine, and its zone")
@@ -185,7 +185,7 @@ import Testing
         state.refresh()
       }
       desk.frame()
-      let flying = Flight.all(in: desk.state.timeline.world, limit: 500)
+      let flying = Flight.all(in: ClusterView(desk.state.timeline), limit: 500)
       if flying.contains(where: { $0.kind == .raft && $0.progress < 1000 }) { seen += 1 }
     }
     #expect(seen > 0)

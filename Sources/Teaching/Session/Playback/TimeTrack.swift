@@ -19,6 +19,7 @@ package struct TimeTrack: Sendable {
 
   package private(set) var moments: [Moment] = []
   package private(set) var traffic = TrafficHistory()
+  package fileprivate(set) var states: StateHistory = StateHistory()
   /// The times of leader changes and user actions, taken from their trace records.
   package private(set) var turns: [Tick] = []
   /// Turning points within this span of each other count as one.
@@ -33,7 +34,9 @@ package struct TimeTrack: Sendable {
   package mutating func extend(to world: World, trying services: [ObjectReference]) {
     let samples = traffic.sample(world, services: services)
     moments.append(
-      Moment(second: world.now.second, signs: world.vitalSigns, requests: Self.success(services, samples)))
+      Moment(
+        second: world.now.second, signs: world.vitalSigns, requests: Self.success(services, samples)
+      ))
     if moments.count > Self.limit { thin() }
   }
 
@@ -44,7 +47,9 @@ package struct TimeTrack: Sendable {
     var requests = last.requests
     // kube-proxy's rules follow a write, so sample for a little longer than the write takes.
     if signs.faults != last.signs.faults || world.now - world.lastWorkAt < .milliseconds(100) {
-      requests = Self.success(services, world.traffic(of: services.map(TrafficProbe.init), requests: TrafficHistory.requests))
+      requests = Self.success(
+        services,
+        world.traffic(of: services.map(TrafficProbe.init), requests: TrafficHistory.requests))
     }
     moments[moments.count - 1] = Moment(second: world.now.second, signs: signs, requests: requests)
   }
@@ -57,7 +62,8 @@ package struct TimeTrack: Sendable {
 
   private static func success(_ services: [ObjectReference], _ samples: [TrafficSample]) -> Int? {
     let own = zip(services, samples).filter { service, _ in
-      service.key.namespace != "kube-system" && service.key != ObjectKey(namespace: "default", name: "kubernetes")
+      service.key.namespace != "kube-system"
+        && service.key != ObjectKey(namespace: "default", name: "kubernetes")
     }.map(\.1)
     let total = own.reduce(0) { $0 + $1.total }
     return total == 0 ? nil : own.reduce(0) { $0 + $1.succeeded } * 100 / total
@@ -75,6 +81,7 @@ package struct TimeTrack: Sendable {
     turns.removeAll { $0 > end }
     moments.removeAll { $0.second > end.second }
     traffic.forget(after: end.second)
+    states.forget(after: end)
   }
 
   /// Drops every second sample from the older half.
@@ -102,7 +109,9 @@ extension ClusterSession {
   /// per virtual second.
   mutating func noteSecond() {
     followBranch()
-    guard keepsHistory, !track.reaches(timeline.now) else { return }
+    guard keepsHistory else { return }
+    track.states.read(timeline.world)
+    guard !track.reaches(timeline.now) else { return }
     track.extend(to: timeline.world, trying: sampledServices)
   }
 

@@ -122,5 +122,6 @@ extension ClusterSession {
       progress(timeline.now)
     }
     timeline.reach(end, events: events)
+    noteSecond()
   }
 }

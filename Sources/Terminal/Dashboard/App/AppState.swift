@@ -58,6 +58,8 @@ public struct AppState: Sendable {
   /// Submitted commands that wait for the previous command to finish.
   var queuedLines: [String] = []
   var commandLog: CommandLog = CommandLog()
+  /// A question to ask as soon as a jump arrives at its time.
+  var pendingWhy: (row: RowID, at: Tick)?
   /// The key bindings in effect.
   var keys = KeyTable()
   /// Side effects for the main loop to perform, in order.

@@ -29,6 +29,7 @@ extension AppState {
     var isActive = false
     updateSession { isActive = $0.advance(now: now, hasTime: hasTime) }
     if session.clients != clients { updateSheets() }
+    commandLog.expire(now: realNow, isBusy: isBusy)
     return isActive
   }
 
@@ -48,6 +49,10 @@ extension AppState {
     }
     for event in session.takeEvents() { receive(event) }
     if timeline.now != before || snapshot.isStale(timeline.world) { refreshIfDue() }
+    if let question = pendingWhy, seek == nil {
+      pendingWhy = nil
+      if timeline.now == question.at, overlays.isEmpty { why(about: question.row) }
+    }
   }
 
   private mutating func receive(_ event: SessionEvent) {

@@ -87,6 +87,10 @@ extension AppState {
       case .setCursor(let pane, let cursor): cursors[pane] = cursor
       case .show(let screen): show(screen)
       case .clearFilter: filter = ""
+      case .why(let row, let tick) where tick == timeline.now: why(about: row)
+      case .why(let row, let tick):
+        pendingWhy = (row, tick)
+        send(.jump(tick))
       case .passOn: break
       }
     }

@@ -112,6 +112,7 @@ extension AppState {
     case .forward: send(.forward(.seconds(10)))
     case .focus(let pane): focus = pane
     case .view(let screen): show(screen)
+    case .screenKey where intent == HistoryScreen.toggle: show(.history)
     case .screenKey:
       let owner = ScreenID.screens.first { $0.bindings.contains { $0.intent == intent } }
       if let entry = owner?.bindings.first(where: { $0.intent == intent }), let view = owner?.id {

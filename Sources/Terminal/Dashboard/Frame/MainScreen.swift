@@ -68,7 +68,8 @@ public enum MainScreen {
         state, &canvas,
         in: Rect(x: 0, y: 1, width: layout.header.width, height: layout.message.y - 1))
     } else {
-      canvas.frame.geometry.screens = TabRow(active: state.screen)
+      let tab = state.screen == .history ? state[HistoryScreen.self].origin : state.screen
+      canvas.frame.geometry.screens = TabRow(active: tab)
         .render(into: &canvas.frame.buffer, in: layout.screens, theme: theme)
       state.openScreen.render(&canvas, in: layout.main)
       TimelineStrip(state: state).render(&canvas, in: layout.strip)

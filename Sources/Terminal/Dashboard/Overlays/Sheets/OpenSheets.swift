@@ -40,6 +40,10 @@ extension AppState {
       about = row
     }
     guard let selected = about else { return say("nothing is selected") }
+    why(about: selected)
+  }
+
+  mutating func why(about selected: RowID) {
     guard let row = subject(of: selected) else {
       return say("\(title(of: selected)): select one of its pods and press w")
     }

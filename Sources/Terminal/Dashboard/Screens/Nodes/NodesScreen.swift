@@ -17,10 +17,11 @@ struct NodesScreen: Screen {
   func keys(_ context: ScreenContext) -> [ScreenKey<Self>] {
     let isTable = arrangement == .table
     return [
+      ScreenKey(HistoryScreen.toggle, hint: "History", priority: 7),
       ScreenKey(.arrange, hint: isTable ? "By zone" : "Table") {
         $0.arrangement = isTable ? .zones : .table
         return [.say(isTable ? "nodes by zone" : "nodes as a table")]
-      }
+      },
     ]
   }
 

@@ -1,3 +1,4 @@
+import Basics
 import Inspection
 import KubeAPI
 import Session
@@ -111,6 +112,8 @@ enum ScreenAction {
   case setCursor(Pane, PaneCursor)
   case show(ScreenID)
   case clearFilter
+  /// Goes to a time, and asks why about a row there.
+  case why(RowID, at: Tick)
   /// Gives the key its usual meaning as well.
   case passOn
 }

@@ -21,6 +21,8 @@ final class ScreenContext {
   let step: Step?
   let firstUnshownStep: TraceID?
   let track: TimeTrack
+  /// When the setup ended.
+  let openedAt: Tick?
   /// The connected external clients, short enough for the map.
   let clientLabel: String
   /// Where the last frame drew things.
@@ -39,6 +41,7 @@ final class ScreenContext {
     hasOverlay = !state.overlays.isEmpty
     hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
     (track, clientLabel, geometry) = (state.track, state.clientLabel, state.geometry)
+    openedAt = state.session.openedAt
     selectedObject = { state.reference(of: state.selectedRow) }
     podDetails = {
       (state.title(of: .pod($0)), state.podLines($0) + state.eventLines(of: .pod($0)))
