@@ -113,7 +113,7 @@ import Testing
     #expect(own > 0 && desk.text.contains("\(own) of 33 pods"))
     desk.loop.edit { $0.filter = "" }
     desk.frame()
-    #expect(desk.text.contains("─ 33 pods"))
+    #expect(desk.text.contains("8 of 33 pods, system pods hidden"))
   }
 
   @Test("nodes show requests, conditions and taints of a dead machine, and its zone")
