@@ -20,13 +20,14 @@ import Testing
     let firsts = RequestSteps.Stage.allCases.dropLast().compactMap { stage in
       steps.firstIndex { $0.stage == stage }
     }
-    #expect(firsts.count == 9 && firsts == firsts.sorted())
+    let isForwarded = steps.contains { $0.stage == .forwarding }
+    #expect(firsts.count == (isForwarded ? 10 : 9) && firsts == firsts.sorted())
     let world = desk.state.timeline.world
     let revision = try #require(
       desk.state.history(ofKey: "/registry/pods/default/solo")?.revisions.last
     ).modRevision
     #expect(steps.contains { $0.summary == "applies it as revision \(revision)" })
-    #expect(steps.last { $0.stage == .leader }?.host == world.leaders(of: "etcd").first)
+    #expect(steps.filter { $0.stage == .leader }.map(\.host) == world.leaders(of: "etcd"))
     #expect(steps.contains { $0.summary == "kube-scheduler receives ADDED" })
     desk.press("j j")
     expectGolden(desk.text, "request-80x24")

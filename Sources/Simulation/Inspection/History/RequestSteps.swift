@@ -6,9 +6,18 @@ import KubeAPI
 /// The steps that one write went through, from kubectl to the watchers.
 package struct RequestSteps: Sendable {
   package enum Stage: String, Sendable, CaseIterable {
-    case kubectl, authentication, authorization, admission, validation
+    case kubectl, authentication, authorization, read, admission, validation
+    case forwarding = "etcd follower"
     case leader = "etcd leader"
     case followers, commit, watchers, response
+  }
+
+  /// A message between two processes. A nil end is whichever API server the other end uses.
+  package struct Hop: Sendable {
+    package let from: ProcessID?
+    package let to: ProcessID?
+
+    package init(from: ProcessID?, to: ProcessID?) { (self.from, self.to) = (from, to) }
   }
 
   package struct Step: Sendable {
@@ -19,12 +28,17 @@ package struct RequestSteps: Sendable {
     package let summary: String
     package let detail: String
     package let isFailure: Bool
+    package let actors: [ProcessID]
+    package let hops: [Hop]
   }
 
   package private(set) var steps: [Step] = []
   private let request: APIRequest
   /// The time and place of the event being described.
   private var place: (elapsed: Span, host: String) = (.zero, "")
+  /// Who acts in that event, and the messages that it sends.
+  private var actors: [ProcessID] = []
+  private var hops: [Hop] = []
 
   package init(_ replay: RequestReplay) {
     request = replay.request
@@ -33,15 +47,21 @@ package struct RequestSteps: Sendable {
     var revision: Int64?
     var isAccepted: Bool = false
     var watchers: [(at: Span, process: Process, event: WatchEvent)] = []
+    var (server, leader): (ProcessID?, ProcessID?) = (nil, nil)
     for (at, process, event) in replay.events {
+      if case .received = event { server = process }
+      if case .appended = event { leader = process }
       if case .watched(let change) = event {
         watchers.append((at - replay.events[0].at, world.processes[process], change))
         continue
       }
       if case .answered(let answer) = event, !isAccepted {
+        hops = []
         addChecks(replay.audit, refusal: answer.refusal)
       }
       place = (at - replay.events[0].at, host(process))
+      actors = [process]
+      hops = Self.hops(of: event, at: process, server: server, leader: leader, in: replay)
       if case .applied(let made) = event, !request.options.dryRun { revision = made }
       if case .accepted = event {
         isAccepted = true
@@ -50,6 +70,7 @@ package struct RequestSteps: Sendable {
       describe(event, isStored: revision != nil, host)
       if case .received = event, let decision: AccessDecision = replay.audit?.authorization {
         add(decision)
+        if decision.isAllowed { addRead() }
       }
     }
     watchers.removeAll { $0.event.object.resourceVersion != revision }
@@ -58,6 +79,8 @@ package struct RequestSteps: Sendable {
       let role: Process.Role = first.process.role
       let count: Int = Set(watchers.filter { $0.process.role == role }.map(\.process.id)).count
       let last: Span = watchers.last { $0.process.role == role }?.at ?? first.at
+      actors = Set(watchers.filter { $0.process.role == role }.map(\.process.id)).sorted()
+      hops = actors.prefix(60).map { Hop(from: nil, to: $0) }
       watchers.removeAll { $0.process.role == role }
       place = (last, count == 1 ? host(first.process.id) : "\(count) hosts")
       let kind: String = "\(first.event.kind)".uppercased()
@@ -75,7 +98,34 @@ package struct RequestSteps: Sendable {
     steps.append(
       Step(
         stage: stage, elapsed: place.elapsed, host: place.host, summary: summary, detail: detail,
-        isFailure: fails))
+        isFailure: fails, actors: actors, hops: hops))
+  }
+
+  private static func hops(
+    of event: RequestReplay.Event, at process: ProcessID, server: ProcessID?, leader: ProcessID?,
+    in replay: RequestReplay
+  ) -> [Hop] {
+    switch event {
+    case .sent:
+      let receiver = replay.events.first { if case .received = $0.event { true } else { false } }
+      return [Hop(from: process, to: receiver?.process)]
+    case .forwarded(let leader): return [Hop(from: process, to: leader)]
+    case .appended:
+      return replay.world.processes.etcd.filter { $0 != process }.map { Hop(from: process, to: $0) }
+    case .acknowledged: return [Hop(from: process, to: leader)]
+    case .applied, .conflict, .storageFailed: return [Hop(from: process, to: server)]
+    case .answered: return [Hop(from: server, to: process)]
+    case .received, .accepted, .committed, .watched: return []
+    }
+  }
+
+  /// Changing or deleting an object starts from its current state.
+  private mutating func addRead() {
+    guard [.update, .patch, .delete].contains(request.verb) else { return }
+    add(
+      .read, "reads the current \(request.kind.kind)",
+      "The API server looks up the current state of \(request.name). "
+        + "It will write only if the object has not changed in the meantime.")
   }
 
   private mutating func add(_ decision: AccessDecision) {
@@ -116,7 +166,7 @@ package struct RequestSteps: Sendable {
         fails: true)
     case .forwarded(let leader):
       add(
-        .leader, "forwards the write to \(host(leader))",
+        .forwarding, "forwards the write to \(host(leader))",
         "The API server sends a transaction to \(member). That member is a follower, "
           + "so it forwards it to the leader, \(host(leader)).")
     case .appended(let index, let term, let key):

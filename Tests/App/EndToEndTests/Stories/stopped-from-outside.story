@@ -7,13 +7,13 @@ restored
 resize 120 40
 type fg
 press enter
-see 1 Overview | 2 Topology
+see 1 Overview | 2 Map
 gone Stopped
 signal STOP
 see Stopped
 type fg
 press ctrl-j
-see 1 Overview | 2 Topology
+see 1 Overview | 2 Map
 gone Stopped
 press ?
 see Run or pause

@@ -4,25 +4,29 @@ import TerminalCore
 /// etcd's members, their Raft logs and the stored keys.
 struct EtcdScreen: Screen {
   static let id: ScreenID = .etcd
+  static let bindings: [KeyMap.Entry] = [
+    KeyMap.Entry(screenKey: "raft-message", "Next Raft message", KeyMap.time, .char("s"))
+  ]
 
   var rows: EtcdContents?
   private var arrangement: EtcdContents.Arrangement = .tree
   private var openDirectories: Set<String> = ["/registry/"]
+  private var showsTables: Bool = false
+
+  private func isPicture(_ context: ScreenContext) -> Bool {
+    context.prefersPictures && !showsTables && context.focus == .etcd && context.filter.isEmpty
+  }
 
   mutating func read(_ context: ScreenContext) {
     rows = context.cluster.etcdContents(arrangement, open: openDirectories, filter: context.filter)
   }
 
   func keys(_ context: ScreenContext) -> [ScreenKey<Self>] {
-    let isTree = arrangement == .tree
     var keys: [ScreenKey<Self>] = [
-      ScreenKey(.arrange, hint: isTree ? "Newest writes" : "Tree") {
-        $0.arrangement = isTree ? .newest : .tree
-        return [
-          .focus(.keys), .setCursor(.keys, PaneCursor()),
-          .say(isTree ? "newest writes first" : "keys as a tree"),
-        ]
-      },
+      layoutKey(context),
+      ScreenKey(
+        Self.bindings[0].intent, hint: isPicture(context) ? "Next message" : nil, priority: 6
+      ) { _ in Self.stepToMessage(context.cluster) },
       ScreenKey(.filter) { _ in [.focus(.keys), .passOn] },
     ]
     if case .key(let key)? = context.selectedRow, key.hasSuffix("/") {
@@ -41,8 +45,46 @@ struct EtcdScreen: Screen {
       }
   }
 
+  /// Goes from the picture to the tables, to the newest writes, and back.
+  private func layoutKey(_ context: ScreenContext) -> ScreenKey<Self> {
+    let isTree = arrangement == .tree
+    if isPicture(context) {
+      return ScreenKey(.arrange, hint: "Tables") {
+        $0.showsTables = true
+        return []
+      }
+    }
+    if context.prefersPictures, !isTree {
+      return ScreenKey(.arrange, hint: "Picture") {
+        ($0.arrangement, $0.showsTables) = (.tree, false)
+        return [.clearFilter, .setCursor(.keys, PaneCursor()), .focus(.etcd)]
+      }
+    }
+    return ScreenKey(.arrange, hint: isTree ? "Newest writes" : "Tree") {
+      $0.arrangement = isTree ? .newest : .tree
+      return [
+        .focus(.keys), .setCursor(.keys, PaneCursor()),
+        .say(isTree ? "newest writes first" : "keys as a tree"),
+      ]
+    }
+  }
+
+  /// Lets time pass until the next message of an election or a write is halfway along its wire.
+  private static func stepToMessage(_ cluster: ClusterView) -> [ScreenAction] {
+    guard let (message, wait) = cluster.nextRaftMessage() else {
+      return [.say("no vote or write is coming; try :etcdctl put /a one", .warn)]
+    }
+    let names = cluster.etcdMemberNames
+    return [
+      .send(.step(wait)),
+      .say("\(names[message.from]) to \(names[message.to]): \(message.forms[0])"),
+    ]
+  }
+
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    if let rows { EtcdPanes(model: rows).render(&canvas, in: rect) }
+    guard let rows else { return }
+    if isPicture(canvas.context) { return RaftView(model: rows).render(&canvas, in: rect) }
+    EtcdPanes(model: rows).render(&canvas, in: rect)
   }
 }
 

@@ -13,6 +13,8 @@ final class ScreenContext {
   let isZoomed: Bool
   let isBig: Bool
   let hasOverlay: Bool
+  /// Whether the overview is a picture. Other screens with two layouts open in the same one.
+  let prefersPictures: Bool
   /// Whether time is stopped or slow enough to follow single messages.
   let isSlow: Bool
   /// Whether Esc has something to close or stop before it leaves a screen.
@@ -36,6 +38,7 @@ final class ScreenContext {
     (screen, focus, filter) = (state.screen, state.focus, state.filter)
     (isZoomed, isBig, isSlow) = (state.isZoomed, state.isBig, state.isSlow)
     (step, firstUnshownStep) = (state.guidedPace?.lit, state.guidedPace?.firstUnshown)
+    prefersPictures = state[OverviewScreen.self].layout == .picture
     hasOverlay = !state.overlays.isEmpty
     hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
     (track, clientLabel, geometry) = (state.track, state.clientLabel, state.geometry)

@@ -16,8 +16,8 @@ extension TopologyMap {
 
   func drawFrame(of box: TopologyModel.Box, _ canvas: inout Canvas) {
     guard let rect: Rect = layout.machines[box.host], rect.height > 1 else { return }
-    let isSelected: Bool = context.selectedRow(in: .map) == box.id
-    let role: Role = problem(of: box) != nil ? .error : isSelected ? .borderFocused : .border
+    let role: Role =
+      problem(of: box) != nil ? .error : selection == box.id ? .borderFocused : .border
     // Only the colour: some themes underline errors.
     canvas.frame.buffer.box(
       rect, lines: canvas.glyphs.box, style: Style(foreground: canvas.theme[role].foreground))
@@ -28,7 +28,7 @@ extension TopologyMap {
   private mutating func label(_ id: RowID, _ spans: [Span], in rect: Rect, _ canvas: inout Canvas)
     -> Rect
   {
-    let isSelected: Bool = context.selectedRow(in: .map) == id
+    let isSelected: Bool = selection == id
     var spans: [Span] =
       [canvas.span(isSelected ? canvas.glyphs.selected : " ")] + spans + [Span(" ")]
     if isSelected {
@@ -62,33 +62,65 @@ extension TopologyMap {
       for entry in box.processes { draw(entry, in: rect.cut(left: used.width - 1).rest, &canvas) }
       return
     }
-    label(box.id, [name], in: rect.inset(horizontal: 1), &canvas)
-    for entry in box.processes {
+    let title: Rect = label(box.id, [name], in: rect.inset(horizontal: 1), &canvas)
+    if let problem, problem != "NotReady" {
+      let word: String = problem == "OFF" ? problem : "CUT"
+      let badge: String = title.width + 7 <= rect.width ? " \(word) " : word
+      let place: Rect = rect.row(0).inset(horizontal: 1).cut(right: badge.count).right
+      canvas.frame.buffer.line(
+        badge, in: place, style: canvas.colour(.error).adding([.bold, .reverse]))
+      labels.append(place)
+    }
+    // The processes of a worker that is off say nothing, so their rows go to its pods.
+    let hidesProcesses: Bool =
+      problem == "OFF" && box.role == .worker && !box.processes.contains { $0.id == selection }
+    for entry in box.processes where !hidesProcesses {
       if let place: Rect = layout.processes[entry.process] { draw(entry, in: place, &canvas) }
     }
-    let edge: Rect = rect.row(rect.height - 1).inset(horizontal: 1)
-    var footer: [Span] = problem.map { [canvas.span(" " + $0, .error)] } ?? []
-    let space: Int = (box.role == .master ? edge.width / 2 - 1 : edge.width) - footer.width - 1
-    footer += pods(on: box.name, columns: space, isStale: problem != nil, canvas)
-    guard !footer.isEmpty else { return }
-    canvas.frame.buffer.spans(footer + [Span(" ")], in: edge.cut(right: footer.width + 1).right)
+    guard let node: Observation.Node = context.observation.nodes.named(box.name) else { return }
+    var inner: Rect = rect.inset(horizontal: rect.width >= 20 ? 2 : 1, vertical: 1)
+    if !hidesProcesses { inner = inner.cut(top: box.role == .worker ? 4 : inner.height).rest }
+    // A master's line to the load balancer crosses its bottom edge.
+    let taken: Int = box.role != .master ? 0 : layout.packsMasters ? rect.width / 2 : 2
+    let edge: Rect = rect.row(rect.height - 1).inset(horizontal: 1).cut(left: taken).rest
+    drawState(of: node, in: inner, edge: edge, &canvas)
   }
 
-  /// The pods bound to a node. Those of a lost node are only counted: their status is out of date.
-  private func pods(on node: String, columns: Int, isStale: Bool, _ canvas: borrowing Canvas)
-    -> [Span]
-  {
-    let count: Int = context.observation.pods.count(on: node)
-    guard count > 0 else { return [] }
-    guard !isStale, count + 6 <= columns else {
-      let text: String = " " + counted(count, "pod")
-      return text.count <= columns ? [canvas.span(text, .dim)] : []
+  /// Draws a node's pods, what the cluster believes about it, and what it waits for. The first of
+  /// these that has no room inside goes into the bottom edge.
+  private func drawState(
+    of node: Observation.Node, in area: Rect, edge: Rect, _ canvas: inout Canvas
+  ) {
+    var (area, edge): (Rect, Rect?) = (area, edge)
+    func takeRow(leaving rows: Int) -> Rect? {
+      guard area.height > rows else { return edge.take() }
+      defer { area = area.cut(bottom: 1).rest }
+      return area.row(area.height - 1)
     }
-    var spans: [Span] = [canvas.span(" pods ", .dim)]
-    for pod in context.observation.pods.states(on: node, limit: count) {
-      spans.append(canvas.span(PodsPane.glyph(pod.role, canvas.glyphs), pod.role))
+    let waits: [Wait] = picture.waits.filter { $0.host == node.name && $0.kind != .election }
+    if let wait = waits.first(where: { $0.kind != .heartbeat }) ?? waits.first,
+      let row = takeRow(leaving: 2)
+    {
+      canvas.waitBar(wait, labels: wait.kind.labels, in: row)
     }
-    return spans
+    if let (forms, role) = node.belief, let row = takeRow(leaving: 0) {
+      canvas.line(forms.first { $0.count <= row.width } ?? forms[forms.count - 1], role, in: row)
+    }
+    let tiles: [ClusterPicture.Tile?] = picture.tiles(on: node.name)
+    if !area.isEmpty {
+      guard picture.hasTiles else { return canvas.line(counted(node.pods, "pod"), in: area) }
+      return Tiles(picture: picture).draw(tiles, capacity: 0, &canvas, in: area)
+    }
+    guard let edge else { return }
+    var signs: [Span] = []
+    for case let tile? in tiles { signs.append(Tiles(picture: picture).sign(tile, canvas)) }
+    let count: Int = picture.hasTiles ? signs.count : node.pods
+    guard count > 0 else { return }
+    let footer: [Span] =
+      picture.hasTiles && count + 7 <= edge.width
+      ? [canvas.span(" pods ", .dim)] + signs + [Span(" ")]
+      : [canvas.span(" \(counted(count, "pod")) ", .dim)]
+    canvas.frame.buffer.spans(footer, in: edge.cut(right: footer.width).right)
   }
 
   /// Why a running process cannot do its work.
@@ -121,13 +153,12 @@ extension TopologyMap {
     let space: Int = rect.width - (isTight ? 2 : 3) - (entry.role == .apiServer ? 2 : 0)
     var name: String = entry.role.label(columns: space)
     if let problem, name.count + problem.count + 4 <= space { name += " " + problem }
-    let used: Rect = label(
-      entry.id,
-      [
-        canvas.span(isTight ? glyph : glyph + " ", role),
-        canvas.span(name, role == .ok ? .text : role),
-      ],
-      in: rect, &canvas)
+    var spans: [Span] = [
+      canvas.span(isTight ? glyph : glyph + " ", role),
+      canvas.span(name, role == .ok ? .text : role),
+    ]
+    if isActing(entry.process) { spans = spans.map { Span($0.text, canvas.litStyle) } }
+    let used: Rect = label(entry.id, spans, in: rect, &canvas)
     if name.count < space {
       labelEnds[entry.process] = Point(x: min(used.right, rect.right - 1), y: rect.y)
     }
@@ -137,16 +168,26 @@ extension TopologyMap {
   mutating func drawExternalHost(_ box: TopologyModel.Box, _ canvas: inout Canvas) {
     guard let rect: Rect = layout.machines[box.host] else { return }
     let status: TextRun = status(of: box, isShort: rect.width < 28)
-    let titleRole: Role = status.role == .error ? .error : .title
+    let isLit: Bool = context.cluster.hosts[box.host].processes.contains(where: isActing)
+    let titleStyle: Style =
+      isLit ? canvas.litStyle : canvas.theme[status.role == .error ? .error : .title]
     guard rect.height > 1 else {
-      var spans: [Span] = [canvas.span(box.role == .laptop ? status.text : box.name, titleRole)]
+      var spans: [Span] = [Span(box.role == .laptop ? status.text : box.name, titleStyle)]
+      let space: Int = rect.x - layout.area.x - layout.area.width / 2 - 16
+      if box.role == .cloud, layout.density.middleRows == 3, status.role != .dim,
+        status.text.count < space
+      {
+        let place: Rect = Rect(
+          x: rect.x - status.text.count, y: rect.y, width: status.text.count, height: 1)
+        canvas.line(status.text, status.role, in: place)
+      }
       if box.role == .loadBalancer {
         spans = [Span("[")] + spans + [canvas.span(" " + status.text, status.role), Span("]")]
       }
       // A client's name may be longer than "kubectl".
       let width: Int = box.role == .laptop ? min(max(rect.width, spans.width + 2), 12) : rect.width
-      let space: Rect = Rect(x: rect.x, y: rect.y, width: width, height: 1)
-      label(box.id, spans, in: space.centered(width: spans.width + 2, height: 1), &canvas)
+      let row: Rect = Rect(x: rect.x, y: rect.y, width: width, height: 1)
+      label(box.id, spans, in: row.centered(width: spans.width + 2, height: 1), &canvas)
       return
     }
     canvas.frame.buffer.fill(rect, canvas.theme.base)
@@ -154,8 +195,14 @@ extension TopologyMap {
     drawFrame(of: box, &canvas)
     let title: String =
       box.role == .laptop ? "you" : box.role == .cloud ? box.name : "load balancer \(box.name)"
-    label(box.id, [canvas.span(title, titleRole)], in: rect.inset(horizontal: 1), &canvas)
+    label(box.id, [Span(title, titleStyle)], in: rect.inset(horizontal: 1), &canvas)
     canvas.line(status.text, status.role, in: rect.inset(horizontal: 2, vertical: 1))
+    guard box.role == .cloud else { return }
+    for (row, balancer) in context.cluster.cloudBalancers.prefix(rect.height - 3).enumerated() {
+      canvas.line(
+        "\(balancer.address) \(canvas.glyphs.arrow) \(balancer.service)", .dim,
+        in: rect.inset(horizontal: 2, vertical: 1), row: row + 1)
+    }
   }
 
   private func status(of box: TopologyModel.Box, isShort: Bool) -> TextRun {
@@ -171,7 +218,11 @@ extension TopologyMap {
         isShort ? "\(ready)/\(all) ready" : "\(ready) of \(all) API servers ready",
         ready == all ? .ok : ready > 0 ? .warn : .error)
     case .cloud:
-      return cluster.isCloudDown ? TextRun("outage", .error) : TextRun("provider API")
+      if cluster.isCloudDown { return TextRun("outage", .error) }
+      let (balancers, disks): (Int, Int) = (cluster.cloudBalancers.count, cluster.cloudDiskCount)
+      return TextRun(
+        counted(balancers, isShort ? "LB" : "load balancer") + ", " + counted(disks, "disk"),
+        balancers + disks == 0 ? .dim : .text)
     default: return TextRun(context.clientLabel)
     }
   }
@@ -189,7 +240,7 @@ extension TopologyMap {
         ? [canvas.span("frozen", .error)]
         : [canvas.span("\(ready) Ready", ready == workers.count ? .ok : .warn)]
     ).render(into: &canvas.frame.buffer, in: layout.summary, theme: canvas.theme)
-    let selected: TopologyModel.Box? = context.selectedRow(in: .map).flatMap(model.box)
+    let selected: TopologyModel.Box? = selection.flatMap(model.box)
     let perRow: Int = inner.width / model.labelWidth
     if model.workers.count <= min(perRow * inner.height, TopologyModel.workerLimit) {
       for (index, box) in model.workers.enumerated() {
@@ -201,15 +252,7 @@ extension TopologyMap {
         label(box.id, [sign, canvas.span(" " + box.name)], in: place, &canvas)
       }
     } else {
-      let cell: Int? = workers.firstIndex { nodes[$0].host == selected?.host }
-      HeatMap(count: workers.count, selected: cell)
-        .render(into: &canvas.frame.buffer, in: inner, theme: canvas.theme) { index in
-          let at: Int = workers[index]
-          let role: Role = nodes[at].health
-          return role == .ok
-            ? .heat(Int(nodes[at].cpuRequested), of: Int(max(nodes[at].cpuAllocatable, 1)))
-            : .role(role)
-        }
+      drawCells(in: inner, &canvas)
     }
     guard let shown = selected?.role == .worker ? selected : model.workers.first else { return }
     var rest: Rect = layout.summary.cut(bottom: 1).bottom.inset(horizontal: 1)
@@ -220,6 +263,21 @@ extension TopologyMap {
     for entry in shown.processes {
       draw(entry, in: rest, &canvas)
       rest = rest.cut(left: entry.role.name.count + 4).rest
+    }
+  }
+
+  /// Draws the overview's cells, and makes them select rows of the map.
+  private func drawCells(in rect: Rect, _ canvas: inout Canvas) {
+    NodeCells(picture: picture).render(&canvas, in: rect)
+    for spot in canvas.frame.geometry.spots where spot.pane == .nodes {
+      let row: RowID = .node(context.observation.nodes[spot.index].name)
+      guard let index: Int = model.index(of: row, in: .map) else { continue }
+      canvas.frame.geometry.spots.append(
+        ScreenGeometry.Spot(pane: .map, index: index, rect: spot.rect))
+      guard row == selection, spot.rect.width <= 3 else { continue }
+      canvas.frame.buffer.line(
+        canvas.glyphs.selected, in: spot.rect,
+        style: canvas.theme.selected(canvas.theme[.text], active: true))
     }
   }
 }

@@ -18,24 +18,32 @@ struct TopologyLayout {
     var workers: Workers = .boxes
     /// Extra rows between the tiers.
     var gap: Int = 0
+    /// Extra rows in a worker's box, for its pods. With them, all boxes are wider.
+    var podRows: Int = 0
 
     static let tightest: Density = Density(
       etcdRows: 1, middleRows: 1, packsMasters: true, workers: .summary)
 
     /// In order of preference.
     static let all: [Density] = [
+      Density(etcdRows: 4, middleRows: 5, gap: 3, podRows: 12),
+      Density(etcdRows: 4, middleRows: 5, gap: 2, podRows: 9),
+      Density(etcdRows: 4, middleRows: 5, gap: 1, podRows: 5),
+      Density(etcdRows: 4, middleRows: 5, podRows: 4),
       Density(etcdRows: 4, middleRows: 5, gap: 2),
       Density(etcdRows: 4, middleRows: 5, gap: 1),
       Density(etcdRows: 4, middleRows: 5),
       Density(etcdRows: 2, middleRows: 3),
       Density(etcdRows: 2, middleRows: 3, workers: .packed),
       Density(etcdRows: 2, middleRows: 3, packsMasters: true),
-      Density(etcdRows: 1, middleRows: 3, packsMasters: true, workers: .packed),
-      Density(etcdRows: 1, middleRows: 1, packsMasters: true, workers: .packed),
-      Density(etcdRows: 1, middleRows: 1, packsMasters: true),
+      Density(etcdRows: 2, middleRows: 3, packsMasters: true, workers: .packed),
+      Density(etcdRows: 2, middleRows: 1, packsMasters: true, workers: .packed),
+      Density(etcdRows: 2, middleRows: 1, packsMasters: true),
       Density(etcdRows: 4, middleRows: 5, workers: .summary),
       Density(etcdRows: 2, middleRows: 3, workers: .summary),
-      Density(etcdRows: 1, middleRows: 3, packsMasters: true, workers: .summary),
+      Density(etcdRows: 2, middleRows: 3, packsMasters: true, workers: .summary),
+      Density(etcdRows: 2, middleRows: 1, packsMasters: true, workers: .summary),
+      Density(etcdRows: 1, middleRows: 1, packsMasters: true, workers: .packed),
     ]
   }
 
@@ -107,7 +115,8 @@ struct TopologyLayout {
       }
     }
     bottom += density.etcdRows
-    storageRow = bottom - 1
+    // Without a row of its own, the line runs along the masters' top edges.
+    storageRow = density.etcdRows == 1 ? bottom : bottom - 1
     bottom += density.gap
   }
 
@@ -117,7 +126,8 @@ struct TopologyLayout {
     packsMasters = density.packsMasters && slot >= Self.packedWidth
     let height: Int = (model.masters.map(\.processes.count).max() ?? 2) + (packsMasters ? 0 : 2)
     let gap: Int = packsMasters ? min(slot - Self.packedWidth, 2) : slot >= 24 ? 1 : 0
-    for (box, rect) in zip(model.masters, spread(count, height: height, widest: 36, gap: gap)) {
+    let widest: Int = density.podRows > 0 ? 52 : 36
+    for (box, rect) in zip(model.masters, spread(count, height: height, widest: widest, gap: gap)) {
       place(box, in: rect, indent: 1, isPacked: packsMasters)
     }
     bottom += height + density.gap
@@ -151,13 +161,15 @@ struct TopologyLayout {
         switch (box.role, density.middleRows) {
         case (.laptop, 5): (slot / 2 - 7, 13)
         case (.laptop, _): (0, 9)
-        case (.cloud, 5): (area.width - min(slot - 5, 21), min(slot - 5, 21))
+        case (.cloud, 5): (area.width - min(slot - 5, 40), min(slot - 5, 40))
         case (.cloud, _): (area.width - 7, 7)
         case (_, 5): (slot * 3 / 2 - 14, 28)
         case (_, 3): (slot * 3 / 2 - 17, 34)
         default: (slot / 2 + 3, 21)
         }
-      machines[box.host] = Rect(x: area.x + x, y: bottom, width: width, height: height)
+      // The cloud uses the gap below it to list its load balancers.
+      let rows: Int = height + (box.role == .cloud ? max(density.gap - 1, 0) : 0)
+      machines[box.host] = Rect(x: area.x + x, y: bottom, width: width, height: rows)
     }
     if density.middleRows > 1 { bottom += height + density.gap }
     nodeRow = bottom
@@ -168,9 +180,11 @@ struct TopologyLayout {
     let count: Int = model.workers.count
     guard count > 0 else { return }
     if density.workers == .summary {
-      let perRow: Int =
-        count > TopologyModel.workerLimit ? area.width / 3 : (area.width - 3) / model.labelWidth
-      let height: Int = max(min((count - 1) / max(perRow, 1) + 3, area.bottom - bottom), 3)
+      let perRow: Int = max((area.width - 3) / model.labelWidth, 1)
+      let wanted: Int =
+        count > TopologyModel.workerLimit ? max(area.height / 3, 12) : (count - 1) / perRow + 3
+      // Cells need rows for their legend and for the workers in trouble.
+      let height: Int = max(min(wanted, area.bottom - bottom), min(wanted, 6))
       summary = Rect(x: area.x, y: bottom, width: area.width - 1, height: height)
       bottom += height
       return
@@ -179,11 +193,12 @@ struct TopologyLayout {
     let narrowest: Int = isPacked ? Self.packedWidth : min(max(model.labelWidth + 3, 15), 30)
     let perRow: Int = max(min((area.width - 1) / narrowest, count), 1)
     let gap: Int = min((area.width - 1) / perRow - narrowest, 2)
-    let height: Int = isPacked ? 3 : 5
+    let height: Int = isPacked ? 3 : 5 + density.podRows
     for first in stride(from: 0, to: count, by: perRow) {
       if first > 0 { bottom += 1 }
       let rects: [Rect] = spread(
-        perRow, height: height, widest: isPacked ? 30 : narrowest + 7, gap: gap)
+        perRow, height: height, widest: isPacked ? 30 : density.podRows > 0 ? 44 : narrowest + 7,
+        gap: gap)
       for (box, rect) in zip(model.workers[first...], rects) {
         place(box, in: rect, indent: 0, isPacked: isPacked)
       }

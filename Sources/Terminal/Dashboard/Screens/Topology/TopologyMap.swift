@@ -6,12 +6,17 @@ import Widgets
 struct TopologyMap {
   let layout: TopologyLayout
   let context: ScreenContext
+  let picture: ClusterPicture
+  let action: MapAction?
+  /// False while the map replays a request: it then has no selection and no other messages.
+  var isLive: Bool = true
   /// The cells that hold text, which messages and fault marks must not cover.
   var labels: [Rect] = []
   /// The cell after each process's name.
   var labelEnds: [ProcessID: Point] = [:]
 
   var model: TopologyModel { layout.model }
+  var selection: RowID? { isLive ? context.selectedRow(in: .map) : nil }
   private var wires: TopologyWires { TopologyWires(layout: layout) }
   private var members: [TopologyModel.Box] { model.etcd.isEmpty ? model.masters : model.etcd }
   private var boxes: [TopologyModel.Box] {
@@ -26,8 +31,14 @@ struct TopologyMap {
     drawRaftLine(&canvas)
     for box in boxes { drawContents(of: box, &canvas) }
     for box in model.middle { drawExternalHost(box, &canvas) }
-    for flight in Flight.all(in: context.cluster, limit: 400) { draw(flight, &canvas) }
+    if isLive {
+      for flight in Flight.all(in: context.cluster, limit: 400) { draw(flight, &canvas) }
+    }
     drawLinkFaults(&canvas)
+    drawAction(&canvas)
+    // The parts that are shared with the overview have added spots for its panes.
+    let isLive: Bool = isLive
+    canvas.frame.geometry.spots.removeAll { $0.pane != .map || !isLive }
   }
 
   // MARK: Lines
@@ -53,6 +64,7 @@ struct TopologyMap {
         add(wires.toEtcd(from: master, to: member), Flight.Kind.etcd.role)
       }
     }
+    for route in actionRoutes { add(route, .changed) }
     strokes.render(into: &canvas.frame.buffer, theme: canvas.theme)
   }
 
@@ -61,15 +73,13 @@ struct TopologyMap {
     guard let first = members.first, let last = members.last else { return }
     let isAscii: Bool = canvas.glyphs.alphabet == .ascii
     // The points at which API server lines join the Raft line from below.
-    let joints: [Point] =
-      layout.density.etcdRows > 1 && !model.etcd.isEmpty
-      ? [] : model.masters.compactMap(wires.etcdCorner)
-    let style: Style = canvas.theme[Flight.Kind.raft.role]
+    let joints: [Point] = model.etcd.isEmpty ? model.masters.compactMap(wires.etcdCorner) : []
+    let lit: Set<Point> = Set(actionRoutes.joined())
     for point in wires.raft(from: first, to: last) {
       let isJoint: Bool = joints.contains { $0.x == point.x }
       canvas.frame.buffer.put(
         isJoint ? (isAscii ? "+" : "╤") : (isAscii ? "=" : "═"), x: point.x, y: point.y,
-        style: style)
+        style: canvas.theme[lit.contains(point) ? .changed : Flight.Kind.raft.role])
     }
   }
 
@@ -132,7 +142,7 @@ struct TopologyMap {
     }
   }
 
-  private func mark(_ point: Point, _ span: Span, _ canvas: inout Canvas) {
+  func mark(_ point: Point, _ span: Span, _ canvas: inout Canvas) {
     canvas.frame.buffer.text(
       span.text, x: point.x, y: point.y, style: span.style, clip: layout.area)
   }

@@ -6,8 +6,12 @@ struct TopologyScreen: Screen {
   static let id: ScreenID = .topology
 
   var rows: TopologyModel?
+  private var picture: ClusterPicture?
 
-  mutating func read(_ context: ScreenContext) { rows = .of(context.cluster, after: rows) }
+  mutating func read(_ context: ScreenContext) {
+    picture = context.cluster.picture(context.observation, after: rows == nil ? nil : picture)
+    rows = .of(context.cluster, after: rows)
+  }
 
   func keys(_ context: ScreenContext) -> [ScreenKey<Self>] {
     [ScreenKey(.nextEvent, hint: "Next event", priority: 6)]
@@ -20,15 +24,16 @@ struct TopologyScreen: Screen {
   }
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
-    if let rows { TopologyView(model: rows).render(&canvas, in: rect) }
+    if let rows, let picture {
+      TopologyView(model: rows, picture: picture).render(&canvas, in: rect)
+    }
   }
 }
 
 extension ScreenID {
-  public static let topology: ScreenID = ScreenID(
-    "topology", "Topology", short: "Map", key: "2", panes: [.map])
+  public static let topology: ScreenID = ScreenID("topology", "Map", key: "2", panes: [.map])
 }
 
 extension Pane {
-  static let map: Pane = Pane(title: "Topology")
+  static let map: Pane = Pane(title: "Map")
 }

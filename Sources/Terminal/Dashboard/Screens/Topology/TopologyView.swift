@@ -5,6 +5,7 @@ import Widgets
 /// The cluster as an architecture diagram, with the messages in flight.
 struct TopologyView {
   let model: TopologyModel
+  let picture: ClusterPicture
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     canvas.frame.geometry.panes[.map] = rect
@@ -16,9 +17,15 @@ struct TopologyView {
     guard layout.bottom <= inner.bottom else {
       return renderScrolled(&canvas, in: inner, height: layout.bottom - inner.y)
     }
-    var map: TopologyMap = TopologyMap(layout: layout, context: canvas.context)
+    var map: TopologyMap = makeMap(layout, canvas.context)
     map.render(&canvas)
     renderDescription(&canvas, in: inner.cut(top: layout.bottom - inner.y + 1).rest)
+  }
+
+  private func makeMap(_ layout: TopologyLayout, _ context: ScreenContext) -> TopologyMap {
+    TopologyMap(
+      layout: layout, context: context, picture: picture,
+      action: context.step.flatMap { MapAction($0, in: context.cluster) })
   }
 
   /// Uses spare rows to say what the selected component does.
@@ -37,8 +44,8 @@ struct TopologyView {
       buffer: CellBuffer(width: rect.width, height: height, style: canvas.theme.base))
     var whole: Canvas = Canvas(
       context: canvas.context, frame: frame, theme: canvas.theme, style: canvas.style)
-    var map: TopologyMap = TopologyMap(
-      layout: TopologyLayout(model, in: frame.buffer.bounds, .tightest), context: canvas.context)
+    var map: TopologyMap = makeMap(
+      TopologyLayout(model, in: frame.buffer.bounds, .tightest), canvas.context)
     map.render(&whole)
     let index: Int = canvas.context.cursor(.map).index
     let bottom: Int = whole.frame.geometry.spots.last { $0.index == index }?.rect.bottom ?? 0
@@ -78,7 +85,7 @@ struct TopologyView {
       items.append([kind.badge(canvas.theme), canvas.span(" " + kind.rawValue, .dim)])
     }
     var spans: [Span] = items.removeFirst()
-    let space: Int = rect.width - (canvas.style == .boxes ? 17 : 14)
+    let space: Int = rect.width - (canvas.style == .boxes ? 12 : 9)
     for item in items {
       guard spans.width + item.width + 2 <= space else { break }
       spans += [Span("  ")] + item

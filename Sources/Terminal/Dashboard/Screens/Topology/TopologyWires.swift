@@ -24,29 +24,34 @@ struct TopologyWires {
     case .master:
       let end: [Point] = [Point(x: hub.x, y: layout.apiRow), hub]
       guard !layout.packsMasters, let server: Point = port(.apiServer, of: box) else {
-        return Self.path([Point(x: rect.middle.x, y: rect.bottom - 1)] + end)
+        return Point.path([Point(x: rect.middle.x, y: rect.bottom - 1)] + end)
       }
-      return Self.path([server, Point(x: rect.x + 1, y: server.y)] + end)
+      return Point.path([server, Point(x: rect.x + 1, y: server.y)] + end)
     case .worker:
       let x: Int = min(max(rect.middle.x, rect.x + model.labelWidth), rect.right - 2)
       let isFirstRow: Bool = rect.y - 1 == layout.nodeRow
       let trunk: [Point] = isFirstRow ? [] : [Point(x: layout.area.right - 1, y: rect.y - 1)]
-      return Self.path(
+      return Point.path(
         [Point(x: x, y: rect.y)] + trunk + [Point(x: hub.x, y: layout.nodeRow), hub])
-    case .laptop: return Self.path([rect.middle, hub])
+    case .laptop: return Point.path([rect.middle, hub])
     case .loadBalancer, .etcd, .cloud: return []
     }
   }
 
   /// From each client on a master to the API server beside it.
   func toLocalServer(on box: TopologyModel.Box) -> [[Point]] {
-    guard let server: Point = port(.apiServer, of: box) else { return [] }
+    box.processes.map { toLocalServer(from: $0.role, on: box) }
+  }
+
+  /// Empty if the map has no line for this client.
+  func toLocalServer(from role: Process.Role, on box: TopologyModel.Box) -> [Point] {
     let clients: [Process.Role] =
       [.controllerManager, .scheduler, .cloudControllerManager]
       + (layout.packsMasters ? [] : [.kubelet])
-    return clients.compactMap { port($0, of: box) }.map { client in
-      Self.path([client, Point(x: client.x - 2, y: client.y), server])
-    }
+    guard clients.contains(role), let server: Point = port(.apiServer, of: box),
+      let client: Point = port(role, of: box)
+    else { return [] }
+    return Point.path([client, Point(x: client.x - 2, y: client.y), server])
   }
 
   /// Where an API server's line turns up toward etcd.
@@ -63,9 +68,9 @@ struct TopologyWires {
       let etcd: Point = port(.etcd, of: member),
       let corner: Point = etcdCorner(on: master), let other: Rect = layout.machines[member.host]
     else { return [] }
-    if master.host == member.host { return Self.path([server, corner, etcd]) }
+    if master.host == member.host { return Point.path([server, corner, etcd]) }
     let x: Int = other.x + 4
-    return Self.path([
+    return Point.path([
       server, corner, Point(x: x, y: layout.storageRow), Point(x: x, y: other.bottom - 1),
     ])
   }
@@ -74,7 +79,7 @@ struct TopologyWires {
     guard let start: Point = port(.etcd, of: from), let end: Point = port(.etcd, of: to) else {
       return []
     }
-    return Self.path([start, end])
+    return Point.path([start, end])
   }
 
   /// From a master's cloud controller manager to the cloud.
@@ -84,7 +89,7 @@ struct TopologyWires {
     else { return [] }
     let edge: Int = model.masters.last.flatMap { layout.machines[$0.host] }?.right ?? 0
     let x: Int = max(edge, cloud.right - 3)
-    return Self.path([start, Point(x: x, y: start.y), Point(x: x, y: cloud.y - 1)])
+    return Point.path([start, Point(x: x, y: start.y), Point(x: x, y: cloud.y - 1)])
   }
 
   /// The cells between two machines.
@@ -98,21 +103,4 @@ struct TopologyWires {
     default: return toBalancer(from: from) + toBalancer(from: to).reversed()
     }
   }
-
-  /// Every cell from corner to corner, moving vertically first.
-  private static func path(_ corners: [Point]) -> [Point] {
-    var cells: [Point] = Array(corners.prefix(1))
-    for corner in corners {
-      while let last: Point = cells.last, last != corner {
-        let dy: Int = (corner.y - last.y).signum()
-        cells.append(
-          Point(x: last.x + (dy == 0 ? (corner.x - last.x).signum() : 0), y: last.y + dy))
-      }
-    }
-    return cells
-  }
-}
-
-extension Rect {
-  fileprivate var middle: Point { Point(x: x + width / 2, y: y + height / 2) }
 }

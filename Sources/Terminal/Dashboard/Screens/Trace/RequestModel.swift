@@ -5,6 +5,8 @@ import KubeAPI
 /// The rows of the trace view while it steps through one request.
 struct RequestModel: RowSource {
   let followed: FollowedRequest
+  /// What the map needs; nil while the steps are shown as a table.
+  var map: (model: TopologyModel, picture: ClusterPicture)?
 
   var steps: [RequestSteps.Step] { followed.steps }
 

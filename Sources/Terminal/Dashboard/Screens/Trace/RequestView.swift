@@ -21,6 +21,11 @@ struct RequestView {
     let (top, rest): (Rect, Rect) = inner.cut(top: inner.height > 20 ? 3 : 1)
     canvas.line(stages(through: index, columns: top.width, canvas), in: top, row: top.height / 2)
     let detailRows: Int = max(TextWidth.wrapped(step.detail, columns: rest.width - 3).count, 2) + 1
+    let (area, caption): (Rect, Rect) = rest.cut(bottom: max(detailRows - 1, rest.height / 12))
+    if renderMap(step, &canvas, in: area) {
+      return canvas.lines(
+        [SheetLine(step.detail, step.isFailure ? .error : .text)], in: caption.inset(horizontal: 1))
+    }
     let (list, detail): (Rect, Rect) = rest.cut(
       top: min(model.steps.count + 1, max(rest.height - detailRows, 4)))
     renderSteps(&canvas, in: list, through: index)
@@ -31,14 +36,45 @@ struct RequestView {
       in: detail.cut(top: 1).rest.inset(horizontal: 1))
   }
 
+  /// Plays the step on the map. Returns false if the table is wanted, or the map does not fit.
+  private func renderMap(_ step: RequestSteps.Step, _ canvas: inout Canvas, in rect: Rect) -> Bool {
+    guard let (machines, picture) = model.map else { return false }
+    let layout: TopologyLayout = TopologyLayout.fitting(machines, in: rect)
+    guard layout.bottom <= rect.bottom else { return false }
+    let action: MapAction = MapAction(
+      actors: step.actors, hops: step.hops, words: step.summary, isFailure: step.isFailure)
+    var map: TopologyMap = TopologyMap(
+      layout: layout, context: canvas.context, picture: picture, action: action, isLive: false)
+    map.render(&canvas)
+    return true
+  }
+
   /// The stages in a row. Those reached so far are coloured, and the current one is highlighted.
   private func stages(through index: Int, columns: Int, _ canvas: borrowing Canvas) -> [Span] {
     let current: RequestSteps.Stage = model.steps[index].stage
-    let short: [RequestSteps.Stage: String] =
-      columns < 112 ? [.authentication: "authn", .authorization: "authz", .leader: "leader"] : [:]
-    let arrow: String = columns < 90 ? "\(canvas.glyphs.arrow)" : " \(canvas.glyphs.arrow) "
+    // Not every request is read first, or passes through a follower.
+    let stages: [RequestSteps.Stage] = RequestSteps.Stage.allCases.filter { stage in
+      stage == .read || stage == .forwarding
+        ? model.steps.contains { $0.stage == stage } : stage != .response
+    }
+    var short: [RequestSteps.Stage: String] = [:]
+    func width(arrow: Int) -> Int {
+      stages.reduce(1 - arrow) { $0 + (short[$1] ?? $1.rawValue).count + arrow }
+    }
+    let abbreviations: [[RequestSteps.Stage: String]] = [
+      [
+        .authentication: "authn", .authorization: "authz", .leader: "leader",
+        .forwarding: "forward",
+      ],
+      [.admission: "admit", .validation: "validate", .watchers: "watch"],
+    ]
+    for names in abbreviations where width(arrow: short.isEmpty ? 3 : 1) > columns {
+      short.merge(names) { $1 }
+    }
+    let arrow: String =
+      width(arrow: 3) > columns ? "\(canvas.glyphs.arrow)" : " \(canvas.glyphs.arrow) "
     var spans: [Span] = []
-    for stage in RequestSteps.Stage.allCases where stage != .response {
+    for stage in stages {
       let reached: RequestSteps.Step? = model.steps[...index].last { $0.stage == stage }
       let style: Style = canvas.theme[reached.map { $0.isFailure ? .error : .ok } ?? .dim]
       let isCurrent: Bool = stage == (current == .response ? .kubectl : current)

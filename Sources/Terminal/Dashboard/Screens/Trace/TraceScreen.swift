@@ -23,6 +23,8 @@ struct TraceScreen: Screen {
   /// Include heartbeats, leases and events.
   private var showsRoutine: Bool = false
   private var request: TraceID?
+  /// Whether a request is shown in the other layout than the overview's.
+  private var swapsRequestLayout: Bool = false
 
   var isFollowingRequest: Bool { request != nil }
 
@@ -45,7 +47,15 @@ struct TraceScreen: Screen {
     if let request,
       let followed = context.cluster.steps(ofRequest: request, after: rows?.request?.followed)
     {
-      rows = Rows(request: RequestModel(followed: followed))
+      var model = RequestModel(followed: followed)
+      if context.prefersPictures != swapsRequestLayout {
+        let last = rows?.request?.map
+        model.map = (
+          .of(context.cluster, after: last?.model),
+          context.cluster.picture(context.observation, after: last?.picture)
+        )
+      }
+      rows = Rows(request: model)
       return
     }
     request = nil
@@ -86,6 +96,10 @@ struct TraceScreen: Screen {
     let index = context.cursor(.trace).index
     return [
       ScreenKey(.open, hint: "Next step", priority: 9) { _ in [.select(.trace, index: index + 1)] },
+      ScreenKey(.arrange, hint: rows?.request?.map == nil ? "Map" : "Table", priority: 8) {
+        $0.swapsRequestLayout.toggle()
+        return []
+      },
       ScreenKey(.back) { $0.closeRequest() },
     ]
       + [.view(.trace), .why, .filter].map { ScreenKey($0) { $0.closeRequest() + [.passOn] } }

@@ -1,0 +1,149 @@
+import Basics
+import Engine
+import Etcd
+import KubeAPI
+import MVCC
+import Raft
+
+/// What the etcd view draws: each member with the end of its log, and the messages between them.
+package struct RaftPicture: Sendable {
+  package struct Entry: Sendable {
+    package let term: UInt64
+    /// Whether this member knows that the entry is committed.
+    package let isCommitted: Bool
+    let text: String
+  }
+
+  package struct Member: Sendable {
+    package let name: String
+    package let host: Int
+    /// Nil while the member is stopped.
+    package let view: EtcdView?
+    /// The end of its log by index. A stopped member's log is read from its disk.
+    package fileprivate(set) var log: [UInt64: Entry] = [:]
+    package fileprivate(set) var lastIndex: UInt64 = 0
+    /// The votes that have reached a candidate, including its own.
+    package fileprivate(set) var votes: Int = 0
+  }
+
+  package private(set) var members: [Member] = []
+  package let messages: [RaftMessage]
+  /// The indices of the newest entries. Empty if no member has any.
+  package let indices: Range<UInt64>
+
+  init(_ world: World, entries count: Int) {
+    let count = UInt64(max(count, 1))
+    messages = world.raftMessages(through: world.now + .seconds(2))
+    members = world.etcdMemberNames.enumerated().map { index, name in
+      let view = world.etcdView(at: index)
+      var member = Member(
+        name: name, host: world.processes[world.etcdProcess(index)].host, view: view)
+      member.lastIndex = view?.lastIndex ?? 0
+      if view == nil { member.readLog(fromDisk: index, of: world, count: Int(count)) }
+      return member
+    }
+    let last = members.map(\.lastIndex).max() ?? 0
+    indices = (last > count ? last - count + 1 : 1)..<last + 1
+    for index in members.indices {
+      guard let view = members[index].view else { continue }
+      if view.role == .candidate { members[index].votes = votes(for: index, view, in: world) }
+      guard !indices.isEmpty else { continue }
+      for case let entry? in world.etcdEntries(member: index, ClosedRange(indices)) {
+        members[index].log[entry.index] = Entry(
+          term: entry.term, isCommitted: entry.index <= view.committed, text: entry.text)
+      }
+    }
+  }
+
+  private func votes(for index: Int, _ candidate: EtcdView, in world: World) -> Int {
+    members.indices.count { other in
+      guard let voter = members[other].view, voter.term == candidate.term,
+        voter.vote == candidate.id
+      else { return false }
+      // A voter answers once its vote is on disk.
+      return other == index
+        || !voter.isWriting && !messages.contains { $0.from == other && $0.to == index }
+          && !world.network.fault(from: members[other].host, to: members[index].host).isCut
+    }
+  }
+
+  /// The oldest entry that no member knows to be committed, or else the newest.
+  package var notableIndex: UInt64? {
+    indices.first { index in
+      let copies = members.compactMap { $0.log[index] }
+      return !copies.isEmpty && !copies.contains(where: \.isCommitted)
+    } ?? indices.last
+  }
+
+  /// What an entry does and how far it has come; nil if no member has it.
+  package func account(of index: UInt64, quorum: Int, in registry: ResourceRegistry)
+    -> (action: String, fate: String, isCommitted: Bool)?
+  {
+    guard let entry = members.compactMap({ $0.log[index] }).max(by: { $0.term < $1.term }) else {
+      return nil
+    }
+    let holders = members.filter { $0.log[index]?.term == entry.term }
+    let isCommitted = holders.contains { $0.log[index]?.isCommitted == true }
+    let fate =
+      if isCommitted {
+        "Committed."
+      } else if holders.count == 1, quorum > 1 {
+        "Only \(holders[0].name) has it" + (holders[0].view == nil ? ", so it may be lost." : ".")
+      } else {
+        "On \(holders.count) of \(members.count), not committed yet."
+      }
+    return (Self.action(of: entry, in: registry), fate, isCommitted)
+  }
+
+  private static func action(of entry: Entry, in registry: ResourceRegistry) -> String {
+    if entry.text == "(empty)" { return "the leader's empty entry that opens term \(entry.term)" }
+    let words = entry.text.split(separator: " ").drop { $0 == "txn" }
+    guard words.count == 2, let verb = words.first, let key = words.last else { return entry.text }
+    guard let object = registry.reference(storedAs: String(key)) else { return "\(verb) \(key)" }
+    return "\(verb == "put" ? "write" : verb) the \(object.kind.kind) \(object.key.name)"
+  }
+}
+
+extension RaftPicture.Member {
+  /// Reads the write-ahead log backwards. A later record replaces the entries from its index on.
+  fileprivate mutating func readLog(fromDisk disk: Int, of world: World, count: Int) {
+    let records = world.etcd.disks[disk].durable
+    var (commit, lowest): (UInt64, UInt64) = (0, .max)
+    for position in (records.startIndex..<records.endIndex).reversed() {
+      guard log.count < count else { return }
+      let entry: Raft.Entry
+      switch records[position] {
+      case .entry(let stored): entry = stored
+      case .committing(let stored, let behind):
+        entry = stored
+        commit = max(commit, stored.index - min(UInt64(behind), stored.index))
+      case .hardState(let state):
+        commit = max(commit, state.commit)
+        continue
+      case .snapshot(let snapshot, let isInstalled):
+        lastIndex = max(lastIndex, snapshot.index)
+        if isInstalled { return }
+        continue
+      case .metadata: continue
+      }
+      guard entry.index < lowest else { continue }
+      lowest = entry.index
+      lastIndex = max(lastIndex, entry.index)
+      log[entry.index] = RaftPicture.Entry(
+        term: entry.term, isCommitted: entry.index <= commit, text: Self.text(of: entry))
+    }
+  }
+
+  private static func text(of entry: Raft.Entry) -> String {
+    guard entry.type == .normal else { return "change of membership" }
+    guard case .boxed(let content) = entry.data else {
+      return entry.data.count == 0 ? "(empty)" : "a write"
+    }
+    if let written = content as? KeyValue { return "put " + written.key.text }
+    return (content as? InternalRequest)?.operation.text ?? "a write"
+  }
+}
+
+extension ClusterView {
+  package func raftPicture(entries: Int) -> RaftPicture { RaftPicture(world, entries: entries) }
+}

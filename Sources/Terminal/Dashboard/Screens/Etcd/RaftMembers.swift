@@ -1,0 +1,212 @@
+import Basics
+import Inspection
+import TerminalCore
+import Widgets
+
+/// The members as cards joined by wires, with the messages that travel between them.
+struct RaftMembers {
+  let picture: RaftPicture
+
+  func render(_ canvas: inout Canvas, in rect: Rect) {
+    let layout = RaftLayout(members: picture.members.count, in: rect)
+    let all = picture.members.indices
+    var strokes = StrokeGrid(rect)
+    for from in all {
+      for to in all where from < to {
+        strokes.add(layout.stroke(from: from, to: to), role: .border, upright: false)
+      }
+    }
+    // At full speed, messages would only flicker.
+    let messages = canvas.context.isSlow ? picture.messages.sorted { $0.kind < $1.kind } : []
+    for message in messages where message.kind != .routine {
+      strokes.add(
+        layout.stroke(from: message.from, to: message.to), role: message.kind.role, upright: false)
+    }
+    strokes.render(into: &canvas.frame.buffer, theme: canvas.theme)
+    for index in all { renderCard(index, &canvas, in: layout.cards[index].intersection(rect)) }
+    renderBreaks(layout, &canvas, in: rect)
+    var taken = layout.cards
+    for message in messages { render(message, layout, taken: &taken, &canvas, in: rect) }
+  }
+
+  /// Crosses out each wire at a member that is gone, and marks faulty links halfway.
+  private func renderBreaks(_ layout: RaftLayout, _ canvas: inout Canvas, in rect: Rect) {
+    let network = canvas.context.cluster.network
+    for (from, member) in picture.members.enumerated() {
+      for (to, other) in picture.members.enumerated() where to != from {
+        let wire = layout.wire(from: from, to: to)
+        guard !wire.isEmpty else { continue }
+        let isGone = member.view == nil || network.isIsolated(member.host)
+        let fault = network.faultyDirections.first { $0.from == member.host && $0.to == other.host }
+        guard isGone || fault != nil else { continue }
+        let isCut = isGone || fault?.fault.isCut == true
+        let point = wire[isGone ? 0 : wire.count / 2]
+        canvas.frame.buffer.text(
+          isCut ? canvas.glyphs.cross : fault?.fault.lossPercent ?? 0 > 0 ? "%" : "~", x: point.x,
+          y: point.y, style: canvas.colour(isCut ? .error : .warn), clip: rect)
+      }
+    }
+  }
+
+  /// Draws the longest label that has room near the message, or else only its arrow.
+  private func render(
+    _ message: RaftMessage, _ layout: RaftLayout, taken: inout [Rect], _ canvas: inout Canvas,
+    in rect: Rect
+  ) {
+    let wire = layout.wire(from: message.from, to: message.to)
+    guard !wire.isEmpty else { return }
+    let position = message.progress(at: canvas.context.cluster.now) * (wire.count - 1) / 1000
+    let point = wire[position]
+    let next = position + 1 < wire.count ? wire[position + 1] : layout.cards[message.to].middle
+    let arrow = canvas.arrow(from: point, to: next)
+    let labels = message.forms.map {
+      next.y == point.y && next.x < point.x ? "\(arrow) \($0) " : " \($0) \(arrow)"
+    }
+    for text in labels + [arrow] {
+      let shifts = (0...text.count / 2).flatMap { [$0, -$0] }
+      let place = shifts.lazy.map {
+        Rect(x: point.x - text.count / 2 + $0, y: point.y, width: text.count, height: 1)
+      }.first { [taken] place in
+        rect.intersection(place) == place && taken.allSatisfy { $0.intersection(place).isEmpty }
+      }
+      guard let place else { continue }
+      let style = canvas.colour(message.kind.role)
+      canvas.frame.buffer.line(
+        text, in: place, style: message.kind == .routine ? style : style.adding([.bold, .reverse]))
+      return taken.append(place)
+    }
+  }
+
+  // MARK: Cards
+
+  private func renderCard(_ index: Int, _ canvas: inout Canvas, in rect: Rect) {
+    let (context, member) = (canvas.context, picture.members[index])
+    guard let observed = context.observation.members.named(member.name) else { return }
+    let role = EtcdPane.mark(observed, canvas.glyphs).1
+    let badge: String? =
+      if !context.cluster.hosts[member.host].isPowered {
+        "OFF"
+      } else if observed.state != .running {
+        observed.state.word.uppercased()
+      } else {
+        observed.isReachable ? nil : "CUT"
+      }
+    canvas.spot(.member(member.name), of: .etcd, in: rect)
+    var inner = canvas.card(
+      member.name, in: rect, border: role == .follower ? .border : role, badge: badge,
+      isSelected: context.cursor(.etcd).index == index,
+      isLit: context.isActing(.etcd, on: member.name))
+    if inner.width >= 22 { inner = inner.inset(horizontal: 1) }
+    guard let view = member.view else {
+      let lines =
+        member.lastIndex == 0
+        ? ["no log on disk"] : ["log kept on disk", "up to entry \(member.lastIndex)"]
+      for (row, line) in lines.enumerated() { canvas.line(line, .dim, in: inner, row: row) }
+      return
+    }
+    let isStanding = view.role == .candidate || view.role == .preCandidate
+    var lines = [
+      title(view, canvas, width: inner.width), state(member, view, canvas, width: inner.width),
+    ]
+    if inner.height == 1, view.role == .candidate { lines.removeFirst() }
+    if inner.height > 3 { lines += figures(view, canvas).prefix(inner.height - 3) }
+    for (row, line) in lines.enumerated() { canvas.line(line, in: inner, row: row) }
+    guard view.role != .leader, !view.isLearner else {
+      guard view.role == .leader, inner.height > 2 else { return }
+      let interval = context.cluster.raftTiming.heartbeat.brief
+      let forms = ["a heartbeat every \(interval)", "heartbeat \(interval)"]
+      return canvas.line(forms.fitting(inner.width), .dim, in: inner, row: inner.height - 1)
+    }
+    let place =
+      inner.height > 2
+      ? inner.row(inner.height - 1) : rect.row(rect.height - 1).inset(horizontal: 1)
+    renderTimeout(view, isUrgent: isStanding || view.electionElapsed > 2, &canvas, in: place)
+  }
+
+  private func title(_ view: EtcdContents.MemberView, _ canvas: borrowing Canvas, width: Int)
+    -> [Span]
+  {
+    let (word, role): (String, Role) =
+      switch view.role {
+      case .leader: (canvas.glyphs.leader + " leader", .leader)
+      case .follower: (view.isLearner ? "learner" : "follower", .text)
+      case .preCandidate: (width >= 22 ? "pre-candidate" : "pre-vote", .candidate)
+      case .candidate: ("candidate", .candidate)
+      }
+    return [canvas.span(word, role), canvas.span(", term \(view.term)")]
+  }
+
+  private func state(
+    _ member: RaftPicture.Member, _ view: EtcdContents.MemberView, _ canvas: borrowing Canvas,
+    width: Int
+  ) -> [Span] {
+    let cluster = canvas.context.cluster
+    let quorum = view.members.count { !$0.isLearner } / 2 + 1
+    switch view.role {
+    case .leader:
+      let isBehind = view.committed < view.lastIndex
+      return [canvas.span("committed \(view.committed)", isBehind ? .warn : .dim)]
+    case .preCandidate: return [canvas.span("needs " + counted(quorum, "pre-vote"), .candidate)]
+    case .candidate:
+      let (full, empty) = canvas.glyphs.alphabet == .ascii ? ("#", ".") : ("●", "○")
+      let gap = width >= 13 + 2 * quorum ? " " : ""
+      return [
+        canvas.span("votes "), canvas.span(String(repeating: full + gap, count: member.votes), .ok),
+        canvas.span(String(repeating: empty + gap, count: max(quorum - member.votes, 0)), .dim),
+        canvas.span((gap.isEmpty ? " " : "") + "\(member.votes) of \(quorum)"),
+      ]
+    case .follower where view.leader == 0:
+      let hasVoted = view.vote != 0 && view.vote != view.id
+      let name = cluster.etcdMemberName(view.vote)
+      return [canvas.span(hasVoted ? "voted for \(name)" : "has no leader", .warn)]
+    case .follower where view.electionElapsed > 2:
+      let silence = (cluster.raftTiming.heartbeat * view.electionElapsed).brief
+      return [
+        canvas.span(
+          ["no heartbeat for \(silence)", "silence for \(silence)"].fitting(width), .warn)
+      ]
+    case .follower: return [canvas.span("follows " + cluster.etcdMemberName(view.leader), .dim)]
+    }
+  }
+
+  private func figures(_ view: EtcdContents.MemberView, _ canvas: borrowing Canvas) -> [[Span]] {
+    let vote = view.vote == view.id ? "itself" : canvas.context.cluster.etcdMemberName(view.vote)
+    return [
+      ("applied entry ", "\(view.applied)"), ("revision ", "\(view.revision)"),
+      ("file ", bytesText(Int64(view.dbSize))), ("voted for ", vote.isEmpty ? "nobody" : vote),
+    ].map { [canvas.span($0, .dim), canvas.span($1)] }
+  }
+
+  private func renderTimeout(
+    _ view: EtcdContents.MemberView, isUrgent: Bool, _ canvas: inout Canvas, in rect: Rect
+  ) {
+    let timing = canvas.context.cluster.raftTiming
+    let left = max(view.randomizedElectionTimeout - view.electionElapsed, 0)
+    let tenths = (timing.heartbeat * left).microseconds / 100_000
+    let label =
+      (rect.width >= 36 ? "election timeout " : "timeout ")
+      + (rect.width >= 26 ? "\(tenths / 10).\(tenths % 10)s " : "")
+    let (words, bar) = rect.cut(left: label.count)
+    canvas.line(label, isUrgent ? .warn : .dim, in: words)
+    // All bars have one scale, so the shortest one runs out first.
+    canvas.frame.buffer.bar(
+      bar, value: left, of: max(2 * timing.electionTicks, 1), glyphs: canvas.glyphs,
+      style: canvas.colour(isUrgent ? .warn : .info), trackStyle: canvas.theme[.barTrack],
+      thin: true)
+  }
+}
+
+extension RaftMessage.Kind {
+  fileprivate var role: Role {
+    switch self {
+    case .election: .candidate
+    case .replication: .accent4
+    case .routine: .dim
+    }
+  }
+}
+
+extension [String] {
+  /// The first form that fits, or else the last.
+  fileprivate func fitting(_ columns: Int) -> String { first { $0.count <= columns } ?? last ?? "" }
+}

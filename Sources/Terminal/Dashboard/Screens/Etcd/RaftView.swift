@@ -1,0 +1,116 @@
+import Inspection
+import TerminalCore
+import Widgets
+
+/// The etcd view as a picture: the members above, and their logs below, one cell per entry.
+struct RaftView {
+  let model: EtcdContents
+
+  func render(_ canvas: inout Canvas, in rect: Rect) {
+    let (context, count) = (canvas.context, model.members.count)
+    let frame = canvas.style == .boxes ? 2 : 1
+    let spare = rect.height - (count + 3 + frame)
+    let wanted = min(spare, max(rect.height * 3 / 5, 11), count <= 2 ? 11 : 30)
+    let least = RaftLayout.leastHeight(members: count) + frame
+    let (top, below) = rect.cut(top: context.isZoomed ? rect.height : max(wanted, least))
+    let nameWidth = (model.members.map(\.count).max() ?? 0) + 4
+    let digits = String(context.observation.members.map(\.lastIndex).max() ?? 0).count
+    let step = max(digits + 1, rect.width >= 160 ? 9 : 6)
+    let picture = context.cluster.raftPicture(entries: (rect.width - 2 - nameWidth) / step)
+    let quorum = canvas.span(
+      context.observation.quorumLine(columns: rect.width - 16), context.observation.quorumRole)
+    let members = canvas.framed(.etcd, in: top, title: "Members", subtitle: [quorum])
+    RaftMembers(picture: picture).render(&canvas, in: members.inset(horizontal: 1))
+    guard below.height > frame else { return }
+    let isAscii = canvas.glyphs.alphabet == .ascii
+    let legend = "a cell shows its term  " + (isAscii ? "solid: committed" : "■ committed")
+    var log = canvas.framed(
+      "Raft log", in: below, subtitle: [canvas.span(legend + "  [ ] not yet", .dim)])
+    if log.height >= count + 3 {
+      renderStore(picture, &canvas, in: log.row(log.height - 1))
+      log = log.cut(bottom: 1).rest
+    }
+    let pitch = log.height >= 2 * count + 5 ? 2 : 1
+    let (head, rest) = log.cut(top: log.height > count ? 1 : 0)
+    for (column, index) in picture.indices.enumerated() {
+      canvas.frame.buffer.line(
+        "\(index)", in: head.cut(left: nameWidth + column * step).rest.cut(left: step - 1).left,
+        style: canvas.theme[index == picture.notableIndex ? .title : .dim], align: .center)
+    }
+    for (row, member) in picture.members.enumerated() where row * pitch < rest.height {
+      let (name, cells) = rest.row(row * pitch).cut(left: nameWidth)
+      if let observed = context.observation.members.named(member.name) {
+        let (sign, role) = EtcdPane.mark(observed, canvas.glyphs)
+        canvas.line(
+          [
+            canvas.span(" \(member.name) ", member.view == nil ? .dim : .text),
+            Span(sign, canvas.colour(role)),
+          ], in: name)
+      }
+      renderLog(of: member, picture.indices, step: step, &canvas, in: cells)
+    }
+    renderEntries(picture, &canvas, in: rest.cut(top: count * pitch).rest)
+  }
+
+  private func renderLog(
+    of member: RaftPicture.Member, _ indices: Range<UInt64>, step: Int, _ canvas: inout Canvas,
+    in rect: Rect
+  ) {
+    guard member.lastIndex >= indices.lowerBound else {
+      let behind = indices.upperBound - 1 - member.lastIndex
+      let text = "its log ends at entry \(member.lastIndex), \(behind) behind"
+      return canvas.line(member.lastIndex == 0 ? "no entries" : text, .dim, in: rect)
+    }
+    for (column, index) in indices.enumerated() {
+      guard let entry = member.log[index] else { continue }
+      let place = rect.cut(left: column * step).rest.cut(left: step - 1).left
+      let role = member.view == nil ? .dim : LogStrip.role(ofTerm: Int(entry.term))
+      let term = "\(entry.term)"
+      let inside = padded(
+        String(repeating: " ", count: max(step - 3 - term.count, 0) / 2) + term, step - 3)
+      canvas.frame.buffer.line(
+        entry.isCommitted ? " \(inside) " : "[\(inside)]", in: place,
+        style: canvas.colour(role).adding(entry.isCommitted ? [.reverse] : [.bold]))
+    }
+  }
+
+  /// Says what the entries are. A single row goes to the first one that is not committed.
+  private func renderEntries(_ picture: RaftPicture, _ canvas: inout Canvas, in rect: Rect) {
+    guard let notable = picture.notableIndex, !rect.isEmpty else { return }
+    let context = canvas.context
+    let shown = picture.indices.suffix(rect.height)
+    let first = min(shown.lowerBound, notable)
+    for (row, index) in (first..<shown.upperBound).prefix(rect.height).enumerated() {
+      guard
+        let (action, fate, isCommitted) = picture.account(
+          of: index, quorum: context.observation.quorum, in: context.cluster.registry)
+      else { continue }
+      let text = " \(index): \(action)."
+      let (words, end) = rect.row(row).cut(
+        left: max(min(text.count, rect.width - fate.count - 1), 0))
+      canvas.line(text, index == notable ? .text : .dim, in: words)
+      canvas.line(" " + fate, isCommitted ? .dim : .warn, in: end)
+    }
+  }
+
+  private func renderStore(_ picture: RaftPicture, _ canvas: inout Canvas, in rect: Rect) {
+    guard let view = picture.members.compactMap(\.view).max(by: { $0.applied < $1.applied }) else {
+      return canvas.line(" No member is running", .error, in: rect)
+    }
+    let quota = Int64(canvas.context.cluster.etcdQuotaBytes)
+    let size = picture.members.compactMap { $0.view?.dbSize }.max() ?? 0
+    let alarm = canvas.context.observation.alarmText
+    var figures = [("Raft index", "\(view.committed)"), ("revision", "\(view.revision)")]
+    let file = ("file", "\(bytesText(Int64(size))) of \(bytesText(quota))")
+    if alarm != nil { figures.insert(file, at: 0) }
+    if view.compactRevision > 0 { figures.append(("compacted up to", "\(view.compactRevision)")) }
+    if alarm == nil { figures.append(file) }
+    figures += [("in use", bytesText(Int64(view.dbSizeInUse))), ("keys", "\(view.keyCount)")]
+    var spans = alarm.map { [canvas.span(" \($0) ", .error)] } ?? []
+    for (label, value) in figures {
+      guard spans.width + label.count + value.count + 2 <= rect.width else { break }
+      spans += [canvas.span(" \(label) ", .dim), canvas.span(value + " ", .title)]
+    }
+    canvas.line(spans, in: rect)
+  }
+}
