@@ -24,7 +24,7 @@ import Testing
     #expect(desk.text.contains("log kept on disk"))
     var seen = ""
     for _ in 0..<40 where !seen.contains("leader, term \(old.term + 1)") {
-      desk.press("s")
+      desk.press("M")
       seen += desk.lines.dropLast(3).joined()
     }
     for words in ["would you vote", "vote for me", "● ○ 1 of 2", "opens term \(old.term + 1)"] {
@@ -36,7 +36,7 @@ import Testing
   func replication() throws {
     var desk = pictured()
     desk.press("5")
-    for _ in 0..<20 where !desk.text.contains("Only ") { desk.press("s") }
+    for _ in 0..<20 where !desk.text.contains("Only ") { desk.press("M") }
     let leader = try #require(desk.state.observation.members.first { $0.role == .leader })
     #expect(desk.text.contains("Only \(leader.name) has it."))
     #expect(desk.text.contains("[ \(leader.term) ]"))

@@ -5,7 +5,7 @@ import TerminalCore
 struct EtcdScreen: Screen {
   static let id: ScreenID = .etcd
   static let bindings: [KeyMap.Entry] = [
-    KeyMap.Entry(screenKey: "raft-message", "Next Raft message", KeyMap.time, .char("s"))
+    KeyMap.Entry(screenKey: "raft-message", "Next Raft message", KeyMap.time, .char("M"))
   ]
 
   var rows: EtcdContents?
