@@ -9,8 +9,8 @@ import Raft
 package struct RaftPicture: Sendable {
   package struct Entry: Sendable {
     package let term: UInt64
-    /// Whether this member knows that the entry is committed.
-    package let isCommitted: Bool
+    /// Whether this member knows that the entry is committed. For a stopped one, whether any does.
+    package fileprivate(set) var isCommitted: Bool
     let text: String
   }
 
@@ -51,6 +51,13 @@ package struct RaftPicture: Sendable {
       for case let entry? in world.etcdEntries(member: index, ClosedRange(indices)) {
         members[index].log[entry.index] = Entry(
           term: entry.term, isCommitted: entry.index <= view.committed, text: entry.text)
+      }
+    }
+    // The commit index on a disk lags behind what its member knew when it stopped.
+    let committed = members.flatMap(\.log).filter(\.value.isCommitted)
+    for stopped in members.indices where members[stopped].view == nil {
+      for (index, entry) in committed where members[stopped].log[index]?.term == entry.term {
+        members[stopped].log[index]?.isCommitted = true
       }
     }
   }

@@ -25,7 +25,7 @@ struct EtcdScreen: Screen {
     var keys: [ScreenKey<Self>] = [
       layoutKey(context),
       ScreenKey(
-        Self.bindings[0].intent, hint: isPicture(context) ? "Next message" : nil, priority: 6
+        Self.bindings[0].intent, hint: isPicture(context) ? "Next message" : nil, priority: 8
       ) { _ in Self.stepToMessage(context.cluster) },
       ScreenKey(.filter) { _ in [.focus(.keys), .passOn] },
     ]
@@ -49,7 +49,7 @@ struct EtcdScreen: Screen {
   private func layoutKey(_ context: ScreenContext) -> ScreenKey<Self> {
     let isTree = arrangement == .tree
     if isPicture(context) {
-      return ScreenKey(.arrange, hint: "Tables") {
+      return ScreenKey(.arrange, hint: "Tables", priority: 7) {
         $0.showsTables = true
         return []
       }
