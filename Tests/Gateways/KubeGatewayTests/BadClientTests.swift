@@ -35,7 +35,7 @@ struct BadClientTests {
   @Test func anotherAuthoritysCertificateGets401() async throws {
     try await ServedCluster.with { cluster in
       let client = try await HTTPSClient(
-        cluster, issuer: ClusterPKI(host: "127.0.0.1", users: [.admin]))
+        cluster, issuer: ClusterPKI(host: "127.0.0.1", users: [.admin], earlier: nil))
       let response = try await client.get("/version")
       #expect(response.code == 401 && response.json.string("reason") == "Unauthorized")
     }
