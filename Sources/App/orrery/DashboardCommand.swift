@@ -63,7 +63,12 @@ struct DashboardCommand: ParsableCommand {
     let options = options(user, start.scenario)
     let (span, frameTime) = (plainSpan, 1_000_000 / UInt64(fps(user)))
     var session = start.continuedSession(options.session) ?? ClusterSession(options.session)
-    let served = serve ? gateway.open(for: session, start) : nil
+    // With --answers, progress comes from that file, because learners may share an account.
+    if answers == nil { session.lessonProgress = .saved }
+    // The ports are those of the cluster that is shown first.
+    var shown = session
+    if serve, let lesson { shown.play(lesson) }
+    let served = serve ? gateway.open(for: shown, start) : nil
     session.gateway = served?.dispatcher
     var state = AppState(options, session: session)
     let resumeCommand = "orrery --resume" + (plain ? " --plain" : "") + (serve ? " --serve" : "")
@@ -96,6 +101,7 @@ struct DashboardCommand: ParsableCommand {
     if let cast { loop.cast(to: cast, force: work.force) }
     loop.kubeconfig = served?.kubeconfig
     loop.answers = answers
+    loop.saveProgress = { LessonProgress.save(from: $0, to: $1) }
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
     terminal.close()
     let problem = loop.answers?.update(nil)

@@ -6,7 +6,7 @@ import Manifests
 /// `orrery grade FILE…`
 struct GradeCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
-    commandName: "grade", abstract: "Replay learners' answers and tally their predictions.",
+    commandName: "grade", abstract: "Replay learners' answers, and print a table of the results.",
     discussion: """
       Exit code 0: every file was graded, whatever the results. 2: a file could not be graded; the \
       others still are.
@@ -15,31 +15,46 @@ struct GradeCommand: ParsableCommand {
   @Argument(help: "Files saved with `orrery lesson --answers`.") var files: [String]
   @Option(help: "Your copy of the lesson file. Default: the lesson that each file names.")
   var lesson: String?
+  @Flag(help: "Print only the table of learners by question, as CSV.") var csv: Bool = false
 
   /// Loads a lesson. It may use files outside its folder only if it was given with `--lesson`, not
   /// merely named in a learner's file.
   private func load(_ name: String) throws(ManifestProblem) -> Lesson {
-    guard lesson != nil else { return try LessonLibrary.load(name) }
+    guard name == lesson else { return try LessonLibrary.load(name) }
     return try LessonLibrary.load(name) { Console.disclose($0, asksFirst: false) }
   }
 
   func run() throws {
     var books: [(name: String, book: Gradebook)] = []
     var isComplete: Bool = true
+    func place(_ name: String) throws(ManifestProblem) -> Int {
+      if let index: Int = books.firstIndex(where: { $0.name == name }) { return index }
+      books.append((name, Gradebook(try load(name))))
+      return books.count - 1
+    }
     for file in files {
       do throws(ManifestProblem) {
-        let sheet: AnswerSheet = try AnswerSheet(
+        let sheets: [AnswerSheet] = try AnswerSheet.all(
           bytes: ManifestReader.bytes(path: file), file: file)
-        let name: String = lesson ?? sheet.lessonFile
-        let index: Int = books.firstIndex { $0.name == name } ?? books.count
-        if index == books.count { books.append((name, Gradebook(try load(name)))) }
-        for line in try books[index].book.grade(sheet, file: file) { print(line.escapingControls) }
+        for sheet in sheets {
+          var name: String = lesson ?? sheet.lessonFile
+          // --lesson stands for one of a file's lessons; the others are found by name.
+          if sheets.count > 1, lesson != nil {
+            let own: Int = try place(name)
+            if books[own].book.lesson.id != sheet.lessonID { name = sheet.lessonFile }
+          }
+          let index: Int = try place(name)
+          let report: [String] = try books[index].book.grade(sheet, file: file)
+          for line in report where !csv { print(line.escapingControls) }
+        }
       } catch {
         Failure.warn((error.location.file == file ? "" : "\(file): ") + error.description)
         isComplete = false
       }
     }
-    for index in books.indices {
+    let table: GradeTable = GradeTable(books.map(\.book))
+    for line in csv ? table.csv : table.lines { print(line.escapingControls) }
+    for index in books.indices where !csv {
       do throws(ManifestProblem) {
         for line in try books[index].book.histograms() { print(line.escapingControls) }
       } catch {

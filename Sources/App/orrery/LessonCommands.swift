@@ -1,5 +1,7 @@
 import ArgumentParser
 import Basics
+import Dashboard
+import FileAccess
 import Lessons
 import Manifests
 import Session
@@ -10,10 +12,14 @@ struct LessonsCommand: ParsableCommand {
     commandName: "lessons", abstract: "List the built-in lessons.")
 
   func run() throws {
+    let progress: LessonProgress = .saved
     for id in LessonLibrary.ids {
       let lesson: Lesson = try LessonLibrary.load(id)
       let gap: String = String(repeating: " ", count: max(1, 6 - id.count))
-      print(id + gap + lesson.title + (lesson.minutes.map { " (\($0) min)" } ?? ""))
+      let summary: String = progress.summary(of: lesson)
+      print(
+        id + gap + lesson.title + (lesson.minutes.map { " (\($0) min)" } ?? "")
+          + (summary.isEmpty ? "" : "  [\(summary)]"))
     }
   }
 }
@@ -23,18 +29,20 @@ struct LessonCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "lesson", abstract: "Play a lesson, check it, or print its handout.",
     discussion: """
-      PgDn goes forward, PgUp goes back, a to d choose a prediction, and Ctrl-R resets the scene.
+      PgDn goes forward, PgUp goes back, a to d choose a prediction, and Ctrl-R resets the scene. \
+      In a task, Ctrl-G gives a hint and Ctrl-X plays the solution.
 
-      Exit code of --check: 0 if every checkpoint holds, 1 if one fails, 2 on bad input, 3 if an \
-      invariant breaks.
+      Exit code of --check: 0 if every checkpoint holds, 1 if one fails or a focus is off the \
+      screen, 2 on bad input, 3 if an invariant breaks.
       """)
 
   @Argument(help: "An ID from `orrery lessons`, or a lesson file.") var lesson: String
   @Flag(help: "Play the model solution without a screen.") var check: Bool = false
+  @Flag(help: "With --check: print each scene's 80x24 screens.") var screens: Bool = false
   @Flag(help: "Print a worksheet in Markdown.") var handout: Bool = false
   @Flag(help: "Print the lesson's YAML, as a start for your own.") var source: Bool = false
   @Option(help: "The random seed. Default: the lesson's own.") var seed: UInt64?
-  @Option(help: "The scene to start at. Default: 1.") var scene: Int?
+  @Option(help: "The scene to start at. Default: the one you reached last time.") var scene: Int?
   @Option(help: ArgumentHelp("Save predictions and actions for `orrery grade`.", valueName: "file"))
   var answers: String?
   @Flag(help: "Use the layout for projectors.") var big: Bool = false
@@ -44,12 +52,18 @@ struct LessonCommand: ParsableCommand {
   @Option(help: "The most frames per second, 1 to 60. Default: 30.") var fps: Int?
   @Option(help: "Write the session as an asciicast.") var cast: String?
   @Option(help: "The configuration file.") var config: String?
+  @Flag(help: "Serve the Kubernetes and etcd APIs, as `orrery serve` does.") var serve: Bool = false
+  @OptionGroup var gateway: GatewayOptions
   /// Accepted for consistency with the dashboard, and ignored: a scene always opens paused.
   @Flag(help: .hidden) var paused: Bool = false
 
   func validate() throws {
     let modes: Int = [check, handout, source].count { $0 }
     guard modes <= 1 else { throw ValidationError("choose one of --check, --handout and --source") }
+    guard check || !screens else { throw ValidationError("--screens needs --check") }
+    guard modes == 0 || !serve else {
+      throw ValidationError("--serve applies only to a lesson played on screen")
+    }
     guard modes == 0 || (answers == nil && scene == nil && cast == nil) else {
       throw ValidationError("--answers, --scene and --cast apply only to a lesson played on screen")
     }
@@ -67,7 +81,7 @@ struct LessonCommand: ParsableCommand {
       loaded.seed = seed
       if handout { return print(try loaded.handout().escapingControls) }
       guard check else { return try play(loaded) }
-      let result: LessonCheck = try LessonCheck(loaded)
+      let result: LessonCheck = try LessonCheck.onScreen(loaded, printsScreens: screens)
       for line in result.lines { print(line.escapingControls) }
       if !result.passed { throw ExitCode(result.brokeInvariant ? 3 : 1) }
     } catch let problem as ManifestProblem {
@@ -93,7 +107,22 @@ struct LessonCommand: ParsableCommand {
     dashboard.fps = fps
     dashboard.cast = cast
     dashboard.config = config
-    try dashboard.run(
-      lesson: LessonPlayer(lesson, scene: first - 1, answers: file?.sheet), answers: file)
+    dashboard.serve = serve
+    dashboard.gateway = gateway
+    let player: LessonPlayer = try LessonPlayer(
+      lesson, scene: scene.map { $0 - 1 }, answers: file?.sheet(for: lesson),
+      progress: LessonProgress.saved[lesson])
+    dashboard.run(lesson: player, answers: file)
+  }
+}
+
+extension LessonProgress {
+  static var saved: LessonProgress { LessonProgress(text: PrivateFolder.state.read(file) ?? "") }
+
+  /// A lesson plays on if the state folder cannot be written.
+  static func save(from old: LessonProgress, to new: LessonProgress) {
+    var all: LessonProgress = saved
+    all.update(from: old, to: new)
+    try? PrivateFolder.state.write(all.text, as: file)
   }
 }

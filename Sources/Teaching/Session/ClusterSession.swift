@@ -2,6 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import Kubectl
+import Lessons
 import Manifests
 import Scenarios
 
@@ -62,6 +63,7 @@ public struct ClusterSession: Sendable {
   var givenInputs: Int = 0
   package internal(set) var guide: Guide?
   var lessonPlayback: LessonPlayback?
+  public var lessonProgress: LessonProgress = LessonProgress()
   /// Whether the timeline starts at a lesson scene, and so lacks the inputs since power-on.
   package internal(set) var isLessonCluster: Bool = false
   /// Whether a gateway is open. If so, a search must not be undone, because external clients may

@@ -66,6 +66,7 @@ extension ClusterSession {
     case .nextReconcile: startSeek(.reconcile(Search(from: self)))
     case .changePace(let change): changePace(by: change)
     case .finishSetup: finishSetup()
+    case .nextMoment where isPlayingScene && guidedPace != nil: seekSceneStep()
     case .nextMoment where guidedPace != nil: startSeek(.step(Search(from: self)))
     case .nextMoment: startSeek(.moment(NotableState(timeline.world), Search(from: self)))
     case .rewind(let span): rewind(span)

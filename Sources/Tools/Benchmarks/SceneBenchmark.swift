@@ -21,9 +21,10 @@ extension Benchmark {
           jump.append((jumping.cpuMicroseconds, name))
           // Press keys to run the scene, skip ahead and page through its text until the next scene
           // opens.
-          for _ in 0..<10 where loop.state.lesson?.index != index {
+          for _ in 0..<30 where loop.state.lesson?.index != index {
+            let key: Key = loop.state.lesson?.isSolving == true ? .ctrl("x") : .pageDown
             let time: Double = Stopwatch.time {
-              _ = loop.frame(keys: [.pageDown], width: 80, height: 24) { 1 }
+              _ = loop.frame(keys: [key], width: 80, height: 24) { 1 }
             }
             if loop.state.lesson?.index == index { next.append((time, name)) }
           }

@@ -55,6 +55,7 @@ private struct Learner {
     try second.back()
     try second.predict(1)
     try second.stop(1, 2, 3)
+    second.timeline = try #require(try second.player.showSolution())
     try second.forward()
     #expect(second.player.showsSolution && second.player.run?.passed == true)
     let report = try second.report(&book)
@@ -66,6 +67,46 @@ private struct Learner {
         "  ##########             1 * b) One",
         "  ##########             1   c) Two",
       ])
+    #expect(
+      GradeTable([book]).lines[1...3] == [
+        "L06  Q1  Q2  Q3  T4     right  solved",
+        "a    b*  -   -   yes    1      1",
+        "a    c   -   -   no(s)  0      0",
+      ])
+    #expect(!report.contains { $0.contains("PASS") })
+  }
+
+  @Test func namesStayTextInCSV() throws {
+    var book = Gradebook(try LessonLibrary.load("L06"))
+    for name in ["=1+1", "007", "a,\"b\""] {
+      _ = try book.grade(AnswerSheet(book.lesson), file: name)
+    }
+    #expect(
+      GradeTable([book]).csv.dropFirst() == [
+        #""'=1+1",,,,,0,0"#, #""'007",,,,,0,0"#, #""a,""b""",,,,,0,0"#,
+      ])
+  }
+
+  @Test func aRestartContinuesAndKeepsASolvedTask() throws {
+    var learner = try Learner()
+    try learner.stop(4, 5)
+    let lesson = learner.player.lesson
+    var progress = LessonProgress()
+    progress.note(learner.player)
+    progress = LessonProgress(text: "rubbish\n" + progress.text)
+    #expect(progress.summary(of: lesson) == "scene 4 of 4, solved 1 of 1")
+    for answers in [nil, learner.player.answers] {
+      var again = try LessonPlayer(lesson, answers: answers, progress: progress[lesson])
+      #expect(again.index == 3 && again.solved == [3])
+      _ = try again.forward(from: Timeline(again.start.world))
+      #expect(again.phase == .summary && !again.answers.text.contains("sawSolution"))
+    }
+    let other = try LessonPlayer(lesson, answers: AnswerSheet(lesson), progress: progress[lesson])
+    #expect(other.index == 0 && other.solved.isEmpty)
+  }
+
+  @Test func theHandoutDrawsTheCluster() throws {
+    #expect(try LessonLibrary.load("L06").handout().contains("| etcd-1 | | etcd-2 | | etcd-3 |\n"))
   }
 
   @Test func leavingTheScriptDoesNotChangeTheNextScene() throws {

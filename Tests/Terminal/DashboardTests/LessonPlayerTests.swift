@@ -21,7 +21,8 @@ extension Desk {
   }
 
   fileprivate mutating func runScene() {
-    press("page-down")
+    while state.lesson?.hasHintsLeft == true { press("ctrl-g") }
+    press(state.lesson?.isSolving == true ? "ctrl-x" : "page-down")
     if state.lesson?.phase == .running { press("page-down") }
   }
 
@@ -46,11 +47,23 @@ extension Desk {
       if let prediction = scene.prediction { desk.press(prediction.answer == 0 ? "b" : "a") }
       desk.runScene()
       let run = try #require(desk.state.lesson?.run)
-      try #require(desk.showsWhole(run.state.figures.fill(scene.explanation)), "\(desk.text)")
       #expect(desk.text.contains("You chose") == (scene.prediction != nil))
+      // Feedback may move the explanation to a second page.
+      if scene.prediction?.feedback.isEmpty == false, desk.text.contains("PgDn More") {
+        desk.press("page-down")
+      }
+      try #require(desk.showsWhole(run.state.figures.fill(scene.explanation)), "\(desk.text)")
       desk.press("page-down")
     }
     #expect(desk.text.contains("End of the lesson. Predictions right: 0 of"))
+  }
+
+  @Test(arguments: lessons, Repository.isEngineOptimised ? [1, 2, 3, 4, 5] : [UInt64(1)])
+  func everyFocusIsOnTheScreen(id: String, seed: UInt64) throws {
+    var lesson = try LessonLibrary.load(id)
+    lesson.seed = seed
+    let check = try LessonCheck.onScreen(lesson)
+    #expect(check.passed, "\(check.lines.filter { $0.contains("FAIL") })")
   }
 
   @Test func aSceneCanBeBrokenAndReset() throws {
@@ -63,13 +76,13 @@ extension Desk {
     desk.press("ctrl-r b")
     #expect(desk.state.timeline.world.digest() == start)
     desk.runScene()
-    #expect(desk.text.contains("Answer: b) One   You were right."))
+    #expect(desk.showsWhole("before writes stop? Answer: b) One You were right."))
     desk.press("page-down page-up")
     #expect(desk.lines[0].contains("1/4"))
   }
 
   @Test func longTextIsPagedOnASmallScreen() throws {
-    var desk = try Desk(lesson: "L06", size: (60, 21))
+    var desk = try Desk(lesson: "L06", size: (60, 19))
     #expect(desk.text.contains("PgDn More") && !desk.text.contains("a) None"))
     desk.press("page-down")
     #expect(desk.text.contains("a) None") && desk.state.lesson?.phase == .intro)

@@ -20,6 +20,8 @@ public struct EtcdDispatcher: ClientGateway {
   private var streams: [(id: UInt64, stream: WatchStream)] = []
   private var runningMembers: [String]?
   private var lastNow: Tick = .zero
+  /// A lesson replaces the timeline with one that starts elsewhere.
+  private var origin: (start: Tick, spec: ClusterSpec)?
   private var lastResponseAt: Tick = .zero
 
   /// The maximum virtual time by which one request advances a paused world. A member's own timeout
@@ -50,6 +52,10 @@ public struct EtcdDispatcher: ClientGateway {
   @discardableResult
   public mutating func receiveRequests(_ timeline: inout Timeline) -> Bool {
     if timeline.now < lastNow { failAll(EtcdError(.unavailable, "the cluster was rewound")) }
+    if let origin, origin != (timeline.start, timeline.initialSpec) {
+      failAll(EtcdError(.unavailable, "the cluster was replaced"))
+    }
+    origin = (timeline.start, timeline.initialSpec)
     lastNow = timeline.now
     followMembers(&timeline)
     let posts: [Post] = mailbox.take()

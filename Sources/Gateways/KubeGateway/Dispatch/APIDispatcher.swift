@@ -191,6 +191,7 @@ public struct APIDispatcher: ClientGateway {
         finish(call, .status(.interrupted), timeline)
       }
       (writes, reads) = ([], [])
+      revision = nil
       expireWatches()
     }
     if restores != timeline.restoreCount { expireWatches() }

@@ -67,7 +67,7 @@ public struct AnswerSheet: Sendable {
 
   /// Merges in a later sheet of the same lesson and seed. Returns whether this sheet changed.
   public mutating func merge(_ later: AnswerSheet) -> Bool {
-    guard later.lessonID == lessonID, later.seed == seed else { return false }
+    guard isSameLesson(as: later) else { return false }
     var isChanged: Bool = false
     for (index, new) in later.scenes {
       let old: Entry? = scenes[index]
@@ -106,7 +106,31 @@ public struct AnswerSheet: Sendable {
 
   public init(bytes: [UInt8], file: String) throws(ManifestProblem) {
     let syntax: ScenarioSyntax = ScenarioSyntax(file: file)
-    let tree: YAMLTree = try syntax.document(bytes, kind: "Answers")
+    try self.init(syntax.document(bytes, kind: "Answers"), syntax)
+  }
+
+  /// Reads a file that has one document for each lesson.
+  public static func all(bytes: [UInt8], file: String) throws(ManifestProblem) -> [AnswerSheet] {
+    let syntax: ScenarioSyntax = ScenarioSyntax(file: file)
+    var sheets: [AnswerSheet] = []
+    for tree in try syntax.documents(bytes, kind: "Answers") {
+      let sheet: AnswerSheet = try AnswerSheet(tree, syntax)
+      guard !sheets.contains(where: sheet.isSameLesson) else {
+        throw syntax.problem(tree, "expected each lesson once")
+      }
+      sheets.append(sheet)
+    }
+    return sheets
+  }
+
+  public var isEmpty: Bool { scenes.isEmpty }
+
+  public func isSameLesson(as other: AnswerSheet) -> Bool {
+    other.lessonID == lessonID && other.seed == seed
+  }
+
+  private init(_ tree: YAMLTree, _ syntax: ScenarioSyntax) throws(ManifestProblem) {
+    let file: String = syntax.file
     try syntax.check(
       tree, ["apiVersion", "kind", "lesson", "file", "seed", "engineRevision", "scenes"])
     let lesson: YAMLTree = try syntax.required("lesson", in: tree)

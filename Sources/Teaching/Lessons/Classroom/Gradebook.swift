@@ -6,6 +6,8 @@ import Scenarios
 /// Grades the answer sheets of one lesson, and tallies their predictions.
 public struct Gradebook: Sendable {
   public let lesson: Lesson
+  /// One row for each sheet, in the order they were graded.
+  private(set) var rows: [GradeTable.Row] = []
   private var sheets: [AnswerSheet] = []
   /// Keyed by seed, so that sheets with the same seed share the work of opening each scene.
   private var loaders: [UInt64?: SceneLoader] = [:]
@@ -24,6 +26,7 @@ public struct Gradebook: Sendable {
       lines.append("  Saved with another version of Orrery: actions may replay differently.")
     }
     var solved: Int = 0
+    var cells: [String] = []
     for (index, scene) in lesson.scenes.enumerated() {
       let entry: AnswerSheet.Entry? = sheet.scenes[index]
       var notes: [String] = []
@@ -32,23 +35,30 @@ public struct Gradebook: Sendable {
           entry?.prediction.map {
             "predicted \(Prediction.letters[$0]) (\($0 == answer ? "right" : "wrong"))"
           } ?? "no prediction")
+        cells.append(
+          entry?.prediction.map { Prediction.letters[$0] + ($0 == answer ? "*" : "") } ?? "")
       }
       var run: ScriptRun?
-      if let attempt: AnswerSheet.Attempt = entry?.attempt {
-        run = try Self.replay(attempt, scene: index, &loader)
+      if scene.task != nil, let attempt: AnswerSheet.Attempt = entry?.attempt {
+        run = try loader.replay(attempt, scene: index)
       }
       if scene.task != nil {
         notes.append(run.map { $0.passed ? "solved" : "not solved" } ?? "not attempted")
         if entry?.sawSolution == true { notes.append("saw the solution") }
         if run?.passed == true { solved += 1 }
+        let outcome: String = run.map { $0.passed ? "yes" : "no" } ?? ""
+        cells.append(outcome + (entry?.sawSolution == true ? "(s)" : ""))
       }
-      lines.append(
-        "  \(index + 1). \(scene.title)\(notes.isEmpty ? "" : ": ")" + notes.joined(separator: ", ")
-      )
-      lines += (run?.verdicts ?? []).map { "     " + $0 }
+      guard !notes.isEmpty else { continue }
+      lines.append("  \(index + 1). \(scene.title): " + notes.joined(separator: ", "))
+      // Only the names: what a checkpoint found can be a command's output, such as a token.
+      lines += (run?.checkpoints ?? []).filter { !$0.holds }.map { "     FAIL  " + $0.name }
     }
     loaders[sheet.seed] = loader
     sheets.append(sheet)
+    rows.append(
+      GradeTable.Row(
+        learner: file, cells: cells + [String(sheet.rightPredictions(in: lesson)), String(solved)]))
     let score: String = lesson.score(predictions: sheet.rightPredictions(in: lesson), tasks: solved)
     return ["\(file): \(lesson.file). \(score)"] + lines
   }
@@ -91,21 +101,6 @@ public struct Gradebook: Sendable {
     }
   }
 
-  private static func replay(
-    _ attempt: AnswerSheet.Attempt, scene: Int, _ loader: inout SceneLoader
-  ) throws(ManifestProblem) -> ScriptRun {
-    let start: SceneLoader.Position = try loader.open(scene)
-    var timeline: Timeline = Timeline(start.world)
-    for action in attempt.actions {
-      timeline.reach(start.world.now + action.at, events: start.world.events + action.events)
-      // An action that the cluster refuses has no effect, and the checkpoints show that.
-      _ = try? timeline.apply(action.input)
-    }
-    timeline.reach(start.world.now + attempt.duration, events: 0)
-    var run: ScriptRun = loader.script(scene, from: start, on: timeline, withSolution: false)
-    run.finish(on: &timeline)
-    return run
-  }
 }
 
 extension Lesson {

@@ -13,7 +13,11 @@ extension Lesson {
     for (index, scene) in scenes.enumerated() {
       let figures: Figures = try loader.open(index).state.figures
       blocks.append("## \(index + 1). \(scene.title)")
-      if let cluster: ClusterSpec = scene.cluster { blocks.append(Self.describe(cluster)) }
+      if let cluster: ClusterSpec = scene.cluster {
+        blocks.append(Self.describe(cluster))
+        let diagram: String = Self.diagram(cluster)
+        if !blocks.contains(diagram) { blocks.append(diagram) }
+      }
       blocks.append(figures.fill(scene.narration))
       if let prediction: Prediction = scene.prediction {
         let options: [String] = prediction.options.indices.map { "- [ ] " + prediction.label($0) }
@@ -27,6 +31,38 @@ extension Lesson {
       }
     }
     return blocks.joined(separator: "\n\n")
+  }
+
+  /// The machines as rows of boxes, for the learner to mark up.
+  private static func diagram(_ cluster: ClusterSpec) -> String {
+    func boxes(_ names: [String], _ parts: [String]) -> [String] {
+      let titles: [String] =
+        names.count > 5 ? names.prefix(4) + ["\(names.count - 4) more"] : names
+      guard let width: Int = (titles + parts).map(\.count).max(), !titles.isEmpty else { return [] }
+      func row(_ cell: (String) -> String) -> String { titles.map(cell).joined(separator: " ") }
+      func inside(_ text: String) -> String {
+        "| " + text + String(repeating: " ", count: width - text.count) + " |"
+      }
+      let edge: String = row { _ in "+" + String(repeating: "-", count: width + 2) + "+" }
+      return [edge, row(inside), edge] + parts.map { part in row { _ in inside(part) } } + [edge]
+    }
+    let control: [String] = ["API server", "scheduler", "controllers"]
+    let tiers: [(link: String, lines: [String])] = [
+      ("", boxes(cluster.etcdMachines.map(\.name), ["etcd"])),
+      (
+        "the API servers store every object in etcd",
+        boxes(cluster.masters.map(\.name), control + (cluster.etcdMachines.isEmpty ? ["etcd"] : []))
+      ),
+      (
+        "each kubelet watches an API server for its pods",
+        boxes(cluster.workers.map(\.name), ["kubelet", "pods:", ""])
+      ),
+    ]
+    var lines: [String] = []
+    for (link, tier) in tiers where !tier.isEmpty {
+      lines += (lines.isEmpty ? [] : ["      ^", "      | " + link]) + tier
+    }
+    return (["```"] + lines + ["```"]).joined(separator: "\n")
   }
 
   private static func describe(_ cluster: ClusterSpec) -> String {

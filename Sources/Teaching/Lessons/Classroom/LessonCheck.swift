@@ -9,10 +9,16 @@ public struct LessonCheck: Sendable {
   public private(set) var brokeInvariant: Bool = false
 
   /// Throws if a scene cannot be set up, or a step names something that the cluster does not have.
-  public init(_ lesson: Lesson) throws(ManifestProblem) {
+  ///
+  /// - Parameter inspect: looks at the screens of a scene that passed, given a player that has just
+  ///   opened it. Returns what is wrong with them, and more lines for the transcript.
+  public init(
+    _ lesson: Lesson, inspect: ((LessonPlayer) -> (problems: [String], lines: [String]))? = nil
+  ) throws(ManifestProblem) {
     var loader: SceneLoader = SceneLoader(lesson)
     var held: Int = 0
     var isBlocked: Bool = false
+    var misplaced: [String] = []
     for (index, scene) in lesson.scenes.enumerated() {
       lines.append("\(index + 1). \(scene.title)")
       if isBlocked, scene.cluster == nil {
@@ -27,12 +33,20 @@ public struct LessonCheck: Sendable {
         lines.append("   FAIL  an invariant broke: \(violation)")
         brokeInvariant = true
       }
+      if run.passed, let inspect {
+        let (problems, more) = inspect(try LessonPlayer(loader, scene: index))
+        lines += problems.map { "   FAIL  " + $0 } + more
+        if !problems.isEmpty { misplaced.append(String(index + 1)) }
+      }
       held += run.checkpoints.count(where: \.holds)
       isBlocked = !run.passed
-      passed = passed && run.passed && !brokeInvariant
+      passed = passed && run.passed && !brokeInvariant && misplaced.isEmpty
     }
     let total: Int = lesson.scenes.flatMap(\.checkpoints).count
     lines.append("\(passed ? "PASS" : "FAIL") \(lesson.id): \(held) of \(total) checkpoints hold")
+    guard !misplaced.isEmpty else { return }
+    lines[lines.count - 1] +=
+      "; see the screen of scene \(misplaced.joined(separator: ", ")) with --check --screens"
   }
 
   private static func transcript(_ scene: Scene, _ figures: Figures, _ run: ScriptRun) -> [String] {

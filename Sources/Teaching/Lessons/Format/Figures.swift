@@ -49,6 +49,27 @@ enum Figure: Sendable, Equatable {
 /// Named figures. Narration and steps refer to one as `$(name)`; `$$(` is a literal `$(`.
 public struct Figures: Sendable {
   var values: [String: Figure] = [:]
+  /// `min`, `max` or `mean`, for each tracked figure.
+  var statistics: [String: String] = [:]
+
+  /// The figures that `text` refers to. A value is nil until it is measured.
+  public func cited(in text: String) -> [(name: String, value: String?)] {
+    var names: [String] = []
+    _ = Self.expand(text) { name in
+      if !names.contains(name) { names.append(name) }
+      return ""
+    }
+    return names.map { ($0, values[$0]?.text) }
+  }
+
+  /// `delay 1.2s` or `success (min) 66`, for a figure that describes a stretch of time, which no
+  /// view of one moment can show. Nil for any other figure.
+  public func reading(of name: String) -> String? {
+    guard let figure: Figure = values[name] else { return nil }
+    if let statistic: String = statistics[name] { return "\(name) (\(statistic)) \(figure.text)" }
+    if case .duration = figure { return "\(name) \(figure.text)" }
+    return nil
+  }
 
   /// `text` with its references filled in. A figure that is not measured yet becomes a blank.
   public func fill(_ text: String) -> String {

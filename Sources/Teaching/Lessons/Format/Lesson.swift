@@ -28,10 +28,18 @@ public struct Scene: Sendable {
     case request
   }
 
+  public enum Layout: String, Sendable, CaseIterable { case picture, tables }
+
   public var title: String
   public var view: View = .overview
   /// Narrows the view, as the `/` key does.
   public var filter: String = ""
+  /// The overview's layout; nil keeps the user's.
+  public var layout: Layout?
+  /// The names of keys that arrange the view when it opens.
+  public var keys: [String] = []
+  /// What the scene is about: names, objects or texts that the view shows. They may cite figures.
+  public var focus: [String] = []
   /// Hides the cluster until the scene has run, so the learner must investigate with commands.
   public var isBlind: Bool = false
   /// A new cluster to boot; nil continues where the previous scene ended.
@@ -41,7 +49,9 @@ public struct Scene: Sendable {
   public var narration: String = ""
   public var prediction: Prediction?
   public var task: String?
-  /// The model solution, which runs if the learner does not attempt the task.
+  /// Shown one at a time, before the solution.
+  public var hints: [String] = []
+  /// The model solution, which runs if the learner asks for it.
   public var solution: [LessonStep] = []
   public var steps: [LessonStep] = []
   /// Shown only if every checkpoint holds.
@@ -59,6 +69,8 @@ public struct Prediction: Sendable {
   public let options: [String]
   /// An index into `options`.
   public let answer: Int
+  /// Why an option is wrong, keyed by its index.
+  public var feedback: [Int: String] = [:]
 
   /// `b) About a minute`
   public func label(_ option: Int) -> String { "\(Self.letters[option])) \(options[option])" }

@@ -60,11 +60,20 @@ public struct LessonReader {
       tree,
       [
         "title", "view", "filter", "cluster", "setup", "say", "predict", "task", "solution", "run",
-        "explain", "blind",
+        "explain", "blind", "focus", "layout", "keys", "hints",
       ])
     var scene: Scene = Scene(title: try syntax.text(syntax.required("title", in: tree)))
     scene.view = previous?.view ?? .overview
     if let view: YAMLTree = tree["view"] { scene.view = try syntax.choice(view) }
+    if let layout: YAMLTree = tree["layout"] {
+      let chosen: Scene.Layout = try syntax.choice(layout)
+      guard scene.view == .overview else {
+        throw syntax.problem(layout, "expected view: overview; arrange other views with keys")
+      }
+      scene.layout = chosen
+    }
+    scene.keys = try texts(tree["keys"], of: "keys").flatMap { $0.split(separator: " ") }
+      .map(String.init)
     if let blind: YAMLTree = tree["blind"] { scene.isBlind = try syntax.bool(blind) }
     if previous == nil { scene.cluster = cluster }
     if let own: YAMLTree = tree["cluster"] {
@@ -82,7 +91,12 @@ public struct LessonReader {
       scene.solution = try steps(syntax.required("solution", in: tree))
       figures = shared
     }
+    if let hints: YAMLTree = tree["hints"], scene.task == nil {
+      throw syntax.problem(hints, "expected a task that these hints help with")
+    }
+    scene.hints = try texts(tree["hints"], of: "hints")
     scene.steps = try steps(tree["run"])
+    scene.focus = try texts(tree["focus"], of: "names or texts")
     scene.explanation = try prose(tree["explain"])
     if let stray: LessonStep = (scene.setup + scene.solution).first(where: { $0.verb == "check" }) {
       throw syntax.problem(stray.tree, "expected until or expect; a check belongs under run")
@@ -94,16 +108,38 @@ public struct LessonReader {
   }
 
   private func prediction(_ tree: YAMLTree) throws(ManifestProblem) -> Prediction {
-    try syntax.check(tree, ["question", "options", "answer"])
+    try syntax.check(tree, ["question", "options", "answer", "feedback"])
     var options: [String] = []
     let list: YAMLTree = try syntax.required("options", in: tree)
     for item in try syntax.list(list, of: "options", 2...Prediction.letters.count) {
       options.append(try prose(item))
     }
-    return Prediction(
+    var prediction: Prediction = Prediction(
       question: try prose(syntax.required("question", in: tree)), options: options,
       answer: try syntax.index(
         syntax.required("answer", in: tree), in: Array(Prediction.letters.prefix(options.count))))
+    guard let feedback: YAMLTree = tree["feedback"] else { return prediction }
+    let wrong: [Int] = options.indices.filter { $0 != prediction.answer }
+    try syntax.check(feedback, wrong.map { Prediction.letters[$0] })
+    for option in wrong {
+      guard let text: YAMLTree = feedback[Prediction.letters[option]] else { continue }
+      prediction.feedback[option] = try prose(text)
+    }
+    return prediction
+  }
+
+  /// One text, or a list of them.
+  private func texts(_ tree: YAMLTree?, of noun: String) throws(ManifestProblem) -> [String] {
+    guard let tree else { return [] }
+    var items: [YAMLTree] = [tree]
+    if case .array = tree.json { items = try syntax.list(tree, of: noun, 1...20) }
+    var texts: [String] = []
+    for item in items {
+      let text: String = try prose(item)
+      guard !text.isEmpty else { throw syntax.problem(item, "expected some text") }
+      texts.append(text)
+    }
+    return texts
   }
 
   private mutating func steps(_ tree: YAMLTree?) throws(ManifestProblem) -> [LessonStep] {
@@ -135,6 +171,13 @@ public struct LessonReader {
 extension ScenarioSyntax {
   /// Parses a file that must contain exactly one document, of the given `kind`.
   func document(_ bytes: [UInt8], kind: String) throws(ManifestProblem) -> YAMLTree {
+    let trees: [YAMLTree] = try documents(bytes, kind: kind)
+    guard trees.count == 1 else { throw problem(trees[1], "expected one document in the file") }
+    return trees[0]
+  }
+
+  /// Parses a file of one or more documents, and checks that the first has the given `kind`.
+  func documents(_ bytes: [UInt8], kind: String) throws(ManifestProblem) -> [YAMLTree] {
     let trees: [YAMLTree] = try YAMLTree.documents(bytes, file: file)
     guard let tree: YAMLTree = trees.first, tree["apiVersion"]?.json == .string("orrery/v1") else {
       throw ManifestProblem(
@@ -144,8 +187,7 @@ extension ScenarioSyntax {
     guard tree["kind"]?.json == .string(kind) else {
       throw problem(tree["kind"] ?? tree, "expected kind: \(kind)")
     }
-    guard trees.count == 1 else { throw problem(trees[1], "expected one document in the file") }
-    return tree
+    return trees
   }
 
   func required(_ key: String, in tree: YAMLTree) throws(ManifestProblem) -> YAMLTree {

@@ -17,6 +17,10 @@ public struct LessonPlayer: Sendable {
   public private(set) var answers: AnswerSheet
   /// The scenes whose task the learner solved.
   public private(set) var solved: Set<Int> = []
+  /// How many of the task's hints the learner has asked for.
+  public private(set) var hintsShown: Int = 0
+  /// The learner's last attempt at this task, if it did not pass.
+  public private(set) var failedRun: ScriptRun?
   public private(set) var start: SceneLoader.Position
   private var loader: SceneLoader
   /// The learner's submitted attempt, restored for a retry if it does not pass.
@@ -35,12 +39,34 @@ public struct LessonPlayer: Sendable {
     }
   }
 
-  public init(_ lesson: Lesson, scene: Int = 0, answers: AnswerSheet? = nil) throws(ManifestProblem)
-  {
+  /// - Parameters:
+  ///   - scene: nil for the scene that `progress` has reached.
+  ///   - answers: earlier answers. They are replayed to find the tasks that are solved.
+  public init(
+    _ lesson: Lesson, scene: Int? = nil, answers: AnswerSheet? = nil,
+    progress: LessonProgress.Place? = nil
+  ) throws(ManifestProblem) {
     var loader: SceneLoader = SceneLoader(lesson)
+    let tasks: [Int] = lesson.scenes.indices.filter { lesson.scenes[$0].task != nil }
+    var solved: Set<Int> = answers == nil ? progress?.solved.intersection(tasks) ?? [] : []
+    for index in tasks {
+      guard let attempt: AnswerSheet.Attempt = answers?.scenes[index]?.attempt else { continue }
+      if try loader.replay(attempt, scene: index).passed { solved.insert(index) }
+    }
+    var reached: Int? = progress?.scene
+    // A new answers file belongs to a new learner, whoever used this account before.
+    if let answers { reached = answers.scenes.keys.max().map { reached ?? $0 } }
+    let resumed: Int = reached.flatMap { lesson.scenes.indices.contains($0) ? $0 : nil } ?? 0
+    try self.init(loader, scene: scene ?? resumed)
+    self.solved = solved
+    if let answers { self.answers = answers }
+  }
+
+  init(_ loader: SceneLoader, scene: Int) throws(ManifestProblem) {
+    var loader: SceneLoader = loader
     start = try loader.open(scene)
     self.loader = loader
-    self.answers = answers ?? AnswerSheet(lesson)
+    answers = AnswerSheet(loader.lesson)
     index = scene
     undisturbed = Mark(Timeline(start.world))
   }
@@ -59,6 +85,33 @@ public struct LessonPlayer: Sendable {
     timeline.world.recordedInputs.endIndex != start.world.recordedInputs.endIndex
   }
 
+  /// The figures that are measured so far.
+  public var figures: Figures { (run?.state ?? start.state).figures }
+  /// The learner is working on a task.
+  public var isSolving: Bool { phase == .intro && scene.task != nil }
+
+  /// The task's checkpoints as they stand now, or as the last attempt left them if the learner has
+  /// changed nothing since. Nil for one that only a run of the scene can decide.
+  public func checkpoints(on timeline: Timeline) -> [ScriptRun.Checkpoint?] {
+    if let failedRun, submitted.map(Mark.init) == Mark(timeline) { return failedRun.checkpoints }
+    return loader.script(index, from: start, on: timeline, withSolution: false).preview(
+      in: timeline.world)
+  }
+
+  public mutating func showHint() {
+    if isSolving { hintsShown = min(hintsShown + 1, scene.hints.count) }
+  }
+
+  /// Starts the task again, with the model solution.
+  public mutating func showSolution() throws(ManifestProblem) -> Timeline? {
+    guard isSolving || canRetry else { return nil }
+    let chosen: Int? = choice
+    let fresh: Timeline = try open(index)
+    choice = chosen
+    begin(on: fresh, withSolution: true)
+    return fresh
+  }
+
   /// Returns false if no question is open, or it has no such option.
   public mutating func choose(_ option: Int) -> Bool {
     guard phase == .intro, scene.prediction?.options.indices.contains(option) ?? false else {
@@ -72,6 +125,7 @@ public struct LessonPlayer: Sendable {
   public mutating func open(_ scene: Int) throws(ManifestProblem) -> Timeline {
     start = try loader.open(scene)
     (index, phase, choice, run, submitted) = (scene, .intro, nil, nil, nil)
+    (hintsShown, failedRun, showsSolution) = (0, nil, false)
     let timeline: Timeline = Timeline(start.world)
     undisturbed = Mark(timeline)
     return timeline
@@ -79,53 +133,71 @@ public struct LessonPlayer: Sendable {
 
   public mutating func forward(from timeline: Timeline) throws(ManifestProblem) -> Timeline? {
     switch phase {
+    case .intro where isSolving && !hasActed(on: timeline):
+      return solved.contains(index) ? try openNext() : nil
     case .intro where !scene.steps.isEmpty:
-      begin(on: timeline)
+      begin(on: timeline, withSolution: false)
       // Actions that the learner has rewound must not replay during the run.
       return timeline.isInPast ? Timeline(timeline.world) : nil
-    case .result where canRetry:
-      let chosen: Int? = choice
-      let fresh: Timeline = try open(index)
-      choice = chosen
-      begin(on: fresh)
-      return fresh
-    case .intro, .result:
-      if index + 1 < lesson.scenes.count { return try open(index + 1) }
-      phase = .summary
-      return nil
+    case .result where canRetry: return try back()
+    case .intro, .result: return try openNext()
     case .running, .summary: return nil
     }
   }
 
   public mutating func back() throws(ManifestProblem) -> Timeline? {
     guard canRetry else { return try open(phase == .intro ? max(index - 1, 0) : index) }
-    (phase, run) = (.intro, nil)
+    (phase, failedRun, run) = (.intro, run, nil)
     return submitted
   }
 
-  /// Runs a little more of the scene.
-  public mutating func step(on timeline: inout Timeline) {
-    guard phase == .running else { return }
-    if undisturbed != Mark(timeline) { undisturbed = nil }
-    // After a rewind, replay to the end of the timeline before continuing the script.
-    guard !timeline.isInPast else {
-      return timeline.advance(to: min(timeline.end, timeline.now + .seconds(1)))
-    }
-    run?.step(on: &timeline)
-    if undisturbed != nil { undisturbed = Mark(timeline) }
-    guard let run, run.isFinished else { return }
-    phase = .result
-    if submitted != nil, run.passed { solved.insert(index) }
-    if undisturbed != nil { loader.keepModel(run, world: timeline.world, of: index) }
+  private mutating func openNext() throws(ManifestProblem) -> Timeline? {
+    if index + 1 < lesson.scenes.count { return try open(index + 1) }
+    phase = .summary
+    return nil
   }
 
-  private mutating func begin(on timeline: Timeline) {
-    showsSolution = scene.task != nil && !hasActed(on: timeline)
-    submitted = scene.task != nil && !showsSolution ? timeline : nil
-    answers.record(
-      scene: index, prediction: choice, work: showsSolution ? nil : timeline, from: start.world)
-    if showsSolution { answers.scenes[index]?.sawSolution = true }
-    run = loader.script(index, from: start, on: timeline, withSolution: showsSolution)
+  /// Runs a little more of the scene.
+  ///
+  /// - Parameter limit: makes a wait deliver one event at a time, and stop at this time.
+  /// - Returns: false once the limit is reached.
+  @discardableResult
+  public mutating func step(on timeline: inout Timeline, through limit: Tick? = nil) -> Bool {
+    guard phase == .running else { return false }
+    if undisturbed != Mark(timeline) { undisturbed = nil }
+    defer { if undisturbed != nil { undisturbed = Mark(timeline) } }
+    // After a rewind, replay to the end of the timeline before continuing the script.
+    if timeline.isInPast {
+      timeline.advance(to: min(timeline.end, limit ?? timeline.now + .seconds(1)))
+      return limit == nil
+    }
+    if let limit, let wakeAt: Tick = run?.wakeAt, timeline.now <= wakeAt {
+      if timeline.step(through: min(limit, wakeAt)) { return true }
+      guard limit >= wakeAt else {
+        timeline.advance(to: max(limit, timeline.now))
+        return false
+      }
+    }
+    guard let finished: ScriptRun = run, finished.isFinished else {
+      run?.step(on: &timeline)
+      return true
+    }
+    phase = .result
+    if submitted != nil, finished.passed { solved.insert(index) }
+    if undisturbed != nil { loader.keepModel(finished, world: timeline.world, of: index) }
+    return true
+  }
+
+  private mutating func begin(on timeline: Timeline, withSolution: Bool) {
+    showsSolution = withSolution
+    submitted = scene.task != nil && !withSolution ? timeline : nil
+    // Nothing that follows a correct attempt counts against it.
+    if !solved.contains(index) {
+      answers.record(
+        scene: index, prediction: choice, work: withSolution ? nil : timeline, from: start.world)
+      if withSolution { answers.scenes[index]?.sawSolution = true }
+    }
+    run = loader.script(index, from: start, on: timeline, withSolution: withSolution)
     phase = .running
   }
 }

@@ -1,3 +1,4 @@
+import Basics
 import Engine
 import Manifests
 import Scenarios
@@ -73,6 +74,23 @@ public struct SceneLoader: Sendable {
     run.finish(on: &world)
     keepModel(run, world: world, of: index)
     return (run, world)
+  }
+
+  /// Replays a learner's actions, and then runs the scene.
+  mutating func replay(_ attempt: AnswerSheet.Attempt, scene: Int) throws(ManifestProblem)
+    -> ScriptRun
+  {
+    let start: Position = try open(scene)
+    var timeline: Timeline = Timeline(start.world)
+    for action in attempt.actions {
+      timeline.reach(start.world.now + action.at, events: start.world.events + action.events)
+      // An action that the cluster refuses has no effect, and the checkpoints show that.
+      _ = try? timeline.apply(action.input)
+    }
+    timeline.reach(start.world.now + attempt.duration, events: 0)
+    var run: ScriptRun = script(scene, from: start, on: timeline, withSolution: false)
+    run.finish(on: &timeline)
+    return run
   }
 
   /// Caches the end state of a run that the learner did not alter, so that opening the next scene

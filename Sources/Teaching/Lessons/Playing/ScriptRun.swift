@@ -37,6 +37,9 @@ public struct ScriptRun: Sendable {
   public private(set) var problem: ManifestProblem?
   /// The step that stopped it names something that the cluster does not have.
   public private(set) var isInvalid: Bool = false
+  /// When the script next looks at the cluster; nil unless it is waiting. Until then, the caller may
+  /// advance time in any number of pieces without changing the run.
+  public private(set) var wakeAt: Tick?
   /// If false, each tracker is sampled only once. For runs whose checkpoints are not read.
   var isTracking: Bool = true
 
@@ -70,6 +73,11 @@ public struct ScriptRun: Sendable {
   /// Carries out one action, or waits for at most a virtual second.
   public mutating func step(on timeline: inout some ScriptTarget) {
     guard !isFinished, let step: LessonStep = steps.first else { return }
+    if let tick: Tick = wakeAt.take() {
+      timeline.advance(to: max(timeline.now, tick))
+      if isTracking, !trackers.isEmpty { sample(timeline.world) }
+      return
+    }
     do {
       let (instruction, since): (Instruction, Tick) =
         try current ?? (Instruction(step, state.figures, syntax), timeline.now)
@@ -97,12 +105,15 @@ public struct ScriptRun: Sendable {
     switch instruction {
     case .act(let step, let showsOutput): try act(step, showsOutput: showsOutput, &timeline)
     case .wait(let span):
-      wait(since: since, limit: span, &timeline)
-      return timeline.now >= since + span
+      if span == .zero { timeline.advance(to: timeline.now) }
+      guard timeline.now < since + span else { return true }
+      wait(since: since, limit: span, now: timeline.now)
+      return false
     case .measure(let measures):
       for (name, measure) in measures {
         let figure: Figure = measure.read(timeline.world, state)
         state.figures.values[name] = figure
+        state.figures.statistics[name] = nil
       }
     case .track(let added):
       trackers += added
@@ -110,29 +121,52 @@ public struct ScriptRun: Sendable {
     case .require(let condition, let limit, let checkpoint):
       let finding: Finding = condition.evaluate(timeline.world, state)
       if !finding.holds, timeline.now < since + limit {
-        wait(since: since, limit: limit, &timeline)
+        wait(since: since, limit: limit, now: timeline.now)
         return false
       }
-      let detail: String =
-        finding.holds ? finding.found : "expected \(condition.text), found \(finding.found)"
-      if let checkpoint {
-        checkpoints[checked] = Checkpoint(
-          name: state.figures.fill(checkpoint), holds: finding.holds, detail: detail)
+      let result: Checkpoint = Checkpoint(state.figures.fill(checkpoint ?? ""), condition, finding)
+      if checkpoint != nil {
+        checkpoints[checked] = result
         checked += 1
       } else if !finding.holds {
-        stop(detail)
+        stop(result.detail)
       }
     }
     return true
   }
 
   /// Polls less often as a wait grows, except for trackers, which need evenly spaced samples.
-  private mutating func wait(since: Tick, limit: Span, _ timeline: inout some ScriptTarget) {
+  private mutating func wait(since: Tick, limit: Span, now: Tick) {
     let interval: Span =
       trackers.isEmpty
-      ? min(max((timeline.now - since) / 20, .milliseconds(10)), .seconds(1)) : .milliseconds(100)
-    timeline.advance(to: max(timeline.now, min(since + limit, timeline.now + interval)))
-    if isTracking, !trackers.isEmpty { sample(timeline.world) }
+      ? min(max((now - since) / 20, .milliseconds(10)), .seconds(1)) : .milliseconds(100)
+    wakeAt = min(since + limit, now + interval)
+  }
+
+  /// The checkpoints as they stand in `world`, without waiting. Those that follow a command or a
+  /// fault of the script cannot be known yet, and are nil.
+  func preview(in world: World) -> [Checkpoint?] {
+    var copy: ScriptRun = self
+    var found: [Checkpoint?] = []
+    steps: for step in steps {
+      switch try? Instruction(step, copy.state.figures, syntax) {
+      case .act?, nil: break steps
+      case .wait?, .require(_, _, nil)?: continue
+      case .measure(let measures)?:
+        for (name, measure) in measures {
+          let figure: Figure = measure.read(world, copy.state)
+          copy.state.figures.values[name] = figure
+        }
+      case .track(let added)?:
+        copy.trackers = added
+        copy.sample(world)
+      case .require(let condition, _, let name?)?:
+        found.append(
+          Checkpoint(
+            copy.state.figures.fill(name), condition, condition.evaluate(world, copy.state)))
+      }
+    }
+    return found + checkpoints.dropFirst(found.count).map { _ in nil }
   }
 
   private mutating func sample(_ world: World) {
@@ -181,5 +215,13 @@ public struct ScriptRun: Sendable {
         stop(shown("expected that \(outcome.text), found: \(found)"))
       }
     }
+  }
+}
+
+extension ScriptRun.Checkpoint {
+  fileprivate init(_ name: String, _ condition: Condition, _ finding: Finding) {
+    self.init(
+      name: name, holds: finding.holds,
+      detail: finding.holds ? finding.found : "expected \(condition.text), found \(finding.found)")
   }
 }

@@ -36,6 +36,7 @@ struct Tracker: Sendable {
     }
     let result: Int128 = statistic == .mean ? (accumulated + samples / 2) / samples : accumulated
     state.figures.values[name] = measure.standIn.with(magnitude: Int(result))
+    state.figures.statistics[name] = statistic.rawValue
   }
 }
 
@@ -51,8 +52,11 @@ extension Lesson {
     for scene in scenes[(index + 1)...].prefix(while: { $0.cluster == nil }) {
       steps += scene.setup + scene.solution + scene.steps
       texts += [scene.title, scene.filter, scene.narration, scene.task ?? "", scene.explanation]
+      texts += scene.focus + scene.hints
       if let prediction: Prediction = scene.prediction {
-        texts += [prediction.question] + prediction.options
+        texts +=
+          [prediction.question] + prediction.options
+          + prediction.feedback.sorted { $0.key < $1.key }.map(\.value)
       }
     }
     let text: String = (texts + steps.map { $0.tree.json.text() }).joined()

@@ -4,29 +4,43 @@ import Manifests
 
 /// Saves a learner's answers as they are given.
 public struct AnswersFile: Sendable {
-  /// The current answers, including any that could not be saved yet.
-  public private(set) var sheet: AnswerSheet
+  /// The answers to each lesson, including any that could not be saved yet.
+  private var sheets: [AnswerSheet]
   private let file: OutputFile
   private var isSaved: Bool = true
 
   /// Continues an earlier answers file of the same lesson, and refuses to replace anything else.
   public init(_ path: String, for lesson: Lesson) throws {
-    sheet = AnswerSheet(lesson)
+    let blank: AnswerSheet = AnswerSheet(lesson)
+    sheets = [blank]
     if let status: FileStatus = FileStatus(path), status.isRegular, status.size > 0 {
-      sheet = try AnswerSheet(bytes: InputFile.read(path), file: path)
-      guard sheet.lessonID == lesson.id, sheet.seed == lesson.seed else {
+      sheets = try AnswerSheet.all(bytes: InputFile.read(path), file: path)
+      guard sheets.contains(where: blank.isSameLesson) else {
         throw FileProblem(path, "holds answers for another lesson or seed; choose another file")
       }
     }
     file = try OutputFile(path, as: OutputType("an answers file") { $0.contains("kind: Answers") })
-    try file.write(sheet.text)
+    try file.write(text)
   }
+
+  public func sheet(for lesson: Lesson) -> AnswerSheet? {
+    sheets.first(where: AnswerSheet(lesson).isSameLesson)
+  }
+
+  private var text: String { sheets.map(\.text).joined(separator: "---\n") }
 
   /// Saves what is new in `latest`, and retries a save that failed. Returns the error, if any.
   public mutating func update(_ latest: AnswerSheet?) -> String? {
-    if let latest, sheet.merge(latest) { isSaved = false }
+    if let latest, !latest.isEmpty {
+      if let index: Int = sheets.firstIndex(where: latest.isSameLesson) {
+        if sheets[index].merge(latest) { isSaved = false }
+      } else {
+        sheets.append(latest)
+        isSaved = false
+      }
+    }
     guard !isSaved else { return nil }
-    do throws(FileProblem) { try file.write(sheet.text) } catch { return error.reasonFirst }
+    do throws(FileProblem) { try file.write(text) } catch { return error.reasonFirst }
     isSaved = true
     return nil
   }

@@ -6,7 +6,7 @@ import Manifests
 package enum LessonAction: Sendable {
   /// A built-in lesson's ID, or a path.
   case start(String)
-  case forward, back, reset, leave
+  case forward, back, reset, leave, showHint, showSolution
   case openScene(Int)
   case choose(Int)
 }
@@ -21,9 +21,7 @@ struct LessonPlayback: Sendable {
 
   var player: LessonPlayer
   var suspended: Suspended?
-  /// The total virtual time that the running scene is allowed to have used so far.
-  var allowance: TimeSpan = .zero
-  var skipsAhead: Bool = false
+  var pacing: ScenePacing = ScenePacing()
 }
 
 extension ClusterSession {
@@ -34,12 +32,13 @@ extension ClusterSession {
   var outsideLesson: ClusterSession { lessonPlayback?.suspended?.session ?? self }
 
   /// Shows the player's scene without suspending the current session.
-  package mutating func play(_ player: LessonPlayer) {
+  public mutating func play(_ player: LessonPlayer) {
     lessonPlayback = LessonPlayback(player: player)
     load(Timeline(player.start.world))
   }
 
   mutating func perform(lesson command: LessonAction) {
+    defer { if let lesson { lessonProgress.note(lesson) } }
     do throws(ManifestProblem) {
       var replacement: Timeline?
       let current: Timeline = timeline
@@ -49,11 +48,16 @@ extension ClusterSession {
       case .choose(let option):
         _ = lessonPlayback?.player.choose(option)
         return
-      case .forward:
-        let wasPlaying: Bool = isPlayingScene
-        replacement = try lessonPlayback?.player.forward(from: current)
-        lessonPlayback?.skipsAhead = wasPlaying
-        lessonPlayback?.allowance = .zero
+      case .showHint:
+        lessonPlayback?.player.showHint()
+        return
+      case .showSolution: replacement = try lessonPlayback?.player.showSolution()
+      case .forward where isPlayingScene:
+        pause()
+        lessonPlayback?.pacing.skipsAhead = true
+        isRunning = true
+        return
+      case .forward: replacement = try lessonPlayback?.player.forward(from: current)
       case .back: replacement = try lessonPlayback?.player.back()
       case .reset: return perform(lesson: .openScene(lesson?.index ?? 0))
       case .openScene(let index):
@@ -65,44 +69,25 @@ extension ClusterSession {
       if let replacement { load(replacement) }
       pause()
       isRunning = isPlayingScene
+      lessonPlayback?.pacing = ScenePacing()
+      if isPlayingScene { guidedPace = GuidedPace(timeline) }
     } catch {
       emit(.refused(error.description))
     }
   }
 
-  /// Starts at twice real time and speeds up, so that an election is slow enough to follow and a
-  /// five-minute wait takes seconds.
-  mutating func playScene(_ elapsed: UInt64, _ hasTime: () -> Bool) {
-    guard var playback: LessonPlayback = lessonPlayback,
-      let start: Tick = playback.player.run?.state.startedAt
-    else { return }
-    let rate: Int = 2 + min(playback.allowance.wholeSeconds, 200) * 2 / 3
-    playback.allowance = playback.allowance + .microseconds(Int(elapsed) * rate)
-    fellShort = false
-    while playback.player.phase == .running, !fellShort,
-      playback.skipsAhead || timeline.now <= start + playback.allowance
-    {
-      playback.player.step(on: &timeline)
-      pump()
-      fellShort = !hasTime()
-    }
-    lessonPlayback = playback
-    guard !isPlayingScene else { return }
-    pause()
-    emit(.worldChanged)
-    emit(.sceneFinished)
-  }
-
   private mutating func startLesson(_ name: String) throws(ManifestProblem) {
-    guard gateway == nil else { return say("Lessons cannot run with --serve", .warn) }
     guard name != "-" else { return say("Expected a lesson ID or a file", .warn) }
-    let player: LessonPlayer = try LessonPlayer(LessonLibrary.load(name))
+    let lesson: Lesson = try LessonLibrary.load(name)
+    let player: LessonPlayer = try LessonPlayer(lesson, progress: lessonProgress[lesson])
     dropCommand()
     dropStream()
     pause()
     _ = takeEvents()
+    var own: ClusterSession = self
+    own.gateway = nil
     let suspended: LessonPlayback.Suspended? =
-      lessonPlayback == nil ? LessonPlayback.Suspended(self) : lessonPlayback?.suspended
+      lessonPlayback == nil ? LessonPlayback.Suspended(own) : lessonPlayback?.suspended
     play(player)
     lessonPlayback?.suspended = suspended
   }
@@ -111,8 +96,16 @@ extension ClusterSession {
     guard let playback: LessonPlayback = lessonPlayback.take() else { return }
     pause()
     guard let earlier: ClusterSession = playback.suspended?.session else { return }
-    self = earlier
+    become(earlier)
     emit(.timelineReplaced)
+  }
+
+  /// Switches to another session's cluster. The open ports and the user's progress stay.
+  private mutating func become(_ other: ClusterSession) {
+    var next: ClusterSession = other
+    next.gateway = gateway
+    next.lessonProgress = lessonProgress
+    self = next
   }
 
   private mutating func load(_ replacement: Timeline) {
@@ -124,7 +117,7 @@ extension ClusterSession {
     fresh.timeline = replacement
     fresh.isLessonCluster = true
     fresh.lessonPlayback = lessonPlayback
-    self = fresh
+    become(fresh)
     noteSecond()
     emit(.timelineReplaced)
   }

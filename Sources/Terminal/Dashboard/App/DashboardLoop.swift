@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Lessons
 import Session
 import TerminalCore
 import Themes
@@ -36,6 +37,9 @@ public struct DashboardLoop {
   var savedHistory: [String] = []
   var cast: SessionCast?
   public var answers: AnswersFile?
+  /// Receives the progress in lessons before and after each change.
+  public var saveProgress: (@Sendable (LessonProgress, LessonProgress) -> Void)?
+  var savedProgress: LessonProgress
   /// Receives a message that names the recording files, to be printed if the program crashes.
   public var noteFiles: (@Sendable (String) -> Void)? {
     didSet { updateCrashNote() }
@@ -66,6 +70,7 @@ public struct DashboardLoop {
   ) {
     self.state = state
     savedHistory = state.history
+    savedProgress = state.session.lessonProgress
     self.depth = depth
     self.isAscii = isAscii
     self.themes = themes

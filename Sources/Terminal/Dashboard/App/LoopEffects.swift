@@ -107,6 +107,10 @@ extension DashboardLoop {
       savedHistory = state.history
       saveHistory?(savedHistory)
     }
+    if state.session.lessonProgress != savedProgress {
+      saveProgress?(savedProgress, state.session.lessonProgress)
+      savedProgress = state.session.lessonProgress
+    }
     if let other: String = answers?.update(state.lesson?.answers) { problem = other }
     if let buffer, let other = cast?.add(buffer, now: now) { problem = other }
     if let problem { state.report(problem, isProblem: true) }

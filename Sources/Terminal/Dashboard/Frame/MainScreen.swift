@@ -29,16 +29,21 @@ public enum MainScreen {
     var frame = Frame(buffer: spare.take() ?? CellBuffer(width: 0, height: 0))
     frame.buffer.reset(width: width, height: height, style: theme.base)
     let minimum = ScreenLayout.minimum
-    guard width >= minimum.width, height >= minimum.height else {
+    guard width >= minimum.width, height >= minimum.height || state.narration.isAbove else {
       let text = "too small: \(width)x\(height), needs \(minimum.width)x\(minimum.height)"
       frame.buffer.line(
         text, in: frame.buffer.bounds, row: max(height / 2, 0), style: theme[.warn],
         align: .center, ellipsis: theme.glyphs.ellipsis)
       return frame
     }
-    let layout = ScreenLayout(
+    var layout = ScreenLayout(
       width: width, height: height,
-      messageRows: Footer(state: state).messageRows(width: width))
+      messageRows: state.narration.hidesMessages
+        ? 0 : Footer(state: state).messageRows(width: width))
+    if state.narration.hidesTabs {
+      layout.main = Rect(x: 0, y: layout.screens.y, width: width, height: layout.main.height + 1)
+      layout.screens = .zero
+    }
     var canvas = Canvas(
       context: ScreenContext(state), frame: frame, theme: theme, style: layout.style)
     frame.buffer = CellBuffer(width: 0, height: 0)
@@ -68,8 +73,11 @@ public enum MainScreen {
         state, &canvas,
         in: Rect(x: 0, y: 1, width: layout.header.width, height: layout.message.y - 1))
     } else {
-      canvas.frame.geometry.screens = TabRow(active: state.screen)
-        .render(into: &canvas.frame.buffer, in: layout.screens, theme: theme)
+      if !layout.screens.isEmpty {
+        canvas.frame.geometry.screens = TabRow(active: state.screen)
+          .render(into: &canvas.frame.buffer, in: layout.screens, theme: theme)
+      }
+      canvas.frame.geometry.view = layout.main
       state.openScreen.render(&canvas, in: layout.main)
       TimelineStrip(state: state).render(&canvas, in: layout.strip)
     }

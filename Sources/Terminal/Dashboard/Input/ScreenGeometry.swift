@@ -43,6 +43,12 @@ struct ScreenGeometry: Sendable, Hashable {
   var menuOffset = 0
   /// The area of each hint, keyed by its index in the key table.
   var hints: [Int: Rect] = [:]
+  /// The area of the open view.
+  var view = Rect.zero
+  /// A lesson's options and key hints, in the coordinates of the whole screen.
+  var lessonKeys: [Rect: Key] = [:]
+  /// Where a lesson's screen shows the cluster, and not the narration, in the same coordinates.
+  var evidence: [Rect] = []
 }
 
 extension AppState {

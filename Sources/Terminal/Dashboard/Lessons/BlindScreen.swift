@@ -36,7 +36,7 @@ extension AppState {
     switch intent {
     case .toggleRun, .tick, .faster, .slower, .rewind, .forward, .back, .lesson, .themes,
       .nextTheme,
-      .big, .help, .prompt, .commandLog, .confirm, .suspend, .quit, .click, .typed, .submit:
+      .big, .help, .prompt, .commandLog, .confirm, .suspend, .shell, .quit, .click, .typed, .submit:
       return false
     case .move, .scroll, .filter, .copy: return overlays.isEmpty
     default: return true

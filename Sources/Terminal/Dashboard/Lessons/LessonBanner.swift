@@ -1,15 +1,19 @@
 import Basics
 import Lessons
 import TerminalCore
+import Widgets
 
-/// The lesson's title, narration and keys, above the dashboard. Its height depends only on the
-/// terminal's, so the view below does not jump from scene to scene.
+/// The lesson's title and narration above the dashboard, and its keys in the bottom row.
+///
+/// On a short terminal it takes only the rows that its text needs, and the tabs and an empty notice
+/// line give way. On a tall one its height is fixed, so the view does not jump from scene to scene.
 struct LessonBanner {
   let rows: Int
   /// Never empty.
   let pages: [[Narration.Line]]
   private let state: AppState
   private let player: LessonPlayer
+  private let isTall: Bool
   private var page: Int { min(state.narration.page, pages.count - 1) }
 
   /// Nil without a lesson, or while its narration is hidden.
@@ -20,10 +24,23 @@ struct LessonBanner {
     else { return nil }
     self.state = state
     self.player = player
+    isTall = height >= 36
     // If there is no space for both, the narration fills the screen until the user hides it.
-    rows = spare < 5 ? height : min(spare, height >= 36 ? 10 : 8)
-    let narration: Narration = Narration(player, columns: min(width - 2, 118), rows: rows - 2)
-    pages = Self.paginate(narration.blocks, rows: rows - 2)
+    let fills: Bool = spare < 3
+    let most: Int = fills ? height - 2 : !isTall && player.phase == .running ? 2 : min(spare, 8)
+    func narration(_ choice: Int?) -> Narration {
+      Narration(
+        player, choice: choice, on: state.timeline, columns: min(width - 2, 118), rows: most)
+    }
+    let own: Narration = narration(player.choice)
+    var needed: Int = own.leastRows
+    if player.phase == .result, let prediction: Prediction = player.scene.prediction {
+      // Every learner gets the same view, whatever they chose.
+      needed = prediction.options.indices.map { narration($0).leastRows }.max() ?? needed
+    }
+    let text: Int = fills || isTall || player.phase == .running ? most : min(max(needed, 1), most)
+    rows = fills ? height : text + (isTall ? 2 : 1)
+    pages = Self.paginate(own.blocks, rows: text)
   }
 
   private static func paginate(_ blocks: [[Narration.Line]], rows: Int) -> [[Narration.Line]] {
@@ -47,70 +64,175 @@ struct LessonBanner {
       buffer: CellBuffer(width: width, height: height, style: theme.base))
     var below: AppState = state
     below.narration.isHidden = true
+    let hasKeys: Bool = state.prompt == nil && state.overlays.isEmpty
     if rows < height {
+      below.narration.isAbove = true
+      below.narration.hidesTabs = !isTall && !state.isBig
+      below.narration.hidesMessages =
+        !isTall && state.prompt == nil && state.notice == nil && state.guidedPace == nil
+        && !state.commandLog.isVisible && state.observation.violations.isEmpty
       let body: MainScreen.Frame = MainScreen.render(
         below, width: width, height: height - rows, theme: theme)
       frame.buffer.copy(rows: 0..<height - rows, of: body.buffer, x: 0, y: rows)
       frame.geometry = body.geometry
       frame.cursor = body.cursor.map { Point(x: $0.x, y: $0.y + rows) }
-    } else if state.prompt != nil || !state.overlays.isEmpty {
+      // The projector's board moves the dashboard further down.
+      let inner: Int = BigScreen.inner(Point(x: 0, y: height), height: height - rows).y
+      let top: Int = rows + (state.isBig ? height - inner : 0)
+      if !state.isBlind {
+        frame.geometry.evidence = [
+          Rect(x: 0, y: top, width: width, height: 1), body.geometry.view.lowered(by: top),
+        ]
+        if state.overlays.isEmpty { state.lightFocus(in: &frame, top: top, theme: theme) }
+      }
+    } else if !hasKeys {
       return MainScreen.render(below, width: width, height: height, theme: theme)
     }
-    let area: Rect = Rect(x: 1, y: 0, width: width - 2, height: rows)
-    frame.buffer.fill(Rect(x: 0, y: 0, width: width, height: 1), theme[.tabActive])
-    frame.buffer.line(title, in: area, style: theme[.tabActive], ellipsis: theme.glyphs.ellipsis)
-    for (row, line) in pages[page].enumerated() {
-      let spans: [TerminalCore.Span] = line.map {
-        TerminalCore.Span($0.text, state.isBig ? theme[$0.role].adding(.bold) : theme[$0.role])
-      }
-      frame.buffer.spans(spans, in: area, row: row + 1, base: theme.base)
+    renderTitle(into: &frame, theme: theme)
+    renderText(into: &frame, theme: theme)
+    if isTall {
+      let rule: String = String(repeating: String(theme.glyphs.box.horizontal), count: width)
+      frame.buffer.text(rule, x: 0, y: rows - 1, style: theme[.border])
     }
-    renderKeys(into: &frame.buffer, theme: theme)
+    if hasKeys { renderKeys(into: &frame, theme: theme) } else { frame.geometry.lessonKeys = [:] }
     return frame
   }
 
-  private var title: String {
+  private func renderTitle(into frame: inout MainScreen.Frame, theme: Theme) {
     let lesson: Lesson = player.lesson
     let place: String = "\(player.index + 1)/\(lesson.scenes.count)  \(player.scene.title)"
-    return "\(lesson.id) \(player.phase == .summary ? lesson.title : place)".escapingControls
+    let title: String = "\(lesson.id) \(player.phase == .summary ? lesson.title : place)"
+    let bar: Rect = frame.buffer.bounds.row(0)
+    frame.buffer.fill(bar, theme[.tabActive])
+    let readings: [String] = readings
+    let note: String = readings.isEmpty ? status : "measured: " + readings.joined(separator: ", ")
+    let columns: Int = min(TextWidth.of(note), bar.width - 24)
+    let area: Rect = Rect(x: bar.width - 1 - columns, y: 0, width: columns, height: 1)
+    let ellipsis: String = theme.glyphs.ellipsis
+    frame.buffer.line(
+      title.escapingControls, in: Rect(x: 1, y: 0, width: area.x - 3, height: 1),
+      style: theme[.tabActive], ellipsis: ellipsis)
+    frame.buffer.line(note, in: area, style: theme[.tabActive], ellipsis: ellipsis)
+    if !readings.isEmpty { frame.geometry.evidence.append(area) }
   }
 
-  /// Draws the banner's bottom border with as many key hints as fit.
-  private func renderKeys(into buffer: inout CellBuffer, theme: Theme) {
-    let rule: String = String(theme.glyphs.box.horizontal)
-    var spans: [TerminalCore.Span] = [TerminalCore.Span(rule, theme[.border])]
-    for (key, title) in keys + [("^T", "Hide"), ("P", "Lessons")] {
-      let hint: [TerminalCore.Span] = [
-        TerminalCore.Span(" \(key)", theme[.hintKey]),
-        TerminalCore.Span(" \(title) ", theme[.text]),
-      ]
-      if (spans + hint).width < buffer.width { spans += hint }
+  /// The cited figures that no view shows, because they describe the whole run.
+  private var readings: [String] {
+    guard !player.scene.focus.isEmpty, player.phase == .intro || player.phase == .result,
+      !player.hidesCluster
+    else { return [] }
+    let text: String = player.phase == .intro ? player.scene.openingText : player.scene.explanation
+    return player.figures.cited(in: text).compactMap { player.figures.reading(of: $0.name) }
+  }
+
+  private var status: String {
+    if player.isSolving, player.failedRun != nil { return "Not solved yet" }
+    if player.isSolving, player.solved.contains(player.index) { return "Solved earlier" }
+    return isTall || state.isBlind ? "" : "\(state.screen.key) \(state.screen.title)"
+  }
+
+  private func renderText(into frame: inout MainScreen.Frame, theme: Theme) {
+    for (row, line) in pages[page].enumerated() {
+      var x: Int = 1
+      for phrase in line {
+        let style: Style = state.isBig ? theme[phrase.role].adding(.bold) : theme[phrase.role]
+        let width: Int = frame.buffer.text(
+          phrase.text, x: x, y: row + 1, style: style.over(theme.base))
+        let area: Rect = Rect(x: x, y: row + 1, width: width, height: 1)
+        if phrase.isOutput { frame.geometry.evidence.append(area) }
+        if let option: Int = phrase.option {
+          frame.geometry.lessonKeys[area] = Key(name: Prediction.letters[option])
+        }
+        x += width
+      }
     }
-    spans.append(
-      TerminalCore.Span(String(repeating: rule, count: buffer.width - spans.width), theme[.border]))
-    let bounds: Rect = buffer.bounds
-    buffer.spans(spans, in: bounds, row: rows - 1, base: theme.base)
   }
 
-  private var keys: [(String, String)] {
-    let back: [(String, String)] = [("PgUp", "Back"), ("^R", "Reset")]
-    if page + 1 < pages.count { return [("PgDn", "More")] + back }
+  /// Replaces the dashboard's hints with the lesson's, followed by as many of its own as fit.
+  private func renderKeys(into frame: inout MainScreen.Frame, theme: Theme) {
+    let own: [Hint] = keys + [Hint("^T", "Hide", .ctrl("t"), priority: 6)]
+    var hints: [HintLine.Hint] = own.enumerated().map {
+      HintLine.Hint($1.label, $1.title, priority: $1.priority, number: -1 - $0)
+    }
+    for hint in state.hints(theme.glyphs) {
+      let entry = state.keys.entries[hint.number]
+      guard let label: String = entry.keys.first?.label(theme.glyphs) else { continue }
+      func add(_ title: String, _ priority: Int) {
+        hints.append(HintLine.Hint(label, title, priority: priority, number: hint.number))
+      }
+      switch entry.intent {
+      case .toggleRun where state.isRunning: add("Pause", 12)
+      case .toggleRun where player.phase == .running: add("Resume", 12)
+      case .toggleRun: add("Let time pass", player.isSolving ? 10 : 3)
+      case .prompt where player.isSolving: add("Command", 12)
+      case .lesson: add("Lessons", 10)
+      case .guidedPace where player.phase == .intro: continue
+      default: hints.append(hint)
+      }
+    }
+    let row: Rect = frame.buffer.bounds.row(frame.buffer.height - 1)
+    frame.buffer.fill(row, theme.base)
+    frame.geometry.hints = [:]
+    for (hint, area) in HintLine(hints).render(into: &frame.buffer, in: row, theme: theme) {
+      if hint.number < 0 {
+        frame.geometry.lessonKeys[area] = own[-1 - hint.number].key
+      } else {
+        frame.geometry.lessonKeys[area] = state.keys.entries[hint.number].keys.first
+      }
+    }
+  }
+
+  private struct Hint {
+    let label: String
+    let title: String
+    let key: Key?
+    let priority: Int
+
+    init(_ label: String, _ title: String, _ key: Key?, priority: Int = 20) {
+      (self.label, self.title, self.key, self.priority) = (label, title, key, priority)
+    }
+  }
+
+  private var keys: [Hint] {
+    func forward(_ title: String) -> [Hint] { [Hint("PgDn", title, .pageDown)] }
+    let back: [Hint] = [
+      Hint("PgUp", "Back", .pageUp, priority: player.isSolving ? 7 : 11),
+      Hint("^R", "Reset", .ctrl("r"), priority: player.isSolving ? 11 : 7),
+    ]
+    if page + 1 < pages.count { return forward("More") + back }
     switch player.phase {
-    case .summary: return [("PgUp", "Back"), ("q", "Quit")]
-    case .running: return [("PgDn", "Skip ahead"), ("Space", state.isRunning ? "Pause" : "Resume")]
-    case .result where player.canRetry:
-      return [("PgUp", "Keep trying"), ("PgDn", "Show solution"), ("^R", "Reset")]
-    case .result: return [("PgDn", "Next")] + back
-    case .intro:
-      var forward: String = player.scene.steps.isEmpty ? "Next" : "Run"
-      if player.scene.task != nil {
-        forward = player.hasActed(on: state.timeline) ? "Check my work" : "Show solution"
-      }
-      guard let count: Int = player.scene.prediction?.options.count else {
-        return [("PgDn", forward)] + back
-      }
-      let chosen: String = player.choice.map { "Predicted: \(Prediction.letters[$0])" } ?? "Predict"
-      return [("a-\(Prediction.letters[count - 1])", chosen), ("PgDn", forward)] + back
+    case .summary: return [back[0]]
+    case .running: return forward("Skip ahead")
+    case .result: return forward("Next") + back
+    case .intro: break
     }
+    var hints: [Hint] = []
+    if let count: Int = player.scene.prediction?.options.count {
+      let chosen: String = player.choice.map { "Predicted: \(Prediction.letters[$0])" } ?? "Predict"
+      hints = [Hint("a-\(Prediction.letters[count - 1])", chosen, nil)]
+    }
+    guard player.isSolving else {
+      return hints + forward(player.scene.steps.isEmpty ? "Next" : "Play") + back
+    }
+    if player.hasActed(on: state.timeline) {
+      hints += forward("Check my work")
+    } else if player.solved.contains(player.index) {
+      hints += forward("Next")
+    }
+    let help: Hint =
+      player.hasHintsLeft ? Hint("^G", "Hint", .ctrl("g")) : Hint("^X", "Solution", .ctrl("x"))
+    return hints + [help] + back
   }
+}
+
+extension Scene {
+  /// All that the learner reads before the scene runs.
+  var openingText: String {
+    ([narration, task ?? "", prediction?.question ?? ""] + (prediction?.options ?? []))
+      .joined(separator: " ")
+  }
+}
+
+extension Rect {
+  func lowered(by rows: Int) -> Rect { Rect(x: x, y: y + rows, width: width, height: height) }
 }

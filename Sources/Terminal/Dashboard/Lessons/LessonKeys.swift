@@ -9,6 +9,15 @@ struct NarrationState: Sendable {
   var isHidden: Bool = false
   /// The current page, if the text is longer than the banner.
   var page: Int = 0
+  /// The view in which the scene's focus is lit.
+  var stage: ScreenID?
+  /// The user's layout of the overview, while a scene has its own.
+  var ownLayout: OverviewLayout?
+
+  // The banner sets these on the copy of the state that draws the dashboard below it.
+  var isAbove: Bool = false
+  var hidesTabs: Bool = false
+  var hidesMessages: Bool = false
 }
 
 extension AppState {
@@ -16,13 +25,19 @@ extension AppState {
 
   public mutating func play(_ player: LessonPlayer) { updateSession { $0.play(player) } }
 
-  private var banner: LessonBanner? {
+  var banner: LessonBanner? {
     LessonBanner(self, width: screenSize.width, height: screenSize.height)
   }
 
-  /// A mouse event in the coordinates of the dashboard below the banner.
+  /// A mouse event in the coordinates of the dashboard below the banner. A click on an option or
+  /// on one of the lesson's hints becomes its key.
   func belowBanner(_ key: Key) -> Key {
     guard case .mouse(var mouse) = key, let banner else { return key }
+    if mouse.action == .press, mouse.button == .left,
+      let clicked = geometry.lessonKeys.first(where: { $0.key.contains(mouse.position) })
+    {
+      return clicked.value
+    }
     mouse.position = Point(x: mouse.position.x, y: mouse.position.y - banner.rows)
     return .mouse(mouse)
   }
@@ -31,14 +46,20 @@ extension AppState {
   mutating func takeLessonKey(_ key: Key) -> Bool {
     guard let lesson, context != .question else { return false }
     switch key {
+    case .pageDown where !overlays.isEmpty, .pageUp where !overlays.isEmpty: return false
     case .pageDown where narration.isHidden, .ctrl("t"): narration.isHidden.toggle()
     case .pageDown where narration.page + 1 < banner?.pages.count ?? 0: narration.page += 1
-    case .pageDown:
-      narration.page = 0
-      overlays = []
-      send(.closeCommand)
-      send(.closeStream)
-      send(.lesson(.forward))
+    case .pageDown
+    where lesson.isSolving && !lesson.hasActed(on: timeline)
+      && !lesson.solved.contains(lesson.index):
+      let help: String = lesson.hasHintsLeft ? "Ctrl-G gives a hint" : "Ctrl-X plays the solution"
+      say("You have changed nothing yet. Type : and a command. \(help).")
+    case .pageDown: proceed(.forward)
+    case .ctrl("g") where lesson.hasHintsLeft, .ctrl("x") where lesson.hasHintsLeft:
+      (narration.isHidden, narration.page) = (false, 0)
+      send(.lesson(.showHint))
+    case .ctrl("g") where lesson.isSolving: say("No more hints. Ctrl-X plays the solution.")
+    case .ctrl("x") where lesson.isSolving: proceed(.showSolution)
     case .pageUp where narration.page > 0: narration.page -= 1
     case .pageUp: send(.lesson(.back))
     case .ctrl("r"): send(.lesson(.reset))
@@ -50,6 +71,15 @@ extension AppState {
     default: return false
     }
     return true
+  }
+
+  private mutating func proceed(_ action: LessonAction) {
+    narration.page = 0
+    overlays = []
+    commandLog.isVisible = false
+    send(.closeCommand)
+    send(.closeStream)
+    send(.lesson(action))
   }
 
   /// `:lesson`, `:lesson ID|FILE`, `:lesson NUMBER` for a scene, and `:lesson off`.
@@ -67,7 +97,9 @@ extension AppState {
       MenuItem(nil, title, detail, .intent(.lesson(argument)))
     }
     let library: [MenuItem] = Self.builtInLessons.map {
-      item("\($0.id) \($0.title)", $0.minutes.map { "\($0) min" } ?? "", $0.id)
+      let progress: String = session.lessonProgress.summary(of: $0)
+      let length: String = $0.minutes.map { "\($0) min" } ?? ""
+      return item("\($0.id) \($0.title)", progress.isEmpty ? length : progress, $0.id)
     }
     guard let lesson else { return library }
     let scenes: [MenuItem] = lesson.lesson.scenes.enumerated().map {
@@ -82,13 +114,17 @@ extension AppState {
   }
 
   mutating func showSceneResult() {
-    if lesson?.scene.view == .request, screen == .trace { showLastRequest() }
+    guard let scene: Scene = lesson?.scene, screen == narration.stage else { return }
+    if scene.view == .request { showLastRequest() }
+    narration.stage = screen
+    if scene.isBlind || scene.view == .request { arrange(by: scene.keys) }
+    pointAtFocus()
   }
 
   /// Discards everything read from the previous timeline, and opens the scene's view.
   mutating func adoptTimeline() {
     snapshot = Snapshot(timeline.world)
-    let layout = self[OverviewScreen.self].layout
+    let layout = narration.ownLayout ?? self[OverviewScreen.self].layout
     (screens, lastFocus, filters, cursors) = (Self.freshScreens, [:], [:], PaneCursors())
     (overlays, diffBase, isZoomed, isNew) = ([], nil, false, false)
     self[OverviewScreen.self].layout = layout
@@ -99,7 +135,21 @@ extension AppState {
     focus = screen.panes[0]
     filter = lesson.map { $0.start.state.figures.fill($0.scene.filter) } ?? ""
     refresh()
+    guard let scene: Scene = lesson?.scene else { return }
+    narration.stage = screen
+    if scene.layout != nil || !scene.keys.isEmpty { narration.ownLayout = layout }
+    if let own: Scene.Layout = scene.layout {
+      self[OverviewScreen.self].layout = own == .picture ? .picture : .tables
+    }
+    readRows()
+    guard !isBlind else { return }
+    if scene.view != .request { arrange(by: scene.keys) }
+    pointAtFocus()
   }
+}
+
+extension LessonPlayer {
+  var hasHintsLeft: Bool { isSolving && hintsShown < scene.hints.count }
 }
 
 extension ScreenID {

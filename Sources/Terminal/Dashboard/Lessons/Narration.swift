@@ -8,14 +8,21 @@ struct Narration {
   struct Phrase {
     let text: String
     let role: Role
+    /// The option that a click on it chooses.
+    var option: Int?
+    /// Whether it is a command's output.
+    var isOutput: Bool = false
   }
   typealias Line = [Phrase]
 
   /// Groups of lines that should stay on one page.
   private(set) var blocks: [[Line]] = []
+  /// The rows that it needs. Feedback may push the explanation to a second page, to leave the rows
+  /// to the view.
+  private(set) var leastRows: Int = 0
   private let columns: Int
 
-  init(_ player: LessonPlayer, columns: Int, rows: Int) {
+  init(_ player: LessonPlayer, choice: Int?, on timeline: WorldTimeline, columns: Int, rows: Int) {
     self.columns = columns
     switch (player.phase, player.run) {
     case (.summary, _):
@@ -26,17 +33,23 @@ struct Narration {
         wrap(player.lesson.objective.isEmpty ? "" : "Test yourself: " + player.lesson.objective),
       ]
     case (.running, let run?): blocks = [progress(player, run, rows: rows)]
-    case (.result, let run?): blocks = run.passed ? result(player, run) : failure(player, run)
-    default: blocks = intro(player)
+    case (.result, let run?): blocks = run.passed ? result(player, run, choice) : failure(run)
+    default: blocks = player.isSolving ? task(player, timeline, rows: rows) : intro(player)
     }
     blocks.removeAll(where: \.isEmpty)
+    leastRows = blocks.joined().count
+    if player.phase == .result, let choice, player.scene.prediction?.feedback[choice] != nil {
+      leastRows = blocks.map(\.count).max() ?? 0
+    }
   }
 
-  private func wrap(_ text: String, _ role: Role = .text) -> [Line] {
+  private func wrap(
+    _ text: String, _ role: Role = .text, option: Int? = nil, isOutput: Bool = false
+  ) -> [Line] {
     text.escapingControls.split(separator: "\n").flatMap {
       TextWidth.of(String($0)) <= columns
         ? [String($0)] : TextWidth.wrapped(String($0), columns: columns)
-    }.map { [Phrase(text: $0, role: role)] }
+    }.map { [Phrase(text: $0, role: role, option: option, isOutput: isOutput)] }
   }
 
   /// Puts phrases side by side for as long as they fit.
@@ -45,7 +58,7 @@ struct Narration {
     var used: Int = columns
     for phrase in phrases {
       let width: Int = TextWidth.of(phrase.text.escapingControls)
-      let wrapped: [Line] = wrap(phrase.text, phrase.role)
+      let wrapped: [Line] = wrap(phrase.text, phrase.role, option: phrase.option)
       if used + 3 + width <= columns {
         lines[lines.count - 1] += [Phrase(text: "   ", role: .text)] + wrapped.flatMap { $0 }
         used += 3 + width
@@ -63,7 +76,8 @@ struct Narration {
     if let prediction: Prediction = player.scene.prediction {
       let options: [Phrase] = prediction.options.indices.map {
         Phrase(
-          text: figures.fill(prediction.label($0)), role: $0 == player.choice ? .selection : .info)
+          text: figures.fill(prediction.label($0)), role: $0 == player.choice ? .selection : .info,
+          option: $0)
       }
       blocks.append(wrap(figures.fill(prediction.question), .title) + flow(options))
     }
@@ -71,6 +85,45 @@ struct Narration {
       blocks.append(wrap("Task: " + figures.fill(task), .title))
     }
     return blocks
+  }
+
+  /// The task with its hints and live checkpoints. The task itself is never left out.
+  private func task(_ player: LessonPlayer, _ timeline: WorldTimeline, rows: Int) -> [[Line]] {
+    var text: [[Line]] = intro(player)
+    var notes: [[Line]] = player.scene.hints.prefix(player.hintsShown).enumerated().map {
+      wrap("Hint \($0 + 1): " + player.figures.fill($1), .changed)
+    }
+    var checkpoints: [Line] = checkpointLines(player, timeline)
+    if let problem: ManifestProblem = player.failedRun?.problem, !player.scene.isBlind {
+      checkpoints += wrap("Last attempt: " + problem.message, .warn)
+    }
+    var room: Int { rows - text.joined().count - notes.joined().count }
+    if !notes.isEmpty || player.hasActed(on: timeline) {
+      // Once the learner is at work, the introduction and earlier hints give way.
+      if room < min(checkpoints.count, 2) { text.removeFirst() }
+      while notes.count > 1, room < min(checkpoints.count, 1) { notes.removeFirst() }
+    }
+    return text + notes + [Array(checkpoints.prefix(max(room, 0)))]
+  }
+
+  /// Those that fail come first. A blind scene keeps the details back, as they give the fault away.
+  private func checkpointLines(_ player: LessonPlayer, _ timeline: WorldTimeline) -> [Line] {
+    let isBlind: Bool = player.scene.isBlind
+    guard !isBlind || player.failedRun != nil else { return [] }
+    var (failing, others): ([Line], [Line]) = ([], [])
+    for (name, checkpoint) in zip(player.scene.checkpoints, player.checkpoints(on: timeline)) {
+      guard let checkpoint else {
+        others += wrap("[?] \(player.figures.fill(name)): checked with PgDn", .dim)
+        continue
+      }
+      if checkpoint.holds {
+        others += wrap("[x] " + checkpoint.name, .ok)
+      } else {
+        let detail: String = checkpoint.detail.split(separator: "\n").joined(separator: " ")
+        failing += wrap("[ ] " + checkpoint.name + (isBlind ? "" : ": " + detail), .warn).prefix(2)
+      }
+    }
+    return failing + others
   }
 
   /// The question, and as many of the latest actions as fit.
@@ -86,17 +139,21 @@ struct Narration {
     return heading + lines
   }
 
-  private func result(_ player: LessonPlayer, _ run: ScriptRun) -> [[Line]] {
+  private func result(_ player: LessonPlayer, _ run: ScriptRun, _ choice: Int?) -> [[Line]] {
     var verdict: [Phrase] = []
+    var feedback: [Line] = []
     if let prediction: Prediction = player.scene.prediction {
       func label(_ option: Int) -> String {
         player.start.state.figures.fill(prediction.label(option))
       }
+      verdict.append(
+        Phrase(text: player.start.state.figures.fill(prediction.question), role: .title))
       verdict.append(Phrase(text: "Answer: " + label(prediction.answer), role: .ok))
-      if player.choice == prediction.answer {
+      if choice == prediction.answer {
         verdict.append(Phrase(text: "You were right.", role: .ok))
-      } else if let choice: Int = player.choice {
+      } else if let choice {
         verdict.append(Phrase(text: "You chose: " + label(choice), role: .warn))
+        feedback = wrap(player.start.state.figures.fill(prediction.feedback[choice] ?? ""), .warn)
       }
     }
     if player.showsSolution {
@@ -106,20 +163,15 @@ struct Narration {
       verdict.append(Phrase(text: "Solved.", role: .ok))
     }
     let output: [Line] = run.actions.filter(\.showsOutput).flatMap {
-      wrap($0.text, .info) + wrap($0.output, .info)
+      wrap($0.text, .info) + wrap($0.output, .info, isOutput: true)
     }
-    return [flow(verdict), output, wrap(run.state.figures.fill(player.scene.explanation))]
+    return [
+      flow(verdict) + feedback, output, wrap(run.state.figures.fill(player.scene.explanation)),
+    ]
   }
 
-  private func failure(_ player: LessonPlayer, _ run: ScriptRun) -> [[Line]] {
+  private func failure(_ run: ScriptRun) -> [[Line]] {
     let failed: [ScriptRun.Checkpoint] = run.checkpoints.filter { !$0.holds }
-    guard !player.canRetry || failed.isEmpty else {
-      // The details would give the answer away.
-      return [
-        wrap("Not solved yet. These checkpoints do not hold:", .warn)
-          + failed.flatMap { wrap("- " + $0.name) }
-      ]
-    }
     let reasons: [String] =
       run.problem.map { [$0.message] } ?? failed.map { "\($0.name): \($0.detail)" }
     return [

@@ -10,8 +10,7 @@ type :fail etcd/etcd-4
 press enter
 see Check my work
 press page-down
-see Not solved yet
-press page-up
+see Not solved yet | Task: Stop as many
 type :fail etcd/etcd-5
 press enter page-down
 see Solved.

@@ -1,0 +1,65 @@
+import Basics
+
+/// Learners by question, as text or as CSV.
+public struct GradeTable: Sendable {
+  struct Row: Sendable {
+    let learner: String
+    let cells: [String]
+  }
+
+  private let books: [Gradebook]
+
+  public init(_ books: [Gradebook]) { self.books = books.filter { !$0.rows.isEmpty } }
+
+  /// One table for each lesson.
+  public var lines: [String] {
+    guard !books.isEmpty else { return [] }
+    let tables: [String] = books.flatMap { book -> [String] in
+      let rows: [[String]] =
+        [[book.lesson.id] + Self.columns(book.lesson)]
+        + book.rows.map { [$0.learner.escapingControls] + $0.cells.map { $0.isEmpty ? "-" : $0 } }
+      let widths: [Int] = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
+      return [""]
+        + rows.map { row in
+          zip(row, widths).dropLast().map { $0 + String(repeating: " ", count: $1 + 2 - $0.count) }
+            .joined() + (row.last ?? "")
+        }
+    }
+    return tables + ["Q: prediction, * if right. T: task solved, (s) if the solution was seen."]
+  }
+
+  /// One line for each learner, with the columns of all lessons side by side.
+  public var csv: [String] {
+    var learners: [String] = []
+    for row in books.flatMap(\.rows) where !learners.contains(row.learner) {
+      learners.append(row.learner)
+    }
+    let header: [String] = books.flatMap { book in
+      Self.columns(book.lesson).map { Self.text("\(book.lesson.id) \($0)") }
+    }
+    let rows: [[String]] = learners.map { learner in
+      [Self.text(learner)]
+        + books.flatMap { book in
+          book.rows.first { $0.learner == learner }?.cells
+            ?? Self.columns(book.lesson).map { _ in "" }
+        }
+    }
+    return ([["learner"] + header] + rows).map { $0.joined(separator: ",") }
+  }
+
+  /// Questions and tasks are numbered by their scene.
+  private static func columns(_ lesson: Lesson) -> [String] {
+    lesson.scenes.enumerated().flatMap { index, scene -> [String] in
+      (scene.prediction == nil ? [] : ["Q\(index + 1)"])
+        + (scene.task == nil ? [] : ["T\(index + 1)"])
+    } + ["right", "solved"]
+  }
+
+  /// A quoted field. A spreadsheet could take one that starts with anything but a letter for a
+  /// formula or a number, so that gets an apostrophe.
+  private static func text(_ name: String) -> String {
+    let prefix: String = name.first?.isLetter == true ? "" : "'"
+    let line: String = String(name.escapingControls.map { $0.isWhitespace ? " " : $0 })
+    return "\"" + prefix + line.replacing("\"", with: "\"\"") + "\""
+  }
+}

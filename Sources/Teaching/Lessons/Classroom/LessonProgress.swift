@@ -1,0 +1,68 @@
+/// How far the user has got in each lesson.
+public struct LessonProgress: Sendable, Equatable {
+  public struct Place: Sendable, Equatable {
+    /// The index of the scene to open next time.
+    public var scene: Int = 0
+    /// The indexes of the scenes whose task is solved.
+    public var solved: Set<Int> = []
+    public var isFinished: Bool = false
+  }
+
+  /// The name of the file in Orrery's state folder.
+  public static let file: String = "lessons"
+
+  private var places: [String: Place] = [:]
+
+  /// Reads lines such as `4 started 2,3 L10`, and skips any others.
+  public init(text: String = "") {
+    for line in text.split(separator: "\n") {
+      let fields: [Substring] = line.split(separator: " ", maxSplits: 3)
+      guard fields.count == 4, let scene: Int = Self.index(fields[0]) else { continue }
+      places[String(fields[3])] = Place(
+        scene: scene, solved: Set(fields[2].split(separator: ",").compactMap(Self.index)),
+        isFinished: fields[1] == "finished")
+    }
+  }
+
+  public var text: String {
+    places.sorted { $0.key < $1.key }.map { key, place in
+      let solved: String = place.solved.sorted().map { String($0 + 1) }.joined(separator: ",")
+      let stage: String = place.isFinished ? "finished" : "started"
+      return "\(place.scene + 1) \(stage) \(solved.isEmpty ? "-" : solved) \(key)\n"
+    }.joined()
+  }
+
+  public subscript(lesson: Lesson) -> Place? { places[Self.key(lesson)] }
+
+  public mutating func note(_ player: LessonPlayer) {
+    var place: Place = self[player.lesson] ?? Place()
+    place.scene = player.phase == .summary ? 0 : player.index
+    place.solved.formUnion(player.solved)
+    place.isFinished = place.isFinished || player.phase == .summary
+    places[Self.key(player.lesson)] = place
+  }
+
+  /// Takes the places that differ between `old` and `new`, and keeps those of other dashboards.
+  public mutating func update(from old: LessonProgress, to new: LessonProgress) {
+    for (key, place) in new.places where old.places[key] != place { places[key] = place }
+  }
+
+  /// `scene 3 of 5, solved 1 of 2`; empty for a lesson that was never opened.
+  public func summary(of lesson: Lesson) -> String {
+    guard let place: Place = self[lesson] else { return "" }
+    let tasks: [Int] = lesson.scenes.indices.filter { lesson.scenes[$0].task != nil }
+    let count: Int = lesson.scenes.count
+    return (place.isFinished ? "finished" : "scene \(min(place.scene + 1, count)) of \(count)")
+      + (tasks.isEmpty
+        ? "" : ", solved \(place.solved.intersection(tasks).count) of \(tasks.count)")
+  }
+
+  private static func index(_ number: Substring) -> Int? {
+    Int(number).flatMap { $0 > 0 ? $0 - 1 : nil }
+  }
+
+  /// A copy of a built-in lesson has its own progress.
+  private static func key(_ lesson: Lesson) -> String {
+    lesson.file == lesson.id ? lesson.id : "file \(lesson.id) \(lesson.title)"
+  }
+}
