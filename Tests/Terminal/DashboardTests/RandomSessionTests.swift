@@ -8,6 +8,7 @@ import TestSupport
 import Testing
 
 @testable import Dashboard
+@testable import Session
 
 /// Random keys, clicks, drags, pastes and commands, at any size and in any world, must not crash
 /// the dashboard, hang it or leave it stuck in a mode.
@@ -121,7 +122,7 @@ struct Monkey {
     for effect in desk.loop.state.takeEffects() where isHarmless(effect) {
       desk.loop.state.effects.append(effect)
     }
-    desk.loop.perform(on: terminal, now: desk.now)
+    desk.loop.perform(on: terminal) { [now = desk.now] in now }
     desk.loop.updateOutputFiles(desk.last.buffer, now: desk.now)
     let spent = Self.cpu() - start
     slowest = max(slowest, spent)
@@ -278,7 +279,7 @@ struct Monkey {
     var replay = ScenarioRunner(try ScenarioReader.read(path: path))
     try replay.run()
     // If the keys opened a lesson, the recorded cluster is the one waiting behind it.
-    let recorded = desk.state.session.recordedTimeline.latestWorld.digest()
+    let recorded = desk.state.session.outsideLesson.timeline.latestWorld.digest()
     let replayed = replay.world.digest()
     #expect(replayed == recorded, "seed \(seed)")
     #expect(replay.outcomes.map(\.holds) == [true], "seed \(seed)")

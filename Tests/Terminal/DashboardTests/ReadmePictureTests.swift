@@ -18,7 +18,7 @@ struct ReadmePictureTests {
     let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).svg")
     defer { try? FileManager.default.removeItem(at: file) }
     desk.command("export \(file.path)")
-    desk.loop.perform(on: IdleTerminal(from: 0, seconds: 0, size: (132, 32)), now: desk.now)
+    desk.loop.perform(on: IdleTerminal(from: 0, seconds: 0, size: (132, 32))) { [now = desk.now] in now }
     expectGolden(
       try String(contentsOf: file, encoding: .utf8), path: "../../../Sources/Manual/overview.svg")
   }

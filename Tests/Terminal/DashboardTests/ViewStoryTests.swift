@@ -185,7 +185,7 @@ import Testing
         state.refresh()
       }
       desk.frame()
-      let flying = Flight.all(in: desk.state.timeline.world, limit: 500)
+      let flying = Flight.all(in: ClusterView(desk.state.timeline), limit: 500)
       if flying.contains(where: { $0.kind == .raft && $0.progress < 1000 }) { seen += 1 }
     }
     #expect(seen > 0)
