@@ -55,10 +55,11 @@ import Testing
 
   @Test func aFocusOrAFigureOffTheScreenFailsTheCheck() throws {
     #expect(try LessonCheck.onScreen(lesson()).passed)
-    let moved = Self.text.replacing("layout: picture", with: "view: etcd")
+    let moved = Self.text.replacing("layout: picture", with: "view: control")
+      .replacing("focus: node/worker-2", with: "focus: node/worker-1")
     let hidden = try LessonCheck.onScreen(lesson(moved))
     #expect(
-      !hidden.passed && hidden.lines.contains { $0.contains(#"focus "node/worker-2" is not"#) })
+      !hidden.passed && hidden.lines.contains { $0.contains(#"focus "node/worker-1" is not"#) })
     let citing = Self.text.replacing("It took", with: "Revision $(revision) took")
     let cited = try LessonCheck.onScreen(lesson(citing))
     #expect(!cited.passed && cited.lines.contains { $0.contains("cites $(revision)") })

@@ -1,7 +1,7 @@
 # A learner predicts, solves a task, and has both saved.
 run lesson L06 --scene 3 --answers $DIR/answers.yaml
 see How many failures does it survive?
-press b page-down
+press b page-down page-down
 see Answer: a) One | You chose: b) Two
 holds answers.yaml prediction: b
 press page-down
@@ -9,10 +9,10 @@ see Task: Stop as many
 type :fail etcd/etcd-4
 press enter
 see Check my work
-press page-down
+press page-down page-down
 see Not solved yet | Task: Stop as many
 type :fail etcd/etcd-5
-press enter page-down
+press enter page-down page-down
 see Solved.
 holds answers.yaml etcd-5
 press page-down
