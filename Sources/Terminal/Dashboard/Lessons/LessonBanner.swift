@@ -167,6 +167,8 @@ struct LessonBanner {
       case .prompt where player.isSolving: add("Command", 12)
       case .lesson: add("Lessons", 10)
       case .guidedPace where player.phase == .intro: continue
+      // "N Next" would stand beside "PgDn Next".
+      case .nextMoment: add("Next step", player.phase == .running ? 10 : 1)
       default: hints.append(hint)
       }
     }
