@@ -39,7 +39,7 @@ struct Narration {
     blocks.removeAll(where: \.isEmpty)
     leastRows = blocks.joined().count
     if player.phase == .result, let choice, player.scene.prediction?.feedback[choice] != nil {
-      leastRows = blocks.map(\.count).max() ?? 0
+      leastRows = max(blocks.map(\.count).max() ?? 0, min(leastRows, 5))
     }
   }
 
