@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares `orrery serve` with a real control plane in one run, and checks every answer.
 
-Needs Linux, a release build with the trait Doors, and on PATH: etcd, kube-apiserver,
+Needs Linux, an optimised build with the gateways, and on PATH: etcd, kube-apiserver,
 kube-controller-manager, kube-scheduler and openssl. Orrery writes nothing to disk, so etcd's data
 is on tmpfs. Both have one master and take turns. One client sends one request at a time, as JSON over
 HTTP/1.1. The pods name a scheduler that does not exist, so they stay Pending on both.

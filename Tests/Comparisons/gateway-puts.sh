@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # 1-KiB puts per second through the gateway and through etcd: 100 clients on 10 connections. Orrery
 # writes nothing to disk, so etcd's data is on tmpfs. Needs h2load (Debian's nghttp2-client), etcd,
-# etcdctl and a release build with the trait Doors.
+# etcdctl and an optimised build with the gateways.
 #
 #   Tests/Comparisons/gateway-puts.sh .build/release/orrery [ROUNDS] [PUTS]
 set -euo pipefail
