@@ -111,7 +111,7 @@ struct PictureTests {
     desk.press("j f")
     desk.loop = DashboardLoop(desk.state, depth: .mono, isAscii: true)
     desk.frame()
-    #expect(desk.text.unicodeScalars.allSatisfy(\.isASCII))
+    #expect(desk.text.unicodeScalars.allSatisfy { $0.isASCII })
     #expect(["OFF", "Xweb", "Ready in etcd", "alive 5"].allSatisfy(desk.text.contains), "\(desk.text)")
   }
 }

@@ -76,10 +76,11 @@ package struct GuidedPace: Sendable {
     untilReview -= min(untilReview, elapsed)
     if hold == 0, untilReview == 0 { review(timeline.world) }
     // During a hold, messages are seen in flight. A vote takes less than a millisecond.
-    let rate = hold == 0 ? perMille : lit?.isElection == true ? 1 : lit == step ? 8 : 40
-    let owed = elapsed * rate + remainder
-    remainder = owed % 1000
-    return TimeSpan(microseconds: Int64(owed / 1000))
+    let perMillion =
+      hold == 0 ? perMille * 1000 : lit?.isElection == true ? 125 : lit == step ? 8_000 : 40_000
+    let owed = elapsed * perMillion + remainder
+    remainder = owed % 1_000_000
+    return TimeSpan(microseconds: Int64(owed / 1_000_000))
   }
 
   private mutating func showNext() {
