@@ -209,7 +209,7 @@ enum Port {
       descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
       let socket = descriptor
       let isListening = Port.withAddress(number) { bind(socket, $0, $1) == 0 }
-      guard isListening, listen(descriptor, 1) == 0 else { throw Tool.NoPort() }
+      try #require(isListening && listen(socket, 1) == 0)
     }
 
     func close() { _ = Glibc.close(descriptor) }
