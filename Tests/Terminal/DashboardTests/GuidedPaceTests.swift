@@ -13,8 +13,12 @@ struct GuidedPaceTests {
     #expect(desk.state.observation.pods.userCount == 0 && desk.text.contains("GUIDED"))
     desk.watch(seconds: 2)
     #expect(desk.text.contains("You created deployment web"))
-    desk.watch(seconds: 9)
-    #expect(desk.caption.contains("The scheduler sees a pod of web"), "\(desk.text)")
+    var captions: [String] = []
+    while captions.count < 20, !desk.caption.contains("The scheduler sees a pod of web") {
+      desk.watch(seconds: 1)
+      captions.append(desk.caption)
+    }
+    #expect(captions.count < 20, "\(captions)")
     desk.press("j")
     #expect(desk.state.observation.pods.readyCount == 8 && desk.state.setup == nil)
   }

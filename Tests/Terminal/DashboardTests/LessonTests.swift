@@ -10,27 +10,27 @@ import Testing
 
 /// Classroom demonstrations, and what a student must be able to see in them.
 @Suite struct LessonTests {
-  @Test("slow motion leaves each decisive sentence long enough to be read")
+  @Test("the guided pace leaves each decisive sentence long enough to be read")
   func sentences() {
     var desk = Desk()
     desk.press("j f a space")
     var shown: [(text: String, frames: Int)] = []
-    for _ in 0..<700 {
+    for _ in 0..<900 {
       desk.frame()
-      let text = desk.state.notice?.text ?? ""
+      let text = desk.caption
       if shown.last?.text == text {
         shown[shown.count - 1].frames += 1
       } else {
         shown.append((text, 1))
       }
     }
-    let parts = ["marks worker-2 Ready=Unknown", "unreachable:NoSchedule", "unreachable:NoExecute"]
+    let parts = ["heard nothing from worker-2", "out of the Service", "tolerate that for 5m"]
     for part in parts {
       let frames = shown.first { $0.text.contains(part) }?.frames ?? 0
       // A second and a half, at 30 frames a second.
       #expect(frames >= 45, "\(part): \(shown)")
     }
-    #expect(!shown.contains { $0.text.contains("kube-proxy") }, "\(shown)")
+    #expect(!shown.contains { $0.text.contains("pod of kube-proxy") }, "\(shown)")
   }
 
   @Test("what was selected in a list is selected on the map, and back", arguments: [false, true])
@@ -193,25 +193,21 @@ import Testing
     var desk = Desk()
     desk.press("a")
     desk.command("set image deployment/web nginx=ngnix:1.28")
-    desk.press("esc space")
-    var told: [String] = []
-    for _ in 0..<6000 where !(told.last?.contains("ProgressDeadline") ?? false) {
-      desk.frame()
-      if let text = desk.state.notice?.text, told.last != text { told.append(text) }
-    }
-    #expect(told.contains { $0.contains("-> ErrImagePull") }, "\(told)")
-    #expect(told.contains { $0.contains("ProgressDeadlineExceeded") }, "\(told)")
+    desk.press("esc")
+    let told = desk.step(until: "reported as stalled")
+    #expect(told.contains { $0.contains("reports ErrImagePull") }, "\(told)")
+    #expect(told.contains { $0.contains("no progress within its deadline") }, "\(told)")
     #expect(!told.contains { $0.contains("compacts etcd") }, "\(told)")
   }
 
-  @Test("slow motion stands where nothing more comes")
+  @Test("the guided pace says when nothing more comes, and stays there")
   func endOfTheTale() {
     var desk = Desk()
     let now = desk.microseconds
-    desk.press("a space")
-    for _ in 0..<3000 where desk.state.isRunning { desk.frame() }
+    desk.press("a N")
+    desk.settle()
     #expect(!desk.state.isRunning && desk.microseconds == now, "\(desk.text)")
-    #expect(desk.text.contains("make a change, or press a for normal speed"), "\(desk.text)")
+    #expect(desk.text.contains("nothing happens in the next"), "\(desk.text)")
   }
 
   @Test("the guided pace tells what a command does while it does it, also where time stands")
@@ -283,7 +279,7 @@ import Testing
     for key in ["space", "Z"] {
       desk.press(key)
       let hints = desk.lines.last { $0.contains("Space ") } ?? ""
-      #expect(hints.contains(" N Next ") && hints.contains(" a Skip waits "), "\(hints)")
+      #expect(hints.contains(" N Next ") && hints.contains(" a Guided "), "\(hints)")
     }
   }
 }

@@ -27,7 +27,7 @@ import Testing
         run:
           - fail: node/worker-2
           - {check: It is NotReady, that: {value: {nodes: notReady}, is: 1}, within: 2m}
-          - let: {delay: {since: fault}, revision: {etcd: revision}}
+          - let: {delay: {since: fault}, id: {memberID: master-1}}
         explain: It took $(delay).
       - title: Repair
         cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 5}
@@ -55,14 +55,14 @@ import Testing
 
   @Test func aFocusOrAFigureOffTheScreenFailsTheCheck() throws {
     #expect(try LessonCheck.onScreen(lesson()).passed)
-    let moved = Self.text.replacing("layout: picture", with: "view: control")
+    let moved = Self.text.replacing("layout: picture", with: "view: nodes\n    filter: master")
       .replacing("focus: node/worker-2", with: "focus: node/worker-1")
     let hidden = try LessonCheck.onScreen(lesson(moved))
     #expect(
       !hidden.passed && hidden.lines.contains { $0.contains(#"focus "node/worker-1" is not"#) })
-    let citing = Self.text.replacing("It took", with: "Revision $(revision) took")
+    let citing = Self.text.replacing("It took", with: "Member $(id) took")
     let cited = try LessonCheck.onScreen(lesson(citing))
-    #expect(!cited.passed && cited.lines.contains { $0.contains("cites $(revision)") })
+    #expect(!cited.passed && cited.lines.contains { $0.contains("cites $(id)") })
     let unfocused = citing.replacing("    focus: node/worker-2\n", with: "")
     #expect(try LessonCheck.onScreen(lesson(unfocused)).passed)
   }

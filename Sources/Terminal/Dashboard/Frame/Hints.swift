@@ -31,7 +31,9 @@ extension AppState {
         priority = 8
       case "lessons" where isNew: priority = 9
       case "next-moment" where isNarrow: title = "Next"
-      case "slow-motion": title = guidedPace == nil ? "Guided" : "Steady"
+      case "slow-motion" where guidedPace != nil: title = "Steady"
+      case "slow-motion" where lesson != nil || (isNew && isNarrow): continue
+      case "slow-motion": (title, priority) = ("Guided", 9)
       case "next-moment" where guidedPace != nil: title = "Next step"
       case "change-before" where guidedPace != nil: (title, priority) = ("Back", 9)
       case "heal-all" where observation.faults.isEmpty: continue

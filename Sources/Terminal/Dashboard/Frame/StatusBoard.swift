@@ -1,7 +1,7 @@
 import Inspection
 import TerminalCore
 
-/// The cluster's health as four large figures, for projector mode.
+/// The cluster's health as large figures, for projector mode.
 struct StatusBoard {
   let observation: Observation
   /// No status can be written, so the counts of nodes and pods are out of date.
@@ -22,6 +22,7 @@ struct StatusBoard {
     var isPercentage: Bool = false
 
     var figure: String { isPercentage ? "\(good)%" : "\(good)/\(all)" }
+    var text: String { "\(name) \(figure)" + (isPercentage ? "" : " \(status)") }
     var role: Role { alert ?? (good == all ? .ok : good == 0 ? .error : .warn) }
   }
 
@@ -68,7 +69,11 @@ struct StatusBoard {
     let isLarge: Bool =
       rect.height >= Self.rows && theme.glyphs.alphabet != .ascii
       && spare >= 0
-    let widths = needs.map { isLarge ? $0 + spare : rect.width / tiles.count }
+    let texts = tiles.map { $0.text.count + 1 }
+    let margin = (rect.width - texts.reduce(0, +)) / tiles.count
+    let widths =
+      isLarge
+      ? needs.map { $0 + spare } : texts.map { margin < 0 ? rect.width / tiles.count : $0 + margin }
     for (index, tile) in tiles.enumerated() {
       let place: Rect = Rect(
         x: widths[..<index].reduce(rect.x, +), y: rect.y, width: widths[index] - 1,
@@ -76,10 +81,9 @@ struct StatusBoard {
       let style: Style = theme[tile.role].adding(.bold)
       guard isLarge else {
         let short: String = "\(tile.name) \(tile.figure)"
-        let long: String = "\(short) \(tile.status)"
         buffer.fill(place, style.adding(.reverse))
         buffer.line(
-          long.count <= place.width ? long : short, in: place, row: place.height / 2,
+          tile.text.count <= place.width ? tile.text : short, in: place, row: place.height / 2,
           style: style.adding(.reverse), align: .center, ellipsis: theme.glyphs.ellipsis)
         continue
       }
@@ -87,7 +91,7 @@ struct StatusBoard {
         let line: String = tile.figure.compactMap { Self.font[$0]?[row] }.joined(separator: " ")
         buffer.line(" " + line, in: place, row: row, style: style)
       }
-      let words: Rect = place.cut(left: tile.figure.count * 4 + 1).rest
+      let words: Rect = place.cut(left: tile.figure.count * 4 + (spare > 0 ? 2 : 1)).rest
       buffer.line(tile.name, in: words, style: theme[.text].adding(.bold))
       if tile.status.count <= words.width {
         buffer.line(tile.status, in: words, row: 1, style: style)
