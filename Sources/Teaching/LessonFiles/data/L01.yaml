@@ -8,46 +8,66 @@ metadata:
 cluster: {masters: 3, workers: 3}
 scenes:
   - title: What kubectl does
-    view: request
+    view: overview
+    layout: picture
+    focus: want 3, ready 0
     say: We create a Deployment with three replicas, and stop the clock when kubectl returns.
     predict:
       question: kubectl prints "created". What exists at that moment?
       options: [Three running containers, Three scheduled pods, A record in etcd]
       answer: c
+      feedback:
+        a: kubectl does not wait for containers. They take seconds to start.
+        b: Pods come later, from controllers that have yet to act on the Deployment.
     run:
-      - {kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=3, show: true}
+      - {kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=3}
       - let: {delay: {since: run}}
       - {check: The Deployment is stored, that: {object: {kind: deployment, name: web}}}
       - {check: No pod exists yet, that: {pods: {selector: app=web, count: 0}}}
     explain: >
-      In $(delay) the API server validated the Deployment and stored it. It starts nothing.
-      Other components watch the API and do the rest.
+      In $(delay) the API server validated the Deployment and stored it. It starts nothing: other
+      components watch the API and do the rest.
 
-  - title: Controllers create the pods
-    view: trace
-    say: The Deployment controller watches Deployments, so it hears about the new one.
+  - title: The Deployment controller
+    view: overview
+    layout: picture
+    focus: [creates a ReplicaSet, creates 3 pods]
+    setup:
+      - let: {scheduler: {leader: kube-scheduler}}
+    say: >
+      We pause the scheduler, to see one step at a time. Controllers never call each other: they
+      watch the API. The Deployment controller sees web there.
     predict:
       question: What does it create?
       options: [A ReplicaSet, Three pods, Three containers]
       answer: a
+      feedback:
+        b: The pods come from a second controller, which watches ReplicaSets.
+        c: Controllers only write objects. Only a kubelet starts containers.
     run:
+      - {fail: process/$(scheduler)/kube-scheduler, how: pause}
       - until: {pods: {selector: app=web, count: 3}}
-      - let: {pod: {podName: app=web}, delay: {since: run}}
+      - let: {pod: {podName: app=web}}
       - check: A ReplicaSet owns the pods
         that:
           field: {kind: pod, name: $(pod), path: "metadata.ownerReferences[0].kind", equals: ReplicaSet}
-    explain: >
-      It created a ReplicaSet, and the ReplicaSet controller created three pods, all within
-      $(delay). The two never call each other. Each watches the API and writes to it.
+    explain: It created a ReplicaSet, and the ReplicaSet controller created three pods.
 
-  - title: Scheduler, then kubelet
-    view: pods
-    say: A pod starts as a record. The scheduler gives it a node, and that node runs its container.
+  - title: From a record to a container
+    view: overview
+    layout: picture
+    focus: want 3, ready 3
+    say: >
+      The pods are only records. We resume the scheduler, which gives each pod a node. That node
+      then starts the container.
     predict:
       question: Which takes longer?
       options: [Choosing the nodes, Starting the containers]
       answer: b
+      feedback:
+        a: Choosing a node is a quick calculation and one write to the API.
     run:
+      - heal: process/$(scheduler)/kube-scheduler
       - until: {event: {reason: Scheduled, atLeast: 3}}
       - let: {bound: {since: run}}
       - until: {pods: {selector: app=web, ready: 3}}
@@ -55,30 +75,42 @@ scenes:
       - {check: Scheduling takes milliseconds, that: {value: bound, below: 500ms}}
       - {check: Starting takes seconds, that: {value: ready, above: 1s}}
     explain: >
-      The scheduler needed only milliseconds. Each kubelet saw its pod, had the runtime set
-      up a sandbox, pull the image and start the container, and reported back. That took $(ready).
+      The pods had nodes within $(bound). Each kubelet then had to set up a sandbox, pull the image
+      and start the container. All were ready after $(ready).
 
   - title: Make it reachable
     view: network
     filter: web
+    focus: [service/web, 100%]
     say: The pods run, but their addresses change whenever they are replaced.
-    task: Create a Service named web on port 80. Type a colon, then use the expose command.
+    task: Create a Service named web on port 80. Type a colon to enter a command.
+    hints:
+      - The expose command creates a Service for the pods of a Deployment.
+      - Type :expose deployment NAME --port=PORT.
     solution:
       - kubectl: expose deployment web --port=80
     run:
       - {check: The Service has three endpoints, that: {endpoints: web, ready: 3}, within: 10s}
       - {check: Requests succeed, that: {traffic: web, atLeast: 100}, within: 10s}
+      - wait: 2s
     explain: >
       The EndpointSlice controller listed the ready pods, and every kube-proxy turned the list into
       rules. The whole chain is Deployment, ReplicaSet, pod, binding, container, endpoint, rule.
 
-  - title: The scheduler starts nothing
+  - title: A node without a kubelet
     view: pods
-    say: We cordon two workers, stop the kubelet on the third, and create one more pod.
+    filter: extra
+    focus: [pod/extra, Pending, worker-2]
+    say: >
+      We cordon worker-1 and worker-3, stop worker-2's kubelet, and create one more pod, named
+      extra.
     predict:
       question: What state is the pod in after 20 seconds?
       options: [Running, "Pending, with a node", "Pending, without a node"]
       answer: b
+      feedback:
+        a: Only a kubelet can start a pod, and the one on worker-2 is stopped.
+        c: "The scheduler cannot tell yet: a node stays Ready for 50 silent seconds."
     run:
       - kubectl: cordon worker-1 worker-3
       - fail: process/worker-2/kubelet
@@ -87,5 +119,5 @@ scenes:
       - check: The pod is bound but not started
         that: {pods: {name: extra, node: worker-2, count: 1, phase: Pending}}
     explain: >
-      worker-2 still looks Ready, so the scheduler chose it. The scheduler only writes a binding.
-      It never contacts the node, and only a kubelet can start a pod.
+      worker-2 still looks Ready, so the scheduler chose it. The scheduler only writes a binding. It
+      never contacts the node.

@@ -8,7 +8,9 @@ metadata:
 cluster: {masters: 1, workers: 1}
 scenes:
   - title: etcd alone
-    view: topology
+    view: overview
+    layout: picture
+    focus: [etcd/master-1]
     setup:
       - fail: process/master-1/kube-controller-manager
       - fail: process/master-1/kube-scheduler
@@ -17,24 +19,33 @@ scenes:
       - fail: process/worker-1/kube-proxy
       - fail: process/worker-1/kubelet
     say: >
-      etcd is running. We have stopped the API server, the controller manager, the scheduler,
-      kube-proxy and the worker's kubelet, and will start them one by one.
+      We have stopped the API server, the controller manager, the scheduler, kube-proxy and the
+      worker's kubelet. etcd is still running.
     predict:
       question: Which command works now?
       options: [etcdctl put, kubectl get nodes, Both]
       answer: a
+      feedback:
+        b: kubectl talks only to the API server, which is stopped.
+        c: kubectl talks only to the API server, which is stopped.
     run:
       - {etcdctl: put /hello world, output: OK, show: true}
       - {kubectl: get nodes, exitCode: 1}
       - {check: The API is down, that: {apiserver: master-1, ready: false}}
-    explain: etcd stores keys and values. It knows nothing about Kubernetes, and kubectl never talks to it.
+    explain: etcd stores keys and values. It knows nothing about Kubernetes.
 
   - title: Add the API server
+    view: overview
+    layout: picture
+    focus: [API server, "want 2, ready 0"]
     say: We start the API server, then create a Deployment with two replicas and a Service.
     predict:
       question: What do we get?
       options: [An error, Two Pending pods, A Deployment without pods]
       answer: c
+      feedback:
+        a: The API server needs only etcd to accept an object.
+        b: Controllers create pods, and the controller manager is still stopped.
     run:
       - heal: process/master-1/kube-apiserver
       - until: {apiserver: master-1}
@@ -42,17 +53,24 @@ scenes:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=2
       - kubectl: expose deployment web --port=80
       - wait: 10s
-      - {kubectl: get deployments, show: true}
+      - kubectl: get deployments
       - {check: No pod exists, that: {pods: {selector: app=web, count: 0}}}
-    explain: The API server validates and stores objects. It does not act on them.
+    explain: >
+      The API server validates and stores objects, but does not act on them. web wants two pods, and
+      nobody creates them.
 
   - title: Add the controller manager
-    view: pods
-    say: We start the controller manager. It was not running when we created the Deployment.
+    view: overview
+    layout: picture
+    focus: [waiting for a node]
+    say: We start the controller manager, which was off when we created the Deployment.
     predict:
       question: What happens?
       options: ["Nothing: it missed the request", Two Pending pods appear, Two pods run]
       answer: b
+      feedback:
+        a: Nobody sends it requests. When it starts, it lists what is stored.
+        c: Running takes a scheduler and a kubelet, and both are still stopped.
     run:
       - heal: process/master-1/kube-controller-manager
       - {check: Two pods exist, that: {pods: {selector: app=web, count: 2}}, within: 1m}
@@ -60,14 +78,20 @@ scenes:
       - {check: They have no node, that: {value: {nodeOf: app=web}, is: none}}
     explain: >
       Controllers act on the stored state, so they cannot miss a request. They created a ReplicaSet
-      and two pods. The pods have no node yet.
+      and two pods, which now wait for a node.
 
   - title: Add the scheduler
+    view: pods
+    filter: web
+    focus: [Pending, worker-1]
     say: We start the scheduler.
     predict:
       question: What changes for the two pods?
       options: [They get a node, They get an IP address, They start running]
       answer: a
+      feedback:
+        b: A pod gets its address when the kubelet sets up its sandbox.
+        c: The scheduler only chooses a node. It starts nothing.
     run:
       - heal: process/master-1/kube-scheduler
       - {check: Both pods are bound, that: {pods: {node: worker-1, count: 2}}, within: 1m}
@@ -76,28 +100,39 @@ scenes:
     explain: The scheduler bound both pods to worker-1. Nothing there is watching for them yet.
 
   - title: Add the kubelet
+    view: network
+    filter: web
+    focus: [service/web, 0%]
     say: We start the kubelet on worker-1.
     predict:
       question: What works now?
       options: [Nothing new, The pods and the Service, The pods but not the Service]
       answer: c
+      feedback:
+        a: The kubelet finds the pods that are bound to its node, and starts them.
+        b: A Service needs routing rules on the nodes, and nothing has written them.
     run:
       - heal: process/worker-1/kubelet
       - {check: Both pods are ready, that: {endpoints: web, ready: 2}, within: 1m}
       - wait: 3s
       - {check: No request succeeds, that: {traffic: web, atMost: 0}}
-    explain: The kubelet started the containers. The Service has endpoints, but no node routes to them.
+    explain: The kubelet started the containers. Both pods are ready, but no node has rules for web.
 
   - title: The last piece
     view: network
     filter: web
+    focus: [service/web, 100%]
     say: One component is still missing, on both nodes.
     task: Make every request to web succeed. Start a process with :heal process/NODE/NAME.
+    hints:
+      - The component that writes the routing rules is kube-proxy.
+      - Type :heal process/worker-1/kube-proxy, then do the same for master-1.
     solution:
       - heal: process/master-1/kube-proxy
       - heal: process/worker-1/kube-proxy
     run:
       - {check: Every request succeeds, that: {traffic: web, atLeast: 100}, within: 30s}
+      - wait: 2s
     explain: >
       kube-proxy turns Services into routing rules. The client's node does the routing, so every
       node needs its own kube-proxy.

@@ -8,8 +8,9 @@ metadata:
 cluster: {masters: 3, workers: 3}
 scenes:
   - title: The first seconds
-    view: network
-    filter: web
+    view: overview
+    layout: picture
+    focus: [node/worker-2, still Ready in etcd, "want 6, alive 4"]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
       - kubectl: expose deployment web --port=80
@@ -20,6 +21,9 @@ scenes:
       question: How many requests fail in the next 20 seconds?
       options: [None, About a third, All of them]
       answer: b
+      feedback:
+        a: The Service does not retry, and it still lists the two dead pods.
+        c: The four pods on the other workers still answer their share.
     run:
       - fail: node/worker-2
       - track: {served: {mean: {traffic: web}}}
@@ -27,17 +31,21 @@ scenes:
       - {check: About a third of requests fail, that: {value: served, atLeast: 55, atMost: 78}}
       - {check: The node still looks Ready, that: {node: worker-2, condition: Ready, status: "True"}}
     explain: >
-      Only $(served)% succeeded. Nothing has noticed the failure, so the Service still sends
-      connections to the dead pods. Readiness probes cannot help: the kubelet that runs them is
-      dead too.
+      On average $(served)% succeeded; the header shows the last second. The Service still uses the
+      dead pods, and the kubelet that would probe them is dead too.
 
-  - title: The node goes NotReady
-    view: nodes
+  - title: The heartbeats stop
+    view: overview
+    layout: picture
+    focus: [node/worker-2, NotReady, requests 100%]
     say: A kubelet renews its node's Lease every 10 seconds. worker-2 has stopped doing so.
     predict:
       question: How long after the power loss do requests stop failing?
       options: [Just under a minute, Five minutes, Not until the node returns]
       answer: a
+      feedback:
+        b: Replacing the pods takes five minutes. Avoiding them is quicker.
+        c: The control plane notices the silence and routes around the node.
     run:
       - {until: {node: worker-2, condition: Ready, status: Unknown}, within: 1m}
       - let: {delay: {since: fault}}
@@ -47,30 +55,38 @@ scenes:
         that: {node: worker-2, taint: node.kubernetes.io/unreachable, effect: NoExecute}
         within: 10s
     explain: >
-      It took $(delay). Fifty seconds after the last heartbeat, the node lifecycle controller
-      marked the node and its pods not ready, which took the pods out of the Service. It also
-      tainted the node as unreachable.
+      It took $(delay). Fifty seconds after the last heartbeat, a controller marked the node and its
+      pods not ready, which took the pods out of the Service.
 
-  - title: The pods are replaced
+  - title: The pods on the dead node
     view: pods
+    filter: web
+    focus: [pod/$(old), Terminating]
     setup:
       - let: {ready: {readyPods: app=web}, old: {podName: app=web, node: worker-2}}
-    say: The cluster now knows that worker-2 is unreachable. $(ready) of six pods are ready.
+    say: >
+      worker-2 is now tainted as unreachable. Its pods (▲) still show their last report, Running,
+      but only $(ready) of the six pods are available.
     predict:
       question: What happens to the pods on worker-2?
       options: [They move now, They move in five minutes, New pods replace them in five minutes]
       answer: c
+      feedback:
+        a: Pods tolerate the taint for 300 seconds, in case the node comes back.
+        b: A pod is bound to its node for life. It can only be replaced.
     run:
       - {until: {pods: {selector: app=web, ready: 6}}, within: 7m}
       - let: {total: {since: fault}}
       - {check: Eviction waits five minutes, that: {value: {since: run}, atLeast: 295s, atMost: 320s}}
       - {check: The old pod stays Terminating, that: {pods: {name: $(old), terminating: 1}}}
     explain: >
-      Recovery took $(total) in all. Pods tolerate the taint for 300 seconds and are then evicted.
-      Pods never move: the ReplicaSet created new ones. The old ones stay Terminating, because no
-      kubelet can confirm that they have stopped.
+      After 300 seconds the pods were evicted, and the ReplicaSet created new ones. The old ones
+      stay Terminating: no kubelet can confirm that they stopped.
 
   - title: The node returns
+    view: overview
+    layout: picture
+    focus: node/worker-2
     cluster:
       masters: 3
       workers: 3
@@ -90,6 +106,9 @@ scenes:
       question: How many web pods run on it then?
       options: [None, The two old ones, Two new ones]
       answer: a
+      feedback:
+        b: They were evicted, so the kubelet removes them instead of restarting them.
+        c: The ReplicaSet already has six pods, so it creates no more.
     run:
       - heal: node/worker-2
       - wait: 2m
@@ -100,6 +119,9 @@ scenes:
       rebalances the ones that are running.
 
   - title: Rebalance
+    view: overview
+    layout: picture
+    focus: node/worker-2
     cluster: new
     setup:
       - kubectl: cordon worker-2
@@ -109,6 +131,9 @@ scenes:
       - kubectl: uncordon worker-2
     say: Two workers carry all the load while worker-2 is idle.
     task: Get a web pod onto worker-2, and keep six replicas. Type a colon to enter a command.
+    hints:
+      - Running pods never move. The scheduler places only new ones.
+      - Delete a pod, or replace them all with :rollout restart deployment NAME.
     solution:
       - kubectl: rollout restart deployment web
     run:

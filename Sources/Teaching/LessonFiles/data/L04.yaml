@@ -8,8 +8,9 @@ metadata:
 cluster: {masters: 3, workers: 3}
 scenes:
   - title: All masters lose power
-    view: network
-    filter: web
+    view: overview
+    layout: picture
+    focus: [requests 100%, The control plane is down]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
       - kubectl: expose deployment web --port=80
@@ -20,6 +21,9 @@ scenes:
       question: What happens to requests to the web Service?
       options: [They fail at once, They fail after 50 seconds, They keep succeeding]
       answer: c
+      feedback:
+        a: Requests go from node to node. They never pass through a master.
+        b: The 50-second timer is in the controller manager, which is off too.
     run:
       - track: {worst: {min: {traffic: web}}}
       - fail: node/master-1
@@ -33,28 +37,39 @@ scenes:
       keep their containers and their routing rules.
 
   - title: A container crashes
+    view: network
     filter: web
+    focus: [service/web, 100%]
     say: The masters are still down. Now a web container crashes.
     predict:
       question: Is it restarted?
       options: ["Yes, within seconds", Only when the masters return, Never]
       answer: a
+      feedback:
+        b: The kubelet restarts containers. It needs no permission from a master.
+        c: "A Deployment's pods have restartPolicy: Always."
     run:
       - {fail: container/default/app=web, count: 1}
       - {check: Some requests fail, that: {traffic: web, atMost: 99}, within: 1s}
       - {check: The container serves again, that: {traffic: web, atLeast: 100}, within: 45s}
       - let: {delay: {since: fault}}
+      - wait: 3s
     explain: >
-      It served requests again after $(delay). The kubelet already knows its pods and restarts
-      their containers by itself. It just cannot report the restart.
+      The errors stopped after $(delay). The kubelet already knows its pods and restarts their
+      containers by itself. It just cannot report the restart.
 
   - title: A worker fails too
-    filter: web
+    view: overview
+    layout: picture
+    focus: [node/worker-3, "want 6, alive 4"]
     say: The masters are still down, and worker-3 loses power.
     predict:
       question: How many requests fail seven minutes later?
       options: [None, About a third, All of them]
       answer: b
+      feedback:
+        a: Routing around a dead node takes controllers, and they are all off.
+        c: The pods on the other two workers still answer their share.
     run:
       - fail: node/worker-3
       - wait: 7m
@@ -63,11 +78,13 @@ scenes:
       - {check: About a third of requests fail, that: {value: served, atLeast: 55, atMost: 78}}
       - {check: The rules are frozen, that: {proxy: worker-1, service: web, endpoints: 6}}
     explain: >
-      Only $(served)% succeed. No controller is there to notice the node, update the endpoints or
-      replace the pods. The cluster runs, but it no longer repairs itself.
+      On average only $(served)% succeed. No controller is there to notice the node, update the
+      endpoints or replace the pods. The cluster no longer repairs itself.
 
   - title: Bring it back
-    view: topology
+    view: overview
+    layout: picture
+    focus: [node/worker-3, NotReady, requests 100%]
     cluster: new
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
@@ -79,8 +96,11 @@ scenes:
       - fail: node/master-3
       - fail: node/worker-3
       - wait: 1m
-    say: You have only enough power for the smallest control plane that works.
-    task: Power on as few masters as will do, with :heal node/NAME. Leave worker-3 off.
+    say: The masters and worker-3 are off. Power is scarce, so worker-3 must stay off.
+    task: Power on as few masters as will do, with :heal node/NAME.
+    hints:
+      - Each master runs one of the three etcd members, and etcd needs a majority.
+      - Type :heal node/master-1, then do the same for one more master.
     solution:
       - heal: node/master-1
       - heal: node/master-2
@@ -90,6 +110,7 @@ scenes:
         within: 4m
       - {check: Every request succeeds, that: {traffic: web, atLeast: 100}, within: 2m}
       - {check: No more masters run than needed, that: {etcd: {healthy: 2}}}
+      - wait: 2s
     explain: >
       etcd needs two of its three members. Even then recovery is slow: a controller manager must
       win the Lease, and it gives every node a fresh 50 seconds to send a heartbeat.

@@ -9,68 +9,90 @@ cluster: {masters: 3, workers: 1, etcd: external}
 scenes:
   - title: The etcd leader
     view: topology
+    focus: [etcd/$(new)]
     setup:
       - let:
           etcd: {leader: etcd}
           manager: {leader: kube-controller-manager}
           scheduler: {leader: kube-scheduler}
     say: >
-      No single master is in charge. The etcd leader is $(etcd), the active controller manager is
-      on $(manager), and the active scheduler is on $(scheduler).
+      Each ★ is a leader: $(etcd) for etcd, $(manager) for the controller managers and $(scheduler)
+      for the schedulers. Ignore cloud-ctrl-mgr here.
     predict:
       question: We kill the etcd leader. Which leaders change?
       options: [Only etcd's, All three, None]
       answer: a
+      feedback:
+        b: The three elections are separate. The other two leaders are still alive.
+        c: The other two etcd members are a majority, so they elect a new leader.
     run:
       - fail: etcd/$(etcd)
       - {check: etcd elects a leader, that: {leader: etcd, isNot: $(etcd)}, within: 5s}
-      - let: {raft: {since: fault}}
+      - let: {raft: {since: fault}, new: {leader: etcd}}
       - wait: 30s
       - {check: The controller manager stays, that: {leader: kube-controller-manager, is: $(manager)}}
       - {check: The scheduler stays, that: {leader: kube-scheduler, is: $(scheduler)}}
     explain: >
-      Raft elected a new leader in $(raft). The other two lead by renewing a Lease object, and only
-      give up after failing to renew it for 10 seconds.
+      Raft elected $(new) in $(raft). The other two leaders each hold a Lease, and give up only after
+      failing to renew it for 10 seconds.
 
   - title: The controller manager
+    view: overview
+    layout: picture
+    focus: [node/$(successor)]
     say: etcd failed over in $(raft). Now we kill the controller manager on $(manager).
     predict:
       question: When does a standby take over?
       options: [Just as fast, In about 20 seconds, In five minutes]
       answer: b
+      feedback:
+        a: Standbys hold no vote. They wait for the Lease to expire.
+        c: Five minutes is how long pods tolerate a dead node. A Lease is far shorter.
     run:
       - fail: process/$(manager)/kube-controller-manager
       - {until: {leader: kube-controller-manager, isNot: $(manager)}, within: 1m}
-      - let: {lease: {since: fault}}
+      - let: {lease: {since: fault}, successor: {leader: kube-controller-manager}}
       - {check: The standby waits for the Lease, that: {value: lease, atLeast: 12s, atMost: 26s}}
     explain: >
-      It took $(lease). A standby cannot tell a dead leader from a slow one, so it waits until the
-      Lease has been unchanged for 15 seconds. A gap is safer than two leaders.
+      $(successor) took over after $(lease). A standby cannot tell a dead leader from a slow one, so
+      it waits until the Lease has not changed for 15 seconds.
 
   - title: The scheduler
+    view: overview
+    layout: picture
+    focus: [node/$(heir)]
     say: The scheduler uses the same kind of Lease. We stop it gracefully, with SIGTERM.
     predict:
       question: When does a standby take over?
       options: [In about 20 seconds, Never, Within five seconds]
       answer: c
+      feedback:
+        a: That is the wait after a crash. This leader has time to give up its Lease.
+        b: Standbys take a free Lease, whatever the reason that it is free.
     run:
       - {fail: process/$(scheduler)/kube-scheduler, how: terminate}
       - {check: A standby takes over early, that: {leader: kube-scheduler, isNot: $(scheduler)}, within: 5s}
-      - let: {released: {since: fault}}
+      - let: {released: {since: fault}, heir: {leader: kube-scheduler}}
     explain: >
-      It took $(released), against $(lease) after a crash. The scheduler releases its Lease as it
-      exits, and the next standby to look takes it.
+      $(heir) took over after $(released), against $(lease) after a crash. The scheduler releases
+      its Lease as it exits, and the next standby to look takes it.
 
   - title: The API servers
+    view: overview
+    layout: picture
+    focus: [API server, namespace/shop created]
     say: Finally we kill two of the three API servers.
     predict:
       question: What must the last one do before it can accept writes?
       options: [Win an election, Nothing, Wait for a majority]
       answer: b
+      feedback:
+        a: API servers hold no election. All three were already accepting writes.
+        c: Only etcd needs a majority, and it still has one.
     run:
       - fail: process/master-1/kube-apiserver
       - fail: process/master-2/kube-apiserver
       - {check: One API server is ready at once, that: {value: {apiServers: ready}, is: 1}}
       - wait: 10s
       - {kubectl: create namespace shop, show: true}
-    explain: API servers have no leader. They are all active, and a load balancer picks a healthy one.
+    explain: API servers have no leader. All are active, behind a load balancer.

@@ -9,11 +9,15 @@ cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 3}
 scenes:
   - title: Three members
     view: etcd
+    focus: [1 healthy, quorum 2, QUORUM LOST]
     say: This is etcd by itself, with three members. Each holds a full copy of the data.
     predict:
       question: How many members can fail before writes stop?
       options: [None, One, Two]
       answer: b
+      feedback:
+        a: A write does not wait for every member. Two of three are enough.
+        c: The last member has all the data, but one of three is not a majority.
     run:
       - fail: etcd/etcd-1
       - wait: 6s
@@ -25,12 +29,16 @@ scenes:
     explain: A write needs a quorum, which is more than half of all members, alive or not.
 
   - title: Two members
+    focus: [quorum 2, needs 2 pre-votes]
     cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 2}
     say: Two members sound safer than one. We cut the link between them, and both keep running.
     predict:
       question: Which member accepts writes?
       options: [Both, The leader, Neither]
       answer: c
+      feedback:
+        a: If both accepted writes, their copies would no longer agree.
+        b: A leader that cannot reach a majority commits nothing, and steps down.
     run:
       - fail: link/etcd-1/etcd-2
       - wait: 6s
@@ -42,12 +50,16 @@ scenes:
       more parts that can fail.
 
   - title: Four members
+    focus: [2 healthy, quorum 3, QUORUM LOST]
     cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 4}
     say: Three members survive one failure. This cluster has four.
     predict:
       question: How many failures does it survive?
       options: [One, Two, Three]
       answer: a
+      feedback:
+        b: Two of four is exactly half, and a quorum is more than half.
+        c: One member has all the data, but cannot commit a write alone.
     run:
       - fail: etcd/etcd-1
       - wait: 6s
@@ -61,9 +73,13 @@ scenes:
       conflicting writes.
 
   - title: Five members
+    focus: [3 healthy, quorum 3, can lose 0 more]
     cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 5}
     say: This cluster has five members.
     task: Stop as many as you can without stopping writes. Use :fail etcd/etcd-1 and so on.
+    hints:
+      - Writes need more than half of the five members.
+      - Three members must stay up, so stop the other two.
     solution:
       - fail: etcd/etcd-1
       - fail: etcd/etcd-2

@@ -9,6 +9,7 @@ cluster: {masters: 3, workers: 2}
 scenes:
   - title: Take a snapshot
     view: etcd
+    focus: [etcd/$(follower)]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=2
       - kubectl: expose deployment web --port=80
@@ -20,26 +21,36 @@ scenes:
       question: Which member must the snapshot come from?
       options: [The leader, Any healthy member, One from each member]
       answer: b
+      feedback:
+        a: The leader orders the writes, but every member stores all of them.
+        c: The members hold copies of the same data, not parts of it.
     run:
       - {etcdctl: snapshot save backup.db --endpoints $(follower), show: true}
       - let: {saved: {etcd: revision}}
       - {check: The snapshot came from a follower, that: {leader: etcd, isNot: $(follower)}}
-    explain: Every member has all the data, so one file from a follower can restore all three.
+    explain: >
+      Every member has all the data, so one file from the follower $(follower) can restore all
+      three.
 
   - title: A plain restore
-    view: beliefs
+    view: overview
+    layout: picture
+    focus: [deleted]
     setup:
       - kubectl: create deployment api --image=nginx:1.27 --replicas=2
       - until: {pods: {selector: app=api, ready: 2}}
       - wait: 35s
       - let: {latest: {etcd: revision}}
     say: >
-      Since the snapshot we have deployed api, with two pods. Now we restore etcd from revision
-      $(latest) back to $(saved), and restart the API servers.
+      Since the snapshot we have deployed api, with two pods. Now we restore the snapshot and
+      restart the API servers.
     predict:
       question: What happens to api?
       options: [It is gone and its containers stop, It is unchanged, It is gone but its containers run]
       answer: c
+      feedback:
+        a: A restore sends no delete events, so no kubelet is told to stop them.
+        b: The snapshot is older than api, so etcd no longer has it.
     run:
       - etcdutl: snapshot restore backup.db
       - kill: process/master-1/kube-apiserver
@@ -50,11 +61,13 @@ scenes:
       - let: {phantoms: {containers: phantom}}
       - {check: Containers run without pods, that: {value: phantoms, atLeast: 1}}
     explain: >
-      Containers still run for $(phantoms) pods that etcd has never heard of. Only etcd went back
-      in time. The kubelets are watching for changes after a revision that now lies in the future,
-      so they hear nothing.
+      The pods marked deleted are gone from etcd, yet they run. The kubelets watch for changes after
+      a revision that is now in the future, so they hear nothing.
 
   - title: Restore with a revision bump
+    view: overview
+    layout: picture
+    focus: [node/worker-1, node/worker-2]
     cluster: new
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=2
@@ -64,24 +77,29 @@ scenes:
       - kubectl: create deployment api --image=nginx:1.27 --replicas=2
       - until: {pods: {selector: app=api, ready: 2}}
     say: >
-      We start again, and this time restore with --bump-revision and --mark-compacted. The revision
-      jumps far ahead, and all earlier revisions count as compacted.
+      We start again, and restore with --bump-revision and --mark-compacted. The revision jumps far
+      ahead, and all earlier ones count as compacted. (The etcd panel counts log entries, not
+      revisions.)
     predict:
       question: What happens to the api containers now?
       options: [They are stopped, They keep running, Their pods reappear]
       answer: a
+      feedback:
+        b: This time the kubelets must list their pods again, and api is not there.
+        c: Kubelets never write pods back. What etcd holds is what should run.
     run:
       - etcdutl: snapshot restore backup.db --bump-revision 1000000000 --mark-compacted
       - {check: The api containers are strays, that: {phantoms: 2}, within: 5s}
       - {check: The stray containers stop, that: {phantoms: 0}, within: 3m}
       - let: {delay: {since: run}}
     explain: >
-      They were gone after $(delay). A watch on a compacted revision fails, so every component
-      listed its objects again and saw the restored state. Use both flags for Kubernetes, and
-      restart the control plane afterwards.
+      They stopped after $(delay). A watch on a compacted revision fails, so each kubelet
+      listed its pods again. Use both flags, then restart the control plane.
 
   - title: Redo what was lost
-    view: pods
+    view: overview
+    layout: picture
+    focus: deployment/api
     cluster: new
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=2
@@ -89,6 +107,9 @@ scenes:
       - until: {endpoints: web, ready: 2}
     say: A restore leaves a cluster like this one. web runs, but every later change is lost.
     task: Bring back api with two replicas of nginx. Use :create deployment.
+    hints:
+      - etcd has no trace of api, so you must create it again.
+      - Type :create deployment NAME --image=nginx:1.27 --replicas=2.
     solution:
       - kubectl: create deployment api --image=nginx:1.27 --replicas=2
     run:
