@@ -8,7 +8,9 @@ metadata:
 cluster: {masters: 1, workers: 2}
 scenes:
   - title: The kubelet stops
-    view: nodes
+    view: overview
+    layout: picture
+    focus: [worker-2]
     setup: &deploy
       - kubectl: cordon worker-1
       - kubectl: create deployment web --image=nginx:1.27
@@ -30,6 +32,9 @@ scenes:
       question: What happens to the containers on worker-2?
       options: [They stop at once, They stop when the node turns NotReady, They keep running]
       answer: c
+      feedback:
+        a: The container runtime runs them, and it does not need the kubelet for that.
+        b: NotReady is only a status in etcd. It changes nothing on the machine.
     run:
       - fail: process/worker-2/kubelet
       - &unknown
@@ -39,29 +44,34 @@ scenes:
       - let: {delay: {since: fault}}
       - {check: db-0 still runs, that: {value: {copies: db}, is: 1}}
     explain: >
-      After $(delay) without a heartbeat, the node's Ready condition became Unknown. The container
-      runtime keeps both pods running, but nothing reports on them.
+      After $(delay) of silence, the Ready condition became Unknown, shown as NotReady. Both pods
+      still run, but nothing reports on them.
 
   - title: The power fails
     cluster: new
     view: nodes
+    focus: [worker-2, Ready Unknown]
     setup: *deploy
     say: We start again with the same pods. This time worker-2 loses power, so db-0 really stops.
     predict:
       question: What does the node's Ready condition say?
       options: ["False, because it is off", "Unknown, as before"]
       answer: b
+      feedback:
+        a: Only the kubelet reports False, and it went down with the machine.
     run:
       - fail: node/worker-2
       - *unknown
       - {check: db-0 runs nowhere, that: {value: {copies: db}, is: 0}}
     explain: >
-      Unknown again. The node controller sees only that heartbeats are missing. It cannot tell a
-      dead machine from one that is running and silent.
+      The node controller sees only that heartbeats are missing. It cannot tell a dead machine from
+      one that is running but silent.
 
   - title: The network fails
     cluster: new
-    view: pods
+    view: overview
+    layout: picture
+    focus: [worker-1, statefulset/db]
     setup: *deploy
     say: >
       We start again, and cut worker-2 off the network. Its status will be Unknown too, and five
@@ -70,19 +80,24 @@ scenes:
       question: Which pods get a replacement on worker-1?
       options: [Both, Only web, Only db-0, Neither]
       answer: b
+      feedback:
+        a: The old db-0 may still be running, so the StatefulSet waits.
+        c: "It is the other way around: only a Deployment can risk an extra copy."
+        d: A ReplicaSet replaces a pod as soon as it is marked for deletion.
     run:
       - {fail: node/worker-2, how: cut}
       - *unknown
       - {check: web runs twice, that: {value: {copies: web}, is: 2}, within: 6m}
-      - wait: 10s
+      - wait: 35s
       - {check: db-0 is not replaced, that: {value: {pods: app=db}, is: 0}}
     explain: >
-      web now runs twice, which a Deployment accepts. A StatefulSet promises at most one db-0. The
-      old pod stays Terminating until its kubelet confirms that it has stopped, and until then its
-      name is taken.
+      web now runs twice, which a Deployment accepts. A StatefulSet promises at most one db-0, so it
+      waits for the kubelet to confirm that the old one stopped.
 
   - title: Force the deletion
-    view: pods
+    view: overview
+    layout: picture
+    focus: [worker-1, worker-2, "[db-0]"]
     say: >
       The database is down, and someone runs kubectl delete pod db-0 --force. That removes the
       object without waiting for the kubelet.
@@ -90,23 +105,32 @@ scenes:
       question: How many copies of db-0 will be running?
       options: [None, One, Two]
       answer: c
+      feedback:
+        a: The name db-0 is free again, so the StatefulSet creates a new pod.
+        b: The API shows one, but worker-2 never heard about the deletion.
     run:
       - kubectl: delete pod db-0 --force
       - {check: db-0 runs twice, that: {value: {copies: db}, is: 2}, within: 1m}
       - until: {pods: {selector: app=db, ready: 1}}
     explain: >
-      The API shows one db-0, but the old one still runs on worker-2. Two databases with one
-      identity can both accept writes. Force a deletion only when you know that the pod has stopped.
+      The old db-0, in brackets, is gone from etcd but still runs. Both copies can accept writes, so
+      force a deletion only if you know that the pod has stopped.
 
   - title: Back to one copy
-    view: nodes
+    view: overview
+    layout: picture
+    focus: [worker-2, worker-1]
     say: No kubectl command can reach the old db-0 while worker-2 is cut off.
-    task: Leave exactly one db-0 running. Power worker-2 off, or repair its network.
+    task: Leave exactly one db-0 running.
+    hints:
+      - The old copy stops if its machine stops, or if its kubelet reconnects.
+      - Power worker-2 off with :fail node/worker-2, or repair it with :heal all.
     solution:
       - fail: node/worker-2
     run:
       - {check: One db-0 runs, that: {value: {copies: db}, is: 1}, within: 2m}
       - {check: It is ready, that: {pods: {selector: app=db, ready: 1}}, within: 30s}
     explain: >
-      Powering a node off to be sure of it is called fencing. Do that first. Then delete the Node, or
-      taint it node.kubernetes.io/out-of-service, and its StatefulSet pods move safely.
+      Powering a node off to be sure that its pods have stopped is called fencing. After that,
+      delete the Node or taint it node.kubernetes.io/out-of-service, and its StatefulSet pods move
+      safely.

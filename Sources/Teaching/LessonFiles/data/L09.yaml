@@ -9,6 +9,8 @@ cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 5}
 scenes:
   - title: An election
     view: etcd
+    keys: v z
+    focus: [etcd/$(second), voted for]
     setup:
       - etcdctl: put /color red
       - let: {first: {leader: etcd}, term: {etcd: term}}
@@ -19,6 +21,9 @@ scenes:
       question: Who leads next?
       options: [A deputy chosen in advance, The first to win three votes, The member with the lowest ID]
       answer: b
+      feedback:
+        a: Raft has no deputy. Any follower may ask for votes when its timer runs out.
+        c: IDs play no part. Random timers decide who asks for votes first.
     run:
       - fail: etcd/$(first)
       - {check: Another member is elected, that: {leader: etcd, isNot: $(first)}, within: 6s}
@@ -27,24 +32,31 @@ scenes:
       - let: {next: {etcd: term}}
       - {check: The term rises, that: {value: next, above: $(term)}}
     explain: >
-      $(second) won term $(next) after $(delay). Each follower waits a random one to two seconds
-      before it asks for votes, which makes split votes rare. A member votes only for a candidate
-      whose log is as up to date as its own.
+      $(second) won the vote for term $(next) after $(delay). Followers wait a random 1 to 2 seconds before they
+      ask for votes, so ties are rare. A member votes only for a candidate whose log is at least as
+      up to date as its own.
 
   - title: The old leader returns
+    focus: [etcd/$(first)]
     say: We start $(first) again. It was the leader when it stopped.
     predict:
       question: What does it do?
       options: [It follows, It leads again, It forces an election]
       answer: a
+      feedback:
+        b: It led an earlier term, and that gives it no claim on this one.
+        c: It hears a heartbeat before its election timer runs out.
     run:
       - heal: etcd/$(first)
       - wait: 10s
       - {check: The leader stays, that: {leader: etcd, is: $(second)}}
       - {check: It joins the new term, that: {value: {etcd: term, member: $(first)}, is: $(next)}}
-    explain: Every member starts as a follower. It heard from $(second), adopted term $(next) and caught up.
+    explain: >
+      Every member starts as a follower. $(first) heard from $(second), adopted term $(next) and
+      caught up.
 
   - title: A leader without a majority
+    focus: [etcd/$(second), "[ $(next) ]"]
     setup:
       - let: {a: {follower: 1}, b: {follower: 2}, c: {follower: 3}, d: {follower: 4}}
     say: >
@@ -54,6 +66,9 @@ scenes:
       question: What does it do with the write?
       options: [Commits it, Rejects it at once, Logs it but cannot commit it]
       answer: c
+      feedback:
+        a: A commit needs three of the five logs, and it can reach only its own.
+        b: It does not know yet that it is cut off, so it accepts the write.
     run:
       - fail: link/$(second)/$(a)
       - fail: link/$(second)/$(b)
@@ -64,15 +79,19 @@ scenes:
       - {check: The majority elects a leader, that: {leader: etcd, isNot: $(second)}, within: 5s}
       - let: {third: {leader: etcd}}
     explain: >
-      The entry is in one log of five, and a commit needs three. $(second) has since stepped down,
-      and the others have elected $(third).
+      The write is the entry in brackets. It is in one log of five, and a commit needs three.
+      $(second) has stepped down, and the others have elected $(third).
 
   - title: The partition heals
-    say: $(second) still has blue in its log. We repair the links.
+    focus: [etcd/$(second), red]
+    say: $(second) still has blue in its log, as the entry in brackets. We repair the links.
     predict:
       question: What is /color on $(second) afterwards?
       options: [Blue, Red, "Both, as a conflict"]
       answer: b
+      feedback:
+        a: Blue was never committed, so a later leader may overwrite it.
+        c: Raft never merges logs. The leader's log wins.
     run:
       - heal: all
       - check: The uncommitted entry is gone
@@ -81,5 +100,5 @@ scenes:
       - wait: 2s
       - {etcdctl: get /color --print-value-only --endpoints $(second), output: red, show: true}
     explain: >
-      The new leader's log replaced the uncommitted entry. No client was told that blue had
-      succeeded. Red was committed, so it survived both elections.
+      The new leader's log replaced the uncommitted entry, and no client was ever told that blue was
+      stored. Red was committed, so it survived both elections.

@@ -11,8 +11,9 @@ cluster:
     - {name: worker-1, cpu: 4, labels: {rack: a}}
     - {name: worker-2, cpu: 4, labels: {rack: b}}
 scenes:
-  - title: Requests, not usage
-    view: control
+  - title: Two idle workers
+    view: nodes
+    focus: [worker-1, worker-2, 75%, Pending]
     setup:
       - kubectl: create deployment idle --image=nginx:1.27 --replicas=0
       - kubectl: set resources deployment idle --requests=cpu=3
@@ -25,6 +26,9 @@ scenes:
       question: Pod big requests 2 CPUs. Where does it run?
       options: [On either worker, Across both workers, Nowhere]
       answer: c
+      feedback:
+        a: The CPUs are idle, but 3 of the 4 on each worker are already requested.
+        b: All of a pod's containers run on the same node.
     run:
       - apply:
           apiVersion: v1
@@ -36,14 +40,21 @@ scenes:
       - check: No node has enough CPU
         that: {event: {reason: FailedScheduling, name: big, message: Insufficient cpu}}
         within: 10s
+      - {kubectl: get pod big, output: Pending, show: true}
     explain: >
-      The scheduler adds up requests and ignores actual usage. Each worker has about 1 CPU
-      unrequested, and a pod must fit on one node.
+      The scheduler adds up requests and ignores actual usage. With 75% requested, each worker
+      has 1 CPU left, and a pod must fit on one node.
 
   - title: Make room
-    view: pods
-    say: Select a Pending pod and press w to ask why, or type :describe pod big.
+    view: overview
+    layout: picture
+    focus: [pod/big]
+    say: Pod big is still waiting for a node.
     task: Get big running with one command.
+    hints:
+      - Type :describe pod big, and read its events.
+      - big needs 2 CPUs on one worker. Which pods hold CPUs that they do not use?
+      - "Run fewer idle pods: :scale deployment idle --replicas=1"
     solution:
       - kubectl: scale deployment idle --replicas=1
     run:
@@ -51,6 +62,8 @@ scenes:
     explain: When a pod leaves a node, the scheduler retries the pods that were short of resources.
 
   - title: The second pod
+    view: pods
+    focus: [pod/db]
     setup:
       - apply:
           apiVersion: v1
@@ -63,6 +76,9 @@ scenes:
       - wait: 2s
     say: Pod db requests no CPU at all, yet it is Pending.
     task: Find out why, and get db running by changing a node.
+    hints:
+      - Select db and press w to ask why it is Pending.
+      - It asks for a label that no node has. Use :label node NAME KEY=VALUE.
     solution:
       - kubectl: label node worker-1 disk=ssd
     run:
@@ -70,6 +86,7 @@ scenes:
     explain: Its nodeSelector needs the label disk=ssd. The NodeAffinity filter rejects nodes without it.
 
   - title: The third pod
+    focus: [pod/report]
     setup:
       - kubectl: taint node worker-2 team=ml:NoSchedule
       - apply:
@@ -83,6 +100,9 @@ scenes:
       - wait: 2s
     say: Pod report selects rack=b, and worker-2 has that label.
     task: Get report running on worker-2.
+    hints:
+      - Select report and press w. Why was worker-2 rejected?
+      - To remove a taint, type :taint node NAME KEY- with the minus sign.
     solution:
       - kubectl: taint node worker-2 team-
     run:
@@ -92,6 +112,7 @@ scenes:
       matching label is not enough.
 
   - title: The fourth pod
+    focus: [pod/cache]
     setup:
       - kubectl: cordon worker-1
       - apply:
@@ -105,6 +126,9 @@ scenes:
       - wait: 2s
     say: Pod cache belongs on worker-1, which was serviced last night.
     task: Get cache running on worker-1.
+    hints:
+      - Press 3 and look at the status of worker-1.
+      - The command :uncordon lets a node take new pods again.
     solution:
       - kubectl: uncordon worker-1
     run:
@@ -112,11 +136,15 @@ scenes:
     explain: The node was still cordoned. A cordoned node keeps its pods but takes no new ones.
 
   - title: The fifth pod
+    focus: [pod/web]
     setup:
       - kubectl: run web --image=ngnix:1.27
       - wait: 15s
-    say: Pod web is in the Pending phase too, but it already has a node.
+    say: Pod web has a node, but its phase stays Pending until its container starts.
     task: Get web running.
+    hints:
+      - The scheduler has done its part. Read the events in :describe pod web.
+      - Check how the image is spelled. Use :set image pod/web web=IMAGE.
     solution:
       - kubectl: set image pod/web web=nginx:1.27
     run:
@@ -124,15 +152,21 @@ scenes:
     explain: The image name was misspelled. Once a pod has a node, look at the kubelet's events.
 
   - title: The sixth pod
+    focus: [pod/quiet]
     setup:
       - fail: process/master-1/kube-scheduler
       - kubectl: run quiet --image=nginx:1.27
       - wait: 10s
     say: Pod quiet has no node, no constraints and no events.
-    task: Get quiet running. The map, on key 2, may help.
+    task: Get quiet running.
+    hints:
+      - Which component assigns pods to nodes? Press 2 and find it on the map.
+      - Start it again with :heal process/master-1/kube-scheduler.
     solution:
       - expect: {pods: {name: quiet, phase: Pending}}
       - heal: process/master-1/kube-scheduler
     run:
       - {check: Pod quiet is ready, that: {pods: {name: quiet, ready: 1}}, within: 1m}
-    explain: The scheduler was down. With no FailedScheduling event, no scheduler has tried the pod.
+    explain: >
+      The scheduler was down. If a pod has no node and no FailedScheduling event, no scheduler has
+      looked at it.

@@ -10,6 +10,7 @@ scenes:
   - title: Kill kube-proxy
     view: network
     filter: web
+    focus: [service/web, worker-1]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=3
       - kubectl: expose deployment web --port=80
@@ -20,22 +21,29 @@ scenes:
       question: Which requests fail?
       options: [None, Those from worker-1, Those to pods on worker-1]
       answer: a
+      feedback:
+        b: worker-1's kernel still has the rules, and they are still correct.
+        c: Requests go straight to the pod. They never pass through kube-proxy.
     run:
       - track: {worst: {min: {traffic: web}}}
       - fail: process/worker-1/kube-proxy
       - wait: 20s
       - {check: Every request succeeds, that: {value: worst, is: 100}}
     explain: >
-      $(worst)% succeeded. Despite its name, kube-proxy carries no traffic. It writes rules into the
-      kernel, which picks a random endpoint for each connection. The rules outlive the process.
+      $(worst)% succeeded. Despite its name, kube-proxy carries no traffic. It writes routing rules
+      into the kernel, and the rules outlive the process.
 
   - title: Replace the pods
     filter: web
+    focus: [service/web, worker-1, stale]
     say: kube-proxy is still down on worker-1. We replace all three pods, so their addresses change.
     predict:
       question: Which requests fail now?
       options: [None, Those from worker-1, All of them]
       answer: b
+      feedback:
+        a: Nothing updates the rules on worker-1, so they point to deleted pods.
+        c: Each node has its own rules, and the other three are up to date.
     run:
       - kubectl: rollout restart deployment web
       - wait: 30s
@@ -44,30 +52,41 @@ scenes:
       - {check: The endpoints look healthy, that: {endpoints: web, ready: 3}}
       - {check: One client in four fails, that: {value: served, atLeast: 65, atMost: 85}}
     explain: >
-      $(served)% succeed. worker-1 still routes to the old addresses, while the other three nodes
-      have new rules. The Service and its endpoints look healthy in kubectl.
+      On average, $(served)% succeed. The rules on worker-1 are stale: they still point to the old
+      addresses. The Service itself looks healthy, with 3/3 endpoints ready.
 
   - title: Repair the rules
     filter: web
+    focus: [service/web, worker-1, requests 100%]
     say: One node in four has stale rules.
-    task: Make every request succeed. Press A to see the active faults.
+    task: Make every request succeed.
+    hints:
+      - Which process writes a node's rules? Press A to see the active faults.
+      - Start it again with :heal process/worker-1/kube-proxy.
     solution:
       - heal: process/worker-1/kube-proxy
     run:
       - {check: Every request succeeds, that: {traffic: web, atLeast: 100}, within: 30s}
+      - wait: 5s
     explain: When kube-proxy starts, it lists all Services and endpoints and rewrites its rules.
 
-  - title: A Service with no endpoints
+  - title: Every request fails
     filter: web
+    focus: [service/web, requests 100%]
     setup:
       - kubectl: set selector service web app=wbe
       - wait: 5s
-    say: Now every request fails, although all pods are ready and every kube-proxy is running.
-    task: Find the cause and fix it. Start with :describe service web.
+    say: The Service web is down, although its pods are ready and every kube-proxy is running.
+    task: Find the cause and fix it.
+    hints:
+      - The Service has no endpoints. Type :describe service web.
+      - Compare its selector with :get pods --show-labels.
+      - Change the selector with :set selector service web KEY=VALUE.
     solution:
       - kubectl: set selector service web app=web
     run:
       - {check: Every request succeeds, that: {traffic: web, atLeast: 100}, within: 30s}
+      - wait: 5s
     explain: >
       The selector had a typo. Labels are the only link between a Service and its pods, and a
       selector that matches nothing is not an error.

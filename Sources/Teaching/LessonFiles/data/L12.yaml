@@ -9,11 +9,15 @@ cluster: {masters: 3, workers: 1}
 scenes:
   - title: Stacked, one member down
     view: topology
+    focus: [master-1, 2 of 3 API servers ready]
     say: In a stacked cluster, each master runs an etcd member. We stop the member on master-1.
     predict:
       question: How many of the three API servers stay ready?
       options: [Three, Two, None]
       answer: b
+      feedback:
+        a: The API server on master-1 knows only the member that we stopped.
+        c: Two of the three members are still a quorum.
     run:
       - fail: etcd/master-1
       - wait: 20s
@@ -24,25 +28,35 @@ scenes:
       load balancer now sends requests to the other two masters.
 
   - title: Stacked, a master down too
+    focus: [master-3, 0 of 3 API servers ready]
     say: Now master-2 loses power. Everything on master-3 keeps running.
     predict:
       question: How many API servers stay ready?
       options: [Two, One, None]
       answer: c
+      feedback:
+        a: master-1 has no etcd member, and master-2 has no power.
+        b: master-3's member is running, but one of three is not a quorum.
     run:
       - fail: node/master-2
       - wait: 20s
       - {check: etcd has no quorum, that: {etcd: {quorum: false}}}
       - {check: No API server is ready, that: {value: {apiServers: ready}, is: 0}}
-    explain: Losing a stacked master also loses an etcd member. That was the second of three.
+    explain: >
+      A stacked master takes its etcd member down with it. That leaves one member of three, and
+      without a quorum no API server is ready.
 
   - title: External, one member down
     cluster: {masters: 3, workers: 1, etcd: external}
+    focus: [etcd-1, 3 of 3 API servers ready]
     say: In this cluster etcd has three hosts of its own. Again we stop one member.
     predict:
       question: How many of the three API servers stay ready?
       options: [Three, Two, None]
       answer: a
+      feedback:
+        b: That was the stacked cluster. Here no API server depends on one member.
+        c: Two of the three members are still a quorum.
     run:
       - fail: etcd/etcd-1
       - wait: 20s
@@ -51,8 +65,12 @@ scenes:
     explain: Each API server knows all three members and uses the ones that answer.
 
   - title: External, how much more can fail?
+    focus: [1 of 3 API servers ready]
     say: One etcd member is still down.
-    task: Power off as many masters as you can while the API stays up. Use :fail node/NAME.
+    task: Power off as many masters as you can while the API stays up.
+    hints:
+      - API servers do not vote, so they need no majority.
+      - Leave one master running. Use :fail node/NAME for the others.
     solution:
       - fail: node/master-1
       - fail: node/master-2

@@ -9,18 +9,22 @@ cluster: {masters: 1, workers: 3}
 scenes:
   - title: A rolling update
     view: pods
+    keys: "Y"
+    focus: [web]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=4
-      - kubectl: expose deployment web --port=80
-      - until: {endpoints: web, ready: 4}
+      - until: {pods: {selector: app=web, ready: 4}}
       - wait: 2s
     say: >
       web has four replicas and the default strategy: maxSurge and maxUnavailable are both 25%. We
-      change its image.
+      change its image. Each row shows one pod over time.
     predict:
-      question: What is the lowest number of ready pods during the update?
+      question: How many pods are ready at the lowest point?
       options: [None, Three, Four]
       answer: b
+      feedback:
+        a: That is the Recreate strategy. A rolling update replaces a few at a time.
+        c: That needs maxUnavailable 0. Here, 25% of four lets one pod go at once.
     run:
       - track: {fewest: {min: {readyPods: app=web}}, most: {max: {pods: app=web}}}
       - kubectl: set image deployment/web nginx=nginx:1.28
@@ -29,12 +33,15 @@ scenes:
       - {check: One pod is extra at most, that: {value: most, is: 5}}
     explain: >
       At least $(fewest) pods were ready, and at most $(most) existed, not counting terminating
-      ones. The Deployment controller removes more old pods only as new ones become ready.
+      ones. More old pods are removed only as new ones become ready.
 
-  - title: The termination race
-    view: network
-    filter: web
+  - title: A slow node
+    keys: "Y"
+    focus: [requests]
     setup:
+      - kubectl: expose deployment web --port=80
+      - until: {endpoints: web, ready: 4}
+      - wait: 5s
       - {fail: link/lb-1/worker-1, delay: 1s}
     say: >
       On a busy cluster, endpoint changes reach some nodes late. Here worker-1 hears from the API
@@ -43,6 +50,8 @@ scenes:
       question: Three pods are ready at all times. Do any requests fail?
       options: ["Yes, some reach stopped pods", "No, traffic stops before a pod does"]
       answer: a
+      feedback:
+        b: Nothing enforces that order. worker-1 still routes to a pod that stopped.
     run:
       - track: {worst: {min: {traffic: web}}}
       - kubectl: rollout restart deployment web
@@ -52,12 +61,13 @@ scenes:
       - wait: 40s
       - {check: Some requests fail, that: {value: worst, below: 100}}
     explain: >
-      At the worst moment $(worst)% succeeded. Deleting a pod starts two things at once: its kubelet
-      sends SIGTERM, and every kube-proxy removes its rule. Neither waits for the other.
+      The requests row dips: at worst, $(worst)% succeeded. Deleting a pod starts two things at once.
+      Its kubelet sends SIGTERM, and every kube-proxy removes its rule. Neither waits for the other.
 
-  - title: Wait before stopping
-    filter: web
+  - title: A hook and a probe
     cluster: new
+    keys: "Y"
+    focus: [requests]
     setup:
       - &web
         apply:
@@ -86,6 +96,9 @@ scenes:
       question: What happens to the errors?
       options: [They come 10 seconds later, They last longer, They disappear]
       answer: c
+      feedback:
+        a: The hook delays only the shutdown. Rules start to change at once.
+        b: A pod keeps serving while its hook sleeps, so late requests succeed.
     run:
       - track: {worst: {min: {traffic: web}}}
       - kubectl: rollout restart deployment web
@@ -99,14 +112,19 @@ scenes:
       has dropped it. The probe keeps traffic away from a new pod until it answers.
 
   - title: A bad image
-    view: pods
     cluster: new
-    setup: [*web, *expose, *ready]
+    view: overview
+    layout: picture
+    focus: [deployment/web, progress deadline]
+    setup: [*web, *expose, *ready, {wait: 5s}]
     say: We roll out an image tag that does not exist.
     predict:
       question: What do we find ten minutes later?
       options: [An outage, A stuck rollout, An automatic rollback]
       answer: b
+      feedback:
+        a: Only one old pod may go before a new one is ready.
+        c: A Deployment only reports that it is stuck. Rolling back is up to you.
     run:
       - kubectl: set image deployment/web nginx=nginx:lattest
       - wait: 10m30s
@@ -116,16 +134,22 @@ scenes:
       No new pod became ready, so three old pods keep serving. Kubernetes reports the missed
       deadline but never rolls back by itself.
 
-  - title: Roll back
+  - title: Recover from the bad image
     cluster: new
+    view: overview
+    layout: picture
+    focus: [deployment/web]
     setup:
       - *web
       - *expose
       - *ready
       - kubectl: set image deployment/web nginx=nginx:lattest
       - wait: 15s
-    say: The Deployment keeps its earlier ReplicaSets. Type :rollout history deployment web.
+    say: The rollout of the bad image is stuck, with three old pods still serving.
     task: Get back to four ready pods.
+    hints:
+      - A Deployment keeps its old ReplicaSets. Type :rollout history deployment web.
+      - The command :rollout undo goes back to the previous revision.
     solution:
       - kubectl: rollout undo deployment web
     run:
