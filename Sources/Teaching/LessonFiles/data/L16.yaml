@@ -8,8 +8,9 @@ metadata:
 cluster: {masters: 3, workers: 3}
 scenes:
   - title: A drain meets a budget
-    view: pods
-    filter: web
+    view: overview
+    layout: picture
+    focus: [node/$(node)]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=3
       - kubectl: expose deployment web --port=80
@@ -24,19 +25,26 @@ scenes:
       question: What happens to the web pod on $(node)?
       options: [It is evicted, A replacement starts first, It stays and the drain is blocked]
       answer: c
+      feedback:
+        a: That would leave two pods, and the budget demands three.
+        b: A drain only evicts. The ReplicaSet replaces a pod after it has gone.
     run:
       - {kubectl: drain $(node) --ignore-daemonsets --timeout=10s, exitCode: 1, output: disruption budget}
       - check: The pod is still on its node
         that: {value: {readyPods: app=web, node: $(node)}, atLeast: 1}
     explain: >
       A drain asks the API server to evict each pod. With no pod to spare, the server refuses, and
-      kubectl retries every five seconds. Nothing starts a replacement in advance.
+      kubectl retries every five seconds.
 
   - title: Unblock the drain
-    view: pods
-    filter: web
-    say: $(node) is cordoned, but still runs web. We will drain it again.
-    task: Let the drain finish with three pods ready throughout. Use :scale deployment.
+    view: overview
+    layout: picture
+    focus: [node/$(node), ready 4]
+    say: $(node) is cordoned, but still runs web. PgDn will drain it again.
+    task: Let the drain finish with three pods ready throughout.
+    hints:
+      - The budget allows an eviction only if more than three pods are ready.
+      - Add a pod with :scale deployment web --replicas=4
     solution:
       - kubectl: scale deployment web --replicas=4
     run:
@@ -45,12 +53,13 @@ scenes:
       - {check: The node is empty, that: {value: {pods: app=web, node: $(node)}, is: 0}}
       - {check: The budget still holds, that: {value: {readyPods: app=web}, atLeast: 3}}
     explain: >
-      A fourth pod allows one eviction at a time. A budget that equals the replica count blocks every
-      drain, so maxUnavailable is usually the better way to write one.
+      A fourth pod allows one eviction at a time. A budget equal to the replica count blocks every
+      drain, so maxUnavailable is usually the better choice.
 
   - title: A budget meets a crash
-    view: pods
-    filter: web
+    view: overview
+    layout: picture
+    focus: [node/$(victim), ready $(left)]
     setup:
       - kubectl: uncordon $(node)
       - kubectl: scale deployment web --replicas=3
@@ -61,6 +70,8 @@ scenes:
       question: Does the budget keep three pods available?
       options: ["Yes, a replacement starts at once", "No, it only limits evictions"]
       answer: b
+      feedback:
+        a: A budget starts no pods. The lost pod is replaced after about six minutes.
     run:
       - fail: node/$(victim)
       - {check: web falls below its budget, that: {value: {readyPods: app=web}, below: 3}, within: 70s}
@@ -70,15 +81,20 @@ scenes:
       count against it, so no drain can make things worse until they are replaced.
 
   - title: One master at a time
-    view: etcd
+    view: overview
+    layout: picture
+    focus: [node/master-1, node/master-2, node/master-3, configmap/without-master-3]
     cluster: {masters: 3, workers: 1}
     say: >
       The masters need the new kernel too. We reboot each in turn, and wait for its etcd member and
       API server to return before we go on.
     predict:
-      question: Can the cluster accept writes while a master is down?
+      question: Do writes work with a master down?
       options: ["Yes, whichever master it is", Only if it was not the etcd leader, "No"]
       answer: a
+      feedback:
+        b: Requests can fail for a few seconds, but the other two then elect a leader.
+        c: A write needs a majority of the etcd members, not all of them.
     run:
       - fail: node/master-1
       - wait: 15s
@@ -95,10 +111,9 @@ scenes:
       - wait: 10s
       - fail: node/master-3
       - wait: 15s
-      - kubectl: create configmap without-master-3
+      - {kubectl: create configmap without-master-3, show: true}
       - heal: node/master-3
       - {check: All members are back, that: {etcd: {healthy: 3}}, within: 1m}
     explain: >
-      Each write succeeded, because two of three etcd members are a quorum. Requests can fail for a
-      few seconds while etcd and the load balancer react. No budget guards the masters: waiting
-      between them is up to you.
+      All three writes succeeded, because two of three members are a quorum. No budget guards the
+      masters, so waiting between them is up to you.

@@ -8,7 +8,9 @@ metadata:
 cluster: {masters: 1, workers: 3}
 scenes:
   - title: A silent node
-    view: nodes
+    view: overview
+    layout: picture
+    focus: [node/worker-2]
     setup: &web
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
       - kubectl: expose deployment web --port=80
@@ -21,6 +23,9 @@ scenes:
       question: When are its pods replaced?
       options: [In about two minutes, In about six minutes, Never]
       answer: b
+      feedback:
+        a: The node is NotReady after 50 seconds, but its pods get five more minutes.
+        c: The pods tolerate an unreachable node for only five minutes.
     run:
       - fail: process/worker-2/kubelet
       - {until: {pods: {selector: app=web, notOnNode: worker-2, ready: 6}}, within: 7m}
@@ -32,6 +37,9 @@ scenes:
       grace period and then the pods' five-minute toleration.
 
   - title: A terminated instance
+    view: overview
+    layout: picture
+    focus: [node/worker-2, not registered]
     cluster: new
     setup: *web
     say: We start again. This time the provider terminates worker-2's instance.
@@ -39,6 +47,9 @@ scenes:
       question: When are its pods replaced?
       options: [In about two minutes, In about six minutes, At once]
       answer: a
+      feedback:
+        b: The toleration does not apply once the Node object has been deleted.
+        c: Nobody asks the provider until the node has been silent for 50 seconds.
     run:
       - fail: cloud/worker-2
       - {check: The Node is deleted, that: {object: {kind: node, name: worker-2, present: false}}, within: 70s}
@@ -52,14 +63,17 @@ scenes:
       without waiting for their toleration.
 
   - title: A load balancer that never comes
-    view: network
-    filter: public
+    view: topology
+    focus: [cloud, EXTERNAL-IP]
     setup:
       - fail: process/master-1/cloud-controller-manager
       - kubectl: expose deployment web --name=public --port=80 --type=LoadBalancer
       - wait: 60s
-    say: The Service public has type LoadBalancer, but :get services shows its address as pending.
-    task: Find the cause and get it an address. The map, on key 2, may help.
+    say: public is a LoadBalancer Service, but :get services shows it as pending.
+    task: Find the cause, and get the Service an address.
+    hints:
+      - Which component on the map talks to the cloud provider?
+      - Type :heal process/master-1/cloud-controller-manager
     solution:
       - expect: {field: {kind: service, name: public, path: status.loadBalancer.ingress, exists: false}}
       - heal: process/master-1/cloud-controller-manager
@@ -67,6 +81,5 @@ scenes:
       - check: The Service has an external address
         that: {field: {kind: service, name: public, path: status.loadBalancer.ingress}}
         within: 3m
-    explain: >
-      The cloud controller manager was down. Kubernetes has no external load balancer of its own:
-      the service controller has to order one from the provider.
+      - {kubectl: get service public, show: true}
+    explain: Only the cloud controller manager orders load balancers from the provider.

@@ -9,6 +9,7 @@ cluster: {masters: 0, workers: 0, etcd: external, etcdMembers: 3}
 scenes:
   - title: One slow disk
     view: etcd
+    focus: [etcd/$(a), $(latency)]
     setup:
       - let: {leader: {leader: etcd}, a: {follower: 1}, b: {follower: 2}}
     say: >
@@ -18,54 +19,72 @@ scenes:
       question: How long does a write to the leader take?
       options: [A few milliseconds, At least 400 ms, It fails]
       answer: a
+      feedback:
+        b: The leader waits for a majority, not for every member.
+        c: A slow member is no obstacle while two fast ones form a majority.
     run:
       - {fail: disk/$(a), slow: 400ms}
       - etcdctl: put /a 1 --endpoints $(leader)
-      - let: {fast: {since: run}}
-      - {check: The write is fast, that: {value: fast, below: 100ms}}
-      - wait: 2s
-    explain: It took $(fast). The leader and $(b) are a majority, so the write did not wait for $(a).
+      - let: {latency: {since: run}}
+      - {check: The write is fast, that: {value: latency, below: 100ms}}
+    explain: It took $(latency). The leader and $(b) are a majority, so the write did not wait for $(a).
 
   - title: Two slow disks
+    focus: [etcd/$(a), etcd/$(b)]
+    setup:
+      - wait: 2s
     say: Now $(b) gets a slow disk too. The leader's disk is still fast.
     predict:
       question: How long does a write take now?
       options: [A few milliseconds, At least 400 ms, It fails]
       answer: b
+      feedback:
+        a: "The leader's own disk is not enough: a follower must sync the write too."
+        c: The followers are slow, but they answer long before the request times out.
     run:
       - {fail: disk/$(b), slow: 400ms}
       - etcdctl: put /a 2 --endpoints $(leader)
-      - let: {slow: {since: run}}
-      - {check: The write waits for a slow disk, that: {value: slow, atLeast: 400ms}}
+      - let: {latency: {since: run}}
+      - {check: The write waits for a slow disk, that: {value: latency, atLeast: 400ms}}
     explain: >
-      It took $(slow), up from $(fast). Every majority now includes a slow disk. In Kubernetes,
-      every API write and every heartbeat would wait that long.
+      It took $(latency), because every majority now includes a slow disk. In Kubernetes, every API
+      write and every heartbeat would wait that long.
 
   - title: The database fills up
+    focus: [alarm NOSPACE, database space exceeded]
     cluster:
       masters: 1
       workers: 1
       flags: {etcd: {quota-backend-bytes: 480000}}
     say: >
-      This is an idle Kubernetes cluster with a tiny etcd quota: 480 kB instead of 2 GiB. Every
-      heartbeat adds a revision, so the database grows.
+      This idle cluster has a tiny etcd quota: 468Ki instead of 2Gi. Every heartbeat adds a
+      revision, so the database file grows.
     predict:
-      question: What happens when it reaches the quota?
+      question: What happens at the quota?
       options: [etcd drops old data, etcd crashes, Writes fail but reads work]
       answer: c
+      feedback:
+        a: Reaching the quota deletes nothing. Only a compaction drops old revisions.
+        b: The quota is there to stop writes before a full disk can crash etcd.
     run:
       - {check: etcd raises an alarm, that: {value: {etcd: alarms}, atLeast: 1}, within: 9m}
       - {etcdctl: put /a 1, exitCode: 1, output: space exceeded, show: true}
       - etcdctl: get /registry/namespaces/default --keys-only
       - let: {full: {etcd: size}, used: {etcd: sizeInUse}, revision: {etcd: revision}}
-    explain: At $(full), etcd raised the NOSPACE alarm. It now accepts only reads and deletes.
+    explain: >
+      The file outgrew its quota, so etcd raised the NOSPACE alarm. It now accepts only reads and
+      deletes.
 
   - title: Compact
-    say: Much of the $(full) is history. We compact to the current revision, $(revision).
+    keys: v z
+    focus: [DB size]
+    say: Much of the file is history. We compact to the current revision, $(revision).
     predict:
       question: What happens to the database file?
       options: [It shrinks, It stays the same size]
       answer: b
+      feedback:
+        a: Only defragmenting gives the freed pages back to the file system.
     run:
       - etcdctl: compact $(revision) --physical
       - wait: 1s
@@ -73,12 +92,17 @@ scenes:
       - {check: Less space is in use, that: {value: left, below: $(used)}}
       - {check: The file does not shrink, that: {value: size, atLeast: $(full)}}
     explain: >
-      Only $(left) is in use, but the file is still $(size). Compaction frees pages inside the file,
-      and the quota applies to the whole file.
+      Only about half of the file is in use now, but it is as large as before. Compaction frees
+      pages inside it, and the quota applies to the whole file.
 
   - title: Recover
-    say: Two steps remain. Type :etcdctl help to see the commands.
+    focus: [file]
+    say: Half of the file is free pages now, but the alarm is still raised.
     task: Shrink the file, and make etcd accept writes again.
+    hints:
+      - Two etcdctl commands are needed. :etcdctl help lists them all.
+      - ":etcdctl defrag rewrites the file without its free pages."
+      - The alarm stays until you clear it with :etcdctl alarm disarm
     solution:
       - etcdctl: defrag
       - etcdctl: alarm disarm
@@ -89,5 +113,5 @@ scenes:
       - {check: No alarm is raised, that: {value: {etcd: alarms}, is: 0}}
       - etcdctl: put /a 1
     explain: >
-      The file is now $(size). The order is compact, defragment, disarm. Defragmenting blocks a
-      member, so do one member at a time.
+      The file is well below its quota again. The order is compact, defragment, disarm.
+      Defragmenting blocks a member, so do one member at a time.

@@ -9,6 +9,7 @@ cluster: {masters: 3, workers: 1}
 scenes:
   - title: One broken link
     view: etcd
+    focus: [etcd/$(leader), etcd/$(cut)]
     setup: &roles
       - let: {leader: {leader: etcd}, cut: {follower: 1}, other: {follower: 2}, term: {etcd: term}}
     say: >
@@ -18,6 +19,9 @@ scenes:
       question: What happens to the leadership?
       options: [Nothing, It moves once, It moves back and forth]
       answer: a
+      feedback:
+        b: $(cut) needs a second vote, and $(other) still hears from the leader.
+        c: $(cut) gets no support, so it never even starts an election.
     run:
       - fail: link/$(leader)/$(cut)
       - wait: 30s
@@ -27,13 +31,17 @@ scenes:
       $(leader) still leads term $(term). $(cut) keeps asking for support, but $(other) ignores it
       as long as it hears from a leader.
 
-  - title: Healthy, but not for everyone
+  - title: The API servers
     view: topology
+    focus: [node/$(cut)]
     say: etcd has a leader and a quorum, and all three members are running.
     predict:
       question: How many of the three API servers can write?
       options: [Three, Two, One]
       answer: b
+      feedback:
+        a: A write must reach the leader, and the member on $(cut) cannot.
+        c: Followers forward writes to the leader, so $(other) can write too.
     run:
       - {etcdctl: put /a 1 --endpoints $(cut), exitCode: 1, show: true}
       - {check: The API server beside it is not ready, that: {apiserver: $(cut), ready: false}}
@@ -44,10 +52,15 @@ scenes:
 
   - title: Work around it
     view: etcd
+    focus: [etcd/$(other)]
     setup:
       - let: {id: {memberID: $(other)}}
-    say: The link cannot be repaired today. Type :etcdctl member list to see the member IDs.
+    say: The link between $(leader) and $(cut) cannot be repaired today.
     task: Get all three API servers ready with :etcdctl move-leader.
+    hints:
+      - Which member can reach both of the others? It should lead.
+      - move-leader takes an ID from :etcdctl member list.
+      - Type :etcdctl move-leader $(id)
     solution:
       - etcdctl: move-leader $(id)
     run:
@@ -56,6 +69,7 @@ scenes:
     explain: Followers only need to reach the leader, and both can reach $(other).
 
   - title: A flapping link without PreVote
+    focus: [term $(last)]
     cluster: {masters: 0, workers: 0, etcd: external, flags: {etcd: {pre-vote: false}}}
     setup: *roles
     say: >
@@ -65,6 +79,9 @@ scenes:
       question: The other two members are a healthy majority. Are they disturbed?
       options: ["No", Once, Again and again]
       answer: c
+      feedback:
+        a: A leader steps down when it sees a higher term, even from a minority.
+        b: The follower raises its term again each time that it is cut off.
     run:
       - track: {leaderless: {mean: {etcd: leaderless}}}
       - {fail: link/$(cut)/$(leader), flap: 2s/4s}
@@ -78,6 +95,7 @@ scenes:
       term forces the leader to step down.
 
   - title: The same link with PreVote
+    focus: [etcd/$(leader), term $(term)]
     cluster: {masters: 0, workers: 0, etcd: external}
     setup: *roles
     say: >
@@ -87,6 +105,9 @@ scenes:
       question: Are the other two disturbed now?
       options: ["No", Once, Again and again]
       answer: a
+      feedback:
+        b: $(cut) cannot win a pre-vote, so its term never rises.
+        c: That took a higher term, and $(cut) no longer raises its own.
     run:
       - track: {leaderless: {max: {etcd: leaderless}}}
       - {fail: link/$(cut)/$(leader), flap: 2s/4s}

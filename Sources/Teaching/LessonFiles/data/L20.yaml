@@ -8,7 +8,9 @@ metadata:
 cluster: {masters: 1, workers: 3}
 scenes:
   - title: Scaling does nothing
-    view: control
+    view: overview
+    layout: picture
+    focus: [scheduler, ready 5]
     blind: true
     setup:
       - &web {kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=3}
@@ -21,10 +23,18 @@ scenes:
       - expect: {endpoints: web, ready: 3}
     say: You are on call. web was scaled to five replicas, but only three serve.
     predict:
-      question: Investigate. What has failed?
+      question: What has failed?
       options: [A kubelet, The scheduler, The controller manager, etcd]
       answer: b
+      feedback:
+        a: The new pods had no node, so no kubelet was responsible for them.
+        c: The new pods existed, and the controller manager had created them.
+        d: The new pods were stored, and kubectl could read them.
     task: Bring it back with :heal process/HOST/NAME.
+    hints:
+      - "Compare the new pods with the old ones: :get pods -o wide"
+      - Who gives a pod its node? Look for it with :get pods -n kube-system
+      - Type :heal process/master-1/kube-scheduler
     solution:
       - heal: process/master-1/kube-scheduler
     run:
@@ -37,6 +47,7 @@ scenes:
   - title: Some requests fail
     view: network
     filter: web
+    focus: [service/web, $(node)]
     blind: true
     cluster: new
     setup:
@@ -54,17 +65,27 @@ scenes:
       question: What is at fault?
       options: [The new pods, The Service's selector, One node's rules]
       answer: c
+      feedback:
+        a: The new pods were ready, and answered the clients on the other nodes.
+        b: A wrong selector would fail every client, not just some.
     task: Make every request succeed. You may use :heal process/HOST/NAME.
+    hints:
+      - Are the pods and endpoints right? Try :describe service web
+      - Each node has a kube-proxy. Try :get pods -n kube-system -o wide
+      - Type :heal process/$(node)/kube-proxy
     solution:
       - heal: process/$(node)/kube-proxy
     run:
       - {check: Every request succeeds, that: {traffic: web, atLeast: 100}, within: 30s}
+      - wait: 10s
     explain: >
       kube-proxy on $(node) had stopped, as its pod showed. Its rules stayed in the kernel, so
       nothing failed until the rollout replaced the pods they pointed to.
 
   - title: A client never starts
     view: pods
+    keys: o
+    focus: [pod/client, coredns]
     blind: true
     cluster: new
     setup:
@@ -90,10 +111,17 @@ scenes:
       - expect: {pods: {name: client, ready: 0}}
     say: The pod named client waits for web before it starts. It is still waiting.
     predict:
-      question: Why?
+      question: Why is it waiting?
       options: [Names do not resolve, web has no endpoints, Its image is missing]
       answer: a
+      feedback:
+        b: web had three ready endpoints all along.
+        c: Its init container was running, so that image had been pulled.
     task: Repair the cause with kubectl, and leave the client alone.
+    hints:
+      - "See what it is waiting for: :logs client -c wait"
+      - Look at :get pods -n kube-system, and describe one that is Pending.
+      - "Undo the last change: :rollout undo deployment coredns -n kube-system"
     solution:
       - kubectl: -n kube-system rollout undo deployment coredns
     run:
@@ -105,6 +133,7 @@ scenes:
 
   - title: Pods were killed
     view: nodes
+    focus: [node/$(node), DiskPressure]
     blind: true
     cluster: new
     setup:
@@ -120,7 +149,15 @@ scenes:
       question: Who killed it?
       options: [The scheduler, The taint controller, The kernel, A kubelet]
       answer: d
+      feedback:
+        a: The scheduler preempts only for a pod of higher priority, and none waited.
+        b: It acts on NoExecute taints, and the disk-pressure taint is NoSchedule.
+        c: The kernel kills containers that run out of memory. This pod was evicted.
     task: Find the node and clean it up with :heal node/NAME.
+    hints:
+      - Find the pod that has stopped, and its node, with :get pods -o wide
+      - Describe that pod, and then read the conditions of its node.
+      - Type :heal node/$(node)
     solution:
       - heal: node/$(node)
     run:
@@ -128,5 +165,5 @@ scenes:
         that: {node: $(node), condition: DiskPressure, status: "False"}
         within: 6m
     explain: >
-      The disk of $(node) was full, so its kubelet evicted pods to free space. The node stayed Ready,
-      but was tainted with disk-pressure until five minutes after the cleanup.
+      The disk of $(node) was full, so its kubelet evicted pods to free space. The node stayed
+      Ready, but reported DiskPressure, and was tainted, until five minutes after the cleanup.

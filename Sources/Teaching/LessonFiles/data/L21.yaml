@@ -9,11 +9,17 @@ cluster: {masters: 1, workers: 2}
 scenes:
   - title: A new user
     view: request
+    keys: v j j
+    focus: [authorization, "403"]
     say: Jane has just joined the team. We act as her with --as jane and create a pod.
     predict:
       question: Which step stops the request?
       options: [Authentication, Authorization, Admission, None]
       answer: b
+      feedback:
+        a: Authentication only establishes who is asking, and that succeeded.
+        c: Admission comes after authorization, so the request never reached it.
+        d: A new user may create nothing until a role is bound to her.
     run:
       - {kubectl: run web --image=nginx --as jane, exitCode: 1, output: cannot create}
       - {check: There is no pod, that: {object: {kind: pod, name: web, present: false}}}
@@ -22,12 +28,16 @@ scenes:
       grants: everything else is forbidden.
 
   - title: A role
-    view: pods
+    view: trace
+    filter: jane
+    focus: [jane may not list pods]
     say: We create the Role pod-reader, which allows get and list on pods in the default namespace.
     predict:
       question: Can Jane list pods now?
       options: ["Yes", "No"]
       answer: b
+      feedback:
+        a: Nothing connects the Role to Jane yet.
     run:
       - kubectl: create role pod-reader --verb=get,list --resource=pods
       - {kubectl: auth can-i list pods --as jane, exitCode: 1, show: true}
@@ -35,12 +45,15 @@ scenes:
     explain: A role is only a list of rules. It takes a binding to give them to somebody.
 
   - title: Just enough access
-    view: pods
-    say: >
-      After any request with --as jane, :why request names the rule that allowed it or is missing.
-    task: >
-      Let Jane list pods in this namespace only. Use :kubectl create rolebinding NAME with --role
-      and --user.
+    view: trace
+    filter: role
+    focus: [created rolebinding]
+    say: Jane needs the Role's permissions, and no others.
+    task: Let Jane list pods in this namespace only.
+    hints:
+      - Try :get pods --as jane, and then :why request.
+      - "A RoleBinding gives a Role to a user: :create rolebinding NAME"
+      - Add --role=pod-reader and --user=jane to that command.
     solution:
       - kubectl: create rolebinding jane-reads --role=pod-reader --user=jane
     run:
@@ -52,6 +65,9 @@ scenes:
 
   - title: Promoting yourself
     view: request
+    filter: jane
+    keys: v j j j
+    focus: [escalation prevention]
     setup:
       - kubectl: create rolebinding jane-admin --clusterrole=admin --user=jane
     say: >
@@ -61,6 +77,8 @@ scenes:
       question: Is the binding created?
       options: ["Yes", "No"]
       answer: b
+      feedback:
+        a: Then anyone who may create bindings could give themselves any permission.
     run:
       - kubectl: create rolebinding promotion --clusterrole=cluster-admin --user=jane --as jane
         exitCode: 1
@@ -69,13 +87,18 @@ scenes:
         that: {object: {kind: rolebinding, name: promotion, present: false}}
     explain: The request is authorized, but users can only grant permissions that they already have.
 
-  - title: The scheduler is a user too
-    view: pods
+  - title: A binding is deleted
+    view: trace
+    filter: scheduler
+    focus: [kube-scheduler may not create]
     say: We delete the ClusterRoleBinding system:kube-scheduler, then create a pod as the administrator.
     predict:
       question: What happens to the pod?
       options: [It runs, It stays Pending, It is refused]
       answer: b
+      feedback:
+        a: The scheduler is a user too, and needs permission to bind a pod to a node.
+        c: Only the scheduler lost its permissions. You can still create pods.
     run:
       - kubectl: delete clusterrolebinding system:kube-scheduler
       - wait: 1s
@@ -85,13 +108,16 @@ scenes:
         that: {field: {kind: pod, name: web, path: spec.nodeName, exists: false}}
     explain: The scheduler chooses a node, but its request to bind the pod is forbidden.
 
-  - title: Default roles come back
+  - title: The API server restarts
     view: pods
-    say: Nobody recreates the binding. We only kill the API server, which then restarts.
+    focus: [pod/web, Running]
+    say: Nobody recreates the binding. We only kill the API server, and it restarts.
     predict:
       question: What happens to the pod?
       options: [It runs, It stays Pending]
       answer: a
+      feedback:
+        b: It would if you had made the binding, but this is one of the defaults.
     run:
       - kill: process/master-1/kube-apiserver
       - check: The binding is back

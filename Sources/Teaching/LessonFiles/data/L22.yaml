@@ -8,8 +8,9 @@ metadata:
 cluster: {masters: 1, workers: 2}
 scenes:
   - title: The load goes up
-    view: pods
-    filter: web
+    view: overview
+    layout: picture
+    focus: [ready 6, 48%/50%]
     setup:
       - apply:
           apiVersion: apps/v1
@@ -31,24 +32,33 @@ scenes:
       question: How many pods will there be?
       options: ["2", "3", "6", "8"]
       answer: c
+      feedback:
+        a: Two pods would use 290m each, far above the target of 100m.
+        b: Three pods would use nearly all of their request. The target is half of it.
+        d: 8 is only the upper limit. Six pods already meet the target.
     run:
       - {load: web, rate: 580}
       - {check: Six pods are available, that: {deployment: web, available: 6}, within: 2m}
       - let: {delay: {since: run}}
       - wait: 35s
       - {check: It stays at six, that: {value: {pods: app=web}, is: 6}}
-    explain: >
-      The target is 100m a pod, and 580m / 100m rounds up to 6. It took $(delay): the autoscaler reads
-      the metrics every 15s, and at most doubles the pods, or goes to 4, in one step.
+      - {kubectl: get hpa web, show: true}
+    explain: The target is 100m a pod, and 580m / 100m rounds up to 6.
 
   - title: The load goes away
-    view: pods
-    filter: web
-    say: The clients leave, and all six pods are idle.
+    view: overview
+    layout: picture
+    focus: ["want 1, ready 1"]
+    say: >
+      Scaling up took $(delay), as the autoscaler acts every 15s and at most doubles the pods, or
+      goes to 4. Now the clients leave, and all six pods are idle.
     predict:
       question: When is web back to one pod?
       options: [Within 15 seconds, After about 5 minutes, Only when you scale it down]
       answer: b
+      feedback:
+        a: It sees the drop within 15 seconds, but waits before it removes pods.
+        c: An autoscaler scales down too, as far as its minimum.
     run:
       - {load: web, rate: 0}
       - wait: 4m
@@ -60,25 +70,32 @@ scenes:
       stabilization window keeps a short lull from removing pods that are needed again soon.
 
   - title: Who does the scaling?
-    view: pods
-    filter: web
+    view: overview
+    layout: picture
+    focus: [controller manager, 580m, "want 1, ready 1"]
     say: We stop the only kube-controller-manager, and the clients come back.
     predict:
       question: What happens to web?
       options: [It scales up as before, It stays at one pod, Its pod stops]
       answer: b
+      feedback:
+        a: The autoscaler is a loop in the controller manager, so it stopped too.
+        c: The kubelet keeps the pod running without the controller manager.
     run:
       - fail: process/master-1/kube-controller-manager
       - {load: web, rate: 580}
       - wait: 45s
       - {check: One pod takes all the load, that: {value: {readyPods: app=web}, is: 1}}
+      - {kubectl: top pods --no-headers, show: true}
     explain: >
-      A HorizontalPodAutoscaler is only an object. A loop in kube-controller-manager reads it and
-      writes the Deployment's replica count. Without that loop, pods run but nothing scales.
+      An autoscaler is only an object. A loop in the controller manager reads it and sets the
+      replica count. Without that loop, pods run but nothing scales.
 
   - title: An autoscaler that does nothing
-    cluster: new
     view: overview
+    layout: picture
+    focus: [want 4]
+    cluster: new
     setup:
       - kubectl: create deployment api --image=nginx:1.27
       - kubectl: expose deployment api --port=80
@@ -86,8 +103,11 @@ scenes:
       - kubectl: autoscale deployment api --cpu=50% --max=4
       - {load: api, rate: 2000}
       - wait: 20s
-    say: The api pod is overloaded, but its autoscaler adds no pods. Ask :why hpa/api.
-    task: Make the autoscaler work. Use :set resources.
+    say: The api pod is overloaded, but its autoscaler adds no pods.
+    task: Make the autoscaler work.
+    hints:
+      - Ask :why hpa/api. The target is 50%, but 50% of what?
+      - Type :set resources deployment api --requests=cpu=200m
     solution:
       - kubectl: set resources deployment api --requests=cpu=200m
     run:
