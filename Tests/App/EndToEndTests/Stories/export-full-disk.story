@@ -17,3 +17,5 @@ press enter
 see tried again: No space left on device
 press j f
 see 1 fault
+press q
+ends 2

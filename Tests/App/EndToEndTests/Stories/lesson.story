@@ -10,7 +10,8 @@ type :fail etcd/etcd-4
 press enter
 see Check my work
 press page-down page-down
-see Not solved yet | Task: Stop as many
+see Not solved yet
+see Task: Stop as many
 type :fail etcd/etcd-5
 press enter page-down page-down
 see Solved.
