@@ -46,6 +46,8 @@ struct WorldTests {
   @Test func aRewindEndsWatchesWith410() async throws {
     try await ServedCluster.with { cluster in
       let (client, watcher) = (try await HTTPSClient(cluster), try await HTTPSClient(cluster))
+      // There must be a second of history before the write, or the rewind stops at the write.
+      try await cluster.pass(seconds: 2)
       try await watcher.watch(configMaps)
       let revision = try await client.create(configMaps, configMap("undone")).revision
       #expect(try await watcher.next()?.objectName == "undone")

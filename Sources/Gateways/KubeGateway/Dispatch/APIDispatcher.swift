@@ -191,7 +191,6 @@ public struct APIDispatcher: ClientGateway {
         finish(call, .status(.interrupted), timeline)
       }
       (writes, reads) = ([], [])
-      revision = nil
       expireWatches()
     }
     if restores != timeline.restoreCount { expireWatches() }
