@@ -43,7 +43,9 @@ struct DashboardCommand: ParsableCommand {
   @Option(help: "Pictures a second at most, 1 to 60; 4 suits a slow link. Default: 30.")
   var fps: Int?
   @OptionGroup var work: WorkOptions
-  @Option(help: "Write the session as an asciicast, or as a moving picture if the name ends in .svg.") var cast: String?
+  @Option(
+    help: "Write the session as an asciicast, or as a moving picture if the name ends in .svg.")
+  var cast: String?
   @Option(help: "The configuration. Default: $XDG_CONFIG_HOME/orrery/config.yaml.")
   var config: String?
   @Flag(help: "Serve the Kubernetes and etcd APIs, as `orrery serve` does.") var serve = false

@@ -101,7 +101,10 @@ public struct ClusterSession: Sendable {
     startsPaused = options.isPaused
     guide = options.steps.isEmpty ? nil : Guide(steps: options.steps)
     let isBooted: Bool = options.world != nil
-    setup = isBooted ? nil : Setup(manifests: options.manifests, isFast: !options.isCold, showsApply: options.isGuided)
+    setup =
+      isBooted
+      ? nil
+      : Setup(manifests: options.manifests, isFast: !options.isCold, showsApply: options.isGuided)
     if options.isGuided, isBooted || options.isCold { guidedPace = GuidedPace(timeline) }
     isRunning = (options.isCold || isBooted) && !options.isPaused
   }

@@ -19,7 +19,8 @@ public struct AnimatedSVG: Sendable {
 
   /// The first frame decides the size.
   public mutating func add(_ buffer: CellBuffer, milliseconds: Int) {
-    guard milliseconds <= Self.limit, last.map({ milliseconds >= $0 + Self.interval }) ?? true else { return }
+    guard milliseconds <= Self.limit, last.map({ milliseconds >= $0 + Self.interval }) ?? true
+    else { return }
     if opening == nil {
       opening = buffer.svgOpening(background: background)
       rows = Array(repeating: [], count: buffer.height)
@@ -34,7 +35,9 @@ public struct AnimatedSVG: Sendable {
   public var text: String {
     guard let opening, let last else { return "" }
     let length = last + 2_000
-    func fraction(_ time: Int) -> String { time >= length ? "1" : "0." + String(100_000 + time * 100_000 / length).dropFirst() }
+    func fraction(_ time: Int) -> String {
+      time >= length ? "1" : "0." + String(100_000 + time * 100_000 / length).dropFirst()
+    }
     var out = opening
     for versions in rows {
       for (index, version) in versions.enumerated() {

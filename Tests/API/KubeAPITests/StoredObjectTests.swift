@@ -15,7 +15,9 @@ struct StoredObjectTests {
     case .named(let name):
       var object = JSONObject()
       for field in Schema.named(name).fields
-      where field.name != "resourceVersion" && random.chance(Ratio(4, UInt64(max(4, 2 + 2 * depth)))) {
+      where field.name != "resourceVersion"
+        && random.chance(Ratio(4, UInt64(max(4, 2 + 2 * depth))))
+      {
         // Schemas and pod templates would otherwise grow very large.
         if depth < 7 { object[field.name] = sample(field.shape, depth: depth + 1, &random) }
       }

@@ -28,7 +28,8 @@ final class StorySession {
     // Most stories read the tables at a steady speed. One that names a layout gets the defaults.
     let config = folder.read("orrery/config.yaml")
     if !config.contains("overview:") {
-      try FileManager.default.createDirectory(at: folder.url.appending(path: "orrery"), withIntermediateDirectories: true)
+      try FileManager.default.createDirectory(
+        at: folder.url.appending(path: "orrery"), withIntermediateDirectories: true)
       let speed = config.contains("speed:") ? "" : "speed: 1\n"
       _ = try folder.write("orrery/config.yaml", Data((config + "overview: tables\n" + speed).utf8))
     }

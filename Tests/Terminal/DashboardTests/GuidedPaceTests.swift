@@ -26,7 +26,8 @@ struct GuidedPaceTests {
   @Test func aLostWorkerIsToldInOrderWithoutHousekeeping() {
     var desk = Desk(picture: (80, 24))
     desk.press("j f")
-    #expect(desk.text.contains("Ready in etcd") && !desk.text.contains("requests 100%"), "\(desk.text)")
+    #expect(
+      desk.text.contains("Ready in etcd") && !desk.text.contains("requests 100%"), "\(desk.text)")
     let captions = desk.step(until: "reports that the pod is ready")
     let order = [
       "loses power", "heard nothing from worker-2", "out of the Service", "tolerate that for 5m",
@@ -55,7 +56,10 @@ struct GuidedPaceTests {
     desk.press("esc")
     #expect(desk.state[OverviewScreen.self].rows?.picture.waits.count { $0.kind == .election } == 2)
     let captions = desk.step(until: "has the votes of a majority")
-    #expect(captions.suffix(3).map { $0.contains(/would vote|votes for itself|majority, and leads/) } == [true, true, true], "\(captions)")
+    #expect(
+      captions.suffix(3).map { $0.contains(/would vote|votes for itself|majority, and leads/) } == [
+        true, true, true,
+      ], "\(captions)")
   }
 
   @Test(arguments: ["", "+ +", "-"])
@@ -63,7 +67,8 @@ struct GuidedPaceTests {
     var desk = Desk(picture: (80, 24))
     desk.press("j f space " + keys)
     desk.watch(seconds: 20)
-    #expect(desk.state.timeline.now > .zero + .seconds(70), "the wait for the heartbeat runs quickly")
+    #expect(
+      desk.state.timeline.now > .zero + .seconds(70), "the wait for the heartbeat runs quickly")
     let text = Recording.text(of: desk.state.timeline, name: "paced")
     var runner = ScenarioRunner(try ScenarioReader.read(bytes: Array(text.utf8), file: "paced"))
     try runner.run()

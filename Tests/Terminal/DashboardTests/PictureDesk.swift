@@ -6,7 +6,9 @@ import TerminalCore
 
 extension Desk {
   /// A plain `orrery`: the picture at the guided pace, once the machines are up.
-  init(opening size: (width: Int, height: Int), _ change: (inout AppState.Options) -> Void = { _ in }) {
+  init(
+    opening size: (width: Int, height: Int), _ change: (inout AppState.Options) -> Void = { _ in }
+  ) {
     var options = Self.options
     (options.isPaused, options.isGuided) = (false, true)
     change(&options)
@@ -17,7 +19,9 @@ extension Desk {
   }
 
   /// The picture of a cluster at rest, paused at the guided pace.
-  init(picture size: (width: Int, height: Int), _ change: (inout AppState.Options) -> Void = { _ in }) {
+  init(
+    picture size: (width: Int, height: Int), _ change: (inout AppState.Options) -> Void = { _ in }
+  ) {
     self.init(opening: size, change)
     press("space esc")
   }

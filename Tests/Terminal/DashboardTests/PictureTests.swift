@@ -37,17 +37,24 @@ struct PictureTests {
 
   @Test func withEveryMasterOffRequestsSucceedAndTheScreenSaysWhy() {
     var desk = Desk(picture: (80, 24))
-    for number in 1...3 { desk.loop.edit { $0.give(.fail(Fault(.host("master-\(number)"))), said: "") } }
+    for number in 1...3 {
+      desk.loop.edit { $0.give(.fail(Fault(.host("master-\(number)"))), said: "") }
+    }
     desk.press(">")
     desk.settle()
-    #expect(desk.text.contains("requests 100%") && desk.text.contains("Running pods do not need it"), "\(desk.text)")
+    #expect(
+      desk.text.contains("requests 100%") && desk.text.contains("Running pods do not need it"),
+      "\(desk.text)")
   }
 
   @Test func aLargeClusterNamesWhatIsUnhealthy() {
-    var desk = Desk(picture: (80, 24)) { $0.spec = ClusterSpec(masters: 7, workers: 40, zones: 3, etcd: .external) }
+    var desk = Desk(picture: (80, 24)) {
+      $0.spec = ClusterSpec(masters: 7, workers: 40, zones: 3, etcd: .external)
+    }
     desk.command("fail node/worker-33")
     desk.press("esc")
-    #expect(desk.text.contains("worker-33 OFF") && desk.text.contains("a Ready worker"), "\(desk.text)")
+    #expect(
+      desk.text.contains("worker-33 OFF") && desk.text.contains("a Ready worker"), "\(desk.text)")
     expectGolden(desk.text, "picture-large-80x24")
   }
 
@@ -64,7 +71,9 @@ struct PictureTests {
         "set image deployment/web nginx=nginx:1.\(25 + prng.index(below: 4))",
       ]
       desk.command(lines[prng.index(below: lines.count)])
-      desk.loop.edit { $0.send(.step(.milliseconds([30, 2_000, 20_000, 70_000][prng.index(below: 4)]))) }
+      desk.loop.edit {
+        $0.send(.step(.milliseconds([30, 2_000, 20_000, 70_000][prng.index(below: 4)])))
+      }
       desk.press("esc")
       let world = desk.state.timeline.world
       let picture = try #require(desk.state[OverviewScreen.self].rows?.picture)
@@ -75,7 +84,9 @@ struct PictureTests {
         #expect(Set(tiles.compactMap { $0?.state == .ghost ? nil : $0?.uid }) == Set(bound))
         for case (let slot, let tile?) in tiles.enumerated() {
           #expect((tile.state == .dead) == !host.isPowered)
-          if let old = slots[tile.uid] { #expect(old == (host.name, slot), "a tile keeps its place") }
+          if let old = slots[tile.uid] {
+            #expect(old == (host.name, slot), "a tile keeps its place")
+          }
           slots[tile.uid] = (host.name, slot)
         }
       }
@@ -84,16 +95,20 @@ struct PictureTests {
         let name = deployment.metadata.name
         let working = pods.count {
           $0.metadata.labels["app"] == name && $0.status.conditions.isTrue("Ready")
-            && $0.metadata.deletionTimestamp == nil && world.host(named: $0.spec.nodeName)?.isPowered == true
+            && $0.metadata.deletionTimestamp == nil
+            && world.host(named: $0.spec.nodeName)?.isPowered == true
         }
         let line = desk.lines.first { $0.contains(" \(name) ") && $0.contains("want ") } ?? ""
         let counts = try Regex("want \(deployment.spec.replicas ?? 1), (ready|alive) \(working)\\b")
         #expect(line.contains(counts), "\(line)")
       }
       // When a node's bar is empty, the node is marked at the monitor's next pass.
-      for wait in picture.waits where wait.kind == .heartbeat && world.host(named: wait.host)?.isPowered == false {
+      for wait in picture.waits
+      where wait.kind == .heartbeat && world.host(named: wait.host)?.isPowered == false {
         var later = world
-        func isReady() -> Bool? { later.object(.node, ObjectKey(name: wait.host))?.node?.status.conditions.isTrue("Ready") }
+        func isReady() -> Bool? {
+          later.object(.node, ObjectKey(name: wait.host))?.node?.status.conditions.isTrue("Ready")
+        }
         later.advance(to: max(wait.due - .milliseconds(1), later.now))
         #expect(isReady() == true)
         // A heartbeat that the monitor has not seen yet, or a new leader, restarts the wait.
@@ -101,7 +116,9 @@ struct PictureTests {
         #expect(isReady() == false)
       }
       for wait in picture.waits where wait.kind == .eviction {
-        #expect(wait.pod.flatMap(world.evictionDue) == wait.due && wait.remaining(at: world.now) <= wait.length)
+        #expect(
+          wait.pod.flatMap(world.evictionDue) == wait.due
+            && wait.remaining(at: world.now) <= wait.length)
       }
     }
   }
@@ -112,6 +129,7 @@ struct PictureTests {
     desk.loop = DashboardLoop(desk.state, depth: .mono, isAscii: true)
     desk.frame()
     #expect(desk.text.unicodeScalars.allSatisfy { $0.isASCII })
-    #expect(["OFF", "Xweb", "Ready in etcd", "alive 5"].allSatisfy(desk.text.contains), "\(desk.text)")
+    #expect(
+      ["OFF", "Xweb", "Ready in etcd", "alive 5"].allSatisfy(desk.text.contains), "\(desk.text)")
   }
 }

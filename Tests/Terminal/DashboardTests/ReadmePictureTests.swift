@@ -13,7 +13,9 @@ struct ReadmePictureTests {
 
   private func perform(_ line: String, _ desk: inout Desk) {
     desk.loop.edit { $0.handle(Intent.submit(line)) }
-    desk.loop.perform(on: IdleTerminal(from: 0, seconds: 0, size: (desk.width, desk.height))) { [now = desk.now] in now }
+    desk.loop.perform(on: IdleTerminal(from: 0, seconds: 0, size: (desk.width, desk.height))) {
+      [now = desk.now] in now
+    }
     desk.loop.edit { $0.notice = nil }
   }
 
@@ -31,7 +33,9 @@ struct ReadmePictureTests {
     expectGolden(svg, path: "../../../Sources/Manual/lost-worker.svg")
   }
 
-  @Test(arguments: [("1", "overview"), ("2", "map"), ("4", "pods"), ("5", "etcd"), ("7", "network"), ("8", "trace")])
+  @Test(arguments: [
+    ("1", "overview"), ("2", "map"), ("4", "pods"), ("5", "etcd"), ("7", "network"), ("8", "trace"),
+  ])
   func aView(key: String, name: String) throws {
     var desk = Desk(picture: (96, 26))
     desk.press("j f")

@@ -46,7 +46,9 @@ package struct ClusterHealth: Sendable {
       isEtcdOnly ? [] : Self.leaders(observation) + (workloads?.outstanding ?? [])
     outstanding = outage.map { [$0] } ?? unmet
     if outage == nil, !staleCaches.isEmpty { outstanding.insert("stale caches", at: 0) }
-    if outage == nil, !observation.members.contains(where: { $0.state == .running && $0.role == .leader }) {
+    if outage == nil,
+      !observation.members.contains(where: { $0.state == .running && $0.role == .leader })
+    {
       outstanding.insert("no etcd leader", at: 0)
     }
     if let alarm = observation.alarms.first { outstanding.append("alarm \(alarm.kind.name)") }

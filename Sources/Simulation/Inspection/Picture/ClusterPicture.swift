@@ -46,7 +46,9 @@ package struct ClusterPicture: Sendable {
     package internal(set) var newestRevision: Int = 1
 
     /// Whether pods of more than one template exist.
-    package var isMixed: Bool { tiles.contains { $0.revision != newestRevision && $0.state != .completed } }
+    package var isMixed: Bool {
+      tiles.contains { $0.revision != newestRevision && $0.state != .completed }
+    }
   }
 
   /// Oldest first, so that each keeps its colour.
@@ -66,21 +68,29 @@ package struct ClusterPicture: Sendable {
   package init(_ world: World, _ observation: Observation, after last: ClusterPicture?) {
     hasTiles = observation.pods.userCount <= Self.tileLimit
     waits = world.waits(observation)
-    let kinds: [ResourceKind] = [.deployment, .statefulSet, .daemonSet, .replicaSet, .replicationController, .job]
+    let kinds: [ResourceKind] = [
+      .deployment, .statefulSet, .daemonSet, .replicaSet, .replicationController, .job,
+    ]
     let owners = kinds.flatMap(world.userObjects).filter { world.workload(of: $0) == $0.reference }
     workloads = world.oldestFirst(owners).map(Workload.init)
-    var indices = Dictionary(workloads.enumerated().map { ($1.reference, $0) }) { first, _ in first }
+    var indices = Dictionary(workloads.enumerated().map { ($1.reference, $0) }) { first, _ in first
+    }
     let darkNodes = Set(observation.nodes.lazy.filter { !$0.isPowered }.map(\.name))
     guard hasTiles else {
       for pod in darkNodes.sorted().flatMap({ observation.pods.pods(on: $0) }) where pod.isReady {
-        guard let object = world.object(.pod, pod.key), let index = indices[world.workload(of: object)] else { continue }
+        guard let object = world.object(.pod, pod.key),
+          let index = indices[world.workload(of: object)]
+        else { continue }
         workloads[index].dead += 1
       }
       return
     }
-    let pods = world.oldestFirst(observation.pods.userPods.compactMap { world.object(.pod, $0.key) })
+    let pods = world.oldestFirst(
+      observation.pods.userPods.compactMap { world.object(.pod, $0.key) })
     var placed: [String: [Tile]] = [:]
-    for index in workloads.indices where workloads[index].reference.kind != .job { workloads[index].ready = 0 }
+    for index in workloads.indices where workloads[index].reference.kind != .job {
+      workloads[index].ready = 0
+    }
     for object in pods {
       guard let pod = observation.pods[object.key] else { continue }
       let owner = world.workload(of: object)
@@ -90,21 +100,29 @@ package struct ClusterPicture: Sendable {
         workloads.append(Workload(reference: owner, desired: owner.kind == .pod ? 1 : 0, ready: 0))
       }
       guard let index = indices[owner] else { continue }
-      let tile = Tile(pod, of: index, revision: world.templateRevision(of: object), isDark: darkNodes.contains(pod.node))
+      let tile = Tile(
+        pod, of: index, revision: world.templateRevision(of: object),
+        isDark: darkNodes.contains(pod.node))
       workloads[index].add(tile)
       if pod.node.isEmpty { queue.append(tile) } else { placed[pod.node, default: []].append(tile) }
     }
     for node in observation.nodes {
       let ghosts = node.isPowered ? world.ghosts(on: node, observation) : []
       let tiles = (placed[node.name] ?? []) + ghosts
-      if !tiles.isEmpty { slots[node.name] = Self.arrange(tiles, like: last?.slots[node.name] ?? []) }
+      if !tiles.isEmpty {
+        slots[node.name] = Self.arrange(tiles, like: last?.slots[node.name] ?? [])
+      }
     }
   }
 
   private static func arrange(_ tiles: [Tile], like earlier: [Tile?]) -> [Tile?] {
     var slots = earlier.map { old in tiles.first { $0.uid == old?.uid } }
     for tile in tiles where !slots.contains(where: { $0?.uid == tile.uid }) {
-      if let free = slots.firstIndex(where: { $0 == nil }) { slots[free] = tile } else { slots.append(tile) }
+      if let free = slots.firstIndex(where: { $0 == nil }) {
+        slots[free] = tile
+      } else {
+        slots.append(tile)
+      }
     }
     while let last = slots.last, last == nil { slots.removeLast() }
     return slots
@@ -135,14 +153,19 @@ extension ClusterPicture.Tile {
 extension ClusterPicture.Workload {
   fileprivate init(_ object: APIObject) {
     let json = object.json()
-    func number(_ part: String, _ field: String) -> Int? { json[part]?[field]?.integerValue.map(Int.init) }
+    func number(_ part: String, _ field: String) -> Int? {
+      json[part]?[field]?.integerValue.map(Int.init)
+    }
     let (desired, ready): (Int?, Int?) =
       switch object.kind {
-      case .daemonSet: (number("status", "desiredNumberScheduled") ?? 0, number("status", "numberReady"))
+      case .daemonSet:
+        (number("status", "desiredNumberScheduled") ?? 0, number("status", "numberReady"))
       case .job: (number("spec", "completions"), number("status", "succeeded"))
       default: (number("spec", "replicas"), number("status", "readyReplicas"))
       }
-    self.init(reference: object.reference, desired: desired ?? 1, ready: ready ?? 0, newestRevision: object.rolloutRevision)
+    self.init(
+      reference: object.reference, desired: desired ?? 1, ready: ready ?? 0,
+      newestRevision: object.rolloutRevision)
   }
 
   fileprivate mutating func add(_ tile: ClusterPicture.Tile) {
@@ -158,15 +181,18 @@ extension World {
   /// By the revision that created them, because timestamps have only whole seconds.
   fileprivate func oldestFirst(_ objects: [APIObject]) -> [APIObject] {
     let store = store
-    return objects.map { ($0, store?.get(Key(Self.storageKey(of: $0.reference)))?.createRevision ?? 0) }
-      .sorted { $0.1 < $1.1 }.map(\.0)
+    return objects.map {
+      ($0, store?.get(Key(Self.storageKey(of: $0.reference)))?.createRevision ?? 0)
+    }
+    .sorted { $0.1 < $1.1 }.map(\.0)
   }
 
   fileprivate func templateRevision(of pod: APIObject) -> Int {
     let namespace = pod.key.namespace
     guard let owner = pod.metadata.controller else { return 1 }
     if owner.kind == "ReplicaSet" {
-      return object(.replicaSet, ObjectKey(namespace: namespace, name: owner.name))?.rolloutRevision ?? 1
+      return object(.replicaSet, ObjectKey(namespace: namespace, name: owner.name))?.rolloutRevision
+        ?? 1
     }
     // A StatefulSet's pods name the revision in full, and a DaemonSet's only by its hash.
     guard let hash = pod.metadata.labels["controller-revision-hash"] else { return 1 }
@@ -176,13 +202,16 @@ extension World {
     return revision?.json()["revision"]?.integerValue.map(Int.init) ?? 1
   }
 
-  fileprivate func ghosts(on node: Observation.Node, _ observation: Observation) -> [ClusterPicture.Tile] {
+  fileprivate func ghosts(on node: Observation.Node, _ observation: Observation) -> [ClusterPicture
+    .Tile]
+  {
     guard let runtime = process(.containerRuntime, on: node.host) else { return [] }
     return runtimes[runtime.index].runningPods
       .filter { !$0.key.isSystemComponent && observation.pods[$0.uid] == nil }
       .map {
         ClusterPicture.Tile(
-          uid: $0.uid, key: $0.key, node: node.name, state: .ghost, status: "deleted", isBelievedReady: false,
+          uid: $0.uid, key: $0.key, node: node.name, state: .ghost, status: "deleted",
+          isBelievedReady: false,
           isTerminating: false, workload: nil, revision: 1)
       }
   }

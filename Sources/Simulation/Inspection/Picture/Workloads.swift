@@ -6,10 +6,16 @@ extension World {
   /// The Deployment, StatefulSet or other workload at the top of an object's owners.
   func workload(of object: APIObject) -> ObjectReference {
     guard let owner = object.metadata.controller else { return object.reference }
-    let kinds: [ResourceKind] = [.replicaSet, .deployment, .statefulSet, .daemonSet, .replicationController, .job]
-    guard let kind = kinds.first(where: { $0.singular == owner.kind.lowercased() }) else { return object.reference }
+    let kinds: [ResourceKind] = [
+      .replicaSet, .deployment, .statefulSet, .daemonSet, .replicationController, .job,
+    ]
+    guard let kind = kinds.first(where: { $0.singular == owner.kind.lowercased() }) else {
+      return object.reference
+    }
     let key = ObjectKey(namespace: object.key.namespace, name: owner.name)
-    guard kind == .replicaSet, let set = self.object(kind, key) else { return ObjectReference(kind, key) }
+    guard kind == .replicaSet, let set = self.object(kind, key) else {
+      return ObjectReference(kind, key)
+    }
     return set.metadata.controller?.kind == "Deployment" ? workload(of: set) : set.reference
   }
 

@@ -15,17 +15,23 @@ extension Step.Words {
     case .createsReplicaSet(_, let replicas):
       self.init(
         "creates a ReplicaSet for \(name)",
-        "\(who) sees a pod template of \(name) that has no ReplicaSet, so it creates one that asks for \(counted(replicas, "pod")).")
+        "\(who) sees a pod template of \(name) that has no ReplicaSet, so it creates one that asks for \(counted(replicas, "pod"))."
+      )
     case .scaled(let set, let from, let to, let rule):
-      let which = "the \(world.isNewestReplicaSet(set, of: object) ? "newest" : "old") ReplicaSet of \(name)"
+      let which =
+        "the \(world.isNewestReplicaSet(set, of: object) ? "newest" : "old") ReplicaSet of \(name)"
       let reason =
         switch rule {
-        case .maxSurge(let limit, let current): "\(name) may have \(limit) pods during a rollout, and has \(current)"
-        case .minAvailable(let minimum, let current): "\(name) has \(counted(current, "pod")) available, and \(minimum) must stay"
+        case .maxSurge(let limit, let current):
+          "\(name) may have \(limit) pods during a rollout, and has \(current)"
+        case .minAvailable(let minimum, let current):
+          "\(name) has \(counted(current, "pod")) available, and \(minimum) must stay"
         case .replicas(let desired): "\(name) now asks for \(counted(desired, "pod"))"
         default: "the rollout goes on (\(rule.text))"
         }
-      self.init("scales \(which) from \(from) to \(to)", "\(who) scales \(which) from \(from) to \(to): \(reason).")
+      self.init(
+        "scales \(which) from \(from) to \(to)",
+        "\(who) scales \(which) from \(from) to \(to): \(reason).")
     case .createdReplica(let desired, let current):
       self.init(
         "creates \(name)",
@@ -49,19 +55,24 @@ extension Step.Words {
         plural: "will evict # pods of \(node) in \(delay.humanDuration)", machine: node)
     case .evicts(let node, let tolerated):
       guard object?.metadata.deletionTimestamp == nil else { return nil }
-      let reason = tolerated > .zero ? "have waited \(tolerated.humanDuration) in vain" : "do not tolerate its taint"
+      let reason =
+        tolerated > .zero
+        ? "have waited \(tolerated.humanDuration) in vain" : "do not tolerate its taint"
       self.init(
-        "evicts \(name) from \(node)", "The pods on \(node) \(reason), so the taint eviction controller deletes them.",
+        "evicts \(name) from \(node)",
+        "The pods on \(node) \(reason), so the taint eviction controller deletes them.",
         plural: "evicts # pods from \(node)")
     case .cancelsEviction(.taintsRemoved(let node)):
       guard object?.metadata.deletionTimestamp == nil else { return nil }
       self.init(
-        "spares \(name)", "The taint is gone from \(node), so its pods will not be evicted.", plural: "spares # pods of \(node)")
+        "spares \(name)", "The taint is gone from \(node), so its pods will not be evicted.",
+        plural: "spares # pods of \(node)")
     case .writesEndpoints(_, _, let changes):
       let (isAdded, isRemoved) = (changes.contains("added"), changes.contains("no longer"))
       guard isAdded || isRemoved else { return nil }
       self.init(
-        isAdded ? "adds a ready pod to the Service \(name)" : "takes pods out of the Service \(name)",
+        isAdded
+          ? "adds a ready pod to the Service \(name)" : "takes pods out of the Service \(name)",
         isAdded
           ? "\(who) adds each ready pod to the Service \(name), and every node's kube-proxy starts sending it requests."
           : "\(who) takes the pods that are not ready out of the Service \(name), and kube-proxy stops sending them requests.",
@@ -87,7 +98,10 @@ extension Step.Words {
   /// `ReplicaSet controller` for `replicaset-controller`.
   private static func title(of controller: String) -> String {
     let name = controller.replacing("-controller", with: "")
-    let kinds = ["Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob", "EndpointSlice"]
-    return (kinds.first { $0.lowercased() == name } ?? name.replacing("-", with: " ")) + " controller"
+    let kinds = [
+      "Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob", "EndpointSlice",
+    ]
+    return (kinds.first { $0.lowercased() == name } ?? name.replacing("-", with: " "))
+      + " controller"
   }
 }

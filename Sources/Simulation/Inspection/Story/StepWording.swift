@@ -37,7 +37,10 @@ extension Step {
     subjects = [words.machine.map { ObjectReference(.node, ObjectKey(name: $0)) }, note.subject]
       .compactMap { $0 }
     (action, caption, isTrouble) = (words.action, words.caption, words.isTrouble)
-    (form, plural) = (actor + " " + (words.form ?? "\(words.action) \(isUser ? entry.id.rawValue : 0)"), words.plural)
+    (form, plural) = (
+      actor + " " + (words.form ?? "\(words.action) \(isUser ? entry.id.rawValue : 0)"),
+      words.plural
+    )
   }
 }
 
@@ -58,7 +61,8 @@ extension Step.Words {
       }
       let isFault = if case .faultInjected = note.reason { true } else { false }
       self.init(
-        note.summary, note.summary + "." + (isFault ? " Nothing in the cluster knows that yet." : ""),
+        note.summary,
+        note.summary + "." + (isFault ? " Nothing in the cluster knows that yet." : ""),
         machine: machine)
     case .nodeChosen(let choice):
       self.init(
@@ -92,12 +96,15 @@ extension Step.Words {
         "The API server on \(master) passes its health checks, so the load balancer sends it requests.",
         machine: master)
     case .containerExited(let container, let code, let reason) where code != 0:
-      guard note.subject.flatMap({ world.object(.pod, $0.key) })?.metadata.deletionTimestamp == nil else { return nil }
+      guard note.subject.flatMap({ world.object(.pod, $0.key) })?.metadata.deletionTimestamp == nil
+      else { return nil }
       self.init(
         "sees \(name) exit with code \(code)",
         "The container \(container) of \(name) exits with code \(code) (\(reason)). The kubelet on \(host) "
-          + "applies the pod's restart policy.", like: "exit \(workload()) \(code)", isTrouble: true)
-    case .process(_, _, .killed), .process(_, _, .exited), .preempting, .podRejected, .nodeRegistered,
+          + "applies the pod's restart policy.", like: "exit \(workload()) \(code)", isTrouble: true
+      )
+    case .process(_, _, .killed), .process(_, _, .exited), .preempting, .podRejected,
+      .nodeRegistered,
       .machineAdded, .machineRemoved, .loadChanged, .etcdRequestSent, .valueCorrupted,
       .messageIntercepted, .requestRefused, .requestUnanswered:
       self.init(note.summary, note.message + ".", isTrouble: note.kind == .failure)
@@ -111,7 +118,8 @@ extension Step.Words {
     if ActionText.author(of: note) == .user {
       let action = note.summary.replacing(" default/", with: " ")
       self.init(
-        action, "You \(action). The API server has stored that in etcd, and tells the components that watch for it.",
+        action,
+        "You \(action). The API server has stored that in etcd, and tells the components that watch for it.",
         like: note.summary.filter { !$0.isNumber }.prefix { $0 != "/" } + "")
       return
     }
@@ -120,25 +128,37 @@ extension Step.Words {
     if case .write(.finalized, _) = note.reason, subject.kind == .pod {
       let workload = world.workloadName(ofPod: subject)
       self.init(
-        "removes \(name)", "The containers of \(name) have stopped, so the pod is removed from etcd.",
+        "removes \(name)",
+        "The containers of \(name) have stopped, so the pod is removed from etcd.",
         plural: "removes # pods of \(workload)")
       return
     }
     guard note.subresource == .status else { return nil }
     let states = world.revisions(of: subject).filter { $0.revision <= note.revision }.suffix(2)
-    guard states.count == 2, let old = states.first?.object, let new = states.last?.object else { return nil }
+    guard states.count == 2, let old = states.first?.object, let new = states.last?.object else {
+      return nil
+    }
     if let old = old.pod, let new = new.pod {
-      guard ActionText.author(of: note) == .kubelet, new.metadata.deletionTimestamp == nil else { return nil }
+      guard ActionText.author(of: note) == .kubelet, new.metadata.deletionTimestamp == nil else {
+        return nil
+      }
       self.init(from: old, to: new, of: world.workloadName(ofPod: subject))
     } else if let old = old.node, let new = new.node {
-      guard new.status.conditions.isTrue("Ready"), !old.status.conditions.isTrue("Ready") else { return nil }
-      self.init("reports \(name) Ready", "The kubelet on \(name) reports that its node is Ready, so it can take pods.", plural: "reports # nodes Ready")
+      guard new.status.conditions.isTrue("Ready"), !old.status.conditions.isTrue("Ready") else {
+        return nil
+      }
+      self.init(
+        "reports \(name) Ready",
+        "The kubelet on \(name) reports that its node is Ready, so it can take pods.",
+        plural: "reports # nodes Ready")
     } else {
       let reasons = [old, new].map { $0.deployment?.status.conditions["Progressing"]?.reason }
       guard reasons[0] != reasons[1] else { return nil }
       switch reasons[1] {
       case "NewReplicaSetAvailable":
-        self.init("reports \(name) rolled out", "Every pod of \(name) is up to date and available, so its rollout is complete.")
+        self.init(
+          "reports \(name) rolled out",
+          "Every pod of \(name) is up to date and available, so its rollout is complete.")
       case "ProgressDeadlineExceeded":
         self.init(
           "reports \(name) stalled",
@@ -151,7 +171,9 @@ extension Step.Words {
 
   private init?(from old: Pod, to new: Pod, of workload: String) {
     let (name, node) = (new.metadata.name, new.spec.nodeName)
-    let (wasReady, isReady) = (old.status.conditions.isTrue("Ready"), new.status.conditions.isTrue("Ready"))
+    let (wasReady, isReady) = (
+      old.status.conditions.isTrue("Ready"), new.status.conditions.isTrue("Ready")
+    )
     let status = PodSummary(new).status
     if isReady, !wasReady {
       self.init(
@@ -160,15 +182,20 @@ extension Step.Words {
         plural: "reports # pods of \(workload) ready")
     } else if status == "Completed", PodSummary(old).status != status {
       self.init(
-        "reports \(name) completed", "The containers of \(name) have finished, and the kubelet on \(node) reports that.",
+        "reports \(name) completed",
+        "The containers of \(name) have finished, and the kubelet on \(node) reports that.",
         plural: "reports # pods of \(workload) completed")
-    } else if PodHealth(status: status, isReady: isReady) == .failing, PodSummary(old).status != status {
+    } else if PodHealth(status: status, isReady: isReady) == .failing,
+      PodSummary(old).status != status
+    {
       self.init(
-        "reports \(status) for \(name)", "The kubelet on \(node) cannot keep \(name) running, and reports \(status).",
+        "reports \(status) for \(name)",
+        "The kubelet on \(node) cannot keep \(name) running, and reports \(status).",
         like: "\(workload) \(status)", isTrouble: true)
     } else if wasReady, !isReady {
       self.init(
-        "reports \(name) not ready", "The kubelet on \(node) reports that \(name) is no longer ready.",
+        "reports \(name) not ready",
+        "The kubelet on \(node) reports that \(name) is no longer ready.",
         like: "not ready " + workload, isTrouble: true)
     } else {
       return nil
@@ -178,7 +205,10 @@ extension Step.Words {
   private init?(_ event: Note.MemberEvent, of member: String, _ note: Note) {
     switch event {
     case .preVote(_, let trigger):
-      let cause = if case .timeout(let span) = trigger { "has heard from no leader for \(span.brief)" } else { "wants to lead" }
+      let cause =
+        if case .timeout(let span) = trigger { "has heard from no leader for \(span.brief)" } else {
+          "wants to lead"
+        }
       self.init(
         "\(member) asks for pre-votes",
         "etcd on \(member) \(cause). It asks the others whether they would vote for it.",
@@ -186,11 +216,13 @@ extension Step.Words {
     case .campaign(let term, _):
       self.init(
         "\(member) stands for term \(term)",
-        "etcd on \(member) starts term \(term), votes for itself, and asks the others for their votes. A majority makes it the leader.")
+        "etcd on \(member) starts term \(term), votes for itself, and asks the others for their votes. A majority makes it the leader."
+      )
     case .becameLeader(let term):
       self.init(
         "\(member) leads term \(term)",
-        "etcd on \(member) has the votes of a majority, and leads term \(term). Writes can be committed again.")
+        "etcd on \(member) has the votes of a majority, and leads term \(term). Writes can be committed again."
+      )
     case .lostQuorum:
       self.init(
         "\(member) steps down",

@@ -91,7 +91,9 @@ package struct GuidedPace: Sendable {
     lit = next
     if !isRepeat { step = next }
     // About 50 characters a second, because the picture says most of it.
-    hold = !isRepeat ? 600_000 + UInt64(min(next.caption.count, 150)) * 16_000 : repeats > 12 ? 0 : Self.glance
+    hold =
+      !isRepeat
+      ? 600_000 + UInt64(min(next.caption.count, 150)) * 16_000 : repeats > 12 ? 0 : Self.glance
     untilReview = 0
   }
 
@@ -102,7 +104,9 @@ package struct GuidedPace: Sendable {
     var health = ClusterHealth()
     health.update(world, observation)
     let wait = world.waits(observation).first { $0.kind != .termination }
-    let isStarting = observation.pods.userTally.byStatus.contains { $0.status == "ContainerCreating" }
+    let isStarting = observation.pods.userTally.byStatus.contains {
+      $0.status == "ContainerCreating"
+    }
     if let wait, !isStarting || wait.kind == .election {
       perMille = max(UInt64(wait.length.microseconds) * 1000 / Self.waitTime, 100)
     } else {
@@ -131,12 +135,15 @@ package struct GuidedPace: Sendable {
   }
 
   private static func story(before timeline: Timeline, records: UInt64 = 20_000) -> Story {
-    var story = Story(after: TraceID(timeline.world.trace.total - min(timeline.world.trace.total, records)))
+    var story = Story(
+      after: TraceID(timeline.world.trace.total - min(timeline.world.trace.total, records)))
     story.read(timeline.world)
     return story
   }
 
-  fileprivate static func steps(before timeline: Timeline) -> [Step] { story(before: timeline).steps }
+  fileprivate static func steps(before timeline: Timeline) -> [Step] {
+    story(before: timeline).steps
+  }
 }
 
 extension ClusterSession {
@@ -194,7 +201,9 @@ extension ClusterSession {
       advance(&pace, to: horizon, hasTime)
     }
     seek = nil
-    if pace.firstUnshown == nil { advance(&pace, to: timeline.now + GuidedPace.settleTime) { true } }
+    if pace.firstUnshown == nil {
+      advance(&pace, to: timeline.now + GuidedPace.settleTime) { true }
+    }
     emit(.arrived)
   }
 
@@ -205,12 +214,15 @@ extension ClusterSession {
     let steps = GuidedPace.steps(before: timeline)
     // Long after a step, going back means going to that step.
     let shown = pace.step.flatMap { timeline.now - $0.at > .seconds(1) ? nil : $0.id }
-    guard let index = steps.lastIndex(where: { $0.id < shown ?? pace.firstUnshown ?? TraceID(.max) }),
+    guard
+      let index = steps.lastIndex(where: { $0.id < shown ?? pace.firstUnshown ?? TraceID(.max) }),
       steps[index].at >= max(appliedAt ?? openedAt ?? .zero, timeline.start)
     else { return false }
     let next = steps.dropFirst(index + 1).first?.at ?? timeline.now
     prepareForJump()
-    timeline.rewind(to: max(steps[index].at, min(steps[index].at + GuidedPace.settleTime, next - .microseconds(1))))
+    timeline.rewind(
+      to: max(
+        steps[index].at, min(steps[index].at + GuidedPace.settleTime, next - .microseconds(1))))
     pace.show(steps[index], in: timeline)
     guidedPace = pace
     emit(.worldChanged)

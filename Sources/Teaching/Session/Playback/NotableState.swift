@@ -93,7 +93,6 @@ package struct NotableState: Sendable {
     /// Whether the pod is waiting to be scheduled or its containers are being created.
     var isStarting: Bool { PodHealth(status: status, isReady: isReady) == .starting }
 
-
     /// A short description of the change that fits on one line.
     func change(since old: PodState?) -> String {
       guard let old else {

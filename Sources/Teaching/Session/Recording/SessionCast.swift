@@ -11,7 +11,10 @@ package struct SessionCast {
   /// The first line, until it is written.
   private var header: String
 
-  package init(_ file: AppendingFile, width: Int, height: Int, depth: ColorDepth, now: UInt64, animation: AnimatedSVG? = nil) {
+  package init(
+    _ file: AppendingFile, width: Int, height: Int, depth: ColorDepth, now: UInt64,
+    animation: AnimatedSVG? = nil
+  ) {
     self.animation = animation
     path = file.path
     self.file = file
@@ -30,7 +33,9 @@ package struct SessionCast {
 
   /// Returns the problem, if any.
   package func finish() -> String? {
-    do throws(FileProblem) { try file.append(animation?.text ?? "") } catch { return error.refusalLine }
+    do throws(FileProblem) { try file.append(animation?.text ?? "") } catch {
+      return error.refusalLine
+    }
     return nil
   }
 }

@@ -34,7 +34,7 @@ extension DashboardLoop {
     case .ansi: text = buffer.ansiText(depth: depth)
     case .svg:
       text = buffer.svg(
-foreground: svgColours.foreground, background: svgColours.background)
+        foreground: svgColours.foreground, background: svgColours.background)
     }
     do throws(FileProblem) {
       try OutputFile(path, as: format.outputType, force: force, inputs: files.inputPaths).write(
@@ -70,17 +70,24 @@ foreground: svgColours.foreground, background: svgColours.background)
         problem ?? old.map { "the cast is in \($0)" } ?? "no cast is running",
         isProblem: old == nil || problem != nil)
     }
-    guard let file: AppendingFile = open(path, as: Self.castType(path), force: force) else { return }
+    guard let file: AppendingFile = open(path, as: Self.castType(path), force: force) else {
+      return
+    }
     _ = finishCast()
-    let animation = AnimatedSVG(foreground: svgColours.foreground, background: svgColours.background)
-    cast = SessionCast(file, width: size.width, height: size.height, depth: depth, now: now, animation: path.hasSuffix(".svg") ? animation : nil)
+    let animation = AnimatedSVG(
+      foreground: svgColours.foreground, background: svgColours.background)
+    cast = SessionCast(
+      file, width: size.width, height: size.height, depth: depth, now: now,
+      animation: path.hasSuffix(".svg") ? animation : nil)
     updateCrashNote()
     state.report(
       "casting to \(path): `:cast off` stops it",
       isProblem: false)
   }
 
-  public static func castType(_ path: String) -> OutputType { path.hasSuffix(".svg") ? .svg : .cast }
+  public static func castType(_ path: String) -> OutputType {
+    path.hasSuffix(".svg") ? .svg : .cast
+  }
 
   private var svgColours: (foreground: UInt32, background: UInt32) {
     (theme.base.foreground.rgbValue ?? 0xD0D0D0, theme.base.background.rgbValue ?? 0x101010)

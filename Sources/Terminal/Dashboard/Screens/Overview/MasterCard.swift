@@ -19,7 +19,10 @@ struct MasterCard {
     if node.isPowered || inner.height > 2 {
       for (index, role) in roles.enumerated() {
         // At 24 columns the full names fit only if the rows are split at different places.
-        let split = inner.width >= 28 ? min(max(inner.width / 2 - 6, 14), 18) : inner.width < 24 ? (inner.width + 1) / 2 : index < 2 ? 13 : 11
+        let split =
+          inner.width >= 28
+          ? min(max(inner.width / 2 - 6, 14), 18)
+          : inner.width < 24 ? (inner.width + 1) / 2 : index < 2 ? 13 : 11
         let (left, right) = inner.row(index / 2).cut(left: split)
         render(role, &canvas, in: index % 2 == 0 ? left : right)
       }
