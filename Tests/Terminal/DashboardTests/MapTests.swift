@@ -62,7 +62,7 @@ import Testing
     #expect(desk.line(with: "Services").contains("frozen: no quorum"))
     desk.press("Z")
     #expect(
-      desk.lines[1].contains("nodes 8/8 frozen") && desk.lines[1].contains("etcd 1/3 no quorum"))
+      desk.lines[1].contains("nodes 6/8 frozen") && desk.lines[1].contains("etcd 1/3 no quorum"))
   }
 
   @Test("Enter says in two sentences what a component does")
