@@ -19,7 +19,7 @@ see QUORUM LOST
 press :
 type etcdutl snapshot restore $DIR/b.db --bump-revision 1000000000 --mark-compacted
 press enter
-see revisions written since
+see start again from the snapshot
 press y
 see restored snapshot
 press esc

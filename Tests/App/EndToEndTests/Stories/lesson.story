@@ -4,7 +4,8 @@ see How many failures does it survive?
 press b page-down page-down
 see Answer: a) One | You chose: b) Two
 holds answers.yaml prediction: b
-press page-down
+see Two of four is exactly half
+press page-down page-down
 see Task: Stop as many
 type :fail etcd/etcd-4
 press enter
