@@ -27,7 +27,7 @@ type goto 1m
 press enter
 see 0:01:00.0
 see app | Init:0/1
-click app
+press g
 press w
 see looks up the name db
 press esc :
