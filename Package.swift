@@ -80,9 +80,14 @@ func library(_ path: String, pkgConfig: String, apt: String, brew: String) -> Ta
 /// The tests in `Tests/ROLE/NAMETests`.
 func tests(_ path: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
   let name = name(of: path) + "Tests"
+  // SwiftPM needs an index of the tests. `Tests/run` turns indexing off for everything else.
+  let index: [SwiftSetting] =
+    environment["ORRERY_INDEX_STORE"].map {
+      [.unsafeFlags(["-index-store-path", $0, "-index-ignore-system-modules"])]
+    } ?? []
   return .testTarget(
     name: name, dependencies: dependencies + ["TestSupport"], path: "Tests/\(path)Tests",
-    exclude: exclude, swiftSettings: settings(of: name))
+    exclude: exclude, swiftSettings: settings(of: name) + index)
 }
 
 func products(_ names: String..., of package: String) -> [Target.Dependency] {

@@ -60,7 +60,7 @@ import Testing
     var desk = Desk(width: 160, height: 40)
     desk.command("fail disk/master-1 lost")
     #expect(desk.state.observation.faults.isEmpty)
-    #expect(desk.text.contains("no faults, 1 down"), "\(desk.text)")
+    #expect(desk.text.contains("1 down"), "\(desk.text)")
     desk.press("H")
     #expect(desk.text.contains("no active faults; etcd on master-1 exits with code 1"))
     desk.press("A")

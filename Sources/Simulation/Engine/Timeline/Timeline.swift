@@ -18,7 +18,11 @@ public struct Timeline: Sendable {
   }
 
   /// The state shown now.
-  public private(set) var world: World
+  public private(set) var world: World {
+    unsafeAddress { boxedWorld.address }
+    unsafeMutableAddress { boxedWorld.mutableAddress() }
+  }
+  private var boxedWorld: Indirect<World>
   /// The command that new inputs are attributed to. Set it only while that command sends.
   public var command: RecordedCommand?
   package var branchLogs: [BranchLog]
@@ -39,14 +43,13 @@ public struct Timeline: Sendable {
     budget: HistoryBudget? = nil
   ) {
     precondition(interval > .zero && eventLimit > 0, "keyframes too dense")
-    self.world = world
+    var world = world
+    world.shareReplicas()
+    boxedWorld = Indirect(world)
     self.interval = interval
     self.eventLimit = eventLimit
     self.budget = budget ?? HistoryBudget(machines: world.hosts.count)
-    self.world.shareReplicas()
-    branchLogs = [
-      BranchLog(id: 0, name: "main", parent: nil, forkedAt: world.now, from: self.world)
-    ]
+    branchLogs = [BranchLog(id: 0, name: "main", parent: nil, forkedAt: world.now, from: world)]
   }
 
   public var now: Tick { world.now }

@@ -38,11 +38,18 @@ package struct StateHistory: Sendable {
 
   package subscript(subject: Lane.Subject) -> Lane? { places[subject].map { lanes[$0] } }
 
+  package func isBehind(_ now: Tick, records: UInt64) -> Bool {
+    now >= readAt && (startsNewSecond(now) || lastRecord.map { records > $0 } ?? true)
+  }
+
+  private func startsNewSecond(_ now: Tick) -> Bool {
+    now.microseconds / 1_000_000 > readAt.microseconds / 1_000_000
+  }
+
   /// Reads what is new. A world that is in the recorded past adds nothing.
   package mutating func read(_ world: World) {
-    let isNewSecond = world.now.microseconds / 1_000_000 > readAt.microseconds / 1_000_000
-    guard world.now >= readAt, isNewSecond || lastRecord.map({ world.trace.total > $0 }) ?? true
-    else { return }
+    guard isBehind(world.now, records: world.trace.total) else { return }
+    let isNewSecond = startsNewSecond(world.now)
     let entries =
       lastRecord.map { world.trace.after(TraceID($0)) }
       ?? world.trace.after(.none).filter { $0.at >= readAt }

@@ -63,6 +63,8 @@ public struct Observation: Sendable {
     /// It exited or was killed, and its supervisor is waiting to restart it.
     public let isBackingOff: Bool
     public let isReachable: Bool
+    /// It has been removed from the cluster, whether or not its process still runs.
+    public let isRemoved: Bool
     public let role: RaftRole
     public let term: UInt64
     public let leader: String
@@ -125,6 +127,9 @@ public struct Observation: Sendable {
   public let healthyMembers: Int
   /// The number of voting members, running or not.
   public let voters: Int
+  public let learners: Int
+  /// The members that have been added, but have never started.
+  public let unstartedMembers: Int
   /// etcd's alarms: while one is raised, no key can be put.
   public let alarms: [Alarm]
   public var quorum: Int { voters / 2 + 1 }
@@ -174,13 +179,15 @@ extension World {
   func observation(
     pods: PodTable, nodes: [Observation.Node], load: Observation.Load
   ) -> Observation {
-    Observation(
+    let members = newestEtcdState?.members ?? []
+    return Observation(
       now: now, seed: spec.seed, events: events, revision: store?.revision ?? 0, nodes: nodes,
       pods: pods, members: etcd.members.indices.map(observeMember), control: observeControl(),
       leases: observeLeases(wallClock), faults: activeFaults, violations: monitor.violations,
       load: load, etcdRestores: etcd.restoreCount, machinesVersion: machineChanges.version,
       healthyMembers: healthyMembers(),
-      voters: etcdVoters, alarms: newestEtcdState?.alarms ?? [])
+      voters: etcdVoters, learners: members.count { $0.isLearner },
+      unstartedMembers: members.count { $0.name.isEmpty }, alarms: newestEtcdState?.alarms ?? [])
   }
 
   func observe(_ pod: Pod) -> Observation.Pod {
@@ -241,6 +248,7 @@ extension World {
       name: host.name, process: process.id, state: process.state,
       isBackingOff: process.state == .starting && process.backoff > .zero,
       isReachable: isUp && host.isPowered && !network.isIsolated(host.id),
+      isRemoved: newestEtcdState.map { $0.member(member.id) == nil } ?? false,
       role: member.role ?? .follower, term: member.term,
       leader: leader.map { hosts[processes[processes.etcd[$0]].host].name } ?? "",
       commit: member.committedIndex, applied: member.appliedIndex, lastIndex: member.lastIndex,

@@ -25,7 +25,7 @@ extension Observation {
   /// Whether etcd is still starting up: it has never had a quorum, but enough members are running
   /// or starting.
   package var isEtcdStarting: Bool {
-    guard !hasQuorum, revision <= 1 else { return false }
+    guard !hasQuorum, revision <= 1, faults.isEmpty else { return false }
     let coming = members.count { $0.state == .running || $0.state == .starting }
     return coming >= quorum
   }

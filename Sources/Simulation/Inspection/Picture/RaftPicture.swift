@@ -22,6 +22,8 @@ package struct RaftPicture: Sendable {
     /// The end of its log by index. A stopped member's log is read from its disk.
     package fileprivate(set) var log: [UInt64: Entry] = [:]
     package fileprivate(set) var lastIndex: UInt64 = 0
+    /// `SLOW DISK` or `DISK FULL`.
+    package fileprivate(set) var diskTrouble: String?
     /// The votes that have reached a candidate, including its own.
     package fileprivate(set) var votes: Int = 0
   }
@@ -39,6 +41,8 @@ package struct RaftPicture: Sendable {
       var member = Member(
         name: name, host: world.processes[world.etcdProcess(index)].host, view: view)
       member.lastIndex = view?.lastIndex ?? 0
+      if world.etcd.disks[index].delay > .zero { member.diskTrouble = "SLOW DISK" }
+      if world.etcd.disks[index].isFull { member.diskTrouble = "DISK FULL" }
       if view == nil { member.readLog(fromDisk: index, of: world, count: Int(count)) }
       return member
     }

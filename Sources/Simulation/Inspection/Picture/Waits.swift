@@ -133,7 +133,9 @@ extension World {
     var timers: [PendingItem]?
     return observation.pods.userPods.compactMap { pod in
       guard pod.isTerminating || pod.summary.status.hasSuffix("BackOff"),
-        observation.nodes.place(of: pod.node).map({ observation.nodes[$0].isPowered }) == true
+        let node = observation.nodes.place(of: pod.node).map({ observation.nodes[$0] }),
+        // A kubelet that is cut off has not heard of a deletion.
+        node.isPowered, !pod.isTerminating || node.ready == "True"
       else { return nil }
       if let metadata = object(.pod, pod.key)?.metadata, let end = metadata.deletionTimestamp {
         guard end > wallClock, let seconds = metadata.deletionGracePeriodSeconds else { return nil }

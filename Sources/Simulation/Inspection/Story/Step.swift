@@ -42,10 +42,12 @@ package struct Story: Sendable {
   /// - Parameter start: the last record to leave out.
   package init(after start: TraceID = .none) { seen = start }
 
+  package func isBehind(_ records: UInt64) -> Bool { records > seen.rawValue }
+
   /// Reads the new records. Returns their steps, and whether each was merged into an earlier one.
   @discardableResult
   package mutating func read(_ world: World) -> [(step: Step, isRepeat: Bool)] {
-    guard world.trace.total > seen.rawValue else { return [] }
+    guard isBehind(world.trace.total) else { return [] }
     defer { seen = TraceID(world.trace.total) }
     return world.trace.after(seen).compactMap { entry in
       Step(entry, in: world).map { ($0, add($0)) }

@@ -115,9 +115,14 @@ extension World {
       seed: spec.seedOf(service) ^ self.spec.seed, stream: now.microseconds / 1_000_000)
     // In a small cluster, most requests take a route that was tried already.
     var tried: [(client: HostID, backend: Int, failure: ConnectionFailure?)] = []
+    var rules: [(client: HostID, backends: [Backend]?)] = []
     for _ in 0..<count {
       let client: HostID = clients[draw.index(below: clients.count)]
-      guard let backends = proxyRules(on: client)?.backends(of: frontend) else {
+      let known = rules.firstIndex { $0.client == client } ?? rules.count
+      if known == rules.count {
+        rules.append((client, proxyRules(on: client)?.backends(of: frontend)))
+      }
+      guard let backends = rules[known].backends else {
         sample.add(.noRules)
         continue
       }

@@ -48,6 +48,9 @@ scenes:
       - {fail: process/$(scheduler)/kube-scheduler, how: pause}
       - until: {pods: {selector: app=web, count: 3}}
       - let: {pod: {podName: app=web}}
+      - wait: 500ms
+      - check: The pods have no node yet
+        that: {field: {kind: pod, name: $(pod), path: spec.nodeName, exists: false}}
       - check: A ReplicaSet owns the pods
         that:
           field: {kind: pod, name: $(pod), path: "metadata.ownerReferences[0].kind", equals: ReplicaSet}

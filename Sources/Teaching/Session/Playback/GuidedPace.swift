@@ -48,7 +48,7 @@ package struct GuidedPace: Sendable {
   /// Queues the steps of the new records. Returns whether any are waiting.
   @discardableResult
   mutating func notice(_ timeline: Timeline) -> Bool {
-    queue += story.read(timeline.world)
+    if story.isBehind(timeline.world.trace.total) { queue += story.read(timeline.world) }
     // In a burst of hundreds of like decisions, only some get a glance.
     if queue.count > 12 { queue.removeAll(where: \.isRepeat) }
     if queue.count > 24 { queue.removeFirst(queue.count - 24) }
@@ -201,7 +201,8 @@ extension ClusterSession {
       advance(&pace, to: horizon, hasTime)
     }
     seek = nil
-    if pace.firstUnshown == nil {
+    // An election's next message is less than a millisecond away, and has its own step.
+    if pace.firstUnshown == nil, pace.step?.isElection != true {
       advance(&pace, to: timeline.now + GuidedPace.settleTime) { true }
     }
     emit(.arrived)

@@ -110,7 +110,10 @@ extension ClusterSession {
   mutating func noteSecond() {
     followBranch()
     guard keepsHistory else { return }
-    track.states.read(timeline.world)
+    // This runs after every delivery, and passing the world may copy it.
+    if track.states.isBehind(timeline.now, records: timeline.world.trace.total) {
+      track.states.read(timeline.world)
+    }
     guard !track.reaches(timeline.now) else { return }
     track.extend(to: timeline.world, trying: sampledServices)
   }

@@ -22,7 +22,11 @@ public struct AppState: Sendable {
     var isSmallStep = false
   }
 
-  public internal(set) var session: ClusterSession
+  public internal(set) var session: ClusterSession {
+    unsafeAddress { boxedSession.address }
+    unsafeMutableAddress { boxedSession.mutableAddress() }
+  }
+  private var boxedSession: Indirect<ClusterSession>
   /// The session commands that the reducer has queued so far.
   var commands: [SessionCommand] = []
   var snapshot: Snapshot
@@ -109,7 +113,8 @@ public struct AppState: Sendable {
 
   /// - Parameter session: a session that already exists, in place of one made from the options.
   public init(_ options: Options, session existing: ClusterSession? = nil) {
-    session = existing ?? ClusterSession(options.session)
+    let session = existing ?? ClusterSession(options.session)
+    boxedSession = Indirect(session)
     snapshot = Snapshot(session.timeline.world, branch: session.timeline.branchID)
     themeName = options.themeName
     themeNames = options.themeNames

@@ -33,9 +33,20 @@ struct Header {
       // A lost quorum has its own segment.
       if !state.observation.hasQuorum { forms = ["not converged"] }
     }
+    var role: Role = health.isConverged ? .ok : items.isEmpty ? .pending : .warn
+    if items.isEmpty, let trouble = lastingTrouble {
+      (forms, role) = ([forms[0] + ", but " + trouble, trouble], .warn)
+    }
     guard let text: String = forms.first(where: { TextWidth.of($0) <= columns }) else { return [] }
-    let role: Role = health.isConverged ? .ok : items.isEmpty ? .pending : .warn
     return [StatusLine.Segment([Span(text, theme[role])], priority: 6)]
+  }
+
+  /// What is wrong although no controller has anything left to do.
+  private var lastingTrouble: String? {
+    let requests = state.track.moments(upTo: state.timeline.now, seconds: 1).last?.requests
+    if requests ?? 100 < 100 { return "requests fail" }
+    let missing = state.observation.voters - state.observation.healthyMembers
+    return missing > 0 ? counted(missing, "etcd member") + " down" : nil
   }
 
   private func left(_ theme: Theme) -> [StatusLine.Segment] {

@@ -4,10 +4,10 @@ import TerminalCore
 
 /// Short texts about the cluster's health: faults, alarms and the quorum.
 extension AppState {
-  /// `no faults`, `2 faults`, `no faults, 1 down`.
+  /// `no faults`, `2 faults`, `1 down`.
   var faultsText: String {
     guard observation.faults.isEmpty else { return counted(observation.faults.count, "fault") }
-    return exits.isEmpty ? "no faults" : "no faults, \(exits.count) down"
+    return exits.isEmpty ? "no faults" : "\(exits.count) down"
   }
 
   var faultsRole: Role { observation.faults.isEmpty && exits.isEmpty ? .dim : .warn }

@@ -9,6 +9,12 @@ struct RaftMembers {
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     let layout = RaftLayout(members: picture.members.count, in: rect)
+    let observation = canvas.context.observation
+    if observation.unstartedMembers > 0,
+      observation.revision > 1 || observation.voters > picture.members.count
+    {
+      canvas.line("\(observation.unstartedMembers) added, not started", .warn, in: rect.row(0))
+    }
     let all = picture.members.indices
     var strokes = StrokeGrid(rect)
     for from in all {
@@ -86,10 +92,12 @@ struct RaftMembers {
     let badge: String? =
       if !context.cluster.hosts[member.host].isPowered {
         "OFF"
+      } else if observed.isRemoved {
+        "REMOVED"
       } else if observed.state != .running {
         observed.state.word.uppercased()
       } else {
-        observed.isReachable ? nil : "CUT"
+        !observed.isReachable ? "CUT" : member.diskTrouble
       }
     canvas.spot(.member(member.name), of: .etcd, in: rect)
     var inner = canvas.card(

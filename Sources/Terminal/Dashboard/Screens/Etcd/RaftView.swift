@@ -100,12 +100,13 @@ struct RaftView {
     let quota = Int64(canvas.context.cluster.etcdQuotaBytes)
     let size = picture.members.compactMap { $0.view?.dbSize }.max() ?? 0
     let alarm = canvas.context.observation.alarmText
-    var figures = [("Raft index", "\(view.committed)"), ("revision", "\(view.revision)")]
+    var figures = [("revision", "\(view.revision)")]
     let file = ("file", "\(bytesText(Int64(size))) of \(bytesText(quota))")
     if alarm != nil { figures.insert(file, at: 0) }
     if view.compactRevision > 0 { figures.append(("compacted up to", "\(view.compactRevision)")) }
     if alarm == nil { figures.append(file) }
     figures += [("in use", bytesText(Int64(view.dbSizeInUse))), ("keys", "\(view.keyCount)")]
+    figures.append(("Raft index", "\(view.committed)"))
     var spans = alarm.map { [canvas.span(" \($0) ", .error)] } ?? []
     for (label, value) in figures {
       guard spans.width + label.count + value.count + 2 <= rect.width else { break }

@@ -68,7 +68,7 @@ struct MachineCards {
   private func renderQueue(_ canvas: inout Canvas, in rect: Rect) {
     if canvas.context.snapshot.health.frozenBy != nil {
       return canvas.line(
-        "The control plane is down. Running pods do not need it, but nothing can change.", .warn,
+        "The control plane is down. Pods keep serving, but nothing can change.", .warn,
         in: rect)
     }
     guard !picture.queue.isEmpty else { return }
@@ -88,19 +88,19 @@ struct MachineCards {
       canvas.waitBar(wait, labels: wait.kind.labels, in: bar)
       inner = rest
     }
-    if let (forms, role) = node.belief, inner.height > 1 {
+    let belief = node.belief(in: canvas.context)
+    if let (forms, role) = belief, inner.height > 1 {
       let (rest, last) = inner.cut(bottom: 1)
       canvas.line(forms.first { $0.count <= last.width } ?? forms[forms.count - 1], role, in: last)
       inner = rest
     } else if inner.height >= 7 {
       let (rest, last) = inner.cut(bottom: 1)
-      canvas.line(
-        "CPU \(coresText(node.cpuRequested)) of \(coresText(node.cpuAllocatable)) requested", .dim,
-        in: last)
+      let cores = "CPU \(coresText(node.cpuRequested)) of \(coresText(node.cpuAllocatable))"
+      canvas.line(cores + (cores.count + 10 <= last.width ? " requested" : ""), .dim, in: last)
       inner = rest
     }
     guard picture.hasTiles else { return canvas.line(counted(node.pods, "pod"), in: inner) }
-    let isHealthy = node.belief == nil
+    let isHealthy = belief == nil
     Tiles(picture: picture).draw(
       picture.tiles(on: node.name), capacity: isHealthy ? capacity : 0, &canvas, in: inner)
   }
@@ -125,10 +125,12 @@ extension Canvas {
 extension Observation.Node {
   /// What the cluster believes about the node, from the longest form to the shortest. Nil if it is
   /// Ready and that is true.
-  var belief: (forms: [String], role: Role)? {
+  func belief(in context: ScreenContext) -> (forms: [String], role: Role)? {
     if ready.isEmpty { return (["not registered", "no Node"], isPowered ? .pending : .dim) }
     if ready != "True" { return (["NotReady"], isJoining ? .pending : .error) }
-    if !isPowered || heartbeatAge ?? .zero > .seconds(15) {
+    // While nothing can be written, every heartbeat is late.
+    let isSilent = heartbeatAge ?? .zero > .seconds(15) && context.snapshot.health.frozenBy == nil
+    if !isPowered || isSilent {
       return (["still Ready in etcd", "Ready in etcd", "Ready?"], .warn)
     }
     if isCordoned { return (["cordoned"], .warn) }

@@ -26,7 +26,7 @@ struct MasterCard {
         let (left, right) = inner.row(index / 2).cut(left: split)
         render(role, &canvas, in: index % 2 == 0 ? left : right)
       }
-    } else if let (forms, role) = node.belief {
+    } else if let (forms, role) = node.belief(in: canvas.context) {
       canvas.line(forms.first { $0.count <= inner.width } ?? "", role, in: inner)
     }
     // A Lease matters more than the node's own status.

@@ -33,8 +33,11 @@ struct NodeCells {
         row == named.height - 1 && troubled.count > named.height
         ? " +\(troubled.count - named.height)" : ""
       let (words, bar) = named.row(row).cut(left: named.width * 3 / 5)
-      let state = [node.isPowered ? nil : "OFF", node.belief?.forms[0] ?? node.faults.first?.text]
-        .compactMap { $0 }
+      let state = [
+        node.isPowered ? nil : "OFF",
+        node.belief(in: canvas.context)?.forms[0] ?? node.faults.first?.text,
+      ]
+      .compactMap { $0 }
       canvas.line(
         "\(PodsPane.glyph(node.health, canvas.glyphs)) \(node.name) \(state.joined(separator: ", "))\(more)",
         node.health, in: words)

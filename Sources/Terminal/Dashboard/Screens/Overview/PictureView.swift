@@ -39,8 +39,9 @@ struct PictureView {
   private func renderNodes(_ canvas: inout Canvas, in rect: Rect) {
     let nodes = canvas.context.observation.nodes
     let dead = nodes.count { !$0.isPowered && $0.ready == "True" }
+    let registered = nodes.count { $0.age != nil }
     let counts =
-      "\(nodes.readyCount) of \(nodes.count) Ready" + (dead > 0 ? ", but \(dead) of them off" : "")
+      "\(nodes.readyCount) of \(registered) Ready" + (dead > 0 ? ", but \(dead) of them off" : "")
     let inner = canvas.framed(.nodes, in: rect, subtitle: canvas.subtitle(counts: counts))
     MachineCards(picture: picture).render(&canvas, in: inner)
   }
@@ -86,7 +87,8 @@ struct PictureView {
     let members = canvas.context.observation.members
     let (sign, role) = EtcdPane.mark(member, canvas.glyphs)
     let isUp = member.state == .running
-    let word = !isUp ? member.state.word : member.isReachable ? EtcdPane.word(member) : "cut off"
+    var word = !isUp ? member.state.word : member.isReachable ? EtcdPane.word(member) : "cut off"
+    if member.isRemoved { word = "removed" }
     var name = Span(member.name, canvas.theme[.text])
     if canvas.context.isActing(.etcd, on: member.name) { name.style = canvas.litStyle }
     if isSelected { name.style = canvas.theme.selected(canvas.theme[.text], active: true) }
@@ -101,7 +103,9 @@ struct PictureView {
       return canvas.waitBar(wait, labels: wait.kind.labels, in: rest)
     }
     let last = members.map(\.lastIndex).max() ?? 0
-    let count = min(UInt64(max(min(rest.width - String(last).count - 2, 24), 0)), last)
+    let label = rest.width >= 24 ? " entry " : " #"
+    let room = rest.width - String(last).count - label.count - 1
+    let count = min(UInt64(max(min(room, 24), 0)), last)
     guard count > 0, member.lastIndex > 0 else { return }
     let isAscii = canvas.glyphs.alphabet == .ascii
     let cells = (last - count + 1...last).map {
@@ -111,13 +115,29 @@ struct PictureView {
     canvas.line(
       [
         Span(cells.joined(), canvas.colour(isUp ? .accent2 : .dim)),
-        canvas.span(" \(member.lastIndex)", .dim),
+        canvas.span(label + String(member.lastIndex), .dim),
       ], in: rest)
+  }
+
+  /// What the cluster is waiting for.
+  private func next(_ context: ScreenContext) -> (actor: String, action: String)? {
+    let wait = picture.waits.first { $0.kind != .termination }
+    if let wait, wait.kind == .election { return wait.outcome }
+    if context.snapshot.health.frozenBy != nil {
+      return ("nobody", "can act until the control plane is back")
+    }
+    if let wait, case .lease = wait.kind { return wait.outcome }
+    if !picture.queue.isEmpty {
+      return ("scheduler", "has to find a node for " + counted(picture.queue.count, "pod"))
+    }
+    let starting = picture.workloads.reduce(0) { $0 + $1.tiles.count { $0.state == .starting } }
+    if starting > 0 { return ("kubelet", "has to start " + counted(starting, "pod")) }
+    return (wait ?? picture.waits.first)?.outcome
   }
 
   private func renderActions(_ canvas: inout Canvas, in rect: Rect) {
     let inner = canvas.framed(.actions, in: rect)
-    let next = picture.waits.first
+    let next = next(canvas.context)
     let (list, _) = inner.cut(bottom: next == nil ? 0 : 1)
     let cursor = canvas.context.cursor(.actions)
     let fitted = ListCursor(selected: cursor.index, offset: cursor.offset).fitted(
@@ -139,7 +159,7 @@ struct PictureView {
         step.id == canvas.context.step?.id ? style.adding(.bold) : style)
     }
     if let next {
-      lines.append(line("next", next.outcome.actor, next.outcome.action, canvas.theme[.dim]))
+      lines.append(line("next", next.actor, next.action, canvas.theme[.dim]))
     }
     for (row, spans) in lines.enumerated() {
       canvas.line(spans, in: inner, row: row)

@@ -18,7 +18,10 @@ extension Observation {
       alarmText
       ?? (spareMembers >= 0
         ? "can lose \(spareMembers) more" : missingQuorum)
-    return "\(counted(voters, "member")), \(healthyMembers) healthy, "
+    let size =
+      learners == 0
+      ? counted(voters, "member") : counted(voters, "voter") + ", " + counted(learners, "learner")
+    return "\(size), \(healthyMembers) healthy, "
       + "quorum \(quorum), \(rest)"
   }
 

@@ -103,7 +103,7 @@ extension TopologyMap {
     {
       canvas.waitBar(wait, labels: wait.kind.labels, in: row)
     }
-    if let (forms, role) = node.belief, let row = takeRow(leaving: 0) {
+    if let (forms, role) = node.belief(in: context), let row = takeRow(leaving: 0) {
       canvas.line(forms.first { $0.count <= row.width } ?? forms[forms.count - 1], role, in: row)
     }
     let tiles: [ClusterPicture.Tile?] = picture.tiles(on: node.name)
