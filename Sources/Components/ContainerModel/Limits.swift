@@ -4,6 +4,9 @@ import Basics
 enum Limits {
   /// The maximum size of a script, a variable, a pipe or a file.
   static let textBytes: Int = 64 << 10
+  /// The size of a file that is copied in.
+  static let fileBytes: Int = 1 << 20
+  static let lineLength: Int = 4096
   static let nesting: Int = 24
   static let frames: Int = 200
   static let processes: Int = 100

@@ -8,6 +8,7 @@ public struct APIRequest: Sendable {
 
   public enum Subresource: String, Sendable {
     case approval, status, binding, eviction, scale, finalize, token, log, exec
+    case attach, portforward, proxy, ephemeralcontainers
   }
 
   // Small fields are grouped, and rare or large ones are boxed, because requests are copied often.
@@ -35,6 +36,7 @@ public struct APIRequest: Sendable {
     indirect case patch(Patch)
     indirect case log(LogOptions)
     indirect case exec(ExecOptions)
+    indirect case relayed(RelayedRequest)
     /// `scale`.
     indirect case scale(replicas: Int32, resourceVersion: Int64)
     /// `serviceaccounts/token`: a TokenRequest for a pod.
@@ -100,6 +102,14 @@ public struct APIRequest: Sendable {
     case .get, .list, .watch: false
     case .create: !kind.isReview
     case .update, .patch, .delete, .deletecollection: true
+    }
+  }
+
+  /// Whether it reaches into a pod or a node, instead of reading or writing an object.
+  public var isConnection: Bool {
+    switch subresource {
+    case .exec, .attach, .portforward, .proxy: true
+    default: false
     }
   }
 

@@ -27,17 +27,44 @@ public struct LogCursor: Sendable, Equatable {
   }
 }
 
-/// The query of `pods/exec`. There is no terminal, so all input is sent with the request.
+/// The query of `pods/exec`, and of `pods/attach`, which has no command.
 public struct ExecOptions: Sendable, Equatable {
   /// May be empty for a pod with one container.
   public var container: String
   public var command: [String]
+  /// All the input of a command that has no `terminal`.
   public var stdin: String = ""
+  /// Names the connection of a client that stays connected; 0 if the response has all the output.
+  public var terminal: UInt64 = 0
+  public var isTTY: Bool = false
+  /// The client will send standard input.
+  public var hasInput: Bool = false
 
   public init(container: String = "", command: [String]) {
     self.container = container
     self.command = command
   }
+}
+
+/// What the client of an exec or attach sends.
+public enum TerminalInput: Sendable, Equatable {
+  case bytes([UInt8])
+  case resize(columns: Int, rows: Int)
+  /// The end of standard input.
+  case end
+  case close
+}
+
+/// An HTTP request that the API server relays: through a forwarded port, or a `proxy` subresource.
+public struct RelayedRequest: Sendable, Equatable {
+  /// A number or a name. Empty for a proxy's default port, or to check that a pod can be forwarded.
+  public var port: String = ""
+  public var method: String = "GET"
+  public var path: String = "/"
+  /// By lower-case name.
+  public var headers: StringMap = StringMap()
+
+  public init() {}
 }
 
 /// A log, or the result of a command.
@@ -65,7 +92,7 @@ extension APIRequest {
 
   public static func exec(in pod: ObjectKey, _ options: ExecOptions) -> APIRequest {
     var request: APIRequest = APIRequest(.create, .pod, namespace: pod.namespace, name: pod.name)
-    request.subresource = .exec
+    request.subresource = options.command.isEmpty && options.terminal != 0 ? .attach : .exec
     request.body = .exec(options)
     return request
   }
@@ -75,12 +102,17 @@ extension APIRequest {
 public enum KubeletRequest: Sendable {
   case log(ObjectKey, LogOptions)
   case exec(ObjectKey, ExecOptions)
+  case forward(ObjectKey, RelayedRequest)
+  /// Goes straight to the pod, Service or node, although it takes the path of kubelet requests here.
+  case proxy(APIObject, RelayedRequest)
   case usage
 
   public var path: String {
     switch self {
     case .log(let pod, let options): "/containerLogs/\(pod.text)/\(options.container)"
     case .exec(let pod, let options): "/exec/\(pod.text)/\(options.container)"
+    case .forward(let pod, _): "/portForward/\(pod.text)"
+    case .proxy(_, let request): request.path
     case .usage: "/metrics/resource"
     }
   }

@@ -5,10 +5,11 @@ import KubeAPI
 struct Arguments: Sendable {
   let program: String
   private(set) var operands: [String] = []
-  private var options: StringMap = StringMap()
+  private var options: [(name: String, value: String)] = []
 
   /// - Parameter valued: the options that take a value, separated by spaces.
-  init(_ words: [String], valued: String = "") {
+  /// - Parameter stopsAtOperand: what follows the first operand is another program's command line.
+  init(_ words: [String], valued: String = "", stopsAtOperand: Bool = false) {
     program = words.first?.baseName ?? ""
     let valued: [Substring] = valued.split(separator: " ")
     var rest: ArraySlice<String> = words.dropFirst()
@@ -18,32 +19,41 @@ struct Arguments: Sendable {
         operands += rest
         return
       } else if word.first != "-" || name.isEmpty {
-        operands.append(word)
-      } else if name.allSatisfy(\.isDigit) {
+        operands += stopsAtOperand ? [word] + rest : [word]
+        if stopsAtOperand { return }
+      } else if name.allSatisfy(\.isDigit), program == "head" || program == "tail" {
         // As in `tail -5`.
-        options["n"] = String(name)
+        options.append(("n", String(name)))
       } else if valued.contains(name) {
-        options[String(name)] = rest.popFirst() ?? ""
+        options.append((String(name), rest.popFirst() ?? ""))
       } else if word.hasPrefix("--") {
-        options[name.cut(at: "=")?.before ?? String(name)] = name.cut(at: "=")?.after ?? ""
+        options.append((name.cut(at: "=")?.before ?? String(name), name.cut(at: "=")?.after ?? ""))
       } else {
         while let letter: String = name.popFirst().map(String.init) {
-          options[letter] = ""
-          guard valued.contains(letter[...]) else { continue }
-          options[letter] = name.isEmpty ? rest.popFirst() ?? "" : String(name)
-          break
+          let takesValue = valued.contains(letter[...])
+          options.append(
+            (letter, !takesValue ? "" : name.isEmpty ? rest.popFirst() ?? "" : String(name)))
+          if takesValue { break }
         }
       }
     }
   }
 
   /// The value of an option, under any of its names.
-  subscript(names: String...) -> String? { names.compactMap { options[$0] }.first }
+  subscript(names: String...) -> String? {
+    names.compactMap { name in options.last { $0.name == name }?.value }.first
+  }
 
-  func has(_ names: String...) -> Bool { names.contains { options[$0] != nil } }
+  func all(_ names: String...) -> [String] {
+    options.filter { names.contains($0.name) }.map(\.value)
+  }
 
-  func hasOnly(_ letters: String) -> Bool {
-    options.entries.allSatisfy { $0.key.count == 1 && $0.key.allSatisfy(letters.contains) }
+  func has(_ names: String...) -> Bool { options.contains { names.contains($0.name) } }
+
+  func hasOnly(_ letters: String = "", names: [String] = []) -> Bool {
+    options.allSatisfy {
+      $0.name.count == 1 && letters.contains($0.name) || names.contains($0.name)
+    }
   }
 
   /// Parses `5`, `0.5` or `2m`. The result is capped at one year.

@@ -4,46 +4,68 @@ import PersistentCollections
 
 // Command lookup, and the commands that act on the shell itself.
 extension Shell {
+  static let builtins: [String] = [
+    ".", ":", "[", "[[", "alias", "break", "cd", "command", "continue", "echo", "eval", "exec",
+    "exit", "export", "false", "kill", "let", "local", "printf", "pwd", "read", "readonly",
+    "return", "set", "shift", "source", "test", "trap", "true", "type", "umask", "unset", "wait",
+  ]
+
   mutating func invoke(_ words: [String]) {
-    guard let path: String = words.first else { return }
-    let name: String = path.baseName
-    let rest: [String] = Array(words.dropFirst())
-    if let status: Int32 = builtin(path, rest) {
-      process.status = status
-    } else if container.lacks(path, files, in: process.directory) {
-      process.status = fail("sh: \(path): not found", status: 127)
-    } else if path.contains("/"), let script: String = files[resolve(path)].file?.text {
-      runFile(script, words)
-    } else if let program: ImageProgram = image?.program, program.isRun(by: words) {
+    guard let path = words.first else { return }
+    let rest = Array(words.dropFirst())
+    if let status = builtin(path, rest) { return process.status = status }
+    process.foreground = words.joined(separator: " ").prefix(bytes: 200)
+    // The last command replaces its process.
+    if process.frames.isEmpty, process.traps.count == 0 { process.title = process.foreground }
+    if !Self.builtins.contains(path), container.lacks(path, files, in: process.directory) {
+      process.status = fail(
+        process.isBash
+          ? "bash: \(path): " + (path.contains("/") ? FileSystem.notFound : "command not found")
+          : "sh: \(path): not found", status: 127)
+    } else if let file = script(at: path) {
+      guard files.allows(1, file), let text = files[file].file?.text else {
+        return process.status = fail("sh: \(path): Permission denied", status: 126)
+      }
+      runFile(text, words)
+    } else if let program = image?.program(runBy: words) {
       process.status = launch(program, rest)
-    } else if let status: Int32 = utility(name, words) {
+    } else if let status = utility(path.baseName, words) {
       process.status = status
     } else {
       runUnknown(path)
     }
   }
 
+  /// The path of a file that was mounted or written, if the command names one.
+  private func script(at name: String) -> String? {
+    let folders = name.contains("/") ? [""] : ["/usr/local/bin/", "/usr/bin/", "/bin/"]
+    return folders.map { resolve($0 + name) }.first { files[$0].file?.text != nil }
+  }
+
   /// Nil if the program, or this use of it, is not simulated.
   private mutating func utility(_ name: String, _ words: [String]) -> Int32? {
-    let rest: [String] = Array(words.dropFirst())
-    if let status: Int32 = wrapper(name, rest) { return status }
-    if let status: Int32 = printer(name, rest) { return status }
-    if let status: Int32 = fileCommand(name, words) { return status }
-    if let status: Int32 = textCommand(name, words) { return status }
-    if let status: Int32 = serverCommand(name, words) { return status }
-    if let status: Int32 = networkCommand(name, words) { return status }
+    let rest = Array(words.dropFirst())
+    if let status = wrapper(name, rest) { return status }
+    if let status = printer(name, rest) { return status }
+    if let status = fileCommand(name, words) { return status }
+    if let status = textCommand(name, words) { return status }
+    if let status = systemCommand(name, words) { return status }
+    if let status = serverCommand(name, words) { return status }
+    if let status = networkCommand(name, words) { return status }
     return skip(name, rest)
   }
 
   private mutating func builtin(_ name: String, _ rest: [String]) -> Int32? {
-    let number: Int? = rest.first.flatMap { Int($0) }
+    let number = rest.first.flatMap { Int($0) }
     switch name {
-    case ":", "umask", "ulimit": break
+    case ":": break
     case "exit", "return":
+      if let word = rest.first, number == nil { abort("sh: \(name): Illegal number: \(word)") }
+      let status = number.map { Int32($0 & 255) } ?? process.status
       if name == "exit" || !unwind(to: { if case .endCall = $0 { true } else { false } }) {
-        process.frames = []
+        exit(status)
       }
-      return number.map { Int32($0 & 255) } ?? process.status
+      return status
     case "break", "continue": leaveLoops(number ?? 1, continues: name == "continue")
     case "exec":
       guard !rest.isEmpty else { break }
@@ -51,51 +73,122 @@ extension Shell {
       process.traps = StringMap()
     case "eval": push(script: rest.joined(separator: " "))
     case ".", "source":
-      guard let script: String = contents(of: rest.first ?? "", for: "sh") else { return 1 }
+      guard let script = contents(of: rest.first ?? "", for: "sh") else {
+        if !process.isBash { ending = (2, isError: true) }
+        return 1
+      }
       push(script: script)
-    case "export", "local", "readonly":
-      for word in rest {
-        let (variable, value) = word.cut(at: "=") ?? (word, process.variables[word] ?? "")
-        assign(variable, value, isExported: name == "export")
-      }
+    case "export" where rest.isEmpty, "set" where rest.isEmpty, "trap" where rest.count < 2:
+      assume("\(name) without arguments")
+    case "export", "local", "readonly": declare(rest, as: name)
     case "unset":
-      for variable in rest { process.variables[variable] = nil }
-      process.locals.removeAll(where: rest.contains)
-    case "let":
-      guard let (variable, value) = rest.first?.cut(at: "="), variable.isVariableName else {
-        assume("this use of let")
-        break
+      for variable in rest {
+        if rest.first == "-f" {
+          process.functions[variable] = nil
+        } else {
+          process.variables[variable] = nil
+        }
       }
-      assign(variable, String(evaluate(value)))
+      process.locals.removeAll(where: rest.contains)
+    case "let": return rest.map { evaluate($0) }.last == 0 ? 1 : 0
     case "set": set(rest)
     case "shift":
-      process.arguments =
-        [process.arguments[0]] + process.arguments.dropFirst().dropFirst(max(0, number ?? 1))
-    case "cd":
-      let path: String = resolve(rest.first ?? "~")
-      guard files[path] != .missing else {
-        return fail("sh: cd: can't cd to \(path): \(FileSystem.notFound)", status: 2)
-      }
-      process.directory = path
+      guard (0..<process.arguments.count).contains(number ?? 1) else { return 1 }
+      process.arguments.removeSubrange(1..<1 + (number ?? 1))
+    case "cd": return changeDirectory(rest.first)
     case "trap":
-      for signal in rest.dropFirst().map(Self.signal) where ["TERM", "EXIT"].contains(signal) {
+      for word in rest.dropFirst() {
+        guard let signal = Signal.name(word) else {
+          assume("a trap for \(word)")
+          continue
+        }
         process.traps[signal] = rest[0] == "-" ? nil : rest[0]
       }
     case "wait":
-      let jobs: [Int] = container.processes.values.filter { $0.parent == process.id }.map(\.id)
+      let jobs = container.processes.values.filter { $0.parent == process.id }.map(\.id)
       // Without operands, `wait` returns 0. Waiting last for the nonexistent process 0 gives that
       // status.
-      let awaited: [Int] = rest.isEmpty ? jobs + [0] : rest.compactMap { Int($0) }
+      let awaited = rest.isEmpty ? jobs + [0] : rest.compactMap { Int($0) }
+      if awaited.count < rest.count { assume("wait " + rest.joined(separator: " ")) }
       push(.join(awaited, deadline: nil, isInterruptible: true))
     case "kill": return kill(rest)
-    case "read": push(.filter(Arguments([name] + rest, valued: "p t"), status: 1))
+    case "read":
+      let arguments = Arguments([name] + rest, valued: "p t n d")
+      if !arguments.hasOnly("rp") { assume("read " + rest.joined(separator: " ")) }
+      if process.streams[0] == .terminal { write(arguments["p"] ?? "", to: process.streams[2]) }
+      push(.filter(arguments, status: 1))
     case "[[": return test(rest, matchesPatterns: true)
     case "command" where rest.first != "-v": push(.invoke(rest))
-    case "command", "type": return wrapper("which", rest)
-    case "alias", "getopts", "hash", "jobs", "shopt", "declare": assume(name)
+    case "command", "type": return describe(rest.last ?? "", isVerbose: name == "type")
+    case "history" where isInteractive:
+      let lines = (console?.editor.history ?? []).enumerated()
+      print(String(lines: lines.map { String($0).padded(to: 4) + " " + $1 }))
+    case "umask" where rest.isEmpty: print("0022\n")
+    case "umask" where Int(rest[0], radix: 8) == 0o22: break
+    case "alias", "getopts", "hash", "jobs", "shopt", "declare", "umask", "ulimit", "fg", "bg",
+      "help", "history", "unalias", "typeset", "pushd", "popd", "mapfile", "readarray", "disown":
+      assume(name)
     default: return nil
     }
     return 0
+  }
+
+  private mutating func declare(_ words: [String], as kind: String) {
+    for word in words {
+      let (name, value) = word.cut(at: "=").map { ($0, Optional($1)) } ?? (word, nil)
+      guard name.isVariableName else { return assume("\(kind) \(word)") }
+      if kind == "local" {
+        let call = process.frames.lastIndex { if case .endCall = $0 { true } else { false } }
+        guard let call, case .endCall(let arguments, let saved) = process.frames[call] else {
+          return abort("sh: local: not in a function")
+        }
+        if !saved.contains(where: { $0.name == name }) {
+          process.frames[call] = .endCall(
+            arguments: arguments, saved: saved + [(name, process.variables[name])])
+        }
+        if value == nil { process.variables[name] = nil }
+      }
+      if let value = value ?? process.variables[name] {
+        assign(name, value, isExported: kind == "export")
+      }
+      if kind == "readonly" { process.constants.append(name) }
+    }
+  }
+
+  private mutating func changeDirectory(_ name: String?) -> Int32 {
+    let target = name == "-" ? process.variables["OLDPWD"] : name ?? process.variables["HOME"]
+    let path = resolve(target ?? ".")
+    guard files[path] == .directory || files[path] == .unknown else {
+      let problem = files[path] == .missing ? FileSystem.notFound : "Not a directory"
+      guard process.isBash else {
+        return fail("sh: cd: can't cd to \(target ?? ""): \(problem)", status: 2)
+      }
+      return fail("bash: cd: \(target ?? ""): \(problem)")
+    }
+    if files[path] == .unknown, isUserCommand { assume("whether \(path) exists") }
+    assign("OLDPWD", process.directory)
+    process.directory = path
+    return name == "-" ? print(path + "\n") : 0
+  }
+
+  /// `type` and `command -v`.
+  private mutating func describe(_ name: String, isVerbose: Bool) -> Int32 {
+    let kind =
+      process.functions[name] != nil
+      ? "a function" : Self.builtins.contains(name) ? "a shell builtin" : nil
+    guard let found = kind ?? location(of: name) else {
+      if isVerbose { print("\(name): not found\n") }
+      return process.isBash ? 1 : 127
+    }
+    return print((isVerbose ? "\(name) is \(found)" : kind == nil ? found : name) + "\n")
+  }
+
+  /// Where a program is installed; nil if the image lacks it.
+  mutating func location(of name: String) -> String? {
+    guard !container.lacks(name, files, in: process.directory) else { return nil }
+    if container.knownPrograms == nil { assume("whether the image has \(name)") }
+    return name.contains("/")
+      ? name : script(at: name) ?? (isBusyBox ? "/bin/" : "/usr/bin/") + name
   }
 
   private mutating func leaveLoops(_ count: Int, continues: Bool) {
@@ -105,7 +198,7 @@ extension Shell {
       default: false
       }
     }
-    var left: Int = count
+    var left = count
     while left > 0, unwind(to: isLoop) {
       left -= 1
       if left > 0 || !continues { process.frames.removeLast() }
@@ -113,41 +206,63 @@ extension Shell {
   }
 
   private mutating func set(_ words: [String]) {
-    for (index, word) in words.enumerated() {
-      if word == "--" {
-        process.arguments = [process.arguments[0]] + words[(index + 1)...]
-        return
-      }
-      let flag: String = word == "errexit" && index > 0 ? words[index - 1] + "e" : word
-      if flag.first == "-" || flag.first == "+", flag.contains("e") {
-        process.exitsOnError = flag.first == "-"
+    var rest = words[...]
+    process.options = options(in: &rest, startingWith: process.options)
+    guard !rest.isEmpty else { return }
+    process.arguments = [process.arguments[0]] + rest.dropFirst(rest.first == "--" ? 1 : 0)
+  }
+
+  /// Takes the options of `set` or `sh` off the front of `words`.
+  mutating func options(in words: inout ArraySlice<String>, startingWith earlier: String) -> String
+  {
+    let names = [
+      "errexit": "e", "nounset": "u", "xtrace": "x", "allexport": "a", "noglob": "f",
+      "pipefail": "p",
+    ]
+    var options = earlier
+    while let word = words.first, word != "--", word.count > 1, "-+".contains(word.prefix(1)) {
+      words.removeFirst()
+      for letter in word.hasPrefix("--") ? "" : word.dropFirst() {
+        let name = letter == "o" ? words.popFirst() ?? "" : String(letter)
+        let option = names[name] ?? name
+        if option.count != 1 || !"euxafpcilsEm".contains(option) {
+          assume("the shell option \(name)")
+        }
+        options.removeAll { String($0) == option }
+        if word.first == "-", option.count == 1 { options += option }
       }
     }
+    return options
   }
 
-  private static func signal(_ word: String) -> String {
-    let name: String = String(word.uppercased().trimmingPrefix("SIG"))
-    return ["0": "EXIT", "9": "KILL", "15": "TERM"][name] ?? name
-  }
-
-  private mutating func kill(_ words: [String]) -> Int32 {
-    var rest: ArraySlice<String> = words[...]
-    var signal: String = "TERM"
-    if let option: String = rest.first, option.first == "-" {
+  mutating func kill(_ words: [String]) -> Int32 {
+    var rest = words[...]
+    var written = "TERM"
+    if let option = rest.first, option.first == "-" {
       rest.removeFirst()
-      signal = Self.signal(option == "-s" ? rest.popFirst() ?? "" : String(option.dropFirst()))
+      written = option == "-s" ? rest.popFirst() ?? "" : String(option.dropFirst())
+    }
+    guard let signal = Signal.name(written), rest.allSatisfy({ $0.first != "%" }) else {
+      assume("kill " + words.joined(separator: " "))
+      return 0
     }
     for word in rest {
-      guard let id: Int = Int(word), container.processes.contains(id) else {
+      guard let id = Int(word), container.processes.contains(id) else {
+        // `ps` also lists programs that have no process of their own here.
+        if Int(word) ?? 0 >= Self.firstBorrowedID {
+          assume("a signal to process \(word)")
+          continue
+        }
         return fail("sh: can't kill pid \(word): No such process")
       }
-      guard signal == "TERM" || signal == "KILL" else { continue }
+      guard signal != "EXIT" else { continue }
       // The target may be this very process.
       container.processes[process.id] = process
-      container.signal(id, isKill: signal == "KILL", at: now)
-      guard let survivor: ShellProcess = container.processes[process.id] else {
-        process.frames = []
-        return 143
+      container.signal(id, signal, at: now)
+      guard let survivor = container.processes[process.id] else {
+        process.traps = StringMap()
+        exit(128 + (Signal.number(of: signal) ?? 0))
+        break
       }
       process = survivor
     }

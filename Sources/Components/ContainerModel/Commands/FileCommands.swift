@@ -1,29 +1,47 @@
 import KubeAPI
 
-// Commands that list, create and remove files.
+// Commands that create, change and remove files.
 extension Shell {
+  /// Each command's supported options, and those among them that take a value.
+  private static let fileOptions: [String: (all: String, valued: String)] = [
+    "touch": ("", ""), "mkdir": ("p", ""), "rm": ("rRf", ""), "rmdir": ("", ""),
+    "cp": ("rRafpL", ""), "mv": ("f", ""), "dd": ("", ""), "fallocate": ("l", "l"),
+    "chmod": ("R", ""), "chown": ("R", ""), "stat": ("c", "c"),
+  ]
+
   mutating func fileCommand(_ name: String, _ words: [String]) -> Int32? {
-    guard ["touch", "mkdir", "rm", "ls", "stat", "cp", "mv", "dd", "fallocate"].contains(name)
-    else {
-      return nil
+    switch name {
+    case "ls": return list(Arguments(words))
+    case "du": return diskUsage(Arguments(words))
+    case "find": return find(words)
+    case "tar": return tar(words)
+    default: break
     }
-    let arguments: Arguments = Arguments(
-      words, valued: ["mkdir": "m", "fallocate": "l", "stat": "c", "touch": "d t r"][name] ?? "")
-    var operands: [String] = arguments.operands
-    guard operands.count <= Limits.files else { return nil }
+    guard let (all, valued) = Self.fileOptions[name] else { return nil }
+    let arguments = Arguments(words, valued: valued)
+    var operands = arguments.operands
+    guard operands.count <= Limits.files,
+      arguments.hasOnly(all, names: ["parents", "force", "recursive"])
+    else { return nil }
     if name == "dd" { return dd(operands) }
-    if name == "ls", operands.isEmpty { operands = ["."] }
-    let target: String? = name == "cp" || name == "mv" ? operands.popLast() : nil
-    guard !operands.isEmpty else { return fail("\(name): missing operand") }
+    let target =
+      name == "cp" || name == "mv"
+      ? operands.popLast()
+      : name.hasPrefix("ch") && !operands.isEmpty ? operands.removeFirst() : nil
+    guard !operands.isEmpty else {
+      return name == "rm" && arguments.has("f") ? 0 : fail("\(name): missing operand")
+    }
     var worst: Int32 = 0
     for operand in operands {
       container.steps += 1
       let status: Int32? =
         switch name {
+        case "touch" where files[resolve(operand)] == .directory: 0
         case "touch": open(operand, appends: true, context: "touch: \(operand)") == nil ? 1 : 0
         case "mkdir": makeDirectory(operand, withParents: arguments.has("p", "parents"))
-        case "rm": remove(operand, arguments)
-        case "ls", "stat": list(operand, arguments)
+        case "rm", "rmdir": remove(operand, arguments)
+        case "chmod", "chown": change(operand, to: target ?? "", arguments)
+        case "stat": describe(file: operand)
         case "fallocate": fill(operand, bytes: Arguments.bytes(arguments["l"] ?? ""), for: name)
         default: copy(operand, to: target ?? "", arguments)
         }
@@ -49,16 +67,28 @@ extension Shell {
     {
       return cannot("mkdir", "create directory", name, problem)
     }
-    files[path] = .directory
+    var missing: [String] = []
+    var next = path
+    while missing.isEmpty || files[next] == .missing {
+      missing.append(next)
+      next = FileSystem.resolve("..", in: next)
+    }
+    for folder in missing {
+      files[folder] = .directory
+      touch(folder, isNew: true)
+    }
     return 0
   }
 
   private mutating func remove(_ name: String, _ arguments: Arguments) -> Int32 {
     let path: String = resolve(name)
-    var problem: String? = files.writeProblem(path)
+    var problem: String? = files.writeProblem(path, changesContent: false)
     switch files[path] {
     case .missing where arguments.has("f", "force"): return 0
     case .missing: problem = FileSystem.notFound
+    case .file where arguments.program == "rmdir": problem = "Not a directory"
+    case .directory where arguments.program == "rmdir" && !files.children(of: path).isEmpty:
+      problem = "Directory not empty"
     case .directory where arguments.program == "rm" && !arguments.has("r", "R", "recursive"):
       problem = "Is a directory"
     default: break
@@ -68,25 +98,57 @@ extension Shell {
     return 0
   }
 
-  private mutating func list(_ name: String, _ arguments: Arguments) -> Int32 {
-    let path: String = resolve(name)
-    let entry: FileEntry = files[path]
-    if entry == .missing {
-      guard !isBusyBox else { return fail("\(arguments.program): \(name): \(FileSystem.notFound)") }
-      return cannot(arguments.program, "access", name, FileSystem.notFound) + 1
+  /// `stat` is mostly used for its exit code.
+  private mutating func describe(file name: String) -> Int32 {
+    let entry = files[resolve(name)]
+    guard entry != .missing else { return cannot("stat", "stat", name, FileSystem.notFound) }
+    if entry == .unknown { assume("whether \(name) exists") }
+    writeUnknown("the output of stat", to: process.streams[1])
+    return 0
+  }
+
+  /// `chmod` with digits or `[ugoa][+-][rwx]`, and `chown`.
+  private mutating func change(_ name: String, to written: String, _ arguments: Arguments) -> Int32?
+  {
+    let (program, path) = (arguments.program, resolve(name))
+    guard files[path] != .missing else {
+      return fail("\(program): \(name): \(FileSystem.notFound)")
     }
-    if entry == .unknown {
-      assume("whether \(name) exists")
-    } else if entry == .directory, !arguments.has("d") {
-      print(
-        String(
-          lines: files.children(of: path).filter { $0.first != "." || arguments.has("a", "A") }))
-      if !files.isComplete(path) { writeUnknown("other files in \(name)", to: process.streams[1]) }
+    guard files[path] != .unknown else { return 0 }
+    if files.isReadOnly(path) { return fail("\(program): \(name): Read-only file system") }
+    let user = container.user.id
+    guard user == 0 || program == "chmod" && files.attributes(of: path).owner == user else {
+      return fail("\(program): \(name): Operation not permitted")
+    }
+    let edit: (inout FileAttributes) -> Void
+    if program == "chown" {
+      let (owner, group) = written.cut(at: ":") ?? (written, "")
+      let ids = (files.id(of: owner, in: "/etc/passwd"), files.id(of: group, in: "/etc/group"))
+      // A profile lists only some of its image's users.
+      guard ids.0 != nil || owner.isEmpty else { return 0 }
+      edit = { ($0.owner, $0.group) = (ids.0 ?? $0.owner, ids.1 ?? $0.group) }
+    } else if let mode = UInt16(written, radix: 8) {
+      edit = { $0.mode = mode }
     } else {
-      print(name + "\n")
+      guard let (who, what) = written.cut(at: "+") ?? written.cut(at: "-"),
+        who.allSatisfy("ugoa".contains), what.allSatisfy("rwx".contains)
+      else { return nil }
+      let places: [Character: UInt16] = [
+        "u": 0o700, "g": 0o070, "o": 0o007, "a": 0o777, "r": 0o444, "w": 0o222, "x": 0o111,
+      ]
+      let masks = [who.isEmpty ? "a" : who, what].map { $0.reduce(0) { $0 | (places[$1] ?? 0) } }
+      edit = {
+        $0.mode =
+          written.contains("+") ? $0.mode | masks[0] & masks[1] : $0.mode & ~(masks[0] & masks[1])
+      }
     }
-    if arguments.program == "stat" || !arguments.hasOnly("aAdn") {
-      writeUnknown("file modes, owners and times", to: process.streams[1])
+    var pending = [path]
+    while let next = pending.popLast() {
+      container.steps += 1
+      files.changeAttributes(of: next, edit)
+      if arguments.has("R") {
+        pending += files.children(of: next).map { FileSystem.resolve($0, in: next) }
+      }
     }
     return 0
   }
@@ -98,6 +160,10 @@ extension Shell {
     guard entry != .missing else {
       return cannot(arguments.program, "stat", source, FileSystem.notFound)
     }
+    if entry == .directory, arguments.program == "cp", !arguments.has("r", "R", "a", "recursive") {
+      return fail("cp: omitting directory '\(source)'")
+    }
+    if entry.file != nil, read(source, for: arguments.program) == nil { return 1 }
     guard entry.file != nil || entry == .directory && files.isComplete(from) else { return nil }
     let isInto: Bool = files[resolve(target)] == .directory || target.last == "/"
     let to: String = resolve(isInto ? target + "/" + source.baseName : target)
@@ -111,7 +177,17 @@ extension Shell {
     while let suffix: String = pending.popLast() {
       container.steps += 1
       let copied: FileEntry = files[from + suffix]
+      let (attributes, isNew) = (
+        files.attributes(of: from + suffix), files[to + suffix] != .directory
+      )
       files[to + suffix] = copied
+      if isNew {
+        touch(to + suffix, isNew: true)
+        files.changeAttributes(of: to + suffix) {
+          if arguments.program == "mv" || arguments.has("a", "p") { $0 = attributes }
+          $0.mode = attributes.mode
+        }
+      }
       if copied == .directory {
         pending += files.children(of: from + suffix).map { suffix + "/" + $0 }
       }

@@ -31,6 +31,8 @@ extension Shell {
     var request: NetworkRequest?
     var timeout: String?
     switch name {
+    case "ping": return ping(words)
+    case "kubectl": return kubectl(words)
     case "wget", "curl":
       arguments = Arguments(
         words,
@@ -39,12 +41,7 @@ extension Shell {
           : "o m w H X d u A output max-time connect-timeout write-out header request data retry cacert"
       )
       timeout = arguments["T", "timeout", "m", "max-time", "connect-timeout"]
-      if arguments.operands.count == 1 { request = NetworkRequest(url: arguments.operands[0]) }
-      if arguments.has("retry") { assume("curl --retry") }
-      request?.agent = name == "wget" ? "Wget" : "curl"
-      if let (field, value) = arguments["H", "header"]?.cut(at: ":"), field.lowercased() == "host" {
-        request?.hostHeader = value.filter { $0 != " " }
-      }
+      request = httpRequest(arguments)
     case "nc", "ncat", "netcat", "telnet":
       arguments = Arguments(words, valued: "w p q")
       timeout = arguments["w"]
@@ -58,11 +55,16 @@ extension Shell {
       let names: [String] = arguments.operands.dropFirst(name == "getent" ? 1 : 0).filter {
         $0.first != "+"
       }
-      guard names.count == 1, arguments.hasOnly(""), names[0].contains(where: \.isLetter),
+      let server = names.count == 2 && name != "getent" ? String(names[1].drop { $0 == "@" }) : nil
+      guard names.count == 1 || server.flatMap(IPv4.parse) != nil, arguments.hasOnly(""),
+        names[0].contains(where: \.isLetter),
         name != "getent" || arguments.operands[0].hasSuffix("hosts")
       else { return nil }
       let isAbsolute: Bool = name == "dig" && !words.contains("+search") && names[0].last != "."
       request = NetworkRequest(host: names[0] + (isAbsolute ? "." : ""))
+      var resolver = container.resolver(volumes)
+      if let server { resolver.servers = [server] }
+      request?.resolver = resolver
     default:
       guard let database: JSONValue = ImageLibrary.shared.databaseClients[name] else { return nil }
       let portFlag: String = database.string("portFlag")
@@ -81,19 +83,53 @@ extension Shell {
     let limit: Span? = Arguments.duration(timeout).flatMap {
       $0 > .zero ? max($0, Limits.shortestSleep) : nil
     }
-    push(
-      .request(
-        Client(arguments: arguments, request: request, timeout: limit ?? Self.connectTimeout)))
+    return send(request, arguments, timeout: limit ?? Self.connectTimeout)
+  }
+
+  mutating func send(_ request: NetworkRequest, _ arguments: Arguments, timeout: Span) -> Int32 {
+    push(.request(Client(arguments: arguments, request: request, timeout: timeout)))
     requests.append(request)
     return 0
   }
 
+  private mutating func httpRequest(_ arguments: Arguments) -> NetworkRequest? {
+    guard arguments.operands.count == 1, var request = NetworkRequest(url: arguments.operands[0])
+    else { return nil }
+    for option in ["retry", "resolve", "proxy", "x"]
+    where arguments.program == "curl" && arguments.has(option) {
+      assume("curl's option \(option)")
+    }
+    request.headers["user-agent"] = arguments.program == "wget" ? "Wget" : "curl"
+    for (field, value) in arguments.all("H", "header").compactMap({ $0.cut(at: ":") }) {
+      request.headers[field.lowercased()] = String(value.drop { $0 == " " })
+    }
+    let data = arguments.program == "curl" ? arguments["d", "data"] : arguments["post-data"]
+    request.body =
+      data.flatMap { $0.first == "@" ? contents(of: String($0.dropFirst()), for: "curl") : $0 }
+      ?? ""
+    request.method =
+      arguments["X", "request"]
+      ?? (data != nil ? "POST" : arguments.has("I", "head") ? "HEAD" : "GET")
+    return request
+  }
+
   mutating func report(_ response: NetworkResponse, to client: Client) -> Int32 {
     guard client.request.port != nil else { return reportLookup(response, client) }
+    if client.arguments.program == "ping" { return reportPing(response, client) }
     guard case .connected(let page) = response.outcome else {
       return reportFailure(response, client)
     }
+    if let mismatch = page.mismatch {
+      guard client.arguments.program == "curl" else {
+        return fail("\(client.arguments.program): error getting response: Connection reset by peer")
+      }
+      let (status, problem): (Int32, String) =
+        mismatch == .notTLS
+        ? (35, "TLS connect error: wrong version number") : (52, "Empty reply from server")
+      return endCurl(client, code: "000", status: status, problem)
+    }
     switch client.arguments.program {
+    case "kubectl": return page.status < 400 ? print(page.body ?? "") : fail(page.body ?? "")
     case Client.kubelet: return 0
     case "wget": return wget(page, client, response.address)
     case "curl": return curl(page, client)
@@ -114,7 +150,9 @@ extension Shell {
       let reply: String = ImageLibrary.shared.databaseClients[arguments.program]?["ping"]?
         .stringValue
     {
-      return print(reply + "\n")
+      let place =
+        "\(arguments["h", "host"] ?? "/var/run/postgresql"):\(arguments["p", "port"] ?? "5432")"
+      return print(reply.replacing("{place}", with: place) + "\n")
     }
     assume("database queries")
     return 0
@@ -140,6 +178,10 @@ extension Shell {
       return fail(
         "Get \"http://\(host):\(port)\(client.request.path ?? "")\": dial tcp \(host):\(port): \(problem)"
       )
+    case "kubectl":
+      return fail(
+        "Unable to connect to the server: dial tcp \(host):\(port): "
+          + (isRefused ? "connect: connection refused" : "i/o timeout"))
     case "pg_isready":
       print("\(host):\(port) - no response\n")
       return 2
@@ -169,7 +211,8 @@ extension Shell {
       return print(String(lines: response.addresses.map { record + $0 }))
     }
     if program == "nslookup" {
-      print("Server:\t\t\(ClusterDNS.address)\nAddress:\t\(ClusterDNS.address):53\n\n")
+      let server = client.request.resolver?.servers.first ?? ""
+      print("Server:\t\t\(server)\nAddress:\t\(server):53\n\n")
     }
     for address in response.addresses {
       print(
@@ -187,7 +230,9 @@ extension Shell {
     if !isQuiet {
       fail("Connecting to \(client.request.host) (\(address):\(client.request.port ?? 0))")
     }
-    if arguments.has("S") { fail("  " + page.statusLine) }
+    if arguments.has("S") {
+      fail(page.head(at: time.wall).map { "  " + $0 }.joined(separator: "\n"))
+    }
     guard page.status < 400 else { return fail("wget: server returned error: " + page.statusLine) }
     if arguments.has("spider") { return isQuiet ? 0 : fail("remote file exists", status: 0) }
     let name: String = (arguments["P"] ?? ".") + "/" + client.request.fileName
@@ -197,16 +242,25 @@ extension Shell {
   private mutating func curl(_ page: Page, _ client: Client) -> Int32 {
     let arguments: Arguments = client.arguments
     let code: String = String(page.status)
+    if page.hasClusterCertificate, !arguments.has("k", "insecure", "cacert"),
+      process.variables["CURL_CA_BUNDLE"] == nil
+    {
+      return endCurl(
+        client, code: "000", status: 60,
+        "SSL certificate problem: unable to get local issuer certificate")
+    }
     if page.status >= 400, arguments.has("f", "fail") {
       return endCurl(client, code: code, status: 22, "The requested URL returned error: \(code)")
     }
     let name: String =
       arguments["o", "output"] ?? (arguments.has("O") ? client.request.fileName : "-")
     var page: Page = page
-    if arguments.has("I", "head") { page.body = "" }
-    if arguments.has("I", "head", "i") {
-      page.body = page.body.map { page.statusLine + "\n\n" + $0 }
+    let head = (page.head(at: time.wall) + ["", ""]).joined(separator: "\r\n")
+    if arguments.has("v", "verbose") {
+      fail(page.head(at: time.wall).map { "< " + $0 }.joined(separator: "\n"))
     }
+    if arguments.has("I", "head") { page.body = "" }
+    if arguments.has("I", "head", "i") { page.body = page.body.map { head + $0 } }
     let status: Int32 = save(page, client, as: name) == 0 ? 0 : 23
     return endCurl(client, code: code, status: status, "Failure writing output to destination")
   }

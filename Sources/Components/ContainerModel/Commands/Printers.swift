@@ -11,16 +11,23 @@ extension Shell {
       let text: String = rest.dropFirst(flags.count).joined(separator: " ")
       // dash, the sh of Debian, always interprets escapes.
       let hasEscapes: Bool = flags.joined().contains("e") || !isBusyBox && !process.isBash
+      if hasEscapes, let end = text.firstRange(of: "\\c") {
+        return print(String(text[..<end.lowerBound]).unescaped)
+      }
       return print(
         (hasEscapes ? text.unescaped : text) + (flags.joined().contains("n") ? "" : "\n"))
-    case "printf": return Self.format(rest).map { print($0) }
+    case "printf":
+      return Self.format(Array(rest.dropFirst(rest.first == "--" ? 1 : 0))).map { print($0) }
     case "printenv": return printEnvironment(rest)
     case "seq":
       guard let numbers: [String] = Self.sequence(rest) else { return nil }
       return print(String(lines: numbers))
     case "expr":
-      guard let value: Int = Arithmetic.evaluate(rest.joined(separator: " "), variable: { $0 }),
-        !rest.contains(where: \.isVariableName)
+      let symbols = ["+", "-", "*", "/", "%", "<", "<=", ">", ">=", "!=", "(", ")"]
+      let terms = rest.compactMap { symbols.contains($0) ? $0 : Int($0).map { String($0) } }
+      guard terms.count == rest.count,
+        let value = try? Arithmetic.evaluate(terms.joined(separator: " "), variables: StringMap())
+          .value
       else { return nil }
       print("\(value)\n")
       return value == 0 ? 1 : 0
@@ -31,33 +38,21 @@ extension Shell {
       line =
         rest == ["-f"]
         ? container.setup.qualifiedHostname
-        : rest.first?.lowercased() == "-i" ? container.setup.podIP : container.setup.hostname
+        : rest.first?.lowercased() == "-i"
+          ? container.setup.podIP : rest.isEmpty ? container.setup.hostname : nil
     case "pwd": line = process.directory
-    case "basename": line = rest.count == 1 ? rest[0].baseName : nil
+    case "basename" where rest.count == 1: line = rest[0].baseName
+    case "basename" where rest.count == 2 && rest[0].first != "-":
+      let name = rest[0].baseName
+      line =
+        name.hasSuffix(rest[1]) && name != rest[1] ? String(name.dropLast(rest[1].count)) : name
+    case "dirname" where rest.count == 1:
+      let folder = rest[0].split(separator: "/").dropLast().joined(separator: "/")
+      line = rest[0].first == "/" ? "/" + folder : folder.isEmpty ? "." : folder
     case "uname": line = rest.isEmpty ? "Linux" : rest == ["-n"] ? container.setup.hostname : nil
-    case "whoami": line = user == 0 ? "root" : nil
-    case "id": line = identity(rest)
     default: return nil
     }
     return line.map { print($0 + "\n") }
-  }
-
-  private var user: Int64? {
-    container.setup.security("runAsUser")?.integerValue ?? (image?.isRoot == true ? 0 : nil)
-  }
-
-  private func identity(_ flags: [String]) -> String? {
-    guard let user else { return nil }
-    let setup: ContainerSetup = container.setup
-    let group: Int64 = setup.security("runAsGroup")?.integerValue ?? 0
-    guard flags.isEmpty else { return ["-u": user, "-g": group][flags[0]].map { String($0) } }
-    let extra: [JSONValue] =
-      [setup.security("fsGroup") ?? .null]
-      + (setup.security("supplementalGroups")?.arrayValue ?? [])
-    let groups: [Int64] = [group] + extra.compactMap(\.integerValue).filter { $0 != group }
-    func named(_ id: Int64) -> String { id == 0 ? "0(root)" : String(id) }
-    return "uid=\(named(user)) gid=\(named(group)) groups="
-      + groups.sorted().map(named).joined(separator: ",")
   }
 
   private mutating func printEnvironment(_ names: [String]) -> Int32 {
@@ -88,25 +83,32 @@ extension Shell {
       .prefix(Limits.words + 1).map { String($0) }
   }
 
-  /// `printf` with `%s`, `%d` and widths.
+  /// `printf` with `%s`, `%b`, `%d`, `%x` and widths.
   private static func format(_ words: [String]) -> String? {
-    var values: ArraySlice<String> = words.dropFirst()
-    var text: String = ""
+    var values = words.dropFirst()
+    var text = ""
     repeat {
-      var rest: Substring = (words.first ?? "").unescaped[...]
-      while let character: Character = rest.popFirst() {
+      var rest = (words.first ?? "").unescaped[...]
+      while let character = rest.popFirst() {
         guard character == "%", rest.first != "%" else {
           text.append(character == "%" ? rest.removeFirst() : character)
           continue
         }
-        let flags: Substring = rest.prefix { $0.isDigit || $0 == "-" }
+        let flags = rest.prefix { $0.isDigit || $0 == "-" }
         rest = rest[flags.endIndex...]
-        guard let kind: Character = rest.popFirst(), "sd".contains(kind) else { return nil }
-        let value: String = values.popFirst() ?? (kind == "d" ? "0" : "")
-        let width: Int = Int(Int8(flags) ?? 0)
-        let padding: String = String(
-          repeating: flags.first == "0" ? "0" : " ", count: max(0, abs(width) - value.count))
-        text += width < 0 ? value + padding : padding + value
+        guard let kind = rest.popFirst(), "sbdix".contains(kind),
+          let width = Int8(flags.isEmpty ? "0" : flags)
+        else { return nil }
+        var value = values.popFirst() ?? ""
+        if kind == "b" { value = value.unescaped }
+        if "dix".contains(kind) {
+          guard let number = value.isEmpty ? 0 : Int(value), value.count < 2 || value.first != "0",
+            number >= 0 || kind != "x" && flags.first != "0"
+          else { return nil }
+          value = String(number, radix: kind == "x" ? 16 : 10)
+          if flags.first == "0" { value = value.padded(to: Int(width)).replacing(" ", with: "0") }
+        }
+        text += value.padded(to: Int(width))
       }
     } while !values.isEmpty && values.startIndex > 1 && text.utf8.count <= Limits.textBytes
     return text
@@ -120,21 +122,31 @@ extension Shell {
 }
 
 extension String {
-  /// With `\n`, `\t`, `\r` and `\\` replaced.
+  /// With backslash escapes replaced.
   var unescaped: String {
-    var text: String = ""
-    var rest: Substring = self[...]
-    while let character: Character = rest.popFirst() {
-      if character == "\\", let next: Character = rest.first,
-        let control: Character = ["n": "\n", "t": "\t", "r": "\r", "\\": "\\"][next]
-      {
+    guard utf8.contains(UInt8(ascii: "\\")) else { return self }
+    let controls: [Character: UInt8] = [
+      "a": 7, "b": 8, "t": 9, "n": 10, "v": 11, "f": 12, "r": 13, "e": 27, "\\": 92,
+    ]
+    var bytes: [UInt8] = []
+    var rest = self[...]
+    while let character = rest.popFirst() {
+      let isHex = rest.first == "x"
+      let digits =
+        isHex
+        ? rest.dropFirst().prefix(2).prefix(while: \.isHexDigit)
+        : rest.prefix(rest.first == "0" ? 4 : 3).prefix { "01234567".contains($0) }
+      if character == "\\", let control = rest.first.flatMap({ controls[$0] }) {
         rest.removeFirst()
-        text.append(control)
+        bytes.append(control)
+      } else if character == "\\", let code = UInt8(digits, radix: isHex ? 16 : 8) {
+        rest = rest[digits.endIndex...]
+        bytes.append(code)
       } else {
-        text.append(character)
+        bytes += String(character).losslessBytes
       }
     }
-    return text
+    return String(lossless: bytes)
   }
 }
 

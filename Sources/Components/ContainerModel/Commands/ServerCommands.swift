@@ -33,7 +33,8 @@ extension Shell {
       var server: Server = Server(
         ports: Int32(arguments["p"] ?? arguments.operands.last ?? "").map { [$0] })
       server.servesOnce = !arguments.has("k") && !words.contains("-ll")
-      if input.isComplete, !words.contains("-e") { server.content = .raw(input.text) }
+      let (text, isComplete) = input()
+      if isComplete, !words.contains("-e") { server.content = .raw(text) }
       return serve(server)
     case "httpd" where isBusyBox:
       let arguments: Arguments = Arguments(words, valued: "p h c")
@@ -42,7 +43,8 @@ extension Shell {
       return arguments.has("f") ? serve(server) : daemonize(server)
     case "python", "python3", "node":
       // An interpreter without a program reads its input to the end.
-      guard words.count == 1, input.text.isEmpty else { return nil }
+      guard words.count == 1, !isUserCommand, input().text.isEmpty else { return nil }
+      if console != nil { remark("the prompt of \(name)") }
       push(.filter(Arguments(["cat"]), status: 0))
       return 0
     default: return nil
@@ -73,6 +75,11 @@ extension Shell {
     if arguments.first == "-s", program.foregroundArgument != nil {
       return control(program, arguments)
     }
+    if arguments == ["-v"], let server = program.entry["server"]?.stringValue,
+      program.names[0] == "nginx"
+    {
+      return fail("nginx version: " + container.render(server, at: time.wall), status: 0)
+    }
     guard session?.kind == .main,
       !["-t", "-T", "-v", "-V", "--version"].contains(arguments.first ?? "")
     else {
@@ -92,7 +99,7 @@ extension Shell {
     for path in program.creates where files.mount(of: path) != nil && files[path].file == nil {
       if files.writeProblem(path, needsParent: false) == nil { files[path] = .file(File("")) }
     }
-    print(container.render(String(lines: program.logs), at: time.wall))
+    print(container.render(String(lines: program.logs), at: time.wall, server.settings))
     if !program.isOutputKnown {
       writeUnknown("the output of \(program.names[0])", to: process.streams[1])
     }
@@ -109,6 +116,9 @@ extension Shell {
       let problem: String = files.writeProblem(path, needsParent: false)
     {
       return message.replacing("{error}", with: problem)
+    }
+    if program.names[0] == "coredns", let text = files["/etc/coredns/Corefile"].file?.text {
+      return Corefile(text).problem
     }
     // The check is in the entry point, and applies only to an empty data directory.
     guard let (names, message) = program.requiredVariables, container.setup.spec.command.isEmpty,

@@ -1,51 +1,96 @@
 // `test`, `[` and `[[`.
 extension Shell {
+  private static let comparisons: [String] = [
+    "=", "==", "!=", "<", ">", "=~", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "-nt", "-ot", "-ef",
+  ]
+
   mutating func test(_ words: [String], matchesPatterns: Bool = false) -> Int32 {
-    for alternative in words.split(separator: "-o") {
-      var holds: Bool = true
-      for term in alternative.split(separator: "-a") where holds {
-        let isNegated: Bool = term.count > 1 && term.first == "!"
-        guard let value: Bool = primary(Array(term.dropFirst(isNegated ? 1 : 0)), matchesPatterns)
-        else { return fail("sh: test: \(term.joined(separator: " ")): bad expression", status: 2) }
-        holds = value != isNegated
-      }
-      if holds { return 0 }
+    guard !words.isEmpty else { return 1 }
+    var rest = words[...]
+    guard words.count <= 100, let holds = alternatives(&rest, matchesPatterns), rest.isEmpty else {
+      return fail("sh: test: \(words.joined(separator: " ")): bad expression", status: 2)
     }
-    return 1
+    return holds ? 0 : 1
   }
 
   /// Nil for a malformed expression.
-  private mutating func primary(_ words: [String], _ matchesPatterns: Bool) -> Bool? {
-    switch (words.count, words.count == 3 ? words[1] : words[0]) {
-    case (1, _): return !words[0].isEmpty
-    case (2, "-z"): return words[1].isEmpty
-    case (2, "-n"): return !words[1].isEmpty
-    case (2, "-e"), (2, "-f"), (2, "-d"), (2, "-s"), (2, "-r"), (2, "-w"), (2, "-x"):
-      return !words[1].isEmpty && testFile(resolve(words[1]), words[0])
-    case (2, "="), (2, "=="), (2, "!="): return nil
-    case (3, "="), (3, "=="), (3, "!="):
-      let isEqual: Bool =
-        words[0] == words[2]
-        || matchesPatterns && Pattern(glob: words[2])?.matches(words[0]) == true
-      return isEqual == (words[1] != "!=")
-    case (3, "-eq"), (3, "-ne"), (3, "-lt"), (3, "-le"), (3, "-gt"), (3, "-ge"):
-      guard let a: Int = Int(words[0]), let b: Int = Int(words[2]) else { return nil }
-      return (try? Arithmetic.apply(words[1], a, b)) == 1
+  private mutating func alternatives(_ rest: inout ArraySlice<String>, _ matchesPatterns: Bool)
+    -> Bool?
+  {
+    var (any, all) = (false, true)
+    while let holds = primary(&rest, matchesPatterns) {
+      all = all && holds
+      guard rest.first == "-a" || rest.first == "-o" else { return any || all }
+      if rest.removeFirst() == "-o" { (any, all) = (any || all, true) }
+    }
+    return nil
+  }
+
+  private mutating func primary(_ rest: inout ArraySlice<String>, _ matchesPatterns: Bool) -> Bool?
+  {
+    guard let first = rest.popFirst() else { return nil }
+    guard let second = rest.first else { return !first.isEmpty }
+    if rest.count > 1, Self.comparisons.contains(second) {
+      rest.removeFirst()
+      return compare(first, second, rest.removeFirst(), matchesPatterns)
+    }
+    if first == "!" { return primary(&rest, matchesPatterns).map { !$0 } }
+    if first == "(" {
+      let inner = alternatives(&rest, matchesPatterns)
+      return rest.popFirst() == ")" ? inner : nil
+    }
+    guard first.count == 2, first.first == "-", first.last?.isLetter == true else {
+      return !first.isEmpty
+    }
+    rest.removeFirst()
+    switch first {
+    case "-z": return second.isEmpty
+    case "-n": return !second.isEmpty
+    case "-t":
+      let stream = Int(second).flatMap {
+        process.streams.indices.contains($0) ? process.streams[$0] : nil
+      }
+      return console?.isTTY == true && [.terminal, .stdout, .stderr, .log].contains(stream)
+    case "-e", "-f", "-d", "-s", "-r", "-w", "-x", "-L", "-h":
+      return !second.isEmpty && testFile(resolve(second), first)
     default:
-      assume("test " + words.joined(separator: " "))
+      assume("test \(first) \(second)")
       return true
+    }
+  }
+
+  private mutating func compare(_ a: String, _ symbol: String, _ b: String, _ matchesPatterns: Bool)
+    -> Bool?
+  {
+    switch symbol {
+    case "=", "==", "!=":
+      let isEqual = a == b || matchesPatterns && Pattern(glob: b)?.matches(a) == true
+      return isEqual == (symbol != "!=")
+    case "<": return a < b
+    case ">": return a > b
+    case "=~", "-nt", "-ot", "-ef":
+      assume("test \(a) \(symbol) \(b)")
+      return true
+    default:
+      let numbers = [a, b].compactMap { Int($0.filter { !$0.isWhitespace }) }
+      return numbers.count == 2 ? (try? Arithmetic.apply(symbol, numbers[0], numbers[1])) == 1 : nil
     }
   }
 
   private mutating func testFile(_ path: String, _ flag: String) -> Bool {
-    if flag == "-w", files.writeProblem(path) != nil { return false }
-    switch files[path] {
-    case .missing: return false
-    case .directory: return flag != "-f"
-    case .file(let file): return flag != "-d" && (flag != "-s" || file.text != "")
-    case .unknown:
-      assume("whether \(path) exists")
-      return true
+    let entry = files[path]
+    if entry == .unknown { assume("whether \(path) exists") }
+    switch flag {
+    case _ where entry == .missing: return false
+    case "-w": return files.writeProblem(path) == nil
+    case _ where entry == .unknown: return true
+    case "-L", "-h": return files.isLink(path)
+    case "-d": return entry == .directory
+    case "-f": return entry != .directory
+    case "-s": return entry.file?.text != ""
+    case "-r": return files.allows(4, path)
+    case "-x": return entry.file.map { $0.text == nil } == true || files.allows(1, path)
+    default: return true
     }
   }
 }

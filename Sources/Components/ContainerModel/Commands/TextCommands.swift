@@ -3,166 +3,212 @@ import KubeAPI
 
 // Commands that read files or standard input.
 extension Shell {
-  /// Each command's supported options, and those among them that take a value.
-  private static let textOptions: [String: (all: String, valued: String)] = [
-    "cat": ("", ""), "tee": ("a", ""), "grep": ("qvicsEF", ""), "head": ("nc", "n c"),
-    "tail": ("nfFq", "n"), "wc": ("lwc", ""), "cut": ("df", "d f"), "sort": ("r", ""),
-    "base64": ("d", ""),
-  ]
-
   mutating func textCommand(_ name: String, _ words: [String]) -> Int32? {
-    guard let (all, valued) = Self.textOptions[name] else { return nil }
-    let arguments: Arguments = Arguments(words, valued: valued)
+    if name == "egrep" { return textCommand("grep", ["grep", "-E"] + words.dropFirst()) }
+    if name == "base64", words.contains("--decode") {
+      return textCommand(name, words.map { $0 == "--decode" ? "-d" : $0 })
+    }
+    guard let (all, valued) = TextFilter.options[name] else { return nil }
+    let arguments = Arguments(words, valued: valued, stopsAtOperand: name == "xargs")
     guard arguments.hasOnly(all), arguments.operands.count <= Limits.files,
-      Self.transform("", arguments) != nil
+      let filter = TextFilter.make(arguments)
     else { return nil }
-    let names: [String] = arguments.operands.dropFirst(name == "grep" ? 1 : 0).filter { $0 != "-" }
+    let names = arguments.operands.dropFirst(filter.ownOperands).filter { $0 != "-" }
     if name == "tee" {
       for file in names
       where open(file, appends: arguments.has("a"), context: "tee: \(file)") == nil {
         return 1
       }
     }
-    guard name != "tee", !names.isEmpty else {
+    guard name != "tee", name != "xargs", !names.isEmpty else {
       push(.filter(arguments, status: 1))
       return 0
     }
-    if name == "tail", arguments.has("f", "F") { return startFollowing(names, arguments) }
-    var text: String = ""
-    var failure: Int32 = 0
-    for path in names {
-      if name == "cat",
-        let file: File = files[resolve(path)].file
-          ?? (files[resolve(path)] == .unknown ? read(path, for: name) : nil), file.text == nil
+    // Standard input between files.
+    guard !arguments.operands.dropFirst(filter.ownOperands).contains("-") else { return nil }
+    if name == "tail", arguments.has("f", "F") { return startFollowing(names, arguments, filter) }
+    return filterFiles(names, arguments, filter)
+  }
+
+  private mutating func filterFiles(_ names: [String], _ arguments: Arguments, _ filter: TextFilter)
+    -> Int32
+  {
+    let program = arguments.program
+    var (texts, failure): ([(name: String, text: String)], Int32) = ([], 0)
+    for name in names {
+      let entry = files[resolve(name)]
+      if program == "cat",
+        let file = entry.file ?? (entry == .unknown ? read(name, for: program) : nil),
+        file.text == nil
       {
-        writeUnknown("the contents of \(path)", to: process.streams[1])
-      } else if let contents: String = contents(of: path, for: name) {
-        text = bounded(text + contents)
+        writeUnknown("the contents of \(name)", to: process.streams[1])
+      } else if program == "grep", arguments.has("s"), entry == .missing {
+        failure = 2
+      } else if let text = contents(of: name, for: program) {
+        if program == "cat" { print(text) } else { texts.append((name, text)) }
       } else {
-        failure = name == "grep" ? 2 : 1
+        failure = program == "grep" ? 2 : 1
       }
     }
-    return max(filter(text, arguments), failure)
+    if program == "wc" {
+      let total = names.count > 1 ? [("total", texts.map(\.text).joined())] : []
+      for (name, text) in texts + total {
+        print(count(text, arguments, isOneOfSeveral: names.count > 1) + " \(name)\n")
+      }
+      return failure
+    }
+    guard
+      ["grep", "head", "tail", "sha256sum"].contains(program)
+        || program == "sed" && arguments.has("i")
+    else {
+      return max(apply(filter, to: bounded(texts.map(\.text).joined()), arguments), failure)
+    }
+    var best: Int32 = program == "grep" ? 1 : 0
+    for (index, (name, text)) in texts.enumerated() {
+      if program == "sed" {
+        guard
+          let file = open(name, appends: false, context: "sed: can't create temp file '\(name)'")
+        else { return 1 }
+        write(filter.apply(text) ?? text, to: file)
+        continue
+      }
+      if program == "head" || program == "tail", names.count > 1, !arguments.has("q") {
+        print((index > 0 ? "\n" : "") + "==> \(name) <==\n")
+      }
+      let isNamed =
+        program == "sha256sum" || arguments.has("H") || names.count > 1 && !arguments.has("h")
+      best = min(best, apply(filter, to: text, arguments, name: isNamed ? name : nil))
+    }
+    return arguments.has("q") && best == 0 ? 0 : max(best, failure)
+  }
+
+  private func count(_ text: String, _ arguments: Arguments, isOneOfSeveral: Bool = false) -> String
+  {
+    let all = [
+      ("l", text.utf8.count { $0 == 10 }), ("w", text.split(whereSeparator: \.isWhitespace).count),
+      ("c", text.byteCount),
+    ]
+    let counts = all.filter { arguments.hasOnly("") || arguments.has($0.0) }.map { String($0.1) }
+    guard counts.count > 1 || isOneOfSeveral else { return counts[0] }
+    return counts.map { $0.padded(to: isBusyBox ? 9 : 7) }.joined(separator: " ")
   }
 
   /// Handles what has arrived on standard input; false if it needs more.
   mutating func continueFilter(_ arguments: Arguments, status: Int32) -> Bool {
-    let (text, isComplete) = input
-    let hasLine: Bool = text.utf8.contains(10)
-    var isDone: Bool = isComplete
-    var isStreaming: Bool = false
+    let (text, isComplete) = input()
     switch arguments.program {
     case "read":
+      let hasLine = text.utf8.contains(10)
       guard hasLine || isComplete else { return false }
-      readLine(text, into: arguments.operands)
+      readLine(text, arguments)
       process.status = hasLine ? 0 : 1
       return true
-    case "head":
-      isDone = isDone || Self.transform(text + ".", arguments) == Self.transform(text, arguments)
-    case "cat", "tee", "cut", "grep": isStreaming = text.utf8.last == 10 && !arguments.has("c")
+    case "tar": return continueExtracting(text, isComplete: isComplete, arguments, needed: status)
     default: break
     }
-    guard isDone || isStreaming else { return false }
+    guard !text.isEmpty || isComplete, let filter = TextFilter.make(arguments) else { return false }
+    let isDone =
+      isComplete || arguments.program == "head" && filter.apply(text + ".") == filter.apply(text)
+    let takesAnything = arguments.program == "cat" || arguments.program == "tee"
+    guard isDone || takesAnything || filter.isLineByLine && text.utf8.last == 10 else {
+      return false
+    }
     consumeInput(bytes: text.utf8.count)
     if arguments.program == "sh" {
       push(script: text)
       return true
     }
-    // A broken pipe exits the process, which discards this frame.
-    push(.condition)
-    process.status = min(status, filter(text, arguments))
-    if process.frames.popLast() != nil, !isDone, !arguments.has("q") || process.status != 0 {
+    process.status = min(status, apply(filter, to: text, arguments))
+    if !isDone, !arguments.has("q") || process.status != 0 {
       push(.filter(arguments, status: process.status))
     }
     return true
   }
 
-  private mutating func readLine(_ text: String, into names: [String]) {
-    let line: String = String(decoding: text.utf8.prefix { $0 != 10 }, as: UTF8.self)
+  private mutating func readLine(_ text: String, _ arguments: Arguments) {
+    var line = String(decoding: text.utf8.prefix { $0 != 10 }, as: UTF8.self)
     consumeInput(bytes: line.utf8.count + 1)
-    let separators: Substring = (process.variables["IFS"] ?? " \t").prefix(16)
-    var rest: Substring = line[...]
-    for (index, name) in names.enumerated() {
-      rest = rest.drop(while: separators.contains)
-      let value: Substring =
-        index + 1 < names.count ? rest.prefix { !separators.contains($0) } : rest
+    if !arguments.has("r") {
+      line = line.split(separator: "\\\\", omittingEmptySubsequences: false)
+        .map { $0.filter { $0 != "\\" } }.joined(separator: "\\")
+    }
+    let separators = (process.variables["IFS"] ?? " \t").prefix(16)
+    func isSpace(_ character: Character) -> Bool {
+      character.isWhitespace && separators.contains(character)
+    }
+    guard !arguments.operands.isEmpty else { return assign("REPLY", line) }
+    var rest = line.drop(while: isSpace)
+    while rest.last.map(isSpace) == true { rest.removeLast() }
+    for (index, name) in arguments.operands.enumerated() {
+      let value =
+        index + 1 < arguments.operands.count ? rest.prefix { !separators.contains($0) } : rest
       assign(name, String(value))
-      rest = rest[value.endIndex...]
+      rest = rest[value.endIndex...].drop(while: isSpace)
+      if rest.first.map(separators.contains) == true {
+        rest = rest.dropFirst().drop(while: isSpace)
+      }
     }
   }
 
-  private mutating func filter(_ text: String, _ arguments: Arguments) -> Int32 {
-    guard let output: String = Self.transform(text, arguments) else {
+  /// - Parameter name: the file to name in the output.
+  private mutating func apply(
+    _ filter: TextFilter, to text: String, _ arguments: Arguments, name: String? = nil
+  ) -> Int32 {
+    charge(for: text)
+    guard let output = filter.apply(text) else {
       return fail("\(arguments.program): invalid input")
     }
-    for name in arguments.operands where arguments.program == "tee" {
-      write(text, to: open(name, appends: true, context: "tee: \(name)") ?? .null)
-    }
-    guard arguments.program == "grep" else { return print(output) }
-    if !arguments.has("q") { print(arguments.has("c") ? "\(output.lines.count)\n" : output) }
-    return output.isEmpty ? 1 : 0
-  }
-
-  /// Nil for arguments that are not supported.
-  private static func transform(_ text: String, _ arguments: Arguments) -> String? {
     switch arguments.program {
-    case "head", "tail":
-      let amount: String = arguments["n", "c"] ?? "10"
-      guard let count: Int = Int(amount), count >= 0 else { return nil }
-      if arguments.has("c") { return text.prefix(bytes: count) }
-      if arguments.program == "head" { return String(lines: text.lines.prefix(count)) }
-      return String(
-        lines: amount.first == "+"
-          ? text.lines.dropFirst(max(0, count - 1)) : text.lines.suffix(count))
-    case "wc":
-      if arguments.has("l") { return "\(text.utf8.count { $0 == 10 })\n" }
-      if arguments.has("w") { return "\(text.split(whereSeparator: \.isWhitespace).count)\n" }
-      return arguments.has("c") ? "\(text.utf8.count)\n" : nil
-    case "cut":
-      guard let field: Int = Int(arguments["f"] ?? ""), field > 0 else { return nil }
-      let delimiter: Character = arguments["d"]?.first ?? "\t"
-      return String(
-        lines: text.lines.map { line in
-          let parts: [Substring] = line.split(
-            separator: delimiter, omittingEmptySubsequences: false)
-          return parts.count == 1 ? line : String(parts.dropFirst(field - 1).first ?? "")
-        })
-    case "sort":
-      return String(lines: arguments.has("r") ? text.lines.sorted(by: >) : text.lines.sorted())
-    case "base64":
-      guard arguments.has("d") else { return Base64.encode(text.utf8) + "\n" }
-      return Base64.decode(text.lines.joined()).map { String(decoding: $0, as: UTF8.self) }
-    case "grep": return grep(text, arguments)
-    default: return text
+    case "tee":
+      for name in arguments.operands {
+        write(text, to: open(name, appends: true, context: "tee: \(name)") ?? .null)
+      }
+    case "wc": return print(count(text, arguments) + "\n")
+    case "sha256sum":
+      let digits = SHA256.hash(text.losslessBytes).map {
+        String(0x100 + Int($0), radix: 16).dropFirst()
+      }
+      return print(digits.joined() + "  \(name ?? "-")\n")
+    case "xargs": return runWithArguments(text, arguments)
+    case "grep":
+      let lines = arguments.has("c") ? [String(output.lines.count)] : output.lines
+      if !arguments.has("q") {
+        print(String(lines: lines.map { (name.map { $0 + ":" } ?? "") + $0 }))
+      }
+      return output.isEmpty ? 1 : 0
+    default: break
     }
+    return print(output)
   }
 
-  private static func grep(_ text: String, _ arguments: Arguments) -> String? {
-    func folded(_ text: String) -> String { arguments.has("i") ? text.lowercased() : text }
-    guard let wanted: String = arguments.operands.first.map(folded), wanted.utf8.count <= 200,
-      !arguments.has("E") || !wanted.contains(where: { "(+?{".contains($0) })
-    else { return nil }
-    let patterns: [Pattern?] =
-      arguments.has("F")
-      ? [Pattern(glob: "*" + wanted.map { "\\\($0)" }.joined() + "*")]
-      : wanted.split(separator: arguments.has("E") ? "|" : "\\|", omittingEmptySubsequences: false)
-        .map { Pattern(regex: String($0)) }
-    guard patterns.allSatisfy({ $0 != nil }) else { return nil }
-    return String(
-      lines: text.lines.filter { line in
-        patterns.contains { $0?.matches(folded(line)) == true } != arguments.has("v")
-      })
+  private mutating func runWithArguments(_ text: String, _ arguments: Arguments) -> Int32 {
+    if text.contains(where: { "'\"\\".contains($0) }) { assume("quotes in the input of xargs") }
+    let words = text.split(whereSeparator: \.isWhitespace).map(String.init)
+    guard !words.isEmpty || !arguments.has("r") else { return 0 }
+    let size = max(min(Int(arguments["n"] ?? "") ?? .max, words.count), 1)
+    let command = arguments.operands.isEmpty ? ["echo"] : arguments.operands
+    let calls = stride(from: 0, to: max(words.count, 1), by: size).map {
+      Command.simple(
+        assignments: [], words: (command + words[$0...].prefix(size)).map { Word(literal: $0) },
+        redirects: [])
+    }
+    push(.run(.list(calls)))
+    return 0
   }
 
-  private mutating func startFollowing(_ names: [String], _ arguments: Arguments) -> Int32 {
+  private mutating func startFollowing(
+    _ names: [String], _ arguments: Arguments, _ filter: TextFilter
+  )
+    -> Int32
+  {
     var followers: [Frame] = []
     for name in names {
-      let file: File? = read(name, for: "tail")
-      _ = filter(file?.text ?? "", arguments)
+      let file = files[resolve(name)].file ?? read(name, for: "tail")
+      print(filter.apply(file?.text ?? "") ?? "")
       guard file != nil || arguments.has("F") else { continue }
       followers.append(.follow(path: resolve(name), offset: file?.size ?? 0, poll: now))
     }
-    guard let last: Frame = followers.popLast() else { return fail("tail: no files") }
+    guard let last = followers.popLast() else { return fail("tail: no files") }
     push(last)
     for follower in followers { _ = fork(follower) }
     return 0

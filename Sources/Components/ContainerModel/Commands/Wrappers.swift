@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import PersistentCollections
 
 // Commands that wait, or that run other commands.
 extension Shell {
@@ -12,9 +13,11 @@ extension Shell {
     case "test": return test(rest)
     case "[": return rest.last == "]" ? test(rest.dropLast()) : fail("sh: missing ]", status: 2)
     case "sleep":
-      guard let span: Span = Arguments.duration(rest.first) else {
-        return fail("sleep: invalid number '\(rest.first ?? "")'")
+      let spans = rest.compactMap(Arguments.duration)
+      guard spans.count == rest.count, !rest.isEmpty else {
+        return fail("sleep: invalid number '\(rest.last ?? "")'")
       }
+      let span = spans.reduce(.zero) { min($0 + $1, .longestInput) }
       push(.sleep(until: span < .longestInput ? now + max(span, Limits.shortestSleep) : nil))
     case "timeout":
       guard let span: Span = Arguments.duration(rest.first) else { return nil }
@@ -30,12 +33,12 @@ extension Shell {
       push(.invoke(Array(rest[settings.count...])))
     case "busybox", "nohup", "time":
       guard rest.first?.first != "-" else { return nil }
+      if name == "time" { remark("the times that time prints") }
       push(.invoke(rest))
     case "which":
-      guard let program: String = rest.last, !container.lacks(program, files, in: "/") else {
-        return 1
-      }
-      print("/bin/\(program)\n")
+      let found = rest.filter { $0.first != "-" }.map { location(of: $0) }
+      print(String(lines: found.compactMap { $0 }))
+      return found.contains(nil) || found.isEmpty ? 1 : 0
     case _ where Self.shells.contains(name): return shell(name, rest)
     default: return nil
     }
@@ -44,21 +47,23 @@ extension Shell {
 
   private mutating func shell(_ name: String, _ words: [String]) -> Int32 {
     var rest: ArraySlice<String> = words[...]
-    var flags: String = ""
-    while let word: String = rest.first, word.first == "-" {
-      rest.removeFirst()
-      guard !word.hasPrefix("--") else { continue }
-      flags += word
-      if word.last == "o", rest.popFirst() == "errexit" { flags += "e" }
-    }
-    guard let first: String = rest.first else {
-      push(.filter(Arguments(["sh"]), status: 0))
+    let flags = options(in: &rest, startingWith: "")
+    if rest.first == "--" { rest.removeFirst() }
+    guard let first = rest.first, !flags.contains("s") else {
+      let isTyped = process.streams[0] == .terminal
+      if isTyped, console?.isTTY == true || session?.kind == .main {
+        container.sessions.modify(process.session) { $0.isInteractive = true }
+      }
+      startShell(
+        name, isTyped ? .showPrompt(pending: "") : .filter(Arguments(["sh"]), status: 0),
+        [name] + rest, flags)
       return 0
     }
     if flags.contains("c") {
-      startShell(name, first, rest.count > 1 ? Array(rest.dropFirst()) : [name], flags)
+      startShell(
+        name, .invoke(["eval", first]), rest.count > 1 ? Array(rest.dropFirst()) : [name], flags)
     } else if let script: String = files[resolve(first)].file?.text {
-      startShell(name, script, Array(rest), flags)
+      startShell(name, .invoke(["eval", script]), Array(rest), flags)
     } else if files[resolve(first)] == .missing {
       return fail("\(name): can't open '\(first)': \(FileSystem.notFound)", status: 2)
     } else {
@@ -75,20 +80,22 @@ extension Shell {
     guard let name: String = shebang.first(where: Self.shells.contains) else {
       return runUnknown(words[0])
     }
-    startShell(name, script, words, shebang.filter { $0.first == "-" }.joined())
+    startShell(name, .invoke(["eval", script]), words, shebang.filter { $0.first == "-" }.joined())
   }
 
   private mutating func startShell(
-    _ name: String, _ script: String, _ arguments: [String], _ flags: String
+    _ name: String, _ frame: Frame, _ arguments: [String], _ flags: String
   ) {
+    let title = process.foreground
     func configure(_ shell: inout ShellProcess) {
       for local in shell.locals { shell.variables[local] = nil }
       shell.locals = []
       shell.arguments = arguments
       shell.isBash = name == "bash"
-      shell.exitsOnError = flags.contains("e")
+      shell.options = flags.filter("euxafp".contains)
+      (shell.shell, shell.constants, shell.functions) = (shell.id, [], LookupTable())
+      shell.title = title
     }
-    let frame: Frame = .invoke(["eval", script])
     guard process.frames.isEmpty else { return spawn(frame, configure) }
     // The last command replaces its process, so a container's shell is process 1.
     configure(&process)
@@ -118,7 +125,7 @@ extension Shell {
   /// Marks the file listing as incomplete, after running a program that may have created any file.
   private mutating func forgetFiles() {
     switch session?.kind {
-    case .main?, .hook?: files.markIncomplete()
+    case .main? where !isInteractive, .hook?: files.markIncomplete()
     default: break
     }
   }
@@ -129,7 +136,7 @@ extension Shell {
     writeUnknown(subject, to: process.streams[1])
     forgetFiles()
     process.status = 0
-    guard session?.kind == .main else { return }
+    guard session?.kind == .main, !isInteractive else { return }
     container.hasUnknownProgram = true
     if let span: Span = container.setup.expectedRunTime {
       push(.sleep(until: now + span))

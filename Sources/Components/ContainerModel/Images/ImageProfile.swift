@@ -2,7 +2,7 @@ import Basics
 import CKubeData
 import KubeAPI
 
-/// `images.json`, which `CKubeData/README.md` describes.
+/// `images.json`, which `Manual/images.md` describes.
 final class ImageLibrary: Sendable {
   static let shared: ImageLibrary = ImageLibrary()
 
@@ -11,19 +11,21 @@ final class ImageLibrary: Sendable {
   let ownedByRoot: [String]
   let utilities: Utilities
   let databaseClients: JSONValue
+  let bases: JSONValue
   private let profiles: LookupTable<String, ImageProfile>
 
   private init() {
-    guard let data: JSONValue = try? JSONParser.parse(String(cString: kube_data_images())) else {
+    guard let data = try? JSONParser.parse(String(cString: kube_data_images())) else {
       preconditionFailure("images.json is not JSON")
     }
-    var files: FileTree = FileTree()
+    var files = FileTree()
     unlisted = data.words("unlisted")
     for path in data.words("directories") + unlisted { files.set(.directory, at: path) }
-    var profiles: LookupTable<String, ImageProfile> = LookupTable()
+    bases = data["bases"] ?? .null
+    var profiles = LookupTable<String, ImageProfile>()
     for entry in data.items("images") {
-      let profile: ImageProfile = ImageProfile(entry, commonFiles: files)
-      for name in entry.words("names") { profiles[name] = profile }
+      let profile = ImageProfile(entry, bases: bases, commonFiles: files)
+      for name in profile.names { profiles[name] = profile }
     }
     self.profiles = profiles
     commonFiles = files
@@ -34,12 +36,20 @@ final class ImageLibrary: Sendable {
       writers: data.words("writers"), readers: data.words("readers"))
   }
 
-  func profile(of image: String) -> ImageProfile? { profiles[Self.repository(of: image)] }
+  func profile(of image: String) -> ImageProfile? {
+    let name = Self.repository(of: image)
+    // The distroless images are a family, with a name for each language and release.
+    return profiles[name]
+      ?? (name.hasPrefix("gcr.io/distroless/") && !image.contains("debug")
+        ? profiles["gcr.io/distroless/*"] : nil)
+  }
 
   /// `nginx` for `docker.io/library/nginx:1.27`.
   static func repository(of image: String) -> String {
-    var name: Substring = Substring(
-      image.utf8.prefix { $0 != UInt8(ascii: ":") && $0 != UInt8(ascii: "@") })
+    var name = image.prefix { $0 != "@" }
+    if let colon = name.utf8.lastIndex(of: 58), !name.utf8[colon...].contains(47) {
+      name = name[..<colon]
+    }
     for prefix in ["docker.io/", "library/"] where name.hasPrefix(prefix) {
       name.removeFirst(prefix.count)
     }
@@ -55,43 +65,74 @@ struct Utilities: Sendable {
   let readers: [String]
 }
 
-final class ImageProfile: Sendable {
-  let name: String
+public final class ImageProfile: Sendable {
+  let names: [String]
   let entrypoint: [String]
   let command: [String]
   let isBusyBox: Bool
-  let isRoot: Bool
+  let user: Int64
   let files: FileTree
   let unlisted: [String]
-  let program: ImageProgram?
-  private let absent: [String]
-  private let absentFromAlpine: [String]
+  let programs: [ImageProgram]
+  let entry: JSONValue
+  private let base: JSONValue
 
-  fileprivate init(_ entry: JSONValue, commonFiles: FileTree) {
-    name = entry.words("names").first ?? ""
+  var name: String { names.first ?? "" }
+  var isRoot: Bool { user == 0 }
+  /// What the image runs by default.
+  var program: ImageProgram? { programs.first }
+
+  public convenience init(_ entry: JSONValue) {
+    self.init(entry, bases: ImageLibrary.shared.bases, commonFiles: ImageLibrary.shared.commonFiles)
+  }
+
+  fileprivate init(_ entry: JSONValue, bases: JSONValue, commonFiles: FileTree) {
+    self.entry = entry
+    base = bases[entry.string("base")] ?? .null
+    names = entry.words("names").map(ImageLibrary.repository)
     entrypoint = entry.strings("entrypoint")
     command = entry.strings("command")
-    isBusyBox = entry.isTrue("busybox")
-    isRoot = !entry.isTrue("nonRoot")
+    isBusyBox = base.isTrue("busybox")
+    user = entry["user"]?.integerValue ?? 0
     unlisted = entry.words("unlisted")
-    program = entry["program"].map(ImageProgram.init)
-    absent = entry.words("lacks")
-    absentFromAlpine = entry.words("alpineLacks")
-    var files: FileTree = commonFiles
-    for field in entry["files"]?.objectValue?.fields ?? [] {
-      files.set(.file(File(field.value.stringValue)), at: field.key)
+    programs = (entry["program"].map { $0.arrayValue ?? [$0] } ?? []).map(ImageProgram.init)
+    var files = commonFiles
+    for field in [base, entry].flatMap({ $0["files"]?.objectValue?.fields ?? [] }) {
+      files.set(.file(File(field.value.stringValue)), at: FileSystem.resolve(field.key, in: "/"))
+    }
+    for account in entry.words("users") {
+      guard let (name, id) = account.cut(at: ":") else { continue }
+      for (path, line) in [
+        ("/etc/passwd", "\(name):x:\(id):\(id)::/nonexistent:/bin/false\n"),
+        ("/etc/group", "\(name):x:\(id):\n"),
+      ] {
+        files.set(.file(File((files.entries[path]?.file?.text ?? "") + line)), at: path)
+      }
     }
     for path in entry.words("directories") { files.set(.directory, at: path) }
     self.files = files
   }
 
+  func program(runBy words: [String]) -> ImageProgram? { programs.first { $0.isRun(by: words) } }
+
+  /// All of the image's programs; nil if the profile does not list them.
+  func allPrograms(isAlpine: Bool) -> [String]? {
+    guard entry["programs"] != nil else { return nil }
+    let bases = ImageLibrary.shared.bases
+    let own = isAlpine && entry.string("base") == "debian" ? bases["alpine"] ?? .null : base
+    return (bases[own.string("extends")] ?? .null).words("programs") + own.words("programs")
+      + entry.words("programs") + programs.flatMap(\.names)
+  }
+
+  /// For an image whose programs are not all listed.
   func lacks(_ program: String, isAlpine: Bool) -> Bool {
     // A whole command line in one word is a common mistake.
-    program.contains(" ") || (isAlpine && !isBusyBox ? absentFromAlpine : absent).contains(program)
+    program.contains(" ")
+      || entry.words(isAlpine && !isBusyBox ? "alpineLacks" : "lacks").contains(program)
   }
 }
 
-/// An image's main program.
+/// A program that an image's profile describes.
 final class ImageProgram: Sendable {
   let names: [String]
   let ports: [Int32]
@@ -100,12 +141,12 @@ final class ImageProgram: Sendable {
   let healthyFor: Span?
   let requestCPU: Span
   let portVariables: [String]
-  private let entry: JSONValue
+  let entry: JSONValue
 
   fileprivate init(_ entry: JSONValue) {
     self.entry = entry
     names = entry.words("names")
-    ports = entry.items("ports").compactMap(\.integerValue).map { Int32($0) }
+    ports = entry.items("ports").compactMap(\.integerValue).map { Int32(clamping: $0) }
     usage = ResourceUsage(metrics: entry)
     runFor = Arguments.duration(entry.string("runFor"))
     healthyFor = Arguments.duration(entry.string("healthyFor"))
@@ -114,6 +155,7 @@ final class ImageProgram: Sendable {
   }
 
   var isSteady: Bool { runFor == nil && healthyFor == nil }
+  var speaksHTTP: Bool { entry.string("protocol") != "tcp" }
   var arguments: [String] { entry.strings("arguments") }
   var foregroundArgument: String? { entry["foregroundArgument"]?.stringValue }
   var configuration: [String] { entry.words("configuration") }
@@ -135,11 +177,27 @@ final class ImageProgram: Sendable {
     names.contains(words[0].baseName)
       && entry["subcommand"]?.stringValue.map(words.contains) ?? true
   }
+
+  /// The values of the options that the profile knows, by meaning, and the other arguments.
+  func settings(in words: [String]) -> (values: StringMap, others: [String]) {
+    var (values, others, rest) = (StringMap(), [String](), words[...])
+    while let word = rest.popFirst() {
+      let (name, value) = word.cut(at: "=").map { ($0, Optional($1)) } ?? (word, nil)
+      if word.first == "-",
+        let meaning = entry["options"]?[String(name.drop { $0 == "-" })]?.stringValue
+      {
+        values[meaning] = value ?? rest.popFirst() ?? ""
+      } else if !arguments.contains(word), word != entry.string("subcommand") {
+        others.append(word)
+      }
+    }
+    return (values, others)
+  }
 }
 
 extension JSONValue {
   /// A list that is written as words separated by spaces, in one string or several.
-  fileprivate func words(_ key: String) -> [String] {
+  func words(_ key: String) -> [String] {
     ([string(key)] + strings(key)).flatMap { $0.split(separator: " ") }.map(String.init)
   }
 }

@@ -28,6 +28,7 @@ struct ContainerInstance: Sendable {
   var setup: ContainerSetup
   let profile: ImageProfile?
   let isBusyBox: Bool
+  let user: ContainerUser
   let environment: StringMap
   let mounts: [Mount]
   var behavior: Behavior?
@@ -62,20 +63,26 @@ struct ContainerInstance: Sendable {
   var hasInstalledPackages: Bool = false
   var isTerminating: Bool = false
   var isRunning: Bool = true
+  var requestCount: Int = 0
+  var wasAttached: Bool = false
+  /// Output for clients that the machine has not sent yet.
+  var outbox: [PodMachine.Action] = []
 
-  init(id: UInt64, _ setup: ContainerSetup, mounts: [Mount]) {
+  init(id: UInt64, _ setup: ContainerSetup, volumes: inout VolumeStore) {
     self.id = id
     self.setup = setup
-    self.mounts = mounts
-    profile = ImageLibrary.shared.profile(of: setup.spec.image)
+    mounts = setup.mountVolumes(in: &volumes)
+    profile = setup.profile
     isBusyBox = profile?.isBusyBox ?? true || setup.spec.image.contains("alpine")
-    environment = setup.environment
+    user = setup.user(of: profile)
+    environment = setup.environment(volumes, isRoot: user.id == 0)
     behavior = setup.behavior
     draws = Draws(setup.metadata.uid.low, id)
   }
 
   func fileSystem(_ volumes: VolumeStore) -> FileSystem {
-    FileSystem(setup: setup, image: profile, mounts: mounts, layer: layer, volumes: volumes)
+    FileSystem(
+      setup: setup, image: profile, user: user, mounts: mounts, layer: layer, volumes: volumes)
   }
 
   mutating func newID() -> Int {
@@ -88,13 +95,18 @@ struct ContainerInstance: Sendable {
     return draws.below(bound)
   }
 
+  var knownPrograms: [String]? {
+    hasInstalledPackages ? nil : profile?.allPrograms(isAlpine: isBusyBox)
+  }
+
   /// Whether the image is known not to contain a program.
   func lacks(_ program: String, _ files: FileSystem, in directory: String) -> Bool {
     let name: String = program.baseName
     let path: String = FileSystem.resolve(program, in: directory)
     if name.isMarkedAbsent, files[path].file == nil { return true }
     if program.contains("/"), files[path] != .unknown,
-      profile?.program?.names.contains(name) != true
+      profile?.programs.contains(where: { $0.names.contains(name) }) != true,
+      profile?.entrypoint.first != program, !path.hasPrefix("/usr/") || files[path] != .missing
     {
       return files[path] == .missing
     }
@@ -102,15 +114,26 @@ struct ContainerInstance: Sendable {
     guard !hasInstalledPackages, !folders.contains(where: files.isModified),
       environment["PATH"] == ContainerSetup.defaultPath
     else { return false }
+    if let known = knownPrograms {
+      let isOnPath =
+        !program.contains("/") || path.hasPrefix("/usr/")
+        || path.dropLast(name.count).hasSuffix("bin/")
+      return isOnPath && !known.contains(name)
+    }
     return profile?.lacks(name, isAlpine: isBusyBox) == true
       || CommonPrograms.isMisspelt(program, in: setup.spec.image)
   }
 
   /// runc's error for a program that it cannot start.
   func execProblem(_ words: [String], _ volumes: VolumeStore) -> String? {
-    guard let program: String = words.first,
-      lacks(program, fileSystem(volumes), in: setup.workingDirectory)
-    else { return nil }
+    guard let program = words.first else { return nil }
+    let (files, path) = (
+      fileSystem(volumes), FileSystem.resolve(program, in: setup.workingDirectory)
+    )
+    if program.contains("/"), files[path].file?.text != nil, !files.allows(1, path) {
+      return "exec: \"\(program)\": permission denied"
+    }
+    guard lacks(program, files, in: setup.workingDirectory) else { return nil }
     return "exec: \"\(program)\": "
       + (program.contains("/")
         ? "stat \(program): no such file or directory" : "executable file not found in $PATH")
@@ -118,22 +141,31 @@ struct ContainerInstance: Sendable {
 
   @discardableResult
   mutating func begin(
-    _ kind: Session.Kind, _ frame: Frame, deadline: Tick? = nil, input: String = ""
+    _ kind: Session.Kind, _ frame: Frame, deadline: Tick? = nil, input: String = "",
+    console: Console? = nil
   ) -> Int {
     let id: Int = newID()
     var streams: [Stream] = [.null, .stdout, .stderr]
+    var console = console
     if kind == .main {
-      let isOpen: Bool =
-        setup.spec.carried["stdin"] == .bool(true) || setup.spec.carried["tty"] == .bool(true)
-      streams = [isOpen ? .terminal : .null, .log, .log]
+      let isTTY = setup.spec.carried["tty"] == .bool(true)
+      if isTTY || setup.spec.carried["stdin"] == .bool(true) { console = Console(isTTY: isTTY) }
+      streams = [console == nil ? .null : .terminal, .log, .log]
+    } else if console != nil {
+      streams[0] = .terminal
     } else if !input.isEmpty {
       pipes[id] = Pipe(text: input.prefix(bytes: Limits.textBytes), writer: 0, reader: id)
       streams[0] = .pipe(id)
     }
-    sessions[id] = Session(kind: kind, deadline: deadline)
-    processes[id] = ShellProcess(
+    sessions[id] = Session(kind: kind, deadline: deadline, console: console)
+    var process = ShellProcess(
       id: id, session: id, frames: [frame], streams: streams, variables: environment,
-      directory: setup.workingDirectory)
+      directory: setup.workingDirectory, shell: id)
+    if console?.isTTY == true { process.variables["TERM"] = "xterm" }
+    if kind == .main {
+      process.title = setup.commandLine(profile).joined(separator: " ").prefix(bytes: 200)
+    }
+    processes[id] = process
     pausedUntil = nil
     return id
   }
@@ -153,15 +185,16 @@ struct ContainerInstance: Sendable {
     for (child, process) in processes where process.parent == id { kill(child, status: status) }
   }
 
-  /// Sends SIGTERM or SIGKILL. Process 1 receives only the signals that it handles.
-  mutating func signal(_ id: Int, isKill: Bool, at now: Tick) {
-    guard let process: ShellProcess = processes[id] else { return }
-    if !isKill, process.traps["TERM"] != nil {
-      processes.modify(id) { $0.hasPendingTerm = true }
+  /// Process 1 receives only the signals that it handles.
+  mutating func signal(_ id: Int, _ name: String, at now: Tick) {
+    guard let process = processes[id], !process.isBackground || name != "INT" && name != "QUIT"
+    else { return }
+    if name != "KILL", process.traps[name] != nil {
+      processes.modify(id) { $0.pendingSignal = name }
       pausedUntil = nil
-    } else if id != Self.mainProcess {
-      kill(id, status: isKill ? 137 : 143)
-    } else if !isKill, var server: Server = process.server {
+    } else if id != Self.mainProcess || setup.sharesProcesses && process.server == nil {
+      kill(id, status: 128 + (Signal.number(of: name) ?? 0))
+    } else if name == "TERM", var server: Server = process.server {
       server.end = now + Limits.shortestSleep
       server.exitCode = 0
       isTerminating = true

@@ -13,6 +13,7 @@ public struct ContainerLog: Sendable {
   public init() {}
 
   var end: Int { lines.endIndex }
+  var whole: String { text(LogOptions(), now: .powerOn) + partial }
 
   public mutating func append(_ text: String, at time: Timestamp) {
     var added: [String] = (partial + text).lines

@@ -11,6 +11,7 @@ public struct ContainerSetup: Sendable {
   private(set) var objects: [APIObject]
   public let podIP: String
   let nodeIP: String
+  public var surroundings: Surroundings?
 
   public init(
     _ pod: Pod, container index: Int, objects: [APIObject] = [], podIP: String, nodeIP: String
@@ -30,22 +31,25 @@ public struct ContainerSetup: Sendable {
 
   private var isInit: Bool { index < podSpec.initContainers.count }
 
-  public var spec: Container {
-    isInit
-      ? podSpec.initContainers[index] : podSpec.containers[index - podSpec.initContainers.count]
-  }
+  var isEphemeral: Bool { index >= podSpec.initContainers.count + podSpec.containers.count }
+
+  public var spec: Container { podSpec.container(at: index) }
+
+  var sharesProcesses: Bool { podSpec.carried["shareProcessNamespace"] == .bool(true) }
 
   var behavior: Behavior? {
     let annotations: StringMap = metadata.annotations
     guard !annotations.isEmpty else { return nil }
     let own: String? = annotations[Behavior.annotation + "." + spec.name]
-    return (own ?? (isInit ? nil : annotations[Behavior.annotation])).flatMap { try? Behavior($0) }
+    return (own ?? (isInit || isEphemeral ? nil : annotations[Behavior.annotation])).flatMap {
+      try? Behavior($0)
+    }
   }
 
   /// How long an unknown program runs in a container that is meant to finish; nil in any other.
   var expectedRunTime: Span? {
     if isInit { return spec.isSidecar ? nil : .seconds(1) }
-    return metadata.controller?.kind == "Job" ? .seconds(5) : nil
+    return metadata.controller?.kind == "Job" && !isEphemeral ? .seconds(5) : nil
   }
 
   /// A security setting of the container, or else of its pod.
@@ -58,13 +62,19 @@ public struct ContainerSetup: Sendable {
   }
 
   var hostname: String {
-    podSpec.hostNetwork
-      ? podSpec.nodeName : podSpec.carried["hostname"]?.stringValue ?? metadata.name
+    if podSpec.hostNetwork { return podSpec.nodeName }
+    return podSpec.carried["hostnameOverride"]?.stringValue
+      ?? (podSpec.carried["setHostnameAsFQDN"] == .bool(true) ? qualifiedHostname : shortHostname)
   }
 
+  private var shortHostname: String { podSpec.carried["hostname"]?.stringValue ?? metadata.name }
+
   var qualifiedHostname: String {
-    guard let subdomain: String = podSpec.carried["subdomain"]?.stringValue else { return hostname }
-    return "\(hostname).\(subdomain).\(metadata.namespace).svc.\(ClusterDNS.domain)"
+    guard let subdomain = podSpec.carried["subdomain"]?.stringValue else {
+      return podSpec.hostNetwork
+        ? podSpec.nodeName : podSpec.carried["hostnameOverride"]?.stringValue ?? shortHostname
+    }
+    return "\(shortHostname).\(subdomain).\(metadata.namespace).svc.\(ClusterDNS.domain)"
   }
 
   /// The lines of `/etc/hosts`.
@@ -80,9 +90,7 @@ public struct ContainerSetup: Sendable {
     case "/dev/null": ""
     case "/etc/hostname": hostname + "\n"
     case "/etc/hosts": String(lines: hosts.map { ([$0.ip] + $0.names).joined(separator: "\t") })
-    case "/etc/resolv.conf":
-      "search \(ClusterDNS.searchDomains(in: metadata.namespace).joined(separator: " "))\n"
-        + "nameserver \(ClusterDNS.address)\noptions ndots:5\n"
+    case "/etc/resolv.conf": resolverFile
     default: nil
     }
   }
@@ -97,7 +105,7 @@ public struct ContainerSetup: Sendable {
       kind, (reference?["name"] ?? reference?["secretName"])?.stringValue ?? "")
     var data: StringMap = found?.configMap?.data ?? StringMap()
     for entry in (found?.secret?.data ?? found?.configMap?.binaryData)?.entries ?? [] {
-      data[entry.key] = String(decoding: Base64.decode(entry.value) ?? [], as: UTF8.self)
+      data[entry.key] = String(lossless: Base64.decode(entry.value) ?? [])
     }
     return data
   }

@@ -5,11 +5,8 @@ extension ContainerSetup {
   static let defaultPath: String = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
   /// The variables that the manifest sets.
-  private var declaredVariables: StringMap {
-    var variables: StringMap = [
-      "KUBERNETES_SERVICE_HOST": "10.96.0.1", "KUBERNETES_SERVICE_PORT": "443",
-      "KUBERNETES_PORT": "tcp://10.96.0.1:443",
-    ]
+  private func declaredVariables(_ volumes: VolumeStore = VolumeStore()) -> StringMap {
+    var variables = serviceVariables
     for source in spec.carried["envFrom"]?.arrayValue ?? [] {
       for entry in data(.configMap, source["configMapRef"]).entries
         + data(.secret, source["secretRef"]).entries
@@ -20,7 +17,9 @@ extension ContainerSetup {
     for variable in spec.carried["env"]?.arrayValue ?? [] {
       let name: String = variable.string("name")
       if let source: JSONValue = variable["valueFrom"] {
-        variables[name] = value(from: source) ?? variables[name]
+        variables[name] =
+          source["fileKeyRef"].flatMap { value(inFile: $0, volumes) } ?? value(from: source)
+          ?? variables[name]
       } else {
         variables[name] = Self.expand(variable.string("value"), variables)
       }
@@ -28,12 +27,33 @@ extension ContainerSetup {
     return variables
   }
 
-  var environment: StringMap {
+  func environment(_ volumes: VolumeStore, isRoot: Bool) -> StringMap {
     var variables: StringMap = [
-      "PATH": Self.defaultPath, "HOSTNAME": hostname, "HOME": "/root",
+      "PATH": Self.defaultPath, "HOSTNAME": hostname, "HOME": isRoot ? "/root" : "/",
     ]
-    variables.merge(declaredVariables)
+    variables.merge(declaredVariables(volumes))
     return variables
+  }
+
+  /// A `fileKeyRef` reads lines such as `KEY='value'`.
+  private func value(inFile reference: JSONValue, _ volumes: VolumeStore) -> String? {
+    let path = FileSystem.resolve(reference.string("path"), in: "/")
+    let text = volumes.trees[volumeKey(reference.string("volumeName"))]?.entries[path]?.file?.text
+    return text?.lines.compactMap { $0.cut(at: "=") }.first { $0.before == reference.string("key") }
+      .map { $0.after.first == "'" ? String($0.after.dropFirst().prefix { $0 != "'" }) : $0.after }
+  }
+
+  /// Why a required `fileKeyRef` has no value. An unknown program may have written one.
+  func missingFileKey(_ volumes: VolumeStore) -> String? {
+    for variable in spec.carried["env"]?.arrayValue ?? [] {
+      guard let reference = variable["valueFrom"]?["fileKeyRef"], !reference.isTrue("optional"),
+        volumes.trees[volumeKey(reference.string("volumeName"))]?.isComplete != false,
+        value(inFile: reference, volumes) == nil
+      else { continue }
+      return
+        "environment variable key \"\(reference.string("key"))\" not found in file \"\(reference.string("path"))\""
+    }
+    return nil
   }
 
   /// Empty if the container runs the entry point of an unknown image.
@@ -45,6 +65,12 @@ extension ContainerSetup {
       return ["sh", "bash", "sleep"].contains(words.first?.baseName) ? words : []
     }
     if words.isEmpty { return image.entrypoint + image.command }
+    // These entry points run a program that is named, and otherwise pass the arguments on.
+    if image.entrypoint.isEmpty, let tool = image.entry["defaultProgram"]?.stringValue,
+      image.allPrograms(isAlpine: false)?.contains(words[0].baseName) == false
+    {
+      return [tool] + words
+    }
     // The entry points of official images pass options on to their server.
     let isOptions: Bool = image.entrypoint.isEmpty && words[0].first == "-" && image.program != nil
     return (isOptions ? Array(image.command.prefix(1)) : image.entrypoint) + words
@@ -52,7 +78,7 @@ extension ContainerSetup {
 
   func expanded(_ words: [String]) -> [String] {
     guard words.contains(where: { $0.utf8.contains(UInt8(ascii: "$")) }) else { return words }
-    let variables: StringMap = declaredVariables
+    let variables: StringMap = declaredVariables()
     return words.prefix(Limits.words).map { Self.expand($0, variables) }
   }
 
@@ -112,7 +138,9 @@ extension ContainerSetup {
         $0.name == reference.string("containerName")
       } ?? spec
     let quantity: Quantity =
-      (list == "limits" ? owner.resources.limits : owner.resources.requests)[name] ?? Quantity(0)
+      (list == "limits" ? owner.resources.limits : owner.resources.requests)[name]
+      ?? (list == "limits" ? surroundings?.node?.node?.status.allocatable[name] : nil)
+      ?? Quantity(0)
     let divisor: Quantity =
       Quantity(reference.string("divisor")).flatMap { $0.isZero ? nil : $0 } ?? Quantity(1)
     let amount: Int64 = name == "cpu" ? quantity.milliValue : quantity.value

@@ -7,7 +7,7 @@ struct File: Sendable, Equatable {
 
   init(_ text: String?, size: Int64? = nil) {
     self.text = text
-    self.size = size ?? Int64(text?.utf8.count ?? 0)
+    self.size = size ?? Int64(text?.byteCount ?? 0)
   }
 }
 
@@ -26,6 +26,7 @@ enum FileEntry: Sendable, Equatable {
 /// The files of a volume or of a container's writable layer, by absolute path.
 struct FileTree: Sendable {
   var entries: PersistentMap<String, FileEntry> = PersistentMap()
+  var attributes: PersistentMap<String, FileAttributes> = PersistentMap()
   /// Whether a path without an entry is known not to exist.
   var isComplete: Bool = true
 
@@ -49,6 +50,7 @@ struct FileTree: Sendable {
       return
     }
     if entry == .missing {
+      attributes[path] = nil
       for (descendant, _) in descendants(of: path) { entries[descendant] = .missing }
     }
     entries[path] = entry
@@ -71,6 +73,8 @@ struct Mount: Sendable {
   var isReadOnly: Bool
   var isPersistent: Bool
 
+  var isInMemory: Bool { volume.hasPrefix("memory/") || volume.hasPrefix("projected/") }
+
   func inner(_ absolute: String) -> String { subPath + absolute.dropFirst(path.count) }
 }
 
@@ -80,15 +84,14 @@ struct FileSystem {
 
   let setup: ContainerSetup
   let image: ImageProfile?
+  let user: ContainerUser
   /// Longest path first.
   let mounts: [Mount]
   var layer: FileTree
   var volumes: VolumeStore
 
   static func resolve(_ path: String, in directory: String) -> String {
-    let absolute: String =
-      path.first == "/"
-      ? path : path.first == "~" ? "/root" + path.dropFirst() : directory + "/" + path
+    let absolute: String = path.first == "/" ? path : directory + "/" + path
     var parts: [Substring] = []
     for part in absolute.prefix(bytes: 2 * Limits.pathBytes).split(separator: "/") where part != "."
     {
@@ -119,7 +122,7 @@ struct FileSystem {
 
   private var imageFiles: FileTree { image?.files ?? ImageLibrary.shared.commonFiles }
 
-  private func locate(_ path: String) -> (tree: FileTree, path: String) {
+  func locate(_ path: String) -> (tree: FileTree, path: String) {
     guard let mount: Mount = mount(of: path) else { return (layer, path) }
     return (volumes.trees[mount.volume] ?? FileTree(), mount.inner(path))
   }
@@ -129,6 +132,7 @@ struct FileSystem {
     guard locate(path).tree.isComplete, image?.unlisted.contains(where: path.hasPrefix) != true
     else { return false }
     if mount(of: path) != nil || path.isWithin("/tmp") { return true }
+    if layer.attributes[path] != nil, layer.entries[path] == .directory { return true }
     guard let image else { return false }
     return image.program?.documentRoot.map(path.isWithin) == true
       || !ImageLibrary.shared.unlisted.contains(where: path.isWithin)
@@ -156,16 +160,20 @@ struct FileSystem {
   }
 
   /// The error that writing to this path is certain to give.
-  func writeProblem(_ path: String, needsParent: Bool = true) -> String? {
+  func writeProblem(_ path: String, needsParent: Bool = true, changesContent: Bool = true)
+    -> String?
+  {
     if path.isWithin("/dev") { return nil }
     let parent: String = Self.resolve("..", in: path)
     if needsParent, self[parent] == .missing { return Self.notFound }
-    let mount: Mount? = mount(of: path)
-    if mount?.isReadOnly ?? (setup.security("readOnlyRootFilesystem") == .bool(true)) {
-      return "Read-only file system"
-    }
-    guard mount == nil, image?.isRoot == true, setup.security("runAsUser")?.integerValue ?? 0 != 0
-    else { return nil }
+    if self[parent].file != nil { return "Not a directory" }
+    if isReadOnly(path) { return "Read-only file system" }
+    guard user.id != 0 else { return nil }
+    let changed = changesContent && self[path].file != nil ? path : parent
+    let (tree, inner) = locate(changed)
+    if tree.attributes[inner] != nil { return allows(2, changed) ? nil : "Permission denied" }
+    // An image that is made for another user gives that user the folders it needs.
+    guard mount(of: path) == nil, image?.isRoot == true else { return nil }
     return parent == "/" || ImageLibrary.shared.ownedByRoot.contains(where: path.isWithin)
       ? "Permission denied" : nil
   }
@@ -173,10 +181,9 @@ struct FileSystem {
   mutating func append(_ text: String, to path: String) {
     guard let file: File = self[path].file else { return }
     // Dropping half at a time keeps appending cheap.
-    let kept: String? = file.text.map {
-      $0.utf8.count > Limits.textBytes ? $0.suffix(bytes: Limits.textBytes / 2) : $0
-    }
-    self[path] = .file(File(kept.map { $0 + text }, size: file.size + Int64(text.utf8.count)))
+    let limit = text.utf8.count < Limits.logLineBytes ? Limits.textBytes : 4 * Limits.fileBytes
+    let kept = file.text.map { $0.utf8.count > limit ? $0.suffix(bytes: Limits.textBytes / 2) : $0 }
+    self[path] = .file(File(kept.map { $0 + text }, size: file.size + Int64(text.byteCount)))
   }
 
   mutating func markIncomplete() {

@@ -1,14 +1,29 @@
 import Basics
+import KubeAPI
 
 /// A name lookup, a TCP connection or an HTTP request. Only the simulated world answers it.
 public struct NetworkRequest: Sendable {
   public var host: String
-  /// Nil for a lookup alone.
+  /// Nil for a lookup alone, and 0 for a ping.
   public var port: Int32?
   /// Nil unless it is HTTP.
   public var path: String?
-  public var hostHeader: String?
-  var agent: String = "-"
+  public var method: String = "GET"
+  /// By lower-case name.
+  public var headers: StringMap = StringMap()
+  public var body: String = ""
+  public var isSecure: Bool = false
+  /// Nil if `host` is an address.
+  public var resolver: Resolver?
+
+  /// With this as `Accept`, the API server's response is what kubectl would print.
+  public static let kubectlText: String = "text/x-kubectl"
+
+  public init(host: String, port: Int32? = nil, path: String? = nil) {
+    (self.host, self.port, self.path) = (host, port, path)
+  }
+
+  var authority: String { port == (isSecure ? 443 : 80) ? host : "\(host):\(port ?? 0)" }
 
   /// The name under which wget saves the download.
   var fileName: String { path?.last == "/" ? "index.html" : path?.baseName ?? "" }
@@ -24,6 +39,7 @@ extension NetworkRequest {
     guard let number: UInt16 = UInt16(port), !host.isEmpty else { return nil }
     self.init(
       host: host, port: Int32(number), path: "/" + rest[authority.endIndex...].drop { $0 == "/" })
+    self.isSecure = isSecure
   }
 }
 
@@ -49,10 +65,18 @@ public struct NetworkResponse: Sendable {
 
 /// A server's response.
 public struct Page: Sendable, Equatable {
+  /// Why there is no HTTP response, although the connection was accepted.
+  public enum Mismatch: Sendable { case notTLS, notHTTP }
+
   var status: Int
   /// Nil if it is not simulated.
   var body: String?
   var latency: Span = .zero
+  public var mismatch: Mismatch?
+  public var type: String = "text/html"
+  var server: String?
+  /// The cluster's CA signed the certificate, so a client needs `-k` or that CA.
+  public var hasClusterCertificate: Bool = false
 
   public init(status: Int = 200, body: String? = nil) {
     self.status = status
@@ -61,20 +85,35 @@ public struct Page: Sendable, Equatable {
   }
 
   private static let reasons: [Int: String] = [
-    200: "OK", 403: "Forbidden", 404: "Not Found", 500: "Internal Server Error",
+    200: "OK", 201: "Created", 400: "Bad Request", 401: "Unauthorized", 403: "Forbidden",
+    404: "Not Found", 405: "Not Allowed", 409: "Conflict", 500: "Internal Server Error",
     502: "Bad Gateway", 503: "Service Unavailable", 504: "Gateway Timeout",
   ]
 
   private var title: String { "\(status) \(Self.reasons[status] ?? "")" }
   var statusLine: String { "HTTP/1.1 " + title }
+
+  /// The status line and the headers.
+  func head(at time: Timestamp) -> [String] {
+    let fields = [
+      ("Server", server), ("Date", time.formatted("%a, %d %b %Y %T GMT")), ("Content-Type", type),
+      ("Content-Length", body.map { String($0.byteCount) }),
+    ]
+    return [statusLine] + fields.compactMap { name, value in value.map { name + ": " + $0 } }
+  }
+
+  /// The whole response, for a real client.
+  public func message(at time: Timestamp) -> String {
+    var page = self
+    if body == nil {
+      (page.body, page.type) = (Shell.remarkLine("the content of this response"), "text/plain")
+    }
+    return (page.head(at: time) + ["Connection: close", "", page.body ?? ""]).joined(
+      separator: "\r\n")
+  }
 }
 
-/// kubeadm's defaults.
-public enum ClusterDNS {
-  public static let domain: String = "cluster.local"
-  static let address: String = "10.96.0.10"
-
-  public static func searchDomains(in namespace: String) -> [String] {
-    ["\(namespace).svc.\(domain)", "svc.\(domain)", domain]
-  }
+extension ContainerOutput {
+  /// `stdout` as it is sent, which may be binary.
+  public var bytes: [UInt8] { stdout.losslessBytes }
 }

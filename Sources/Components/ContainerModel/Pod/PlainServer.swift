@@ -5,7 +5,8 @@ extension ContainerSetup {
   /// Whether `PodMachine.restore` gives the same container as `start` would.
   public var isPlainServer: Bool {
     let spec: Container = spec
-    guard podSpec.containers.count == 1, podSpec.initContainers.isEmpty, spec.command.isEmpty,
+    guard podSpec.containers.count == 1, !isEphemeral, podSpec.initContainers.isEmpty,
+      spec.command.isEmpty,
       spec.args.isEmpty,
       behavior == nil, expectedRunTime == nil,
       ProbeKind.allCases.allSatisfy({ $0.probe(of: spec) == nil }),
@@ -14,16 +15,17 @@ extension ContainerSetup {
         $0.string("mountPath").hasPrefix("/var/run/secrets/")
       })
     else { return false }
-    guard let profile: ImageProfile = ImageLibrary.shared.profile(of: spec.image) else {
+    guard let profile else {
       return true
     }
     guard let program: ImageProgram = profile.program else { return false }
     return program.isSteady && program.requiredVariables == nil && program.portVariables.isEmpty
+      && program.entry["portVariable"] == nil && program.entry["ports"] != nil
   }
 
   /// The ports of a container without a machine; nil means any port.
   public var plainPorts: [Int32]? {
-    isPlainServer ? ImageLibrary.shared.profile(of: spec.image)?.program?.ports : nil
+    isPlainServer ? profile?.program?.ports : nil
   }
 
   var entryPointName: String { "the image \(spec.image)" }

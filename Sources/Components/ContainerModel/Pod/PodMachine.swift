@@ -20,6 +20,8 @@ public struct PodMachine: Sendable {
     /// An exec or a hook has ended.
     case finished(token: UInt64, ContainerOutput)
     case request(Caller, NetworkRequest)
+    case output(terminal: UInt64, [UInt8], isError: Bool)
+    case closed(terminal: UInt64, code: Int32)
   }
 
   var containers: [ContainerInstance] = []
@@ -40,9 +42,9 @@ public struct PodMachine: Sendable {
   public mutating func start(
     _ id: UInt64, _ setup: ContainerSetup, disks: VolumeStore, at time: HostTime
   ) -> String? {
-    var container: ContainerInstance = ContainerInstance(
-      id: id, setup, mounts: setup.mountVolumes(in: &volumes))
+    var container: ContainerInstance = ContainerInstance(id: id, setup, volumes: &volumes)
     load(container.mounts, from: disks)
+    if let problem = setup.missingFileKey(volumes) { return problem }
     let words: [String] = setup.commandLine(container.profile)
     var frame: Frame = .invoke(words)
     if let behavior: Behavior = container.behavior, behavior.replacesCommand {
@@ -62,7 +64,7 @@ public struct PodMachine: Sendable {
     } else {
       if let problem: String = container.execProblem(words, volumes) { return problem }
       if let profile: ImageProfile = container.profile,
-        words == profile.command || profile.program?.isRun(by: words) == true
+        words == profile.command || profile.program(runBy: words) != nil
       {
         container.source = .profile(profile.name)
       }
@@ -77,8 +79,7 @@ public struct PodMachine: Sendable {
 
   /// Adds a healthy server that has been running without a machine.
   public mutating func restore(_ id: UInt64, _ setup: ContainerSetup, startedAt: Timestamp) {
-    var container: ContainerInstance = ContainerInstance(
-      id: id, setup, mounts: setup.mountVolumes(in: &volumes))
+    var container: ContainerInstance = ContainerInstance(id: id, setup, volumes: &volumes)
     var server: Server = container.imageServer(volumes, at: .zero)
     server.end = nil
     if let program: ImageProgram = server.program {
@@ -106,18 +107,18 @@ public struct PodMachine: Sendable {
       let main: ShellProcess = containers[index].processes[ContainerInstance.mainProcess]
     else { return true }
     containers[index].isTerminating = true
-    guard main.traps["TERM"] != nil else {
-      return main.server != nil || containers[index].hasUnknownProgram
+    if main.traps["TERM"] == nil, main.server != nil || containers[index].hasUnknownProgram {
+      return true
     }
-    containers[index].signal(main.id, isKill: false, at: now)
+    containers[index].signal(main.id, "TERM", at: now)
     return false
   }
 
   /// Ends all of a container's processes. Its log stays.
-  public mutating func stop(_ id: UInt64, at time: Timestamp) {
+  public mutating func stop(_ id: UInt64, code: Int32 = 137, at time: Timestamp) {
     guard let index: Int = index(of: id), containers[index].isRunning else { return }
-    for var session in containers[index].sessions.values where session.kind != .main {
-      session.output.exitCode = 137
+    for var session in containers[index].sessions.values {
+      session.output.exitCode = session.kind == .main ? code : 137
       finish(session, in: index, hasTimedOut: false)
     }
     containers[index].isRunning = false
@@ -138,7 +139,8 @@ public struct PodMachine: Sendable {
 
   public mutating func remove(_ id: UInt64) { containers.removeAll { $0.id == id } }
 
-  /// Starts a command, or returns why it cannot start. `Action.finished` brings the result.
+  /// Starts a command, or returns why it cannot start. `Action.finished` brings the result, or
+  /// comes at once if the client stays connected.
   public mutating func exec(_ options: ExecOptions, in id: UInt64, token: UInt64, at now: Tick)
     -> String?
   {
@@ -148,6 +150,17 @@ public struct PodMachine: Sendable {
     guard containers[index].processes.count < Limits.processes else { return "too many processes" }
     if let problem: String = containers[index].execProblem(options.command, volumes) {
       return problem
+    }
+    guard options.terminal == 0 else {
+      actions.append(.finished(token: token, ContainerOutput()))
+      if options.command.isEmpty {
+        attach(options.terminal, to: index)
+      } else {
+        let console = Console(
+          isTTY: options.isTTY, terminals: [options.terminal], isClosed: !options.hasInput)
+        containers[index].begin(.stream, .invoke(options.command), console: console)
+      }
+      return nil
     }
     let session: Int = containers[index].begin(
       .exec(token: token), .invoke(options.command), deadline: now + Limits.execTime,
@@ -170,10 +183,11 @@ public struct PodMachine: Sendable {
       return
     }
     let setup: ContainerSetup = containers[index].setup
-    let request: NetworkRequest = NetworkRequest(
+    var request: NetworkRequest = NetworkRequest(
       host: action["host"]?.stringValue ?? setup.podIP,
       port: setup.spec.number(of: action["port"] ?? .null) ?? 0,
-      path: "/" + action.string("path").drop { $0 == "/" }, agent: "kube-lifecycle")
+      path: "/" + action.string("path").drop { $0 == "/" })
+    request.headers["user-agent"] = "kube-lifecycle"
     let client: Client = Client(
       arguments: Arguments([Client.kubelet]), request: request, timeout: Shell.connectTimeout)
     send(

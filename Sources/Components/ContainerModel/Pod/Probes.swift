@@ -147,18 +147,25 @@ extension PodMachine {
     }
     guard action.string("host").isEmpty else { return .success }
     let path: String? = handlers["httpGet"].map { "/" + $0.string("path").drop { $0 == "/" } }
-    if let (owner, _, server) = listener(on: port, at: now) {
+    let address: String = "\(setup.podIP):\(port)"
+    let scheme: String = action["scheme"]?.stringValue?.lowercased() ?? "http"
+    if let (owner, _, server) = listener(on: port, at: now),
+      handlers["grpc"] == nil || server.program == nil || server.ports == nil
+    {
+      if let mismatch = server.mismatch(isHTTP: path != nil, isSecure: scheme == "https") {
+        return .failure(
+          "Get \"\(scheme)://\(address)\(path ?? "")\": "
+            + (mismatch == .notTLS ? "http: server gave HTTP response to HTTPS client" : "EOF"))
+      }
       let status: Int = server.page(at: path, containers[owner].fileSystem(volumes), now: now)
         .status
       return status < 400 ? .success : .failure("HTTP probe failed with statuscode: \(status)")
     }
-    let address: String = "\(setup.podIP):\(port)"
     if handlers["grpc"] != nil {
       return .failure(
         "timeout: failed to connect service \"\(address)\" within \(state.timeout.brief): context deadline exceeded"
       )
     }
-    let scheme: String = action["scheme"]?.stringValue?.lowercased() ?? "http"
     return .failure(
       (path.map { "Get \"\(scheme)://\(address)\($0)\": " } ?? "")
         + "dial tcp \(address): connect: connection refused")
@@ -185,6 +192,7 @@ extension ContainerInstance {
       processes.modify(id) { $0.frames = [server.map(Frame.serve) ?? .sleep(until: nil)] }
     }
     sessions.removeAll()
+    outbox = []
     probes = []
     pausedUntil = nil
     isVolatile = false

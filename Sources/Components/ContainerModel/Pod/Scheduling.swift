@@ -11,6 +11,7 @@ extension PodMachine {
     evaluateProbes(at: time)
     for index in containers.indices where containers[index].isRunning { publish(index, at: time) }
     save(to: &disks)
+    flushOutput()
     defer { actions = [] }
     return actions
   }
@@ -67,9 +68,15 @@ extension PodMachine {
     let taken: [Int32] = containers.flatMap {
       $0.processes.values.flatMap { $0.server?.ports ?? [] }
     }
+    let target =
+      container.setup.isEphemeral
+      ? container.setup.spec.carried["targetContainerName"]?.stringValue : nil
+    let neighbors = containers.filter {
+      container.setup.sharesProcesses || target != nil && $0.setup.spec.name == target
+    }
     var shell: Shell = Shell(
       container: consume container, volumes: volumes, process: process, time: time,
-      takenPorts: taken)
+      takenPorts: taken, neighbors: neighbors)
     let hasProgressed: Bool = shell.run()
     if shell.process.frames.isEmpty {
       shell.container.reap(id, status: shell.process.status)
@@ -88,13 +95,16 @@ extension PodMachine {
     let setup: ContainerSetup = containers[index].setup
     let caller: Caller = Caller(container: containers[index].id, process: process)
     var request: NetworkRequest = request
+    if request.resolver == nil {
+      request.resolver = containers[index].resolver(volumes)
+    }
     guard request.port != nil else { return actions.append(.request(caller, request)) }
-    request.hostHeader = request.hostHeader ?? request.host
-    request.host = setup.hosts.first { $0.names.contains(request.host) }?.ip ?? request.host
+    if request.headers["host"] == nil { request.headers["host"] = request.authority }
+    request.host = containers[index].address(of: request.host, volumes) ?? request.host
     guard ["127.0.0.1", "0.0.0.0", setup.podIP].contains(request.host) else {
       return actions.append(.request(caller, request))
     }
-    let page: Page? = serve(request, from: request.host, at: time)
+    let page: Page? = request.port == 0 ? Page() : serve(request, from: request.host, at: time)
     if page == nil, setup.podSpec.hostNetwork {
       // Something else on the node may be listening.
       request.host = setup.nodeIP
@@ -131,7 +141,8 @@ extension PodMachine {
   mutating func finish(_ session: Session, in index: Int, hasTimedOut: Bool) {
     var output: ContainerOutput = session.output
     switch session.kind {
-    case .main: break
+    case .main: closeTerminals(of: session, code: output.exitCode)
+    case .stream: closeTerminals(of: session, code: session.hasAssumed ? 126 : output.exitCode)
     case .exec(let token):
       // Fail, so that the user does not mistake an assumed result for a real one.
       if session.hasAssumed { output.exitCode = 126 }
@@ -152,7 +163,8 @@ extension PodMachine {
     let container: ContainerInstance = containers[index]
     let mayBeServer: Bool =
       container.hasUnknownProgram
-      || session.hasAssumed && container.setup.podSpec.restartPolicy == "Always"
+      || session.hasAssumed && !session.isInteractive && !container.setup.isEphemeral
+        && container.setup.podSpec.restartPolicy == "Always"
     if mayBeServer, container.setup.expectedRunTime == nil, !container.isTerminating {
       let main: Int = ContainerInstance.mainProcess
       containers[index].processes[main] = ShellProcess(
@@ -164,9 +176,9 @@ extension PodMachine {
       return
     }
     containers[index].hasUnknownProgram = container.hasUnknownProgram || session.hasAssumed
-    stop(container.id, at: time.wall)
-    actions.append(
-      .exited(container: container.id, code: session.hasAssumed ? 0 : session.output.exitCode))
+    let code = session.hasAssumed ? 0 : session.output.exitCode
+    stop(container.id, code: code, at: time.wall)
+    actions.append(.exited(container: container.id, code: code))
   }
 
   /// What the pod will do when it next wakes, found by running a copy.

@@ -6,6 +6,7 @@ import PersistentCollections
 struct Server: Sendable {
   enum Content: Sendable {
     case unknown
+    /// A profile's template.
     case text(String)
     /// The input of `nc -l`, which may include HTTP headers.
     case raw(String)
@@ -27,6 +28,15 @@ struct Server: Sendable {
   var end: Tick?
   var exitCode: Int32 = 0
   var servesOnce: Bool = false
+  /// The values of the program's options, for its templates.
+  var settings: StringMap = StringMap()
+
+  /// Nil if it speaks the client's protocol, or may do so.
+  func mismatch(isHTTP: Bool, isSecure: Bool) -> Page.Mismatch? {
+    guard ports != nil, isHTTP else { return nil }
+    if program?.speaksHTTP == false { return .notHTTP }
+    return isSecure && program?.entry.string("protocol") != "https" ? .notTLS : nil
+  }
 
   func nextChange(after now: Tick) -> Tick? {
     ([readyAt, unhealthyAt ?? .zero].filter { $0 > now } + (end.map { [$0] } ?? [])).min()
@@ -40,6 +50,9 @@ struct Server: Sendable {
     }
     guard let path else { return Page(body: "") }
     if let unhealthyAt, unhealthyAt <= now { return Page(status: 500) }
+    if let text = program?.entry["paths"]?[String(path.prefix { $0 != "?" })]?.stringValue {
+      return Page(body: text)
+    }
     switch content {
     case .unknown, .raw: return Page()
     case .text(let text): return Page(body: text)
@@ -60,26 +73,36 @@ extension ContainerInstance {
   func server(for program: ImageProgram, _ arguments: [String], _ files: FileSystem, at now: Tick)
     -> Server
   {
+    let (settings, others) = program.settings(in: arguments)
     let isStock: Bool =
-      arguments.allSatisfy(program.arguments.contains)
-      && !program.configuration.contains(where: files.isModified)
+      others.isEmpty && !program.configuration.contains(where: files.isModified)
       && !program.portVariables.contains { environment[$0] != nil }
     var server: Server = Server(
-      ports: isStock ? program.ports : nil, usage: program.usage, program: program)
+      ports: isStock && program.entry["ports"] != nil ? program.ports : nil, usage: program.usage,
+      program: program, settings: settings)
+    if isStock, let port = settings["port"] ?? environment[program.entry.string("portVariable")] {
+      server.ports = Int32(port.split(separator: ":").last ?? "").map { [$0] }
+    }
     if let root: String = program.documentRoot {
       server.content = .files(root: root, isComplete: isStock)
     }
-    if let body: String = program.body { server.content = .text(render(body, at: .powerOn)) }
+    if let body: String = program.body { server.content = .text(body) }
     server.end = program.runFor.map { now + $0 }
     server.unhealthyAt = program.healthyFor.map { now + $0 }
     return server
   }
 
-  /// Fills in `{hostname}` and `date`'s conversions in a profile's text.
-  func render(_ template: String, at time: Timestamp) -> String {
-    let text: String = time.formatted(template[...]) ?? template
-    return text.utf8.contains(UInt8(ascii: "{"))
-      ? text.replacing("{hostname}", with: setup.hostname) : text
+  /// Fills in `date`'s conversions and names such as `{hostname}` in a profile's text.
+  func render(_ template: String, at time: Timestamp, _ values: StringMap = StringMap()) -> String {
+    var text: String = time.formatted(template[...]) ?? template
+    guard text.utf8.contains(UInt8(ascii: "{")) else { return text }
+    var values = values
+    (values["hostname"], values["ip"]) = (setup.hostname, setup.podIP)
+    values["version"] = profile?.version(of: setup.spec.image)
+    values["tag"] = setup.spec.image.baseName.cut(at: ":")?.after ?? "latest"
+    values["major"] = String((values["tag"] ?? "").drop { !$0.isDigit }.prefix(while: \.isDigit))
+    for entry in values.entries { text = text.replacing("{\(entry.key)}", with: entry.value) }
+    return text
   }
 
   /// The process that accepts connections on a port.
@@ -127,18 +150,38 @@ extension PodMachine {
       closing.end = now + .milliseconds(1)
       containers[index].replaceServer(of: id, with: closing)
     }
-    guard let path: String = request.path, let program: ImageProgram = server.program else {
+    page.mismatch = server.mismatch(isHTTP: request.path != nil, isSecure: request.isSecure)
+    guard let path = request.path, let program = server.program, page.mismatch == nil else {
       return page
+    }
+    var values = server.settings
+    (values["path"], values["method"], values["client"]) = (path, request.method, client)
+    (values["host"], values["agent"]) = (
+      request.headers["host"] ?? "", request.headers["user-agent"] ?? "-"
+    )
+    (values["text"], values["port"]) = (values["text"] ?? "hello-world", String(request.port ?? 0))
+    if program.documentRoot == nil {
+      page.body = page.body.map { containers[index].render($0, at: time.wall, values) }
+      page.type = page.body?.first == "<" ? "text/html" : "text/plain"
+    } else if server.ports != nil, page.status == 200, !["GET", "HEAD"].contains(request.method) {
+      page = Page(status: 405)
+    }
+    page.server = program.entry["server"]?.stringValue.map {
+      containers[index].render($0, at: time.wall)
     }
     page.latency = program.requestCPU * 3 / 2
     containers[index].meter.add(program.requestCPU, at: now)
     guard let log: String = program.accessLog else { return page }
-    let line: String =
-      "\(client) - - [\(time.wall.formatted("%d/%b/%Y:%T %z") ?? "")] \"GET \(path) HTTP/1.1\" "
-      + "\(page.status) \(page.body?.utf8.count ?? 0) \"-\" \"\(request.agent)\"\n"
+    containers[index].requestCount += 1
+    (values["status"], values["bytes"]) = (String(page.status), String(page.body?.utf8.count ?? 0))
+    values["count"] = String(containers[index].requestCount)
+    let format =
+      program.entry["accessLine"]?.stringValue
+      ?? #"{client} - - [%d/%b/%Y:%T %z] "{method} {path} HTTP/1.1" {status} {bytes} "-" "{agent}""#
+    let line = containers[index].render(format, at: time.wall, values) + "\n"
     // The image links this file to standard output, unless a volume covers it.
     if files.mount(of: log) == nil {
-      containers[index].log.append(line, at: time.wall)
+      containers[index].writeLog(line, at: time.wall)
     } else {
       files.append(line, to: log)
       volumes = files.volumes

@@ -10,6 +10,11 @@ public struct ContainerReport: Sendable, Equatable {
   /// Nil for the idle usage of its image.
   public fileprivate(set) var usage: ResourceUsage?
 
+  /// The bytes in its writable layer, without the pod's volumes.
+  public fileprivate(set) var layerBytes: Int64 = 0
+  /// The name of an `emptyDir` that holds more than its `sizeLimit`.
+  public fileprivate(set) var fullVolume: String?
+
   public init() {}
 
   public subscript(kind: ProbeKind) -> ProbeResult {
@@ -90,6 +95,9 @@ extension PodMachine {
       for (key, tree) in volumes.trees where key.hasPrefix("emptyDir/") {
         stated = stated + ResourceUsage(diskBytes: tree.bytes)
       }
+      for (key, tree) in volumes.trees where key.hasPrefix("memory/") {
+        stated = stated + ResourceUsage(memoryBytes: tree.bytes & ~0xF_FFFF)
+      }
     }
     // In whole mebibytes, so that a growing log file is rarely reported.
     stated.diskBytes &= ~0xF_FFFF
@@ -106,13 +114,28 @@ extension PodMachine {
   mutating func publish(_ index: Int, at time: HostTime) {
     let container: ContainerInstance = containers[index]
     let (usage, isStated) = steadyUsage(index)
-    let limit: Int64 = container.setup.spec.resources.limits.memoryBytes
+    var limit = container.setup.spec.resources.limits.memoryBytes
+    if limit <= 0, isStated {
+      limit =
+        ResourceList(json: container.setup.podSpec.carried["resources"]?["limits"])?.memoryBytes
+        ?? 0
+    }
     guard limit <= 0 || usage.memoryBytes <= limit else {
       stop(container.id, at: time.wall)
       return actions.append(.outOfMemory(container: container.id))
     }
     var report: ContainerReport = ContainerReport()
     report.usage = isStated ? usage : nil
+    if usage.diskBytes > 0 {
+      report.layerBytes = container.behavior?.diskBytes ?? container.layer.bytes & ~0xF_FFFF
+      report.fullVolume =
+        container.setup.podSpec.volumes.first {
+          guard let limit = Quantity($0.carried["emptyDir"]?.string("sizeLimit") ?? ""),
+            !limit.isZero
+          else { return false }
+          return volumes.trees["emptyDir/" + $0.name]?.bytes ?? 0 > limit.value
+        }?.name
+    }
     if container.probes.contains(where: { $0.result != .success }) {
       report.results = ProbeKind.allCases.map { kind in
         container.probes.first { $0.kind == kind }?.result ?? .success

@@ -15,7 +15,7 @@ extension ContainerSetup {
       let subPath: String = FileSystem.resolve(
         entry.string("subPath") + expanded([entry.string("subPathExpr")])[0], in: "/")
       var mount: Mount = Mount(
-        path: FileSystem.resolve(entry.string("mountPath"), in: "/"), volume: "emptyDir/" + name,
+        path: FileSystem.resolve(entry.string("mountPath"), in: "/"), volume: volumeKey(name),
         subPath: subPath == "/" ? "" : subPath,
         isReadOnly: entry.isTrue("readOnly")
           || source["persistentVolumeClaim"]?.isTrue("readOnly") == true, isPersistent: false)
@@ -36,6 +36,12 @@ extension ContainerSetup {
     return mounts.sorted { $0.path.utf8.count > $1.path.utf8.count }
   }
 
+  /// The key of an `emptyDir` in a `VolumeStore`.
+  func volumeKey(_ name: String) -> String {
+    let source = podSpec.volumes.first { $0.name == name }?.carried["emptyDir"]
+    return (source?.string("medium") == "Memory" ? "memory/" : "emptyDir/") + name
+  }
+
   /// Identifies storage that outlives the pod. Only a provisioned disk is known to start empty.
   private func disk(_ source: JSONValue, _ name: String) -> (key: String, isNew: Bool)? {
     let claim: String =
@@ -43,6 +49,10 @@ extension ContainerSetup {
     let bound: JSONValue? = object(.persistentVolumeClaim, claim)?.unstructured?.fields["spec"]
     let volume: APIObject? = object(.persistentVolume, bound?.string("volumeName") ?? "")
     let backing: JSONValue = volume?.unstructured?.fields["spec"] ?? source
+    // Recycling empties a volume, so each claim has files of its own.
+    if backing.string("persistentVolumeReclaimPolicy") == "Recycle" {
+      return ("recycled/" + (object(.persistentVolumeClaim, claim)?.metadata.uid.text ?? ""), true)
+    }
     if let local: JSONValue = backing["hostPath"] ?? backing["local"] {
       return ("node/" + podSpec.nodeName + FileSystem.resolve(local.string("path"), in: "/"), false)
     }
@@ -58,20 +68,32 @@ extension ContainerSetup {
 
   private func project(_ volume: JSONValue) -> FileTree {
     var tree: FileTree = FileTree()
-    func add(_ path: String, _ text: String?) {
-      tree.set(.file(File(text)), at: FileSystem.resolve(path, in: "/"))
+    let settings = ["configMap", "secret", "downwardAPI", "projected"].compactMap { volume[$0] }
+      .first
+    let shared = security("fsGroup")?.integerValue
+    func add(_ path: String, _ text: String?, _ item: JSONValue = .null) {
+      let (path, mode) = (
+        FileSystem.resolve(path, in: "/"), item["mode"] ?? settings?["defaultMode"]
+      )
+      tree.set(.file(File(text)), at: path)
+      tree.attributes[path] = FileAttributes(
+        mode: UInt16(clamping: mode?.integerValue ?? 0o644) | (shared == nil ? 0 : 0o440),
+        group: shared ?? 0,
+        modified: metadata.creationTimestamp ?? .powerOn)
     }
     for source in volume["projected"]?.items("sources") ?? [volume] {
-      if let token: JSONValue = source["serviceAccountToken"] { add(token.string("path"), nil) }
+      if let request = source["serviceAccountToken"] {
+        add(request.string("path"), token(audience: request.string("audience")))
+      }
       for item in source["downwardAPI"]?.items("items") ?? [] {
-        add(item.string("path"), value(from: item))
+        add(item.string("path"), value(from: item), item)
       }
       guard let reference: JSONValue = source["configMap"] ?? source["secret"] else { continue }
       let contents: StringMap = data(source["secret"] == nil ? .configMap : .secret, reference)
       let items: [JSONValue] = reference.items("items")
       for entry in contents.entries where items.isEmpty { add(entry.key, entry.value) }
       for item in items where contents[item.string("key")] != nil || !reference.isTrue("optional") {
-        add(item.string("path"), contents[item.string("key")])
+        add(item.string("path"), contents[item.string("key")], item)
       }
     }
     return tree

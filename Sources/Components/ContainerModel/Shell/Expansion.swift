@@ -3,10 +3,24 @@ import KubeAPI
 
 // Parameter expansion, field splitting and globs.
 extension Shell {
+  /// A field, and the same text as a glob in which quoted characters are escaped.
+  private struct Field {
+    var text: String = ""
+    var glob: String = ""
+    var hasWildcard: Bool = false
+
+    mutating func append(_ piece: some StringProtocol, isQuoted: Bool) {
+      text += piece
+      let isSpecial = piece.utf8.contains { "*?[\\".utf8.contains($0) }
+      glob += isQuoted && isSpecial ? piece.globEscaped : String(piece)
+      hasWildcard = hasWildcard || !isQuoted && isSpecial
+    }
+  }
+
   /// A word as one string, as in an assignment.
   mutating func text(of word: Word) -> String {
-    var text: String = ""
-    for part in word where text.utf8.count <= Limits.textBytes { text += value(of: part) }
+    var text = ""
+    for part in withHome(word) where text.utf8.count <= Limits.textBytes { text += value(of: part) }
     return bounded(text)
   }
 
@@ -16,21 +30,20 @@ extension Shell {
   }
 
   mutating func pattern(of word: Word) -> Pattern? {
-    var glob: String = ""
-    for part in word where glob.utf8.count <= Limits.textBytes {
-      let text: String = value(of: part)
-      glob += part.isQuoted ? text.map { "\\\($0)" }.joined() : text
+    var field = Field()
+    for part in word where field.glob.utf8.count <= Limits.textBytes {
+      field.append(value(of: part), isQuoted: part.isQuoted)
     }
-    let pattern: Pattern? = Pattern(glob: glob)
-    if pattern == nil { assume("the pattern \(glob)") }
+    let pattern = Pattern(glob: field.glob)
+    if pattern == nil { assume("the pattern \(field.glob)") }
     return pattern
   }
 
   mutating func fields(of words: [Word]) -> [String] {
     var fields: [String] = []
-    var bytes: Int = 0
+    var bytes = 0
     for word in words {
-      for field in range(word) ?? split(word) {
+      for field in braces(word) ?? split(withHome(word)) {
         bytes += field.utf8.count
         guard fields.count < Limits.words, bytes <= Limits.textBytes else {
           assume("a command line this long")
@@ -43,58 +56,114 @@ extension Shell {
     return fields
   }
 
-  /// bash's `{1..5}`.
-  private func range(_ word: Word) -> [String]? {
+  private func withHome(_ word: Word) -> Word {
+    guard let first = word.first, !first.isQuoted, case .text(let text) = first.content,
+      text == "~" || text.hasPrefix("~/")
+    else { return word }
+    return Word(literal: process.variables["HOME"] ?? "~")
+      + [WordPart(content: .text(String(text.dropFirst())), isQuoted: false)] + word.dropFirst()
+  }
+
+  /// bash's `{1..5}` and `{a,b}`, in a word that is plain text.
+  private mutating func braces(_ word: Word) -> [String]? {
     guard process.isBash, word.count == 1, !word[0].isQuoted,
-      case .text(let text) = word[0].content, text.first == "{", text.last == "}"
+      case .text(let text) = word[0].content,
+      let (head, rest) = text.cut(at: "{"), let (inner, tail) = rest.cut(at: "}")
     else { return nil }
-    let ends: [Int32?] = text.dropFirst().dropLast().split(separator: ".").map { Int32($0) }
-    guard ends.count == 2, let first: Int32 = ends[0], let last: Int32 = ends[1] else { return nil }
-    return stride(from: Int(first), through: Int(last), by: first <= last ? 1 : -1)
-      .prefix(Limits.words + 1).map { String($0) }
+    var items = inner.split(separator: ",", omittingEmptySubsequences: false).map(String.init)
+    let ends = inner.split(separator: "..").map { Int32($0) }
+    if ends.count == 2, let first = ends[0], let last = ends[1] {
+      items = stride(from: Int(first), through: Int(last), by: first <= last ? 1 : -1)
+        .prefix(Limits.words + 1).map { String($0) }
+    } else if ends.count > 1 || tail.contains("{") {
+      assume("the braces in \(text)")
+    }
+    return items.count > 1 || ends.count == 2 ? items.map { head + $0 + tail } : nil
   }
 
   private mutating func split(_ word: Word) -> [String] {
-    if word.count == 1, case .parameter("@", "", _) = word[0].content {
-      return Array(process.arguments.dropFirst())
+    var fields: [Field] = []
+    var open: Field?
+    // White space that has just ended a field is one separator with a colon that follows it.
+    var followsSpace = false
+    var bytes = 0
+    let separators = (process.variables["IFS"] ?? " \t\n").prefix(16)
+    func add(_ piece: some StringProtocol, isQuoted: Bool) {
+      if open == nil { open = Field() }
+      open?.append(piece, isQuoted: isQuoted)
+      followsSpace = false
     }
-    var fields: [String] = []
-    var isOpen: Bool = false
-    var isGlob: Bool = false
-    var bytes: Int = 0
-    let separators: String = String((process.variables["IFS"] ?? " \t\n").prefix(16))
     for part in word where bytes <= Limits.textBytes {
-      let text: String = value(of: part)
+      if part.isQuoted, case .parameter("@", "", _) = part.content {
+        for (index, argument) in process.arguments.dropFirst().enumerated() {
+          if index > 0, let done = open.take() { fields.append(done) }
+          add(argument, isQuoted: true)
+        }
+        continue
+      }
+      let text = value(of: part)
       bytes += text.utf8.count
-      isGlob = isGlob || !part.isQuoted && text.utf8.contains(UInt8(ascii: "*"))
-      var isWhole: Bool = part.isQuoted
-      if case .text = part.content { isWhole = true }
-      let pieces: [Substring] =
-        isWhole
-        ? [text[...]]
-        : text.split(omittingEmptySubsequences: false, whereSeparator: separators.contains)
-      for (index, piece) in pieces.enumerated() {
-        if index > 0 { isOpen = false }
-        guard isWhole || !piece.isEmpty else { continue }
-        if isOpen { fields[fields.count - 1] += piece } else { fields.append(String(piece)) }
-        isOpen = true
+      if case .text = part.content {
+        add(text, isQuoted: part.isQuoted)
+        continue
+      }
+      guard !part.isQuoted else {
+        add(text, isQuoted: true)
+        continue
+      }
+      var rest = text[...]
+      while !rest.isEmpty {
+        let piece = rest.prefix { !separators.contains($0) }
+        if !piece.isEmpty { add(piece, isQuoted: false) }
+        rest = rest[piece.endIndex...]
+        guard let separator = rest.popFirst() else { break }
+        if let done = open.take() {
+          fields.append(done)
+          followsSpace = separator.isWhitespace
+        } else if !separator.isWhitespace {
+          if !followsSpace { fields.append(Field()) }
+          followsSpace = false
+        }
       }
     }
-    return isGlob && fields.count == 1 ? paths(matching: fields[0]) : fields
+    if let open { fields.append(open) }
+    return fields.flatMap { field in
+      guard field.hasWildcard, !process.options.contains("f"), field.text != "[" else {
+        return [field.text]
+      }
+      let found = paths(matching: field.glob)
+      return found.isEmpty ? [field.text] : found
+    }
   }
 
-  /// Expands a glob in the last component of a path.
   private mutating func paths(matching glob: String) -> [String] {
-    let name: String = glob.baseName
-    let folder: String = String(glob.dropLast(name.count))
-    guard let pattern: Pattern = Pattern(glob: name), !folder.contains("*") else {
-      assume("the pattern \(glob)")
-      return [glob]
+    var found = [glob.first == "/" ? "/" : ""]
+    let components = glob.split(separator: "/")
+    for (index, component) in components.enumerated() {
+      guard let pattern = Pattern(glob: String(component)), found.count <= Limits.files else {
+        assume("the pattern \(glob)")
+        return []
+      }
+      let slash = index + 1 < components.count || glob.last == "/" ? "/" : ""
+      found = found.flatMap { folder -> [String] in
+        var names = [String(component)]
+        if component.contains(where: { "*?[\\".contains($0) }) {
+          let path = resolve(folder)
+          if files[path] == .directory, !files.isComplete(path), component.contains("*") {
+            assume("other files in \(path)")
+          }
+          names = files.children(of: path)
+          container.steps += names.count
+          names = names.filter {
+            ($0.first != "." || component.first == ".") && pattern.matches($0)
+          }
+        }
+        return names.map { folder + $0 + slash }.filter {
+          files[resolve($0)] == .directory || slash.isEmpty && files[resolve($0)].file != nil
+        }
+      }
     }
-    let names: [String] = files.children(of: resolve(folder))
-    container.steps += names.count
-    let found: [String] = names.filter { $0.first != "." && pattern.matches($0) }
-    return found.isEmpty ? [glob] : found.map { folder + $0 }
+    return found
   }
 
   private mutating func value(of part: WordPart) -> String {
@@ -102,8 +171,8 @@ extension Shell {
       switch part.content {
       case .text(let text): text
       case .substitution(let index): process.substitutions.dropFirst(index).first ?? ""
-      case .length(let name): String(parameter(name)?.count ?? 0)
-      case .arithmetic(let word): String(evaluate(text(of: word)))
+      case .length(let name): String(expand(name, "", []).count)
+      case .arithmetic(let word): String(evaluate(text(of: word.quoted)))
       case .parameter(let name, let operation, let operand): expand(name, operation, operand)
       }
     charge(for: value)
@@ -111,52 +180,91 @@ extension Shell {
   }
 
   mutating func evaluate(_ expression: String) -> Int {
-    var variables: StringMap = process.variables
-    if expression.utf8.contains(UInt8(ascii: "R")) { variables["RANDOM"] = parameter("RANDOM") }
-    let value: Int? = Arithmetic.evaluate(expression) { [variables] in variables[$0] ?? "" }
-    if value == nil { assume("the expression \(expression)") }
-    return value ?? 0
+    var variables = process.variables
+    if expression.contains("RANDOM") { variables["RANDOM"] = parameter("RANDOM") }
+    do {
+      let (value, assigned) = try Arithmetic.evaluate(expression, variables: variables)
+      for entry in assigned.entries { assign(entry.key, entry.value) }
+      return value
+    } catch let problem as Arithmetic.Problem where !process.isBash {
+      abort("sh: " + problem.message)
+    } catch {
+      assume("the expression \(expression)")
+    }
+    return 0
   }
 
   private mutating func expand(_ name: String, _ operation: String, _ operand: Word) -> String {
-    let value: String? = parameter(name)
-    let isUnset: Bool = value == nil || operation.first == ":" && value == ""
+    let value = parameter(name)
+    let isUnset = value == nil || operation.first == ":" && value == ""
     switch operation.last {
-    case "-" where isUnset: return text(of: operand)
+    case "-": return isUnset ? text(of: operand) : value ?? ""
     case "+": return isUnset ? "" : text(of: operand)
     case "=" where isUnset:
       assign(name, text(of: operand))
       return process.variables[name] ?? ""
-    case "#", "%":
-      return pattern(of: operand)?
-        .trim(value ?? "", fromEnd: operation.last == "%", isGreedy: operation.count == 2) ?? ""
     default: break
     }
     if value == nil, mayBeSetElsewhere(name) {
       assume("the variable \(name)")
     } else if isUnset, operation.last == "?" {
-      let message: String = operand.isEmpty ? "parameter not set or null" : text(of: operand)
-      exit(fail("sh: \(name): \(message)", status: 2))
+      abort("sh: \(name): " + (operand.isEmpty ? "parameter not set or null" : text(of: operand)))
+    } else if value == nil, process.options.contains("u") {
+      abort(process.isBash ? "bash: \(name): unbound variable" : "sh: \(name): parameter not set")
     }
-    return value ?? ""
+    return edit(value ?? "", operation, operand)
   }
 
-  /// An unknown image may set any variable, and a real kubelet sets some for each Service.
+  /// `${x#y}`, `${x%y}`, `${x:1:3}` and `${x/y/z}`.
+  private mutating func edit(_ value: String, _ operation: String, _ operand: Word) -> String {
+    switch operation.last {
+    case "#", "%":
+      return pattern(of: operand)?
+        .trim(value, fromEnd: operation.last == "%", isGreedy: operation.count == 2) ?? ""
+    case ":":
+      let bounds = text(of: operand).split(separator: ":", omittingEmptySubsequences: false)
+      let start = max(evaluate(String(bounds[0])), -.max)
+      let rest =
+        start < 0 ? value.suffix(-start <= value.count ? -start : 0) : value.dropFirst(start)
+      let length = bounds.count > 1 ? max(evaluate(String(bounds[1])), -.max) : .max
+      return String(length < 0 ? rest.dropLast(-length) : rest.prefix(length))
+    case "/":
+      let written = text(of: operand)
+      let (old, new) = written.cut(at: "/") ?? (written, "")
+      guard !old.isEmpty, !"#%".contains(old.prefix(1)), let pattern = Pattern(glob: old) else {
+        assume("the replacement \(written)")
+        return value
+      }
+      return pattern.replace(in: value, everywhere: operation == "//") { _ in new } ?? value
+    default: return value
+    }
+  }
+
+  /// An image may set variables that its profile does not list.
   func mayBeSetElsewhere(_ name: String) -> Bool {
     name.first?.isUppercase == true
-      && (image == nil || name.contains("_SERVICE_") || name == "SECONDS")
+      && (image == nil || name.hasSuffix("_VERSION")
+        || ["SECONDS", "LINENO", "PPID"].contains(name)
+        || process.isBash && (name.hasPrefix("BASH") || name.hasSuffix("UID")))
   }
 
   private mutating func parameter(_ name: String) -> String? {
     switch name {
     case "?": String(process.status)
-    case "$": String(process.session)
-    case "!": String(process.lastJob)
+    case "$": String(process.shell)
+    case "!": process.lastJob == 0 ? nil : String(process.lastJob)
     case "#": String(process.arguments.count - 1)
-    case "@", "*": process.arguments.dropFirst().joined(separator: " ")
+    case "@": process.arguments.dropFirst().joined(separator: " ")
+    case "*":
+      process.arguments.dropFirst().joined(
+        separator: String((process.variables["IFS"] ?? " ").prefix(1)))
     case "PWD": process.directory
     case "RANDOM": String(container.random(below: 32_768))
     default: Int(name).flatMap { process.arguments.dropFirst($0).first } ?? process.variables[name]
     }
   }
+}
+
+extension StringProtocol {
+  var globEscaped: String { map { "*?[\\".contains($0) ? "\\\($0)" : String($0) }.joined() }
 }

@@ -43,10 +43,15 @@ extension Shell {
       for pipe in pipes { container.pipes[pipe] = nil }
     case .restoreVariables(let saved):
       for (name, value) in saved { process.variables[name] = value }
-    case .endCall(let arguments): process.arguments = arguments
+    case .endCall(let arguments, let saved):
+      process.arguments = arguments
+      return step(.restoreVariables(saved.reversed()))
+    case .showPrompt(let pending): showPrompt(continuing: pending)
+    case .prompt(let pending): return readCommand(after: pending)
     case .setStatus(let status): process.status = status
     case .sleep(let end): return hasPassed(end)
-    case .join(let children, let deadline, _): return join(children, deadline)
+    case .join(let children, let deadline, let isWait):
+      return join(children, deadline, failsWithAny: !isWait && process.options.contains("p"))
     case .filter(let arguments, let status): return continueFilter(arguments, status: status)
     case .follow(let path, let offset, let poll): return follow(path, from: offset, poll: poll)
     case .request: return false
@@ -69,12 +74,16 @@ extension Shell {
     return session.kind != .main || container.setup.expectedRunTime != nil
   }
 
-  private mutating func join(_ children: [Int], _ deadline: Tick?) -> Bool {
+  private mutating func join(_ children: [Int], _ deadline: Tick?, failsWithAny: Bool) -> Bool {
     if children.contains(where: container.processes.contains) {
       guard hasPassed(deadline) else { return false }
       for child in children { container.kill(child, status: isBusyBox ? 143 : 124) }
     }
     process.status = container.exited.last { $0.id == children.last }?.status ?? 0
+    for child in children where failsWithAny {
+      let status = container.exited.last { $0.id == child }?.status ?? 0
+      if status != 0 { process.status = status }
+    }
     container.exited.removeAll { children.contains($0.id) }
     return true
   }
@@ -104,6 +113,7 @@ extension Shell {
     case .match(let word, let arms):
       let subject: String = text(of: word)
       process.status = 0
+      guard ending == nil else { return }
       for arm in arms {
         for word in arm.patterns where pattern(of: word)?.matches(subject) == true {
           return push(.run(arm.body))
@@ -113,13 +123,18 @@ extension Shell {
       checkErrorAfterward()
       spawn(.run(command))
     case .background(let command):
-      process.lastJob = fork(.run(command)) { $0.streams[0] = .null } ?? 0
+      process.lastJob =
+        fork(.run(command)) { ($0.streams[0], $0.isBackground) = (.null, true) } ?? 0
       process.status = 0
     case .redirected(let command, let redirects):
       if apply(redirects) { push(.run(command)) }
     case .function(let name, let body):
       if process.functions.count < Limits.variables { process.functions[name] = body }
       process.status = 0
+    case .malformed(let problem):
+      // bash has syntax that this parser takes for an error.
+      guard !process.isBash, image != nil else { return runUnknown("the syntax of this script") }
+      abort("sh: syntax error: " + problem)
     case .substituting(let commands, let command):
       process.substitutions = []
       push(.run(command))
@@ -128,21 +143,23 @@ extension Shell {
   }
 
   private mutating func checkErrorAfterward() {
-    if process.exitsOnError, !process.isInCondition { push(.exitOnError) }
+    if process.options.contains("e"), !process.isInCondition { push(.exitOnError) }
   }
 
   private mutating func startSimple(
     _ assignments: [Assignment], _ words: [Word], _ redirects: [Redirect]
   ) {
-    // `${NAME:?}` exits the shell, which discards this frame.
-    push(.condition)
     let arguments: [String] = fields(of: words)
     var saved: [(name: String, value: String?)] = []
     for assignment in assignments {
       saved.append((assignment.name, process.variables[assignment.name]))
       assign(assignment.name, text(of: assignment.value), isExported: !arguments.isEmpty)
     }
-    guard process.frames.popLast() != nil else { return }
+    guard ending == nil else { return }
+    if process.options.contains("x") {
+      let settings = assignments.map { "\($0.name)=\(process.variables[$0.name] ?? "")" }
+      fail((["+"] + settings + arguments).joined(separator: " "))
+    }
     if !arguments.isEmpty, !saved.isEmpty { push(.restoreVariables(saved)) }
     guard apply(redirects, isPermanent: arguments == ["exec"]) else { return }
     guard let name: String = arguments.first else {
@@ -150,7 +167,7 @@ extension Shell {
       return
     }
     guard let body: Command = process.functions[name] else { return invoke(arguments) }
-    push(.run(body), .endCall(arguments: process.arguments))
+    push(.run(body), .endCall(arguments: process.arguments, saved: []))
     process.arguments = [process.arguments[0]] + arguments.dropFirst()
   }
 
@@ -159,7 +176,7 @@ extension Shell {
     var input: Stream = process.streams[0]
     for (index, stage) in stages.enumerated() {
       let output: Stream = index + 1 < stages.count ? .pipe(container.newID()) : process.streams[1]
-      let streams: [Stream] = [input, output, process.streams[2]]
+      let streams: [Stream] = [input, output] + process.streams[2...]
       guard let child: Int = fork(.run(stage), { $0.streams = streams }) else { return }
       if let writer: Int = children.last, case .pipe(let pipe) = input {
         container.pipes[pipe] = Pipe(writer: writer, reader: child)

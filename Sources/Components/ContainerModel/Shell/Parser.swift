@@ -5,15 +5,49 @@ struct Parser {
   var depth: Int = 0
   /// The command substitutions in the words of the current command.
   var substitutions: [Command] = []
+  /// A here-document ended with the text instead of its delimiter.
+  var hasOpenDocument: Bool = false
 
   private static let closers: [String] = ["then", "elif", "else", "fi", "do", "done", "esac", "}"]
 
+  /// A syntax error becomes a command, because a shell runs the lines before it first.
   static func parse(_ script: String, depth: Int = 0) throws -> Command {
-    guard script.utf8.count <= Limits.textBytes else { throw UnsupportedSyntax() }
-    var parser: Parser = Parser(text: Array(script), depth: depth)
-    let command: Command = try parser.list()
-    guard parser.next == nil else { throw UnsupportedSyntax() }
-    return command
+    guard script.utf8.count <= Limits.textBytes else { throw SyntaxProblem.unsupported }
+    var parser = Parser(text: Array(script), depth: depth)
+    var lines: [Command] = []
+    do {
+      try parser.read(into: &lines)
+    } catch SyntaxProblem.unexpected(let word) {
+      lines.append(.malformed("unexpected \"\(word)\""))
+    } catch SyntaxProblem.incomplete {
+      lines.append(.malformed("unexpected end of file"))
+    }
+    return lines.count == 1 ? lines[0] : .list(lines)
+  }
+
+  /// Whether an interactive shell has to ask for another line.
+  static func isIncomplete(_ script: String) -> Bool {
+    var parser = Parser(text: Array(script))
+    var lines: [Command] = []
+    do { try parser.read(into: &lines) } catch SyntaxProblem.incomplete { return true } catch {}
+    return parser.hasOpenDocument || script.hasSuffix("\\\n")
+  }
+
+  private mutating func read(into lines: inout [Command]) throws {
+    while true {
+      skipBlanks(andLines: true)
+      guard next != nil else { return }
+      let line = try list(isOneLine: true)
+      guard next == nil || next == "\n" else { throw problem }
+      lines.append(line)
+    }
+  }
+
+  /// What is wrong with the text at the present position.
+  var problem: SyntaxProblem {
+    guard let next else { return .incomplete }
+    if Self.closers.contains(keyword) { return .unexpected(keyword) }
+    return ");|&".contains(next) ? .unexpected(String(next)) : .unsupported
   }
 
   var next: Character? { position < text.count ? text[position] : nil }
@@ -33,12 +67,12 @@ struct Parser {
   }
 
   mutating func expect(_ symbol: String) throws {
-    guard take(symbol) else { throw UnsupportedSyntax() }
+    guard take(symbol) else { throw problem }
   }
 
   mutating func descend() throws {
     depth += 1
-    guard depth <= Limits.nesting else { throw UnsupportedSyntax() }
+    guard depth <= Limits.nesting else { throw SyntaxProblem.unsupported }
   }
 
   mutating func skipBlanks(andLines: Bool = false) {
@@ -55,11 +89,14 @@ struct Parser {
     return keyword == word && take(word)
   }
 
-  mutating func list(until closer: String? = nil) throws -> Command {
+  mutating func list(until closer: String? = nil, isOneLine: Bool = false) throws -> Command {
     var commands: [Command] = []
     while true {
-      skipBlanks(andLines: true)
-      if next == nil || next == ")" || sees(";;") || Self.closers.contains(keyword) { break }
+      skipBlanks(andLines: !isOneLine)
+      if next == nil || next == "\n" || next == ")" || sees(";;") || Self.closers.contains(keyword)
+      {
+        break
+      }
       let command: Command = try andOr()
       commands.append(take("&") ? .background(command) : command)
       if !sees(";;") { _ = take(";") }
@@ -117,7 +154,14 @@ struct Parser {
       let test: Command = .condition(try list(until: "do"))
       return .loop(test: test, isUntil: word == "until", body: try list(until: "done"))
     }
-    if sees("((") || keyword == "function" { throw UnsupportedSyntax() }
+    if take(keyword: "function") {
+      skipBlanks()
+      let name = take { !Self.wordEnds.contains($0) }
+      skipBlanks()
+      _ = take("()")
+      return .function(name: name, body: try command())
+    }
+    if sees("((") || keyword == "select" { throw SyntaxProblem.unsupported }
     return take("(") ? .subshell(try list(until: ")")) : nil
   }
 
@@ -134,16 +178,20 @@ struct Parser {
   private mutating func each() throws -> Command {
     skipBlanks()
     let variable: String = take(while: \.isNameCharacter)
-    guard take(keyword: "in") else { throw UnsupportedSyntax() }
-    var words: [Word] = []
-    while let word: Word = try word() { words.append(word) }
+    var words: [Word] = [
+      [WordPart(content: .parameter("@", operation: "", operand: []), isQuoted: true)]
+    ]
+    if take(keyword: "in") {
+      words = []
+      while let word: Word = try word() { words.append(word) }
+    }
     _ = take(";")
-    guard take(keyword: "do") else { throw UnsupportedSyntax() }
+    guard take(keyword: "do") else { throw problem }
     return .each(variable: variable, words: words, body: try list(until: "done"))
   }
 
   private mutating func match() throws -> Command {
-    guard let subject: Word = try word(), take(keyword: "in") else { throw UnsupportedSyntax() }
+    guard let subject: Word = try word(), take(keyword: "in") else { throw problem }
     var arms: [(patterns: [Word], body: Command)] = []
     while !take(keyword: "esac") {
       var patterns: [Word] = []
@@ -163,6 +211,7 @@ struct Parser {
   private mutating func simple() throws -> Command {
     let start: Int = position
     let first: String = keyword
+    guard !Self.closers.contains(first) else { throw problem }
     var assignments: [Assignment] = []
     var words: [Word] = first == "[[" ? try extendedTest() : []
     var redirects: [Redirect] = []
@@ -176,7 +225,7 @@ struct Parser {
         if words.isEmpty {
           assignments.append(Assignment(name: name, value: value))
         } else {
-          words.append(Word(name + "=") + value.quoted)
+          words.append(Word(literal: name + "=") + value.quoted)
         }
         continue
       }
@@ -184,7 +233,7 @@ struct Parser {
       words.append(word)
     }
     if words.count == 1, take("()") { return .function(name: first, body: try command()) }
-    guard position > start, next != "(" else { throw UnsupportedSyntax() }
+    guard position > start, next != "(" else { throw problem }
     return .simple(assignments: assignments, words: words, redirects: redirects)
   }
 
@@ -192,8 +241,11 @@ struct Parser {
   private mutating func extendedTest() throws -> [Word] {
     var words: [Word] = []
     while !take(keyword: "]]") {
-      guard let word: Word = try take("&&") ? Word("-a") : take("||") ? Word("-o") : word() else {
-        throw UnsupportedSyntax()
+      guard
+        let word: Word = try take("&&")
+          ? Word(literal: "-a") : take("||") ? Word(literal: "-o") : word()
+      else {
+        throw SyntaxProblem.unsupported
       }
       words.append(word.quoted)
     }
@@ -201,7 +253,8 @@ struct Parser {
   }
 
   private static let redirections: [(symbol: String, kind: Redirect.Kind)] = [
-    ("<<", .hereDocument), ("<", .read), (">>", .append), (">&", .duplicate), (">", .write),
+    ("<<", .hereDocument), ("<&", .duplicate), ("<", .read), (">>", .append), (">&", .duplicate),
+    (">|", .write), (">", .write),
   ]
 
   private mutating func redirect(into redirects: inout [Redirect]) throws -> Bool {
@@ -215,10 +268,12 @@ struct Parser {
     }
     position += symbol.count
     let descriptor: Int = Int(digits) ?? (symbol.first == "<" ? 0 : 1)
-    guard descriptor <= 2, let target: Word = try kind == .hereDocument ? hereDocument() : word()
-    else { throw UnsupportedSyntax() }
+    guard descriptor <= 9, let target: Word = try kind == .hereDocument ? hereDocument() : word()
+    else { throw SyntaxProblem.unsupported }
     redirects.append(Redirect(descriptor: descriptor, kind: kind, target: target))
-    if isBoth { redirects.append(Redirect(descriptor: 2, kind: .duplicate, target: Word("1"))) }
+    if isBoth {
+      redirects.append(Redirect(descriptor: 2, kind: .duplicate, target: Word(literal: "1")))
+    }
     return true
   }
 
@@ -233,15 +288,17 @@ struct Parser {
     }
     var body: [Character] = []
     var end: Int = lineEnd + 1
+    hasOpenDocument = true
     while end < text.count {
       let line: ArraySlice<Character> = text[end...].prefix { $0 != "\n" }
       let content: ArraySlice<Character> = line.drop { stripsTabs && $0 == "\t" }
       end = min(line.endIndex + 1, text.count)
-      if content.elementsEqual(delimiter) { break }
+      hasOpenDocument = !content.elementsEqual(delimiter)
+      if !hasOpenDocument { break }
       body += content + ["\n"]
     }
     text.removeSubrange(lineEnd + 1..<end)
-    guard marker == delimiter else { return Word(String(body)) }
+    guard marker == delimiter else { return Word(literal: String(body)) }
     var inner: Parser = Parser(text: body, depth: depth, substitutions: substitutions)
     defer { substitutions = inner.substitutions }
     return try inner.parts(until: "", isQuoted: true)

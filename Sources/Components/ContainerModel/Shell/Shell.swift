@@ -10,7 +10,11 @@ struct Shell {
   let time: HostTime
   /// The ports that the pod's other containers are known to have bound.
   let takenPorts: [Int32]
+  /// The other containers whose processes it can see.
+  let neighbors: [ContainerInstance]
   var requests: [NetworkRequest] = []
+  /// The process ends after this step. After an error, an interactive shell goes on.
+  var ending: (status: Int32, isError: Bool)?
 
   var now: Tick { time.monotonic }
   var image: ImageProfile? { container.profile }
@@ -18,43 +22,58 @@ struct Shell {
   var session: Session? { container.sessions[process.session] }
 
   var isUserCommand: Bool {
-    if case .exec? = session?.kind { true } else { false }
+    switch session?.kind {
+    case .exec?, .stream?: true
+    default: isInteractive
+    }
   }
 
   /// Runs until the process blocks or exits, or its turn is over.
   ///
   /// - Returns: whether it took a step.
   mutating func run() -> Bool {
-    var hasProgressed: Bool = false
+    var hasProgressed: Bool = process.isInterrupted
+    if process.isInterrupted {
+      process.isInterrupted = false
+      interruptForeground()
+      endIfDue()
+    }
     let end: Int = min(container.steps + Limits.stepsPerTurn, Limits.stepsPerSlice)
     while container.steps < end {
       runTraps()
       guard let frame: Frame = process.frames.popLast() else { break }
-      guard step(frame) else {
+      guard step(frame) || ending != nil else {
         process.frames.append(frame)
         break
       }
       hasProgressed = true
       container.steps += 1
       if process.frames.count > Limits.frames { giveUp("recursion this deep") }
+      endIfDue()
     }
     if hasProgressed { runTraps() }
     return hasProgressed
   }
 
+  private mutating func endIfDue() {
+    guard let (status, isError) = ending.take() else { return }
+    if !isError || !unwind(to: \.isPrompt) { process.frames = [] }
+    process.status = status
+  }
+
   /// As in a real shell, a trap waits for the foreground command to finish.
   private mutating func runTraps() {
-    if process.hasPendingTerm {
+    if let signal = process.pendingSignal {
       switch process.frames.last {
       case .join(_, _, isInterruptible: true)?:
         process.frames.removeLast()
-        process.status = 143
+        process.status = 128 + (Signal.number(of: signal) ?? 0)
       case .sleep?, .join?, .follow?, .filter?, .request?, .serve?, .collect?, .substitute?: return
       default: break
       }
-      process.hasPendingTerm = false
+      process.pendingSignal = nil
       push(.setStatus(process.status))
-      push(script: process.traps["TERM"] ?? "")
+      push(script: process.traps[signal] ?? "")
     } else if process.frames.isEmpty, let script: String = process.traps["EXIT"] {
       process.traps["EXIT"] = nil
       push(.setStatus(process.status))
@@ -76,14 +95,20 @@ struct Shell {
   /// Long texts count as several steps, so that a slice takes a bounded amount of real time.
   mutating func charge(for text: String) { container.steps += text.utf8.count / 32 }
 
-  mutating func exit(_ status: Int32) {
-    process.frames = []
-    process.status = status
+  mutating func exit(_ status: Int32) { ending = ending ?? (status, isError: false) }
+
+  /// An error that ends a script.
+  mutating func abort(_ message: String) {
+    if ending == nil { ending = (fail(message, status: process.isBash ? 1 : 2), isError: true) }
   }
 
   /// Ends a process that has reached a limit, without showing the container as broken.
   mutating func giveUp(_ subject: String) {
-    exit(0)
+    guard !isUserCommand else {
+      assume(subject)
+      return ending = (126, isError: true)
+    }
+    process.frames = []
     runUnknown(subject)
   }
 
@@ -101,7 +126,9 @@ struct Shell {
   mutating func remark(_ subject: String) {
     let line: String = Self.remarkLine(subject)
     if isUserCommand {
-      if session?.output.stderr.hasSuffix(line) == false { write(line, to: .stderr) }
+      guard session?.lastRemark != subject else { return }
+      container.sessions.modify(process.session) { $0.lastRemark = subject }
+      write(line, to: session?.kind == .main ? .log : .stderr)
     } else if session?.kind == .main, container.remarks.count < 20,
       !container.remarks.contains(subject)
     {
@@ -121,8 +148,9 @@ struct Shell {
     child.parent = process.id
     child.frames = [frame]
     child.traps = StringMap()
-    child.hasPendingTerm = false
-    child.exitsOnError = process.exitsOnError && !process.isInCondition
+    child.pendingSignal = nil
+    child.foreground = ""
+    if process.isInCondition { child.options.removeAll { $0 == "e" } }
     configure(&child)
     container.processes[child.id] = child
     return child.id
@@ -137,13 +165,29 @@ struct Shell {
   }
 
   mutating func assign(_ name: String, _ value: String, isExported: Bool = false) {
+    guard !process.constants.contains(name) else { return abort("sh: \(name): is read only") }
     if process.variables[name] == nil {
       guard process.variables.count < Limits.variables else {
         return assume("more than \(Limits.variables) variables")
       }
       process.locals.append(name)
     }
-    if isExported { process.locals.removeAll { $0 == name } }
+    if isExported || process.options.contains("a") { process.locals.removeAll { $0 == name } }
     process.variables[name] = value
   }
+}
+
+enum Signal {
+  private static let numbers: KeyValuePairs<String, Int32> = [
+    "EXIT": 0, "HUP": 1, "INT": 2, "QUIT": 3, "ABRT": 6, "KILL": 9, "USR1": 10, "SEGV": 11,
+    "USR2": 12, "PIPE": 13, "ALRM": 14, "TERM": 15,
+  ]
+
+  /// `TERM` for `15` or `SIGTERM`; nil for a signal that is not simulated.
+  static func name(_ word: String) -> String? {
+    let name = word.uppercased().trimmingPrefix("SIG")
+    return numbers.first { $0.key == name || String($0.value) == name }?.key
+  }
+
+  static func number(of name: String) -> Int32? { numbers.first { $0.key == name }?.value }
 }

@@ -23,9 +23,22 @@ struct ShellProcess: Sendable {
   var lastJob: Int = 0
   /// Scripts by signal name.
   var traps: StringMap = StringMap()
-  var hasPendingTerm: Bool = false
-  var exitsOnError: Bool = false
+  var pendingSignal: String?
+  /// Ctrl-C has been typed.
+  var isInterrupted: Bool = false
+  /// The letters of `set`, with `p` for pipefail.
+  var options: String = ""
+  var constants: [String] = []
   var isBash: Bool = false
+  /// It was started with `&`, so it ignores Ctrl-C.
+  var isBackground: Bool = false
+  /// `$$`.
+  var shell: Int = 0
+  /// Its command line, and that of the program that it is running without a fork.
+  var title: String = ""
+  var foreground: String = ""
+
+  var hasPrompt: Bool { frames.contains(where: \.isPrompt) }
 
   var server: Server? {
     if case .serve(let server)? = frames.last { server } else { nil }
@@ -60,7 +73,11 @@ enum Frame: Sendable {
   case collect(pipe: Int)
   case restoreStreams([Stream], closing: [Int])
   case restoreVariables([(name: String, value: String?)])
-  case endCall(arguments: [String])
+  /// `saved` has the values that `local` hides.
+  case endCall(arguments: [String], saved: [(name: String, value: String?)])
+  /// `pending` has the lines of a command that is not complete yet.
+  case showPrompt(pending: String)
+  case prompt(pending: String)
   case setStatus(Int32)
   /// Nil is forever.
   case sleep(until: Tick?)
@@ -73,11 +90,18 @@ enum Frame: Sendable {
   indirect case request(Client)
   indirect case response(Client, NetworkResponse)
   indirect case serve(Server)
+
+  var isPrompt: Bool {
+    switch self {
+    case .showPrompt, .prompt: true
+    default: false
+    }
+  }
 }
 
 enum Stream: Sendable, Equatable {
   case null
-  /// Standard input that stays open and delivers nothing.
+  /// The session's console.
   case terminal
   case log
   /// The output that a session returns.
@@ -99,6 +123,8 @@ struct Session: Sendable {
   enum Kind: Sendable, Equatable {
     case main
     case exec(token: UInt64)
+    /// An exec whose output is sent as it is written.
+    case stream
     case hook(token: UInt64)
     case probe(ProbeKind)
   }
@@ -106,6 +132,11 @@ struct Session: Sendable {
   var kind: Kind
   var deadline: Tick?
   var output: ContainerOutput = ContainerOutput()
+  var console: Console?
+  /// The last notice of the present command, which is not repeated.
+  var lastRemark: String?
+  /// A shell has read commands from its console.
+  var isInteractive: Bool = false
   /// It relied on something that is not simulated, so a failure would prove nothing.
   var hasAssumed: Bool = false
 }

@@ -33,7 +33,9 @@ extension Shell {
     charge(for: text)
     switch stream {
     case .null, .terminal: break
-    case .log: container.log.append(text, at: time.wall)
+    case .log: container.writeLog(text, at: time.wall)
+    case .stdout where session?.kind == .stream, .stderr where session?.kind == .stream:
+      container.send(text, from: process.session, isError: stream == .stderr)
     case .stdout, .stderr:
       container.sessions.modify(process.session) {
         guard $0.output.stdout.utf8.count + $0.output.stderr.utf8.count < Limits.textBytes else {
@@ -48,7 +50,9 @@ extension Shell {
       guard var pipe: Pipe = container.pipes[id] else { return exit(141) }
       pipe.text = bounded(pipe.text + text)
       container.pipes[id] = pipe
-    case .file(let path): files.append(text, to: path)
+    case .file(let path):
+      files.append(text, to: path)
+      touch(path)
     }
   }
 
@@ -82,13 +86,35 @@ extension Shell {
       return nil
     }
     if !appends || entry.file == nil { files[path] = .file(File("")) }
+    touch(path, isNew: entry.file == nil)
     return .file(path)
+  }
+
+  /// Sets a file's time, and the owner of a new one.
+  mutating func touch(_ path: String, isNew: Bool = false) {
+    var attributes = files.attributes(of: path)
+    if isNew {
+      let shared = files.mount(of: path) == nil ? nil : container.setup.security("fsGroup")
+      attributes = FileAttributes(
+        mode: files[path] == .directory ? 0o755 : 0o644, owner: container.user.id,
+        group: shared?.integerValue ?? container.user.group)
+    }
+    attributes.modified = time.wall
+    files.setAttributes(attributes, of: path)
   }
 
   /// A file that `program` reads; nil after reporting that there is none.
   mutating func read(_ name: String, for program: String) -> File? {
     switch files[resolve(name)] {
-    case .file(let file): return file
+    case .file(let file):
+      guard files.allows(4, resolve(name)) else {
+        fail("\(program): \(isBusyBox ? "can't open '\(name)'" : name): Permission denied")
+        return nil
+      }
+      if let text = file.text, text.byteCount < file.size {
+        assume("the start of the long file \(name)")
+      }
+      return file
     case .unknown:
       assume("the contents of \(name)")
       return File(nil)
@@ -117,7 +143,11 @@ extension Shell {
       var stream: Stream?
       switch redirect.kind {
       case .duplicate:
-        stream = ["1", "2"].firstIndex(of: target).map { process.streams[$0 + 1] } ?? .null
+        if let number = Int(target), !process.streams.indices.contains(number) {
+          fail("sh: \(number): Bad file descriptor")
+        } else {
+          stream = Int(target).map { process.streams[$0] } ?? .null
+        }
       case .write, .append:
         stream = open(
           target, appends: redirect.kind == .append,
@@ -135,23 +165,34 @@ extension Shell {
         process.status = 1
         return false
       }
+      while process.streams.count <= redirect.descriptor { process.streams.append(.null) }
       process.streams[redirect.descriptor] = stream
     }
     return true
   }
 
   /// The pending text on standard input, and whether the input has ended.
-  var input: (text: String, isComplete: Bool) {
+  mutating func input() -> (text: String, isComplete: Bool) {
+    if process.streams[0] == .terminal {
+      editTypedInput()
+      guard let console else { return ("", true) }
+      if console.ready.utf8.count > 5 * Limits.fileBytes { giveUp("input beyond 1 MiB") }
+      return (console.ready, console.hasEndOfFile || console.isClosed && console.typed.isEmpty)
+    }
     guard case .pipe(let id) = process.streams[0], let pipe: Pipe = container.pipes[id] else {
-      return ("", process.streams[0] != .terminal)
+      return ("", true)
     }
     return (pipe.text, !container.processes.contains(pipe.writer))
   }
 
+  /// - Parameter bytes: counted in the text's UTF-8.
   mutating func consumeInput(bytes: Int) {
-    guard case .pipe(let id) = process.streams[0] else { return }
-    container.pipes.modify(id) {
-      $0.text = $0.text.suffix(bytes: max(0, $0.text.utf8.count - bytes))
+    func rest(_ text: String) -> String { text.suffix(bytes: max(0, text.utf8.count - bytes)) }
+    if process.streams[0] == .terminal, var console {
+      (console.ready, console.hasEndOfFile) = (rest(console.ready), false)
+      self.console = console
+    } else if case .pipe(let id) = process.streams[0] {
+      container.pipes.modify(id) { $0.text = rest($0.text) }
     }
   }
 }

@@ -16,6 +16,8 @@ indirect enum Command: Sendable {
   case background(Command)
   case redirected(Command, [Redirect])
   case function(name: String, body: Command)
+  /// Where a script stops because of a syntax error.
+  case malformed(String)
   /// Runs command substitutions, and then the command whose words refer to their output.
   case substituting([Command], Command)
 }
@@ -50,8 +52,13 @@ struct WordPart: Sendable {
   var isQuoted: Bool
 }
 
-/// Syntax that is wrong, or beyond this shell. The two cannot be told apart.
-struct UnsupportedSyntax: Error {}
+enum SyntaxProblem: Error {
+  /// Syntax that is beyond this shell, or wrong in a way that it cannot tell from that.
+  case unsupported
+  case unexpected(String)
+  /// The text ends too early.
+  case incomplete
+}
 
 extension Character {
   var isNameCharacter: Bool { isASCII && (isLetter || isNumber || self == "_") }
@@ -79,6 +86,11 @@ extension String {
   }
 
   init(lines: some Sequence<String>) { self = lines.map { $0 + "\n" }.joined() }
+
+  func padded(to width: Int) -> String {
+    let padding = String(repeating: " ", count: max(abs(width) - count, 0))
+    return width < 0 ? self + padding : padding + self
+  }
 
   func prefix(bytes count: Int) -> String {
     utf8.count <= count ? self : String(decoding: utf8.prefix(count), as: UTF8.self)

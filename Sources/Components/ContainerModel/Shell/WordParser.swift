@@ -2,7 +2,7 @@
 extension Parser {
   static let wordEnds: String = " \t\n;&|<>()"
   private static let operators: [String] = [
-    ":-", ":=", ":+", ":?", "-", "=", "+", "?", "##", "#", "%%", "%",
+    ":-", ":=", ":+", ":?", "-", "=", "+", "?", "##", "#", "%%", "%", ":", "//", "/",
   ]
 
   /// Nil at an operator or at the end of the line.
@@ -20,26 +20,28 @@ extension Parser {
       position += 1
       switch character {
       case "'" where !isQuoted:
-        word += Word(take { $0 != "'" })
+        word += Word(literal: take { $0 != "'" })
         try expect("'")
-      case "\"" where !isQuoted:
+      case "\"" where !isQuoted || ends == "}":
         let inner: Word = try parts(until: "\"", isQuoted: true)
-        word += inner.isEmpty ? Word("") : inner
+        word += inner.isEmpty ? Word(literal: "") : inner
         try expect("\"")
       case "\\":
         if let escaped: Character = next, !isQuoted || ("$`\\\n" + ends).contains(escaped) {
           position += 1
-          if escaped != "\n" { word += Word(String(escaped)) }
+          if escaped != "\n" { word += Word(literal: String(escaped)) }
         } else {
-          word += Word("\\")
+          word += Word(literal: "\\")
         }
       case "`":
         let command: Command = try Parser.parse(take { $0 != "`" }, depth: depth)
         try expect("`")
         word.append(WordPart(content: substitute(command), isQuoted: isQuoted))
+      case "$" where !isQuoted && take("'"):
+        word += Word(literal: take { $0 != "'" }.unescaped)
+        try expect("'")
       case "$":
-        guard isQuoted || next != "'" else { throw UnsupportedSyntax() }
-        word.append(WordPart(content: try expansion(), isQuoted: isQuoted))
+        word.append(WordPart(content: try expansion(isQuoted: isQuoted), isQuoted: isQuoted))
       default:
         let rest: String = take { !ends.contains($0) && !"'\"\\`$".contains($0) }
         word.append(WordPart(content: .text(String(character) + rest), isQuoted: isQuoted))
@@ -54,13 +56,13 @@ extension Parser {
   }
 
   /// Parses the expansion after a `$`.
-  private mutating func expansion() throws -> WordPart.Content {
+  private mutating func expansion(isQuoted: Bool) throws -> WordPart.Content {
     if take("((") { return .arithmetic(try arithmetic()) }
     if take("(") { return substitute(try list(until: ")")) }
     let isBraced: Bool = take("{")
-    let isLength: Bool = isBraced && take("#")
+    let isLength: Bool = isBraced && !sees("#}") && take("#")
     var name: String = ""
-    if let special: Character = next, special.isDigit || "?$!#@*".contains(special) {
+    if let special: Character = next, special.isDigit && !isBraced || "?$!#@*".contains(special) {
       name = String(special)
       position += 1
     } else {
@@ -71,8 +73,10 @@ extension Parser {
     }
     let operation: String = Self.operators.first(where: sees) ?? ""
     position += operation.count
-    let operand: Word = operation.isEmpty ? [] : try parts(until: "}")
-    try expect("}")
+    let operand: Word =
+      operation.isEmpty
+      ? [] : try parts(until: "}", isQuoted: isQuoted && "-=+?".contains(operation.suffix(1)))
+    guard take("}") else { throw next == nil ? SyntaxProblem.incomplete : .unsupported }
     return isLength ? .length(name) : .parameter(name, operation: operation, operand: operand)
   }
 
@@ -82,17 +86,17 @@ extension Parser {
     while true {
       word += try parts(until: "()")
       if open == 0, take("))") { return word }
-      guard let bracket: Character = next else { throw UnsupportedSyntax() }
+      guard let bracket: Character = next else { throw problem }
       position += 1
       open += bracket == "(" ? 1 : -1
-      word += Word(String(bracket))
+      word += Word(literal: String(bracket))
     }
   }
 }
 
 extension Word {
   /// A quoted literal.
-  init(_ text: String) { self = [WordPart(content: .text(text), isQuoted: true)] }
+  init(literal text: String) { self = [WordPart(content: .text(text), isQuoted: true)] }
 
   var quoted: Word { map { WordPart(content: $0.content, isQuoted: true) } }
 }

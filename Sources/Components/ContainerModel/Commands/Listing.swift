@@ -1,0 +1,151 @@
+import Basics
+import KubeAPI
+
+// ls, find and du.
+extension Shell {
+  mutating func list(_ arguments: Arguments) -> Int32? {
+    guard arguments.hasOnly("aAdl1nhL") else { return nil }
+    let operands = arguments.operands.isEmpty ? ["."] : arguments.operands.sorted()
+    var (plain, folders, status): ([String], [String], Int32) = ([], [], 0)
+    for name in operands {
+      switch files[resolve(name)] {
+      case .missing where isBusyBox: status = fail("ls: \(name): \(FileSystem.notFound)")
+      case .missing: status = fail("ls: cannot access '\(name)': \(FileSystem.notFound)", status: 2)
+      case .unknown: assume("whether \(name) exists")
+      case .directory where !arguments.has("d"): folders.append(name)
+      default: plain.append(name)
+      }
+    }
+    print(listing(plain, in: process.directory, arguments))
+    for (index, name) in folders.enumerated() {
+      let path = resolve(name)
+      if operands.count > 1 { print((index > 0 || !plain.isEmpty ? "\n" : "") + name + ":\n") }
+      let names =
+        (arguments.has("a") ? [".", ".."] : [])
+        + files.children(of: path).filter { $0.first != "." || arguments.has("a", "A") }
+      container.steps += names.count
+      if arguments.has("l", "n") {
+        let kibibytes = names.reduce(0) {
+          $0 + files.diskUsage(of: FileSystem.resolve($1, in: path))
+        }
+        print("total \(arguments.has("h") ? Self.size(kibibytes << 10) : String(kibibytes))\n")
+      }
+      print(listing(names, in: path, arguments))
+      if !files.isComplete(path) { writeUnknown("other files in \(name)", to: process.streams[1]) }
+      if arguments.has("a", "A"), files.isLink(path + "/..data") {
+        remark("the kubelet's ..data folder")
+      }
+    }
+    return status
+  }
+
+  private mutating func listing(_ names: [String], in folder: String, _ arguments: Arguments)
+    -> String
+  {
+    guard !arguments.has("l", "n") else {
+      return String(
+        lines: names.map { longLine($0, FileSystem.resolve($0, in: folder), arguments) })
+    }
+    let isTerminal = console?.isTTY == true && [.stdout, .log].contains(process.streams[1])
+    guard isTerminal, !arguments.has("1"), let widest = names.map(\.count).max() else {
+      return String(lines: names)
+    }
+    let columns = max((console?.size.columns ?? 80) / (widest + 2), 1)
+    let rows = (names.count + columns - 1) / columns
+    return String(
+      lines: (0..<rows).map { row in
+        let cells = stride(from: row, to: names.count, by: rows).map { names[$0] }
+        return cells.dropLast().map { $0.padded(to: -widest - 2) }.joined() + cells[cells.count - 1]
+      })
+  }
+
+  private mutating func longLine(_ name: String, _ path: String, _ arguments: Arguments) -> String {
+    let (attributes, file) = (files.attributes(of: path), files[path].file)
+    let isLink = files.isLink(path) && !arguments.has("L")
+    let target = "..data/" + path.baseName
+    if file?.text == nil, file?.size == 0 { remark("the size of \(path)") }
+    var mode = Array(isLink ? "lrwxrwxrwx" : file == nil ? "drwxrwxrwx" : "-rwxrwxrwx")
+    for bit in 0..<9 where !isLink && attributes.mode >> bit & 1 == 0 { mode[9 - bit] = "-" }
+    if attributes.mode & 0o2000 != 0 { mode[6] = "s" }
+    if attributes.mode & 0o1000 != 0 { mode[9] = "t" }
+    let owner =
+      (arguments.has("n") ? nil : files.userName(attributes.owner)) ?? String(attributes.owner)
+    let group =
+      (arguments.has("n") ? nil : files.groupName(attributes.group)) ?? String(attributes.group)
+    let bytes = isLink ? Int64(target.utf8.count) : file?.size ?? 4096
+    let size = arguments.has("h") ? Self.size(bytes) : String(bytes)
+    let isOld = time.wall - attributes.modified > .seconds(180 * 86_400)
+    let date = attributes.modified.formatted(isOld ? "%b %e  %Y" : "%b %e %H:%M") ?? ""
+    let links = file == nil ? "2" : "1"
+    let middle =
+      isBusyBox
+      ? "\(links.padded(to: 4)) \(owner.padded(to: -8)) \(group.padded(to: -8)) \(size.padded(to: 9))"
+      : "\(links) \(owner) \(group) \(size.padded(to: 4))"
+    return "\(String(mode)) \(middle) \(date) \(name)" + (isLink ? " -> " + target : "")
+  }
+
+  /// `4.0K`.
+  private static func size(_ bytes: Int64) -> String {
+    guard let power = (1...4).last(where: { bytes >= 1 << (10 * $0) }) else { return String(bytes) }
+    let tenths = (bytes * 10 + 1 << (10 * power - 1)) >> (10 * power)
+    return "\(tenths / 10).\(tenths % 10)\(Array("KMGT")[power - 1])"
+  }
+
+  /// A path and all that is below it, as written from `name`; nil after reporting that it is missing.
+  private mutating func tree(at name: String, for program: String) -> [String]? {
+    guard files[resolve(name)] != .missing else {
+      fail("\(program): \(name): \(FileSystem.notFound)")
+      return nil
+    }
+    var (found, pending): ([String], [String]) = ([], [name])
+    while let path = pending.popLast(), found.count < 4 * Limits.files {
+      container.steps += 1
+      found.append(path)
+      guard files[resolve(path)].file == nil else { continue }
+      if !files.isComplete(resolve(path)) { assume("other files in \(name)") }
+      pending += files.children(of: resolve(path)).reversed().map {
+        path + (path.last == "/" ? "" : "/") + $0
+      }
+    }
+    return found
+  }
+
+  /// With `-name` and `-type` only.
+  mutating func find(_ words: [String]) -> Int32? {
+    let arguments = Arguments(words, valued: "name type")
+    guard arguments.hasOnly(names: ["name", "type"]), arguments.operands.count <= 1,
+      ["f", "d", nil].contains(arguments["type"]),
+      let pattern = Pattern(glob: arguments["name"] ?? "*")
+    else { return nil }
+    guard let paths = tree(at: arguments.operands.first ?? ".", for: "find") else { return 1 }
+    return print(
+      String(
+        lines: paths.filter {
+          pattern.matches($0.baseName)
+            && arguments["type"] != (files[resolve($0)] == .directory ? "f" : "d")
+        }))
+  }
+
+  mutating func diskUsage(_ arguments: Arguments) -> Int32? {
+    guard arguments.hasOnly("shkm") else { return nil }
+    var status: Int32 = 0
+    for name in arguments.operands.isEmpty ? ["."] : arguments.operands {
+      guard let paths = tree(at: name, for: "du") else {
+        status = 1
+        continue
+      }
+      let sizes = paths.map { files.diskUsage(of: resolve($0)) }
+      for path in arguments.has("s") ? [name] : paths.reversed()
+      where path == name || files[resolve(path)] == .directory {
+        let sum = zip(paths, sizes).filter { path == name || $0.0.isWithin(path) }.reduce(0) {
+          $0 + $1.1
+        }
+        let text =
+          arguments.has("h")
+          ? Self.size(sum << 10) : String(arguments.has("m") ? (sum + 1023) >> 10 : sum)
+        print("\(text)\t\(path)\n")
+      }
+    }
+    return status
+  }
+}

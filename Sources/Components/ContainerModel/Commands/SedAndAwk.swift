@@ -1,0 +1,183 @@
+// The one-liners of sed and awk that labs use. Anything else is reported as not simulated.
+extension TextFilter {
+  /// Whether a command applies to a line, given its number and whether it is the last.
+  private typealias Address = (String, Int, Bool) -> Bool
+
+  /// Takes the text up to an unescaped delimiter; nil if there is none.
+  private static func take(until delimiter: Character, _ rest: inout Substring) -> String? {
+    var text = ""
+    while let character = rest.popFirst() {
+      if character == delimiter { return text }
+      guard character == "\\", let escaped = rest.popFirst() else {
+        text.append(character)
+        continue
+      }
+      text += escaped == delimiter ? String(escaped) : escaped == "t" ? "\t" : "\\\(escaped)"
+    }
+    return nil
+  }
+
+  /// Takes `/pattern/`; nil if it is not supported.
+  private static func takeSearch(_ rest: inout Substring, isExtended: Bool) -> Address? {
+    rest.removeFirst()
+    return take(until: "/", &rest).flatMap { Pattern(regex: $0, isExtended: isExtended) }.map {
+      pattern in { line, _, _ in pattern.firstMatch(in: Array(line)) != nil }
+    }
+  }
+
+  /// `s`, `d` and `p`, after an optional line number, range of numbers, `$` or `/pattern/`.
+  static func sed(_ arguments: Arguments) -> TextFilter? {
+    let given = arguments.all("e")
+    var rest = (given.isEmpty ? arguments.operands.first ?? "" : given.joined(separator: "\n"))[...]
+    let isExtended = arguments.has("E", "r")
+    var commands: [(applies: Address, run: (inout String?, inout String) -> Void)] = []
+    var needsPosition = false
+    while true {
+      rest = rest.drop { $0.isWhitespace || $0 == ";" }
+      guard let first = rest.first, commands.count < 50 else { break }
+      var address: Address? = { _, _, _ in true }
+      if first == "/" {
+        address = takeSearch(&rest, isExtended: isExtended)
+      } else if first.isDigit || first == "$" {
+        let written = rest.prefix { $0.isDigit || ",$".contains($0) }
+        rest = rest[written.endIndex...]
+        let ends = written.split(separator: ",").map { Int($0) }
+        address = { _, number, isLast in
+          ends[0].map { $0 <= number && number <= (ends[ends.count - 1] ?? .max) } ?? isLast
+        }
+        needsPosition = true
+      }
+      guard let address, let letter = rest.popFirst() else { return nil }
+      switch letter {
+      case "d": commands.append((address, { line, _ in line = nil }))
+      case "p": commands.append((address, { line, output in output += (line ?? "") + "\n" }))
+      case "s":
+        guard let run = substitution(&rest, isExtended: isExtended) else { return nil }
+        commands.append((address, run))
+      default: return nil
+      }
+    }
+    guard rest.isEmpty else { return nil }
+    return TextFilter(isLineByLine: !needsPosition, ownOperands: given.isEmpty ? 1 : 0) { text in
+      var output = ""
+      let lines = text.lines
+      for (index, original) in lines.enumerated() where output.utf8.count <= Limits.fileBytes {
+        var line: String? = original
+        for command in commands {
+          guard let current = line else { break }
+          if command.applies(current, index + 1, index + 1 == lines.count) {
+            command.run(&line, &output)
+          }
+        }
+        guard let line, !arguments.has("n") else { continue }
+        output += line + (index + 1 < lines.count || text.utf8.last == 10 ? "\n" : "")
+      }
+      return output
+    }
+  }
+
+  private static func substitution(_ rest: inout Substring, isExtended: Bool)
+    -> ((inout String?, inout String) -> Void)?
+  {
+    guard let delimiter = rest.popFirst(), let old = take(until: delimiter, &rest), !old.isEmpty,
+      let new = take(until: delimiter, &rest),
+      var pattern = Pattern(regex: old, isExtended: isExtended)
+    else { return nil }
+    let flags = rest.prefix { "gpiI".contains($0) }
+    rest = rest[flags.endIndex...]
+    guard rest.first.map({ $0.isWhitespace || $0 == ";" }) ?? true else { return nil }
+    pattern.ignoresCase = flags.lowercased().contains("i")
+    func filled(_ groups: [String]) -> String {
+      var (text, template) = ("", new[...])
+      while text.utf8.count <= Limits.textBytes, let character = template.popFirst() {
+        guard character == "\\", let escaped = template.popFirst() else {
+          text += character == "&" ? groups[0] : String(character)
+          continue
+        }
+        let group = escaped.wholeNumberValue.map { groups.dropFirst($0).first ?? "" }
+        text += group ?? (escaped == "n" ? "\n" : String(escaped))
+      }
+      return text
+    }
+    return { [pattern] line, output in
+      guard
+        let changed = pattern.replace(in: line ?? "", everywhere: flags.contains("g"), by: filled)
+      else { return }
+      line = changed
+      if flags.contains("p") { output += changed + "\n" }
+    }
+  }
+
+  /// `{print $1, "text" $NF}`, after an optional `/pattern/` or comparison of NR with a number.
+  static func awk(_ arguments: Arguments) -> TextFilter? {
+    var rest = (arguments.operands.first ?? "").drop(while: \.isWhitespace)
+    var address: Address? = { _, _, _ in true }
+    let usesNumbers = rest.contains("NR")
+    if rest.first == "/" {
+      address = takeSearch(&rest, isExtended: true)
+    } else if rest.hasPrefix("NR") {
+      let test = rest.prefix { $0 != "{" }
+      rest = rest[test.endIndex...]
+      let written = test.dropFirst(2).filter { !$0.isWhitespace }
+      let symbol = String(written.prefix { "<>=!".contains($0) })
+      address = Int(written.dropFirst(symbol.count)).flatMap { limit in
+        guard symbol != "=", (try? Arithmetic.apply(symbol, 0, 0)) != nil else { return nil }
+        return { _, number, _ in (try? Arithmetic.apply(symbol, number, limit)) == 1 }
+      }
+    }
+    let separator = arguments["F"]?.unescaped ?? " "
+    guard let address, separator.count == 1, let items = printedItems(rest) else { return nil }
+    return TextFilter(isLineByLine: !usesNumbers, ownOperands: 1) { text in
+      var output = ""
+      for (index, line) in text.lines.enumerated()
+      where output.utf8.count <= Limits.fileBytes && address(line, index + 1, false) {
+        let fields =
+          separator == " " || line.isEmpty
+          ? line.split(whereSeparator: \.isWhitespace)
+          : line.split(separator: separator, omittingEmptySubsequences: false)
+        for item in items {
+          switch item {
+          case "NR": output += String(index + 1)
+          case "NF": output += String(fields.count)
+          case "$NF": output += fields.last ?? ""
+          case "$0": output += line
+          case _ where item.first == "$":
+            output += fields.dropFirst((Int(item.dropFirst()) ?? 1) - 1).first ?? ""
+          default: output += item.dropFirst()
+          }
+        }
+        output += "\n"
+      }
+      return output
+    }
+  }
+
+  /// The variables and texts of a `{print …}`. A text starts with a quote.
+  private static func printedItems(_ action: Substring) -> [String]? {
+    guard !action.allSatisfy(\.isWhitespace) else { return ["$0"] }
+    var rest = action
+    for word in ["{", "print"] {
+      rest = rest.drop(while: \.isWhitespace)
+      guard rest.hasPrefix(word) else { return nil }
+      rest.removeFirst(word.count)
+    }
+    var items: [String] = []
+    while let character = rest.popFirst(), items.count < 50 {
+      switch character {
+      case " ", ";": continue
+      case "}": return rest.allSatisfy(\.isWhitespace) ? (items.isEmpty ? ["$0"] : items) : nil
+      case ",": items.append("\" ")
+      case "\"":
+        guard let text = take(until: "\"", &rest) else { return nil }
+        items.append("\"" + text.unescaped)
+      default:
+        let name = String(character) + rest.prefix(while: \.isNameCharacter)
+        rest.removeFirst(name.count - 1)
+        let field = character == "$" ? UInt16(name.dropFirst()) : nil
+        guard field != nil || ["NR", "NF", "$NF"].contains(name) else { return nil }
+        items.append(field.map { "$\($0)" } ?? name)
+      }
+    }
+    return nil
+  }
+}

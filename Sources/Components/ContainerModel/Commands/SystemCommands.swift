@@ -1,0 +1,117 @@
+import Basics
+import KubeAPI
+import PersistentCollections
+
+// Commands about users, processes and mounts.
+extension Shell {
+  /// The numbers from here on stand for programs that run inside a shell's process, or in another
+  /// container.
+  static let firstBorrowedID: Int = 30_000
+
+  mutating func systemCommand(_ name: String, _ words: [String]) -> Int32? {
+    let rest = Array(words.dropFirst())
+    switch name {
+    case "whoami" where container.user.isKnown:
+      guard let name = files.userName(container.user.id) else {
+        let problem = isBusyBox ? "unknown uid" : "cannot find name for user ID"
+        return fail("whoami: \(problem) \(container.user.id)")
+      }
+      return print(name + "\n")
+    case "id" where container.user.isKnown: return identity(rest).map { print($0 + "\n") }
+    case "ps" where ["", "aux", "-aux", "ax", "-ef", "-e", "-A"].contains(rest.joined()):
+      if container.setup.podSpec.carried["hostPID"] == .bool(true) {
+        assume("the node's processes")
+      }
+      let rows = processRows.map {
+        String($0.id).padded(to: 5) + " \($0.user.padded(to: -8))  0:00 \($0.command)"
+      }
+      return print(String(lines: ["PID   USER     TIME  COMMAND"] + rows))
+    case "pidof", "pgrep", "pkill", "killall":
+      guard rest.count == 1, rest[0].first != "-" else { return nil }
+      let found = processRows.filter {
+        let program = $0.command.prefix { $0 != " " }.baseName
+        return program != name
+          && (name.hasPrefix("pg") || name == "pkill"
+            ? program.contains(rest[0]) : program == rest[0])
+      }.map { String($0.id) }
+      guard !found.isEmpty else {
+        return name == "killall" ? fail("killall: \(rest[0]): no process killed") : 1
+      }
+      return name.contains("kill")
+        ? kill(found) : print(found.joined(separator: name == "pidof" ? " " : "\n") + "\n")
+    case "mount" where rest.isEmpty:
+      let isReadOnly = container.setup.security("readOnlyRootFilesystem") == .bool(true)
+      let volumes = container.mounts.reversed().map {
+        "\($0.isInMemory ? "tmpfs" : "/dev/sda1") on \($0.path) type \($0.isInMemory ? "tmpfs" : "ext4") "
+          + "(\($0.isReadOnly ? "ro" : "rw"),relatime)"
+      }
+      let root = "overlay on / type overlay (\(isReadOnly ? "ro" : "rw"),relatime)"
+      return print(
+        String(
+          lines: [root, "proc on /proc type proc (rw,nosuid,nodev,noexec,relatime)"] + volumes))
+    case "shuf":
+      let arguments = Arguments(words, valued: "i n")
+      guard arguments.hasOnly("in"), arguments["n"] == "1",
+        let (first, last) = arguments["i"]?.cut(at: "-"),
+        let low = UInt32(first), let high = UInt32(last), low <= high
+      else { return nil }
+      return print("\(UInt64(low) + container.random(below: UInt64(high - low) + 1))\n")
+    case "clear": return print("\u{1B}[H\u{1B}[2J")
+    case "stty" where rest == ["size"]:
+      guard let console, console.isTTY else { return fail("stty: standard input: Not a tty") }
+      return print("\(console.size.rows) \(console.size.columns)\n")
+    case "tty":
+      return print(console?.isTTY == true ? "/dev/pts/0\n" : "not a tty\n")
+        + (console?.isTTY == true ? 0 : 1)
+    default: return nil
+    }
+  }
+
+  private func identity(_ flags: [String]) -> String? {
+    let (user, files) = (container.user, files)
+    let groups = container.setup.groups(of: user)
+    switch flags {
+    case ["-u"]: return String(user.id)
+    case ["-g"]: return String(user.group)
+    case ["-G"]: return groups.map { String($0) }.joined(separator: " ")
+    case ["-un"]: return files.userName(user.id)
+    case []:
+      func named(_ id: Int64, _ name: String?) -> String {
+        "\(id)" + (name.map { "(\($0))" } ?? "")
+      }
+      return
+        "uid=\(named(user.id, files.userName(user.id))) gid=\(named(user.group, files.groupName(user.group))) groups="
+        + groups.sorted().map { named($0, files.groupName($0)) }.joined(separator: ",")
+    default: return nil
+    }
+  }
+
+  private var processRows: [(id: Int, user: String, command: String)] {
+    var rows: [(id: Int, user: String, command: String)] = []
+    var borrowed = Self.firstBorrowedID
+    if container.setup.sharesProcesses { rows.append((borrowed, "65535", "/pause")) }
+    for owner in neighbors + [container] {
+      let user = files.userName(owner.user.id) ?? String(owner.user.id)
+      for stored in owner.processes.values {
+        let current = owner.id == container.id && stored.id == process.id ? process : stored
+        var commands = [current.title]
+        switch current.frames.last {
+        case .prompt?, .join?, nil: break
+        default:
+          if !["", current.title].contains(current.foreground) {
+            commands.append(current.foreground)
+          }
+        }
+        if current.id == process.id, owner.id == container.id, commands.last != process.foreground {
+          commands.append(process.foreground)
+        }
+        for (index, command) in commands.enumerated() {
+          borrowed += 1
+          rows.append(
+            (index == 0 && owner.id == container.id ? current.id : borrowed, user, command))
+        }
+      }
+    }
+    return rows
+  }
+}

@@ -1,0 +1,100 @@
+import Basics
+import KubeAPI
+import PersistentCollections
+
+struct FileAttributes: Sendable {
+  var mode: UInt16
+  var owner: Int64 = 0
+  var group: Int64 = 0
+  /// The default stands for the day that the image was built.
+  var modified: Timestamp = Timestamp(microseconds: 1_735_689_600_000_000)
+}
+
+/// Who a container's processes run as.
+struct ContainerUser: Sendable {
+  var id: Int64 = 0
+  var group: Int64 = 0
+  /// False for an unknown image without `runAsUser`.
+  var isKnown: Bool = false
+}
+
+// Owners, modes and permissions.
+extension FileSystem {
+  func attributes(of path: String) -> FileAttributes {
+    let (tree, inner) = locate(path)
+    if let stored = tree.attributes[inner] { return stored }
+    guard self[path] == .directory else { return FileAttributes(mode: 0o644) }
+    guard mount(of: path) != nil else {
+      return FileAttributes(mode: path.hasSuffix("/tmp") ? 0o1777 : 0o755)
+    }
+    let shared = setup.security("fsGroup")?.integerValue
+    return FileAttributes(
+      mode: shared == nil ? 0o777 : 0o2777, group: shared ?? 0,
+      modified: setup.metadata.creationTimestamp ?? .powerOn)
+  }
+
+  mutating func setAttributes(_ attributes: FileAttributes, of path: String) {
+    guard self[path] != .unknown else { return }
+    guard let mount = mount(of: path) else { return layer.attributes[path] = attributes }
+    volumes.trees.modify(mount.volume) { $0.attributes[mount.inner(path)] = attributes }
+  }
+
+  mutating func changeAttributes(of path: String, _ change: (inout FileAttributes) -> Void) {
+    var attributes = attributes(of: path)
+    change(&attributes)
+    setAttributes(attributes, of: path)
+  }
+
+  /// - Parameter access: 4 to read, 2 to write, 1 to execute.
+  func allows(_ access: UInt16, _ path: String) -> Bool {
+    let attributes = attributes(of: path)
+    if user.id == 0 { return access != 1 || attributes.mode & 0o111 != 0 }
+    let shift =
+      attributes.owner == user.id ? 6 : setup.groups(of: user).contains(attributes.group) ? 3 : 0
+    return attributes.mode >> shift & access != 0
+  }
+
+  func isReadOnly(_ path: String) -> Bool {
+    mount(of: path)?.isReadOnly ?? (setup.security("readOnlyRootFilesystem") == .bool(true))
+  }
+
+  /// The kubelet makes each file of a ConfigMap or Secret a link, so that it can swap them at once.
+  func isLink(_ path: String) -> Bool {
+    guard let mount = mount(of: path) else { return false }
+    return mount.volume.hasPrefix("projected/") && mount.subPath.isEmpty && path != mount.path
+  }
+
+  /// In kibibytes, without what is below a folder.
+  func diskUsage(of path: String) -> Int64 {
+    isLink(path) ? 0 : self[path].file.map { ($0.size + 4095) / 4096 * 4 } ?? 4
+  }
+
+  func userName(_ id: Int64) -> String? { accounts("/etc/passwd").first { $0.id == id }?.name }
+  func groupName(_ id: Int64) -> String? { accounts("/etc/group").first { $0.id == id }?.name }
+
+  func id(of name: String, in file: String) -> Int64? {
+    Int64(name) ?? accounts(file).first { $0.name == name }?.id
+  }
+
+  private func accounts(_ file: String) -> [(name: String, id: Int64?)] {
+    (self[file].file?.text ?? "root:x:0").lines.map {
+      let fields = $0.split(separator: ":", omittingEmptySubsequences: false)
+      return (String(fields[0]), fields.dropFirst(2).first.flatMap { Int64($0) })
+    }
+  }
+}
+
+extension ContainerSetup {
+  func user(of image: ImageProfile?) -> ContainerUser {
+    let given = security("runAsUser")?.integerValue
+    return ContainerUser(
+      id: given ?? image?.user ?? 0,
+      group: security("runAsGroup")?.integerValue ?? (given == nil ? image?.user ?? 0 : 0),
+      isKnown: given != nil || image != nil)
+  }
+
+  func groups(of user: ContainerUser) -> [Int64] {
+    let extra = [security("fsGroup") ?? .null] + (security("supplementalGroups")?.arrayValue ?? [])
+    return [user.group] + extra.compactMap(\.integerValue).filter { $0 != user.group }
+  }
+}

@@ -1,0 +1,74 @@
+import Basics
+import KubeAPI
+
+/// What a kubelet gives a container beyond its pod's own objects.
+public final class Surroundings: Sendable {
+  /// The Services of the pod's namespace.
+  let services: [APIObject]
+  let accountUID: UID
+  let tokenKey: UInt64
+  let node: APIObject?
+  /// The cluster's own image profiles, which come before the built-in ones.
+  let images: [ImageProfile]
+
+  public init(
+    services: [APIObject], accountUID: UID, tokenKey: UInt64, node: APIObject?,
+    images: [ImageProfile]
+  ) {
+    (self.services, self.accountUID, self.tokenKey) = (services, accountUID, tokenKey)
+    (self.node, self.images) = (node, images)
+  }
+}
+
+extension ContainerSetup {
+  var profile: ImageProfile? {
+    let repository = ImageLibrary.repository(of: spec.image)
+    return surroundings?.images.first { $0.names.contains(repository) }
+      ?? ImageLibrary.shared.profile(of: spec.image)
+  }
+
+  /// As the API server extends it, the token lasts for a year.
+  func token(audience: String) -> String? {
+    guard let surroundings else { return nil }
+    let issued = metadata.creationTimestamp ?? .powerOn
+    return TokenClaims(
+      account: ObjectKey(namespace: metadata.namespace, name: podSpec.serviceAccountName),
+      accountUID: surroundings.accountUID,
+      pod: ObjectKey(namespace: metadata.namespace, name: metadata.name), podUID: metadata.uid,
+      issuedAt: issued, expiresAt: issued + .longestInput,
+      audiences: [audience.isEmpty ? TokenClaims.issuer : audience], id: metadata.uid.text
+    ).token(key: surroundings.tokenKey)
+  }
+
+  /// `WEB_SERVICE_HOST` and the like, for the Services that existed when the container was created.
+  var serviceVariables: StringMap {
+    var variables = StringMap()
+    func add(_ service: String, _ ip: String, _ ports: [ServicePort]) {
+      func upper(_ name: String) -> String { name.uppercased().replacing("-", with: "_") }
+      let name = upper(service)
+      variables[name + "_SERVICE_HOST"] = ip
+      for port in ports.reversed() {
+        let scheme = port.protocolName.lowercased()
+        let (url, stem) = (
+          "\(scheme)://\(ip):\(port.port)", "\(name)_PORT_\(port.port)_\(port.protocolName)"
+        )
+        variables[name + "_SERVICE_PORT"] = String(port.port)
+        if !port.name.isEmpty {
+          variables["\(name)_SERVICE_PORT_\(upper(port.name))"] = String(port.port)
+        }
+        (variables[name + "_PORT"], variables[stem]) = (url, url)
+        (variables[stem + "_PROTO"], variables[stem + "_ADDR"]) = (scheme, ip)
+        variables[stem + "_PORT"] = String(port.port)
+      }
+    }
+    var https = ServicePort()
+    (https.name, https.port, https.protocolName) = ("https", 443, "TCP")
+    add("kubernetes", "10.96.0.1", [https])
+    guard podSpec.carried["enableServiceLinks"] != .bool(false) else { return variables }
+    for case let service? in (surroundings?.services ?? []).lazy.map(\.service)
+    where variables.count < Limits.variables / 2 && !["", "None"].contains(service.spec.clusterIP) {
+      add(service.metadata.name, service.spec.clusterIP, service.spec.ports)
+    }
+    return variables
+  }
+}
