@@ -128,8 +128,8 @@ let gatewayTargets: [Target] = [
   module(
     "Gateways/KubeGateway",
     [
-      "APIServer", "Basics", "Engine", "FileAccess", "GatewayCore", "KubeAPI", "KubeREST", "MVCC",
-      "Manifests", "Platform",
+      "APIServer", "Basics", "CZlib", "Engine", "FileAccess", "GatewayCore", "KubeAPI", "KubeREST",
+      "MVCC", "Manifests", "Platform",
     ] + nio + https),
   tests(
     "Gateways/EtcdGateway",
@@ -141,8 +141,8 @@ let gatewayTargets: [Target] = [
   tests(
     "Gateways/KubeGateway",
     [
-      "Basics", "Engine", "FileAccess", "GatewayCore", "KubeAPI", "KubeGateway", "Scenarios",
-      "Session",
+      "Basics", "CZlib", "Engine", "FileAccess", "GatewayCore", "KubeAPI", "KubeGateway",
+      "Scenarios", "Session",
     ] + nio
       + https,
     exclude: ["Data"]),
@@ -201,8 +201,8 @@ let package: Package = Package(
       "Simulation/Engine",
       [
         "APIServer", "Basics", "CKubeData", "ContainerModel", "ControllerRuntime", "Controllers",
-        "Etcd", "KubeAPI", "KubeProxy", "KubeScheduler", "Kubelet", "MVCC", "PersistentCollections",
-        "Raft", "SimulationKernel",
+        "Etcd", "KubeAPI", "KubeProxy", "KubeRegistry", "KubeScheduler", "Kubelet", "MVCC",
+        "PersistentCollections", "Raft", "SimulationKernel",
       ]),
     module(
       "Simulation/Inspection",
@@ -226,8 +226,8 @@ let package: Package = Package(
     module(
       "Teaching/Scenarios",
       [
-        "APIServer", "Basics", "CZlib", "Engine", "Etcd", "Etcdctl", "Explain", "FileAccess",
-        "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests",
+        "APIServer", "Basics", "CZlib", "ContainerModel", "Engine", "Etcd", "Etcdctl", "Explain",
+        "FileAccess", "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests",
       ]),
     module(
       "Teaching/Lessons",

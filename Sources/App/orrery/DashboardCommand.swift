@@ -60,7 +60,10 @@ struct DashboardCommand: ParsableCommand {
     var start = SessionStart(
       files, work, cluster: cluster, manifests: manifests, asksFirst: isatty(STDOUT_FILENO) == 1)
     _ = start.outputs.claim("--cast", cast, as: DashboardLoop.castType(cast ?? ""))
-    if serve { gateway.check() }
+    if serve {
+      gateway.check()
+      start.startAtPresent()
+    }
     if !plain, !files.isEmpty { Console.attachKeyboard() }
     let options = options(user, start.scenario)
     let (span, frameTime) = (plainSpan, 1_000_000 / UInt64(fps(user)))

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Engine
+import Manifests
 import Platform
 import Scenarios
 
@@ -51,6 +52,9 @@ struct ClusterOptions: ParsableArguments {
       "A flag of a component, as etcd.quota-backend-bytes=67108864; may be given again.",
       valueName: "component.name=value"))
   var flags: [String] = []
+  @Option(help: "One node, no demo, and the names and StorageClass of this tool: kind or minikube.")
+  var like: String?
+  @Option(help: "A file of image profiles, for the images of a course.") var images: String?
 
   mutating func validate() throws {
     func check(_ name: String, _ value: Int?, _ range: ClosedRange<Int>) throws {
@@ -65,6 +69,9 @@ struct ClusterOptions: ParsableArguments {
     if let etcd, ClusterSpec.EtcdTopology(rawValue: etcd) == nil {
       throw ValidationError("--etcd \(etcd): expected stacked or external")
     }
+    if let like, LocalCluster(rawValue: like) == nil {
+      throw ValidationError("--like \(like): expected kind or minikube")
+    }
     for text in flags {
       guard let flag = ClusterSpec.ComponentFlag(text) else {
         throw ValidationError("--flag \(text): expected COMPONENT.NAME=VALUE")
@@ -78,15 +85,27 @@ struct ClusterOptions: ParsableArguments {
   func applied(to spec: ClusterSpec) -> ClusterSpec {
     var result = spec
     let topology = etcd.flatMap(ClusterSpec.EtcdTopology.init(rawValue:)) ?? spec.etcd
-    if masters != nil || workers != nil || zones != nil || etcd != nil || etcdMembers != nil {
+    let tool = like.flatMap(LocalCluster.init)
+    let isNewTool = tool != nil && tool != spec.like
+    result.like = tool ?? spec.like
+    if isNewTool || masters != nil || workers != nil || zones != nil || etcd != nil
+      || etcdMembers != nil
+    {
       let zoneCount = Set(spec.machines.map(\.zone)).count
       let made = ClusterSpec(
-        masters: masters ?? spec.masters.count, workers: workers ?? spec.workers.count,
+        masters: masters ?? (isNewTool ? 1 : spec.masters.count),
+        workers: workers ?? (isNewTool ? 0 : spec.workers.count),
         zones: zones ?? max(1, zoneCount), etcd: topology,
         etcdMembers: etcdMembers ?? (spec.etcd == .external ? spec.etcdMachines.count : 3),
         seed: spec.seed)
       result.machines = made.machines
       result.etcd = made.etcd
+      result.like?.rename(&result.machines)
+    }
+    do throws(ManifestProblem) {
+      if let images { result.images = try ScenarioReader.images(path: images) }
+    } catch {
+      Failure.badInput(error.description)
     }
     if let seed { result.seed = seed }
     result.flags += flags.compactMap { ClusterSpec.ComponentFlag($0) }

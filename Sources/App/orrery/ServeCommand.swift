@@ -36,12 +36,14 @@ struct ServeCommand: ParsableCommand {
       var settings = ClusterSession.Options()
       settings.speed = speed.map(Speed.option) ?? .real
       (settings.isPaused, settings.keepsHistory) = (paused, false)
-      let start = SessionStart(files, work, cluster: cluster)
+      var start = SessionStart(files, work, cluster: cluster)
+      start.startAtPresent()
       for notice in start.notices { Failure.warn(notice) }
       // Only the runner can carry out steps that were added to a recording by hand.
       var session =
         start.continuedSession(settings).flatMap { $0.hasStepsLeft ? nil : $0 }
         ?? ClusterSession(settings, after: Self.run(start.scenario))
+      if !start.continues { session.reachPresent() }
       Terminal.listenForEnd()
       signal(SIGPIPE, SIG_IGN)
       let wakeup = Wakeup()

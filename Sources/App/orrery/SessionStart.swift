@@ -1,6 +1,8 @@
 import ArgumentParser
+import Basics
 import Engine
 import FileAccess
+import KubeAPI
 import Manifests
 import Platform
 import Scenarios
@@ -14,12 +16,13 @@ struct WorkOptions: ParsableArguments {
   var record: String?
   @Flag(help: "Let an output replace any file, and let --record start over.")
   var force: Bool = false
+  @Flag(help: "Start without the demo application.") var empty: Bool = false
 }
 
 /// What a session starts from: its files, a recording, or the latest saved run.
 /// Creating the value checks everything, and exits with one line on bad input.
 struct SessionStart {
-  let scenario: Scenario
+  private(set) var scenario: Scenario
   let inputPaths: [String]
   private(set) var savedRun: SavedRun?
   var outputs: OutputPaths
@@ -39,7 +42,8 @@ struct SessionStart {
     }
     let input = InputFiles(
       files, cluster: cluster, options: manifests,
-      fallback: files.isEmpty ? DemoApplication.manifests : [], asksFirst: asksFirst)
+      fallback: files.isEmpty && !work.empty && cluster.like == nil
+        ? DemoApplication.manifests : [], asksFirst: asksFirst)
     (scenario, inputPaths) = (input.scenario, input.paths)
     // A recording may be opened and continued in one command.
     let isSameFile =
@@ -92,6 +96,13 @@ struct SessionStart {
     } else {
       earlier = try RecordedRun(scenario).map(EarlierWork.init)
     }
+  }
+
+  /// Real clients compute ages from their own clock, so a new cluster that they use runs at the present.
+  mutating func startAtPresent() {
+    guard !continues, !scenario.isRecording, scenario.cluster.startTime == .powerOn else { return }
+    let now = Timestamp(microseconds: Int64(time(nil)) * 1_000_000)
+    scenario.cluster.startTime = now + (.zero - ClusterSession.startupAllowance)
   }
 
   /// The session that continues the earlier work; nil if there is none.

@@ -118,6 +118,9 @@ public struct RuleTable: Sendable {
           &self, Frontend(ip: ingress.ip, port: port.port, protocolName: name), port.name,
           .external)
       }
+      for ip in [String](json: spec.carried["externalIPs"] ?? .null) {
+        body(&self, Frontend(ip: ip, port: port.port, protocolName: name), port.name, .external)
+      }
       if port.nodePort > 0 {
         body(
           &self, Frontend(ip: "", port: port.nodePort, protocolName: name), port.name, .node)
@@ -125,15 +128,27 @@ public struct RuleTable: Sendable {
     }
   }
 
+  private func entry(at frontend: Frontend, _ isNodeAddress: Bool) -> Entry? {
+    let port = Frontend(ip: "", port: frontend.port, protocolName: frontend.protocolName)
+    return frontends[frontend] ?? (isNodeAddress ? nodePorts[port] : nil)
+  }
+
+  public func service(at frontend: Frontend, isNodeAddress: Bool) -> Service? {
+    entry(at: frontend, isNodeAddress).flatMap { services[$0.service]?.service.service }
+  }
+
   /// The backends of `frontend`, in rule order; nil if no service has that frontend.
   /// `isNodeAddress` means that the address belongs to this node, so node ports apply.
-  public func backends(of frontend: Frontend, isNodeAddress: Bool = false) -> [Backend]? {
-    let port = Frontend(ip: "", port: frontend.port, protocolName: frontend.protocolName)
-    guard let entry = frontends[frontend] ?? (isNodeAddress ? nodePorts[port] : nil),
+  /// `externalTrafficPolicy` does not apply to a client that `isInternal`.
+  public func backends(of frontend: Frontend, isNodeAddress: Bool = false, isInternal: Bool = false)
+    -> [Backend]?
+  {
+    guard let entry = entry(at: frontend, isNodeAddress),
       let rules = services[entry.service], let spec = rules.service.service?.spec
     else { return nil }
     let policy =
-      entry.scope == .cluster ? spec.internalTrafficPolicy ?? "Cluster" : spec.externalTrafficPolicy
+      entry.scope == .cluster
+      ? spec.internalTrafficPolicy : isInternal ? nil : spec.externalTrafficPolicy
     return EndpointChoice(rules.slices, portName: entry.portName)
       .backends(onlyOn: policy == "Local" ? nodeName : nil)
   }

@@ -10,12 +10,15 @@ public struct HostClock: Sendable, Equatable {
   private var anchor = Tick.zero
   private var reading = Tick.zero
 
-  public init() {}
+  /// The wall time at which the world began.
+  private let epoch: Timestamp
+
+  public init(epoch: Timestamp = .powerOn) { self.epoch = epoch }
 
   /// The clock readings at world time `now`.
   public func read(at now: Tick) -> HostTime {
     let monotonic = reading(at: now)
-    let wall = Timestamp.powerOn + (monotonic - .zero) + offset
+    let wall = epoch + (monotonic - .zero) + offset
     return HostTime(monotonic: monotonic, wall: wall)
   }
 

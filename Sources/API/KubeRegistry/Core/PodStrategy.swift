@@ -49,6 +49,10 @@ struct PodStrategy: TypedStrategy {
       }
       return pod
     }
+    if subresource == .ephemeralcontainers {
+      pod = old
+      pod.spec.carried["ephemeralContainers"] = object.spec.carried["ephemeralContainers"]
+    }
     pod.status = old.status
     // Keep the priority that admission assigned.
     if pod.spec.priority == nil { pod.spec.priority = old.spec.priority }

@@ -24,7 +24,26 @@ extension Validator {
         "spec.schedulingGates[\(index)].name",
         "only deletion is allowed, but found new scheduling gate '\(gate)'")
     }
+    ephemeralContainers(new.spec, old.spec)
     if new.spec != old.spec { fixedFields(new.spec, old.spec) }
+  }
+
+  private mutating func ephemeralContainers(_ new: PodSpec, _ old: PodSpec) {
+    let (added, earlier) = (new.ephemeralContainers, old.ephemeralContainers)
+    for container in earlier where !added.contains(container) {
+      forbidden(
+        "spec.ephemeralContainers",
+        "existing ephemeral containers \"\(container.name)\" may not be removed or changed")
+    }
+    var names = (new.initContainers + new.containers).map(\.name)
+    for (index, container) in added.enumerated() {
+      if container.image.isEmpty { required("spec.ephemeralContainers[\(index)].image") }
+      if container.name.isEmpty { required("spec.ephemeralContainers[\(index)].name") }
+      if names.contains(container.name) {
+        duplicate("spec.ephemeralContainers[\(index)].name", .string(container.name))
+      }
+      names.append(container.name)
+    }
   }
 
   /// Returns false if validation should stop.
@@ -70,6 +89,7 @@ extension Validator {
     }
     munged.activeDeadlineSeconds = old.activeDeadlineSeconds
     munged.schedulingGates = old.schedulingGates
+    munged.carried["ephemeralContainers"] = old.carried["ephemeralContainers"]
     munged.tolerations = old.tolerations
     if let seconds = old.terminationGracePeriodSeconds, seconds < 0,
       munged.terminationGracePeriodSeconds == 1

@@ -98,7 +98,7 @@ extension APIServer {
     let kind: ResourceKind = call.request.kind
     if kind.isReview { return review(call, time, into: &effects) }
     if kind.isMetrics, !call.isMutating { return startScrape(call, time, into: &effects) }
-    if kind == .pod, call.request.isForKubelet { return startGet(id, into: &effects) }
+    if call.request.isForKubelet { return startGet(id, into: &effects) }
     var canStart: Bool = call.request.verb == .get || hasCaches(for: kind)
     if !kind.isEssential {
       do throws(APIStatus) { canStart = try resolve(&call.request, into: &effects) } catch {
@@ -322,7 +322,7 @@ extension APIServer {
 
 extension APIRequest {
   /// Excludes `deletecollection`, which writes many objects and has the same timeout as a list.
-  var writesOneObject: Bool { isMutating && verb != .deletecollection && subresource != .exec }
+  var writesOneObject: Bool { isMutating && verb != .deletecollection && !isConnection }
 }
 
 extension APIRequest.Verb {

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-// `pods/log` and `pods/exec`: the server reads the pod and forwards the request to its kubelet.
+// Logs, exec, attach and port forwarding: the server reads the pod and forwards the request to its kubelet.
 extension APIServer {
   mutating func forward(_ call: Call, to pod: Pod, into effects: inout Effects) {
     do throws(APIStatus) {
@@ -30,12 +30,17 @@ extension APIServer {
       options.container = try container(options.container, of: pod)
       guard !options.command.isEmpty else { throw .badRequest("you must specify a command") }
       return .exec(request.key, options)
+    case (.create, .attach, .exec(var options)):
+      options.container = try container(options.container, of: pod)
+      return .exec(request.key, options)
+    case (.create, .portforward, .relayed(let relayed)): return .forward(request.key, relayed)
     default: throw .unsupportedMethod
     }
   }
 
   private static func container(_ name: String, of pod: Pod) throws(APIStatus) -> String {
-    let names: [String] = (pod.spec.initContainers + pod.spec.containers).map(\.name)
+    let names: [String] =
+      (pod.spec.initContainers + pod.spec.containers + pod.spec.ephemeralContainers).map(\.name)
     if names.contains(name) { return name }
     guard name.isEmpty else {
       throw .badRequest("container \(name) is not valid for pod \(pod.metadata.name)")
@@ -65,5 +70,5 @@ extension APIServer {
 }
 
 extension APIRequest {
-  var isForKubelet: Bool { subresource == .log || subresource == .exec }
+  var isForKubelet: Bool { subresource == .log || isConnection }
 }

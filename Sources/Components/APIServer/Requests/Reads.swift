@@ -38,7 +38,12 @@ extension APIServer {
   private mutating func answerGet(
     _ call: Call, _ object: APIObject?, into effects: inout Effects
   ) {
-    if call.request.isForKubelet, let pod: Pod = object?.pod {
+    if call.request.subresource == .proxy, let object,
+      case .relayed(let request)? = call.request.body
+    {
+      calls.modify(call.id) { $0.stage = .askingKubelets }
+      effects.kubelet(call.id, node: "", .proxy(object, request))
+    } else if call.request.isForKubelet, let pod: Pod = object?.pod {
       forward(call, to: pod, into: &effects)
     } else if let object {
       finish(call.id, .object(object), into: &effects)

@@ -90,6 +90,16 @@ extension APIServer {
     }
     object = withManagers(updated: object, from: current, body: body, request, time)
     if object.body == current.body { return .unchanged(current) }
+    if request.subresource == nil,
+      object.pod?.spec.carried["ephemeralContainers"]
+        != current.pod?.spec.carried["ephemeralContainers"]
+    {
+      return .refuse(
+        .invalid(
+          .pod, request.name, field: "spec.ephemeralContainers",
+          "Forbidden: may be changed only through the ephemeralcontainers subresource",
+          reason: "FieldValueForbidden"))
+    }
     if let status = updateFailure(object, current) {
       return .refuse(status)
     }

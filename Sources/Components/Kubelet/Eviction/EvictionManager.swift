@@ -102,16 +102,12 @@ extension KubeletWork {
     _ shortage: Shortage?, _ step: inout Step
   ) -> NodePressure.Victim? {
     for worker in evictable {
-      guard let limit: Int64 = worker.exceededDiskLimit else { continue }
-      let text: String = Quantity(limit, format: .binarySI).text
+      guard let (limit, message) = worker.exceededDiskLimit else { continue }
       step.decide(
         ObjectReference(.pod, worker.key),
-        EvictionDecision.overLimit(usage: size(worker.usage.diskBytes), limit: text),
-        Basis("eviction manager", inputs: [Basis.Input("limits.ephemeral-storage", text)]))
-      return (
-        worker.number,
-        "Pod ephemeral local storage usage exceeds the total limit of containers \(text). ", false
-      )
+        EvictionDecision.overLimit(usage: size(worker.usage.diskBytes), limit: limit),
+        Basis("eviction manager", inputs: [Basis.Input("limits.ephemeral-storage", limit)]))
+      return (worker.number, message, false)
     }
     guard let shortage else { return nil }
     let resource: NodeResource = shortage.resource
@@ -214,11 +210,29 @@ extension PodWorker {
     return (spare < 0 ? 0 : 1, pod.spec.priority ?? 0, spare, number)
   }
 
-  /// The sum of its containers' `ephemeral-storage` limits, if it uses more than that.
-  fileprivate var exceededDiskLimit: Int64? {
-    let limit: Int64 = pod.spec.containers.reduce(0) {
-      min($0 + ($1.resources.limits[NodeResource.disk.rawValue]?.value ?? 0), 1 << 60)
+  /// The first disk limit that it exceeds: an `emptyDir`'s, the pod's total, or a container's.
+  fileprivate var exceededDiskLimit: (limit: String, message: String)? {
+    if let name = containers.lazy.compactMap(\.report.fullVolume).first {
+      let limit =
+        pod.spec.volumes.first { $0.name == name }?.carried["emptyDir"]?.string("sizeLimit") ?? ""
+      return (limit, "Usage of EmptyDir volume \"\(name)\" exceeds the limit \"\(limit)\". ")
     }
-    return limit > 0 && usage.diskBytes > limit ? limit : nil
+    let limits = pod.spec.containers.map { $0.resources.limits[NodeResource.disk.rawValue] }
+    let total = limits.reduce(0) { min($0 + ($1?.value ?? 0), 1 << 60) }
+    guard total > 0 else { return nil }
+    if usage.diskBytes > total {
+      let text = Quantity(total, format: .binarySI).text
+      return (
+        text, "Pod ephemeral local storage usage exceeds the total limit of containers \(text). "
+      )
+    }
+    for case (let at, let limit?) in zip(regular, limits)
+    where containers[at].report.layerBytes > limit.value {
+      return (
+        limit.text,
+        "Container \(spec(at).name) exceeded its local ephemeral storage limit \"\(limit.text)\". "
+      )
+    }
+    return nil
   }
 }

@@ -7,7 +7,8 @@ import Basics
 /// A registry host that ends in `.invalid` does not resolve. A repository whose name has the word
 /// `does-not-exist`, `nonexistent`, `no-such` or `invalid` gets Docker Hub's error for a private or
 /// missing repository. A tag that contains one of these words is not found. Misspelt official
-/// images and their impossible tags (`OfficialImages`) fail in the same ways.
+/// images and their impossible tags (`OfficialImages`) fail in the same ways, as do the unreleased
+/// versions of an image that has a profile.
 public enum ImageCatalogue {
   private static let hub = "docker.io/"
 
@@ -76,7 +77,9 @@ public enum ImageCatalogue {
 
   /// Returns the image or its pull error. The messages are those of containerd 2.2's transfer
   /// service (`core/transfer/local/pull.go`, `core/remotes/docker/resolver.go`).
-  public static func resolve(_ image: String) -> Result<ImageInfo, CRIError> {
+  public static func resolve(_ image: String, profiles: [ImageProfile] = []) -> Result<
+    ImageInfo, CRIError
+  > {
     let reference = normalized(image)
     let repository = repository(of: reference)
     let host = String(reference.prefix { $0 != "/" })
@@ -97,7 +100,9 @@ public enum ImageCatalogue {
           unresolved + "pull access denied, repository does not exist or may require authorization"
             + ": server message: insufficient_scope: authorization failed"))
     }
-    if let tag = tag(of: reference), !isTag(tag, of: official) {
+    if let tag = tag(of: reference),
+      !isTag(tag, of: official) || !ImageProfile.hasTag(tag, image: image, custom: profiles)
+    {
       return .failure(CRIError(code: "NotFound", unresolved + "\(reference): not found"))
     }
     // A reference may name the digest itself.

@@ -47,14 +47,14 @@ extension KubeletWork {
       return false
     }
     let backoff = worker.containers[at].pullBackoff
-    if let end = backoff.end(since: backoff.updatedAt, now: step.now, ceiling: .seconds(300)) {
+    if backoff.end(since: backoff.updatedAt, now: step.now, ceiling: .seconds(300)) != nil {
       let message = "Back-off pulling image \"\(spec.image)\""
       record(worker, at, "BackOff", message, &step)
       record(worker, at, "Failed", "Error: ImagePullBackOff", type: "Warning", &step)
       worker.containers[at].waiting = (
         "ImagePullBackOff", message + ": ErrImagePull: " + worker.containers[at].pullError
       )
-      worker.fail(retryAt: end)
+      worker.fail()
       return false
     }
     record(worker, at, "Pulling", "Pulling image \"\(spec.image)\"", &step)

@@ -133,6 +133,10 @@ extension KubeletWork {
     "NetworkReady=false reason:NetworkPluginNotReady message:\(runtime.networkMessage)"
   }
 
+  private static let declaredFeatures: JSONValue = .array([
+    .string("RestartAllContainersOnContainerExits")
+  ])
+
   private mutating func setNodeInfo(_ status: inout NodeStatus, _ step: inout Step) {
     let bootID = Hexadecimal.uuid(
       Hexadecimal.hash("boot \(config.bootNumber) of \(config.nodeName)"))
@@ -144,6 +148,7 @@ extension KubeletWork {
           type: "Warning")
       }
     }
+    status.carried["declaredFeatures"] = Self.declaredFeatures
     status.nodeInfo = [
       "architecture": "amd64", "bootID": bootID, "containerRuntimeVersion": "containerd://2.2.1",
       "kernelVersion": "6.12.41", "kubeProxyVersion": "", "kubeletVersion": config.version,

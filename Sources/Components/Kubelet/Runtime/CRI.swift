@@ -256,3 +256,12 @@ enum Hexadecimal {
     return digest.value
   }
 }
+
+extension CRIRequest {
+  /// Completes a call that creates a container.
+  public mutating func supply(_ surroundings: (ContainerSetup) -> Surroundings) {
+    guard case .createContainer(let sandbox, var config) = call else { return }
+    config.setup.surroundings = surroundings(config.setup)
+    call = .createContainer(sandbox, config)
+  }
+}

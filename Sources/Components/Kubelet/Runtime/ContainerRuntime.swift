@@ -15,7 +15,10 @@ public struct ContainerRuntime: Sendable {
     public var seed: UInt64
     /// The download speed from registries, in bytes per second.
     public var pullBandwidth: Int64 = 50_000_000
-    public init(nodeName: String, seed: UInt64) {
+    /// The cluster's own image profiles.
+    public var profiles: [ImageProfile]
+    public init(nodeName: String, seed: UInt64, profiles: [ImageProfile] = []) {
+      self.profiles = profiles
       self.nodeName = nodeName
       self.seed = seed
     }
@@ -104,6 +107,9 @@ public struct ContainerRuntime: Sendable {
         $0.deliver(response, to: caller, at: time.monotonic)
       }
     case .inbound(let request): serve(request, time, &effects)
+    case .terminal(let terminal, let input):
+      guard let number = container(ofTerminal: terminal) else { return }
+      drive(number, time, &effects) { $0.receive(input, from: terminal, at: time) }
     case .timer(let timer):
       guard let container = containers[timer.payload], container.state == .running,
         let exitAt = container.exitAt, exitAt <= time.monotonic

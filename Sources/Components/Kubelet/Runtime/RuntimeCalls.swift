@@ -45,7 +45,7 @@ extension ContainerRuntime {
     case .startContainer(let id):
       effects.respond(request.id, start(id.rawValue, time, &effects))
     case .pullImage(let image):
-      switch ImageCatalogue.resolve(image) {
+      switch ImageCatalogue.resolve(image, profiles: config.profiles) {
       case .success(let info):
         images[info.reference] = info
         effects.respond(request.id, .image(info))
@@ -99,7 +99,8 @@ extension ContainerRuntime {
     var draws = Draws(
       config.seed ^ Hexadecimal.hash(image), Purpose.pull.rawValue, time.monotonic.microseconds)
     let lookup = draws.span(.milliseconds(300), .milliseconds(800))
-    guard case .success(let info) = ImageCatalogue.resolve(image), images[info.reference] == nil
+    guard case .success(let info) = ImageCatalogue.resolve(image, profiles: config.profiles),
+      images[info.reference] == nil
     else { return lookup }
     let micros = info.sizeBytes * 1_500_000 / max(1, config.pullBandwidth)
     let transfer = Span(microseconds: micros)
@@ -273,7 +274,7 @@ extension ContainerRuntime {
     guard let container = containers[number] else { return }
     var message: String = ""
     if container.hasMachine {
-      withMachine(of: number) { $0.stop(number, at: time.wall) }
+      withMachine(of: number) { $0.stop(number, code: code, at: time.wall) }
       message = machine(of: number).terminationMessage(of: number, hasFailed: code != 0)
     }
     let end = ContainerExit(

@@ -134,6 +134,7 @@ extension KubeletWork {
     worker.containers[at].isReady = false
     worker.containers[at].isStarted = false
     worker.containers[at].probes = []
+    worker.applyRestartRule(of: at, exitCode: exit.exitCode)
     if worker.state == .syncing { noteChange(&worker, &step) }
   }
 

@@ -12,6 +12,7 @@ public enum RuntimeEvent: Sendable {
   /// The answer to an `OutboundRequest`.
   indirect case response(PodMachine.Caller, NetworkResponse)
   indirect case inbound(InboundRequest)
+  indirect case terminal(UInt64, TerminalInput)
   /// A fault injected from outside the simulation.
   case fault(ContainerFault)
 }
@@ -67,6 +68,8 @@ public enum RuntimeEffect: ComponentEffect {
   indirect case outbound(OutboundRequest)
   /// The answer to an `InboundRequest`.
   case served(Page)
+  case output(terminal: UInt64, [UInt8], isError: Bool)
+  case closed(terminal: UInt64, code: Int32)
   case note(Note)
   /// Attributes the following effects to an earlier trace record instead of the current event.
   case because(TraceID)

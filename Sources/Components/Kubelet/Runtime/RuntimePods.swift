@@ -102,6 +102,9 @@ extension ContainerRuntime {
     case .changed(let number, let report):
       effects.event(.changed(ContainerID(rawValue: number), report))
     case .finished(let id, let output): effects.respond(id, .output(output))
+    case .output(let terminal, let bytes, let isError):
+      effects.append(.output(terminal: terminal, bytes, isError: isError))
+    case .closed(let terminal, let code): effects.append(.closed(terminal: terminal, code: code))
     case .request(let caller, let request):
       let ip: String = containers[caller.container]?.config.setup.podIP ?? ""
       effects.send(OutboundRequest(pod: pod, ip: ip, caller: caller, request: request))
@@ -168,6 +171,17 @@ extension ContainerRuntime {
       return PodUsage(pod: sandbox.config.pod, containers: running)
     }
     .filter { !$0.containers.isEmpty }
+  }
+
+  func container(ofTerminal terminal: UInt64) -> UInt64? {
+    pods.values.lazy.compactMap { $0.wrappedValue.machine.container(ofTerminal: terminal) }.first
+  }
+
+  /// The bytes that have been typed and not read, and whether a command is running.
+  public func state(ofTerminal terminal: UInt64) -> (unread: Int, isBusy: Bool) {
+    container(ofTerminal: terminal).map { machine(of: $0).state(ofTerminal: terminal) } ?? (
+      0, false
+    )
   }
 
   /// What decides the behavior of a container's latest run, for display.

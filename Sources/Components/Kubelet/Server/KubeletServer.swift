@@ -28,10 +28,14 @@ extension Kubelet {
   }
 }
 
-// Logs, exec and usage.
+// Logs, exec, port forwarding and usage.
 extension KubeletWork {
   mutating func serve(_ incoming: KubeletCall, _ step: inout Step) {
     do throws(APIStatus) {
+      if case .forward(let pod, _) = incoming.request {
+        guard try worker(of: pod).isSandboxReady else { throw .notFound(.pod, pod.name) }
+        return replies.append((incoming, .output(ContainerOutput())))
+      }
       guard let inspection: CRIRequest.Inspection = try inspection(for: incoming.request) else {
         return replies.append((incoming, .output(ContainerOutput())))
       }
@@ -45,6 +49,7 @@ extension KubeletWork {
   private func inspection(for request: KubeletRequest) throws(APIStatus) -> CRIRequest.Inspection? {
     switch request {
     case .usage: return .usage
+    case .forward, .proxy: return nil
     case .exec(let pod, let options):
       let (worker, record) = try find(options.container, in: pod)
       guard worker.component == nil else {
@@ -64,15 +69,19 @@ extension KubeletWork {
     }
   }
 
+  private func worker(of pod: ObjectKey) throws(APIStatus) -> PodWorker {
+    let found = workers.values.first { $0.wrappedValue.key == pod && !$0.wrappedValue.isGone }
+    guard let found else { throw .notFound(.pod, pod.name) }
+    return found.wrappedValue
+  }
+
   private func find(_ name: String, in pod: ObjectKey) throws(APIStatus) -> (
     PodWorker, ContainerRecord
   ) {
-    guard
-      let worker: PodWorker = workers.values.first(where: {
-        $0.wrappedValue.key == pod && !$0.wrappedValue.isGone
-      })?.wrappedValue,
-      let at: Int = worker.containers.indices.first(where: { worker.spec($0).name == name })
-    else { throw .notFound(.pod, pod.name) }
+    let worker = try worker(of: pod)
+    guard let at = worker.containers.indices.first(where: { worker.spec($0).name == name }) else {
+      throw .notFound(.pod, pod.name)
+    }
     return (worker, worker.containers[at])
   }
 

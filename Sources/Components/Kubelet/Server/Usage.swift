@@ -23,7 +23,7 @@ extension KubeletWork {
       guard let at: Int = worker.containers.firstIndex(where: { $0.id == id }),
         worker.containers[at].report != report
       else { return }
-      hasNewUsage = worker.containers[at].report.usage != report.usage
+      hasNewUsage = worker.containers[at].report.usage != report.usage || report.fullVolume != nil
       worker.containers[at].report = report
       kubelet.wakeProbes(&worker, at, &step)
     }

@@ -24,7 +24,7 @@ extension KubeletWork {
     }
     let statuses = worker.containers.indices.map { containerStatus(worker, $0) }
     status.initContainerStatuses = Array(statuses[..<worker.initCount])
-    status.containerStatuses = Array(statuses[worker.initCount...])
+    status.containerStatuses = Array(statuses[worker.regular])
     status.phase = phase(worker, status, isTerminal)
     let shown = pod.status.phase
     if shown == "Succeeded" || shown == "Failed" { status.phase = shown }
@@ -44,6 +44,10 @@ extension KubeletWork {
       ? config.nodeIP
       : (worker.isSandboxReady ? worker.ip : isTerminal ? worker.status.podIP : "")
     status.carried = carriedIPs(&worker, status.podIP)
+    if statuses.count > worker.regular.upperBound {
+      status.carried["ephemeralContainerStatuses"] = .array(
+        statuses[worker.regular.upperBound...].map(\.json))
+    }
     status.conditions = conditions(worker, status)
     return status
   }

@@ -34,7 +34,7 @@ extension Timeline {
 extension World {
   /// Delivers only the messages caused by `request`. Nothing else advances, so the response cannot
   /// show a revision that the original world has not reached.
-  fileprivate mutating func serveAlone(
+  mutating func serveAlone(
     _ request: APIRequest, from origin: RequestOrigin
   ) -> ExternalRead {
     guard let server: Process = apiServerProcess(on: origin.master) else { return .blocked }

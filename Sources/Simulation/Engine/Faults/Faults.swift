@@ -13,6 +13,7 @@ extension World {
     case .heal(let target): try heal(target)
     case .healAll: while let fault = activeFaults.last { try heal(fault.target) }
     case .load(let load): try setLoad(load)
+    case .terminal(let id, let input): send(input, toTerminal: id)
     case .kill(let host, let name):
       let process = try process(name, on: host)
       let note = Note(.input, nil, .process(name, host: host, .killed))

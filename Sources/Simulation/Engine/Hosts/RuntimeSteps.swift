@@ -1,9 +1,10 @@
-import ContainerModel
 import Basics
+import ContainerModel
 import ControllerRuntime
 import Controllers
 import KubeAPI
 import Kubelet
+import MVCC
 import SimulationKernel
 
 /// Steps the container runtimes and the cloud provider, which serve the kubelets and the cloud
@@ -13,7 +14,8 @@ extension World {
     switch payload {
     case .timer(let raw): stepRuntime(id, .timer(timerID(raw)), cause: cause)
     case .message(let message):
-      if case .cri(let request) = message.content {
+      if case .cri(var request) = message.content {
+        request.supply(surroundings)
         stepRuntime(id, .request(request), cause: cause)
       }
     case .diskDone, .control: break
@@ -36,6 +38,9 @@ extension World {
       switch effect {
       case .outbound(let request): requests.append(request)
       case .served(let page): served = page
+      case .output(let terminal, let bytes, let isError):
+        terminals.modify(terminal) { $0.append(TerminalChunk(bytes: bytes, isError: isError)) }
+      case .closed(let terminal, let code): terminals.modify(terminal) { $0.exitCode = code }
       case .respond(let response): tellKubelet(id, .response(response), cause: cause)
       case .event(let event): tellKubelet(id, .event(event), cause: cause)
       case .arm(let timer, let span): arm(id, timer.rawValue, after: span, cause: cause)
@@ -49,6 +54,19 @@ extension World {
       stepRuntime(id, .response(request.caller, response), cause: cause)
     }
     return served
+  }
+
+  /// Read from etcd, because simulated kubelets do not watch Services.
+  private func surroundings(of setup: ContainerSetup) -> Surroundings {
+    let namespace = setup.metadata.namespace
+    let prefix = Key(
+      Self.storageKey(of: ObjectReference(.service, ObjectKey(namespace: namespace, name: ""))))
+    let account = ObjectKey(namespace: namespace, name: setup.podSpec.serviceAccountName)
+    return Surroundings(
+      services: (try? store?.range(RangeRequest(prefix: prefix, limit: 50, serializable: true)))?
+        .kvs.compactMap { StoredObject.object(in: $0.value) } ?? [],
+      accountUID: object(.serviceAccount, account)?.metadata.uid ?? .none, tokenKey: spec.seed,
+      node: object(.node, ObjectKey(name: setup.podSpec.nodeName)), images: imageProfiles)
   }
 
   /// Which part of the container model determines a container's behavior; nil before it has

@@ -37,7 +37,10 @@ extension World {
     func absent(_ objects: [APIObject]) -> [APIObject] {
       objects.filter { object($0.kind, $0.key) == nil }
     }
-    let configuration: [APIObject] = absent(KubeadmManifests.configuration)
+    let configuration: [APIObject] = absent(
+      KubeadmManifests.configuration.map {
+        $0.kind == .storageClass ? spec.like?.storageClass(from: $0) ?? $0 : $0
+      })
     let workloads: [APIObject] = absent(KubeadmManifests.addons)
     guard !configuration.isEmpty || !workloads.isEmpty else {
       addons.isActive = false

@@ -11,14 +11,22 @@ extension World {
   package var ingressProxy: TrafficSource { TrafficSource(host: processes[processes.cloud].host) }
 
   /// The endpoints that the proxy chooses from; never empty.
-  package func backends(of route: IngressRoute) -> Result<[Backend], ConnectionFailure> {
+  ///
+  /// - Parameter rules: if given, the proxy knows the endpoints only as well as these rules do.
+  package func backends(of route: IngressRoute, as rules: RuleTable? = nil) -> Result<
+    [Backend], ConnectionFailure
+  > {
     guard object(.ingress, route.ingress).map(Ingress.init)?.addresses.isEmpty == false else {
       return .failure(.noAddress)
     }
     guard let service: Service = route.service.flatMap({ object(.service, $0)?.service }),
       let port: ServicePort = route.port(of: service)
     else { return .failure(.noBackend) }
-    let endpoints: [Backend] = backends(of: service.key, portName: port.name)
+    let endpoints =
+      rules?.services[service.key].map {
+        EndpointChoice($0.slices, portName: port.name).backends(onlyOn: nil)
+      }
+      ?? backends(of: service.key, portName: port.name)
     return endpoints.isEmpty ? .failure(.noEndpoint) : .success(endpoints)
   }
 
@@ -26,7 +34,12 @@ extension World {
   public func requestThroughIngress(_ url: String) -> Result<Backend, ConnectionFailure> {
     guard let route: IngressRoute = ingresses.route(for: url) else { return .failure(.noRoute) }
     var draw: PRNG = PRNG(seed: spec.seed, stream: now.microseconds)
-    return backends(of: route).flatMap { endpoints in
+    // An Ingress controller watches EndpointSlices, so it lags behind them as a kube-proxy does.
+    let watcher = processes.proxies.first {
+      processes[$0].isRunning && isOpen(processes[$0].host, processes[processes.balancer].host)
+    }
+    return backends(of: route, as: watcher.flatMap { proxyRules(on: processes[$0].host) }).flatMap {
+      endpoints in
       let backend: Backend = endpoints[draw.index(below: endpoints.count)]
       return connect(from: ingressProxy, to: Frontend(ip: backend.ip, port: backend.port))
     }

@@ -25,13 +25,17 @@ extension World {
       to: end(located(backend).target, backend.ip), port: backend.port, protocolName: protocolName)
   }
 
-  /// A pod can always reach itself.
+  /// A pod can always reach itself, and be reached from the host network of its own node.
   package func isAllowed(
     from source: TrafficSource, to backend: Backend, _ protocolName: String,
     by policies: [NetworkPolicy]
   ) -> Bool {
-    policies.isEmpty || source.pod != nil && source.pod == backend.target
-      || policies.denial(of: flow(from: source, to: backend, protocolName)) == nil
+    if policies.isEmpty || source.pod != nil && source.pod == backend.target { return true }
+    let flow = flow(from: source, to: backend, protocolName)
+    if source.pod != nil, flow.source.pod == nil, hosts[source.host].name == backend.nodeName {
+      return true
+    }
+    return policies.denial(of: flow) == nil
   }
 
   /// A DNS query from `source` to CoreDNS.

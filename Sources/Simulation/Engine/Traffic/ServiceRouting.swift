@@ -63,16 +63,37 @@ extension World {
     if let node, !node.isPowered || !isOpen(source.host, node.id) { return .failure(.unreachable) }
     let router: HostID = node?.id ?? source.host
     let rules: RuleTable? = proxyRules(on: router)
-    let routed: [Backend]? = rules?.backends(of: address, isNodeAddress: node != nil)
+    let routed = rules?.backends(
+      of: address, isNodeAddress: node != nil,
+      isInternal: source.pod != nil || router == source.host)
     if routed == nil,
       objects(.service).contains(where: { $0.service?.spec.clusterIP == address.ip })
     {
       return .failure(.noRules)
     }
-    let backends: [Backend] = routed ?? [Backend(ip: address.ip, port: address.port)]
-    guard !backends.isEmpty else { return .failure(.noEndpoint) }
-    var draw: PRNG = PRNG(seed: spec.seed &+ UInt64(source.host), stream: now.microseconds)
-    let backend: Backend = located(backends[draw.index(below: backends.count)])
+    let service = rules?.service(at: address, isNodeAddress: node != nil)
+    let client =
+      IPv4.parse(
+        source.pod.flatMap { object(.pod, $0)?.pod?.status.podIP } ?? hosts[source.host].ip) ?? 0
+    guard service?.admits(client, at: address.ip) != false else { return .failure(.unreachable) }
+    let backends =
+      routed ?? [
+        node.flatMap { hostPort(address, on: $0.name) }
+          ?? Backend(ip: address.ip, port: address.port)
+      ]
+    guard !backends.isEmpty else {
+      // A `Local` policy drops the packets if there are endpoints elsewhere.
+      let isElsewhere = service.flatMap { rules?.services[$0.key]?.endpointCount } ?? 0 > 0
+      let isLocal =
+        service?.spec.externalTrafficPolicy == "Local"
+        || service?.spec.internalTrafficPolicy == "Local"
+      return .failure(isElsewhere && isLocal ? .unreachable : .noEndpoint)
+    }
+    var draw = PRNG(seed: spec.seed &+ UInt64(source.host), stream: now.microseconds)
+    let sticky =
+      service?.spec.sessionAffinity == "ClientIP"
+      ? backends.max { $0.weight(for: client) < $1.weight(for: client) } : nil
+    let backend = located(sticky ?? backends[draw.index(below: backends.count)])
     guard isAllowed(from: source, to: backend, address.protocolName, by: networkPolicies) else {
       return .failure(.denied)
     }
@@ -100,7 +121,23 @@ extension World {
     return isAccepted ? nil : .refused
   }
 
-  private static let apiServerPort: Int32 = 6443
+  static let apiServerPort: Int32 = 6443
+
+  /// The container that a `hostPort` leads to.
+  private func hostPort(_ address: Frontend, on node: String) -> Backend? {
+    for case let pod? in objects(.pod).lazy.map(\.pod)
+    where pod.spec.nodeName == node && !pod.spec.hostNetwork && pod.status.phase == "Running" {
+      let port = pod.spec.containers.flatMap(\.ports).first {
+        $0.hostPort == address.port && $0.protocolName == address.protocolName
+          && ["", "0.0.0.0", address.ip].contains($0.hostIP)
+      }
+      if let port {
+        return Backend(
+          ip: pod.status.podIP, port: port.containerPort, nodeName: node, target: pod.key)
+      }
+    }
+    return nil
+  }
 
   /// Adds the pod and its node to a bare address.
   func located(_ backend: Backend) -> Backend {
@@ -126,5 +163,26 @@ extension World {
         && $0.metadata.labels["kubernetes.io/service-name"] == service.name
     }
     return EndpointChoice(slices, portName: portName).backends(onlyOn: nil)
+  }
+}
+
+extension Backend {
+  /// With session affinity, a client always reaches the backend that has the highest weight for it.
+  fileprivate func weight(for client: UInt32) -> UInt64 {
+    var draws = Draws(UInt64(IPv4.parse(ip) ?? 0), UInt64(client))
+    return draws.next()
+  }
+}
+
+extension Service {
+  /// `loadBalancerSourceRanges` applies to the load balancer's address alone.
+  fileprivate func admits(_ client: UInt32, at ip: String) -> Bool {
+    let ranges = [String](json: spec.carried["loadBalancerSourceRanges"] ?? .null)
+    guard !ranges.isEmpty, status.ingress.contains(where: { $0.ip == ip }) else { return true }
+    return ranges.map { $0.split(separator: "/") }.contains { parts in
+      guard parts.count == 2, let base = IPv4.parse(String(parts[0])), let bits = UInt8(parts[1])
+      else { return false }
+      return (base ^ client).leadingZeroBitCount >= bits
+    }
   }
 }

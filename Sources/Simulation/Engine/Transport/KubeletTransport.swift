@@ -5,10 +5,16 @@ import KubeAPI
 import Kubelet
 import SimulationKernel
 
-// Requests from API servers to kubelets: logs, exec and usage.
+// Requests from API servers to kubelets: logs, exec, port forwarding and usage.
 extension World {
   mutating func sendToKubelet(_ call: KubeletCall, node: String, cause: TraceID) {
     let source: HostID = processes[call.server].host
+    if case .proxy(let object, let request) = call.request {
+      let response = proxy(request, to: object, from: source, cause: cause)
+      return send(
+        .kubeletReply(call.id, node: object.key.name, response), to: call.server,
+        after: loopback(on: source), cause: cause)
+    }
     let target: Host? = host(named: node)
     let address: String = "\(target?.ip ?? node):10250"
     var problem: String = "dial tcp \(address): i/o timeout"
@@ -18,6 +24,9 @@ extension World {
     {
       let transit: Span = network.transit(from: source, to: target.id, at: now)
       if kubelet.isRunning {
+        if case .exec(_, let options) = call.request, options.terminal != 0 {
+          openTerminal(options.terminal, through: call.server, kubelet)
+        }
         return send(.kubeletCall(call), to: kubelet.id, after: transit, cause: cause)
       }
       problem =
@@ -27,7 +36,7 @@ extension World {
     }
     switch call.request {
     case .log: problem = "Get \"https://\(address)\(call.request.path)\": " + problem
-    case .exec: problem = "error dialing backend: " + problem
+    case .exec, .forward, .proxy: problem = "error dialing backend: " + problem
     // The real metrics-server responds from its cache, so a dead node causes no delay.
     case .usage: delay = loopback(on: source)
     }
@@ -41,8 +50,15 @@ extension World {
     for (call, response) in kubelets[processes[kubelet].index].takeReplies() {
       let server: HostID = processes[call.server].host
       guard isOpen(host, server) else { continue }
+      var reply = completed(response, to: call.request)
+      switch (call.request, response) {
+      case (.forward(let pod, let request), .output):
+        reply = forward(request, to: pod, on: host, cause: cause)
+      case (.exec(_, let options), .failure): terminals[options.terminal] = nil
+      default: break
+      }
       send(
-        .kubeletReply(call.id, node: hosts[host].name, completed(response, to: call.request)),
+        .kubeletReply(call.id, node: hosts[host].name, reply),
         to: call.server,
         after: network.transit(from: host, to: server, at: now), cause: cause)
     }
@@ -93,7 +109,7 @@ extension World {
     var log: ContainerLog = ContainerLog()
     for entry in entries.reversed() {
       let note: Note = entry.record.note
-      let time: Timestamp = .powerOn + (entry.at - Tick.zero)
+      let time: Timestamp = spec.startTime + (entry.at - Tick.zero)
       let header: String =
         (note.kind == .failure ? "E" : "I") + (time.formatted("%m%d %T.%f") ?? "")
       let subject: String = note.subject.map { " object=\"\($0.text)\"" } ?? ""

@@ -70,6 +70,7 @@ extension World {
   mutating func addHost(_ name: String, _ role: Host.Role, zone: String, ip: String) {
     hostNumbers[name] = hosts.count
     hosts.append(Host(id: hosts.count, name: name, role: role, zone: zone, ip: ip))
+    hosts[hosts.count - 1].clock = HostClock(epoch: spec.startTime)
     heartbeats.addHost()
   }
 

@@ -35,6 +35,11 @@ public struct ClusterSpec: Sendable, Equatable {
   public var flags: [ComponentFlag]
   /// False runs the control plane and kube-proxy as plain services, and resolves names without CoreDNS.
   public var hasKubeSystem: Bool = true
+  /// The wall time at power-on.
+  public var startTime: Timestamp = .powerOn
+  public var like: LocalCluster?
+  /// Image profiles, in addition to the built-in ones.
+  public var images: [JSONValue] = []
 
   public struct ComponentFlag: Sendable, Equatable {
     public var component: String

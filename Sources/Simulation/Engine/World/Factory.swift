@@ -158,7 +158,9 @@ extension World {
       // kubeadm marks control plane nodes this way (`markcontrolplane.go`).
       config.labels["node-role.kubernetes.io/control-plane"] = ""
       config.labels["node.kubernetes.io/exclude-from-external-load-balancers"] = ""
-      config.registerWithTaints.append(Taint(key: Taint.controlPlane, effect: "NoSchedule"))
+      if spec.taintsMasters {
+        config.registerWithTaints.append(Taint(key: Taint.controlPlane, effect: "NoSchedule"))
+      }
     }
     for flag in spec.flags where flag.component == "kubelet" {
       _ = config.set(flag: flag.name, to: flag.value)
@@ -170,7 +172,7 @@ extension World {
   func makeRuntime(host: HostID, process: ProcessID, incarnation: UInt32) -> ContainerRuntime {
     ContainerRuntime(
       config: ContainerRuntime.Config(
-        nodeName: hosts[host].name, seed: seed(process, incarnation)))
+        nodeName: hosts[host].name, seed: seed(process, incarnation), profiles: imageProfiles))
   }
 
   func makeProxy(

@@ -14,6 +14,8 @@ public enum Input: Sendable {
   case healAll
   /// Sets the requests per second on a Service or workload.
   indirect case load(Load)
+  /// What the client of an exec or attach sends.
+  indirect case terminal(UInt64, TerminalInput)
   /// A process is killed once; its supervisor starts it again.
   case kill(host: String, process: String)
   /// Connects an external client to the etcd member on a host. `apply` returns the client's ID.

@@ -98,7 +98,9 @@ private struct Counterparts {
     case .etcdJoin(let host): .etcdJoin(host: member(host))
     case .etcdRestore(let restore): .etcdRestore(counterpart(of: restore))
     case .etcdForceNewCluster(let host): .etcdForceNewCluster(host: member(host))
-    case .request, .load, .healAll, .etcdRequest, .etcdClose, .addMachine, .removeMachine: input
+    case .request, .terminal, .load, .healAll, .etcdRequest, .etcdClose, .addMachine,
+      .removeMachine:
+      input
     case .deliver, .hold, .drop: nil
     }
   }

@@ -67,6 +67,8 @@ public struct World: Sendable {
   var etcdClients = EtcdClients()
   /// The objects that API servers received most recently, so that the servers can share them.
   var recentObjects = RecentObjects()
+  var terminals: PersistentMap<UInt64, PodTerminal> = PersistentMap()
+  let imageProfiles: [ImageProfile]
   /// The files on persistent volumes and host paths.
   var volumeFiles: VolumeStore = VolumeStore()
 
@@ -100,6 +102,7 @@ public struct World: Sendable {
   /// The world of `spec` with every machine switched off at time zero; `powerOn()` starts it.
   public init(_ spec: ClusterSpec, traceCapacity: Int = 50_000) {
     self.spec = spec
+    imageProfiles = spec.images.map(ImageProfile.init)
     var streams = Draws(spec.seed, 1)
     hardwareSeed = streams.next()
     network = Network(seed: streams.next())
@@ -206,7 +209,7 @@ extension World {
   }
 
   /// The true wall-clock time, without any host's skew.
-  public var wallClock: Timestamp { .powerOn + (now - .zero) }
+  public var wallClock: Timestamp { spec.startTime + (now - .zero) }
   public var pendingDeliveries: Int { wheel.count }
   /// When the next delivery is due.
   public var nextTick: Tick? { wheel.nextTick }

@@ -1,4 +1,5 @@
 import Basics
+import ContainerModel
 import Engine
 import KubeAPI
 import Manifests
@@ -11,7 +12,7 @@ extension ScenarioParser {
       tree,
       [
         "masters", "workers", "zones", "etcd", "etcdMembers", "seed", "machines", "flags",
-        "kubeSystem",
+        "kubeSystem", "like", "images", "startTime",
       ])
     var topology = ClusterSpec.EtcdTopology.stacked
     if let etcd = tree["etcd"] {
@@ -33,6 +34,21 @@ extension ScenarioParser {
       etcdMembers: try number("etcdMembers", 1...7, 3),
       seed: try optional(tree["seed"], seed) ?? 1)
     spec.hasKubeSystem = try optional(tree["kubeSystem"], bool) ?? spec.hasKubeSystem
+    if let like = tree["like"] {
+      spec.like = LocalCluster(rawValue: try text(like))
+      guard let tool = spec.like else { throw problem(like, "expected kind or minikube") }
+      tool.rename(&spec.machines)
+    }
+    if let start = tree["startTime"] {
+      let latest = Timestamp(microseconds: 7_000_000_000_000_000)
+      guard let time = Timestamp(rfc3339: try text(start)),
+        (Timestamp(microseconds: 0)...latest).contains(time)
+      else {
+        throw problem(start, "expected a time from 1970 to 2190, such as 2026-03-01T09:00:00Z")
+      }
+      spec.startTime = time.truncatedToSeconds
+    }
+    spec.images = try optional(tree["images"], images) ?? []
     if let machines = tree["machines"] {
       spec.machines = try self.machines(machines, topology)
     }
@@ -48,6 +64,17 @@ extension ScenarioParser {
       if let words = RaftTiming(spec).problem { throw problem(flags["etcd"] ?? flags, words) }
     }
     return spec
+  }
+
+  func images(_ tree: YAMLTree) throws(ManifestProblem) -> [JSONValue] {
+    guard case .array(let entries) = tree.json, entries.count <= 200 else {
+      throw problem(tree, "expected a list of at most 200 image profiles")
+    }
+    for item in tree.items {
+      guard let (path, message) = ImageProfile.problem(in: item.json) else { continue }
+      throw problem(path.reduce(item) { $0[$1] ?? $0 }, message)
+    }
+    return entries
   }
 
   private func machines(

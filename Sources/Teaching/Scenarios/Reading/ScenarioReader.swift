@@ -54,6 +54,17 @@ public enum ScenarioReader {
   }
 }
 
+extension ScenarioReader {
+  /// Reads a file that holds a list of image profiles.
+  public static func images(path: String) throws(ManifestProblem) -> [JSONValue] {
+    let trees = try YAMLTree.documents(try ManifestReader.bytes(path: path), file: path)
+    guard trees.count == 1 else {
+      throw ManifestProblem(SourceLocation(file: path), "expected one list of image profiles")
+    }
+    return try ScenarioParser(file: path).images(trees[0])
+  }
+}
+
 /// The state for parsing one scenario file.
 struct ScenarioParser {
   let file: String

@@ -11,7 +11,7 @@ extension ScenarioParser {
   private enum Verb: String, CaseIterable {
     case apply, kubectl, fail, heal, kill, wait, until, expect
     /// These verbs are used by recordings.
-    case reach, fault, request, message, client
+    case reach, fault, request, message, client, terminal
     case etcdClients, etcdctl, etcdutl, etcd
     case addNode, removeNode, load
 
@@ -28,7 +28,7 @@ extension ScenarioParser {
       case .reach: ["digest"]
       case .load: ["rate"]
       case .etcdClients: ["seed"]
-      case .heal, .kill, .fault, .request, .client: ["command"]
+      case .heal, .kill, .fault, .request, .client, .terminal: ["command"]
       case .apply, .wait, .message, .addNode, .removeNode: []
       }
     }
@@ -105,6 +105,13 @@ extension ScenarioParser {
     case .fault: return .fail(try recordedFault(value))
     case .request: return .request(try recorded(value, RequestCoding.decode))
     case .message: return .input(try message(value))
+    case .terminal:
+      return .input(
+        try recorded(value) { json throws(RecordingProblem) in
+          .terminal(
+            UInt64(clamping: (json.arrayValue ?? []).first?.integerValue ?? 0),
+            try TerminalInput(recorded: Array((json.arrayValue ?? []).dropFirst())))
+        })
     case .client:
       return .input(
         try recorded(value) { json throws(RecordingProblem) in

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-// The options of `pods/log` and `pods/exec`, as recordings store them.
+// Requests that reach into containers, and what is typed there, as recordings store them.
 
 extension LogOptions {
   var recorded: JSONValue {
@@ -41,11 +41,63 @@ extension ExecOptions {
     var fields: JSONObject = JSONObject([("container", .string(container))])
     fields["command"] = .array(command.map(JSONValue.string))
     if !stdin.isEmpty { fields["stdin"] = .string(stdin) }
+    if terminal != 0 { fields["terminal"] = .unsigned(terminal) }
+    if isTTY { fields["tty"] = .bool(true) }
+    if hasInput { fields["input"] = .bool(true) }
     return .object(fields)
   }
 
   init(recorded json: JSONValue) {
     self.init(container: json.string("container"), command: json.strings("command"))
     stdin = json.string("stdin")
+    terminal = UInt64(clamping: json["terminal"]?.integerValue ?? 0)
+    (isTTY, hasInput) = (json.isTrue("tty"), json.isTrue("input"))
+  }
+}
+
+extension RelayedRequest {
+  var recorded: JSONValue {
+    .fields(["port": port, "method": method, "path": path, "headers": headers.json])
+  }
+
+  init(recorded json: JSONValue) {
+    self.init()
+    (port, method, path) = (json.string("port"), json.string("method"), json.string("path"))
+    headers = StringMap(json: json["headers"] ?? .null)
+  }
+}
+
+extension TerminalInput {
+  /// Bytes are text if they are printable ASCII, and otherwise base64.
+  var recorded: [JSONValue] {
+    switch self {
+    case .bytes(let bytes)
+    where bytes.allSatisfy { (32..<127).contains($0) || $0 == 10 || $0 == 13 }:
+      [.string("type"), .string(String(decoding: bytes, as: UTF8.self))]
+    case .bytes(let bytes): [.string("bytes"), .string(Base64.encode(bytes))]
+    case .resize(let columns, let rows):
+      [.string("resize"), .integer(Int64(columns)), .integer(Int64(rows))]
+    case .end: [.string("end")]
+    case .close: [.string("close")]
+    }
+  }
+
+  init(recorded parts: [JSONValue]) throws(RecordingProblem) {
+    let numbers = parts.compactMap { $0.integerValue.map { Int(UInt16(clamping: $0)) } }
+    let text = parts.dropFirst().first?.stringValue
+    if parts.first == .string("bytes"), let bytes = text.flatMap(Base64.decode) {
+      self = .bytes(bytes)
+      return
+    }
+    switch (parts.first?.stringValue, text) {
+    case ("type", let text?): self = .bytes(Array(text.utf8))
+    case ("resize", _) where numbers.count == 2:
+      self = .resize(columns: numbers[0], rows: numbers[1])
+    case ("end", _): self = .end
+    case ("close", _): self = .close
+    default:
+      throw RecordingProblem(
+        message: "expected [TERMINAL, type, TEXT], [TERMINAL, close] or the like")
+    }
   }
 }

@@ -54,6 +54,9 @@ public struct Recording: Sendable {
       cluster["machines"] = .array(spec.machines.map(Self.machine))
     }
     if !spec.hasKubeSystem { cluster["kubeSystem"] = .bool(false) }
+    if spec.startTime != .powerOn { cluster["startTime"] = spec.startTime.json }
+    cluster["like"] = spec.like.map { .string($0.rawValue) }
+    if !spec.images.isEmpty { cluster["images"] = .array(spec.images) }
     var flags = JSONObject()
     for flag in spec.flags {
       var own = flags[flag.component]?.objectValue ?? JSONObject()
@@ -123,6 +126,8 @@ public struct Recording: Sendable {
     case .fail(let fault): "fault: \(Self.quoted(Self.shellLine(fault.words)))"
     case .heal(let target): "heal: \(Self.quoted(target.text))"
     case .healAll: "heal: all"
+    case .terminal(let id, let input):
+      "terminal: \(Self.yaml(.array([.unsigned(id)] + input.recorded)))"
     case .load(let load): "load: \(Self.quoted(load.target.text))\n    rate: \(load.rate)"
     case .kill(let host, let process): "kill: \(Self.quoted("process/\(host)/\(process)"))"
     case .deliver(let id): "message: [deliver, \(Self.place(id))]"

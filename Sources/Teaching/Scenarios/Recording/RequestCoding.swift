@@ -36,6 +36,7 @@ enum RequestCoding {
         JSONObject([("format", .string(name(patch.format))), ("document", patch.document)]))
     case .log(let options): fields["log"] = options.recorded
     case .exec(let options): fields["exec"] = options.recorded
+    case .relayed(let request): fields["relayed"] = request.recorded
     case .scale(let replicas, let version):
       fields["scale"] = .object(
         JSONObject([
@@ -162,6 +163,7 @@ enum RequestCoding {
     }
     if let log: JSONValue = json["log"] { return .log(LogOptions(recorded: log)) }
     if let exec: JSONValue = json["exec"] { return .exec(ExecOptions(recorded: exec)) }
+    if let relayed = json["relayed"] { return .relayed(RelayedRequest(recorded: relayed)) }
     if let scale = json["scale"] {
       return .scale(
         replicas: Int32(clamping: scale["replicas"]?.integerValue ?? 0),

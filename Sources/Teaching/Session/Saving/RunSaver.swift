@@ -90,7 +90,7 @@ extension Input {
   fileprivate var isChange: Bool {
     switch self {
     case .request(let request):
-      request.isMutating && !request.options.dryRun || request.subresource == .exec
+      request.isMutating && !request.options.dryRun || request.isConnection
     case .etcdRequest(_, let request): request.isChange
     case .etcdOpen, .etcdClose: false
     default: true

@@ -63,6 +63,7 @@ package struct Setup: Sendable {
       guard timeline.now >= nextLook else { return }
       let world = timeline.world
       nextLook = max(world.lastWorkAt + Convergence.quietSpan, timeline.now + .milliseconds(500))
+      if isFast, timeline.timeToPresent > .zero { return }
       if world.now - world.lastWorkAt >= Convergence.quietSpan, world.convergence().isConverged {
         stage = .done
       }
@@ -82,5 +83,20 @@ package struct Setup: Sendable {
       return "settling: \(ready) of \(observation.pods.userCount) pods ready"
     case .done: return ""
     }
+  }
+}
+
+extension ClusterSession {
+  /// A cluster with a start time opens no sooner than this after power-on.
+  public static let startupAllowance: Basics.Span = .minutes(2)
+
+  public mutating func reachPresent() {
+    if timeline.timeToPresent > .zero { pass(timeline.timeToPresent) }
+  }
+}
+
+extension Timeline {
+  fileprivate var timeToPresent: Basics.Span {
+    initialSpec.startTime == .powerOn ? .zero : Tick.zero + ClusterSession.startupAllowance - now
   }
 }

@@ -1,8 +1,7 @@
 import Basics
-import Engine
 
 /// Detects when the current world no longer follows from the state that clients have seen.
-struct Continuity: Sendable {
+package struct Continuity: Sendable {
   /// A lesson replaces the timeline with one that starts elsewhere.
   private var origin: (start: Tick, spec: ClusterSpec)?
   private var now: Tick = .zero
@@ -11,8 +10,10 @@ struct Continuity: Sendable {
   private var branch: BranchID = 0
   private var newestBranch: BranchID = 0
 
+  package init() {}
+
   /// Whether the timeline was rewound, replaced or switched to another branch, since the last call.
-  mutating func isBroken(in timeline: Timeline) -> Bool {
+  package mutating func isBroken(in timeline: Timeline) -> Bool {
     var isBroken: Bool =
       timeline.now < now || timeline.eventCount < events || timeline.seen < inputs
     if let origin, origin != (timeline.start, timeline.initialSpec) { isBroken = true }
