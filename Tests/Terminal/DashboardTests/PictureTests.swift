@@ -43,7 +43,7 @@ struct PictureTests {
     desk.press(">")
     desk.settle()
     #expect(
-      desk.text.contains("requests 100%") && desk.text.contains("Running pods do not need it"),
+      desk.text.contains("requests 100%") && desk.text.contains("Pods keep serving"),
       "\(desk.text)")
   }
 
