@@ -92,6 +92,7 @@ public struct LessonPlayer: Sendable {
 
   /// The task's checkpoints as they stand now, or as the last attempt left them if the learner has
   /// changed nothing since. Nil for one that only a run of the scene can decide.
+  @_optimize(none)  // The optimiser of Swift 6.3.1 crashes on this function.
   public func checkpoints(on timeline: Timeline) -> [ScriptRun.Checkpoint?] {
     if let failedRun, submitted.map(Mark.init) == Mark(timeline) { return failedRun.checkpoints }
     return loader.script(index, from: start, on: timeline, withSolution: false).preview(
