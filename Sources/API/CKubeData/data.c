@@ -30,6 +30,12 @@ static const char images[] = {
 static const char enums[] = {
 #embed "data/enums.txt" suffix(, 0)
 };
+static const char field_support[] = {
+#embed "data/field-support.txt" suffix(, 0)
+};
+static const char descriptions[] = {
+#embed "data/descriptions.txt" suffix(, 0)
+};
 
 #else
 
@@ -48,6 +54,8 @@ EMBED(packages, "packages.txt");
 EMBED(rbac, "rbac.txt");
 EMBED(images, "images.json");
 EMBED(enums, "enums.txt");
+EMBED(field_support, "field-support.txt");
+EMBED(descriptions, "descriptions.txt");
 
 #endif
 
@@ -60,3 +68,5 @@ const char *kube_data_packages(void) { return packages; }
 const char *kube_data_rbac(void) { return rbac; }
 const char *kube_data_images(void) { return images; }
 const char *kube_data_enums(void) { return enums; }
+const char *kube_data_field_support(void) { return field_support; }
+const char *kube_data_descriptions(void) { return descriptions; }

@@ -15,15 +15,26 @@ struct ExplainTests {
         FIELD: strategy <DeploymentStrategy>
 
 
+        DESCRIPTION:
+            How old pods are replaced by new ones.
+
         FIELDS:
           rollingUpdate\t<RollingUpdateDeployment>
+            The pace of a rolling update.
+
           type\t<string>
           enum: Recreate, RollingUpdate
+            Recreate stops all old pods first; RollingUpdate replaces them gradually.
+
 
 
         """)
     let pod = shell.ok("explain pod")
-    #expect(pod.hasPrefix("KIND:       Pod\nVERSION:    v1\n\nFIELDS:\n  apiVersion\t<string>\n"))
+    #expect(pod.hasPrefix("KIND:       Pod\nVERSION:    v1\n\nDESCRIPTION:\n    One or more"))
+    #expect(pod.contains("\nFIELDS:\n  apiVersion\t<string>\n    The API group"))
+    #expect(
+      shell.ok("explain pod.spec.ephemeralContainers.livenessProbe.periodSeconds").contains(
+        "DESCRIPTION:\n    The time between one probe and the next."))
     let all = shell.ok("explain po.spec --recursive")
     #expect(all.contains("\n  containers\t<[]Container> -required-\n    args\t<[]string>\n"))
     #expect(all.contains("\n      limits\t<map[string]Quantity>\n"))
@@ -32,8 +43,9 @@ struct ExplainTests {
         "\n            operator\t<string> -required-\n            enum: DoesNotExist, Exists, Gt, In, ....\n"
       ))
     #expect(
-      shell.ok("explain pod.spec.restartPolicy").hasSuffix(
-        "\n\nFIELD: restartPolicy <string>\nENUM:\n    Always\n    Never\n    OnFailure\n\n\n"))
+      shell.ok("explain pod.spec.restartPolicy").contains(
+        "\n\nFIELD: restartPolicy <string>\nENUM:\n    Always\n    Never\n    OnFailure\n\nDESCRIPTION:\n"
+      ))
     #expect(
       shell.refusal("explain pod.spec.contaners") == "error: field \"contaners\" does not exist\n")
   }

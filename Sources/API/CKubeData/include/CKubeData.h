@@ -11,5 +11,7 @@ const char *_Nonnull kube_data_packages(void);
 const char *_Nonnull kube_data_rbac(void);
 const char *_Nonnull kube_data_images(void);
 const char *_Nonnull kube_data_enums(void);
+const char *_Nonnull kube_data_field_support(void);
+const char *_Nonnull kube_data_descriptions(void);
 
 #endif

@@ -1,7 +1,7 @@
 import Basics
 import KubeAPI
 
-/// The named schemas of an OpenAPI document. Built-in types have no descriptions.
+/// The named schemas of an OpenAPI document. Built-in types have descriptions only in v3.
 struct OpenAPISchemas {
   private static let machinery: String = "io.k8s.apimachinery.pkg."
 
@@ -19,7 +19,7 @@ struct OpenAPISchemas {
     switch kind.definition.schema {
     case .builtIn(let type):
       name = Schema.openAPIName(of: type)
-      schema = structure(Schema.named(type)).objectValue ?? JSONObject()
+      schema = structure(builtIn: type).objectValue ?? JSONObject()
     case .resource(let custom), .openAPI(let custom):
       name =
         kind.group.split(separator: ".").reversed().joined(separator: ".")
@@ -30,6 +30,9 @@ struct OpenAPISchemas {
       schema[path: "properties.apiVersion"] = Self.primitive("string")
       schema[path: "properties.kind"] = Self.primitive("string")
       schema[path: "properties.metadata"] = self.schema(.named(.builtIn("ObjectMeta")))
+      for field in ["apiVersion", "kind", "metadata"] where version == .v3 {
+        schema[path: "properties.\(field).description"] = Schema.descriptions["*." + field]?.json
+      }
     }
     schema["x-kubernetes-group-version-kind"] = .array([kind.groupVersionKind])
     return define(name, .object(schema))
@@ -46,9 +49,19 @@ struct OpenAPISchemas {
     return .fields(["allOf": [JSONValue.fields(["$ref": "#/components/schemas/\(name)"])]])
   }
 
-  private mutating func structure(_ type: Schema.Struct) -> JSONValue {
-    let properties: [(String, JSONValue)] = type.fields.map {
-      ($0.name, schema($0.shape).adding(contentsOf: Self.mergeRules($0)))
+  private mutating func structure(builtIn name: String) -> JSONValue {
+    guard version == .v3 else { return structure(Schema.named(name)) }
+    return structure(Schema.named(name), describedAs: name)
+      .adding(["description": Schema.descriptions[name]])
+  }
+
+  private mutating func structure(_ type: Schema.Struct, describedAs name: String? = nil)
+    -> JSONValue
+  {
+    let properties: [(String, JSONValue)] = type.fields.map { field in
+      let text = name.flatMap { Schema.description(of: field.name, in: $0) }
+      let property = schema(field.shape).adding(contentsOf: Self.mergeRules(field))
+      return (field.name, property.adding(["description": text]))
     }
     let required: [String] = type.fields.filter(\.isRequired).map(\.name)
     return .fields([
@@ -69,7 +82,7 @@ struct OpenAPISchemas {
       if schemas.contains(name) { return reference(name) }
       // Add a placeholder first, because a type may contain itself.
       schemas[name] = .null
-      return define(name, structure(Schema.named(type)))
+      return define(name, structure(builtIn: type))
     case .named(let other): return structure(Schema.named(other))
     }
   }

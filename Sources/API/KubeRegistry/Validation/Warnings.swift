@@ -18,6 +18,17 @@ extension Resource {
   }
 }
 
+extension APIObject {
+  /// One warning for each newly set field that the simulation ignores.
+  package func unsimulatedFieldWarnings(old: APIObject?) -> [String] {
+    let fields = unsimulatedFields
+    if fields.isEmpty { return [] }
+    let known = Set(old?.unsimulatedFields ?? [])
+    return fields.filter { !known.contains($0) }
+      .map { "\($0) is stored, but has no effect in this simulation" }
+  }
+}
+
 extension ServiceSpec {
   /// pkg/api/service/warnings.go.
   var warnings: [String] {

@@ -1,14 +1,14 @@
 import Basics
 import KubeAPI
 
-/// `kubectl explain pod.spec.containers [--recursive]`: lists fields and their types. Unlike a real
-/// server, the simulated one has no field descriptions.
+/// `kubectl explain pod.spec.containers [--recursive]`: describes a field and lists those in it.
 struct ExplainVerb: KubectlVerb {
   static var isReading: Bool { true }
 
   private let kind: ResourceKind
   /// The requested field; nil for the object itself.
   private var field: FieldOutline?
+  private var fieldDescription: String?
   private let isRecursive: Bool
 
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
@@ -32,8 +32,16 @@ struct ExplainVerb: KubectlVerb {
       guard let found = fields.first(where: { $0.name == name }) else {
         throw KubectlProblem(message: "error: field \"\(path.last ?? "")\" does not exist")
       }
+      fieldDescription = description(of: found)
       field = found
     }
+  }
+
+  /// The built-in struct that is being explained.
+  private var structName: String? { (field ?? kind.root).structName }
+
+  private func description(of member: FieldOutline) -> String? {
+    structName.flatMap { Schema.description(of: member.name, in: $0) }
   }
 
   /// Sends a read only to check that a server is reachable.
@@ -54,10 +62,28 @@ struct ExplainVerb: KubectlVerb {
       for value in values { io.print("    " + value) }
       io.print(values.isEmpty ? "\n" : "")
     }
+    let texts = [fieldDescription, structName.flatMap { Schema.descriptions[$0] }].compactMap { $0 }
+    io.print("DESCRIPTION:")
+    for text in texts.isEmpty ? ["<empty>"] : texts { wrap(text, &io) }
+    io.print("")
     let fields = field?.fields ?? kind.outline
     if !fields.isEmpty { io.print("FIELDS:") }
     list(fields, depth: 1, &io)
     io.print("")
+  }
+
+  /// Prints indented text in lines of at most 80 columns.
+  private func wrap(_ text: String, _ io: inout KubectlIO) {
+    let margin = "   "
+    var line = margin
+    for word in text.split(separator: " ") {
+      if line.count + word.count >= 80 {
+        io.print(line)
+        line = margin
+      }
+      line += " " + word
+    }
+    io.print(line)
   }
 
   private func list(
@@ -73,6 +99,10 @@ struct ExplainVerb: KubectlVerb {
           margin + "enum: "
             + (values.prefix(4) + (values.count > 4 ? ["...."] : []))
             .joined(separator: ", "))
+      }
+      if !isRecursive {
+        wrap(description(of: field) ?? "<no description>", &io)
+        io.print("")
       }
       // Types can be recursive, such as a CustomResourceDefinition's schema.
       let type: [String] = field.structName.map { [$0] } ?? []

@@ -17,7 +17,11 @@ extension APIServer {
 
   /// Records the warnings about a valid object, to be sent with the response.
   mutating func warn(of object: APIObject, old: APIObject?, _ call: Call) {
-    let warnings = object.warnings(old: old)
+    var warnings = object.warnings(old: old)
+    // Only users name a field manager. The simulated components do not.
+    if !call.request.options.fieldManager.isEmpty {
+      warnings += object.unsimulatedFieldWarnings(old: old)
+    }
     // A patch has already reset the warnings for this attempt. Other verbs must drop the old ones.
     let isPatch = call.request.verb == .patch
     if warnings.isEmpty, isPatch || call.warnings.isEmpty { return }
