@@ -125,6 +125,9 @@ extension Validator {
         path + ".subresources.scale.specReplicasPath", replicas.json,
         "should be a json path under .spec, at most 32 fields deep")
     }
+    for (index, column) in version.items("additionalPrinterColumns").enumerated() {
+      printerColumn("\(path).additionalPrinterColumns[\(index)]", column)
+    }
     let place: Path = path + ".schema.openAPIV3Schema"
     guard let schema: JSONValue = version["schema"]?["openAPIV3Schema"] else {
       return required(place)
@@ -135,10 +138,49 @@ extension Validator {
     structuralSchema(place, schema, role: "at the root")
   }
 
+  private mutating func printerColumn(_ path: Path, _ column: JSONValue) {
+    if column.string("name").isEmpty { required(path + ".name") }
+    let types = ["boolean", "date", "integer", "number", "string"]
+    let choice = "must be one of " + types.joined(separator: ",")
+    switch column.string("type") {
+    case "": required(path + ".type", choice)
+    case let type: if !types.contains(type) { invalid(path + ".type", type.json, choice) }
+    }
+    let source = column.string("jsonPath")
+    if source.isEmpty {
+      required(path + ".JSONPath")
+    } else if !source.hasPrefix(".") {
+      invalid(path + ".JSONPath", source.json, "must be a simple json path starting with .")
+    }
+  }
+
+  /// The parts of OpenAPI that a definition may not use.
+  private mutating func keywords(_ path: Path, _ schema: JSONValue) {
+    if schema["$ref"] != nil { forbidden(path + ".$ref", "$ref is not supported") }
+    if schema.isTrue("uniqueItems") {
+      forbidden(
+        path + ".uniqueItems",
+        "uniqueItems cannot be set to true since the runtime complexity becomes quadratic")
+    }
+    if let others = schema["additionalProperties"], others != .bool(true),
+      schema["properties"]?.objectValue?.fields.isEmpty == false
+    {
+      forbidden(
+        path + ".additionalProperties", "additionalProperties and properties are mutual exclusive")
+    }
+    if schema.string("x-kubernetes-list-type") == "map",
+      schema.items("x-kubernetes-list-map-keys").isEmpty
+    {
+      required(
+        path + ".x-kubernetes-list-map-keys", "must not be empty if x-kubernetes-list-type is map")
+    }
+  }
+
   /// Every node of a structural schema has a type.
   private mutating func structuralSchema(_ path: Path, _ schema: JSONValue, role: String) {
     let types: [String] = ["array", "boolean", "integer", "number", "object", "string"]
     let type: String = schema.string("type")
+    keywords(path, schema)
     let mayBeUntyped: Bool =
       schema.isTrue(Schema.preserveUnknownFields) || schema.isTrue("x-kubernetes-int-or-string")
     if type.isEmpty, !mayBeUntyped { required(path + ".type", "must not be empty " + role) }

@@ -18,6 +18,15 @@ struct HorizontalPodAutoscalerStrategy: ExtendedStrategy {
     for (index, metric) in autoscaler.metrics.enumerated() {
       validator.metric("spec.metrics[\(index)]", metric)
     }
+    for (index, entry) in autoscaler.spec.items("metrics").enumerated() {
+      let sources = ["containerResource", "external", "object", "pods", "resource"]
+        .filter { entry[$0] != nil }
+      for source in sources
+      where sources.count > 1 && source.lowercased() != entry.string("type").lowercased() {
+        validator.forbidden(
+          "spec.metrics[\(index)].\(source)", "must populate the given metric source only")
+      }
+    }
   }
 
   func extraWarnings(_ object: APIObject, old: APIObject?) -> [String] {

@@ -32,6 +32,12 @@ extension Validator {
       notSupported(
         path + ".restartPolicy", spec.restartPolicy.json, ["Always", "OnFailure", "Never"])
     }
+    if spec.carried["shareProcessNamespace"] == .bool(true), spec.carried["hostPID"] == .bool(true)
+    {
+      invalid(
+        path + ".securityContext.shareProcessNamespace", .bool(true),
+        "ShareProcessNamespace and HostPID cannot both be enabled")
+    }
     dnsPolicy(path + ".dnsPolicy", spec.carried["dnsPolicy"])
     labels(path + ".nodeSelector", spec.nodeSelector)
     podSecurityContext(path + ".securityContext", spec.carried["securityContext"])
