@@ -33,7 +33,13 @@ extension APIRequest.Options {
       if match == "NotOlderThan" { return }
       throw forbidden(field, "sendInitialEvents requires setting \(field) to NotOlderThan")
     }
-    guard let match else { return }
+    guard let match else {
+      // With a limit, a resource version is exact by default.
+      if !isWatch, limit > 0, let revision = resourceVersion, revision > 0 {
+        continueToken = "\(revision):"
+      }
+      return
+    }
     if isWatch {
       throw forbidden(field, "\(field) is forbidden for watch unless sendInitialEvents is provided")
     }
@@ -78,9 +84,10 @@ extension APIRequest.Options {
       body["gracePeriodSeconds"]?.integerValue.map { Int64(Int32(clamping: $0)) }
       ?? queried.map { Int64($0) }
     let orphans: Bool = body.isTrue("orphanDependents") || url.flag("orphanDependents")
+    let isChosen = body["orphanDependents"] == .bool(false) || url["orphanDependents"] != nil
     propagationPolicy =
       body["propagationPolicy"]?.stringValue ?? url["propagationPolicy"]
-      ?? (orphans ? "Orphan" : nil)
+      ?? (orphans ? "Orphan" : isChosen ? "Background" : nil)
     let policies: [String] = ["Foreground", "Background", "Orphan"]
     if let policy: String = propagationPolicy, !policies.contains(policy) {
       throw Self.unsupported("DeleteOptions", "propagationPolicy", policy.json, policies + ["nil"])

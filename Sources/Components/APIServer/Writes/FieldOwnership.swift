@@ -45,10 +45,10 @@ extension APIServer {
 }
 
 extension APIRequest {
-  /// An apply computes its own field managers. An apply to `scale` counts as an update instead.
+  /// An apply computes its own field managers.
   fileprivate var isApply: Bool {
     if case .patch(let patch) = body {
-      patch.format == .apply && subresource != .scale
+      patch.format == .apply
     } else {
       false
     }

@@ -103,6 +103,19 @@ extension APIServer {
       .object(wanted), to: current, at: time.wall.truncatedToSeconds)
   }
 
+  /// An apply to `scale` claims the object's replica count, and may conflict with its owner. Nil for
+  /// any other patch.
+  func managersAfterApplyingScale(
+    _ patch: Patch, to current: APIObject, _ request: APIRequest, _ time: HostTime
+  ) throws(APIStatus) -> JSONValue? {
+    guard patch.format == .apply, let path = request.kind.replicasPath,
+      let replicas = patch.document["spec"]?["replicas"]
+    else { return nil }
+    var wanted = JSONObject()
+    wanted[path: path] = replicas
+    return try applied(current, .object(wanted), request, time)["metadata"]?["managedFields"]
+  }
+
   /// The replica count and resource version of an object's Scale after a patch.
   static func patchedScale(of object: APIObject, _ patch: Patch) throws(APIStatus) -> (
     replicas: Int32, revision: Int64

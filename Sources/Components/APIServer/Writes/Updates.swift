@@ -31,7 +31,8 @@ extension APIServer {
     case .patch(let patch) where request.subresource == .scale:
       do {
         let (replicas, revision): (Int32, Int64) = try Self.patchedScale(of: current, patch)
-        return scale(current, to: replicas, revision, call, time)
+        let managers = try managersAfterApplyingScale(patch, to: current, request, time)
+        return scale(current, to: replicas, revision, managers: managers, call, time)
       } catch {
         return .refuse(error)
       }
@@ -171,8 +172,10 @@ extension APIServer {
 
   // MARK: scale
 
+  /// - Parameter managers: the managedFields that an apply has computed.
   private mutating func scale(
-    _ current: APIObject, to replicas: Int32, _ revision: Int64, _ call: Call, _ time: HostTime
+    _ current: APIObject, to replicas: Int32, _ revision: Int64, managers: JSONValue? = nil,
+    _ call: Call, _ time: HostTime
   ) -> Outcome {
     if revision != 0, revision != current.resourceVersion {
       return .refuse(
@@ -190,8 +193,9 @@ extension APIServer {
       return .refuse(.badRequest("this kind has no scale"))
     }
     if scaled.body == current.body { return .unchanged(current) }
+    let body = managers == nil ? scaled : scaled.withMetadata { $0.managedFields = managers }
     let object: APIObject = withManagers(
-      updated: scaled, from: current, body: scaled, call.request, time
+      updated: scaled, from: current, body: body, call.request, time
     ).withMetadata { $0.generation += 1 }
     if let status: APIStatus = updateFailure(object, current) {
       return .refuse(status)
