@@ -2,12 +2,11 @@ import KubeAPI
 
 extension PodSpec {
   /// `Guaranteed`, `Burstable` or `BestEffort`, based on the CPU and memory requests and limits of
-  /// all containers (apis/core/helper/qos).
+  /// the pod if it has any, or else of all containers (apis/core/helper/qos).
   package var computedQOSClass: String {
     var isGuaranteed = true
     var isBestEffort = true
-    for container in initContainers + containers {
-      let resources = container.resources
+    for resources in podResources.map({ [$0] }) ?? (initContainers + containers).map(\.resources) {
       for name in ["cpu", "memory"] {
         let request = resources.requests[name]?.milliValue ?? 0
         let limit = resources.limits[name]?.milliValue ?? 0
@@ -18,5 +17,13 @@ extension PodSpec {
     }
     if isBestEffort { return "BestEffort" }
     return isGuaranteed ? "Guaranteed" : "Burstable"
+  }
+
+  private var podResources: ResourceRequirements? {
+    guard let json = carried["resources"] else { return nil }
+    var resources = ResourceRequirements()
+    resources.requests = ResourceList(json: json["requests"]) ?? ResourceList()
+    resources.limits = ResourceList(json: json["limits"]) ?? ResourceList()
+    return resources.requests.isEmpty && resources.limits.isEmpty ? nil : resources
   }
 }

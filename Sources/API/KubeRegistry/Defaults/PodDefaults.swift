@@ -38,11 +38,35 @@ extension PodSpec {
     }
     var changed = initContainers.applyToEach(complete)
     if containers.applyToEach(complete) { changed = true }
+    if defaultPodRequests() { changed = true }
     if carried["enableServiceLinks"] == nil {
       carried["enableServiceLinks"] = .bool(true)
       changed = true
     }
     return changed
+  }
+
+  /// With pod-level limits, a missing pod-level request defaults to the containers' total, or else to
+  /// the limit.
+  private mutating func defaultPodRequests() -> Bool {
+    guard var resources = carried["resources"]?.objectValue,
+      let limits = ResourceList(json: resources["limits"]), !limits.isEmpty
+    else { return false }
+    var pod = Pod()
+    pod.spec = self
+    pod.spec.overhead = ResourceList()
+    let total = PodResources.requests(of: pod, PodResources.Options(skipsPodLevel: true))
+    let candidates =
+      total.entries.filter { $0.name == "cpu" || $0.name == "memory" } + limits.entries
+    var requests = ResourceList(json: resources["requests"]) ?? ResourceList()
+    let given = requests
+    for entry in candidates where requests[entry.name] == nil {
+      requests[entry.name] = entry.quantity
+    }
+    if requests == given { return false }
+    resources[path: "requests"] = requests.json
+    carried["resources"] = .object(resources)
+    return true
   }
 }
 
