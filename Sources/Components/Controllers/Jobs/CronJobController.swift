@@ -106,6 +106,12 @@ struct CronJobController: Controller {
       wakeups.plan(
         cron.reference, after: (next - now) + .milliseconds(100), .start,
         "\(name) runs cronjob \(cron.key.name) (schedule \"\(cron.schedule)\")", &context)
+    } else {
+      // The real controller gives this misleading reason for a date that never comes.
+      context.event(
+        cron.object, type: "Warning", reason: "InvalidSchedule",
+        message: "invalid schedule: \(cron.schedule) : time difference between two schedules is "
+          + "less than 1 second")
     }
     guard let due else { return }
     if let deadline: Int64 = cron.spec["startingDeadlineSeconds"]?.integerValue {

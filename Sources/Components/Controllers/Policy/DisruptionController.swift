@@ -20,9 +20,16 @@ struct DisruptionController: Controller {
     recent.observe(delta)
     guard let pod: Pod = delta.object.pod else { return context.enqueue(delta.object.reference) }
     let old: Pod? = if case .updated(let old, _) = delta { old.pod } else { nil }
-    for budget in context.views(of: PodDisruptionBudget.self, in: pod.metadata.namespace)
-    where budget.covers(pod) || old.map(budget.covers) == true {
+    let budgets = context.views(of: PodDisruptionBudget.self, in: pod.metadata.namespace)
+    let covering = budgets.filter { $0.covers(pod) }
+    for budget in budgets where budget.covers(pod) || old.map(budget.covers) == true {
       context.enqueue(budget.reference)
+    }
+    if covering.count > 1 {
+      context.event(
+        delta.object, type: "Warning", reason: "MultiplePodDisruptionBudgets",
+        message: "Pod \"\(pod.key.namespace)\"/\"\(pod.key.name)\" matches multiple "
+          + "PodDisruptionBudgets.  Chose \"\(covering[0].key.name)\" arbitrarily.")
     }
   }
 
