@@ -94,6 +94,9 @@ struct StatefulSetController: Controller {
       context.decide(
         claim.reference, WorkloadDecision.setsClaimOwner(claim.metadata.controller?.name))
       context.then(.update(object: claim), step: WorkloadStep.ownership)
+    case .relabel(let pod):
+      context.decide(pod.reference, WorkloadDecision.restoresIdentity)
+      context.then(.update(object: pod.boxed), step: WorkloadStep.ownership)
     case .fail(let pod, let error):
       record("Create", "Pod \(pod)", item.set, error: error, &context)
     }

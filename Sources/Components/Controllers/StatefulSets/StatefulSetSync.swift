@@ -9,11 +9,13 @@ struct StatefulSetSync {
     case create(APIObject)
     case delete(PodDeletion)
     case setOwner(claim: APIObject)
+    case relabel(Pod)
     case fail(pod: String, String)
   }
 
   /// The most writes in one pass.
   private static let burst: Int = 500
+  private static let nameLabel: String = "statefulset.kubernetes.io/pod-name"
 
   private(set) var steps: [Step] = []
   /// The pod that must become available or go away before the next step.
@@ -61,6 +63,11 @@ struct StatefulSetSync {
       } else {
         if pod.status.phase == "Pending" { _ = createClaims(for: pod.metadata.name, existing: pod) }
         applyRetention(to: pod, isCondemned: false)
+        if pod.metadata.labels[Self.nameLabel] != pod.metadata.name {
+          var repaired = pod
+          Self.label(&repaired, ordinal)
+          steps.append(.relabel(repaired))
+        }
       }
       if isOrdered, !isHealthy(pod) {
         if pods.count != set.ordinals.count { blocker = pod }
@@ -115,12 +122,17 @@ struct StatefulSetSync {
     var pod: Pod = Pod(from: revision.template, controller: set.object)
     pod.metadata.name = name
     pod.metadata.labels[ControllerRevision.podLabel] = revision.key.name
-    pod.metadata.labels["statefulset.kubernetes.io/pod-name"] = name
-    pod.metadata.labels["apps.kubernetes.io/pod-index"] = String(ordinal)
+    Self.label(&pod, ordinal)
     pod.spec.carried["hostname"] = name.json
     pod.spec.carried["subdomain"] = service.isEmpty ? nil : service.json
     pod.spec.volumes = set.volumes(ofPod: name, adding: pod.spec.volumes)
     return pod
+  }
+
+  private static func label(_ pod: inout Pod, _ ordinal: Int) {
+    let name = pod.metadata.name
+    pod.metadata.labels[nameLabel] = name
+    pod.metadata.labels["apps.kubernetes.io/pod-index"] = String(ordinal)
   }
 
   // MARK: Claims

@@ -21,6 +21,7 @@ enum WorkloadDecision: ControllerDecision {
   case createdDaemonPod(node: String)
   case createdClaim
   case setsClaimOwner(String?)
+  case restoresIdentity
   case awaitsReady(pod: String)
   case awaitsTermination(pod: String)
   case backsOff(failures: Int, delay: Span)
@@ -40,6 +41,7 @@ enum WorkloadDecision: ControllerDecision {
     case .createdClaim: "created claim \(name) from volumeClaimTemplates"
     case .setsClaimOwner(let owner?): "marks claim \(name) for deletion with \(owner)"
     case .setsClaimOwner(nil): "marks claim \(name) to be retained"
+    case .restoresIdentity: "restores the labels that identify pod \(name)"
     case .awaitsReady(let pod): "waits for pod \(pod) to be ready before it continues"
     case .awaitsTermination(let pod): "waits until pod \(pod) is gone: it may still be running"
     case .backsOff(let failures, let delay):
@@ -66,7 +68,7 @@ enum WorkloadDecision: ControllerDecision {
     case .completesJob(let succeeded, let wanted):
       (Wording.count(wanted, "completion"), String(succeeded))
     case .backsOff, .failsJob: ("succeeded", "failed")
-    case .restoresRevision, .setsClaimOwner, .postponesRun: nil
+    case .restoresRevision, .setsClaimOwner, .restoresIdentity, .postponesRun: nil
     }
   }
 
