@@ -130,6 +130,8 @@ extension APIObject {
     case .namespace(let namespace):
       return field == "status.phase" ? namespace.status.phase : nil
     case .event(let event): return event.selectableField(field)
+    case .unstructured(let job) where kind == .job && field == "status.successful":
+      return job.fields[path: "status.succeeded"]?.goText ?? "0"
     case .typed where kind.definition.selectableFields.contains(field),
       .unstructured where field != "metadata.namespace":
       return json().objectValue?[path: field]?.goText ?? ""
