@@ -86,6 +86,7 @@ public struct ControllerManager: Sendable, Digestible {
       TokensController(certificate: config.rootCertificate),
       RootCACertPublisher(certificate: config.rootCertificate),
       TTLController(),
+      APIServiceController(),
     ]
     if config.allocateNodeCIDRs {
       controllers.append(

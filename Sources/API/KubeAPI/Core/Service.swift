@@ -70,6 +70,11 @@ public struct EndpointSlice: Sendable, Equatable {
   @Shared public var endpoints: [Endpoint] = []
   public var ports: [EndpointPort] = []
   public init() {}
+
+  /// Whether it belongs to this Service and has a ready endpoint.
+  package func isReady(forService name: String) -> Bool {
+    metadata.labels["kubernetes.io/service-name"] == name && endpoints.contains { $0.ready ?? true }
+  }
 }
 
 public struct Endpoint: Sendable, Equatable {

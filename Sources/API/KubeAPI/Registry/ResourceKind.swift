@@ -29,6 +29,7 @@ public struct ResourceKind: Sendable, Hashable, Comparable {
   @inlinable public static var ipAddress: ResourceKind { ResourceKind(.builtIn(13)) }
   public static let priorityClass: ResourceKind = named("priorityclasses")
   public static let runtimeClass: ResourceKind = named("runtimeclasses")
+  public static let apiService: ResourceKind = named("apiservices")
 
   package static func named(_ plural: String) -> ResourceKind {
     guard let kind: ResourceKind = ResourceKind(commandLineName: plural) else {

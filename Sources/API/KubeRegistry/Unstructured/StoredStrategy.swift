@@ -51,8 +51,10 @@ struct StoredStrategy: UnstructuredStrategy {
       return entry.strings("ignored").filter { object.unstructured?.fields[path: $0] != nil }
         .map { "\($0) is stored, but has no effect in this simulation" }
     }
-    let note: String = entry["note"]?.stringValue.map { "; " + $0 } ?? ""
-    return ["\(object.kind.plural) are stored, but nothing acts on them in this simulation" + note]
+    return [
+      entry["warning"]?.stringValue
+        ?? "\(object.kind.plural) are stored, but nothing acts on them in this simulation"
+    ]
   }
 }
 

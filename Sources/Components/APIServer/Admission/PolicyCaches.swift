@@ -6,6 +6,7 @@ struct PolicyState: Sendable {
   /// How many entries of `kindsInUse` the server has processed since it started.
   var kindsSeen: Int = 0
   var hasClusterRBAC: Bool = false
+  var hasWebhooks: Bool = false
   /// The kinds whose default objects it has yet to create or repair.
   var uncheckedDefaults: [ResourceKind] = []
 }
@@ -14,7 +15,7 @@ struct PolicyState: Sendable {
 // a cluster pays only for the policies that it uses.
 extension APIServer {
   static let policyKinds: [ResourceKind] =
-    rbacKinds + [
+    rbacKinds + webhookKinds + [
       .ingressClass, .limitRange, .persistentVolume, .volumeAttachment, .priorityClass,
       .resourceQuota,
       .storageClass,
@@ -24,6 +25,7 @@ extension APIServer {
     for kind in kindsInUse[policy.kindsSeen...] where Self.policyKinds.contains(kind) {
       startCache(kind, into: &effects)
       if kind == .clusterRole || kind == .clusterRoleBinding { policy.hasClusterRBAC = true }
+      if Self.webhookKinds.contains(kind) { policy.hasWebhooks = true }
     }
     policy.kindsSeen = kindsInUse.count
   }

@@ -27,6 +27,14 @@ public struct NamespaceController: Controller {
     var finalizers: [(name: String, count: Int)] = []
     var errors: [String] = []
     var podsRemain = false
+    /// The APIs that could not be asked whether they have objects in the namespace.
+    var unavailableAPIs: [String] = []
+
+    var discoveryError: String {
+      "unable to retrieve the complete list of server APIs: "
+        + unavailableAPIs.map { "\($0): stale GroupVersion discovery: \($0)" }.joined(
+          separator: ", ")
+    }
   }
 
   public let name = "namespace-controller"
@@ -85,6 +93,7 @@ public struct NamespaceController: Controller {
       $0.isNamespaced && $0 != .pod
     }
     work[key] = Work(namespace: namespace, kinds: Array(others.reversed()) + [.pod])
+    work[key]?.unavailableAPIs = context.unavailableAPIs
     context.decide(key, .emptiesNamespace)
     context.call(APIRequest(.list, .pod, namespace: key.name), step: Step.estimate)
     return .ok
@@ -198,6 +207,7 @@ public struct NamespaceController: Controller {
       context.enqueue(key, after: .seconds(wait))
       return .ok
     }
+    if !item.unavailableAPIs.isEmpty { return .retry(item.discoveryError) }
     guard var copy = namespace else { return .retry("the status of \(key.name) changed meanwhile") }
     copy.spec.finalizers.removeAll { $0 == "kubernetes" }
     context.decide(key, .finalizesNamespace)
@@ -209,6 +219,13 @@ public struct NamespaceController: Controller {
 
   private func conditions(_ item: Work, _ now: Timestamp) -> [Condition] {
     var found: [Condition] = []
+    if !item.unavailableAPIs.isEmpty {
+      found.append(
+        Condition(
+          type: "NamespaceDeletionDiscoveryFailure", status: "True", reason: "DiscoveryFailed",
+          message: "Discovery failed for some groups, \(item.unavailableAPIs.count) failing: "
+            + item.discoveryError))
+    }
     if !item.podsRemain && !item.remaining.isEmpty {
       let parts = item.remaining.map {
         "\($0.kind.plural).\($0.kind.group) has \($0.count) resource instances"
