@@ -1,32 +1,47 @@
 import Basics
 import KubeAPI
 
-/// `pods/log` and `pods/exec`.
+/// The subresources that reach into a pod or a node.
 extension RESTCall {
-  /// The first byte of each message in the `channel.k8s.io` WebSocket protocols.
-  private enum Channel: UInt8 {
-    case output = 1
-    case errorOutput, status
+  mutating func readConnection(_ http: RESTRequest, _ path: ResourcePath, _ url: RequestURL)
+    throws(APIStatus)
+  {
+    switch request.subresource {
+    case .portforward: request.body = .relayed(RelayedRequest())
+    case .proxy:
+      // NAME, NAME:PORT or SCHEME:NAME:PORT.
+      var parts = request.name.split(separator: ":", omittingEmptySubsequences: false)
+      if parts.count == 3, ["", "http", "https"].contains(parts[0]) { parts.removeFirst() }
+      guard parts.count <= 2, !parts[0].isEmpty else {
+        throw .badRequest("invalid \(request.kind.singular) request \"\(request.name)\"")
+      }
+      request.name = String(parts[0])
+      var rest = http.target[...]
+      for _ in 0..<path.length { rest = rest.drop { $0 == "/" }.drop { $0 != "/" && $0 != "?" } }
+      request.body = .relayed(
+        RelayedRequest(
+          port: parts.dropFirst().joined(), method: http.method,
+          path: (rest.first == "/" ? "" : "/") + rest, headers: http.headers))
+    default:
+      let command = request.subresource == .exec ? url.all("command") : []
+      guard request.subresource == .attach || !command.isEmpty else {
+        throw .badRequest("you must specify at least 1 command")
+      }
+      var options = ExecOptions(container: url["container"] ?? "", command: command)
+      (options.isTTY, options.hasInput) = (url.flag("tty"), url.flag("stdin"))
+      request.body = .exec(options)
+      terminal = TerminalProtocol(url)
+    }
   }
 
-  mutating func readContainerOptions(_ url: RequestURL) throws(APIStatus) {
-    let container: String = url["container"] ?? ""
-    if request.subresource == .exec {
-      guard !url.flag("tty") else {
-        throw .badRequest("Orrery does not simulate terminals: run one command, without -t")
-      }
-      sendsInput = url.flag("stdin")
-      request = .exec(
-        in: request.key, ExecOptions(container: container, command: url.all("command")))
-      return
-    }
+  mutating func readLogOptions(_ url: RequestURL) throws(APIStatus) {
     func number(_ name: String, atLeast least: Int) throws(APIStatus) -> Int64? {
       guard let value: Int = try url.integer(name) else { return nil }
       guard value >= least else { throw .badRequest("\(name) must be at least \(least)") }
       return Int64(value)
     }
     var options: LogOptions = LogOptions()
-    options.container = container
+    options.container = url["container"] ?? ""
     options.previous = url.flag("previous")
     options.timestamps = url.flag("timestamps")
     options.tailLines = try number("tailLines", atLeast: 0)
@@ -38,30 +53,5 @@ extension RESTCall {
     }
     followsLog = url.flag("follow")
     request = .log(of: request.key, options)
-  }
-
-  /// The binary WebSocket messages of an exec response.
-  public func execFrames(_ response: APIResponse) -> [[UInt8]] {
-    func frames(_ channel: Channel, _ bytes: [UInt8]) -> [[UInt8]] {
-      bytes.isEmpty ? [] : [[channel.rawValue] + bytes]
-    }
-    switch response {
-    case .warned(_, let inner): return execFrames(inner)
-    case .output(let output):
-      return frames(.output, Array(output.stdout.utf8))
-        + frames(.errorOutput, Array(output.stderr.utf8))
-        + frames(.status, Self.exitStatus(Int(output.exitCode)).encoded())
-    case .status(let status): return frames(.status, status.document(about: .pod).encoded())
-    default: return execFrames(.status(.internalError("the exec returned no output")))
-    }
-  }
-
-  private static func exitStatus(_ code: Int) -> JSONValue {
-    guard code != 0 else { return .fields(["status": "Success"]) }
-    let cause: JSONValue = .fields(["reason": "ExitCode", "message": String(code)])
-    return .fields([
-      "status": "Failure", "message": "command terminated with non-zero exit code: \(code)",
-      "reason": "NonZeroExitCode", "details": JSONValue.fields(["causes": [cause]]),
-    ])
   }
 }

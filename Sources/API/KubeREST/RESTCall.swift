@@ -12,8 +12,8 @@ public struct RESTCall: Sendable {
   public private(set) var timeoutSeconds: Int?
   /// `pods/log`: the client wants lines as they are written.
   public internal(set) var followsLog: Bool = false
-  /// `pods/exec`: the client will send standard input.
-  public internal(set) var sendsInput: Bool = false
+  /// Set for `pods/exec` and `pods/attach`.
+  public internal(set) var terminal: TerminalProtocol?
 
   var representation: Representation = Representation()
   /// Warnings from decoding the body.
@@ -23,8 +23,8 @@ public struct RESTCall: Sendable {
 
   init(_ http: RESTRequest, _ path: ResourcePath, _ url: RequestURL) throws(APIStatus) {
     request = try path.request(method: http.method, wantsWatch: url.flag("watch"))
-    if request.subresource == .log || request.subresource == .exec {
-      try readContainerOptions(url)
+    if request.isConnection || request.subresource == .log {
+      try request.isConnection ? readConnection(http, path, url) : readLogOptions(url)
       return
     }
     representation = try Representation(MediaType.list(http.header("accept")), url)

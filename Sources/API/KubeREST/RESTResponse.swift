@@ -6,6 +6,8 @@ public struct RESTResponse: Sendable {
   public var body: [UInt8]
   /// The error that the body describes, if any.
   public private(set) var failure: APIStatus?
+  /// The body comes from a pod, and stays as it is.
+  var isRelayed: Bool = false
 
   init(status: Int = 200, type: String = MediaType.json, body: [UInt8]) {
     self.status = status
@@ -15,6 +17,18 @@ public struct RESTResponse: Sendable {
 
   init(status: Int = 200, type: String = MediaType.json, json: JSONValue) {
     self.init(status: status, type: type, body: json.line)
+  }
+
+  /// Indents JSON on request, and for the programs whose output people read.
+  public mutating func indent(ifWantedBy userAgent: String, target: String) {
+    guard !isRelayed, headers.contains(where: { $0.value.hasPrefix(MediaType.json) }),
+      let url = try? RequestURL(target)
+    else { return }
+    let isForPeople = ["curl", "Wget", "Mozilla"].contains(where: userAgent.hasPrefix)
+    guard url["pretty"] == nil ? isForPeople : url.flag("pretty"),
+      let json = try? JSONParser.parse(body)
+    else { return }
+    body = json.encoded(pretty: true, indent: 2)
   }
 
   /// A `Status` object. A transport error, which has no code, becomes a 503.

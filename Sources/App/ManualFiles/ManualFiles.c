@@ -18,6 +18,7 @@
   X(resources_page, "resources") \
   X(workloads_page, "workloads") \
   X(containers_page, "containers") \
+  X(images_page, "images") \
   X(kube_system_page, "kube-system") \
   X(storage_page, "storage") \
   X(network_page, "network") \
@@ -77,6 +78,9 @@ static const unsigned char resources_page[] = {
 };
 static const unsigned char workloads_page[] = {
 #embed "../../Manual/workloads.md" suffix(, 0)
+};
+static const unsigned char images_page[] = {
+#embed "../../Manual/images.md" suffix(, 0)
 };
 static const unsigned char containers_page[] = {
 #embed "../../Manual/containers.md" suffix(, 0)

@@ -12,6 +12,9 @@ public struct KubectlContext: Sendable {
   /// The resource types that commands can name: kubectl's discovery cache.
   private(set) var registry: ResourceRegistry = ResourceRegistry()
 
+  /// Whether the caller can show a terminal for `exec -it`.
+  public var hasTerminal: Bool = false
+
   public init(namespace: String = "") { self.namespace = namespace }
 
   /// This context for a command against a cluster that serves `registry`.

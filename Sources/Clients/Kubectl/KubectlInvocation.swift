@@ -184,6 +184,17 @@ public struct KubectlInvocation: Sendable {
     refuse(KubectlProblem(message: "error: " + problem))
   }
 
+  /// Whether the command ends by asking the caller for a terminal.
+  public var opensTerminal: Bool { (verb as? ExecVerb)?.opensTerminal == true }
+
+  /// The exec that the caller is to connect a terminal to. It is returned once.
+  public mutating func takeTerminalRequest() -> APIRequest? {
+    guard var request = (verb as? ExecVerb)?.terminalRequest else { return nil }
+    request.credentials = credentials
+    verb = nil
+    return request
+  }
+
   /// Whether the command is following a watch or a log.
   public var isFollowing: Bool {
     !isFinished && (watch != nil || (verb as? LogsVerb)?.isFollowing == true)

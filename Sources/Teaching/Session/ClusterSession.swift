@@ -85,6 +85,8 @@ public struct ClusterSession: Sendable {
   package internal(set) var command: CommandRun?
   /// A watch that continues behind the foreground command.
   package internal(set) var stream: CommandRun?
+  /// The terminal in a pod, open or ended.
+  package internal(set) var podShell: PodShell?
   var commandCount: Int = 0
   var kubectlContext: KubectlContext = KubectlContext()
   private var events: [SessionEvent] = []
@@ -129,7 +131,7 @@ public struct ClusterSession: Sendable {
   /// Whether the session has work to do without user input. If not, the program may sleep until the
   /// next key.
   public var isBusy: Bool {
-    isRunning || isBooting || seek != nil || (command?.isAwaited ?? false)
+    isRunning || isBooting || seek != nil || (command?.isAwaited ?? false) || isShellWaiting
   }
 
   /// Whether time is paused or slower than real time, so that millisecond-scale events are visible.

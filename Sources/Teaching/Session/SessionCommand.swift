@@ -48,13 +48,20 @@ package enum SessionCommand: Sendable {
   case finishEdit(String, file: String)
   case cancelEdit(problem: String)
   case listFiles(prefix: String)
+
+  // The pod shell
+  case typeInShell([UInt8])
+  case closeShell
 }
 
 extension ClusterSession {
   package mutating func perform(_ request: SessionCommand) {
     // Before the command, so that its own records become steps, and after it for the caption.
     guidedPace?.follow(timeline)
-    defer { guidedPace?.follow(timeline) }
+    defer {
+      guidedPace?.follow(timeline)
+      podShell?.endIfRewound(timeline)
+    }
     switch request {
     case .nextWrite where isSearching, .nextReconcile where isSearching,
       .nextMoment where isSearching:
@@ -97,6 +104,8 @@ extension ClusterSession {
     case .closeStream: dropStream()
     case .finishEdit(let text, let file): takeEdited(text, in: file)
     case .cancelEdit(let problem): dropDraft(problem)
+    case .typeInShell(let bytes): typeInShell(bytes)
+    case .closeShell: closeShell()
     case .listFiles(let prefix): emit(.listedFiles(PathCompletion.manifests(beginning: prefix)))
     }
   }

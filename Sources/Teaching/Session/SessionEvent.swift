@@ -29,6 +29,7 @@ package enum SessionEvent: Sendable {
   case commandUpdated
   /// The foreground watch became the background `stream`.
   case movedToBackground
+  case shellOpened
   case needsConfirmation(Question)
   case compared(BranchComparison, at: Tick, BranchCatchUp?)
   case listedFiles([String])

@@ -78,7 +78,7 @@ struct RefusalTests {
     ),
     (
       "exec -it web-1 -- sh",
-      "error: interactive shells are not simulated; try: kubectl exec web-1 -- sh -c 'COMMAND'\n"
+      "error: an interactive shell needs the dashboard's terminal; try: kubectl exec web-1 -- sh -c 'COMMAND'\n"
     ),
     ("frobnicate", "error: unknown command \"frobnicate\" for \"kubectl\"\n"),
     ("get jobs.apps", "error: the server doesn't have a resource type \"jobs\"\n"),

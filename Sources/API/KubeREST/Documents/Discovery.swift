@@ -77,7 +77,7 @@ struct Discovery: Sendable {
 
   private static func aggregatedResource(_ kind: ResourceKind) -> JSONValue {
     let subresources: [JSONValue] = kind.sortedSubresources.map { subresource in
-      let own: JSONValue? = subresource.ownKind.map {
+      let own: JSONValue? = subresource.ownKind(in: kind).map {
         .fields(["group": $0.group, "version": "v1", "kind": $0.kind])
       }
       return .fields([
@@ -132,12 +132,12 @@ struct Discovery: Sendable {
       "kind": kind.kind,
     ])
     let subresources: [JSONValue] = kind.sortedSubresources.map { subresource in
-      let group: String? = subresource.ownKind?.group.nonEmpty
+      let group: String? = subresource.ownKind(in: kind)?.group.nonEmpty
       return .fields([
         "name": "\(kind.plural)/\(subresource.rawValue)", "singularName": "",
         "namespaced": kind.isNamespaced,
         "group": group, "version": group.map { _ in "v1" },
-        "kind": subresource.ownKind?.kind ?? kind.kind, "verbs": subresource.verbs,
+        "kind": subresource.ownKind(in: kind)?.kind ?? kind.kind, "verbs": subresource.verbs,
       ])
     }
     let digest: [UInt8] = SHA256.hash(Array("\(kind.group)/\(kind.version)/\(kind.kind)".utf8))

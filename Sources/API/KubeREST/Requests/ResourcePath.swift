@@ -8,6 +8,8 @@ struct ResourcePath {
   private var subresource: APIRequest.Subresource?
   /// The deprecated spelling of `?watch`.
   private let isWatch: Bool
+  /// The number of segments, without the path that a proxy passes on.
+  let length: Int
 
   /// Nil for a non-resource URL.
   init?(_ segments: [String], kinds: [ResourceKind]) throws(APIStatus) {
@@ -30,9 +32,13 @@ struct ResourcePath {
     else { throw .unknownResource }
     kind = found
     name = rest.dropFirst().first ?? ""
+    self.length = segments.count - max(rest.count - 3, 0)
     guard rest.count > 2 else { return }
-    if let refusal: APIStatus = Self.unsimulated(rest[2], of: found) { throw refusal }
-    guard rest.count == 3,
+    if rest[2] == "resize", found == .pod {
+      throw .badRequest(
+        "Orrery does not simulate pods/resize: recreate the pod to change its resources")
+    }
+    guard rest.count == 3 || rest[2] == "proxy",
       let named: APIRequest.Subresource = APIRequest.Subresource(rawValue: rest[2]),
       found.definition.subresources.contains(named)
     else { throw .unknownResource }
@@ -45,7 +51,8 @@ struct ResourcePath {
     switch (method, name.isEmpty) {
     case ("GET", _) where isWatch || wantsWatch && name.isEmpty: verb = .watch
     // A WebSocket handshake is a GET, but an exec still counts as a create.
-    case ("GET", false) where subresource == .exec: verb = .create
+    case ("GET", false) where [.exec, .attach, .portforward].contains(subresource): verb = .create
+    case ("OPTIONS", false) where subresource == .proxy: verb = .get
     case ("GET", _), ("HEAD", _): verb = name.isEmpty ? .list : .get
     case ("POST", _) where name.isEmpty || subresource != nil: verb = .create
     case ("PUT", false): verb = .update
@@ -60,19 +67,6 @@ struct ResourcePath {
     var request: APIRequest = APIRequest(verb, kind, namespace: namespace, name: name)
     request.subresource = subresource
     return request
-  }
-
-  private static func unsimulated(_ subresource: String, of kind: ResourceKind) -> APIStatus? {
-    let advice: String
-    switch subresource {
-    case "attach" where kind == .pod: advice = "use kubectl logs -f to follow a container's output"
-    case "portforward" where kind == .pod, "proxy" where [.pod, .service, .node].contains(kind):
-      advice = "simulated containers have no real sockets; use kubectl exec with wget or curl"
-    case "ephemeralcontainers" where kind == .pod: advice = "use kubectl exec or kubectl run"
-    case "resize" where kind == .pod: advice = "recreate the pod to change its resources"
-    default: return nil
-    }
-    return .badRequest("Orrery does not simulate \(kind.plural)/\(subresource): \(advice)")
   }
 }
 
@@ -90,19 +84,23 @@ extension APIRequest.Subresource {
     case .binding, .eviction, .token: ["create"]
     case .finalize: ["update"]
     case .log: ["get"]
-    case .exec: ["create", "get"]
+    case .exec, .attach, .portforward: ["create", "get"]
+    case .proxy: ["create", "delete", "get", "patch", "update"]
     default: ["get", "patch", "update"]
     }
   }
 
   /// The subresource's request or response kind, if it differs from the parent resource's.
-  var ownKind: (group: String, kind: String)? {
+  func ownKind(in parent: ResourceKind) -> (group: String, kind: String)? {
     switch self {
     case .binding: ("", "Binding")
     case .eviction: ("policy", "Eviction")
     case .scale: ("autoscaling", "Scale")
     case .token: ("authentication.k8s.io", "TokenRequest")
     case .exec: ("", "PodExecOptions")
+    case .attach: ("", "PodAttachOptions")
+    case .portforward: ("", "PodPortForwardOptions")
+    case .proxy: ("", parent.kind + "ProxyOptions")
     default: nil
     }
   }

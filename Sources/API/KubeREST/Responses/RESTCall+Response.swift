@@ -38,6 +38,8 @@ extension RESTCall {
         "status": JSONValue.fields(["token": token, "expirationTimestamp": expiration]),
       ])
       result = representation.response(granted, status: 201)
+    case .output(let output) where request.subresource == .proxy:
+      result = RESTResponse(relaying: Array(output.stdout.utf8))
     case .output(let output):
       result = RESTResponse(type: MediaType.text, body: Array(output.stdout.utf8))
     }

@@ -1,11 +1,13 @@
 import Basics
 import KubeAPI
 
-/// `kubectl exec`, without a terminal.
+/// `kubectl exec`. With a terminal it only finds the container, and the caller connects to it.
 struct ExecVerb: KubectlVerb {
   private let arguments: KubectlArguments
   private let finder: PodFinder
   private let command: [String]
+  let opensTerminal: Bool
+  private(set) var terminalRequest: APIRequest?
 
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
     self.arguments = arguments
@@ -22,10 +24,14 @@ struct ExecVerb: KubectlVerb {
         "exec", "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead"
       )
     }
-    if arguments.isSet("stdin"), command.count == 1, command[0].hasSuffix("sh") {
+    let isShell = arguments.isSet("stdin") && command.count == 1 && command[0].hasSuffix("sh")
+    opensTerminal =
+      arguments.isInteractive && arguments.context.hasTerminal
+      && (isShell || arguments.isSet("stdin") && arguments.isSet("tty"))
+    if isShell, !opensTerminal {
       throw KubectlProblem(
         message:
-          "error: interactive shells are not simulated; try: kubectl exec \(target) -- sh -c 'COMMAND'"
+          "error: an interactive shell needs the dashboard's terminal; try: kubectl exec \(target) -- sh -c 'COMMAND'"
       )
     }
     finder = try PodFinder(target, arguments)
@@ -52,6 +58,7 @@ struct ExecVerb: KubectlVerb {
     let container: String =
       arguments.nonEmpty("container")
       ?? PodFinder.defaultContainer(of: pod, isQuiet: arguments.isSet("quiet"), &io)
-    io.send(.exec(in: pod.key, ExecOptions(container: container, command: command)))
+    let exec = APIRequest.exec(in: pod.key, ExecOptions(container: container, command: command))
+    if opensTerminal { terminalRequest = exec } else { io.send(exec) }
   }
 }

@@ -35,13 +35,18 @@ extension PodMachine {
     session(of: terminal).map { containers[$0.index].id }
   }
 
-  /// The bytes that have been typed and not read, and whether a command is running.
+  /// The bytes that have been typed and not read, and whether a command needs time to pass.
   public func state(ofTerminal terminal: UInt64) -> (unread: Int, isBusy: Bool) {
     guard let (index, id) = session(of: terminal) else { return (0, false) }
-    let isIdle = containers[index].processes.values.contains {
-      if case .prompt? = $0.frames.last { $0.session == id } else { false }
+    let isWaiting = containers[index].processes.values.contains {
+      guard $0.session == id else { return false }
+      if case .request? = $0.frames.last { return true }
+      return $0.wakeTime(after: lastRun) != nil && !$0.isBackground
     }
-    return (containers[index].sessions[id]?.console?.typed.count ?? 0, !isIdle)
+    return (
+      containers[index].sessions[id]?.console?.typed.count ?? 0,
+      isWaiting || containers[index].pausedUntil != nil
+    )
   }
 
   public mutating func receive(_ input: TerminalInput, from terminal: UInt64, at time: HostTime) {

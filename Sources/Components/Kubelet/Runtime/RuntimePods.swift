@@ -177,7 +177,7 @@ extension ContainerRuntime {
     pods.values.lazy.compactMap { $0.wrappedValue.machine.container(ofTerminal: terminal) }.first
   }
 
-  /// The bytes that have been typed and not read, and whether a command is running.
+  /// The bytes that have been typed and not read, and whether a command needs time to pass.
   public func state(ofTerminal terminal: UInt64) -> (unread: Int, isBusy: Bool) {
     container(ofTerminal: terminal).map { machine(of: $0).state(ofTerminal: terminal) } ?? (
       0, false

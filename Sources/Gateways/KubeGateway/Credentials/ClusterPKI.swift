@@ -32,6 +32,16 @@ extension CertifiedUser {
   }
 }
 
+extension CertifiedUser {
+  fileprivate init?(subject: DistinguishedName) {
+    func values(_ type: ASN1ObjectIdentifier) -> [String] {
+      subject.joined().filter { $0.type == type }.compactMap { String($0.value) }
+    }
+    guard let name = values(.RDNAttributeType.commonName).last, !name.isEmpty else { return nil }
+    self.init(name: name, groups: values(.RDNAttributeType.organizationName))
+  }
+}
+
 /// The cluster's certificates. The keys come from system randomness.
 struct ClusterPKI: Sendable {
   struct KeyPair: Sendable {
@@ -43,6 +53,7 @@ struct ClusterPKI: Sendable {
   let authorityKey: String
   let clients: [(user: CertifiedUser, keys: KeyPair)]
   private let server: KeyPair
+  private let signer: Signer
 
   /// - Parameter host: the IP address that the server listens on.
   /// - Parameter earlier: an earlier run's keys, whose CA and clients stay valid.
@@ -50,6 +61,7 @@ struct ClusterPKI: Sendable {
     let signer = try Signer(
       key: earlier.map { try Certificate.PrivateKey(pemEncoded: $0.authority.key) }
         ?? Certificate.PrivateKey(P256.Signing.PrivateKey()))
+    self.signer = signer
     authorityKey = try signer.key.serializeAsPEM().pemString
     authority =
       try earlier.map { try PEMDocument(pemString: $0.authority.certificate) }
@@ -98,10 +110,30 @@ struct ClusterPKI: Sendable {
     }
   }
 
-  /// Nil unless this CA issued the certificate. TLS has proven that the peer holds its key.
-  func user(of certificate: NIOSSLCertificate) -> CertifiedUser? {
-    let bytes: [UInt8]? = try? certificate.toDERBytes()
-    return clients.first { $0.keys.certificate.derBytes == bytes }?.user
+  /// Nil unless this CA issued the certificate to a client, and it has not expired. TLS has proven
+  /// that the peer holds its key.
+  func user(of presented: NIOSSLCertificate) -> CertifiedUser? {
+    guard let certificate = try? Certificate(derEncoded: presented.toDERBytes()),
+      signer.key.publicKey.isValidSignature(certificate.signature, for: certificate),
+      Date() <= certificate.notValidAfter,
+      (try? certificate.extensions.extendedKeyUsage)?.contains(.clientAuth) == true
+    else { return nil }
+    return CertifiedUser(subject: certificate.subject)
+  }
+
+  /// A client certificate for a PKCS #10 request, both in PEM. It lasts a year at most.
+  func sign(request pem: String, seconds: Int64?) throws -> String {
+    let request = try CertificateSigningRequest(pemEncoded: pem)
+    guard request.publicKey.isValidSignature(request.signature, for: request) else {
+      throw APIStatus.badRequest("the request's signature is not valid")
+    }
+    guard CertifiedUser(subject: request.subject)?.groups.contains("system:masters") != true else {
+      throw APIStatus.badRequest("this signer does not issue the group system:masters")
+    }
+    return try signer.sign(
+      request.publicKey, subject: request.subject, signer.extensions(for: .clientAuth, names: []),
+      seconds: seconds
+    ).pemString
   }
 
   private static func name(ofAddress text: String) throws -> GeneralName {
@@ -134,7 +166,17 @@ private struct Signer {
       for group in user.groups { OrganizationName(group) }
       CommonName(user.name)
     }
-    let extensions: Certificate.Extensions = try Certificate.Extensions {
+    return ClusterPKI.KeyPair(
+      certificate: try sign(
+        Certificate.PublicKey(own.publicKey), subject: subject, extensions(for: usage, names: names)
+      ),
+      key: own.pemRepresentation)
+  }
+
+  func extensions(for usage: ExtendedKeyUsage.Usage, names: [GeneralName]) throws
+    -> Certificate.Extensions
+  {
+    try Certificate.Extensions {
       Critical(BasicConstraints.notCertificateAuthority)
       Critical(KeyUsage(digitalSignature: true))
       try ExtendedKeyUsage([usage])
@@ -142,18 +184,16 @@ private struct Signer {
         keyIdentifier: SubjectKeyIdentifier(hash: key.publicKey).keyIdentifier)
       if !names.isEmpty { SubjectAlternativeNames(names) }
     }
-    return ClusterPKI.KeyPair(
-      certificate: try sign(Certificate.PublicKey(own.publicKey), subject: subject, extensions),
-      key: own.pemRepresentation)
   }
 
   func sign(
     _ publicKey: Certificate.PublicKey, subject: DistinguishedName,
-    _ extensions: Certificate.Extensions
+    _ extensions: Certificate.Extensions, seconds: Int64? = nil
   ) throws -> PEMDocument {
-    try Certificate(
+    let lifetime = min(TimeInterval(max(seconds ?? .max, 0)), 365 * Self.day)
+    return try Certificate(
       version: .v3, serialNumber: Certificate.SerialNumber(), publicKey: publicKey,
-      notValidBefore: Date() - Self.day, notValidAfter: Date() + 365 * Self.day, issuer: name,
+      notValidBefore: Date() - Self.day, notValidAfter: Date() + lifetime, issuer: name,
       subject: subject, signatureAlgorithm: .ecdsaWithSHA256, extensions: extensions,
       issuerPrivateKey: key
     ).serializeAsPEM()

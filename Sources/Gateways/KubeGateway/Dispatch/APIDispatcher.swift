@@ -26,6 +26,8 @@ public struct APIDispatcher: ClientGateway {
   private let gateway: KubeListeners
   private var table: ClientTable = ClientTable()
   private var continuity: Continuity = Continuity()
+  private var terminals: TerminalTable = TerminalTable()
+  private var signer: CertificateSigner
   private var writes: [(id: UInt64, call: Call)] = []
   private var reads: [WaitingRead] = []
   private var watches: [(call: Call, watch: DetachedWatch)] = []
@@ -41,12 +43,15 @@ public struct APIDispatcher: ClientGateway {
   /// Lets the API server's own timeout arrive first.
   private static let writeGrace: Basics.Span = .seconds(5)
 
-  public init(_ gateway: KubeListeners) { self.gateway = gateway }
+  public init(_ gateway: KubeListeners) {
+    self.gateway = gateway
+    signer = CertificateSigner(gateway.pki)
+  }
 
   public var clients: [ExternalClient] { table.clients }
 
-  public func isWaiting(at _: Tick) -> Bool {
-    writes.contains { $0.call.exchange.isOpen }
+  public func isWaiting(at now: Tick) -> Bool {
+    terminals.isWaiting(at: now) || signer.isWaiting || writes.contains { $0.call.exchange.isOpen }
       || reads.contains { $0.needsTime && $0.call.exchange.isOpen }
   }
 
@@ -71,7 +76,8 @@ public struct APIDispatcher: ClientGateway {
       watches.removeAll { !$0.call.exchange.isOpen }
       reads.removeAll { !$0.call.exchange.isOpen }
     }
-    return hasPosts
+    signer.signApproved(through: up.masters.first, &timeline)
+    return terminals.receiveInput(&timeline) || hasPosts
   }
 
   private mutating func begin(_ exchange: Exchange, _ timeline: inout Timeline) {
@@ -81,21 +87,26 @@ public struct APIDispatcher: ClientGateway {
     else { return exchange.connection.close() }
     let caller: Caller = exchange.caller
     switch exchange.question {
-    case .access(let verb, let path):
+    case .access(let access):
       let refusal: APIStatus? = timeline.apiServer(on: origin.master)?.refusal(
-        of: AccessAttributes(verb: verb, path: path), user: caller.user,
+        of: access, user: caller.user,
         credentials: caller.credentials, at: timeline.wallClock(on: origin.master))
       let isHealthy: Bool = timeline.linearizableStore(through: origin.master) != nil
       exchange.finish(.access(refusal: refusal, isEtcdHealthy: isHealthy))
     case .precheck(let request):
       var refusal: APIStatus?
       if case .response(.status(let status), _) = timeline.read(
-        caller.signed(request), from: origin),
+        caller.signed(request).opening(terminal: timeline.nextTerminal), from: origin),
         (400..<500).contains(status.code)
       {
         refusal = status
       }
       exchange.finish(.access(refusal: refusal, isEtcdHealthy: true))
+    case .terminal(let unsigned, let link):
+      var request = caller.signed(unsigned)
+      request.options.origin = origin
+      terminals.open(
+        request, for: link, deadline: timeline.now + timeout + Self.writeGrace, &timeline)
     case .request(let unsigned):
       var request: APIRequest = caller.signed(unsigned)
       request.options.origin = origin
@@ -160,8 +171,11 @@ public struct APIDispatcher: ClientGateway {
   // MARK: Responses
 
   public mutating func sendResponses(_ timeline: inout Timeline) -> Bool {
-    if writes.isEmpty, reads.isEmpty, watches.isEmpty { return false }
+    if writes.isEmpty, reads.isEmpty, watches.isEmpty, terminals.isEmpty, signer.isIdle {
+      return false
+    }
     follow(timeline)
+    signer.takeAnswers(&timeline)
     let now: Tick = timeline.now
     let before: Int = writes.count + reads.count
     for index in writes.indices.reversed() {
@@ -181,7 +195,7 @@ public struct APIDispatcher: ClientGateway {
         read(waiting.call, timeline)
       }
     }
-    return writes.count + reads.count < before
+    return terminals.sendOutput(&timeline) || writes.count + reads.count < before
   }
 
   /// Brings the watches and the registry up to the present.
@@ -191,6 +205,8 @@ public struct APIDispatcher: ClientGateway {
         finish(call, .status(.interrupted), timeline)
       }
       (writes, reads) = ([], [])
+      terminals.endAfterRewind()
+      signer.forgetWrites()
       expireWatches()
     }
     if restores != timeline.restoreCount { expireWatches() }
@@ -198,6 +214,7 @@ public struct APIDispatcher: ClientGateway {
     let newest: Int64 = timeline.etcdRevision
     guard newest != revision else { return }
     revision = newest
+    signer.needsLook = true
     highestRevision = max(highestRevision, newest)
     var stores: [String: Store?] = [:]
     for index in watches.indices {
@@ -243,13 +260,13 @@ public struct APIDispatcher: ClientGateway {
 extension APIRequest {
   /// Even the dry run of an Event takes an etcd lease.
   fileprivate var changesWorld: Bool {
-    if subresource == .exec { return true }
+    if isConnection { return true }
     return isMutating && subresource != .token && (!options.dryRun || kind.plural == "events")
   }
 }
 
 extension APIStatus {
-  fileprivate static let timedOut: APIStatus = APIStatus(
+  static let timedOut: APIStatus = APIStatus(
     code: 504, reason: .timeout,
     message: "Timeout: request did not complete within the allotted timeout")
   fileprivate static let rewound: APIStatus = APIStatus(

@@ -40,9 +40,9 @@ struct ClientTable: Sendable {
     clients[index].requests += 1
     clients[index].lastRequest =
       switch exchange.question {
-      case .request(let request), .precheck(let request):
+      case .request(let request), .precheck(let request), .terminal(let request, _):
         "\(request.verb.rawValue) \(request.path.prefix(200))"
-      case .access(let verb, let path): "\(verb) \(path.prefix(200))"
+      case .access(let access): "\(access.verb) \((access.path ?? access.resource).prefix(200))"
       }
     return RequestOrigin(
       client: caller.traceName, master: master, isBalanced: exchange.connection.master == nil)

@@ -9,8 +9,10 @@ final class Exchange: Sendable {
     case request(APIRequest)
     /// Asks whether this request would be rejected with a client error.
     case precheck(APIRequest)
-    /// May the caller use this non-resource URL?
-    case access(verb: String, path: String)
+    /// Opens the terminal of an exec or attach. The replies go to the link.
+    case terminal(APIRequest, TerminalLink)
+    /// May the caller do this?
+    case access(AccessAttributes)
   }
 
   enum Reply: Sendable {

@@ -24,6 +24,8 @@ final class Inbox: Sendable {
     if isFirst { wakeup.signal() }
   }
 
+  func wake() { wakeup.signal() }
+
   /// Handles posts for a few milliseconds at most, so that the dashboard keeps drawing. Returns
   /// whether there were any.
   func drain(_ handle: (Post) -> Void) -> Bool {

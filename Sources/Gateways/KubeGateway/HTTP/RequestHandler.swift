@@ -32,14 +32,19 @@ struct RequestHandler: Sendable {
     let response: RESTResponse
     switch try await decode(request, from: caller) {
     case .refusal(let problem):
-      let refusal: APIStatus? = try await access(request.method, request.uri.path, caller).refusal
-      let takesPrecedence: Bool = refusal?.code == 401 || caller.isAnonymous
+      let resource = AccessAttributes(
+        method: request.method.rawValue, target: request.head.path ?? "/")
+      let path = AccessAttributes(
+        verb: request.method.rawValue.lowercased(), path: request.uri.path)
+      let refusal: APIStatus? = try await access(resource ?? path, caller).refusal
+      let takesPrecedence: Bool = resource != nil || refusal?.code == 401 || caller.isAnonymous
       response = refusal.flatMap { takesPrecedence ? RESTResponse($0) : nil } ?? problem
     case .document(let document):
-      let (refusal, isHealthy): (APIStatus?, Bool) = try await access(.get, document.path, caller)
+      let (refusal, isHealthy): (APIStatus?, Bool) = try await access(
+        AccessAttributes(verb: "get", path: document.path), caller)
       response = refusal.map { RESTResponse($0) } ?? document.response(isEtcdHealthy: isHealthy)
-    case .call(let call) where call.request.subresource == .exec:
-      return try await exec(call, for: caller, request, writer)
+    case .call(let call) where call.terminal != nil || call.request.subresource == .portforward:
+      return try await upgrade(call, for: caller, request, writer)
     case .call(let call) where call.request.verb == .watch:
       return try await watch(call, for: caller, request, writer)
     case .call(let call) where call.followsLog:
@@ -60,7 +65,7 @@ struct RequestHandler: Sendable {
       body.append(contentsOf: part.readableBytesView)
     }
     // The main loop publishes the registry before its first reply.
-    if registry == nil { _ = try await access(.get, "/", caller) }
+    if registry == nil { _ = try await access(AccessAttributes(verb: "get", path: "/"), caller) }
     let router: RESTRouter = RESTRouter(
       registry: registry ?? ResourceRegistry(),
       serverAddress: "\(server.host):\(server.listener.port)")
@@ -95,10 +100,11 @@ struct RequestHandler: Sendable {
   }
 
   private func access(
-    _ method: HTTPRequest.Method, _ path: String, _ caller: Caller
+    _ attributes: AccessAttributes, _ caller: Caller
   ) async throws -> (refusal: APIStatus?, isEtcdHealthy: Bool) {
-    let question: Exchange.Question = .access(verb: method.rawValue.lowercased(), path: path)
-    for await case .access(let refusal, let isHealthy) in ask(question, for: caller).replies {
+    for await case .access(let refusal, let isHealthy) in ask(.access(attributes), for: caller)
+      .replies
+    {
       return (refusal, isHealthy)
     }
     throw Disconnected()
@@ -109,6 +115,8 @@ struct RequestHandler: Sendable {
   func send(_ response: RESTResponse, to request: Request, _ writer: consuming ResponseWriter)
     async throws
   {
+    var response = response
+    response.indent(ifWantedBy: request.headers[.userAgent] ?? "", target: request.head.path ?? "/")
     var head: HTTPResponse = response.head
     head.headerFields[.contentLength] = String(response.body.count)
     let body: ByteBuffer =

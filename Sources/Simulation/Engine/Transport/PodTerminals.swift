@@ -21,7 +21,7 @@ package struct TerminalUpdate: Sendable {
   package var end: End?
   /// The bytes that have been typed and not read.
   package var unread: Int = 0
-  /// A command is running.
+  /// A command needs time to pass.
   package var isBusy: Bool = false
 }
 

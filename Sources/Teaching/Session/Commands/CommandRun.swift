@@ -133,6 +133,16 @@ package struct CommandRun: Sendable {
 
   package mutating func dropDraft(_ problem: String) { changeKubectl { $0.dropDraft(problem) } }
 
+  var opensTerminal: Bool {
+    if case .kubectl(let driver) = program { driver.invocation.opensTerminal } else { false }
+  }
+
+  mutating func takeTerminalRequest() -> APIRequest? {
+    var request: APIRequest?
+    if opensTerminal { changeKubectl { request = $0.takeTerminalRequest() } }
+    return request
+  }
+
   private mutating func changeKubectl(_ change: (inout KubectlInvocation) -> Void) {
     guard case .kubectl(var driver) = program else { return }
     change(&driver.invocation)

@@ -20,6 +20,7 @@ extension ClusterSession {
         run = CommandRun(
           invocation, line: shell.words.dropFirst().joined(separator: " "), at: timeline.now)
       } else {
+        kubectlContext.hasTerminal = pipeline == nil
         let invocation: KubectlInvocation = KubectlInvocation(
           shell.words, isInteractive: true,
           context: kubectlContext.discovering(timeline.world.registry))
@@ -87,8 +88,14 @@ extension ClusterSession {
     } else {
       run.pump(&timeline)
     }
+    // Find the pod at once, or what is typed ahead would act as the dashboard's keys.
+    while run.opensTerminal, run.isAwaited, timeline.now < run.startedAt + .seconds(1) {
+      timeline.advance(to: timeline.now + .milliseconds(5))
+      run.pump(&timeline)
+    }
     command = run
     emit(.commandStarted)
+    openRequestedShell()
   }
 
   mutating func takeEdited(_ text: String, in file: String) {

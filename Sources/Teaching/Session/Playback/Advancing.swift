@@ -31,6 +31,7 @@ extension ClusterSession {
     } else if command?.isAwaited ?? false {
       answer(elapsed, hasTime)
     }
+    advanceShell(hasTime)
     if !isBusy { advanceForClients(hasTime) }
     if timeline.now != before || timeline.world.events != deliveries { pump() }
     if seek == nil { guidedPace?.follow(timeline) }

@@ -62,6 +62,9 @@ public struct AppState: Sendable {
   /// Submitted commands that wait for the previous command to finish.
   var queuedLines: [String] = []
   var commandLog: CommandLog = CommandLog()
+  var isShellFocused: Bool = false
+  /// How many rows the pod shell is scrolled back.
+  var shellScroll: Int = 0
   /// A question to ask as soon as a jump arrives at its time.
   var pendingWhy: (row: RowID, at: Tick)?
   /// The key bindings in effect.

@@ -154,6 +154,7 @@ public struct DashboardLoop {
         from: terminal,
         within: state.command?.draft == nil ? keyTimeout(at: clock(), isStale: isStale) : 0)
       guard handle(keys) else {
+        state.run([.closeShell])
         updateOutputFiles(nil, now: clock())
         return
       }

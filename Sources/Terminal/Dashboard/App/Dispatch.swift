@@ -25,6 +25,9 @@ extension AppState {
     if hasLineReady { handle(Intent.submit(queuedLines.removeFirst())) }
     if let notice, isBusy, now > notice.since + 10_000_000 { self.notice = nil }
     session.watchedServices = openScreen.watchedServices
+    if !geometry.shell.isEmpty {
+      session.resizeShell(columns: geometry.shell.width, rows: geometry.shell.height)
+    }
     let clients = session.clients
     var isActive = false
     updateSession { isActive = $0.advance(now: now, hasTime: hasTime) }
@@ -83,6 +86,7 @@ extension AppState {
       commandLog.begin(line, output: [SheetLine(reason, .error)])
       updateSheets(isForced: true)
       if topSheet?.content != .log { receive(.refused(reason)) }
+    case .shellOpened: showShell()
     case .movedToBackground: moveOutputToBackground()
     case .needsConfirmation(let question): overlays.append(.question(question))
     case .compared(let comparison, let moment, let catchUp):

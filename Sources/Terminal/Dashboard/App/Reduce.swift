@@ -37,6 +37,7 @@ extension AppState {
       return
     default: isNew = false
     }
+    if takeShellKey(key) { return }
     // Any key but those that control time ends the opening sequence.
     let controlsTime = keys.entries.contains { $0.group == KeyMap.time && $0.keys.contains(key) }
     if setup != nil, !isBooting, !controlsTime { send(.finishSetup) }
@@ -150,6 +151,8 @@ extension AppState {
     case .filter: askFilter()
     case .copy: copy()
     case .edit: edit()
+    case .podShell: enterShell()
+    case .leaveShell: isShellOpen ? enterShell() : say("no pod shell is open")
     case .mark: send(.mark(""))
     case .marks: open(.marks)
     case .goTo(let tick): send(.jump(tick))

@@ -38,7 +38,9 @@ struct Footer {
       let greeting = state.isNew ? Self.greeting(columns: message.width - words.width) : ""
       frame.buffer.spans([Span(greeting, theme[.info])] + words, in: message)
     }
-    let places = HintLine(state.hints(theme.glyphs))
+    let hints =
+      state.isInShell ? ShellView(state: state).hints(theme.glyphs) : state.hints(theme.glyphs)
+    let places = HintLine(hints)
       .render(into: &frame.buffer, in: layout.hints, theme: theme)
     for (hint, area) in places { frame.geometry.hints[hint.number] = area }
   }
@@ -69,7 +71,8 @@ struct Footer {
     if let broken = state.observation.violations.first {
       return [Span("\(broken.rule): \(broken.evidence)", theme[.error])]
     }
-    guard state.overlays.isEmpty, state.lesson == nil, let text = state.suggestion else {
+    guard state.overlays.isEmpty, !state.isInShell, state.lesson == nil, let text = state.suggestion
+    else {
       return []
     }
     return [Span("Try: ", theme[.hintKey]), Span(text, theme[.text])]

@@ -29,6 +29,9 @@ extension AppState {
       case "load-up" where timeline.world.usesLoad,
         "load-down" where !timeline.world.loads.isEmpty:
         priority = 8
+      case "pod-shell" where isShellOpen: (title, priority) = ("Shell", 9)
+      case "pod-shell" where selectedPod == nil: continue
+      case "pod-shell": title = "Shell"
       case "lessons" where isNew: priority = 9
       case "next-moment" where isNarrow: title = "Next"
       case "slow-motion" where guidedPace != nil: title = "Steady"
@@ -46,6 +49,8 @@ extension AppState {
       case "why" where context == .main && selectedRow == nil: continue
       case "open" where focus.followsNewest: continue
       case "open" where context == .popup: continue
+      case "back" where context == .main && isShellOpen && !isZoomed:
+        (title, priority) = ("Close", 8)
       case "back":
         guard context != .main || isZoomed else { continue }
         priority = 9

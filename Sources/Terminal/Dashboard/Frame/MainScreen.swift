@@ -68,18 +68,23 @@ public enum MainScreen {
   {
     let theme = canvas.theme
     Header(state: state).render(into: &canvas.frame.buffer, in: layout.header, theme: theme)
+    let shell = ShellView(state: state)
+    let (main, below) = layout.main.cut(
+      bottom: shell.height(of: layout.main, screenHeight: canvas.frame.buffer.height))
+    shell.render(&canvas, in: below)
     if state.isBlind {
+      let bottom = below.isEmpty ? layout.message.y : below.y
       BlindScreen.render(
         state, &canvas,
-        in: Rect(x: 0, y: 1, width: layout.header.width, height: layout.message.y - 1))
+        in: Rect(x: 0, y: 1, width: layout.header.width, height: bottom - 1))
     } else {
       if !layout.screens.isEmpty {
         let tab = state.screen == .history ? state[HistoryScreen.self].origin : state.screen
         canvas.frame.geometry.screens = TabRow(active: tab)
           .render(into: &canvas.frame.buffer, in: layout.screens, theme: theme)
       }
-      canvas.frame.geometry.view = layout.main
-      state.openScreen.render(&canvas, in: layout.main)
+      canvas.frame.geometry.view = main
+      if below.isEmpty || !main.isEmpty { state.openScreen.render(&canvas, in: main) }
       TimelineStrip(state: state).render(&canvas, in: layout.strip)
     }
     Footer(state: state).render(into: &canvas.frame, layout: layout, theme: theme)

@@ -55,6 +55,8 @@ public enum Intent: Sendable, Hashable {
   case copy
   /// Opens the selected object in the user's editor.
   case edit
+  /// Gives the keys to a shell in the selected pod, or takes them back.
+  case podShell, leaveShell
   case help
   case prompt, commandLog
   case nextTheme

@@ -82,6 +82,10 @@ enum KeyMap {
       Entry(
         "do-step", "Run the step", cluster, [.char("x")], [.main, .popup], priority: 9, .doStep),
       Entry("edit", "Edit as YAML", cluster, [.char("e")], [.main, .popup], .edit),
+      Entry(
+        "pod-shell", "Shell in the pod", cluster, [.char("i")], [.main, .popup], priority: 6,
+        .podShell),
+      Entry("leave-shell", "Leave the pod's shell", cluster, [.ctrl("]")], [.main], .leaveShell),
       Entry("prompt", "Command", cluster, [.char(":")], [.main, .popup], priority: 7, .prompt),
 
       Entry("up", "Up", view, [.up, .char("k")], [.main, .popup], .move(.up)),

@@ -30,7 +30,7 @@ extension AppState {
 
   /// Whether the previous line has finished, so that the next one can start.
   var hasLineReady: Bool {
-    !queuedLines.isEmpty && !isBooting && seek == nil && context != .question
+    !queuedLines.isEmpty && !isBooting && seek == nil && context != .question && !isInShell
       && command.map { $0.isFinished || $0.isEndless } ?? true
   }
 

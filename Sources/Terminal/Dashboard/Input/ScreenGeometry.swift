@@ -45,6 +45,8 @@ struct ScreenGeometry: Sendable, Hashable {
   var hints: [Int: Rect] = [:]
   /// The area of the open view.
   var view = Rect.zero
+  /// The area of the pod shell's output.
+  var shell = Rect.zero
   /// A lesson's options and key hints, in the coordinates of the whole screen.
   var lessonKeys: [Rect: Key] = [:]
   /// Where a lesson's screen shows the cluster, and not the narration, in the same coordinates.

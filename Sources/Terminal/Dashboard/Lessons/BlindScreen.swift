@@ -38,6 +38,7 @@ extension AppState {
       .nextTheme,
       .big, .help, .prompt, .commandLog, .confirm, .suspend, .shell, .quit, .click, .typed, .submit:
       return false
+    case .podShell, .leaveShell: return !isShellOpen
     case .move, .scroll, .filter, .copy: return overlays.isEmpty
     default: return true
     }

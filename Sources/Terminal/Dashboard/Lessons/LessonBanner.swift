@@ -64,7 +64,7 @@ struct LessonBanner {
       buffer: CellBuffer(width: width, height: height, style: theme.base))
     var below: AppState = state
     below.narration.isHidden = true
-    let hasKeys: Bool = state.prompt == nil && state.overlays.isEmpty
+    let hasKeys: Bool = state.prompt == nil && state.overlays.isEmpty && !state.isInShell
     if rows < height {
       below.narration.isAbove = true
       below.narration.hidesTabs = !isTall && !state.isBig

@@ -211,6 +211,9 @@ extension AppState {
     items += [
       .heading("kubectl"),
       MenuItem("D", "Delete", "", .kubectl("delete pod \(pod.metadata.name)" + namespaceFlag(pod))),
+      MenuItem(
+        "I", "Shell", "exec -it",
+        .kubectl("exec -it \(pod.metadata.name)\(namespaceFlag(pod)) -- sh")),
       .heading("Node"),
     ]
     if seen.node.isEmpty {

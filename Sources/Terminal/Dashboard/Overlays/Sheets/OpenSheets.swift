@@ -94,6 +94,8 @@ extension AppState {
     } else if !filter.isEmpty {
       narrow(to: "")
       say("filter cleared")
+    } else if isShellOpen {
+      send(.closeShell)
     } else {
       notice = nil
     }

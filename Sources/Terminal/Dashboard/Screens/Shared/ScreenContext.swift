@@ -41,7 +41,7 @@ final class ScreenContext {
     (isZoomed, isBig, isSlow) = (state.isZoomed, state.isBig, state.isSlow)
     (step, firstUnshownStep) = (state.guidedPace?.lit, state.guidedPace?.firstUnshown)
     prefersPictures = state[OverviewScreen.self].layout == .picture
-    hasOverlay = !state.overlays.isEmpty
+    hasOverlay = !state.overlays.isEmpty || state.isInShell
     hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
     (track, clientLabel, geometry) = (state.track, state.clientLabel, state.geometry)
     openedAt = state.session.openedAt

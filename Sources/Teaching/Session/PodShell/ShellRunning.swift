@@ -1,0 +1,51 @@
+import Basics
+import Engine
+import KubeAPI
+
+/// Opens and closes the session's pod shell, and gives it virtual time.
+extension ClusterSession {
+  var isShellWaiting: Bool { podShell?.isWaiting(at: timeline.now) == true }
+
+  /// Opens the shell once `kubectl exec -it` has found its pod.
+  mutating func openRequestedShell() {
+    guard let request = command?.takeTerminalRequest() else { return }
+    closeShell()
+    dropStream()
+    timeline.command = command?.recorded
+    podShell = PodShell(request, on: &timeline)
+    timeline.command = nil
+    emit(.shellOpened)
+  }
+
+  mutating func closeShell() {
+    podShell?.close(&timeline)
+    podShell = nil
+  }
+
+  mutating func typeInShell(_ bytes: [UInt8]) {
+    guard podShell?.type(bytes) == false else { return }
+    say("the paste was cut: at most \(PodShell.queueLimit >> 10) KiB can wait for the pod", .warn)
+  }
+
+  package mutating func resizeShell(columns: Int, rows: Int) {
+    podShell?.size = .resize(columns: columns, rows: rows)
+  }
+
+  /// Exchanges input and output. While time is stopped or slow, a command gets the time it needs.
+  mutating func advanceShell(_ hasTime: () -> Bool) {
+    // A search that finds nothing is undone, so the shell must not see its time.
+    guard !isSearching else { return }
+    openRequestedShell()
+    guard podShell != nil, podShell?.ending == nil else { return }
+    podShell?.pump(&timeline)
+    while isShellWaiting, isSlow, seek == nil, !(isRunning && isPlayingScene) {
+      guidedPace?.follow(timeline)
+      timeline.advance(to: timeline.now + .milliseconds(10))
+      guidedPace?.notice(timeline)
+      pump()
+      podShell?.pump(&timeline)
+      if sendResponses() || !hasTime() { break }
+    }
+    if podShell?.ending?.isLogout == true { podShell = nil }
+  }
+}

@@ -1,0 +1,91 @@
+import Session
+import TerminalCore
+
+/// Opens the pod shell's pane, and gives it the keys while it has the focus.
+extension AppState {
+  var podShell: PodShell? { session.podShell }
+  var isShellOpen: Bool { podShell != nil && podShell?.ending == nil }
+  var isInShell: Bool { podShell != nil && isShellFocused && overlays.isEmpty && prompt == nil }
+
+  /// The pod that is selected, or whose details are open.
+  var selectedPod: (name: String, namespace: String)? {
+    var row = selectedRow
+    if let sheet = topSheet {
+      guard case .details(let about) = sheet.content else { return nil }
+      row = about
+    }
+    guard let object = reference(of: row), object.kind == .pod else { return nil }
+    return (object.key.name, object.key.namespace)
+  }
+
+  mutating func enterShell() {
+    if isShellOpen {
+      while !overlays.isEmpty { back() }
+      isShellFocused = true
+    } else if let pod = selectedPod {
+      send(.run("kubectl exec -it \(pod.name) -n \(pod.namespace) -- sh"))
+    } else {
+      say("select a pod to open a shell in it", .warn)
+    }
+  }
+
+  mutating func showShell() {
+    updateCommandLog()
+    (overlays, commandLog.isVisible, isShellFocused, shellScroll) = ([], false, true, 0)
+  }
+
+  /// Returns false for a key that the dashboard handles.
+  mutating func takeShellKey(_ key: Key) -> Bool {
+    guard podShell != nil, overlays.isEmpty, prompt == nil else { return false }
+    let intent = keys.intent(key, in: .main)
+    if case .click(let point) = intent { isShellFocused = geometry.shell.contains(point) }
+    guard isShellFocused else {
+      if !isShellOpen, key.name != nil { send(.closeShell) }
+      return !isShellOpen && key == .escape
+    }
+    let page = max(geometry.shell.height - 1, 1)
+    switch (key, intent) {
+    case (.pageUp, _): scrollShell(by: page)
+    case (.pageDown, _): scrollShell(by: -page)
+    case (.mouse, .scroll(.lines(let count))): scrollShell(by: -count)
+    case (.mouse, _): break
+    case _ where !isShellOpen:
+      // The rest of what was being typed must not act as the dashboard's keys.
+      let closes = [.enter, .escape, .ctrl("c"), .ctrl("d")].contains(key)
+      if closes || intent == .leaveShell || intent == .prompt { send(.closeShell) }
+      return intent != .prompt
+    case (_, .leaveShell): isShellFocused = false
+    case (.ctrl("c"), _) where podShell?.opening != nil: send(.closeShell)
+    default:
+      (shellScroll, notice) = (0, nil)
+      send(.typeInShell(Array(key.terminalText.utf8)))
+    }
+    return true
+  }
+
+  private mutating func scrollShell(by change: Int) {
+    let (wanted, area) = (shellScroll + change, geometry.shell)
+    let rows = podShell?.scrollback.rows(last: wanted + area.height, columns: area.width).rows
+    shellScroll = max(min(wanted, (rows?.count ?? 0) - area.height), 0)
+  }
+}
+
+extension Key {
+  private static let sequences: [SpecialKey: String] = [
+    .enter: "\r", .tab: "\t", .backspace: "\u{7F}", .up: "\u{1B}[A", .down: "\u{1B}[B",
+    .right: "\u{1B}[C", .left: "\u{1B}[D", .home: "\u{1B}[H", .end: "\u{1B}[F",
+    .delete: "\u{1B}[3~",
+  ]
+
+  /// What a terminal sends for the key; empty if the pod's line editor has no use for it.
+  fileprivate var terminalText: String {
+    switch self {
+    case .paste(let text): text
+    case .special(let key, _): Self.sequences[key] ?? ""
+    case .character(let scalar, let modifiers):
+      modifiers.contains(.ctrl)
+        ? String(Unicode.Scalar(UInt8(scalar.value & 0x1F))) : String(scalar)
+    default: ""
+    }
+  }
+}

@@ -1,0 +1,60 @@
+import Session
+import TerminalCore
+import Widgets
+
+/// Draws the pod shell below the open view.
+struct ShellView {
+  let state: AppState
+
+  /// The rows that it takes from the view. If both don't fit, the one with the focus gets them all.
+  func height(of view: Rect, screenHeight: Int) -> Int {
+    guard state.podShell != nil else { return 0 }
+    let rows = min(screenHeight * 2 / 5, view.height - 7)
+    return rows >= 4 ? rows : state.isShellFocused || !state.isShellOpen ? view.height : 0
+  }
+
+  /// The footer's hints while the shell has the focus.
+  func hints(_ glyphs: Glyphs) -> [HintLine.Hint] {
+    let own =
+      state.isShellOpen
+      ? [(label(.leaveShell, glyphs), "Dashboard"), ("^D", "Exit"), ("^C", "Interrupt")]
+      : [(Key.enter.label(glyphs), "Close")]
+    return (own + [("PgUp PgDn", "Scroll")]).map { HintLine.Hint($0, $1, number: -1) }
+  }
+
+  private func label(_ intent: Intent, _ glyphs: Glyphs) -> String {
+    state.keys.entries.first { $0.intent == intent }?.keys.first?.label(glyphs) ?? "Click"
+  }
+
+  func render(_ canvas: inout Canvas, in rect: Rect) {
+    guard let shell = state.podShell, !rect.isEmpty else { return }
+    let (key, effect) =
+      !state.isShellOpen
+      ? (state.isInShell ? "Enter" : "Esc", " Close")
+      : state.isInShell
+        ? (label(.leaveShell, canvas.glyphs), " Dashboard")
+        : (label(.podShell, canvas.glyphs), " Type here")
+    let title = TextWidth.truncatedMiddle(
+      "Shell: \(shell.pod) (\(shell.container))", columns: rect.width - 24,
+      ellipsis: canvas.glyphs.ellipsis)
+    let inner = PaneFrame(
+      title: title, key: "", isFocused: state.isInShell, style: canvas.style,
+      subtitle: [canvas.span(key, .hintKey), Span(effect)]
+    ).render(into: &canvas.frame.buffer, in: rect, theme: canvas.theme).inset(horizontal: 1)
+    let status = shell.ending?.text ?? (shell.opening == nil ? nil : "connecting")
+    let message = status.map { TextWidth.wrapped($0, columns: inner.width) } ?? []
+    let (area, below) = inner.cut(bottom: message.count)
+    canvas.frame.geometry.shell = area
+    for (row, line) in message.enumerated() {
+      canvas.line(line, shell.ending?.isFailure == true ? .error : .dim, in: below, row: row)
+    }
+    let wanted = area.height + state.shellScroll
+    let (rows, cursor) = shell.scrollback.rows(last: wanted, columns: area.width)
+    let top = max(rows.count - wanted, 0)
+    for (row, line) in rows[top...].prefix(area.height).enumerated() {
+      canvas.line(line, in: area, row: row)
+    }
+    let point = Point(x: area.x + cursor.x, y: area.y + cursor.y - top)
+    if state.isInShell, status == nil, area.contains(point) { canvas.frame.cursor = point }
+  }
+}
