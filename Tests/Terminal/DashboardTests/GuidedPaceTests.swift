@@ -27,7 +27,7 @@ struct GuidedPaceTests {
     var desk = Desk(picture: (80, 24))
     desk.press("j f")
     #expect(
-      desk.text.contains("Ready in etcd") && !desk.text.contains("requests 100%"), "\(desk.text)")
+      desk.text.contains("marked Ready") && !desk.text.contains("requests 100%"), "\(desk.text)")
     let captions = desk.step(until: "reports that the pod is ready")
     let order = [
       "loses power", "heard nothing from worker-2", "out of the Service", "tolerate that for 5m",

@@ -130,6 +130,6 @@ struct PictureTests {
     desk.frame()
     #expect(desk.text.unicodeScalars.allSatisfy { $0.isASCII })
     #expect(
-      ["OFF", "Xweb", "Ready in etcd", "alive 5"].allSatisfy(desk.text.contains), "\(desk.text)")
+      ["OFF", "Xweb", "marked Ready", "alive 5"].allSatisfy(desk.text.contains), "\(desk.text)")
   }
 }

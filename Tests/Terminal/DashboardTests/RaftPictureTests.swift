@@ -97,11 +97,11 @@ import Testing
     var desk = pictured(width: 120, height: 40)
     desk.command("fail node/worker-2")
     desk.press("esc 2")
-    #expect(desk.text.contains("Ready in etcd"))
+    #expect(desk.text.contains("marked Ready"))
     desk.press("> >")
     desk.settle()
     desk.press("> > > >")
     desk.settle()
-    #expect(!desk.text.contains("Ready in etcd") && desk.text.contains("evict"))
+    #expect(!desk.text.contains("marked Ready") && desk.text.contains("evict"))
   }
 }

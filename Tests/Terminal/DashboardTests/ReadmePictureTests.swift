@@ -29,7 +29,7 @@ struct ReadmePictureTests {
     }
     perform("cast off", &desk)
     let svg = folder.read("lost.svg")
-    #expect(["<animate", "Ready in etcd", "NotReady", "evict"].allSatisfy(svg.contains))
+    #expect(["<animate", "marked Ready", "NotReady", "evict"].allSatisfy(svg.contains))
     expectGolden(svg, path: "../../../Sources/Manual/lost-worker.svg")
   }
 

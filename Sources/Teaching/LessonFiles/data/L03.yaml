@@ -10,7 +10,7 @@ scenes:
   - title: The first seconds
     view: overview
     layout: picture
-    focus: [node/worker-2, still Ready in etcd, "want 6, alive 4"]
+    focus: [node/worker-2, still marked Ready, "want 6, alive 4"]
     setup:
       - kubectl: create deployment web --image=nginx:1.27 --port=80 --replicas=6
       - kubectl: expose deployment web --port=80

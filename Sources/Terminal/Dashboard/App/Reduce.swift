@@ -106,7 +106,10 @@ extension AppState {
     case .nextEvent: send(.nextEvent)
     case .nextReconcile: send(.nextReconcile)
     case .nextWrite: send(.nextWrite)
-    case .nextMoment: send(.nextMoment)
+    case .nextMoment:
+      // A finished command's output would cover the actions that it causes.
+      if command?.isFinished == true, stream == nil { commandLog.isVisible = false }
+      send(.nextMoment)
     case .faster: send(.changePace(1))
     case .slower: send(.changePace(-1))
     case .rewind: send(.rewind(.seconds(10)))

@@ -102,7 +102,10 @@ struct Header {
   /// How many of the users' requests succeed, now and over the last minute.
   private func requests(_ theme: Theme) -> [StatusLine.Segment] {
     let recent = state.track.moments(upTo: state.timeline.now, seconds: 60)
-    guard let percent = recent.last?.requests else { return [] }
+    guard let percent = recent.last?.requests else {
+      let isNew = state.observation.pods.userCount > 0 && state.observation.pods.readyCount == 0
+      return isNew ? [StatusLine.Segment([Span("no requests yet", theme[.dim])], priority: 7)] : []
+    }
     func style(_ percent: Int) -> Style {
       Style(foreground: theme[percent == 100 ? .ok : .error].foreground)
     }

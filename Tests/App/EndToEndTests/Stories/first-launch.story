@@ -8,7 +8,7 @@ see You created deployment web
 press j
 see want 6, ready 6
 press f
-see Ready in etcd
+see marked Ready
 see heard nothing from worker-2
 press v
 see POWER

@@ -131,7 +131,7 @@ extension Observation.Node {
     // While nothing can be written, every heartbeat is late.
     let isSilent = heartbeatAge ?? .zero > .seconds(15) && context.snapshot.health.frozenBy == nil
     if !isPowered || isSilent {
-      return (["still Ready in etcd", "Ready in etcd", "Ready?"], .warn)
+      return (["still marked Ready", "marked Ready", "Ready?"], .warn)
     }
     if isCordoned { return (["cordoned"], .warn) }
     return taints.first { $0.key.hasSuffix("-pressure") }.map { ([$0.shortKey], .warn) }

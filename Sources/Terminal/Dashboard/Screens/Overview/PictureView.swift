@@ -132,7 +132,9 @@ struct PictureView {
     }
     let starting = picture.workloads.reduce(0) { $0 + $1.tiles.count { $0.state == .starting } }
     if starting > 0 { return ("kubelet", "has to start " + counted(starting, "pod")) }
-    return (wait ?? picture.waits.first)?.outcome
+    if let wait = wait ?? picture.waits.first { return wait.outcome }
+    return context.snapshot.observation.faults.isEmpty
+      ? nil : ("you", "can heal the fault; no timer is running")
   }
 
   private func renderActions(_ canvas: inout Canvas, in rect: Rect) {
