@@ -7,6 +7,9 @@ import Manifests
 /// It does no cluster I/O itself. The caller sends the requests from `takeRequests` and passes the
 /// responses back, so the simulation keeps running during the command.
 public struct KubectlInvocation: Sendable {
+  /// Leaves the control characters in a container's output, for a caller that escapes them itself.
+  public var keepsControls: Bool = false
+
   /// A request to send, and the token that identifies its response.
   public struct Outgoing: Sendable {
     public let token: Int
@@ -217,7 +220,10 @@ public struct KubectlInvocation: Sendable {
   }
 
   private mutating func take(_ io: KubectlIO) {
-    for piece in io.pieces { take(piece) }
+    for var piece in io.pieces {
+      if io.hasContainerOutput, !keepsControls { piece.text = piece.text.printable }
+      take(piece)
+    }
     failures += io.failures
     hasFailed = hasFailed || io.hasFailed
     failureCode = max(failureCode, io.failureCode)
@@ -292,6 +298,7 @@ struct KubectlIO {
   fileprivate(set) var pieces: [KubectlInvocation.Piece] = []
   var requests: [KubectlRequest] = []
   var hasFailed = false
+  var hasContainerOutput: Bool = false
   /// The exit code on failure.
   var failureCode: Int32 = 1
   /// The world's seed. Set only during `begin`.

@@ -80,6 +80,8 @@ struct ManualTests {
 
         """
       _ = try run("orrery run a.yaml", files: ["a.yaml": opening + text])
+    } else if text.hasPrefix("- names:") {
+      _ = try run("orrery run shop.yaml --images a.yaml --until converged", files: ["a.yaml": text])
     } else if let theme = text.prefixMatch(of: /name: (\w+)/)?.1 {
       let command = try run(
         "orrery --plain --paused --theme \(theme)", files: ["orrery/themes/\(theme).yaml": text])

@@ -38,7 +38,7 @@ import Testing
   }
 
   @Test(arguments: [
-    "nginx", "nginx:2", "nginx:1.14.2", "nginx:stable-alpine3.20-slim", "nginx:mainline",
+    "nginx", "nginx:1", "nginx:1.14.2", "nginx:stable-alpine3.20-slim", "nginx:mainline",
     "redis:7.4-alpine", "postgres:18-trixie", "mysql:lts", "mongo:8", "wordpress:php8.3-fpm",
     "wordpress:4.8-apache", "busybox:musl", "alpine:edge", "httpd:2.4", "perl:5.34.0",
     "python:3.13-slim-bookworm", "node:lts-alpine", "golang:1.25rc1", "memcached:1.4.36-alpine",

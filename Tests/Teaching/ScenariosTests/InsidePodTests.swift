@@ -1,3 +1,6 @@
+import Basics
+import Engine
+import KubeAPI
 import Testing
 
 /// What a program in a pod sees of its image, the network and the API.
@@ -137,5 +140,20 @@ struct InsidePodTests {
       - kubectl: get pod p -o jsonpath='{.status.message}'
         output: Usage of EmptyDir volume "v" exceeds the limit "10Mi"
       """)
+  }
+
+  @Test func anEphemeralContainerIsReportedAsRunning() throws {
+    var world = try expectPasses(box).world
+    var request = APIRequest(.patch, .pod, namespace: "default", name: "box")
+    let added = #"{"spec":{"ephemeralContainers":[{"name":"d","image":"busybox","stdin":true}]}}"#
+    request.body = .patch(Patch(.merge, try JSONParser.parse(added)))
+    for subresource in [nil, APIRequest.Subresource.ephemeralcontainers] {
+      request.subresource = subresource
+      try world.apply(.request(request))
+      world.advance(to: world.now + .seconds(10))
+      let statuses = world.object(.pod, request.key)?.pod?.status.carried[
+        "ephemeralContainerStatuses"]
+      #expect((statuses?.arrayValue?.first?["state"]?["running"] != nil) == (subresource != nil))
+    }
   }
 }

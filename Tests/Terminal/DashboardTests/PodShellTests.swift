@@ -46,7 +46,6 @@ struct PodShellTests {
     let pod = desk.state.timeline.world.object(.pod, .init(namespace: "default", name: name))?.pod
     desk.press("ctrl-]")
     desk.command("fail node/\(try #require(pod).spec.nodeName)")
-    desk.command("goto 3m")
     #expect(desk.text.contains("connection lost"))
     desk.press("esc")
     #expect(!desk.text.contains("Shell:"))

@@ -43,7 +43,8 @@ struct ExecVerb: KubectlVerb {
     _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
   ) {
     if case .output(let output) = response {
-      io.write(output.stdout.printable)
+      io.hasContainerOutput = true
+      io.write(output.stdout)
       for line in output.stderr.split(separator: "\n") { io.warn(String(line)) }
       guard output.exitCode != 0 else { return }
       io.failureCode = output.exitCode

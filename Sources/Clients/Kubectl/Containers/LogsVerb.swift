@@ -59,7 +59,8 @@ struct LogsVerb: KubectlVerb {
       io.fail(status)
     }
     guard case .output(let output) = response else { return }
-    let text: String = output.stdout.printable
+    let text = output.stdout.replacing("\r\n", with: "\n")
+    io.hasContainerOutput = true
     if arguments.isSet("prefix") || arguments.isSet("all-pods") {
       for line in text.split(separator: "\n") {
         io.print("[pod/\(request.request.name)/\(asked.container)] \(line)")

@@ -111,6 +111,12 @@ struct ContainerInstance: Sendable {
       return files[path] == .missing
     }
     let folders: [String] = ["/bin", "/usr/bin", "/usr/local/bin"]
+    // Nothing can be installed in an image without a shell.
+    if profile?.lacks("sh", isAlpine: false) == true, files.mount(of: path) == nil,
+      program.contains("/") || !folders.contains(where: { files.mount(of: $0) != nil })
+    {
+      return profile?.lacks(name, isAlpine: false) == true
+    }
     guard !hasInstalledPackages, !folders.contains(where: files.isModified),
       environment["PATH"] == ContainerSetup.defaultPath
     else { return false }

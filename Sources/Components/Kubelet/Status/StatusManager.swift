@@ -46,7 +46,8 @@ extension KubeletWork {
     guard a.phase == b.phase, a.reason == b.reason, a.message == b.message, a.podIP == b.podIP,
       a.hostIP == b.hostIP, a.observedGeneration == b.observedGeneration,
       a.containerStatuses == b.containerStatuses,
-      a.initContainerStatuses == b.initContainerStatuses
+      a.initContainerStatuses == b.initContainerStatuses,
+      a.carried["ephemeralContainerStatuses"] == b.carried["ephemeralContainerStatuses"]
     else { return false }
     return ownedConditions.allSatisfy { type in
       let x = a.conditions[type]

@@ -202,6 +202,7 @@ public struct ScenarioRunner: Sendable {
     let begun = world.now
     context = invocation.context
     var invocation = invocation
+    invocation.keepsControls = true
     var cluster = LoggedWorld(world: world, log: InputLog(command: RecordedCommand(invocation)))
     cluster.run(&invocation, for: step.timeout ?? ScenarioStep.defaultTimeout)
     world = cluster.world

@@ -48,4 +48,4 @@ timeline:
     events: 23258
   - reach: 132063075us
     events: 30970
-    digest: "62b9d870404ee84d"
+    digest: "1a840c3242e32d32"
