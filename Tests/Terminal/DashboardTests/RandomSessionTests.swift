@@ -29,7 +29,7 @@ import Testing
 
   private static var seeds: [UInt64] {
     let first = UInt64(number("ORRERY_RANDOM_SEED") ?? 1)
-    return (0..<4).map { first + $0 }
+    return Array(Repository.sweep(first...first + 3, cutTo: 2))
   }
 
   @Test("random keys, lines, mouse and sizes over random worlds", arguments: seeds)

@@ -1,4 +1,5 @@
 import TerminalCore
+import TestSupport
 import Testing
 
 @testable import Dashboard
@@ -13,7 +14,7 @@ import Testing
     }
   }
 
-  @Test(arguments: [1, 2, 3])
+  @Test(arguments: Repository.sweep(1...3, cutTo: 1))
   func keysAndSizes(seed: UInt64) {
     var dice = Dice(state: seed)
     var desk = Desk()

@@ -35,6 +35,13 @@ public struct ContainerSetup: Sendable {
 
   public var spec: Container { podSpec.container(at: index) }
 
+  /// The container whose processes an ephemeral container sees.
+  var targetName: String? {
+    guard isEphemeral else { return nil }
+    let entries = podSpec.carried["ephemeralContainers"]?.arrayValue ?? []
+    return entries.first { $0.string("name") == spec.name }?["targetContainerName"]?.stringValue
+  }
+
   var sharesProcesses: Bool { podSpec.carried["shareProcessNamespace"] == .bool(true) }
 
   var behavior: Behavior? {

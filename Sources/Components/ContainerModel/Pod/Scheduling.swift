@@ -68,9 +68,7 @@ extension PodMachine {
     let taken: [Int32] = containers.flatMap {
       $0.processes.values.flatMap { $0.server?.ports ?? [] }
     }
-    let target =
-      container.setup.isEphemeral
-      ? container.setup.spec.carried["targetContainerName"]?.stringValue : nil
+    let target = container.setup.targetName
     let neighbors = containers.filter {
       container.setup.sharesProcesses || target != nil && $0.setup.spec.name == target
     }
