@@ -351,20 +351,37 @@ if hasGateways {
   }
 }
 
+/// The targets with these names, and all that they depend on.
+@MainActor func closure(of names: [String]) -> Set<String> {
+  var (pending, found) = (names, Set<String>())
+  while let name = pending.popLast() {
+    guard found.insert(name).inserted else { continue }
+    pending += dependencyNames(of: package.targets.first { $0.name == name })
+  }
+  return found
+}
+
+func dependencyNames(of target: Target?) -> [String] {
+  (target?.dependencies ?? []).compactMap {
+    if case .byNameItem(let name, _) = $0 { name } else { nil }
+  }
+}
+
+// SwiftPM recompiles a target only if a direct dependency changes. But a struct's layout also
+// depends on the indirect ones, so an incremental build would make a binary that crashes.
+for target in package.targets {
+  let direct = dependencyNames(of: target)
+  target.dependencies += closure(of: direct).subtracting(direct).sorted().map { .byName(name: $0) }
+}
+
 // `swift test --filter` still builds every target. `ORRERY_TESTS=Controllers,Kubelet swift test`
 // keeps only those test targets and what they depend on.
 if var pending = selectedTests {
-  var needed: Set<String> = []
   // These suites start the binary.
   if pending.contains(where: { $0 == "EndToEndTests" || $0.hasSuffix("GatewayTests") }) {
     pending.append("orrery")
   }
-  while let name = pending.popLast() {
-    guard needed.insert(name).inserted else { continue }
-    for dependency in package.targets.first(where: { $0.name == name })?.dependencies ?? [] {
-      if case .byNameItem(let name, _) = dependency { pending.append(name) }
-    }
-  }
+  let needed = closure(of: pending)
   package.targets.removeAll { !needed.contains($0.name) }
   package.products.removeAll { !needed.contains($0.name) }
 }
