@@ -133,8 +133,9 @@ struct PictureView {
     let starting = picture.workloads.reduce(0) { $0 + $1.tiles.count { $0.state == .starting } }
     if starting > 0 { return ("kubelet", "has to start " + counted(starting, "pod")) }
     if let wait = wait ?? picture.waits.first { return wait.outcome }
-    return context.snapshot.observation.faults.isEmpty
-      ? nil : ("you", "can heal the fault; no timer is running")
+    guard !context.snapshot.observation.faults.isEmpty else { return nil }
+    return picture.workloads.allSatisfy { $0.ready - $0.dead >= $0.desired }
+      ? ("you", "can heal the fault; all pods are ready") : nil
   }
 
   private func renderActions(_ canvas: inout Canvas, in rect: Rect) {
