@@ -6,6 +6,10 @@ public struct HostReport: Sendable {
   public var components: [ComponentStatus] = []
   /// The resources that something outside all pods has used up.
   public var exhausted: [NodeResource] = []
+  /// The valid manifests in `staticPodPath` other than the components', as their files have them.
+  public var staticPods: [Pod] = []
+  /// Whether the runtime has a CNI configuration.
+  public var isNetworkReady: Bool = true
 
   public init() {}
 }
@@ -16,12 +20,16 @@ public struct ComponentStatus: Sendable {
   public enum State: Sendable, Equatable {
     case running(since: Timestamp, isResponsive: Bool)
     case backingOff(Span)
+    /// The container cannot be created, for example because its image cannot be pulled.
+    case waiting(reason: String, message: String)
     case stopped
   }
 
   public let name: String
   /// Its file in `/etc/kubernetes/manifests`; nil for kube-proxy, and once the file is removed.
   public var manifest: Pod?
+  /// Changes whenever the manifest does.
+  public var revision: UInt64 = 0
   /// Whether the kubelet has asked for it to run.
   public var isWanted: Bool = false
   /// How often it has started in its current pod.
