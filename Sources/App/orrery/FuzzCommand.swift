@@ -28,6 +28,7 @@ struct FuzzCommand: ParsableCommand {
       "Write what etcd's clients saw to this file as JSON lines, for checkers of others; implies --etcd.",
       valueName: "file")) var history: String?
   @Flag(help: "Let an output replace any file.") var force: Bool = false
+  @OptionGroup var threads: ThreadOptions
 
   mutating func validate() throws {
     guard seeds > 0 else { throw ValidationError("--seeds \(seeds): expected 1 or more") }
@@ -48,22 +49,27 @@ struct FuzzCommand: ParsableCommand {
     var outputs: OutputPaths = OutputPaths(force: force)
     let lines: AppendingFile? = try outputs.claim("--history", history, as: .history)?.open()
     var failures = 0
-    for number in seed...(seed + UInt64(seeds - 1)) {
-      if !etcd && lines == nil {
-        let result = Fuzzer(seed: number, span: length).run()
+    let (first, hasCluster) = (seed, !etcd && lines == nil)
+    try Parallel.map(count: seeds, threads: threads.count) { index in
+      let number = first + UInt64(index)
+      return (
+        cluster: hasCluster ? Fuzzer(seed: number, span: length).run() : nil,
+        etcd: EtcdFuzzer(seed: number).run(), seed: number
+      )
+    } deliver: { results throws(FileProblem) in
+      if let result = results.cluster {
         say(result.text)
         if !result.isGood {
           failures += 1
           save(result.scenario)
         }
       }
-      let result = EtcdFuzzer(seed: number).run()
-      say(result.text)
-      if !result.isGood {
+      say(results.etcd.text)
+      if !results.etcd.isGood {
         failures += 1
-        save(result.scenario)
+        save(results.etcd.scenario)
       }
-      try lines?.append(HistoryLines.text(result.history, seed: number))
+      try lines?.append(HistoryLines.text(results.etcd.history, seed: results.seed))
     }
     return failures
   }

@@ -2,6 +2,7 @@ import ArgumentParser
 import Basics
 import Lessons
 import Manifests
+import Platform
 
 /// `orrery grade FILE…`
 struct GradeCommand: ParsableCommand {
@@ -16,6 +17,11 @@ struct GradeCommand: ParsableCommand {
   @Option(help: "Your copy of the lesson file. Default: the lesson that each file names.")
   var lesson: String?
   @Flag(help: "Print only the table of learners by question, as CSV.") var csv: Bool = false
+  @OptionGroup var threads: ThreadOptions
+
+  private typealias Job = (
+    file: String, work: Result<(book: Int, sheet: AnswerSheet), ManifestProblem>
+  )
 
   /// Loads a lesson. It may use files outside its folder only if it was given with `--lesson`, not
   /// merely named in a learner's file.
@@ -32,6 +38,7 @@ struct GradeCommand: ParsableCommand {
       books.append((name, Gradebook(try load(name))))
       return books.count - 1
     }
+    var jobs: [Job] = []
     for file in files {
       do throws(ManifestProblem) {
         let sheets: [AnswerSheet] = try AnswerSheet.all(
@@ -43,13 +50,30 @@ struct GradeCommand: ParsableCommand {
             let own: Int = try place(name)
             if books[own].book.lesson.id != sheet.lessonID { name = sheet.lessonFile }
           }
-          let index: Int = try place(name)
-          let report: [String] = try books[index].book.grade(sheet, file: file)
-          for line in report where !csv { print(line.escapingControls) }
+          jobs.append((file, .success((try place(name), sheet))))
         }
       } catch {
+        jobs.append((file, .failure(error)))
+      }
+    }
+    var refused: String?
+    Parallel.map(count: jobs.count, threads: threads.count) { [jobs, books] index in
+      let (file, work) = jobs[index]
+      let marked = Result { () throws(ManifestProblem) in
+        let (book, sheet) = try work.get()
+        return (book: book, marks: try books[book].book.mark(sheet, file: file))
+      }
+      return (file: file, marked: marked)
+    } deliver: { file, marked in
+      // A file's first problem ends its grading.
+      guard file != refused else { return }
+      switch marked {
+      case .success((let book, let marks)):
+        books[book].book.enter(marks)
+        for line in marks.report where !csv { print(line.escapingControls) }
+      case .failure(let error):
         Failure.warn((error.location.file == file ? "" : "\(file): ") + error.description)
-        isComplete = false
+        (refused, isComplete) = (file, false)
       }
     }
     let table: GradeTable = GradeTable(books.map(\.book))

@@ -2,25 +2,49 @@ import Basics
 import Engine
 import Manifests
 import Scenarios
+import Synchronization
 
 /// Grades the answer sheets of one lesson, and tallies their predictions.
 public struct Gradebook: Sendable {
+  /// The result of one sheet, before it is entered in the book.
+  public struct Marks: Sendable {
+    public let report: [String]
+    let sheet: AnswerSheet
+    let row: GradeTable.Row
+  }
+
+  /// Keyed by seed, so that sheets with the same seed share the work of opening each scene.
+  private final class Loaders: Sendable {
+    let bySeed: Mutex<[UInt64?: SceneLoader]> = Mutex([:])
+  }
+
   public let lesson: Lesson
   /// One row for each sheet, in the order they were graded.
   private(set) var rows: [GradeTable.Row] = []
   private var sheets: [AnswerSheet] = []
-  /// Keyed by seed, so that sheets with the same seed share the work of opening each scene.
-  private var loaders: [UInt64?: SceneLoader] = [:]
+  private let loaders: Loaders = Loaders()
 
   public init(_ lesson: Lesson) { self.lesson = lesson }
 
   /// Replays a learner's actions and returns the report.
   public mutating func grade(_ sheet: AnswerSheet, file: String) throws(ManifestProblem) -> [String]
   {
+    let marks: Marks = try mark(sheet, file: file)
+    enter(marks)
+    return marks.report
+  }
+
+  public mutating func enter(_ marks: Marks) {
+    sheets.append(marks.sheet)
+    rows.append(marks.row)
+  }
+
+  /// Replays a learner's actions. Several threads may do so at once.
+  public func mark(_ sheet: AnswerSheet, file: String) throws(ManifestProblem) -> Marks {
     try validate(sheet, file: file)
     var seeded: Lesson = lesson
     seeded.seed = sheet.seed
-    var loader: SceneLoader = loaders[sheet.seed] ?? SceneLoader(seeded)
+    var loader: SceneLoader = loaders.bySeed.withLock { $0[sheet.seed] } ?? SceneLoader(seeded)
     var lines: [String] = []
     if sheet.engineRevision != Recording.engineRevision {
       lines.append("  Saved with another version of Orrery: actions may replay differently.")
@@ -54,22 +78,21 @@ public struct Gradebook: Sendable {
       // Only the names: what a checkpoint found can be a command's output, such as a token.
       lines += (run?.checkpoints ?? []).filter { !$0.holds }.map { "     FAIL  " + $0.name }
     }
-    loaders[sheet.seed] = loader
-    sheets.append(sheet)
-    rows.append(
-      GradeTable.Row(
-        learner: file, cells: cells + [String(sheet.rightPredictions(in: lesson)), String(solved)]))
+    loaders.bySeed.withLock { $0[sheet.seed] = loader }
+    let row: GradeTable.Row = GradeTable.Row(
+      learner: file, cells: cells + [String(sheet.rightPredictions(in: lesson)), String(solved)])
     let score: String = lesson.score(predictions: sheet.rightPredictions(in: lesson), tasks: solved)
-    return ["\(file): \(lesson.file). \(score)"] + lines
+    return Marks(report: ["\(file): \(lesson.file). \(score)"] + lines, sheet: sheet, row: row)
   }
 
   /// One histogram for each question; a star marks the right answer.
-  public mutating func histograms() throws(ManifestProblem) -> [String] {
+  public func histograms() throws(ManifestProblem) -> [String] {
     guard let first: AnswerSheet = sheets.first else { return [] }
+    var loader: SceneLoader? = loaders.bySeed.withLock { $0[first.seed] }
     var lines: [String] = []
     for (index, scene) in lesson.scenes.enumerated() {
       guard let prediction: Prediction = scene.prediction,
-        let figures: Figures = try loaders[first.seed]?.open(index).state.figures
+        let figures: Figures = try loader?.open(index).state.figures
       else { continue }
       lines += ["", "\(lesson.id), scene \(index + 1): " + figures.fill(prediction.question)]
       let options: [Int?] = prediction.options.indices.map { $0 } + [nil]
