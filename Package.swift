@@ -235,7 +235,7 @@ let package: Package = Package(
         "Basics", "Engine", "Etcd", "Inspection", "KubeAPI", "LessonFiles", "Manifests", "Platform",
         "Scenarios",
       ]),
-    data("Teaching/LessonFiles", exclude: ["data"]),
+    data("Teaching/LessonFiles", exclude: ["data", "drills"]),
     module(
       "Teaching/Session",
       [

@@ -10,6 +10,7 @@
   X(why_page, "why") \
   X(history_page, "history") \
   X(lessons_page, "lessons") \
+  X(drills_page, "drills") \
   X(scenarios_page, "scenarios") \
   X(recordings_page, "recordings") \
   X(files_page, "files") \
@@ -57,6 +58,9 @@ static const unsigned char history_page[] = {
 };
 static const unsigned char lessons_page[] = {
 #embed "../../Manual/lessons.md" suffix(, 0)
+};
+static const unsigned char drills_page[] = {
+#embed "../../Manual/drills.md" suffix(, 0)
 };
 static const unsigned char scenarios_page[] = {
 #embed "../../Manual/scenarios.md" suffix(, 0)

@@ -17,8 +17,8 @@ struct Orrery: ParsableCommand {
     version: "orrery 0.3.0 (engine revision \(Recording.engineRevision))",
     subcommands: [
       DashboardCommand.self, RunCommand.self, ServeCommand.self, FuzzCommand.self,
-      BenchCommand.self, LessonsCommand.self, LessonCommand.self, GradeCommand.self,
-      ManualCommand.self,
+      BenchCommand.self, LessonsCommand.self, LessonCommand.self, DrillCommand.self,
+      GradeCommand.self, ManualCommand.self,
     ],
     defaultSubcommand: DashboardCommand.self)
 

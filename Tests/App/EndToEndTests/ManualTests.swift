@@ -22,7 +22,9 @@ struct ManualTests {
 
     /// The shell lines that need no terminal.
     var headlessLines: [String] {
-      lines.filter { $0.contains(/^orrery (run|lessons|manual|lesson .*--(check|handout))\b/) }
+      lines.filter {
+        $0.contains(/^orrery (run|lessons|manual|(lesson|drill) .*--(list|check|handout))\b/)
+      }
     }
   }
 
@@ -65,6 +67,8 @@ struct ManualTests {
     let text = example.text
     if text.contains("kind: Lesson") {
       _ = try run("orrery lesson a.yaml --check", files: ["a.yaml": text])
+    } else if text.contains("kind: Drill") {
+      _ = try run("orrery drill a.yaml --check", files: ["a.yaml": text])
     } else if text.contains("kind: Scenario") {
       _ = try run("orrery run a.yaml", files: ["a.yaml": text])
     } else if text.hasPrefix("apiVersion:") {

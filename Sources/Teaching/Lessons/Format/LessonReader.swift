@@ -5,10 +5,10 @@ import Scenarios
 
 /// Reads lesson files (`apiVersion: orrery/v1`, `kind: Lesson`).
 public struct LessonReader {
-  private let syntax: ScenarioSyntax
+  let syntax: ScenarioSyntax
   /// Placeholder values for the figures defined so far, used to validate the steps that refer to
   /// them.
-  private var figures: Figures = Figures()
+  var figures: Figures = Figures()
 
   /// Parses the lesson in `bytes`. `file` is the name used in errors.
   ///
@@ -31,7 +31,7 @@ public struct LessonReader {
     return try reader.lesson(tree)
   }
 
-  private init(syntax: ScenarioSyntax) { self.syntax = syntax }
+  init(syntax: ScenarioSyntax) { self.syntax = syntax }
 
   private mutating func lesson(_ tree: YAMLTree) throws(ManifestProblem) -> Lesson {
     try syntax.check(tree, ["apiVersion", "kind", "metadata", "cluster", "scenes"])
@@ -129,7 +129,7 @@ public struct LessonReader {
   }
 
   /// One text, or a list of them.
-  private func texts(_ tree: YAMLTree?, of noun: String) throws(ManifestProblem) -> [String] {
+  func texts(_ tree: YAMLTree?, of noun: String) throws(ManifestProblem) -> [String] {
     guard let tree else { return [] }
     var items: [YAMLTree] = [tree]
     if case .array = tree.json { items = try syntax.list(tree, of: noun, 1...20) }
@@ -142,7 +142,7 @@ public struct LessonReader {
     return texts
   }
 
-  private mutating func steps(_ tree: YAMLTree?) throws(ManifestProblem) -> [LessonStep] {
+  mutating func steps(_ tree: YAMLTree?) throws(ManifestProblem) -> [LessonStep] {
     guard let tree else { return [] }
     let steps: [LessonStep] = try syntax.list(tree, of: "steps", 0...1000).map(LessonStep.init)
     for step in steps {
@@ -158,7 +158,7 @@ public struct LessonReader {
   }
 
   /// Text for the learner, as one paragraph.
-  private func prose(_ tree: YAMLTree?) throws(ManifestProblem) -> String {
+  func prose(_ tree: YAMLTree?) throws(ManifestProblem) -> String {
     guard let tree else { return "" }
     if case .bool = tree.json {
       throw syntax.problem(tree, "expected text; put quotes around yes, no, true and false")

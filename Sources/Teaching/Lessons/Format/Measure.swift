@@ -16,7 +16,7 @@ struct Measure: Sendable {
 extension Measure {
   private enum Kind: String, CaseIterable {
     case since, oneOf, leader, follower, memberID, etcd, nodes, apiServers
-    case pods, readyPods, restarts, podName, nodeOf, containers, copies, traffic
+    case pods, readyPods, restarts, podName, nodeOf, containers, copies, traffic, rolledOut
   }
   private enum Origin: String, CaseIterable { case run, fault }
   private enum NodeState: String, CaseIterable { case ready, notReady, evicting }
@@ -88,6 +88,14 @@ extension Measure {
       let service: ObjectKey = ObjectKey(
         namespace: try option("namespace") ?? "default", name: try syntax.text(value))
       self = .count { $0.traffic(to: [service], requests: 100).first?.succeeded ?? 0 }
+    case .rolledOut:
+      let words: [Substring] = try syntax.text(value).split(separator: "/")
+      let kinds: [ResourceKind] = [.deployment, .statefulSet]
+      guard words.count == 2,
+        let kind: ResourceKind = kinds.first(where: { $0.singular == words[0] })
+      else { throw syntax.problem(value, "expected deployment/NAME or statefulset/NAME") }
+      self = .rolledOut(
+        kind, ObjectKey(namespace: try option("namespace") ?? "default", name: String(words[1])))
     case .pods, .readyPods, .restarts, .podName, .nodeOf:
       self = .pods(
         kind, try syntax.selector(value), namespace: try option("namespace") ?? "default",
@@ -122,6 +130,18 @@ extension Measure {
     case .podName: return name { chosen($0).first?.metadata.name }
     case .nodeOf: return name { chosen($0).map(\.spec.nodeName).first { !$0.isEmpty } }
     default: return count { chosen($0).count }
+    }
+  }
+
+  /// A workload's ready pods, or 0 until all its pods have the latest template.
+  private static func rolledOut(_ kind: ResourceKind, _ key: ObjectKey) -> Measure {
+    count { world in
+      guard let object: JSONValue = world.object(kind, key)?.json() else { return 0 }
+      func status(_ field: String) -> Int64 { object["status"]?[field]?.integerValue ?? 0 }
+      let isCurrent: Bool =
+        status("observedGeneration") == object["metadata"]?["generation"]?.integerValue
+        && status("updatedReplicas") == status("replicas")
+      return isCurrent ? Int(status("readyReplicas")) : 0
     }
   }
 

@@ -1,0 +1,1 @@
+# Drills of the topic "access". The manual's page "drills" describes the format.

@@ -1,0 +1,91 @@
+# The applications that drills break, each with the check that it works.
+
+# An nginx Deployment $(app) behind a Service, and a bystander.
+apiVersion: orrery/v1
+kind: Sample
+metadata: {name: web}
+names:
+  app: [checkout, catalog, search, billing, booking, orders, profile, tickets]
+  bystander: [docs, wiki, status, blog]
+  replicas: [3]
+setup:
+  - apply:
+      - apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: $(app), labels: {app: $(app)}}
+        spec:
+          replicas: $(replicas)
+          selector: {matchLabels: {app: $(app)}}
+          template:
+            metadata: {labels: {app: $(app)}}
+            spec:
+              containers:
+                - name: web
+                  image: nginx:1.27
+                  ports: [{name: http, containerPort: 80}]
+                  readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 5}
+                  resources: {requests: {cpu: 100m, memory: 64Mi}}
+      - apiVersion: v1
+        kind: Service
+        metadata: {name: $(app), labels: {app: $(app)}}
+        spec: {selector: {app: $(app)}, ports: [{port: 80, targetPort: 80}]}
+  - kubectl: create deployment $(bystander) --image=httpd:2.4 --port=80
+  - kubectl: expose deployment $(bystander)
+  - until: {traffic: $(app), atLeast: 100}
+  - until: {deployment: $(app), available: $(replicas)}
+check:
+  - {check: $(app) answers, that: {traffic: $(app), atLeast: 100}, requests: true}
+  - check: $(replicas) replicas are ready and up to date
+    that: {value: {rolledOut: deployment/$(app)}, atLeast: $(replicas)}
+---
+# A Deployment $(client) that calls $(app) by name, and logs the result.
+apiVersion: orrery/v1
+kind: Sample
+metadata: {name: client}
+uses: [web]
+names:
+  client: [storefront, gateway, portal, mobile-api]
+setup:
+  - kubectl: >
+      create deployment $(client) --image=busybox:1.36 -- sh -c
+      'trap exit TERM; while true; do wget -q -T 2 -O /dev/null http://$(app) && echo "$(app): ok"; sleep 10; done'
+  - until: {deployment: $(client), available: 1}
+check:
+  - check: $(client) reaches $(app)
+    requests: true
+    run:
+      - {kubectl: exec deploy/$(client) -- wget -q -T 1 -O- http://$(app), output: nginx, timeout: 3s}
+---
+# A StatefulSet $(db) of one pod, with a file on its volume that must survive.
+apiVersion: orrery/v1
+kind: Sample
+metadata: {name: database}
+names:
+  db: [ledger, sessions, inventory, accounts]
+setup:
+  - apply:
+      - apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: $(db)}
+        spec:
+          serviceName: $(db)
+          selector: {matchLabels: {app: $(db)}}
+          template:
+            metadata: {labels: {app: $(db)}}
+            spec:
+              containers:
+                - {name: db, image: "redis:7.4", volumeMounts: [{name: data, mountPath: /data}]}
+          volumeClaimTemplates:
+            - metadata: {name: data}
+              spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+      - apiVersion: v1
+        kind: Service
+        metadata: {name: $(db)}
+        spec: {selector: {app: $(db)}, ports: [{port: 6379}]}
+  - until: {traffic: $(db), atLeast: 100}
+  - kubectl: exec $(db)-0 -- sh -c 'echo 4711 > /data/records'
+check:
+  - {check: $(db) answers, that: {traffic: $(db), atLeast: 100}, requests: true}
+  - check: $(db) has its data
+    run:
+      - {kubectl: exec $(db)-0 -- cat /data/records, output: "4711", timeout: 3s}

@@ -1,0 +1,1 @@
+# Drills of the topic "scheduling". The manual's page "drills" describes the format.

@@ -1,0 +1,56 @@
+import Basics
+import Engine
+import Manifests
+
+/// A drill played headless: it must be broken at first, stay broken if nobody acts, and be cured by
+/// its model repair.
+public struct DrillCheck: Sendable {
+  /// A transcript, which also serves as the teacher's answer key.
+  public private(set) var lines: [String] = []
+  public private(set) var passed: Bool = true
+  public private(set) var brokeInvariant: Bool = false
+
+  /// Throws if the cluster cannot be set up or broken.
+  public init(_ drill: Drill) throws(ManifestProblem) {
+    let opening: Incident = try Incident(drill)
+    let source: DrillSource = drill.source
+    lines = ["\(source.id): \(source.title) (\(source.topic.rawValue), level \(source.level))"]
+    lines += opening.causes.map { "   Cause: " + $0.text } + ["   Complaint: " + opening.complaint]
+    let failing: [DrillJudge.Verdict] = opening.judge.verdicts.filter { !$0.holds }
+    note("It is broken at first", failing.contains { !$0.isGuard }, failing)
+    let guards: [DrillJudge.Verdict] = failing.filter(\.isGuard)
+    if !guards.isEmpty { note("What must be kept holds at first", false, guards) }
+    do throws(ManifestProblem) {
+      lines += try opening.evidence().map { "   Evidence: " + $0.text }
+    } catch {
+      note("The evidence is there: \(error)", false)
+    }
+    var idle: Incident = opening
+    idle.pass(.minutes(10), stride: .seconds(5)) { $0.isCured }
+    note("It stays broken for ten minutes if nobody acts", !idle.judge.isCured)
+    var repaired: Incident = opening
+    do throws(ManifestProblem) {
+      lines += try repaired.repair().map { "   Repair: " + $0.text }
+      let time: Span = repaired.timeline.now - opening.timeline.now
+      note(
+        "The model repair cures it (\(time.brief))", repaired.judge.isCured,
+        repaired.judge.verdicts.filter { !$0.holds })
+    } catch {
+      note("The model repair runs: \(error)", false)
+    }
+    if let violation = [idle, repaired].flatMap(\.timeline.world.monitor.violations).first {
+      note("No invariant breaks: \(violation)", false)
+      brokeInvariant = true
+    }
+    lines += opening.explanations.map { "   " + $0 }
+    lines.append("\(passed ? "PASS" : "FAIL") \(source.id), seed \(drill.seed)")
+  }
+
+  private mutating func note(_ claim: String, _ holds: Bool, _ failing: [DrillJudge.Verdict] = []) {
+    lines.append("   \(holds ? "PASS" : "FAIL")  \(claim)")
+    lines += failing.map {
+      "         [ ] \($0.name): " + $0.detail.split(separator: "\n").joined(separator: " ")
+    }
+    passed = passed && holds
+  }
+}

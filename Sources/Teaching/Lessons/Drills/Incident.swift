@@ -1,0 +1,95 @@
+import Basics
+import Engine
+import KubeAPI
+import Manifests
+import Scenarios
+
+/// A drill's cluster: built, broken, and left alone until the symptoms show.
+public struct Incident: Sendable {
+  /// A command or fault of the drill or the learner.
+  public struct Change: Sendable {
+    public let at: Tick
+    public let text: String
+    public var output: String = ""
+  }
+
+  public let drill: Drill
+  /// It starts just before the breakage.
+  public private(set) var timeline: Timeline
+  public private(set) var causes: [Change] = []
+  public private(set) var judge: DrillJudge
+  private(set) var state: ScriptState = ScriptState()
+
+  /// How long the model repair may take to work.
+  static let patience: Span = .minutes(10)
+
+  /// Throws if a step of the setup or the breakage fails.
+  public init(_ drill: Drill) throws(ManifestProblem) {
+    self.drill = drill
+    judge = DrillJudge(drill)
+    var world: World = ScenarioRunner(Scenario(name: drill.source.id, cluster: drill.cluster)).world
+    for script in drill.setup {
+      var run: ScriptRun = ScriptRun(script.steps, file: script.file, state: state, at: world.now)
+      run.finish(on: &world)
+      if let problem: ManifestProblem = run.problem { throw problem }
+      state = run.state
+    }
+    timeline = Timeline(world)
+    pass(.seconds(2))
+    causes = try play(drill.breakage)
+    pass(.seconds(30))
+  }
+
+  public var complaint: String { state.figures.fill(drill.complaint) }
+  public var hints: [String] { drill.hints.map(state.figures.fill) }
+  public var explanations: [String] { drill.explanations.map(state.figures.fill) }
+
+  /// The commands that lead to the cause, with their output. Throws if one does not print what the
+  /// drill says it does.
+  public func evidence() throws(ManifestProblem) -> [Change] {
+    var copy: Incident = self
+    return try copy.play(drill.evidence)
+  }
+
+  /// Plays the model repair, and waits for it to work. Returns its commands.
+  public mutating func repair() throws(ManifestProblem) -> [Change] {
+    let changes: [Change] = try play(drill.repair)
+    pass(Self.patience) { $0.isCured }
+    return changes
+  }
+
+  /// Lets time pass in strides of `stride`, until the judge's state is `isDone`.
+  mutating func pass(
+    _ span: Span, stride: Span = .seconds(1), until isDone: (DrillJudge) -> Bool = { _ in false }
+  ) {
+    let end: Tick = timeline.now + span
+    judge.trialInterval = stride * 5
+    while timeline.now < end, !isDone(judge) {
+      timeline.advance(to: min(end, timeline.now + stride))
+      judge.look(at: timeline.world, state)
+    }
+  }
+
+  private mutating func play(_ scripts: [Drill.Script]) throws(ManifestProblem) -> [Change] {
+    var changes: [Change] = []
+    for script in scripts {
+      var run: ScriptRun = ScriptRun(
+        script.steps, file: script.file, state: state, at: timeline.now)
+      while !run.isFinished {
+        let (now, known): (Tick, Int) = (timeline.now, run.actions.count)
+        run.step(on: &timeline)
+        changes += run.actions[known...].map { action in
+          // A manifest says more than `apply -f -` does.
+          let manifest: String? = script.steps[action.step].tree["apply"]?.json.text()
+          return Change(
+            at: now, text: action.text + (manifest.map { " <<< '\($0)'" } ?? ""),
+            output: action.output)
+        }
+        if judge.isDue(at: timeline.now) { judge.look(at: timeline.world, run.state) }
+      }
+      if let problem: ManifestProblem = run.problem { throw problem }
+      state = run.state
+    }
+    return changes
+  }
+}
