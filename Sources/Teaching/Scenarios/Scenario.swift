@@ -31,7 +31,8 @@ public struct Scenario: Sendable {
 public struct ScenarioStep: Sendable {
   /// The action or check that a step performs.
   public enum Action: Sendable {
-    case apply([ManifestDocument])
+    /// The objects, and the exit code expected of `kubectl apply` (nil: any).
+    case apply([ManifestDocument], exitCode: Int32?)
     /// kubectl's arguments, and the exit code expected of it (nil: any).
     case kubectl([String], exitCode: Int32?)
     /// The arguments of etcdctl, etcdutl or etcd (program name first), its standard input, and the

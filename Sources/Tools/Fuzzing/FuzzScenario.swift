@@ -40,7 +40,9 @@ public struct FuzzScenario: Sendable {
     steps.append(.optional(inputs.map { recording.action($0) }.joined(separator: "\n  - ")))
   }
 
-  mutating func apply(_ object: String) { steps.append(.optional("apply: \(object)")) }
+  mutating func apply(_ object: String, timeout: Span) {
+    steps.append(.optional("apply: \(object)\n    exitCode: any\n    timeout: \(timeout.text)"))
+  }
 
   mutating func add(_ input: Input) {
     var recording: Recording = Recording(spec)
@@ -74,7 +76,7 @@ public struct FuzzScenario: Sendable {
     steps.indices.filter { if case .optional = steps[$0] { true } else { false } }
   }
 
-  /// Removes steps, in ever smaller groups, for as long as the same check fails (delta debugging).
+  /// Removes steps, in ever smaller groups, for as long as it fails in the same way (delta debugging).
   /// Returns nil if the scenario does not fail.
   ///
   /// - Parameter budget: the largest number of trial runs.
@@ -100,12 +102,21 @@ public struct FuzzScenario: Sendable {
     return best
   }
 
-  /// Runs the file as `orrery run` would, and names the first check that fails.
+  /// Runs the file as `orrery run` would, and names the first check that fails. Clusters fail to
+  /// converge for unrelated reasons, so that check also names its first unmet goal.
   private func failure() -> String? {
     guard let scenario: Scenario = try? ScenarioReader.read(bytes: Array(text.utf8), file: name)
     else { return nil }
     var runner: ScenarioRunner = ScenarioRunner(scenario)
     try? runner.run()
-    return runner.world.monitor.violations.first?.rule.rawValue ?? runner.failed.first?.text
+    if let violation = runner.world.monitor.violations.first { return violation.rule.rawValue }
+    guard let failed = runner.failed.first else { return nil }
+    guard failed.text == Predicate.converged.text else { return failed.text }
+    return Self.withoutCounts(failed.found)
+  }
+
+  /// Numbers of replicas may change as steps are removed.
+  private static func withoutCounts(_ goal: String) -> String {
+    goal.split(separator: " ").filter { $0.first?.isNumber != true }.joined(separator: " ")
   }
 }

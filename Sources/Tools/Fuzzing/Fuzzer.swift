@@ -140,7 +140,7 @@ public struct Fuzzer: Sendable {
       give(input)
       return true
     case .apply(let object):
-      scenario.apply(object)
+      scenario.apply(object, timeout: .minutes(1))
       guard
         let documents: [ManifestDocument] = try? ManifestReader.read(
           text: "---\n" + object, file: scenario.name)

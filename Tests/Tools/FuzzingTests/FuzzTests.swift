@@ -43,7 +43,20 @@ struct FuzzTests {
     #expect(try play(result.scenario.text).world.digest().hexadecimal == result.digest)
     let shrunk = try #require(result.scenario.shrunk())
     #expect((1...2).contains(shrunk.inputCount) && result.scenario.inputCount > 3, "\(shrunk.text)")
-    #expect(try play(shrunk.text).failed.count == 1)
+    let subjects = try [result.scenario, shrunk].map { scenario in
+      try play(scenario.text).failed.map { $0.found.split(separator: " ").prefix(2) }
+    }
+    #expect(subjects[0].count == 1 && subjects[0] == subjects[1])
+  }
+
+  @Test func aScenarioGoesOnAfterAnApplyThatFails() throws {
+    let result = Fuzzer(seed: 29369, span: .seconds(70)).run()
+    let runner = try play(result.scenario.text)
+    #expect(
+      runner.entries.contains {
+        if case .act(let act) = $0 { act.text == "apply" && act.exitCode == 1 } else { false }
+      })
+    #expect(runner.isFinished && runner.world.digest().hexadecimal == result.digest)
   }
 
   /// The first seed whose scenario has each of these inputs passes, and its scenario repeats it.

@@ -20,7 +20,7 @@ extension ScenarioParser {
     /// The sibling fields allowed with this verb, in addition to `at` and `events`.
     var siblingKeys: [String] {
       switch self {
-      case .kubectl: ["exitCode", "output"] + ScenarioParser.timeWords
+      case .apply, .kubectl: ["exitCode", "output"] + ScenarioParser.timeWords
       case .etcdctl, .etcdutl, .etcd:
         ["exitCode", "output", "input"] + ScenarioParser.timeWords
       case .fail: ["how", "count"] + Fault.Effect.namesWithArgument
@@ -29,7 +29,7 @@ extension ScenarioParser {
       case .load: ["rate"]
       case .etcdClients: ["seed"]
       case .heal, .kill, .fault, .request, .client, .terminal: ["command"]
-      case .apply, .wait, .message, .addNode, .removeNode: []
+      case .wait, .message, .addNode, .removeNode: []
       }
     }
   }
@@ -74,7 +74,7 @@ extension ScenarioParser {
     _ verb: Verb, _ value: YAMLTree, beside step: YAMLTree
   ) throws(ManifestProblem) -> ScenarioStep.Action {
     switch verb {
-    case .apply: return .apply(try manifests(value))
+    case .apply: return .apply(try manifests(value), exitCode: try exitCode(step))
     case .kubectl:
       let line = try text(value)
       if let why = KubectlInvocation.shellProblem(in: line) { throw problem(value, why) }

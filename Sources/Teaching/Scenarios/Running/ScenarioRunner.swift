@@ -66,8 +66,8 @@ public struct ScenarioRunner: Sendable {
     }
     if let at = step.at { world.reach(at, events: step.events) }
     switch step.action {
-    case .apply(let manifests):
-      return kubectl(.apply(manifests, context: context), exitCode: 0, step, words: "apply")
+    case .apply(let manifests, let exitCode):
+      return kubectl(.apply(manifests, context: context), exitCode: exitCode, step, words: "apply")
     case .kubectl(let arguments, let exitCode):
       return kubectl(
         KubectlInvocation(arguments, context: context.discovering(world.registry)),

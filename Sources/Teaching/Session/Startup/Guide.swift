@@ -35,7 +35,7 @@ package struct Guide: Sendable {
 
   private static func words(_ action: ScenarioStep.Action) -> String {
     switch action {
-    case .apply(let manifests):
+    case .apply(let manifests, _):
       "apply \(manifests.map { $0.object.reference.text }.joined(separator: ", ")) (press x)"
     case .etcdctl(let words, _, _): ":\(words.joined(separator: " ")) (press x)"
     case .kubectl(let words, _): ":\(words.joined(separator: " ")) (press x)"
@@ -82,7 +82,9 @@ extension ClusterSession.Options {
   public mutating func take(_ scenario: Scenario) {
     spec = scenario.cluster
     var rest = scenario.steps[...]
-    while let step = rest.first, case .apply(let applied) = step.action {
+    while let step = rest.first, case .apply(let applied, let exitCode) = step.action,
+      exitCode ?? 0 == 0
+    {
       manifests += applied
       rest.removeFirst()
     }
@@ -99,7 +101,7 @@ extension ClusterSession {
           ?? "no scenario is running")
     }
     switch step.action {
-    case .apply(let manifests):
+    case .apply(let manifests, _):
       start(.apply(manifests, context: kubectlContext), words: "apply -f \(step.source)")
     case .kubectl(let words, _):
       let invocation: KubectlInvocation = KubectlInvocation(
