@@ -23,6 +23,10 @@ extension World {
       guard control.outlivesProcess || delivery.isFor(processes[id].incarnation) else {
         return
       }
+      // A client must hear of a failed dial, or it waits for its lost requests forever.
+      if case .dialFailed = control, processes[id].state == .paused {
+        return processes[id].backlog.append(delivery)
+      }
       perform(control, on: id, cause: delivery.cause)
       return
     }
