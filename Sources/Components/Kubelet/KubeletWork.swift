@@ -26,7 +26,8 @@ struct KubeletWork: Sendable {
     case nodeStatus(tryNumber: Int)
     case nodeForStatus(tryNumber: Int)
     case podStatus(UInt64, version: UInt64)
-    case podForStatus(UInt64)
+    /// With the pod's revision that the kubelet held when it asked.
+    case podForStatus(UInt64, held: Int64)
     case podDelete(UInt64)
     case mirrorPod(String)
     case token(UInt64)
@@ -284,13 +285,17 @@ struct KubeletWork: Sendable {
   private mutating func handle(_ call: Call, _ response: APIResponse, _ step: inout Step) {
     switch call {
     case .pods(let call):
+      let seen = pods.resourceVersion
       let (deltas, next) = _pods.wrappedValue.answered(
         call, response, now: step.now, seed: config.seed)
+      if case .list = response { takeRestoredPods(upTo: max(seen, pods.resourceVersion), &step) }
       podsChanged(deltas, &step)
       follow(next, .pods, &step)
     case .node(let call):
+      let seen = nodes.resourceVersion
       let (deltas, next) = _nodes.wrappedValue.answered(
         call, response, now: step.now, seed: config.seed)
+      if case .list = response { takeRestoredNode(upTo: max(seen, nodes.resourceVersion)) }
       nodeChanged(deltas, &step)
       follow(next, .node, &step)
       startPodsInformer(&step)
@@ -300,7 +305,7 @@ struct KubeletWork: Sendable {
     case .nodeForStatus(let number): nodeForStatusAnswered(number, response, &step)
     case .podStatus(let number, let version):
       podStatusAnswered(number, version, response, &step)
-    case .podForStatus(let number): podForStatusAnswered(number, response, &step)
+    case .podForStatus(let number, let held): podForStatusAnswered(number, held, response, &step)
     case .mirrorPod(let name): mirrorPodAnswered(name, &step)
     case .podDelete(let number): podDeleteAnswered(number, response, &step)
     case .token(let number): tokenAnswered(number, response, &step)

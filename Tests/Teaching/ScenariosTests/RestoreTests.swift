@@ -58,6 +58,69 @@ struct RestoreTests {
     #expect(world.kubectl("get statefulset db -o jsonpath={.spec.replicas}").text.hasPrefix("2"))
   }
 
+  /// Takes a snapshot between two groups of steps, and restores it.
+  private func expectAfterRestore(before: String, lost: String, then: String) throws {
+    try expectPasses(
+      """
+      \(before)
+      - etcdctl: snapshot save \(snapshot)
+      \(lost)
+      - etcdutl: snapshot restore \(snapshot) --bump-revision 1000000 --mark-compacted
+      \(then)
+      """)
+  }
+
+  @Test func theKubeletCorrectsARestoredPodStatus() throws {
+    try expectAfterRestore(
+      before: "- kubectl: run web --image=nginx\n- wait: 500ms", lost: "- until: converged",
+      then: "- wait: 70s\n- expect: {pods: {selector: run=web, ready: 1}}")
+  }
+
+  @Test func theKubeletCorrectsARestoredNodeStatus() throws {
+    try expectAfterRestore(
+      before: "", lost: "- kubectl: run web --image=nginx\n- until: converged\n- wait: 20s",
+      then: "- wait: 70s\n- {kubectl: get node worker-1 -o yaml, output: nginx}")
+  }
+
+  @Test func aPodRestoredWhileItStopsStartsAgain() throws {
+    try expectAfterRestore(
+      before: """
+        - apply:
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: slow}
+            spec:
+              terminationGracePeriodSeconds: 90
+              containers: [{name: main, image: busybox, command: [sleep, "9999"]}]
+        - until: converged
+        """,
+      lost: """
+        - kubectl: delete pod slow --wait=false
+        - wait: 1s
+        - etcdctl: del /registry/pods/default/slow
+        - wait: 1s
+        """,
+      then: "- wait: 2m\n- {kubectl: exec slow -- echo alive, output: alive}")
+  }
+
+  @Test func aRestoreMayRemoveAnEphemeralContainer() throws {
+    try expectAfterRestore(
+      before: "- kubectl: run web --image=nginx\n- until: converged",
+      lost: """
+        - request: {verb: patch, kind: pods, namespace: default, name: web,
+            subresource: ephemeralcontainers, patch: {format: merge,
+            document: {spec: {ephemeralContainers: [{name: d, image: busybox, stdin: true}]}}}}
+        - wait: 15s
+        - {kubectl: get pod web -o yaml, output: ephemeralContainerStatuses}
+        """,
+      then: """
+        - wait: 70s
+        - kubectl: label pod web a=b
+        - until: converged
+        - {kubectl: delete pod web, timeout: 1m}
+        """)
+  }
+
   @Test func anUnreadableOwnerIsNotAbsent() throws {
     let key = "/registry/statefulsets/default/db"
     let reads = """

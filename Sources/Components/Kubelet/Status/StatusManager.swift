@@ -120,7 +120,8 @@ extension KubeletWork {
         let get = APIRequest(
           .get, .pod, namespace: worker.key.namespace, name: worker.key.name)
         kubelet.client.call(
-          get, tag: .podForStatus(number), now: step.now, into: &step.effects)
+          get, tag: .podForStatus(number, held: worker.object.resourceVersion), now: step.now,
+          into: &step.effects)
       case .status(let status) where status.isNotFound:
         // The informer will report the deletion, or a new pod with the same name.
         worker.ackedVersion = max(worker.ackedVersion, version)
@@ -131,7 +132,7 @@ extension KubeletWork {
   }
 
   mutating func podForStatusAnswered(
-    _ number: UInt64, _ response: APIResponse, _ step: inout Step
+    _ number: UInt64, _ held: Int64, _ response: APIResponse, _ step: inout Step
   ) {
     update(number, &step) { kubelet, worker, step in
       worker.isSending = false
@@ -141,7 +142,8 @@ extension KubeletWork {
       }
       // A different UID means that this pod was deleted and its name reused.
       guard object.metadata.uid == worker.uid else { return }
-      worker.take(object)
+      // A GET is a consistent read, so it goes back in time only after an etcd restore.
+      if object.resourceVersion < held { worker.replace(with: object) } else { worker.take(object) }
       kubelet.sendStatus(&worker, &step)
     }
   }
