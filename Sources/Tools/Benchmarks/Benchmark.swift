@@ -18,7 +18,7 @@ package struct Benchmark: Sendable {
 
   package static let all =
     [kernel] + raftFamily + mvccFamily + [etcdElection]
-    + [cluster, firstFrame, frame8, frame1000, views10, viewsLate, views1000]
+    + [cluster, firstFrame, pausedDashboard, frame8, frame1000, views10, viewsLate, views1000]
     + [converge100, converge1000]
     + [timelineSmall, timeline, sceneOpening]
     + gateway

@@ -8,7 +8,9 @@ extension Benchmark {
   static let firstFrame: Benchmark = Benchmark(name: "first-frame") {
     let (width, height): (Int, Int) = (200, 60)
     let stopwatch: Stopwatch = Stopwatch()
-    let boot: Boot? = measureBoot(width: width, height: height)
+    let boot: Boot? = withPausedDashboard(width: width, height: height) { terminal, seconds in
+      (seconds, Stopwatch.peakMemoryMiB(of: terminal.child))
+    }
     return figures(
       "first-frame", stopwatch,
       [
@@ -20,8 +22,11 @@ extension Benchmark {
 
   private typealias Boot = (seconds: Double, memoryMiB: Int64?)
 
-  /// Nil if the dashboard does not start, or has not booted after a minute.
-  private static func measureBoot(width: Int, height: Int) -> Boot? {
+  /// Starts a paused dashboard on a pseudo-terminal, and calls `measure` with the seconds that its
+  /// boot took. Nil if it does not start, or has not booted after a minute.
+  static func withPausedDashboard<Result>(
+    width: Int, height: Int, _ measure: (PseudoTerminal, Double) -> Result
+  ) -> Result? {
     guard let program: String = CommandLine.arguments.first else { return nil }
     // Keep the user's configuration and history from affecting the run.
     let command: [String] = [
@@ -43,7 +48,7 @@ extension Benchmark {
       screen.feed(bytes)
       // The header shows PAUSE only once the cluster and its application are up.
       if screen.buffer.row(0).map(\.character).joined().contains("PAUSE") {
-        return (arrival, Stopwatch.peakMemoryMiB(of: terminal.child))
+        return measure(terminal, arrival)
       }
     }
     return nil

@@ -15,6 +15,19 @@ struct Stopwatch {
     return stopwatch.cpuMicroseconds
   }
 
+  /// The processor time of all threads of another process; nil if the system does not report it.
+  static func cpuMilliseconds(of process: pid_t) -> Double? {
+    #if canImport(Glibc)
+      var (clock, time) = (clockid_t(), timespec())
+      guard clock_getcpuclockid(process, &clock) == 0, clock_gettime(clock, &time) == 0 else {
+        return nil
+      }
+      return Double(time.tv_sec) * 1e3 + Double(time.tv_nsec) / 1e6
+    #else
+      return nil
+    #endif
+  }
+
   private static func cpuNow() -> Double {
     let usage = usage
     return Double(usage.ru_utime.tv_sec + usage.ru_stime.tv_sec) * 1e6
