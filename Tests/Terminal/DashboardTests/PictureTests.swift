@@ -25,6 +25,92 @@ struct PictureTests {
     #expect(Tiles.role(workload: 0, revision: 1) != Tiles.role(workload: 0, revision: 2))
   }
 
+  @Test func aRolloutIsToldToItsEnd() {
+    var desk = Desk(picture: (80, 24))
+    desk.command("set image deployment/web nginx=nginx:1.28")
+    var captions: [String] = []
+    while captions.count < 40, !desk.text.contains("nothing happens") {
+      captions.append(desk.caption)
+      #expect(!desk.lines[0].contains("available"), "\(desk.text)")
+      #expect(!desk.text.contains(/\bwe v/), "\(desk.text)")
+      desk.press("N")
+      desk.settle()
+    }
+    #expect(captions.contains { $0.contains("wants 5 pods of web v1") }, "\(captions)")
+    #expect(captions.contains { $0.contains("is removed from etcd") }, "\(captions)")
+    #expect(desk.state.observation.pods.userCount == 8 && !desk.text.contains("web v1"))
+  }
+
+  @Test func refusedRequestsAreExplainedWhenNothingIsBroken() {
+    var desk = Desk(picture: (80, 24))
+    desk.command("expose deployment web --name wrong --port 80 --target-port 81")
+    desk.loop.edit { $0.send(.step(.seconds(3))) }
+    desk.press("esc")
+    #expect(desk.text.contains("a pod stopped or is not listening"), "\(desk.text)")
+  }
+
+  @Test func aTileNeverCutsANameWithoutAnEllipsis() {
+    var desk = Desk(picture: (80, 24))
+    desk.command("create deployment recommendations --image nginx:1.27 --replicas 5")
+    desk.command("set image deployment/web nginx=nginx:1.28")
+    let names = ["web", "cache", "recommendations"]
+    var seen: Set<String> = []
+    for replicas in [6, 12, 24] {
+      desk.command("scale deployment web --replicas \(replicas)")
+      desk.loop.edit { $0.send(.step(.seconds(1))) }
+      desk.press("esc")
+      for size in [(80, 24), (96, 26), (120, 40), (160, 50)] {
+        (desk.width, desk.height) = size
+        desk.frame()
+        let cards = desk.lines.drop { !$0.contains("╭worker-1") }.dropFirst()
+          .prefix { !$0.contains("╰") }
+        for word in cards.joined().matches(of: /[\w…-]+/).map({ String($0.output) })
+        where names.contains(where: { $0.hasPrefix(word.replacing("…", with: "")) }) {
+          #expect(names.contains(word) || word.hasSuffix("…") && word.count > 3, "\(desk.text)")
+          seen.insert(word)
+        }
+      }
+    }
+    #expect(seen.contains("web") && seen.contains { $0.hasSuffix("…") }, "\(seen)")
+  }
+
+  @Test func whatHasJustBeenDoneIsNotAlsoNext() {
+    var desk = Desk(picture: (80, 24))
+    desk.press("j f space + +")
+    var seen: Set<String> = []
+    for _ in 0..<3_000 where !desk.caption.contains("the pod is ready") {
+      desk.frame()
+      guard let rows = desk.state[OverviewScreen.self].rows, let last = rows.steps.last else {
+        continue
+      }
+      let next = desk.lines.first { $0.hasPrefix(" next ") } ?? ""
+      for (done, pending) in [("marks worker-2", "will mark"), ("evicts ", "will evict")]
+      where last.action.hasPrefix(done) {
+        seen.insert(done)
+        #expect(!next.contains(pending), "\(desk.text)")
+      }
+      let queue = rows.picture.queue.map { ObjectReference(.pod, $0.key) }
+      if last.actor == "scheduler", queue.allSatisfy(last.subjects.contains) {
+        seen.insert("places")
+        #expect(!next.contains("find a node"), "\(desk.text)")
+      }
+    }
+    #expect(seen.count == 3, "\(seen)")
+  }
+
+  @Test func theMarksAndThePercentageAreExplained() {
+    var desk = Desk(picture: (80, 24))
+    #expect(desk.lines[0].contains("requests 100% ok"), "\(desk.text)")
+    desk.press("j f")
+    #expect(desk.text.contains("■ ready  ✖ dead"), "\(desk.text)")
+    (desk.width, desk.height) = (200, 60)
+    desk.frame()
+    let legend = ["% succeed", "□ starting", "colour: workload", "requests: the share"]
+    #expect(legend.allSatisfy(desk.text.contains), "\(desk.text)")
+    let help = KeyTable().bindings(desk.loop.theme.glyphs, context: .main)
+    #expect(["■", "◍", "colour", "requests"].allSatisfy(help.map(\.sign).contains))
+  }
+
   @Test func aPodThatRunsAlthoughItWasDeletedIsAnOutline() throws {
     var desk = Desk(picture: (120, 40))
     let pod = try #require(desk.state.observation.pods.userPods.first { $0.node == "worker-2" })

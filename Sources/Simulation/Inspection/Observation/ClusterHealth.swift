@@ -81,7 +81,10 @@ package struct ClusterHealth: Sendable {
     for deployment in world.userObjects(.deployment).compactMap(\.deployment) {
       let name: String = deployment.metadata.name
       let desired: Int32 = deployment.spec.replicas ?? 1
-      if deployment.status.availableReplicas != desired {
+      // While old pods remain, the number of available ones swings around the desired one.
+      if deployment.status.replicas > deployment.status.updatedReplicas {
+        found.append("\(name) rolling out")
+      } else if deployment.status.availableReplicas != desired {
         found.append("\(name) \(deployment.status.availableReplicas)/\(desired) available")
       } else if deployment.status.updatedReplicas != desired
         || deployment.status.observedGeneration < deployment.metadata.generation

@@ -187,7 +187,7 @@ extension World {
     .sorted { $0.1 < $1.1 }.map(\.0)
   }
 
-  fileprivate func templateRevision(of pod: APIObject) -> Int {
+  func templateRevision(of pod: APIObject) -> Int {
     let namespace = pod.key.namespace
     guard let owner = pod.metadata.controller else { return 1 }
     if owner.kind == "ReplicaSet" {

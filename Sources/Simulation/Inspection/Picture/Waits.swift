@@ -36,7 +36,7 @@ package struct Wait: Sendable {
     case .lease(let role): (role.plainName, "can take over the Lease of \(host)")
     case .election: ("etcd", "on \(host) will ask for votes")
     case .backOff: ("kubelet", "will try \(pod?.name ?? "") again")
-    case .termination: ("kubelet", "will kill \(pod?.name ?? "")")
+    case .termination: ("kubelet", "waits for \(pod?.name ?? "") to stop")
     }
   }
 }

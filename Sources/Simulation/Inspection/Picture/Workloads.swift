@@ -25,6 +25,15 @@ extension World {
       .map { workload(of: $0).key.name } ?? pod.key.name
   }
 
+  /// ` v2` for a pod of a Deployment that has had several templates; otherwise empty.
+  func versionSuffix(ofPod pod: ObjectReference) -> String {
+    guard let pod = object(pod.kind, pod.key) ?? revisions(of: pod).compactMap(\.object).last
+    else { return "" }
+    let (owner, revision) = (workload(of: pod), templateRevision(of: pod))
+    let newest = max(object(owner.kind, owner.key)?.rolloutRevision ?? 1, revision)
+    return owner.kind == .deployment && newest > 1 ? " v\(revision)" : ""
+  }
+
   func isNewestReplicaSet(_ name: String, of deployment: APIObject?) -> Bool {
     guard let deployment,
       let set = object(.replicaSet, ObjectKey(namespace: deployment.key.namespace, name: name))

@@ -11,6 +11,8 @@ extension Step.Words {
     let object = note.subject.flatMap { world.object($0.kind, $0.key) }
     let who = "The " + Self.title(of: controller)
     func workload() -> String { note.subject.map(world.workloadName(ofPod:)) ?? name }
+    // In a rollout each ReplicaSet counts only its own pods, so the caption says which one it is.
+    func version() -> String { workload() + (note.subject.map(world.versionSuffix(ofPod:)) ?? "") }
     switch action {
     case .createsReplicaSet(_, let replicas):
       self.init(
@@ -35,12 +37,12 @@ extension Step.Words {
     case .createdReplica(let desired, let current):
       self.init(
         "creates \(name)",
-        "\(who) wants \(counted(desired, "pod")) of \(workload()) and counts \(current), so it creates more. A new pod has no node yet.",
+        "\(who) wants \(counted(desired, "pod")) of \(version()) and counts \(current), so it creates more. A new pod has no node yet.",
         plural: "creates # pods of \(workload())")
     case .deletesReplica(let desired, let current):
       self.init(
         "deletes \(name)",
-        "\(who) wants \(counted(desired, "pod")) of \(workload()) and counts \(current), so it deletes \(current - desired).",
+        "\(who) wants \(counted(desired, "pod")) of \(version()) and counts \(current), so it deletes \(current - desired).",
         plural: "deletes # pods of \(workload())")
     case .marksUnknown(let silence, _, let clockLag) where clockLag == nil:
       self.init(
@@ -50,9 +52,9 @@ extension Step.Words {
     case .schedulesEviction(let node, let delay):
       guard object?.metadata.deletionTimestamp == nil else { return nil }
       self.init(
-        "will evict \(name) in \(delay.humanDuration)",
+        "gives \(name) \(delay.humanDuration) until eviction",
         "\(node) has a NoExecute taint. Its pods tolerate that for \(delay.humanDuration), in case the node recovers, and are then evicted.",
-        plural: "will evict # pods of \(node) in \(delay.humanDuration)", machine: node)
+        plural: "gives # pods of \(node) \(delay.humanDuration) until eviction", machine: node)
     case .evicts(let node, let tolerated):
       guard object?.metadata.deletionTimestamp == nil else { return nil }
       let reason =
@@ -61,7 +63,7 @@ extension Step.Words {
       self.init(
         "evicts \(name) from \(node)",
         "The pods on \(node) \(reason), so the taint eviction controller deletes them.",
-        plural: "evicts # pods from \(node)")
+        plural: "evicts # pods from \(node)", machine: node)
     case .cancelsEviction(.taintsRemoved(let node)):
       guard object?.metadata.deletionTimestamp == nil else { return nil }
       self.init(

@@ -6,6 +6,8 @@ import KubeAPI
 package struct Step: Sendable, Hashable {
   package let id: TraceID
   package let at: Tick
+  /// When the last of the like decisions was made.
+  package internal(set) var lastAt: Tick
   /// `you`, `scheduler`, `replicaset`.
   package let actor: String
   /// The process that acted; nil for the user.
@@ -67,6 +69,7 @@ package struct Story: Sendable {
       return false
     }
     steps[index].count += 1
+    steps[index].lastAt = step.at
     if steps[index].subjects.count < 100 { steps[index].subjects += step.subjects }
     if let plural = step.plural {
       steps[index].action = plural.replacing("#", with: String(steps[index].count))

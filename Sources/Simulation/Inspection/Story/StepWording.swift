@@ -33,7 +33,12 @@ extension Step {
     let role = isUser ? nil : ActionText.author(of: note) ?? process?.role
     if role == .kubelet, note.kind == .write { host = ActionText.place(of: world.action(entry)) }
     (id, at, self.role, self.host) = (entry.id, entry.at, role, host)
-    actor = note.controller?.replacing("-controller", with: "") ?? role?.plainName ?? "you"
+    lastAt = entry.at
+    // A write does not name its controller, and only one writes a Deployment's status.
+    let writer =
+      role == .controllerManager && note.subject?.kind == .deployment ? "deployment" : nil
+    actor =
+      note.controller?.replacing("-controller", with: "") ?? writer ?? role?.plainName ?? "you"
     subjects = [words.machine.map { ObjectReference(.node, ObjectKey(name: $0)) }, note.subject]
       .compactMap { $0 }
     (action, caption, isTrouble) = (words.action, words.caption, words.isTrouble)
@@ -125,7 +130,9 @@ extension Step.Words {
     }
     guard [.pod, .deployment, .node].contains(subject.kind) else { return nil }
     let name = subject.key.name
-    if case .write(.finalized, _) = note.reason, subject.kind == .pod {
+    if case .write(let change, _) = note.reason, subject.kind == .pod,
+      change == .finalized || change == .deleted && ActionText.author(of: note) == .kubelet
+    {
       let workload = world.workloadName(ofPod: subject)
       self.init(
         "removes \(name)",

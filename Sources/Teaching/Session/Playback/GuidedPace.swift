@@ -12,6 +12,8 @@ package struct GuidedPace: Sendable {
   /// Steps that have happened and wait for their turn.
   private var queue: [(step: Step, isRepeat: Bool)] = []
   private var story: Story
+  /// The last repeat that `N` has passed over since the shown step.
+  fileprivate var skipped: Step?
   /// Real microseconds for which the lit step is still held.
   private var hold: UInt64 = 0
   /// Virtual microseconds per 1,000 real ones between steps.
@@ -88,7 +90,7 @@ package struct GuidedPace: Sendable {
     guard !queue.isEmpty else { return }
     let (next, isRepeat) = queue.removeFirst()
     let repeats = story.steps.last { $0.actor == next.actor }?.count ?? 1
-    lit = next
+    (lit, skipped) = (next, nil)
     if !isRepeat { step = next }
     // About 50 characters a second, because the picture says most of it.
     hold =
@@ -116,6 +118,7 @@ package struct GuidedPace: Sendable {
 
   /// Shows the next step that is not a repeat, if one is queued.
   fileprivate mutating func skipToQueuedStep() -> Bool {
+    skipped = queue.prefix(while: \.isRepeat).last { !$0.step.isTrouble }?.step ?? skipped
     queue = Array(queue.drop(while: \.isRepeat))
     guard !queue.isEmpty else { return false }
     showNext()
@@ -127,6 +130,13 @@ package struct GuidedPace: Sendable {
     // The story must know the earlier steps, or it would take their repeats for new ones.
     story = Self.story(before: timeline)
     queue = story.steps.filter { $0.id >= shown.id }.map { ($0, false) }
+    showNext()
+  }
+
+  /// Shows a repeat as a step of its own.
+  fileprivate mutating func showLast(_ last: Step, in timeline: Timeline) {
+    self = GuidedPace(timeline, level: level)
+    queue = [(last, false)]
     showNext()
   }
 
@@ -193,6 +203,7 @@ extension ClusterSession {
     let horizon = search.since + Search.horizon
     while !pace.skipToQueuedStep() {
       guard timeline.now < horizon else {
+        if showLastRepeat(&pace, of: search) { return }
         giveUp(search, "nothing happens", advice: "make a change, such as f on a node")
         pace = GuidedPace(timeline, level: pace.level)
         return
@@ -206,6 +217,24 @@ extension ClusterSession {
       advance(&pace, to: timeline.now + GuidedPace.settleTime) { true }
     }
     emit(.arrived)
+  }
+
+  /// A story can end in repeats, and stopping short of them would leave its picture unfinished.
+  /// Goes back to the last one that the search passed. Returns false if there is none.
+  private mutating func showLastRepeat(_ pace: inout GuidedPace, of search: Search) -> Bool {
+    // The way there is replayed within one frame, so it must be short.
+    guard let last = pace.skipped, last.at > search.since, last.at < search.since + .minutes(1),
+      search.undo(&self)
+    else { return false }
+    let end = last.at + GuidedPace.settleTime
+    while timeline.now < end {
+      timeline.advance(to: min(end, timeline.now + .milliseconds(100)))
+      pump()
+    }
+    pace.showLast(last, in: timeline)
+    seek = nil
+    emit(.arrived)
+    return true
   }
 
   /// Rewinds to the step before the one that is shown. Returns false if there is none.

@@ -13,6 +13,8 @@ package struct TimeTrack: Sendable {
     package let signs: VitalSigns
     /// The percentage of requests to the user's Services that succeed; nil if there are none.
     package let requests: Int?
+    /// Whether any of them went to a pod that was not listening.
+    package let isRefused: Bool
   }
 
   private static let limit = 20_000
@@ -33,10 +35,11 @@ package struct TimeTrack: Sendable {
   /// Appends a sample for a new second.
   package mutating func extend(to world: World, trying services: [ObjectReference]) {
     let samples = traffic.sample(world, services: services)
+    let (requests, isRefused) = Self.success(services, samples)
     moments.append(
       Moment(
-        second: world.now.second, signs: world.vitalSigns, requests: Self.success(services, samples)
-      ))
+        second: world.now.second, signs: world.vitalSigns, requests: requests, isRefused: isRefused)
+    )
     if moments.count > Self.limit { thin() }
   }
 
@@ -44,14 +47,15 @@ package struct TimeTrack: Sendable {
   package mutating func amend(from world: World, trying services: [ObjectReference]) {
     guard moments.last?.second == world.now.second else { return }
     let (signs, last) = (world.vitalSigns, moments[moments.count - 1])
-    var requests = last.requests
+    var (requests, isRefused) = (last.requests, last.isRefused)
     // kube-proxy's rules follow a write, so sample for a little longer than the write takes.
     if signs.faults != last.signs.faults || world.now - world.lastWorkAt < .milliseconds(100) {
-      requests = Self.success(
+      (requests, isRefused) = Self.success(
         services,
         world.traffic(of: services.map(TrafficProbe.init), requests: TrafficHistory.requests))
     }
-    moments[moments.count - 1] = Moment(second: world.now.second, signs: signs, requests: requests)
+    moments[moments.count - 1] = Moment(
+      second: world.now.second, signs: signs, requests: requests, isRefused: isRefused)
   }
 
   /// The moments of the last `seconds` seconds up to `now`.
@@ -60,13 +64,16 @@ package struct TimeTrack: Sendable {
     return moments[moments.partitioningIndex { $0.second + seconds > now.second }..<end]
   }
 
-  private static func success(_ services: [ObjectReference], _ samples: [TrafficSample]) -> Int? {
+  private static func success(_ services: [ObjectReference], _ samples: [TrafficSample]) -> (
+    percent: Int?, isRefused: Bool
+  ) {
     let own = zip(services, samples).filter { service, _ in
       service.key.namespace != "kube-system"
         && service.key != ObjectKey(namespace: "default", name: "kubernetes")
     }.map(\.1)
     let total = own.reduce(0) { $0 + $1.total }
-    return total == 0 ? nil : own.reduce(0) { $0 + $1.succeeded } * 100 / total
+    let percent = total == 0 ? nil : own.reduce(0) { $0 + $1.succeeded } * 100 / total
+    return (percent, own.contains { $0.mainFailure == .refused })
   }
 
   /// - Parameter new: sorted times, which may include ones already added.

@@ -9,12 +9,19 @@ struct Header {
   let state: AppState
 
   func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) {
-    let (left, right): ([StatusLine.Segment], [StatusLine.Segment]) = (
-      left(theme), state.isBlind ? [] : right(theme)
-    )
+    let left: [StatusLine.Segment] = left(theme)
+    func right(_ verb: String) -> [StatusLine.Segment] {
+      state.isBlind ? [] : self.right(theme, verb: verb)
+    }
     // Don't count the revision and the seed, which are dropped to fit the convergence status.
-    let used: Int = (left + right).filter { $0.priority > 3 }.reduce(2) { $0 + $1.spans.width + 2 }
-    StatusLine(left: left + convergence(columns: rect.width - used, theme), right: right)
+    let used: Int = (left + right("")).filter { $0.priority > 3 }.reduce(2) {
+      $0 + $1.spans.width + 2
+    }
+    let status = convergence(columns: rect.width - used, theme)
+    // The word that explains the percentage gets only what the status leaves.
+    let spare = rect.width - used - (status.first?.spans.width ?? 0)
+    let verb = [rect.width >= 100 ? " succeed" : " ok", " ok"].first { $0.count <= spare } ?? ""
+    StatusLine(left: left + status, right: right(verb))
       .render(into: &buffer, in: rect, theme: theme)
   }
 
@@ -100,7 +107,7 @@ struct Header {
   }
 
   /// How many of the users' requests succeed, now and over the last minute.
-  private func requests(_ theme: Theme) -> [StatusLine.Segment] {
+  private func requests(_ theme: Theme, verb: String) -> [StatusLine.Segment] {
     let recent = state.track.moments(upTo: state.timeline.now, seconds: 60)
     guard let percent = recent.last?.requests else {
       let isNew = state.observation.pods.userCount > 0 && state.observation.pods.readyCount == 0
@@ -118,13 +125,14 @@ struct Header {
     }
     return [
       StatusLine.Segment(
-        [Span("requests "), Span("\(percent)%", style(percent).adding(.bold))], priority: 7),
+        [Span("requests "), Span("\(percent)%", style(percent).adding(.bold)), Span(verb)],
+        priority: 7),
       StatusLine.Segment(
         [Span(String(repeating: " ", count: max(6 - bars.count, 0)))] + bars, priority: 3),
     ]
   }
 
-  private func right(_ theme: Theme) -> [StatusLine.Segment] {
+  private func right(_ theme: Theme, verb: String) -> [StatusLine.Segment] {
     let observation = state.observation
     var segments: [StatusLine.Segment] = []
     if !observation.violations.isEmpty {
@@ -143,7 +151,7 @@ struct Header {
         StatusLine.Segment(
           [Span("\(theme.glyphs.error) etcd \(alarm)", theme[.error])], priority: 7))
     }
-    segments += requests(theme)
+    segments += requests(theme, verb: verb)
     let faults = Span(state.faultsText, theme[state.faultsRole])
     segments.append(StatusLine.Segment([faults], priority: 5))
     segments.append(

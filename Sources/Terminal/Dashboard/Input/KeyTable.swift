@@ -67,6 +67,7 @@ public struct KeyTable: Sendable {
     let explained = signs.map { sign, title in
       KeyBinding("sign-" + title, title, group: "Symbols", keys: [], sign: sign)
     }
-    return here + elsewhere.map(binding) + explained + TraceLegend.bindings(glyphs)
+    return here + elsewhere.map(binding) + TileLegend.bindings(glyphs) + explained
+      + TraceLegend.bindings(glyphs)
   }
 }

@@ -84,7 +84,11 @@ struct MachineCards {
     var inner = canvas.machineCard(node, in: rect)
     if inner.width >= 20 { inner = inner.inset(horizontal: 1) }
     if let wait = picture.waits.first(where: { $0.host == node.name }) {
-      let (rest, bar) = inner.cut(bottom: 1)
+      // In a rollout these bars come and go, and a small card has no row to spare for them.
+      let isOnEdge = wait.kind == .termination && inner.height <= 3
+      let (rest, bar) =
+        isOnEdge ? (inner, rect.row(rect.height - 1).inset(horizontal: 1)) : inner.cut(bottom: 1)
+      if isOnEdge { canvas.frame.buffer.fill(bar, canvas.theme.base) }
       canvas.waitBar(wait, labels: wait.kind.labels, in: bar)
       inner = rest
     }
@@ -147,7 +151,7 @@ extension Wait.Kind {
     case .lease: ["its Lease expires in", "Lease ends", "Lease"]
     case .election: ["election in", "timeout", "vote"]
     case .backOff: ["back-off ends in", "retry in", "retry"]
-    case .termination: ["pod killed in", "kill in", "kill"]
+    case .termination: ["pod must stop in", "stop in", "stop"]
     }
   }
 }

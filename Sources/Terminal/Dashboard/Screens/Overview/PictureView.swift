@@ -44,6 +44,11 @@ struct PictureView {
       "\(nodes.readyCount) of \(registered) Ready" + (dead > 0 ? ", but \(dead) of them off" : "")
     let inner = canvas.framed(.nodes, in: rect, subtitle: canvas.subtitle(counts: counts))
     MachineCards(picture: picture).render(&canvas, in: inner)
+    guard canvas.style == .boxes, picture.hasTiles else { return }
+    let edge = rect.row(rect.height - 1).inset(horizontal: 2)
+    let legend = TileLegend.line(columns: edge.width - 2, canvas)
+    canvas.frame.buffer.spans(
+      [Span(" ")] + legend + [Span(" ")], in: edge, base: canvas.theme[.text])
   }
 
   private func renderPods(_ canvas: inout Canvas, in rect: Rect) {
@@ -54,6 +59,8 @@ struct PictureView {
       subtitle = [
         canvas.span(pod.key.name + (rect.width > 60 ? " " + pod.summary.status : ""), .title)
       ]
+    } else if canvas.style == .rules {
+      subtitle = TileLegend.current(picture, columns: rect.width - 14, canvas)
     }
     let inner = canvas.framed(.pods, in: rect, subtitle: subtitle)
     WorkloadSlots(picture: picture).render(&canvas, in: inner.cut(left: 1).rest)
@@ -119,28 +126,9 @@ struct PictureView {
       ], in: rest)
   }
 
-  /// What the cluster is waiting for.
-  private func next(_ context: ScreenContext) -> (actor: String, action: String)? {
-    let wait = picture.waits.first { $0.kind != .termination }
-    if let wait, wait.kind == .election { return wait.outcome }
-    if context.snapshot.health.frozenBy != nil {
-      return ("nobody", "can act until the control plane is back")
-    }
-    if let wait, case .lease = wait.kind { return wait.outcome }
-    if !picture.queue.isEmpty {
-      return ("scheduler", "has to find a node for " + counted(picture.queue.count, "pod"))
-    }
-    let starting = picture.workloads.reduce(0) { $0 + $1.tiles.count { $0.state == .starting } }
-    if starting > 0 { return ("kubelet", "has to start " + counted(starting, "pod")) }
-    if let wait = wait ?? picture.waits.first { return wait.outcome }
-    guard !context.snapshot.observation.faults.isEmpty else { return nil }
-    return picture.workloads.allSatisfy { $0.ready - $0.dead >= $0.desired }
-      ? ("you", "can heal the fault; all pods are ready") : nil
-  }
-
   private func renderActions(_ canvas: inout Canvas, in rect: Rect) {
     let inner = canvas.framed(.actions, in: rect)
-    let next = next(canvas.context)
+    let next = NextAction(rows: rows, context: canvas.context).find()
     let (list, _) = inner.cut(bottom: next == nil ? 0 : 1)
     let cursor = canvas.context.cursor(.actions)
     let fitted = ListCursor(selected: cursor.index, offset: cursor.offset).fitted(
@@ -148,10 +136,11 @@ struct PictureView {
     canvas.frame.geometry.rows[.actions] = list.height
     let shown = rows.steps.dropFirst(fitted.offset).prefix(list.height)
     let actorWidth = inner.width >= 100 ? 26 : 19
+    let ellipsis = canvas.glyphs.ellipsis
     func line(_ time: String, _ actor: String, _ action: String, _ style: Style) -> [Span] {
-      [
-        canvas.span(" " + padded(time, 8), .dim),
-        canvas.span(padded(String(actor.prefix(actorWidth - 1)), actorWidth), .accent2),
+      let name = TextWidth.truncated(actor, columns: actorWidth - 1, ellipsis: ellipsis)
+      return [
+        canvas.span(" " + padded(time, 8), .dim), canvas.span(padded(name, actorWidth), .accent2),
         Span(action, style),
       ]
     }

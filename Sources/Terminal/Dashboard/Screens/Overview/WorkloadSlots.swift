@@ -29,7 +29,21 @@ struct WorkloadSlots {
     for (row, index) in order.enumerated() {
       render(index, nameWidth: nameWidth, &canvas, in: rect.row(row))
     }
-    if order.count < rect.height { canvas.line(summary, .dim, in: rect, row: order.count) }
+    guard order.count < rect.height else { return }
+    let refusal = order.count < all.count ? nil : Self.refusal(canvas.context, columns: rect.width)
+    canvas.line(refusal ?? summary, refusal == nil ? .dim : .warn, in: rect, row: order.count)
+  }
+
+  /// Why requests fail although nothing is broken, as they do for a moment in most rollouts.
+  private static func refusal(_ context: ScreenContext, columns: Int) -> String? {
+    guard context.observation.faults.isEmpty,
+      context.track.moments(upTo: context.cluster.now, seconds: 1).last?.isRefused == true
+    else { return nil }
+    return [
+      "requests are refused: kube-proxy sends some to a pod that has stopped or is not listening",
+      "requests are refused: a pod has stopped or is not listening",
+      "refused: a pod stopped or is not listening",
+    ].first { $0.count <= columns }
   }
 
   private static func isWhole(_ workload: ClusterPicture.Workload) -> Bool {
@@ -45,7 +59,10 @@ struct WorkloadSlots {
       workload.reference.key.name, in: name.cut(right: 1).rest,
       style: colour.adding(isLit ? [.bold, .reverse] : .bold),
       ellipsis: canvas.glyphs.ellipsis)
-    let (slots, words) = rest.cut(right: min(rest.width >= 56 ? 34 : 22, max(rest.width - 8, 0)))
+    // On a wide screen the counts stay near the slots, which have room for a rollout's surge.
+    let most = picture.workloads.map(\.desired).max() ?? 0
+    let near = rest.cut(left: max(min(most, rest.width) * 4, 28) + 34).left
+    let (slots, words) = near.cut(right: min(near.width >= 56 ? 34 : 22, max(near.width - 8, 0)))
     let working = workload.ready - workload.dead
     let noun = workload.reference.kind == .job ? "done" : workload.dead > 0 ? "alive" : "ready"
     let belief =

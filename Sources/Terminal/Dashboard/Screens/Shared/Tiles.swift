@@ -26,53 +26,98 @@ struct Tiles {
       ? " v\(tile.revision)" : ""
   }
 
+  private func isOld(_ tile: ClusterPicture.Tile) -> Bool {
+    tile.workload.map { picture.workloads[$0].newestRevision != tile.revision } ?? false
+  }
+
+  static func mark(_ state: ClusterPicture.Tile.State, isOld: Bool, _ glyphs: Glyphs) -> String {
+    let isAscii = glyphs.alphabet == .ascii
+    return switch state {
+    case .ready: isOld ? (isAscii ? "o" : "●") : (isAscii ? "#" : "■")
+    case .unscheduled, .starting: isAscii ? "~" : "□"
+    case .completed: glyphs.check
+    case .notReady: glyphs.warn
+    case .failing: "!"
+    case .terminating: glyphs.terminating
+    case .dead: glyphs.error
+    case .ghost: "?"
+    }
+  }
+
+  func mark(of tile: ClusterPicture.Tile, _ glyphs: Glyphs) -> String {
+    Self.mark(tile.state, isOld: isOld(tile), glyphs)
+  }
+
+  /// The colour of a state; nil if a pod in it has its workload's colour.
+  static func role(of state: ClusterPicture.Tile.State) -> Role? {
+    switch state {
+    case .ready, .unscheduled, .starting: nil
+    case .completed, .terminating: .dim
+    case .notReady, .ghost: .warn
+    case .failing, .dead: .error
+    }
+  }
+
   /// One cell for a pod.
   func sign(_ tile: ClusterPicture.Tile, _ canvas: borrowing Canvas) -> Span {
-    let isAscii = canvas.glyphs.alphabet == .ascii
-    let own = canvas.colour(Self.role(workload: tile.workload ?? 0, revision: tile.revision))
-    let isOld = tile.workload.map { picture.workloads[$0].newestRevision != tile.revision } ?? false
-    return switch tile.state {
-    case .ready: Span(isOld ? (isAscii ? "o" : "●") : (isAscii ? "#" : "■"), own)
-    case .unscheduled, .starting: Span(isAscii ? "~" : "□", own)
-    case .completed: canvas.span(canvas.glyphs.check, .dim)
-    case .notReady: Span(canvas.glyphs.warn, canvas.colour(.warn))
-    case .failing: Span("!", canvas.colour(.error).adding(.bold))
-    case .terminating: canvas.span(canvas.glyphs.terminating, .dim)
-    case .dead: Span(canvas.glyphs.error, canvas.colour(tile.isTerminating ? .dim : .error))
-    case .ghost: Span("?", canvas.colour(.warn).adding(.bold))
+    let own = Self.role(workload: tile.workload ?? 0, revision: tile.revision)
+    let colour = canvas.colour(Self.role(of: tile.state) ?? own)
+    let style =
+      switch tile.state {
+      case .completed, .terminating: canvas.theme[.dim]
+      case .failing, .ghost: colour.adding(.bold)
+      case .dead where tile.isTerminating: canvas.colour(.dim)
+      default: colour
+      }
+    return Span(mark(of: tile, canvas.glyphs), style)
+  }
+
+  /// A small tile's name, and the ordinal that tells a StatefulSet's pods apart.
+  private func label(of tile: ClusterPicture.Tile) -> (base: String, ordinal: String) {
+    let pod = tile.key.name
+    let isOrdered =
+      tile.workload.map { picture.workloads[$0].reference.kind == .statefulSet } ?? true
+    if isOrdered, let dash = pod.lastIndex(of: "-"), UInt16(pod[dash...].dropFirst()) != nil {
+      return (String(pod[..<dash]), String(pod[dash...]))
     }
+    guard tile.workload == nil else { return (name(of: tile), "") }
+    // etcd no longer says whose pod a ghost is, but its name does.
+    let owners = picture.workloads.map(\.reference.key.name).filter { pod.hasPrefix($0 + "-") }
+    return (owners.max { $0.count < $1.count } ?? pod, "")
   }
 
   private func span(_ tile: ClusterPicture.Tile, _ size: Size, _ canvas: borrowing Canvas) -> Span {
     let sign = sign(tile, canvas)
-    func fitted(_ name: String, _ tail: String, _ columns: Int) -> String {
-      let space = max(columns - tail.count, 1)
-      return (name.count <= space ? name : String(name.prefix(space))) + tail
+    let ellipsis = canvas.glyphs.ellipsis
+    let version = version(of: tile)
+    let (base, ordinal) = label(of: tile)
+    // Details go first, and a name is never cut without an ellipsis.
+    func fitted(_ forms: [String], _ columns: Int) -> String {
+      let space = max(columns - ordinal.count, 1)
+      return forms.first { $0.count <= columns }
+        ?? TextWidth.truncated(base, columns: space, ellipsis: ellipsis) + ordinal
     }
-    var text: String
+    let text: String
     switch size {
     case .sign: return sign
     case .workload(let columns):
-      // A StatefulSet's pods differ in what matters: their ordinals.
-      let isOrdered =
-        tile.workload.map { picture.workloads[$0].reference.kind == .statefulSet } ?? true
-      let ordinal = isOrdered ? tile.key.name.split(separator: "-").last.flatMap { Int($0) } : nil
-      let base =
-        ordinal.map { String(tile.key.name.dropLast(String($0).count + 1)) } ?? name(of: tile)
-      text = padded(
-        fitted(base, ordinal.map { "-\($0)" } ?? version(of: tile), columns - 1), columns - 1)
+      let forms = [base + (ordinal.isEmpty ? version : ordinal)]
+      text = padded(fitted(forms, columns - (tile.state == .ghost ? 2 : 1)), columns - 1)
     case .full(let columns):
       let state =
         tile.state == .dead && !tile.isTerminating
         ? "dead" : tile.state == .ready ? "" : tile.status
-      let tail = (version(of: tile) + " " + state).trimmingSuffix(" ")
+      let tail = (version + " " + state).trimmingSuffix(" ")
       let pod = tile.key.name
-      let space = max(columns - 2 - tail.count, 4)
-      let short = name(of: tile) + "-" + (pod.split(separator: "-").last ?? "")
-      text = padded(fitted(pod.count <= space ? pod : short, tail, columns - 2), columns - 1)
+      let short = base == pod ? pod : base + "-" + (pod.split(separator: "-").last ?? "")
+      let forms = [pod + tail, short + tail, base + ordinal + tail, short + version]
+      text = padded(fitted(forms, columns - 2), columns - 1)
     }
     switch tile.state {
-    case .ready: return Span(" " + text, sign.style.adding([.bold, .reverse]))
+    case .ready:
+      // Without its version, only the mark tells an old pod from a new one.
+      let lead = isOld(tile) && !text.contains(version) ? sign.text : " "
+      return Span(lead + text, sign.style.adding([.bold, .reverse]))
     case .ghost: return Span("[" + text.dropLast() + "]", sign.style)
     case .failing: return Span(sign.text + text, sign.style.adding(.reverse))
     default: return Span(sign.text + text, sign.style)
@@ -82,7 +127,7 @@ struct Tiles {
   /// Draws tiles in rows, at the largest size at which `capacity` of them fit. A nil leaves a gap.
   func draw(_ tiles: [ClusterPicture.Tile?], capacity: Int, _ canvas: inout Canvas, in rect: Rect) {
     guard !rect.isEmpty, !tiles.isEmpty else { return }
-    let (size, step) = size(for: max(capacity, tiles.count), in: rect)
+    let (size, step) = size(for: tiles, count: max(capacity, tiles.count), in: rect)
     let perRow = max((rect.width + (step > 1 ? 1 : 0)) / step, 1)
     var shown = tiles
     if shown.count > perRow * rect.height {
@@ -113,7 +158,9 @@ struct Tiles {
     }
   }
 
-  private func size(for count: Int, in rect: Rect) -> (size: Size, step: Int) {
+  private func size(for tiles: [ClusterPicture.Tile?], count: Int, in rect: Rect) -> (
+    size: Size, step: Int
+  ) {
     if rect.width >= 20, count <= rect.height, rect.height > 1 {
       return (.full(columns: rect.width), rect.width + 1)
     }
@@ -124,7 +171,13 @@ struct Tiles {
       }.max() ?? 3
     let perRow = (count + rect.height - 1) / rect.height
     let columns = min((rect.width + 1) / max(perRow, 1) - 1, longest + 2)
-    if columns >= min(longest + 1, 4) { return (.workload(columns: columns), columns + 1) }
+    // A name that has to be cut keeps three letters.
+    let needed = tiles.compactMap { tile -> Int? in
+      guard let tile else { return nil }
+      let (base, ordinal) = label(of: tile)
+      return min(base.count, 4) + ordinal.count + (tile.state == .ghost ? 2 : 1)
+    }
+    if columns >= needed.max() ?? 1 { return (.workload(columns: columns), columns + 1) }
     return (.sign, perRow * 2 <= rect.width + 1 ? 2 : 1)
   }
 }
