@@ -53,7 +53,10 @@ struct DashboardCommand: ParsableCommand {
 
   func run() { run(lesson: nil, answers: nil) }
 
-  func run(lesson: LessonPlayer?, answers: AnswersFile?) {
+  func run(
+    lesson: LessonPlayer?, answers: AnswersFile?,
+    drill: (player: DrillPlayer, results: DrillResultsFile)? = nil
+  ) {
     // Everything is checked before the terminal is touched.
     let user = UserFiles(configurationPath: config)
     if plain, cast != nil { Failure.badInput("--cast records the screen, and --plain has none") }
@@ -70,6 +73,8 @@ struct DashboardCommand: ParsableCommand {
     var session = start.continuedSession(options.session) ?? ClusterSession(options.session)
     // With --answers, progress comes from that file, because learners may share an account.
     if answers == nil { session.lessonProgress = .saved }
+    if let drill { session.play(drill.player) }
+    start.drillResults = drill?.results
     // The ports are those of the cluster that is shown first.
     var shown = session
     if serve, let lesson { shown.play(lesson) }

@@ -2,30 +2,150 @@ import ArgumentParser
 import Basics
 import Lessons
 import Manifests
+import Session
 
 /// `orrery drill [ID|FILE]`
 struct DrillCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
-    commandName: "drill", abstract: "Repair a cluster that was broken in secret.")
+    commandName: "drill", abstract: "Find out why a cluster is broken, and repair it.",
+    discussion: """
+      Type : and a kubectl command to investigate. Ctrl-G gives a hint, and Ctrl-X gives up.
 
-  @Argument(help: "An ID from --list, or a file of drills.") var drill: String?
-  @Option(help: "The seed, which picks the drill, its names and its victim.") var seed: UInt64?
+      Exit code of --check: 0 if the drill is broken at first, stays broken and is cured by its \
+      model repair, 1 if not, 2 on bad input, 3 if an invariant breaks.
+      """)
+
+  private static let topics: String = DrillSource.Topic.allCases.map(\.rawValue)
+    .joined(separator: ", ")
+
+  @Argument(help: "An ID from --list, or a file of drills. Default: one you have not solved.")
+  var drill: String?
+  @Option(help: "One of \(topics).") var topic: String?
+  @Option(help: "1 to 3. Level 3 has two causes.") var level: Int?
+  @Option(help: "Picks the drill, the names and the victim. Default: random, or 1 with --check.")
+  var seed: UInt64?
+  @Flag(help: "List the drills, with your progress.") var list: Bool = false
+  @Option(help: ArgumentHelp("Take this many drills against the clock.", valueName: "count"))
+  var exam: Int?
+  @Option(help: "The exam's time limit. Default: 6 for each drill.") var minutes: Int?
   @Flag(help: "Play the model repair without a screen.") var check: Bool = false
+  @Flag(help: "With --check: check every drill that matches.") var all: Bool = false
+  @Option(help: ArgumentHelp("Keep the results here, for `orrery grade`.", valueName: "file"))
+  var answers: String?
+  @Flag(help: "No screen: commands from standard input.") var plain: Bool = false
+  @Flag(help: "Draw with ASCII characters only.") var ascii: Bool = false
+  @Option(help: "The color theme.") var theme: String?
+  @Option(help: "The color depth: 24bit, 256, 16, 8 or none.") var color: String?
+  @Option(help: "The most frames per second, 1 to 60. Default: 30.") var fps: Int?
+  @Option(help: "Write the session as an asciicast.") var cast: String?
+  @Option(help: "The configuration file.") var config: String?
+  @Flag(help: "Serve the Kubernetes and etcd APIs, for the real kubectl.") var serve: Bool = false
+  @OptionGroup var gateway: GatewayOptions
+
+  func validate() throws {
+    func require(_ holds: Bool, _ message: String) throws {
+      guard holds else { throw ValidationError(message) }
+    }
+    try require(
+      topic.map { DrillSource.Topic(rawValue: $0) != nil } ?? true,
+      "--topic \(topic ?? ""): expected one of \(Self.topics)")
+    try require((1...3).contains(level ?? 1), "--level \(level ?? 0): expected 1, 2 or 3")
+    try require(
+      (1...600).contains(minutes ?? 1), "--minutes \(minutes ?? 0): expected a number from 1 to 600"
+    )
+    try require(minutes == nil || exam != nil, "--minutes needs --exam")
+    try require(!all || check && exam == nil, "--all needs --check, and cannot go with --exam")
+    try require(
+      !list || !check && exam == nil && seed == nil,
+      "--list cannot go with --check, --exam or --seed")
+    try require(
+      !(list || check) || !serve && !plain && cast == nil && (list || answers == nil),
+      "--serve, --plain, --cast and --answers apply only to a drill that you play")
+  }
 
   func run() throws {
     do {
-      var pool: [DrillSource] = try DrillLibrary().drills
-      if let drill {
-        pool = pool.filter { $0.id == drill }
+      let pool: [DrillSource] = try matchingDrills()
+      guard (1...pool.count).contains(exam ?? 1) else {
+        Failure.badInput("--exam \(exam ?? 0): expected 1 to \(pool.count), the drills that match")
+      }
+      if check { return try check(pool) }
+      let file: DrillResultsFile = try DrillResultsFile(answers)
+      if list { printList(pool, try file.read()) } else { try play(pool, file) }
+    } catch let code as ExitCode {
+      throw code
+    } catch {
+      Failure.badInput("\(error)")
+    }
+  }
+
+  private func matchingDrills() throws(ManifestProblem) -> [DrillSource] {
+    var pool: [DrillSource] = try DrillLibrary().drills
+    if let drill {
+      pool = pool.filter { $0.id == drill.lowercased() }
+      do throws(ManifestProblem) {
         if pool.isEmpty {
           pool = try DrillLibrary(bytes: ManifestReader.bytes(path: drill), file: drill).drills
         }
+      } catch {
+        guard error.kind == .missingFile else { throw error }
+        Failure.badInput("\(drill): no such drill or file; `orrery drill --list` lists the drills")
       }
-      let result = try DrillCheck(Drill(pool.shuffled(seed: seed ?? 1)[0], seed: seed ?? 1))
-      for line in result.lines { print(line.escapingControls) }
-      if !result.passed { throw ExitCode(result.brokeInvariant ? 3 : 1) }
-    } catch let problem as ManifestProblem {
-      Failure.badInput(problem.description)
     }
+    pool = pool.filter { (topic ?? $0.topic.rawValue) == $0.topic.rawValue }
+      .filter { (level ?? $0.level) == $0.level }
+    if pool.isEmpty { Failure.badInput("no drill has that topic and level; see --list") }
+    return pool
+  }
+
+  private func printList(_ pool: [DrillSource], _ results: [DrillResult]) {
+    let width: Int = pool.map(\.id.count).max() ?? 0
+    for source in pool {
+      let gap: String = String(repeating: " ", count: width + 2 - source.id.count)
+      let best: String? = results.best(of: source.id).map {
+        $0.outcome == .solved ? "  [solved in \(DrillResult.clock($0.seconds))]" : "  [tried]"
+      }
+      print(
+        "\(source.id)\(gap)level \(source.level)  \(source.title)\(best ?? "")".escapingControls)
+    }
+  }
+
+  private func check(_ pool: [DrillSource]) throws {
+    let first: UInt64 = seed ?? 1
+    var code: Int32 = 0
+    for (index, source) in (all ? pool : Array(pool.shuffled(seed: first).prefix(exam ?? 1)))
+      .enumerated()
+    {
+      let result = try DrillCheck(Drill(source, seed: all ? first : first &+ UInt64(index)))
+      for line in result.lines { print(line.escapingControls) }
+      code = max(code, result.brokeInvariant ? 3 : result.passed ? 0 : 1)
+    }
+    if code != 0 { throw ExitCode(code) }
+  }
+
+  private func play(_ pool: [DrillSource], _ file: DrillResultsFile) throws {
+    let first: UInt64 = seed ?? .random(in: 1...99_999)
+    var drills: [DrillSource] = pool.shuffled(seed: first)
+    if let exam {
+      drills = Array(drills.prefix(exam))
+    } else if seed == nil {
+      let results: [DrillResult] = try file.read()
+      // New drills come first, then those that were tried, then the solved ones.
+      func rank(_ source: DrillSource) -> Int {
+        (results.best(of: source.id).map { $0.outcome == .solved ? 20 : 10 } ?? 0) + source.level
+      }
+      drills.sort { rank($0) < rank($1) }
+    }
+    // A mistake in a later drill of a teacher's file must not surface in the middle of an exam.
+    for source in drills where drill != nil { _ = try Drill(source, seed: first) }
+    if !plain { Console.attachKeyboard() }
+    var dashboard: DashboardCommand = try DashboardCommand.parse([])
+    (dashboard.plain, dashboard.ascii, dashboard.serve) = (plain, ascii, serve)
+    (dashboard.theme, dashboard.color, dashboard.fps) = (theme, color, fps)
+    (dashboard.cast, dashboard.config, dashboard.gateway) = (cast, config, gateway)
+    let player: DrillPlayer = try DrillPlayer(
+      drills, seed: first, examSeconds: exam.map { (minutes ?? $0 * 6) * 60 },
+      startTime: serve ? ClusterSession.servedDrillStart : nil)
+    dashboard.run(lesson: nil, answers: nil, drill: (player, file))
   }
 }

@@ -3,6 +3,7 @@ import Basics
 import Lessons
 import Manifests
 import Platform
+import Session
 
 /// `orrery grade FILE…`
 struct GradeCommand: ParsableCommand {
@@ -13,7 +14,9 @@ struct GradeCommand: ParsableCommand {
       others still are.
       """)
 
-  @Argument(help: "Files saved with `orrery lesson --answers`.") var files: [String]
+  @Argument(
+    help: "Files saved with --answers, in lessons or drills. Default: your own results in drills.")
+  var files: [String] = []
   @Option(help: "Your copy of the lesson file. Default: the lesson that each file names.")
   var lesson: String?
   @Flag(help: "Print only the table of learners by question, as CSV.") var csv: Bool = false
@@ -39,10 +42,20 @@ struct GradeCommand: ParsableCommand {
       return books.count - 1
     }
     var jobs: [Job] = []
-    for file in files {
+    var drills: DrillGrades = DrillGrades()
+    if files.isEmpty, !FileManager.default.fileExists(atPath: DrillResultsFile.ownPath) {
+      Failure.badInput(
+        "expected the learners' files; you have no results of your own in drills yet")
+    }
+    for file in files.isEmpty ? [DrillResultsFile.ownPath] : files {
       do throws(ManifestProblem) {
-        let sheets: [AnswerSheet] = try AnswerSheet.all(
-          bytes: ManifestReader.bytes(path: file), file: file)
+        let bytes: [UInt8] = try ManifestReader.bytes(path: file)
+        if DrillResult.isFile(bytes) {
+          drills.add(
+            try DrillResult.all(bytes: bytes, file: file), of: files.isEmpty ? "You" : file)
+          continue
+        }
+        let sheets: [AnswerSheet] = try AnswerSheet.all(bytes: bytes, file: file)
         for sheet in sheets {
           var name: String = lesson ?? sheet.lessonFile
           // --lesson stands for one of a file's lessons; the others are found by name.
@@ -77,7 +90,8 @@ struct GradeCommand: ParsableCommand {
       }
     }
     let table: GradeTable = GradeTable(books.map(\.book))
-    for line in csv ? table.csv : table.lines { print(line.escapingControls) }
+    let lessons: [String] = !csv ? table.lines : books.isEmpty && !drills.isEmpty ? [] : table.csv
+    for line in lessons + (csv ? drills.csv : drills.lines) { print(line.escapingControls) }
     for index in books.indices where !csv {
       do throws(ManifestProblem) {
         for line in try books[index].book.histograms() { print(line.escapingControls) }

@@ -26,6 +26,7 @@ struct SessionStart {
   let inputPaths: [String]
   private(set) var savedRun: SavedRun?
   var outputs: OutputPaths
+  var drillResults: DrillResultsFile?
   private var earlier: EarlierWork?
   private var recordFile: OutputFile?
   /// What the user should be told once the session is open.
@@ -118,6 +119,7 @@ struct SessionStart {
   func sessionFiles(_ served: OpenGateways?) -> SessionFiles {
     var files = SessionFiles()
     files.inputPaths = inputPaths
+    files.drillResults = drillResults
     files.saver = RunSaver(in: .state, continuing: savedRun)
     files.saver?.attachments = served?.attachments() ?? [:]
     do throws(FileProblem) { if let recordFile { try files.record(to: recordFile) } } catch {

@@ -63,6 +63,7 @@ public struct ClusterSession: Sendable {
   var givenInputs: Int = 0
   package internal(set) var guide: Guide?
   var lessonPlayback: LessonPlayback?
+  var drillPlayback: DrillPlayback?
   public var lessonProgress: LessonProgress = LessonProgress()
   /// Whether the timeline starts at a lesson scene, and so lacks the inputs since power-on.
   package internal(set) var isLessonCluster: Bool = false

@@ -37,6 +37,7 @@ package enum SessionCommand: Sendable {
   case apply(Input, notice: String)
   case doScenarioStep
   case lesson(LessonAction)
+  case drill(DrillAction)
 
   // kubectl and etcdctl
   case run(String)
@@ -90,6 +91,7 @@ extension ClusterSession {
     case .renameBranch(let name): renameBranch(name)
     case .compareBranches(let first, let second): compareBranches(first, second)
     case .lesson(let action): perform(lesson: action)
+    case .drill(let action): perform(drill: action)
     case .changeTopology where isLessonCluster:
       say("The topology of a lesson's cluster is fixed", .warn)
     case .changeTopology(let name): changeTopology(name)

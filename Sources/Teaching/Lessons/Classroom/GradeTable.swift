@@ -18,14 +18,17 @@ public struct GradeTable: Sendable {
       let rows: [[String]] =
         [[book.lesson.id] + Self.columns(book.lesson)]
         + book.rows.map { [$0.learner.escapingControls] + $0.cells.map { $0.isEmpty ? "-" : $0 } }
-      let widths: [Int] = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
-      return [""]
-        + rows.map { row in
-          zip(row, widths).dropLast().map { $0 + String(repeating: " ", count: $1 + 2 - $0.count) }
-            .joined() + (row.last ?? "")
-        }
+      return [""] + Self.aligned(rows)
     }
     return tables + ["Q: prediction, * if right. T: task solved, (s) if the solution was seen."]
+  }
+
+  static func aligned(_ rows: [[String]]) -> [String] {
+    let widths: [Int] = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
+    return rows.map { row in
+      zip(row, widths).dropLast().map { $0 + String(repeating: " ", count: $1 + 2 - $0.count) }
+        .joined() + (row.last ?? "")
+    }
   }
 
   /// One line for each learner, with the columns of all lessons side by side.
@@ -57,7 +60,7 @@ public struct GradeTable: Sendable {
 
   /// A quoted field. A spreadsheet could take one that starts with anything but a letter for a
   /// formula or a number, so that gets an apostrophe.
-  private static func text(_ name: String) -> String {
+  static func text(_ name: String) -> String {
     let prefix: String = name.first?.isLetter == true ? "" : "'"
     let line: String = String(name.escapingControls.map { $0.isWhitespace ? " " : $0 })
     return "\"" + prefix + line.replacing("\"", with: "\"\"") + "\""

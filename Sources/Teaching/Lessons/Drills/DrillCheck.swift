@@ -21,7 +21,9 @@ public struct DrillCheck: Sendable {
     let guards: [DrillJudge.Verdict] = failing.filter(\.isGuard)
     if !guards.isEmpty { note("What must be kept holds at first", false, guards) }
     do throws(ManifestProblem) {
-      lines += try opening.evidence().map { "   Evidence: " + $0.text }
+      for step in try opening.evidence() {
+        lines += ["   Evidence: " + step.text] + (step.clue.map { ["     " + $0] } ?? [])
+      }
     } catch {
       note("The evidence is there: \(error)", false)
     }

@@ -10,7 +10,10 @@ public struct Incident: Sendable {
   public struct Change: Sendable {
     public let at: Tick
     public let text: String
-    public var output: String = ""
+    /// The line that has the `output` which its step expects.
+    public fileprivate(set) var clue: String?
+
+    public init(at: Tick, text: String) { (self.at, self.text) = (at, text) }
   }
 
   public let drill: Drill
@@ -79,11 +82,15 @@ public struct Incident: Sendable {
         let (now, known): (Tick, Int) = (timeline.now, run.actions.count)
         run.step(on: &timeline)
         changes += run.actions[known...].map { action in
-          // A manifest says more than `apply -f -` does.
-          let manifest: String? = script.steps[action.step].tree["apply"]?.json.text()
-          return Change(
-            at: now, text: action.text + (manifest.map { " <<< '\($0)'" } ?? ""),
-            output: action.output)
+          let step: YAMLTree = script.steps[action.step].tree
+          // `apply -f -` says little without its input.
+          let input: String? = step["apply"]?.json.text()
+          var change = Change(at: now, text: action.text + (input.map { " <<< '\($0)'" } ?? ""))
+          if let wanted: String = step["output"]?.json.stringValue.map(run.state.figures.fill) {
+            change.clue = action.output.split(separator: "\n").first { $0.contains(wanted) }?
+              .split(separator: " ").joined(separator: " ")
+          }
+          return change
         }
         if judge.isDue(at: timeline.now) { judge.look(at: timeline.world, run.state) }
       }

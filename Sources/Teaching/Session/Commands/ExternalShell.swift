@@ -6,7 +6,7 @@ package enum ExternalShell {
     return "export KUBECONFIG=" + (isPlain ? kubeconfig : quoted)
   }
 
-  package static func command(kubeconfig: String, isPaused: Bool) -> [String] {
+  package static func command(kubeconfig: String, isPaused: Bool, note: String? = nil) -> [String] {
     let greeting: String = """
 
       kubectl, helm and k9s in this shell use Orrery's cluster, which is \(isPaused ? "paused" : "running").
@@ -14,6 +14,6 @@ package enum ExternalShell {
       Type exit to return to the dashboard.
       """
     let script: String = #"printf '%s\n' "$1"; export KUBECONFIG="$2"; exec "${SHELL:-/bin/sh}""#
-    return ["/bin/sh", "-c", script, "sh", greeting, kubeconfig]
+    return ["/bin/sh", "-c", script, "sh", greeting + (note.map { "\n\n" + $0 } ?? ""), kubeconfig]
   }
 }

@@ -108,7 +108,7 @@ extension ClusterSession {
     self = next
   }
 
-  private mutating func load(_ replacement: Timeline) {
+  mutating func load(_ replacement: Timeline) {
     var options: Options = Options()
     options.world = replacement.world
     options.speed = speed

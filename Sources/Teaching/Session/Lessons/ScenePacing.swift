@@ -13,7 +13,7 @@ struct ScenePacing: Sendable {
   private var quiet: TimeSpan = .zero
 
   /// How much virtual time may pass in this frame.
-  fileprivate mutating func allowance(
+  mutating func allowance(
     after elapsed: UInt64, _ pace: inout GuidedPace?, _ timeline: Timeline
   ) -> TimeSpan {
     pace?.follow(timeline)

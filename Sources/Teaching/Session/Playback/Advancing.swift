@@ -25,6 +25,8 @@ extension ClusterSession {
       continueSeek(hasTime)
     } else if isRunning, isPlayingScene {
       playScene(elapsed, hasTime)
+    } else if isRunning, isReplayingDrill, guidedPace != nil {
+      replayDrill(elapsed, hasTime)
     } else if isRunning {
       run(elapsed, hasTime)
       meter.add(real: elapsed, virtual: UInt64(max((timeline.now - before).microseconds, 0)))
@@ -35,12 +37,14 @@ extension ClusterSession {
     if !isBusy { advanceForClients(hasTime) }
     if timeline.now != before || timeline.world.events != deliveries { pump() }
     if seek == nil { guidedPace?.follow(timeline) }
+    followDrill(now: now)
     return receiveRequests()
   }
 
   /// Updates the statistics, the running commands and the setup after time has advanced.
   mutating func pump() {
     noteSecond()
+    judgeDrill()
     if let run = command, !run.isFinished {
       command?.pump(&timeline)
       if command?.isFinished ?? false { emit(.commandUpdated) }

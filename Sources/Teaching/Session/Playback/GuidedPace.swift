@@ -183,7 +183,7 @@ extension ClusterSession {
   }
 
   /// Delivers one event at a time, to stop exactly at the next step.
-  private mutating func advance(_ pace: inout GuidedPace, to end: Tick, _ hasTime: () -> Bool) {
+  mutating func advance(_ pace: inout GuidedPace, to end: Tick, _ hasTime: () -> Bool) {
     repeat {
       for _ in 0..<64 {
         let isDelivery = timeline.step(through: end)

@@ -87,7 +87,7 @@ public struct RunSaver {
 
 extension Input {
   /// False for an input that only looks at the cluster.
-  fileprivate var isChange: Bool {
+  var isChange: Bool {
     switch self {
     case .request(let request):
       request.isMutating && !request.options.dryRun || request.isConnection

@@ -1,11 +1,13 @@
 import Engine
 import FileAccess
+import Lessons
 
 /// The files that keep a session's work: the saved run, and the recording if one was asked for.
 public struct SessionFiles {
   public var saver: RunSaver?
   /// The files that the session was opened with, which no output may replace.
   public var inputPaths: [String] = []
+  public var drillResults: DrillResultsFile?
   private var recorder: SessionRecorder?
 
   public init() {}
@@ -44,13 +46,19 @@ public struct SessionFiles {
   public mutating func update(_ session: ClusterSession) -> String? {
     let own = session.outsideLesson
     let problem = recorder?.update(own.timeline.branchLog)
-    return saver?.update(own) ?? problem
+    return drillResults?.update(own.drill?.results ?? []) ?? saver?.update(own) ?? problem
   }
 
   /// Completes the files. Returns what to tell the user, and an error if the recording is incomplete.
   public mutating func finish(_ session: ClusterSession) -> (notes: [String], error: String?) {
     let own = session.outsideLesson
     var notes: [String] = []
+    if let drill: DrillPlayer = own.drill {
+      if drill.isExam { notes.append(drill.score) }
+      if let problem: String = drillResults?.update(drill.finalResults, isFinal: true) {
+        return (notes, problem)
+      }
+    }
     do throws(FileProblem) { try saver?.save(own, isFinal: true) } catch {
       notes.append("this run could not be saved: \(error)")
     }

@@ -191,7 +191,8 @@ public struct DashboardLoop {
       return state.say("start orrery with --serve to use the real kubectl, helm or k9s", .warn)
     }
     let command: [String] = ExternalShell.command(
-      kubeconfig: kubeconfig, isPaused: !state.isRunning)
+      kubeconfig: kubeconfig, isPaused: !state.isRunning,
+      note: state.isOnCall ? state.session.drill?.incident.complaint.escapingControls : nil)
     if run(command, on: terminal, clock) == nil {
       state.report("the shell could not be started", isProblem: true)
     }
@@ -213,7 +214,8 @@ public struct DashboardLoop {
   private func keyTimeout(at now: UInt64, isStale: Bool) -> Int {
     if state.needsFullSpeed { return 0 }
     if let interval = state.session.clientPollInterval { return (interval + 999) / 1000 }
-    guard state.isBusy || isStale else { return -1 }
+    // A drill's clock is real, and runs while the cluster is paused.
+    guard state.isBusy || isStale else { return state.isOnCall ? 500 : -1 }
     let wait = min((lastDraw + frameTime).saturatingDifference(now), Self.longestWait)
     return Int((wait + 999) / 1000)
   }

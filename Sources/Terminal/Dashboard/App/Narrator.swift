@@ -22,10 +22,16 @@ public struct Narrator {
   private var isQuit = false
   /// The state of the whole cluster, as last announced.
   private var condition: String?
+  /// What has been printed about the drill.
+  private var told: (stage: [Int], lines: [SheetLine]) = ([], [])
 
   public init(_ state: AppState, files: SessionFiles = SessionFiles()) {
     self.state = state
     self.files = files
+    guard state.session.drill == nil else {
+      sentences.append("Type a kubectl command, hint, drill wait 1m, drill give-up or help.")
+      return
+    }
     let spec = state.timeline.world.spec
     sentences.append(
       "A cluster of \(counted(spec.masters.count, "master")) and "
@@ -35,7 +41,9 @@ public struct Narrator {
 
   /// Whether the narrator is idle until the next input line.
   public var isStill: Bool {
-    begun != nil && !state.isRunning && lines.isEmpty && state.command == nil
+    // Without input or clients, nobody can repair a drill.
+    let isStuck: Bool = state.isOnCall && session.gateway == nil
+    return begun != nil && (!state.isRunning || isStuck) && lines.isEmpty && state.command == nil
       && state.seek == nil
   }
 
@@ -59,7 +67,7 @@ public struct Narrator {
       begun = state.timeline.now
       let ready = state.observation.nodes.readyCount
       let pods = state.observation.pods.readyCount
-      if wasBooting || seen == .none {
+      if session.drill == nil, wasBooting || seen == .none {
         // Skip the trace records from the boot.
         seen = TraceID(state.timeline.world.trace.total)
         say(
@@ -132,6 +140,10 @@ public struct Narrator {
 
   private mutating func read() {
     let world = state.timeline.world
+    defer { announceDrill() }
+    if state.isOnCall || session.drill?.results.count != told.stage.last {
+      seen = TraceID(world.trace.total)
+    }
     if world.trace.total < seen.rawValue {
       seen = TraceID(world.trace.total)
       say("Rewound to \(clockText(state.timeline.now)).")
@@ -142,11 +154,21 @@ public struct Narrator {
     seen = TraceID(world.trace.total)
     if let last, state.timeline.now > last.action.at + .seconds(1) { flush() }
     answer()
-    announceCondition()
+    if !state.isOnCall { announceCondition() }
     if let new = state.notice, new != notice {
       notice = new
       if new.role == .error || new.role == .warn { say(Self.sentence(new.text)) }
     }
+  }
+
+  /// Prints what is new in the drill's complaint, hints, check or debrief.
+  private mutating func announceDrill() {
+    guard let drill = session.drill else { return }
+    let (stage, lines) = ([drill.index, drill.results.count], drill.report)
+    // The heading has an exam's clock, so it is printed only once.
+    let fresh = stage == told.stage ? lines.dropFirst().filter { !told.lines.contains($0) } : lines
+    sentences += fresh.map { $0.runs.map(\.text).joined() }
+    told = (stage, lines)
   }
 
   /// Says what the header shows, whenever the cluster converges, freezes or has stale caches.

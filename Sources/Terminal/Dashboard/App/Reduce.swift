@@ -67,7 +67,7 @@ extension AppState {
       return settleCursors()
     }
     if case .paste = key { return }
-    if takeLessonKey(key) { return }
+    if takeLessonKey(key) || takeDrillKey(key) { return }
     guard let intent = keys.intent(key, in: context) else { return refuse(key) }
     apply(intent)
   }
@@ -95,7 +95,9 @@ extension AppState {
   }
 
   mutating func apply(_ intent: Intent) {
-    guard !isHidden(intent) else { return say(BlindScreen.refusal, .warn) }
+    guard !isHidden(intent) else {
+      return say(isOnCall ? Self.onCallRefusal : BlindScreen.refusal, .warn)
+    }
     let entersSetup = didReachSetup
     // Don't reset this on a click: a click on a hint calls `apply` again with the hint's intent.
     if case .click = intent {} else { didReachSetup = false }
@@ -133,6 +135,7 @@ extension AppState {
     case .move(let direction): move(direction)
     case .scroll(let scroll): self.scroll(scroll)
     case .zoom: isZoomed.toggle()
+    case .open where isOnCall: describeSelection()
     case .open: open()
     case .back: back()
     case .failOrHeal: failOrHeal()

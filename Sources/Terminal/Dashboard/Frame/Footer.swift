@@ -71,7 +71,8 @@ struct Footer {
     if let broken = state.observation.violations.first {
       return [Span("\(broken.rule): \(broken.evidence)", theme[.error])]
     }
-    guard state.overlays.isEmpty, !state.isInShell, state.lesson == nil, let text = state.suggestion
+    guard state.overlays.isEmpty, !state.isInShell, state.lesson == nil, state.session.drill == nil,
+      let text = state.suggestion
     else {
       return []
     }

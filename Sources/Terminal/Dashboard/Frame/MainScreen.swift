@@ -23,6 +23,9 @@ public enum MainScreen {
     if let banner: LessonBanner = LessonBanner(state, width: width, height: height) {
       return banner.render(width: width, height: height, theme: theme)
     }
+    if let banner: DrillBanner = DrillBanner(state, width: width, height: height) {
+      return banner.render(width: width, height: height, theme: theme)
+    }
     if state.isBig, !state.isBlind, BigScreen.fits(width: width, height: height) {
       return BigScreen.render(state, width: width, height: height, theme: theme)
     }
@@ -72,7 +75,9 @@ public enum MainScreen {
     let (main, below) = layout.main.cut(
       bottom: shell.height(of: layout.main, screenHeight: canvas.frame.buffer.height))
     shell.render(&canvas, in: below)
-    if state.isBlind {
+    if state.showsListOnCall {
+      if !main.isEmpty { state.openScreen.render(&canvas, in: main) }
+    } else if state.isBlind {
       let bottom = below.isEmpty ? layout.message.y : below.y
       BlindScreen.render(
         state, &canvas,

@@ -102,7 +102,7 @@ extension AppState {
   mutating func submit(_ line: String) {
     let words: [String] = Array(ShellWords.split(line).drop { $0 == "$" })
     guard !words.isEmpty else { return }
-    if submitOwn(words) || !isBlind && openResourceList(words) {
+    if submitInDrill(words) || submitOwn(words) || !isBlind && openResourceList(words) {
       openLongNotice()
     } else {
       send(.run(line))

@@ -155,6 +155,8 @@ extension AppState {
   /// Completions for a dashboard command's next argument, or nil for other commands.
   func ownCandidates(after words: [String]) -> [String]? {
     switch (words[0], words.count) {
+    case ("drill", 1): return Self.drillWords
+    case (let word, _) where isRefusedOnCall(word: word): return []
     case ("node", _), ("kubeadm", _): return nodeCandidates(after: words)
     case ("load", 1...2): return loadCandidates(after: words)
     case ("theme", 1): return themeNames

@@ -42,7 +42,8 @@ extension AppState {
   private func candidates(after words: [String]) -> [String] {
     guard let verb = words.first else {
       let commands: [String] =
-        CommandWord.all.map(\.name) + CommandVocabulary.etcdPrograms
+        CommandWord.all.map(\.name).filter { !isRefusedOnCall(word: $0) }
+        + (session.drill == nil ? [] : ["drill"]) + CommandVocabulary.etcdPrograms
         + CommandVocabulary.kubectlVerbs
       return commands
         + timeline.world.registry.storedKinds.map(\.plural).filter { !commands.contains($0) }

@@ -11,14 +11,21 @@ struct BlindScreen {
     "  describe pod X   logs X                   etcdctl endpoint status",
   ]
 
+  private static let drillTips: [String] = [
+    "Type : and a command, as on a real cluster. Time is passing; ? lists the keys.",
+    "  get pods -A -o wide     describe pod NAME     logs NAME     get events",
+    "  pods, svc or any other kind alone opens a live list",
+  ]
+
   static func render(_ state: AppState, _ canvas: inout Canvas, in rect: Rect) {
     let frame: PaneFrame = PaneFrame(
-      title: "On call", key: "", isFocused: true, style: .rules, subtitle: [])
+      title: state.isOnCall ? "Commands" : "On call", key: "", isFocused: true, style: .rules,
+      subtitle: [])
     let theme: Theme = canvas.theme
     let inner: Rect = frame.render(into: &canvas.frame.buffer, in: rect, theme: theme).inset(
       horizontal: 1)
     let log: [SheetLine] = state.commandLog.entries.suffix(20).flatMap(\.lines)
-    let lines: [SheetLine] = tips.map { SheetLine($0, .dim) } + log
+    let lines: [SheetLine] = (state.isOnCall ? drillTips : tips).map { SheetLine($0, .dim) } + log
     let rows: [TextRun] = CommandLogView(state: state).wrapped(
       lines.suffix(max(0, inner.height)))
     for (row, runs) in rows.suffix(max(0, inner.height)).enumerated() {
@@ -28,10 +35,11 @@ struct BlindScreen {
 }
 
 extension AppState {
-  var isBlind: Bool { lesson?.hidesCluster ?? false }
+  var isBlind: Bool { lesson?.hidesCluster ?? isOnCall }
 
   /// Whether the intent would show what a blind scene hides.
   func isHidden(_ intent: Intent) -> Bool {
+    guard !isOnCall else { return isRefusedOnCall(intent) }
     guard isBlind else { return false }
     switch intent {
     case .toggleRun, .tick, .faster, .slower, .rewind, .forward, .back, .lesson, .themes,

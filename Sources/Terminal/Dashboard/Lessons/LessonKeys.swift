@@ -14,6 +14,9 @@ struct NarrationState: Sendable {
   /// The user's layout of the overview, while a scene has its own.
   var ownLayout: OverviewLayout?
 
+  /// The last key asked to quit a drill.
+  var isLeaving: Bool = false
+
   // The banner sets these on the copy of the state that draws the dashboard below it.
   var isAbove: Bool = false
   var hidesTabs: Bool = false
@@ -32,13 +35,16 @@ extension AppState {
   /// A mouse event in the coordinates of the dashboard below the banner. A click on an option or
   /// on one of the lesson's hints becomes its key.
   func belowBanner(_ key: Key) -> Key {
-    guard case .mouse(var mouse) = key, let banner else { return key }
+    guard case .mouse(var mouse) = key,
+      let rows: Int = banner?.rows
+        ?? DrillBanner(self, width: screenSize.width, height: screenSize.height)?.rows
+    else { return key }
     if mouse.action == .press, mouse.button == .left,
       let clicked = geometry.lessonKeys.first(where: { $0.key.contains(mouse.position) })
     {
       return clicked.value
     }
-    mouse.position = Point(x: mouse.position.x, y: mouse.position.y - banner.rows)
+    mouse.position = Point(x: mouse.position.x, y: mouse.position.y - rows)
     return .mouse(mouse)
   }
 

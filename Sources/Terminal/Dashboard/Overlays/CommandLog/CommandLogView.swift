@@ -10,7 +10,9 @@ struct CommandLogView {
   private var rowLimit: Int { state.screenSize.height < 34 ? 3 : 6 }
 
   private var rows: [TextRun] {
-    guard state.commandLog.isVisible, !state.isBlind, state.topSheet?.content != .log else {
+    guard state.commandLog.isVisible, !state.isBlind || state.showsListOnCall,
+      state.topSheet?.content != .log
+    else {
       return []
     }
     let lines: [SheetLine] = state.commandLog.entries.filter(\.isDocked).suffix(rowLimit).flatMap(

@@ -27,6 +27,7 @@ extension CommandWord {
   /// Describes a completion of the line's first word.
   static func summary(of word: String) -> String {
     if let own: CommandWord = all.first(where: { $0.name == word }) { return own.summary }
+    if word == "drill" { return "the drill: drill hint, drill wait 1m, drill give-up" }
     if CommandVocabulary.kubectlVerbs.contains(word) { return "kubectl " + word }
     return CommandVocabulary.etcdPrograms.contains(word) ? "etcd command" : "live list"
   }

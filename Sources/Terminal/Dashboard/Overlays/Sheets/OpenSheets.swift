@@ -126,7 +126,7 @@ extension AppState {
       case .diff(let reference, let from, let to):
         sheet.update(diffLines(reference, from: from, to: to))
       case .log: sheet.update(commandLog.lines)
-      case .help, .commands, .why, .comparison, .message: continue
+      case .help, .commands, .drill, .why, .comparison, .message: continue
       }
       overlays[index] = .sheet(sheet)
     }

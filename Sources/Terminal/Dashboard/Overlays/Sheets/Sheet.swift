@@ -64,6 +64,8 @@ struct Sheet: Sendable {
     case log
     /// The list of commands.
     case commands
+    /// A drill's complaint or debrief.
+    case drill
   }
 
   var content: Content

@@ -1,0 +1,129 @@
+import Basics
+import Engine
+import KubeAPI
+import Manifests
+
+/// A learner's way through a series of drills. The front end owns the timeline.
+public struct DrillPlayer: Sendable {
+  /// What the learner sees once a drill has ended.
+  public struct Debrief: Sendable {
+    public let result: DrillResult
+    /// What the replay shows: the learner's run if it solved the drill, or else the model repair.
+    public let timeline: Timeline
+    public let changes: [Incident.Change]
+    public let evidence: [Incident.Change]
+    public let repair: [Incident.Change]
+    /// Why the drill's own evidence or repair did not run.
+    public let problem: String?
+  }
+
+  public let drills: [DrillSource]
+  /// The real seconds for all the drills; nil outside an exam.
+  public let examSeconds: Int?
+  public private(set) var index: Int = 0
+  public private(set) var incident: Incident
+  public private(set) var judge: DrillJudge
+  public private(set) var hintsShown: Int = 0
+  /// Nil while the learner is on call.
+  public private(set) var debrief: Debrief?
+  /// One for each drill that has ended.
+  public private(set) var results: [DrillResult] = []
+  private let seed: UInt64
+  /// Real microseconds spent on this drill, and the reading of the clock that they were counted to.
+  private var spent: UInt64 = 0
+  private var countedTo: UInt64?
+
+  /// - Parameter drills: not empty.
+  public init(_ drills: [DrillSource], seed: UInt64, examSeconds: Int?, startTime: Timestamp?)
+    throws(ManifestProblem)
+  {
+    (self.drills, self.seed, self.examSeconds) = (drills, seed, examSeconds)
+    incident = try Incident(Drill(drills[0], seed: seed, startTime: startTime))
+    judge = incident.judge
+  }
+
+  public var isExam: Bool { examSeconds != nil }
+  public var seconds: Int { Int(spent / 1_000_000) }
+  public var hints: [String] { Array(incident.hints.prefix(hintsShown)) }
+  public var hasNext: Bool { index + 1 < drills.count && secondsLeft != 0 }
+
+  public var secondsLeft: Int? {
+    examSeconds.map { max($0 - results.prefix(index).map(\.seconds).reduce(seconds, +), 0) }
+  }
+
+  /// The results if the learner leaves now. An exam counts all its drills.
+  public var finalResults: [DrillResult] {
+    guard isExam else { return results }
+    return results
+      + drills.indices.dropFirst(results.count).map {
+        $0 == index
+          ? result(.unfinished)
+          : DrillResult(
+            drill: drills[$0].id, seed: seed &+ UInt64($0), isExam: true, outcome: .unfinished)
+      }
+  }
+
+  /// `Exam: 3 of 5 solved (60%).`
+  public var score: String {
+    let solved: Int = results.count { $0.outcome == .solved }
+    return "Exam: \(solved) of \(drills.count) solved (\(solved * 100 / drills.count)%)."
+  }
+
+  /// - Parameter now: the real time in microseconds.
+  public mutating func countTime(to now: UInt64) {
+    guard debrief == nil else { return }
+    spent += now - min(countedTo ?? now, now)
+    countedTo = now
+  }
+
+  public func wantsLook(at now: Tick) -> Bool {
+    debrief == nil && !judge.isCured && judge.isDue(at: now)
+  }
+
+  public mutating func look(at world: World) { judge.look(at: world, incident.state) }
+
+  public mutating func showHint() { hintsShown = min(hintsShown + 1, incident.hints.count) }
+
+  /// - Parameter changes: what the learner did on `timeline`.
+  public mutating func end(
+    _ outcome: DrillResult.Outcome, on timeline: Timeline, changes: [Incident.Change]
+  ) {
+    var model: Incident = incident
+    var (evidence, repair): ([Incident.Change], [Incident.Change]) = ([], [])
+    var problem: String?
+    do throws(ManifestProblem) {
+      repair = try model.repair()
+      evidence = try incident.evidence()
+    } catch {
+      problem = error.description
+    }
+    results.append(result(outcome))
+    debrief = Debrief(
+      result: result(outcome), timeline: outcome == .solved ? timeline : model.timeline,
+      changes: changes, evidence: evidence, repair: repair, problem: problem)
+  }
+
+  /// Opens the next drill, if `hasNext`.
+  public mutating func openNext(startTime: Timestamp?) throws(ManifestProblem) {
+    guard hasNext, debrief != nil else { return }
+    incident = try Incident(
+      Drill(drills[index + 1], seed: seed &+ UInt64(index + 1), startTime: startTime))
+    index += 1
+    (judge, hintsShown, debrief, spent, countedTo) = (incident.judge, 0, nil, 0, nil)
+  }
+
+  /// The causes, and then the changes that the replay shows, each with who made it.
+  public var chapters: [(label: String, change: Incident.Change)] {
+    let cure: [(String, Incident.Change)]? = debrief.map { debrief in
+      debrief.result.outcome == .solved
+        ? debrief.changes.map { ("You", $0) } : debrief.repair.map { ("The model repair", $0) }
+    }
+    return incident.causes.map { ("The cause", $0) } + (cure ?? [])
+  }
+
+  private func result(_ outcome: DrillResult.Outcome) -> DrillResult {
+    DrillResult(
+      drill: drills[index].id, seed: incident.drill.seed, isExam: isExam, outcome: outcome,
+      seconds: seconds, hints: hintsShown, lostRequests: judge.lostRequests)
+  }
+}

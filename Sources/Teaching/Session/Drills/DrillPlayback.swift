@@ -1,0 +1,149 @@
+import Basics
+import Engine
+import KubeAPI
+import Lessons
+import Manifests
+import Platform
+import Scenarios
+
+package enum DrillAction: Sendable { case showHint, giveUp, replay, next }
+
+/// A drill in progress, and the replay of its debrief.
+struct DrillPlayback: Sendable {
+  var player: DrillPlayer
+  /// The times of the replay's chapters; nil unless it is playing.
+  var chapters: [Tick]?
+  /// How many chapters have begun.
+  var reached: Int = 0
+  var pacing: ScenePacing = ScenePacing()
+}
+
+extension ClusterSession {
+  public var drill: DrillPlayer? { drillPlayback?.player }
+  /// The learner is working on a drill, whose cause is secret.
+  package var isOnCall: Bool { drillPlayback != nil && drillPlayback?.player.debrief == nil }
+  package var isReplayingDrill: Bool { drillPlayback?.chapters != nil }
+
+  /// Real clients compute ages from their own clock, so a served drill must open in the past, but
+  /// only just.
+  public static var servedDrillStart: Timestamp {
+    Timestamp(microseconds: Int64(time(nil) - 120) * 1_000_000)
+  }
+
+  public mutating func play(_ player: DrillPlayer) {
+    speed = .real
+    show(player.incident.timeline, DrillPlayback(player: player))
+  }
+
+  private mutating func show(_ timeline: Timeline, _ playback: DrillPlayback) {
+    load(timeline)
+    drillPlayback = playback
+    isRunning = true
+  }
+
+  mutating func perform(drill action: DrillAction) {
+    guard var player: DrillPlayer = drill else { return }
+    switch action {
+    case .showHint where !isOnCall, .giveUp where !isOnCall: say("The drill has ended", .warn)
+    case .showHint where player.isExam: say("There are no hints in an exam", .warn)
+    case .showHint where player.hintsShown == player.incident.hints.count:
+      say("That was the last hint. Giving up shows the cause and the repair", .warn)
+    case .showHint: drillPlayback?.player.showHint()
+    case .giveUp: endDrill(.gaveUp)
+    case .replay where isOnCall, .next where isOnCall:
+      say("Solve this drill or give up first", .warn)
+    case .replay where isReplayingDrill:
+      pause()
+      drillPlayback?.pacing.skipsAhead = true
+      guidedPace = guidedPace ?? GuidedPace(timeline)
+      isRunning = true
+    case .replay:
+      guard var past: Timeline = player.debrief?.timeline else { return }
+      past.rewind(to: past.start + .seconds(1))
+      show(past, DrillPlayback(player: player, chapters: player.chapters.map(\.change.at)))
+      guidedPace = GuidedPace(timeline)
+    case .next where !player.hasNext:
+      say(player.isExam ? "The exam is over" : "That was the last drill", .warn)
+    case .next:
+      do throws(ManifestProblem) {
+        try player.openNext(startTime: gateway == nil ? nil : Self.servedDrillStart)
+        play(player)
+      } catch {
+        emit(.refused(error.description))
+      }
+    }
+  }
+
+  /// Called whenever time has passed.
+  mutating func judgeDrill() {
+    guard drillPlayback?.player.wantsLook(at: timeline.now) == true else { return }
+    drillPlayback?.player.look(at: timeline.world)
+  }
+
+  /// Called once a frame. Ends the drill or its replay when the time has come.
+  mutating func followDrill(now: UInt64) {
+    drillPlayback?.player.countTime(to: now)
+    if isOnCall, drillPlayback?.player.judge.isCured == true { endDrill(.solved) }
+    if isOnCall, drillPlayback?.player.secondsLeft == 0 { endDrill(.outOfTime) }
+    // A change in the past starts a branch, which has no future to replay.
+    guard isReplayingDrill, !timeline.isInPast else { return }
+    drillPlayback?.chapters = nil
+    guidedPace = nil
+    pause()
+  }
+
+  private mutating func endDrill(_ outcome: DrillResult.Outcome) {
+    pause()
+    let changes: [Incident.Change] = changesOnCall
+    drillPlayback?.player.end(outcome, on: timeline, changes: changes)
+    emit(.worldChanged)
+  }
+
+  /// One for each of the learner's commands that changed the cluster or ran in a container.
+  private var changesOnCall: [Incident.Change] {
+    var changes: [Incident.Change] = []
+    for recorded in timeline.inputs.dropFirst(drill?.incident.timeline.inputs.count ?? 0)
+    where recorded.input.isChange {
+      var text: String? = recorded.command.map { "$ " + $0.line }
+      if case .request(let request) = recorded.input, text == nil {
+        text = "\(request.clientName): \(request.verb.rawValue) \(request.path)"
+      } else if case .terminal(_, let typed) = recorded.input {
+        guard case .bytes(let bytes) = typed, bytes.contains(13) || bytes.contains(10) else {
+          continue
+        }
+        text = "commands in a shell"
+      }
+      let change = Incident.Change(at: recorded.at, text: text ?? "a change")
+      if change.text != changes.last?.text { changes.append(change) }
+    }
+    return changes
+  }
+
+  /// Plays each chapter as a lesson plays a scene, so that the learner's thinking passes quickly.
+  mutating func replayDrill(_ elapsed: UInt64, _ hasTime: () -> Bool) {
+    guard var playback: DrillPlayback = drillPlayback, let chapters: [Tick] = playback.chapters
+    else { return }
+    defer { drillPlayback = playback }
+    let reached: Int = chapters.count { $0 <= timeline.now }
+    if reached != playback.reached { (playback.reached, playback.pacing) = (reached, .init()) }
+    let next: Tick = chapters.dropFirst(reached).first ?? timeline.end
+    guard !playback.pacing.skipsAhead else {
+      // The change itself is played at the guided pace.
+      let end: Tick = reached < chapters.count ? next - .microseconds(1) : next
+      while timeline.now < end, hasTime() {
+        timeline.advance(to: min(end, timeline.now + .seconds(1)))
+        pump()
+      }
+      if timeline.now >= end { playback.pacing = ScenePacing() }
+      fellShort = playback.pacing.skipsAhead
+      return
+    }
+    var pace: GuidedPace? = guidedPace.take()
+    let end: Tick = min(
+      timeline.now + playback.pacing.allowance(after: elapsed, &pace, timeline), next)
+    guard var paced: GuidedPace = pace else { return }
+    fellShort = false
+    if end > timeline.now || !paced.isHolding { advance(&paced, to: end, hasTime) }
+    guidedPace = paced
+  }
+}

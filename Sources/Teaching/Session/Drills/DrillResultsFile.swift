@@ -1,0 +1,47 @@
+import FileAccess
+import Lessons
+import Manifests
+
+/// Adds a learner's results to a file, as drills end.
+public struct DrillResultsFile: Sendable {
+  /// Nil for the file in Orrery's state folder.
+  private let output: OutputFile?
+  private var savedCount: Int = 0
+  private var triedCount: Int = 0
+
+  private static let name: String = "drills.yaml"
+  public static var ownPath: String { Paths.join(PrivateFolder.state.path, name) }
+
+  /// Refuses a file that holds anything but results.
+  public init(_ path: String?) throws {
+    let type: OutputType = OutputType("a file of drill results") {
+      $0.contains("kind: DrillResults")
+    }
+    output = try path.map { try OutputFile($0, as: type) }
+    _ = try read()
+  }
+
+  public func read() throws -> [DrillResult] {
+    let path: String = output?.path ?? Self.ownPath
+    guard let status: FileStatus = FileStatus(path), status.isRegular, status.size > 0 else {
+      return []
+    }
+    return try DrillResult.all(bytes: InputFile.read(path), file: path)
+  }
+
+  /// Saves those of the session's results that are new. Returns the error, if any. A failed save is
+  /// tried again with the next result, and at the end.
+  mutating func update(_ results: [DrillResult], isFinal: Bool = false) -> String? {
+    guard results.count > (isFinal ? savedCount : triedCount) else { return nil }
+    triedCount = results.count
+    do {
+      // Read the file again, because another Orrery may have added to it.
+      let text: String = DrillResult.text(of: try read() + results.dropFirst(savedCount))
+      try output?.write(text) ?? PrivateFolder.state.write(text, as: Self.name)
+    } catch {
+      return "your result is not saved: \(error)"
+    }
+    savedCount = results.count
+    return nil
+  }
+}

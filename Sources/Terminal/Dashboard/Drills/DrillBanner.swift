@@ -1,0 +1,149 @@
+import Basics
+import Lessons
+import TerminalCore
+import Widgets
+
+/// A drill's complaint and check, or its debrief, above the dashboard, and its keys in the bottom row.
+struct DrillBanner {
+  private let state: AppState
+  private let player: DrillPlayer
+  private let lines: [[TextRun]]
+  private let isTall: Bool
+  var rows: Int { lines.count + (isTall ? 2 : 1) }
+
+  /// Nil without a drill, and for the dashboard below the banner.
+  init?(_ state: AppState, width: Int, height: Int) {
+    guard !state.narration.isAbove, let player: DrillPlayer = state.session.drill,
+      width >= ScreenLayout.minimum.width, height >= ScreenLayout.minimum.height
+    else { return nil }
+    (self.state, self.player, isTall) = (state, player, height >= 36)
+    let columns: Int = min(width - 2, 118)
+    func wrap(_ line: SheetLine) -> [[TextRun]] {
+      line.escaped.runs.flatMap { run in
+        TextWidth.wrapped(run.text, columns: columns).map { [TextRun($0, run.role)] }
+      }
+    }
+    let most: Int = max(min(height - 16, 14), 6)
+    var text: [[TextRun]]
+    if state.session.isReplayingDrill {
+      let chapters = player.chapters
+      let chapter = chapters.last { $0.change.at <= state.timeline.now }
+      text = wrap(
+        SheetLine(
+          chapter.map { "\($0.label): \($0.change.text)" } ?? "The cluster works.", .info))
+      // A fixed height keeps the view still.
+      lines = Array((text + [[]]).prefix(2))
+      return
+    } else if let verdict: SheetLine = player.verdict {
+      text = ([verdict] + player.causeLines).flatMap(wrap)
+    } else {
+      let check: [[TextRun]] = Self.flow(player.checkRuns, columns: columns)
+      var hints: [[[TextRun]]] = player.hintLines.map(wrap)
+      text = wrap(SheetLine(player.incident.complaint, .title))
+      while hints.count > 1, text.count + hints.joined().count + check.count > most {
+        hints.removeFirst()
+      }
+      text += hints.joined() + check
+    }
+    let more: [TextRun] = [TextRun("Type :drill to read the rest.", .dim)]
+    lines = text.count > most ? text.prefix(most - 1) + [more] : text
+  }
+
+  /// Puts runs side by side for as long as they fit.
+  private static func flow(_ runs: [TextRun], columns: Int) -> [[TextRun]] {
+    var lines: [[TextRun]] = []
+    var used: Int = columns
+    for run in SheetLine(runs).escaped.runs {
+      let width: Int = TextWidth.of(run.text)
+      if used + width > columns { (lines, used) = (lines + [[]], 0) }
+      lines[lines.count - 1].append(TextRun(run.text + "   ", run.role))
+      used += width + 3
+    }
+    return lines
+  }
+
+  /// The whole screen: the banner, and the dashboard in the rows below it.
+  func render(width: Int, height: Int, theme: Theme) -> MainScreen.Frame {
+    var below: AppState = state
+    below.narration.isAbove = true
+    below.narration.hidesTabs = state.isOnCall || !isTall && !state.isBig
+    let body = MainScreen.render(below, width: width, height: height - rows, theme: theme)
+    var frame = MainScreen.Frame(
+      buffer: CellBuffer(width: width, height: height, style: theme.base),
+      cursor: body.cursor.map { Point(x: $0.x, y: $0.y + rows) }, geometry: body.geometry)
+    frame.buffer.copy(rows: 0..<height - rows, of: body.buffer, x: 0, y: rows)
+    let bar: Rect = frame.buffer.bounds.row(0)
+    frame.buffer.fill(bar, theme[.tabActive])
+    let (right, left) = (status, bar.inset(horizontal: 1))
+    frame.buffer.line(
+      player.heading.escapingControls, in: left.cut(left: left.width - right.count - 2).left,
+      style: theme[.tabActive], ellipsis: theme.glyphs.ellipsis)
+    frame.buffer.line(right, in: left, style: theme[.tabActive], align: .right)
+    for (row, line) in lines.enumerated() {
+      frame.buffer.spans(
+        line.map { Span($0.text, theme[$0.role]) },
+        in: frame.buffer.bounds.row(row + 1).inset(horizontal: 1), base: theme.base)
+    }
+    if isTall {
+      let rule: String = String(repeating: String(theme.glyphs.box.horizontal), count: width)
+      frame.buffer.text(rule, x: 0, y: rows - 1, style: theme[.border])
+    }
+    if state.prompt == nil, state.overlays.isEmpty, !state.isInShell {
+      renderKeys(into: &frame, theme: theme)
+    }
+    return frame
+  }
+
+  private var status: String {
+    if state.session.isReplayingDrill { return "Replay" }
+    let time: String =
+      player.secondsLeft.map { DrillResult.clock($0) + " left" }
+      ?? DrillResult.clock(player.seconds)
+    guard state.isOnCall else {
+      return player.isExam && player.hasNext ? time : "seed \(player.incident.drill.seed)"
+    }
+    guard let since: Tick = player.judge.holdsSince else { return time }
+    let steady: Int = player.incident.drill.steady.wholeSeconds
+    let held: Int = min((state.timeline.now - since).wholeSeconds, steady)
+    return "holding \(held) of \(steady) s\(state.isRunning ? "" : ", paused")   \(time)"
+  }
+
+  private var keys: [(label: String, title: String, key: Key)] {
+    if state.isOnCall {
+      let hasHint: Bool = !player.isExam && player.hintsShown < player.incident.hints.count
+      return (hasHint ? [("^G", "Hint", .ctrl("g"))] : []) + [("^X", "Give up", .ctrl("x"))]
+    }
+    return [
+      ("PgDn", state.session.isReplayingDrill ? "Skip ahead" : "Replay", .pageDown),
+      ("^G", "Report", .ctrl("g")),
+    ] + (player.hasNext ? [("^N", "Next drill", .ctrl("n"))] : [])
+  }
+
+  /// Replaces the dashboard's hints with the drill's, followed by as many of its own as fit.
+  private func renderKeys(into frame: inout MainScreen.Frame, theme: Theme) {
+    let own = keys
+    var hints: [HintLine.Hint] = own.enumerated().map {
+      HintLine.Hint($1.label, $1.title, priority: 20, number: -1 - $0)
+    }
+    for hint in state.hints(theme.glyphs) {
+      let entry: KeyMap.Entry = state.keys.entries[hint.number]
+      guard let label: String = entry.keys.first?.label(theme.glyphs) else { continue }
+      func add(_ title: String, _ priority: Int) {
+        hints.append(HintLine.Hint(label, title, priority: priority, number: hint.number))
+      }
+      switch entry.intent {
+      case .prompt where state.isOnCall: add("Command", 20)
+      case .open where state.isOnCall: add("Describe", 10)
+      case .guidedPace, .failOrHeal, .faultMenu, .tick: continue
+      default: hints.append(hint)
+      }
+    }
+    let row: Rect = frame.buffer.bounds.row(frame.buffer.height - 1)
+    frame.buffer.fill(row, theme.base)
+    frame.geometry.hints = [:]
+    for (hint, area) in HintLine(hints).render(into: &frame.buffer, in: row, theme: theme) {
+      frame.geometry.lessonKeys[area] =
+        hint.number < 0 ? own[-1 - hint.number].key : state.keys.entries[hint.number].keys.first
+    }
+  }
+}

@@ -1,0 +1,72 @@
+import Basics
+import Inspection
+import Lessons
+import TerminalCore
+
+/// What a drill says, for the banner, the sheets and plain mode.
+extension DrillPlayer {
+  var heading: String {
+    let source: DrillSource = incident.drill.source
+    let exam: String = isExam ? "Exam \(index + 1)/\(drills.count)  " : ""
+    // The ID and the title would narrow the search.
+    return exam
+      + (debrief == nil ? "On call, level \(source.level)" : "\(source.id)  \(source.title)")
+  }
+
+  var hintLines: [SheetLine] {
+    hints.enumerated().map { SheetLine("Hint \($0 + 1): " + $1, .changed) }
+  }
+
+  var checkRuns: [TextRun] {
+    judge.verdicts.filter { !$0.isGuard || !$0.holds }.map {
+      TextRun(($0.holds ? "[x] " : "[ ] ") + $0.name, $0.holds ? .ok : $0.isGuard ? .error : .warn)
+    }
+  }
+
+  /// The result, and an exam's score once it is over.
+  var verdict: SheetLine? {
+    guard let result: DrillResult = debrief?.result else { return nil }
+    return SheetLine(
+      result.summary.prefix(1).uppercased() + result.summary.dropFirst() + "."
+        + (isExam && !hasNext ? " " + score : ""), result.outcome == .solved ? .ok : .warn)
+  }
+
+  var causeLines: [SheetLine] { incident.explanations.map { SheetLine("Cause: " + $0) } }
+
+  /// Where the drill stands.
+  var brief: [SheetLine] {
+    if let verdict { return [.heading(heading), verdict] + causeLines }
+    let left: String = secondsLeft.map { ", \(DrillResult.clock($0)) left" } ?? ""
+    return [.heading(heading + left), SheetLine(incident.complaint)] + hintLines
+      + checkRuns.map { SheetLine([$0]) }
+  }
+
+  /// The whole debrief.
+  var report: [SheetLine] {
+    guard let debrief else { return brief }
+    func section(_ title: String, _ changes: [Incident.Change], isTimed: Bool) -> [SheetLine] {
+      guard !changes.isEmpty else { return [] }
+      return [SheetLine(""), .heading(title)]
+        + changes.flatMap { change -> [SheetLine] in
+          let time: String = isTimed ? clockText(change.at).prefix { $0 != "." } + "  " : ""
+          return [SheetLine([TextRun("  " + time, .dim), TextRun(change.text, .info)])]
+            + (change.clue.map { [SheetLine("    " + $0)] } ?? [])
+        }
+    }
+    var lines: [SheetLine] = brief
+    lines += section("What broke it", incident.causes, isTimed: true)
+    lines += section("How to find it", debrief.evidence, isTimed: false)
+    lines += section("What you did", debrief.changes, isTimed: true)
+    lines += section("The model repair", debrief.repair, isTimed: false)
+    if let problem: String = debrief.problem { lines.append(SheetLine(problem, .error)) }
+    if isExam {
+      lines += [SheetLine(""), .heading(score)]
+      lines += results.map { SheetLine("  \($0.drill): \($0.summary)") }
+    }
+    return lines
+  }
+}
+
+extension SheetLine {
+  var escaped: SheetLine { SheetLine(runs.map { TextRun($0.text.escapingControls, $0.role) }) }
+}
