@@ -57,7 +57,7 @@ struct InputFiles {
       paths += Set(files.joined().map(\.location.file))
       files = try ManifestImport.prepare(files, namespace: options?.namespace)
       scenario.steps += zip(files, arguments + ["demo"]).map {
-        ScenarioStep(.apply($0), source: $1)
+        ScenarioStep(.apply($0, exitCode: 0), source: $1)
       }
     } catch {
       Failure.badInput(error.description)
