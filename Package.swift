@@ -277,12 +277,19 @@ let package: Package = Package(
         "Basics", "Engine", "Etcd", "Etcdctl", "KubeAPI", "Kubectl", "Linearizability", "Manifests",
         "Scenarios",
       ]),
+    module(
+      "Tools/Importing",
+      [
+        "Basics", "CLibYAML", "Engine", "FileAccess", "KubeAPI", "Kubelet", "Manifests", "Platform",
+        "Scenarios",
+      ]),
     module("Tools/Linearizability", ["Basics"]),
 
     .executableTarget(
       name: "orrery",
       dependencies: [
-        "Basics", "Benchmarks", "Dashboard", "Engine", "FileAccess", "Fuzzing", "Inspection",
+        "Basics", "Benchmarks", "Dashboard", "Engine", "FileAccess", "Fuzzing", "Importing",
+        "Inspection",
         "KubeAPI",
         "Lessons", "Manifests", "ManualFiles", "Ncurses", "Platform", "Scenarios", "Session",
         "TerminalCore", "Themes",

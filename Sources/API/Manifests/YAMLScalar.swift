@@ -2,8 +2,8 @@ import Platform
 import KubeAPI
 
 /// Resolves plain scalars as `sigs.k8s.io/yaml` does, using go-yaml v2's YAML 1.1 rules.
-enum YAMLScalar {
-  static func resolve(_ text: String) -> JSONValue {
+package enum YAMLScalar {
+  package static func resolve(_ text: String) -> JSONValue {
     guard let first = text.utf8.first else { return .null }
     switch first {
     case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "+"),

@@ -16,7 +16,8 @@ struct Orrery: ParsableCommand {
       """,
     version: "orrery 0.3.0 (engine revision \(Recording.engineRevision))",
     subcommands: [
-      DashboardCommand.self, RunCommand.self, ServeCommand.self, FuzzCommand.self,
+      DashboardCommand.self, RunCommand.self, ServeCommand.self, ImportCommand.self,
+      FuzzCommand.self,
       BenchCommand.self, LessonsCommand.self, LessonCommand.self, DrillCommand.self,
       GradeCommand.self, ManualCommand.self,
     ],
@@ -91,6 +92,11 @@ struct ClusterOptions: ParsableArguments {
     if isNewTool || masters != nil || workers != nil || zones != nil || etcd != nil
       || etcdMembers != nil
     {
+      guard spec.preload.isEmpty else {
+        Failure.badInput(
+          "the scenario's pods are placed on its own machines; edit cluster.machines to change them"
+        )
+      }
       let zoneCount = Set(spec.machines.map(\.zone)).count
       let made = ClusterSpec(
         masters: masters ?? (isNewTool ? 1 : spec.masters.count),

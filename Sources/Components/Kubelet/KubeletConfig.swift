@@ -12,6 +12,9 @@ public struct KubeletConfig: Sendable {
     "cpu": Quantity(4), "memory": Quantity(16 << 30, format: .binarySI),
     "ephemeral-storage": Quantity(100 << 30, format: .binarySI),
   ]
+  /// Replaces the computed entries of `allocatable`, and adds extended resources.
+  public var statedAllocatable: ResourceList = ResourceList()
+  public var hasHostnameLabel: Bool = true
   /// `--node-labels`. The cloud provider sets zone and region.
   public var labels = StringMap()
   /// `--register-with-taints`.
@@ -83,6 +86,9 @@ public struct KubeletConfig: Sendable {
   var fullCapacity: ResourceList {
     var list = capacity
     list["pods"] = Quantity(maxPods)
+    for entry in statedAllocatable.entries {
+      list[entry.name] = max(entry.quantity, list[entry.name] ?? entry.quantity)
+    }
     return list
   }
 
@@ -96,6 +102,7 @@ public struct KubeletConfig: Sendable {
     if let disk = list["ephemeral-storage"] {
       list["ephemeral-storage"] = Quantity(disk.value * 9 / 10)
     }
+    for entry in statedAllocatable.entries { list[entry.name] = entry.quantity }
     return list
   }
 }

@@ -23,7 +23,7 @@ public struct FileProblem: Error, Sendable, Equatable, CustomStringConvertible {
   }
 
   /// A failed system call.
-  init(_ path: String, code: Int32 = errno) {
+  package init(_ path: String, code: Int32 = errno) {
     self.init(path, String(cString: strerror(code)), kind: code == ENOENT ? .missing : .other)
   }
 

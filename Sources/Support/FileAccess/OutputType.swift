@@ -30,10 +30,19 @@ extension OutputType {
       && !["expect", "until", "wait"].contains { head.contains("\n  - \($0):") }
   }
 
-  /// Whether a file starts like a recording or an answers file.
+  /// The first lines of a file that `orrery import` wrote.
+  public static let importMark: String =
+    "apiVersion: orrery/v1\nkind: Scenario\n# Written by orrery import.\n"
+
+  /// An import to which steps were added is the user's own work.
+  public static let imported: OutputType = OutputType("an import without steps of your own") {
+    $0.hasPrefix(importMark) && $0.contains("\ntimeline: []\n")
+  }
+
+  /// Whether a file starts like a recording, an answers file or an import, which may be large.
   public static func holdsInputs(_ bytes: [UInt8]) -> Bool {
     let start = String(decoding: bytes.prefix(256), as: UTF8.self)
-    return start.contains("apiVersion: orrery/v1\nkind: Answers\n")
+    return start.contains("apiVersion: orrery/v1\nkind: Answers\n") || start.contains(importMark)
       || start.contains("apiVersion: orrery/v1\nkind: Scenario\n")
         && bytes.prefix(headLength).firstRange(of: "\nstart: power-on\n".utf8) != nil
   }

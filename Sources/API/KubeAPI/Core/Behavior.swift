@@ -13,6 +13,8 @@ public struct Behavior: Sendable, Equatable {
   public private(set) var runFor: Span?
   public private(set) var exitCode: Int32?
   public private(set) var ports: [Int32]?
+  /// `ports: any`: it answers on every port and path, whatever its image's profile says.
+  public private(set) var acceptsAnyPort: Bool = false
   public private(set) var cpuMilli: Int64?
   public private(set) var memoryBytes: Int64?
   public private(set) var diskBytes: Int64?
@@ -20,7 +22,7 @@ public struct Behavior: Sendable, Equatable {
 
   /// Whether the behavior replaces the container's command. Usage and log settings alone do not.
   public var replacesCommand: Bool {
-    startup != nil || runFor != nil || exitCode != nil || ports != nil
+    startup != nil || runFor != nil || exitCode != nil || ports != nil || acceptsAnyPort
   }
 
   public static func isAnnotation(_ key: String) -> Bool {
@@ -66,6 +68,7 @@ public struct Behavior: Sendable, Equatable {
     case "exitCode":
       guard let code: UInt8 = UInt8(text) else { throw expected("a number from 0 to 255") }
       exitCode = Int32(code)
+    case "ports" where text == "any": acceptsAnyPort = true
     case "ports":
       ports = values.compactMap { Int32($0) }.filter { (1...65_535).contains($0) }
       guard ports?.count == values.count else { throw expected("numbers from 1 to 65535") }

@@ -16,6 +16,8 @@ extension ObjectKey {
 
 extension Pod {
   public static let mirrorAnnotation: String = "kubernetes.io/config.mirror"
+  /// `KIND/NAME` of an imported pod's controller, if that is not simulated. Nothing replaces the pod.
+  public static let unknownControllerAnnotation: String = "orrery/unknown-controller"
 
   /// Whether this is the mirror pod of a static pod.
   public var isMirror: Bool { metadata.annotations[Self.mirrorAnnotation] != nil }

@@ -49,6 +49,7 @@ public struct PodMachine: Sendable {
     var frame: Frame = .invoke(words)
     if let behavior: Behavior = container.behavior, behavior.replacesCommand {
       var server: Server = container.imageServer(volumes, at: time.monotonic)
+      if behavior.acceptsAnyPort { server = Server(usage: server.usage) }
       server.ports = behavior.ports ?? server.ports
       server.readyAt = time.monotonic + (behavior.startup ?? .zero)
       server.end = behavior.runFor.map { time.monotonic + $0 }

@@ -52,8 +52,8 @@ extension KubeletWork {
   /// Updates only the kubelet's own labels and annotations on an existing Node.
   private mutating func reconcile(_ existing: Node, _ step: inout Step) {
     var wanted = existing
-    wanted.metadata.labels.merge(defaultLabels)
-    wanted.metadata.annotations.merge(Self.annotations)
+    wanted.metadata.labels.merge(config.nodeLabels)
+    wanted.metadata.annotations.merge(KubeletConfig.nodeAnnotations)
     guard wanted.metadata != existing.metadata else { return registered(existing, &step) }
     var request = APIRequest(.update, .node, name: config.nodeName)
     request.body = .object(wanted.boxed)
@@ -80,24 +80,10 @@ extension KubeletWork {
     node.object = object
   }
 
-  private static let annotations: StringMap = [
-    "volumes.kubernetes.io/controller-managed-attach-detach": "true"
-  ]
-
-  private var defaultLabels: StringMap {
-    var labels = config.labels
-    labels["kubernetes.io/hostname"] = config.nodeName
-    labels["kubernetes.io/os"] = "linux"
-    labels["kubernetes.io/arch"] = "amd64"
-    labels["beta.kubernetes.io/os"] = "linux"
-    labels["beta.kubernetes.io/arch"] = "amd64"
-    return labels
-  }
-
   private mutating func initialNode(_ step: inout Step) -> Node {
     var fresh = Node(name: config.nodeName)
-    fresh.metadata.labels = defaultLabels
-    fresh.metadata.annotations = Self.annotations
+    fresh.metadata.labels = config.nodeLabels
+    fresh.metadata.annotations = KubeletConfig.nodeAnnotations
     if config.isCloudProviderExternal && !config.nodeIP.isEmpty {
       fresh.metadata.annotations["alpha.kubernetes.io/provided-node-ip"] = config.nodeIP
     }
@@ -130,5 +116,35 @@ extension KubeletWork {
       node.wasUnschedulable = object.spec.unschedulable
       resumeAttachedPods(&step)
     }
+  }
+}
+
+extension KubeletConfig {
+  fileprivate static let nodeAnnotations: StringMap = [
+    "volumes.kubernetes.io/controller-managed-attach-detach": "true"
+  ]
+
+  fileprivate var nodeLabels: StringMap {
+    var all: StringMap = hasHostnameLabel ? ["kubernetes.io/hostname": nodeName] : [:]
+    for (key, usual) in [("kubernetes.io/os", "linux"), ("kubernetes.io/arch", "amd64")] {
+      all[key] = usual
+      all["beta." + key] = labels[key] ?? usual
+    }
+    all.merge(labels)
+    return all
+  }
+
+  /// The Node as an earlier run of this kubelet would have left it.
+  package func registeredNode(at time: Timestamp) -> Node {
+    var node = Node(name: nodeName)
+    node.metadata.labels = nodeLabels
+    node.metadata.annotations = Self.nodeAnnotations
+    node.spec.taints = registerWithTaints
+    node.status.capacity = fullCapacity
+    node.status.allocatable = allocatable
+    var ready = Condition(type: "Ready", status: "True", reason: "KubeletReady")
+    (ready.lastHeartbeatTime, ready.lastTransitionTime) = (time, time)
+    node.status.conditions = [ready]
+    return node
   }
 }

@@ -11,6 +11,11 @@ extension ContainerRuntime {
     }
   }
 
+  /// Puts an image on the disk, as if it had been pulled earlier.
+  package mutating func hold(image name: String) {
+    if case .success(let image) = ImageCatalogue.resolve(name) { images[image.reference] = image }
+  }
+
   /// Adds a sandbox and running containers for `pod`, as if this runtime had started them at the
   /// times in its status. Used for a world that starts with running applications.
   ///
@@ -32,9 +37,7 @@ extension ContainerRuntime {
       guard case .running(let startedAt) = status.state,
         let index: Int = pod.spec.containers.firstIndex(where: { $0.name == status.name })
       else { continue }
-      if case .success(let image) = ImageCatalogue.resolve(pod.spec.containers[index].image) {
-        images[image.reference] = image
-      }
+      hold(image: pod.spec.containers[index].image)
       let number = nextNumber()
       let setup: ContainerSetup = ContainerSetup(
         pod, container: pod.spec.initContainers.count + index, podIP: pod.status.podIP,

@@ -21,6 +21,14 @@ public struct ClusterSpec: Sendable, Equatable {
     public var zone = ""
     public var labels = StringMap()
     public var taints: [Taint] = []
+    /// What pods may request, extended resources included. The rest follows from the capacity.
+    public var allocatable: ResourceList = ResourceList()
+    public var isCordoned: Bool = false
+    /// Whether a master gets kubeadm's taint.
+    public var isDedicated: Bool = true
+    /// A master that stands in for a provider's control plane. Its Node has no host name or zone
+    /// label, so that topology spreading does not count it.
+    public var isManaged: Bool = false
 
     public init(name: String, role: Role) {
       self.name = name
@@ -40,6 +48,7 @@ public struct ClusterSpec: Sendable, Equatable {
   public var like: LocalCluster?
   /// Image profiles, in addition to the built-in ones.
   public var images: [JSONValue] = []
+  public var preload: Preload = Preload()
 
   public struct ComponentFlag: Sendable, Equatable {
     public var component: String

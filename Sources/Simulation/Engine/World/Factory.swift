@@ -142,8 +142,11 @@ extension World {
   }
 
   func makeKubelet(host: HostID, process: ProcessID, incarnation: UInt32) -> Kubelet {
-    var config = KubeletConfig(
-      nodeName: hosts[host].name, seed: seed(process, incarnation))
+    Kubelet(config: kubeletConfig(host: host, seed: seed(process, incarnation)))
+  }
+
+  func kubeletConfig(host: HostID, seed: UInt64) -> KubeletConfig {
+    var config = KubeletConfig(nodeName: hosts[host].name, seed: seed)
     config.nodeIP = hosts[host].ip
     config.isCloudProviderExternal = true
     let machine = machineChanges.added[host] ?? spec.machines.first { $0.name == hosts[host].name }
@@ -153,10 +156,14 @@ extension World {
     if let machine {
       config.labels = machine.labels
       config.registerWithTaints = machine.taints
+      config.statedAllocatable = machine.allocatable
+      config.hasHostnameLabel = !machine.isManaged
     }
     if hosts[host].role == .master {
       // kubeadm marks control plane nodes this way (`markcontrolplane.go`).
       config.labels["node-role.kubernetes.io/control-plane"] = ""
+    }
+    if hosts[host].role == .master, machine?.isDedicated != false {
       config.labels["node.kubernetes.io/exclude-from-external-load-balancers"] = ""
       if spec.taintsMasters {
         config.registerWithTaints.append(Taint(key: Taint.controlPlane, effect: "NoSchedule"))
@@ -166,7 +173,7 @@ extension World {
       _ = config.set(flag: flag.name, to: flag.value)
     }
     config.bootNumber = hosts[host].boots
-    return Kubelet(config: config)
+    return config
   }
 
   func makeRuntime(host: HostID, process: ProcessID, incarnation: UInt32) -> ContainerRuntime {

@@ -1,4 +1,6 @@
+import APIServer
 import Basics
+import ControllerRuntime
 import Etcd
 import KubeAPI
 import MVCC
@@ -18,15 +20,60 @@ extension World {
     traceCapacity: Int = 50_000
   ) throws(FaultProblem) {
     self.init(spec, traceCapacity: traceCapacity)
-    var revisions: [KeyValue] = []
-    revisions.reserveCapacity(objects.count)
-    for object in containersRun ? held(objects) : objects {
-      let revision = Int64(revisions.count) + 2
-      revisions.append(
-        KeyValue(
-          key: Key(Self.storageKey(of: object.reference)), createRevision: revision,
-          modRevision: revision,
-          version: 1, value: .boxed(object)))
+    try restore((containersRun ? held(objects) : objects).map(Self.entry))
+  }
+
+  /// Stores the Nodes and `spec.preload` in etcd. The pods' images are on their nodes already, and
+  /// their containers start when the machines do.
+  mutating func preload() {
+    var stored = PreloadedObjects(spec)
+    for (number, host) in hosts.filter({ $0.role == .master || $0.role == .worker }).enumerated() {
+      stored.add(registeredNode(host, number: number).boxed)
+    }
+    stored.addPreload()
+    var pulled: Set<[String]> = []
+    for object in stored.objects {
+      if let handle = object.view(as: PersistentVolume.self)?.csi?.handle {
+        _ = cloud.handle(CloudRequest(id: 0, operation: .disk(.create, handle: handle)))
+      }
+      guard let pod = object.pod, let host = hostNumbers[pod.spec.nodeName],
+        let runtime = process(.containerRuntime, on: host)
+      else { continue }
+      for container in pod.spec.initContainers + pod.spec.containers
+      where pulled.insert([pod.spec.nodeName, container.image]).inserted {
+        runtimes[runtime.index].hold(image: container.image)
+      }
+    }
+    let ports = stored.nodePorts.map { (APIServer.key(ofNodePort: $0.port), Blob($0.service.text)) }
+    // Only a cluster without etcd members fails here, and it has nowhere to keep objects.
+    try? restore(stored.objects.map(Self.entry) + ports)
+  }
+
+  private func registeredNode(_ host: Host, number: Int) -> Node {
+    let machine = spec.machines.first { $0.name == host.name }
+    var node = kubeletConfig(host: host.id, seed: 0).registeredNode(at: spec.startTime)
+    if machine?.isManaged == false, !host.zone.isEmpty {
+      node.metadata.labels["topology.kubernetes.io/zone"] = host.zone
+    }
+    if machine?.isCordoned == true {
+      node.spec.unschedulable = true
+      node.spec.taints.append(Taint(key: Taint.unschedulable, effect: "NoSchedule"))
+    }
+    node.spec.podCIDR = CIDR(base: podNetwork.address(UInt64(number) << 8), prefix: 24).text
+    node.spec.podCIDRs = [node.spec.podCIDR]
+    node.spec.providerID = cloud.instances[host.name]?.providerID ?? ""
+    node.status.addresses = cloud.instances[host.name]?.addresses ?? []
+    return node
+  }
+
+  private static func entry(_ object: APIObject) -> (Key, Blob) {
+    (Key(storageKey(of: object.reference)), .boxed(object))
+  }
+
+  private mutating func restore(_ entries: [(Key, Blob)]) throws(FaultProblem) {
+    let revisions = zip(entries, Int64(2)...).map { entry, revision in
+      KeyValue(
+        key: entry.0, createRevision: revision, modRevision: revision, version: 1, value: entry.1)
     }
     let store = MVCC.Store(revisions: revisions, compactRevision: -1, leases: [])
     let restored: RestoredCluster

@@ -111,6 +111,7 @@ public struct World: Sendable {
     cloud = SimulatedCloud()
     monitor = InvariantMonitor()
     build()
+    if !spec.preload.isEmpty || spec.machines.contains(where: \.isCordoned) { preload() }
   }
 
   /// Frees unused buffer capacity. Call it before keeping a copy, which would otherwise retain that

@@ -82,7 +82,7 @@ extension ScenarioParser {
   ) throws(ManifestProblem) -> [ClusterSpec.Machine] {
     var machines: [ClusterSpec.Machine] = []
     for item in tree.items {
-      try check(item, Self.machineFields)
+      try check(item, Self.machineFields + ["cordoned", "managed"])
       guard let nameTree = item["name"] else { throw problem(item, "a machine needs a name") }
       let name = try text(nameTree)
       if machines.contains(where: { $0.name == name }) {
@@ -122,7 +122,7 @@ extension ScenarioParser {
   }
 
   private static let machineFields: [String] = [
-    "name", "role", "cpu", "memory", "pods", "zone", "labels", "taints",
+    "name", "role", "cpu", "memory", "pods", "zone", "labels", "taints", "allocatable", "dedicated",
   ]
 
   private func machine(
@@ -137,6 +137,15 @@ extension ScenarioParser {
       machine.labels[field.key] = try text(field.tree)
     }
     for taint in item["taints"]?.items ?? [] { machine.taints.append(try self.taint(taint)) }
+    for field in item["allocatable"]?.fields ?? [] {
+      machine.allocatable[field.key] = try quantity(field.tree)
+    }
+    machine.isCordoned = try optional(item["cordoned"], bool) ?? false
+    machine.isDedicated = try optional(item["dedicated"], bool) ?? true
+    machine.isManaged = try optional(item["managed"], bool) ?? false
+    if role != .master, let field = item["dedicated"] ?? item["managed"] {
+      throw problem(field, "dedicated and managed are for machines with role: master")
+    }
     return machine
   }
 

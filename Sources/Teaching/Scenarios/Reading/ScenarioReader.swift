@@ -157,7 +157,11 @@ struct ScenarioParser {
 
   func scenario(_ tree: YAMLTree) throws(ManifestProblem) -> Scenario {
     try check(
-      tree, ["apiVersion", "kind", "metadata", "cluster", "start", "timeline", "engineRevision"])
+      tree,
+      [
+        "apiVersion", "kind", "metadata", "cluster", "objects", "pods", "start", "timeline",
+        "engineRevision",
+      ])
     guard tree["kind"]?.json == .string("Scenario") else {
       throw problem(tree["kind"] ?? tree, "expected kind: Scenario")
     }
@@ -168,6 +172,7 @@ struct ScenarioParser {
       if let title = metadata["title"] { scenario.title = try text(title) }
     }
     if let cluster = tree["cluster"] { scenario.cluster = try self.cluster(cluster) }
+    scenario.cluster.preload = try preload(tree, on: scenario.cluster)
     if let revision: YAMLTree = tree["engineRevision"] {
       scenario.engineRevision = try integer(revision, 0...Int.max)
     }

@@ -32,11 +32,19 @@ public struct Recording: Sendable {
 
   /// The file up to its first step.
   public func header(name: String) -> String {
-    preamble(name: name) + "engineRevision: \(Self.engineRevision)\nstart: power-on\ntimeline:\n"
+    let marks = "engineRevision: \(Self.engineRevision)\nstart: power-on\n"
+    guard !spec.preload.isEmpty else { return preamble(name: name) + marks + "timeline:\n" }
+    // A recording is recognised by its start, and an imported cluster's description is long.
+    func list(_ items: [JSONValue]) -> String {
+      items.isEmpty ? " []\n" : "\n" + items.map { "  - \(Self.yaml($0))\n" }.joined()
+    }
+    return preamble(name: name, marks: marks) + "objects:"
+      + list(spec.preload.objects.map { $0.json() }) + "pods:" + list(spec.preload.pods.map(\.json))
+      + "timeline:\n"
   }
 
   /// The first lines of any scenario on this cluster.
-  package func preamble(name: String) -> String {
+  package func preamble(name: String, marks: String = "") -> String {
     var cluster = JSONObject([
       ("etcd", .string(spec.etcd.rawValue)), ("seed", .unsigned(spec.seed)),
     ])
@@ -68,7 +76,7 @@ public struct Recording: Sendable {
       apiVersion: orrery/v1
       kind: Scenario
       metadata: {name: \(Self.quoted(name))}
-      cluster: \(Self.yaml(.object(cluster)))
+      \(marks)cluster: \(Self.yaml(.object(cluster)))
 
       """
   }
@@ -79,7 +87,7 @@ public struct Recording: Sendable {
     return names.count
   }
 
-  private static func machine(_ machine: ClusterSpec.Machine) -> JSONValue {
+  package static func machine(_ machine: ClusterSpec.Machine) -> JSONValue {
     var fields = JSONObject([
       ("name", .string(machine.name)), ("role", .string(machine.role.rawValue)),
       ("zone", .string(machine.zone)),
@@ -87,6 +95,10 @@ public struct Recording: Sendable {
     if let cpu = machine.cpu { fields["cpu"] = .string(cpu.text) }
     if let memory = machine.memory { fields["memory"] = .string(memory.text) }
     if let pods = machine.pods { fields["pods"] = .integer(Int64(pods)) }
+    if !machine.allocatable.isEmpty { fields["allocatable"] = machine.allocatable.json }
+    if machine.isCordoned { fields["cordoned"] = .bool(true) }
+    if !machine.isDedicated { fields["dedicated"] = .bool(false) }
+    if machine.isManaged { fields["managed"] = .bool(true) }
     var labels = JSONObject()
     for entry in machine.labels.entries { labels[entry.key] = .string(entry.value) }
     if !labels.isEmpty { fields["labels"] = .object(labels) }

@@ -32,7 +32,7 @@ public struct ScenarioRunner: Sendable {
       // Convergence does not apply to a standalone etcd cluster, so wait a fixed time.
       world.advance(to: .zero + EtcdWorkload.bootTime)
     } else {
-      world.converge(deadline: world.now + .minutes(5))
+      world.converge(deadline: world.now + .minutes(5) + scenario.cluster.preload.longestStartup)
     }
   }
 
