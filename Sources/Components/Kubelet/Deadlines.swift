@@ -45,6 +45,7 @@ extension KubeletWork {
       return Deadline(
         .relist, ObjectReference(.pod, pod.key), "PLEG relists \(pod.key.text) on demand")
     case Timer.statusBatch: return Deadline(.status, me, "syncs pod statuses (every 10s)")
+    case Timer.mirror: return mirrorRetryPurpose
     case Timer.pressure: return pressurePurpose(timer)
     case Timer.refresh:
       return Deadline(.volume, me, "refreshes mounted ConfigMaps and Secrets", isRoutine: true)

@@ -99,7 +99,8 @@ public struct Kubelet: Sendable {
   /// When the spam filter stops dropping this kubelet's Events about an object; nil if it is not
   /// dropping them.
   public func eventsHeldUntil(about object: APIObject, at now: Tick) -> Tick? {
-    work.events.heldUntil(about: object, at: now)
+    let subject = object.pod?.staticUID.map { uid in object.withMetadata { $0.uid = uid } }
+    return work.events.heldUntil(about: subject ?? object, at: now)
   }
 
   /// The number of undelivered Events, and the failed attempts to send the first of them.

@@ -32,6 +32,7 @@ public struct KubeletView: Sendable {
 
   public struct Pod: Sendable {
     public var key: ObjectKey
+    /// For a static pod, that of its mirror pod if it has one.
     public var uid: UID
     /// `syncing`, `terminating`, `terminated`.
     public var state: String
@@ -96,7 +97,8 @@ extension KubeletWork {
         probeProblem: kill?.problem ?? record.probeProblem, wasKilledByLiveness: kill != nil)
     }
     return KubeletView.Pod(
-      key: worker.key, uid: worker.uid, state: "\(worker.state)", operation: operation,
+      key: worker.key, uid: worker.apiUID ?? worker.uid, state: "\(worker.state)",
+      operation: operation,
       phase: worker.status.phase, ip: worker.ip, containers: containers,
       mountProblem: worker.mountProblem)
   }

@@ -30,6 +30,7 @@ struct KubeletWork: Sendable {
     case podForStatus(UInt64, held: Int64)
     case podDelete(UInt64)
     case mirrorPod(String)
+    case staticMirror(ObjectKey)
     case token(UInt64)
     case volumeObject(ObjectReference)
     case refresh
@@ -85,6 +86,7 @@ struct KubeletWork: Sendable {
     static let references: UInt8 = 22
     static let statusWake: UInt8 = 23
     static let podRelist: UInt8 = 24
+    static let mirror: UInt8 = 25
     static let refresh: UInt8 = 30
   }
 
@@ -111,6 +113,9 @@ struct KubeletWork: Sendable {
 
   var node = NodeState()
   var components: ComponentState = ComponentState()
+  @Shared var staticPods: StaticPodState = StaticPodState()
+  /// A static pod or a mirror pod has changed in this step.
+  var areStaticPodsStale: Bool = false
   @Shared var pressure: NodePressure = NodePressure()
 
   /// Boxed, so that changing one worker does not copy the others.
@@ -180,6 +185,7 @@ struct KubeletWork: Sendable {
     case .runtimeConnectionLost: runtimeLost(&step)
     case .runtimeSilent: markRuntimeUnresponsive(&step)
     }
+    while areStaticPodsStale { reconcileStaticPods(&step) }
   }
 
   private mutating func handle(_ event: ClientEvent, _ step: inout Step) {
@@ -262,6 +268,7 @@ struct KubeletWork: Sendable {
     case Timer.preStop: preStopDue(timer.payload, &step)
     case Timer.postStart:
       hookAnswered(.postStart, ContainerID(rawValue: timer.payload), .done, &step)
+    case Timer.mirror: mirrorRetryDue(&step)
     case Timer.refresh: refreshDue(&step)
     case Timer.deadline: deadlineDue(timer.payload, &step)
     case Timer.eventRetry: send(events.retry(), &step)
@@ -307,6 +314,7 @@ struct KubeletWork: Sendable {
       podStatusAnswered(number, version, response, &step)
     case .podForStatus(let number, let held): podForStatusAnswered(number, held, response, &step)
     case .mirrorPod(let name): mirrorPodAnswered(name, &step)
+    case .staticMirror(let key): staticMirrorAnswered(key, response, &step)
     case .podDelete(let number): podDeleteAnswered(number, response, &step)
     case .token(let number): tokenAnswered(number, response, &step)
     case .volumeObject(let reference): volumeObjectAnswered(reference, response, &step)

@@ -11,6 +11,8 @@ struct FakeAPIServer {
   var log: [String] = []
   var watches: [(id: RequestID, request: APIRequest)] = []
   var outgoing: [(RequestID, WatchEvent)] = []
+  /// Nothing can be created in these.
+  var missingNamespaces: Set<String> = []
   private var nextUID: UInt64 = 1
 
   mutating func get<T: Resource>(_ type: T.Type, _ name: String, _ namespace: String = "") -> T? {
@@ -101,6 +103,9 @@ struct FakeAPIServer {
       return .token("token", expiration: Timestamp(microseconds: 0))
     case .create:
       guard case .object(let object)? = request.body else { return missing }
+      if missingNamespaces.contains(request.namespace) {
+        return .status(.notFound(.namespace, request.namespace))
+      }
       if objects[reference] != nil {
         return .status(.alreadyExists(request.kind, request.name))
       }

@@ -32,6 +32,10 @@ final class Lab {
   /// If true, every request to the API server fails with a broken connection.
   var isCutOff = false
   var isRuntimeDown = false
+  /// The kubelet gets it when it changes, and after each start.
+  var host: HostReport? {
+    didSet { report(after: .zero) }
+  }
   /// Messages queued for a paused runtime; nil while it runs.
   private var backlog: [Item]?
   /// The number of events handled by the heartbeat fast path, by kind. Each is checked against the
@@ -230,6 +234,15 @@ final class Lab {
     api.watches = []
     kubelet = Kubelet(config: config)
     post(.kubelet(.client(.started), epoch: kubeletEpoch), after: .milliseconds(100))
+    report(after: .milliseconds(100))
+  }
+
+  private func report(after span: Span) {
+    if let host { post(.kubelet(.host(host), epoch: kubeletEpoch), after: span) }
+  }
+
+  func crictl(_ command: RuntimeCommand) {
+    post(.runtime(.command(command), epoch: runtimeEpoch), after: .zero)
   }
 
   func stopRuntime() {
@@ -266,6 +279,7 @@ final class Lab {
     kubelet = Kubelet(config: config)
     post(.runtime(.started, epoch: runtimeEpoch), after: .zero)
     post(.kubelet(.client(.started), epoch: kubeletEpoch), after: .milliseconds(100))
+    report(after: .milliseconds(100))
   }
 
   /// The connection to the API server breaks, and what is sent afterwards is lost.

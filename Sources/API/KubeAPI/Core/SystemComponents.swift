@@ -22,16 +22,23 @@ extension Pod {
   /// Whether this is the mirror pod of a static pod.
   public var isMirror: Bool { metadata.annotations[Self.mirrorAnnotation] != nil }
 
+  /// For a mirror pod, the UID of its static pod. Events and the container runtime use that one.
+  public var staticUID: UID? {
+    metadata.annotations[Self.mirrorAnnotation].flatMap(UID.init(text:))
+  }
+
+  private static let controlPlane: [String] = [
+    "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler",
+    "cloud-controller-manager",
+  ]
+
   /// The simulated process that this pod runs: a control-plane component or kube-proxy.
   /// Nil for a pod with ordinary containers, such as CoreDNS.
   public var component: String? {
-    guard key.isSystemComponent, spec.containers.count == 1, spec.initContainers.isEmpty else {
-      return nil
-    }
+    guard key.isSystemComponent else { return nil }
+    if isMirror { return Self.controlPlane.first { metadata.name == "\($0)-\(spec.nodeName)" } }
+    guard spec.containers.count == 1, spec.initContainers.isEmpty else { return nil }
     let container: Container = spec.containers[0]
-    if isMirror {
-      return metadata.name == "\(container.name)-\(spec.nodeName)" ? container.name : nil
-    }
     let release: String = "registry.k8s.io/kube-proxy:v"
     let isProxy: Bool =
       container.image.hasPrefix(release)

@@ -94,6 +94,13 @@ extension FieldSelector {
         if (pod.status.phase == requirement.value) != requirement.isEqual { return false }
         continue
       }
+      // kubectl asks for a static pod's Events by its hash, which is its UID without the hyphens.
+      if requirement.field == "involvedObject.uid", let event = object.event {
+        if (event.involvedObject.uid == UID(text: requirement.value)) != requirement.isEqual {
+          return false
+        }
+        continue
+      }
       guard let value = object.selectableField(requirement.field) else {
         throw object.kind.unknown(field: requirement.field)
       }

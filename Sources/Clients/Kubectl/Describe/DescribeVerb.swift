@@ -236,7 +236,8 @@ private struct Related {
       let about = $0.involvedObject
       guard about.name == object.metadata.name, about.kind == object.kind.kind else { return false }
       // The kubelet's node events do not have the node's UID.
-      return about.uid == object.metadata.uid || (object.kind == .node && about.uid.isNone)
+      return about.uid == (object.pod?.staticUID ?? object.metadata.uid)
+        || (object.kind == .node && about.uid.isNone)
     }
   }
 }

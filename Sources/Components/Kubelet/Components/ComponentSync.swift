@@ -7,17 +7,24 @@ extension KubeletWork {
   mutating func syncComponent(_ index: Int, _ worker: inout PodWorker, _ step: inout Step) {
     guard worker.state != .terminated else { return }
     let status: ComponentStatus = components.statuses[index]
-    if worker.pod.isMirror, worker.state == .terminating || status.manifest == nil {
-      if status.manifest != nil { note(.mirrorReplaced, status, &step) }
+    let isOutdated: Bool =
+      worker.pod.isMirror && worker.pod.staticUID != staticPod(of: status)?.metadata.uid
+    if isOutdated || worker.pod.isMirror && worker.state == .terminating {
+      if status.manifest != nil { note(isOutdated ? .replaced : .mirrorReplaced, status, &step) }
       worker.state = .terminated
       worker.isFinished = true
       return sendStatus(&worker, &step)
     }
     guard worker.state == .syncing else { return stopComponent(index, &worker, &step) }
-    guard status.starts > 0 else { return }
-    let before: ContainerRecord = worker.containers[0]
+    if status.starts == 0 {
+      switch status.state {
+      case .stopped, .running: return
+      case .backingOff, .waiting: break
+      }
+    }
+    let before: ContainerRecord = worker.containers[worker.processIndex]
     worker.show(status)
-    if before.state != .none { recordChange(from: before, worker, &step) }
+    recordChange(from: before, worker, &step)
     let podStatus: PodStatus = generateStatus(&worker, isTerminal: false, step)
     setStatus(&worker, podStatus, &step)
   }
@@ -25,11 +32,26 @@ extension KubeletWork {
   private mutating func recordChange(
     from old: ContainerRecord, _ worker: PodWorker, _ step: inout Step
   ) {
-    let new: ContainerRecord = worker.containers[0]
-    if new.attempt != old.attempt { record(worker, 0, "Started", "Container started", &step) }
-    if new.waiting != nil, old.waiting == nil || new.attempt != old.attempt {
-      recordBackOff(worker, 0, &step)
+    let at: Int = worker.processIndex
+    let new: ContainerRecord = worker.containers[at]
+    let hasStarted: Bool =
+      old.state == .none ? old.waiting != nil && new.state != .none : new.attempt != old.attempt
+    if hasStarted { record(worker, at, "Started", "Container started", &step) }
+    guard let (reason, message) = new.waiting, hasStarted || reason != old.waiting?.reason else {
+      return
     }
+    let image: String = "image \"\(worker.spec(at).image)\""
+    switch reason {
+    case "ContainerCreating": return
+    case "CrashLoopBackOff": return recordBackOff(worker, at, &step)
+    case "ErrImagePull":
+      record(worker, at, "Pulling", "Pulling \(image)", &step)
+      record(worker, at, "Failed", "Failed to pull \(image): \(message)", type: "Warning", &step)
+    case "ImagePullBackOff": record(worker, at, "BackOff", "Back-off pulling \(image)", &step)
+    default: break
+    }
+    let problem: String = reason.hasSuffix("Error") ? message : reason
+    record(worker, at, "Failed", "Error: \(problem)", type: "Warning", &step)
   }
 
   private mutating func stopComponent(_ index: Int, _ worker: inout PodWorker, _ step: inout Step) {
@@ -45,27 +67,56 @@ extension KubeletWork {
 }
 
 extension PodWorker {
+  /// The container that stands for a component's process: the one with its name, or else the first.
+  var processIndex: Int {
+    guard regular.count > 1 else { return initCount }
+    let name: String? = pod.component
+    return regular.first { spec($0).name == name } ?? initCount
+  }
+
   fileprivate mutating func show(_ status: ComponentStatus) {
     var record: ContainerRecord = ContainerRecord(isInit: false, isSidecar: false)
     // The runtime's own IDs never have the top bit set.
-    let id: UInt64 = Hexadecimal.hash(key.name) | 1 << 63
+    let id: UInt64 = (Hexadecimal.hash(key.name) ^ status.revision &* 0x1_0001) | 1 << 63
     sandbox = SandboxID(rawValue: id)
     isSandboxReady = true
-    record.id = ContainerID(rawValue: id ^ UInt64(status.starts))
-    record.attempt = status.starts - 1
+    record.attempt = max(0, status.starts - 1)
+    if case .backingOff(let span) = status.state {
+      record.waiting = crashLoop(processIndex, backoff: span)
+    }
     if case .running(let since, let isResponsive) = status.state {
       record.state = .running
       record.startedAt = since
       record.isStarted = true
-      record.isReady = isResponsive || spec(0).readinessProbe == nil
+      record.isReady = isResponsive || spec(processIndex).readinessProbe == nil
       record.last = status.starts > 1 ? status.lastExit : nil
-    } else if let end: ContainerTermination = status.lastExit {
+    } else if let end: ContainerTermination = status.lastExit,
+      status.starts > 0 || record.waiting != nil
+    {
       record.state = .exited
       record.startedAt = end.startedAt
       record.exit = ContainerExit(
         exitCode: end.exitCode, reason: end.reason, finishedAt: end.finishedAt ?? .powerOn)
     }
-    if case .backingOff(let span) = status.state { record.waiting = crashLoop(0, backoff: span) }
-    containers[0] = record
+    if case .waiting(let reason, let message) = status.state { record.waiting = (reason, message) }
+    if record.state != .none { record.id = ContainerID(rawValue: id ^ UInt64(status.starts)) }
+    containers[processIndex] = record
+    for at in 0..<regular.upperBound where at != processIndex {
+      showIdle(at, id: ContainerID(rawValue: id ^ UInt64(at + 1) << 32))
+    }
+  }
+
+  /// A component's other containers run no program: they complete or stay up, as their kind should.
+  private mutating func showIdle(_ at: Int, id: ContainerID) {
+    let start: Timestamp = pod.metadata.creationTimestamp ?? .powerOn
+    var record: ContainerRecord = containers[at]
+    (record.id, record.startedAt) = (id, start)
+    if record.isInit, !record.isSidecar {
+      record.state = .exited
+      record.exit = ContainerExit(exitCode: 0, reason: "Completed", finishedAt: start)
+    } else {
+      (record.state, record.isStarted, record.isReady) = (.running, true, true)
+    }
+    containers[at] = record
   }
 }

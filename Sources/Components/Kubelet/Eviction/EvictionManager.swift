@@ -28,7 +28,7 @@ extension KubeletWork {
   }
 
   private var evictable: [PodWorker] {
-    workers.values.map(\.wrappedValue).filter { $0.state == .syncing && !$0.pod.isCritical }
+    workers.values.map(\.wrappedValue).filter { $0.state == .syncing && !$0.isCritical }
   }
 
   private var needsEviction: Bool {

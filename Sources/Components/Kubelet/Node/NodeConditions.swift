@@ -130,7 +130,7 @@ extension KubeletWork {
   }
 
   var networkProblem: String {
-    "NetworkReady=false reason:NetworkPluginNotReady message:\(runtime.networkMessage)"
+    "NetworkReady=false reason:NetworkPluginNotReady message:\(ContainerRuntime.networkNotReady)"
   }
 
   private static let declaredFeatures: JSONValue = .array([

@@ -77,6 +77,7 @@ extension KubeletWork {
     {
       return
     }
+    if node.object == nil, !staticPods.wanted.isEmpty { areStaticPodsStale = true }
     node.object = object
   }
 

@@ -124,6 +124,8 @@ public struct CRIResponse: Sendable {
 public enum ContainerEvent: Sendable {
   case exited(ContainerID, ContainerExit)
   case sandboxStopped(SandboxID)
+  /// A dead container was removed, and not by the kubelet.
+  case removed(ContainerID)
   /// The container's injected probe faults have changed. The real kubelet finds out by probing;
   /// `Prober.swift` explains why this one is notified.
   case probesChanged(ContainerID, ProbeFaults)
@@ -155,8 +157,6 @@ public struct CRIError: Error, Sendable, Equatable {
 public struct RuntimeStatus: Sendable, Equatable {
   public var isRuntimeReady: Bool
   public var isNetworkReady: Bool
-  /// Why the network isn't ready.
-  public var networkMessage: String
 }
 
 public struct ImageInfo: Sendable, Equatable {
@@ -200,10 +200,13 @@ public struct RuntimeSnapshot: Sendable {
   public struct Container: Sendable {
     public var id: ContainerID
     public var sandbox: SandboxID
+    public var pod: ObjectKey
+    public var uid: UID
     public var name: String
     public var attempt: Int32
     public var image: String
     public var state: State
+    public var createdAt: Timestamp
     public var startedAt: Timestamp?
     public var exit: ContainerExit?
     public var probeFaults: ProbeFaults

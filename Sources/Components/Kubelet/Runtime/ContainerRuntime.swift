@@ -36,6 +36,7 @@ public struct ContainerRuntime: Sendable {
   struct Container: Sendable {
     var config: ContainerConfig
     var sandbox: UInt64
+    var createdAt: Timestamp
     var state = RuntimeSnapshot.State.created
     var startedAt: Timestamp?
     var exit: ContainerExit?
@@ -91,6 +92,7 @@ public struct ContainerRuntime: Sendable {
     case .started: started(time, &effects)
     case .request(let request):
       if isInTime(request, time, &effects) { accept(request, time, &effects) }
+    case .command(let command): obey(command, time, &effects)
     case .fault(let fault): inflict(fault, time, &effects)
     case .timer(let timer) where timer.tag == Self.operationTimer:
       // An unknown number belongs to a call from before a restart.

@@ -43,7 +43,8 @@ extension ContainerRuntime {
         pod, container: pod.spec.initContainers.count + index, podIP: pod.status.podIP,
         nodeIP: pod.status.hostIP)
       var container = Container(
-        config: ContainerConfig(setup: setup, attempt: status.restartCount), sandbox: sandbox)
+        config: ContainerConfig(setup: setup, attempt: status.restartCount), sandbox: sandbox,
+        createdAt: startedAt ?? now)
       container.state = .running
       container.startedAt = startedAt ?? now
       containers[number] = container

@@ -41,7 +41,7 @@ extension ContainerRuntime {
       stop(sandbox: id.rawValue, time, &effects)
       effects.respond(request.id, .done)
     case .createContainer(let sandbox, let config):
-      effects.respond(request.id, create(config, in: sandbox.rawValue))
+      effects.respond(request.id, create(config, in: sandbox.rawValue, time))
     case .startContainer(let id):
       effects.respond(request.id, start(id.rawValue, time, &effects))
     case .pullImage(let image):
@@ -59,9 +59,7 @@ extension ContainerRuntime {
   }
 
   private var status: RuntimeStatus {
-    RuntimeStatus(
-      isRuntimeReady: true, isNetworkReady: addresses != nil,
-      networkMessage: addresses == nil ? Self.networkNotReady : "")
+    RuntimeStatus(isRuntimeReady: true, isNetworkReady: addresses != nil)
   }
 
   /// Allocated addresses stay reserved if the new network contains them.
@@ -154,7 +152,7 @@ extension ContainerRuntime {
   }
 
   /// Kills the sandbox's remaining containers without a grace period, and frees its address.
-  private mutating func stop(
+  mutating func stop(
     sandbox number: UInt64, _ time: HostTime, _ effects: inout RuntimeEffects
   ) {
     guard let sandbox = sandboxes[number], sandbox.isReady else { return }
@@ -183,14 +181,14 @@ extension ContainerRuntime {
   // MARK: Containers
 
   private mutating func create(
-    _ container: ContainerConfig, in sandbox: UInt64
+    _ container: ContainerConfig, in sandbox: UInt64, _ time: HostTime
   ) -> CRIResponse.Result {
     guard sandboxes[sandbox]?.isReady == true else {
       let id = SandboxID(rawValue: sandbox).text
       return .failure(CRIError(code: "NotFound", "failed to find sandbox id \"\(id)\": not found"))
     }
     let number = nextNumber()
-    containers[number] = Container(config: container, sandbox: sandbox)
+    containers[number] = Container(config: container, sandbox: sandbox, createdAt: time.wall)
     sandboxes.modify(sandbox) { $0.containers.append(number) }
     return .container(ContainerID(rawValue: number))
   }
@@ -295,7 +293,7 @@ extension ContainerRuntime {
     if container.hasMachine { runPod(container.podNumber, time, &effects) }
   }
 
-  private mutating func remove(_ number: UInt64) -> CRIResponse.Result {
+  mutating func remove(_ number: UInt64) -> CRIResponse.Result {
     guard let container = containers[number] else { return .done }
     guard container.state != .running else {
       return .failure(CRIError("container \"\(ContainerID(rawValue: number).text)\" is running"))
@@ -357,11 +355,14 @@ extension ContainerRuntime {
           createdAt: sandbox.createdAt))
     }
     for (number, container) in containers {
+      guard let owner: SandboxConfig = sandboxes[container.sandbox]?.config else { continue }
       snapshot.containers.append(
         RuntimeSnapshot.Container(
           id: ContainerID(rawValue: number), sandbox: SandboxID(rawValue: container.sandbox),
-          name: container.config.name, attempt: container.config.attempt,
-          image: container.config.image, state: container.state, startedAt: container.startedAt,
+          pod: owner.pod, uid: owner.uid, name: container.config.name,
+          attempt: container.config.attempt,
+          image: container.config.image, state: container.state, createdAt: container.createdAt,
+          startedAt: container.startedAt,
           exit: container.exit, probeFaults: container.probeFaults,
           report: container.hasMachine ? machine(of: number).report(of: number) : ContainerReport(),
           gracePeriodSeconds: container.config.gracePeriodSeconds))

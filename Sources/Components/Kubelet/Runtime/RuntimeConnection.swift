@@ -12,8 +12,10 @@ struct RuntimeState: Sendable {
   var hasStatus = false
   /// The runtime's pods have been listed since the kubelet started.
   var hasList = false
-  var isNetworkReady = false
-  var networkMessage = ContainerRuntime.networkNotReady
+  /// The runtime knows the node's pod network.
+  var hasPodNetwork: Bool = false
+  var hasCNIConfig: Bool = true
+  var isNetworkReady: Bool { hasPodNetwork && hasCNIConfig }
   /// When the runtime stopped responding; nil while it responds.
   var lostAt: Tick?
   /// The runtime's socket is closed, so calls fail immediately.
@@ -59,13 +61,13 @@ extension KubeletWork {
     case .status:
       guard case .status(let status) = response.result else { return }
       runtime.hasStatus = true
-      setNetworkReady(status.isNetworkReady, status.networkMessage, &step)
+      setNetworkReady(status.isNetworkReady, &step)
     case .network:
       guard case .done = response.result else {
         runtime.podCIDR = ""
         return
       }
-      setNetworkReady(true, "", &step)
+      setNetworkReady(true, &step)
     case .list:
       guard case .list(let snapshot) = response.result else { return }
       listed(snapshot, &step)
@@ -77,15 +79,20 @@ extension KubeletWork {
     }
   }
 
-  private mutating func setNetworkReady(_ isReady: Bool, _ message: String, _ step: inout Step) {
+  private mutating func setNetworkReady(_ isReady: Bool, _ step: inout Step) {
     let wasReady = runtime.isNetworkReady
-    runtime.isNetworkReady = isReady
-    runtime.networkMessage = message
-    if isReady && !wasReady { armFastStatus(&step) }
+    runtime.hasPodNetwork = isReady
+    if runtime.isNetworkReady && !wasReady { armFastStatus(&step) }
   }
 
   mutating func handle(_ event: ContainerEvent, _ step: inout Step) {
+    if runtime.found != nil { runtime.found?.apply(event) }
     switch event {
+    case .removed(let id):
+      guard let number = containerOwners[id] else { return }
+      update(number, &step) { kubelet, worker, step in
+        kubelet.vanished(&worker, id, &step)
+      }
     case .exited(let id, let exit):
       guard let number = containerOwners[id] else { return }
       update(number, &step) { kubelet, worker, step in
@@ -136,6 +143,21 @@ extension KubeletWork {
     worker.containers[at].probes = []
     worker.applyRestartRule(of: at, exitCode: exit.exitCode)
     if worker.state == .syncing { noteChange(&worker, &step) }
+  }
+
+  /// Someone else has removed a dead container. Its back-off goes with it, and so does its exit code
+  /// unless the status has it already.
+  private mutating func vanished(_ worker: inout PodWorker, _ id: ContainerID, _ step: inout Step) {
+    guard worker.state == .syncing, let at = worker.containers.firstIndex(where: { $0.id == id })
+    else { return }
+    let shown = worker.status.initContainerStatuses + worker.status.containerStatuses
+    if at < shown.count, shown[at].state.isRunning {
+      worker.containers[at].exit = ContainerExit(
+        exitCode: 137, reason: "ContainerStatusUnknown", message: ContainerRecord.lostMessage,
+        finishedAt: step.wall)
+    }
+    worker.containers[at].exitedAt = .zero
+    noteChange(&worker, &step)
   }
 
   // MARK: Loss and return
@@ -208,8 +230,10 @@ extension KubeletWork {
     if !runtime.hasList {
       runtime.hasList = true
       runtime.found = snapshot
+      areStaticPodsStale = true
       if pods.hasSynced { admitFirstPods(&step) }
     } else if isReturn {
+      if runtime.found != nil { runtime.found = snapshot }
       for container in snapshot.containers { reported(container.report, by: container.id, &step) }
       compare(snapshot, &step)
       reconcileComponents(&step)
@@ -245,6 +269,25 @@ extension KubeletWork {
         worker.isInRelist = false
         kubelet.requestSync(&worker, &step)
       }
+    }
+  }
+}
+
+extension RuntimeSnapshot {
+  /// Keeps the initial list current while the kubelet waits for the API server.
+  fileprivate mutating func apply(_ event: ContainerEvent) {
+    switch event {
+    case .exited(let id, let exit):
+      guard let at = containers.firstIndex(where: { $0.id == id }) else { return }
+      (containers[at].state, containers[at].exit) = (.exited, exit)
+    case .removed(let id): containers.removeAll { $0.id == id }
+    case .sandboxStopped(let id):
+      if let at = sandboxes.firstIndex(where: { $0.id == id }) { sandboxes[at].isReady = false }
+    case .changed(let id, let report):
+      if let at = containers.firstIndex(where: { $0.id == id }) { containers[at].report = report }
+    case .probesChanged(let id, let faults):
+      guard let at = containers.firstIndex(where: { $0.id == id }) else { return }
+      containers[at].probeFaults = faults
     }
   }
 }

@@ -15,6 +15,7 @@ public enum RuntimeEvent: Sendable {
   indirect case terminal(UInt64, TerminalInput)
   /// A fault injected from outside the simulation.
   case fault(ContainerFault)
+  case command(RuntimeCommand)
 }
 
 /// A lookup or a connection by a program in a pod.

@@ -64,7 +64,12 @@ extension KubeletWork {
       return .exec(id, options)
     case .log(let pod, let options):
       let (worker, record) = try find(options.container, in: pod)
-      guard worker.component == nil else { return nil }
+      if worker.component != nil {
+        guard options.container == worker.spec(worker.processIndex).name else {
+          throw .badRequest("container \"\(options.container)\" of a component is not simulated")
+        }
+        guard record.state == .none, record.waiting != nil else { return nil }
+      }
       return .log(try loggedContainer(record, worker, options), options)
     }
   }
@@ -121,7 +126,9 @@ extension KubeletWork {
       let components: [PodUsage] = workers.values.map(\.wrappedValue).filter {
         $0.component != nil && $0.hasRunning
       }.map {
-        PodUsage(pod: $0.key, containers: [ContainerUsage(name: $0.spec(0).name, usage: $0.usage)])
+        PodUsage(
+          pod: $0.key,
+          containers: [ContainerUsage(name: $0.spec($0.processIndex).name, usage: $0.usage)])
       }
       replies.append((incoming, .usage(pods + components)))
     default: replies.append((incoming, .failure(.internalError(result.statusMessage))))

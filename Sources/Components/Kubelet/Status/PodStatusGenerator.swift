@@ -27,7 +27,7 @@ extension KubeletWork {
     status.containerStatuses = Array(statuses[worker.regular])
     status.phase = phase(worker, status, isTerminal)
     let shown = pod.status.phase
-    if shown == "Succeeded" || shown == "Failed" { status.phase = shown }
+    if !worker.isStatic, shown == "Succeeded" || shown == "Failed" { status.phase = shown }
     if status.phase == worker.status.phase {
       status.reason = worker.status.reason
       status.message = worker.status.message

@@ -58,16 +58,18 @@ extension KubeletWork {
 
   /// Sends the newest status unless a write is in flight, or deletes the pod if that is due.
   mutating func sendStatus(_ worker: inout PodWorker, _ step: inout Step) {
-    guard !worker.isGone, !worker.isSending, !worker.isDeleting else { return }
+    guard !worker.isGone, !worker.isSending, !worker.isDeleting, let uid = worker.apiUID else {
+      return
+    }
     guard worker.ackedVersion < worker.version else { return deleteIfDone(&worker, &step) }
-    var pod = worker.pod
+    var pod = worker.object.pod ?? worker.pod
     pod.$status = merged(worker)
     if worker.isDisrupted { worker.addDisruptionTarget(to: &pod, at: step.wall) }
     var request = APIRequest(
       .update, .pod, namespace: worker.key.namespace, name: worker.key.name)
     request.subresource = .status
     request.body = .object(pod.boxed)
-    request.options.preconditionUID = worker.uid
+    request.options.preconditionUID = uid
     worker.isSending = true
     worker.sentVersion = worker.version
     client.call(
@@ -125,6 +127,8 @@ extension KubeletWork {
       case .status(let status) where status.isNotFound:
         // The informer will report the deletion, or a new pod with the same name.
         worker.ackedVersion = max(worker.ackedVersion, version)
+        // A static pod may have a new mirror already.
+        if worker.isStatic, worker.ackedVersion < worker.version { kubelet.armStatusBatch(&step) }
       default:
         kubelet.armStatusBatch(&step)
       }
@@ -137,11 +141,13 @@ extension KubeletWork {
     update(number, &step) { kubelet, worker, step in
       worker.isSending = false
       guard case .object(let object) = response else {
-        if kubelet.isFailure(response)?.isNotFound != true { kubelet.armStatusBatch(&step) }
+        if kubelet.isFailure(response)?.isNotFound != true || worker.isStatic {
+          kubelet.armStatusBatch(&step)
+        }
         return
       }
       // A different UID means that this pod was deleted and its name reused.
-      guard object.metadata.uid == worker.uid else { return }
+      guard object.metadata.uid == worker.apiUID else { return }
       // A GET is a consistent read, so it goes back in time only after an etcd restore.
       if object.resourceVersion < held { worker.replace(with: object) } else { worker.take(object) }
       kubelet.sendStatus(&worker, &step)

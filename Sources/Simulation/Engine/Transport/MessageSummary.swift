@@ -257,6 +257,7 @@ extension World {
     case .event(.exited(_, let exit)):
       return "container exited with code \(exit.exitCode) (\(exit.reason))"
     case .event(.sandboxStopped): return "sandbox stopped"
+    case .event(.removed): return "container removed"
     case .event(.changed): return "probe results or usage have changed"
     case .event(.probesChanged): return "probe results have changed"
     }

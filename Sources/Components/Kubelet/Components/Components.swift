@@ -14,6 +14,11 @@ struct ComponentState: Sendable {
 extension KubeletWork {
   mutating func hostChanged(_ report: HostReport, _ step: inout Step) {
     components.statuses = report.components
+    if runtime.hasCNIConfig != report.isNetworkReady {
+      runtime.hasCNIConfig = report.isNetworkReady
+      if runtime.isNetworkReady { armFastStatus(&step) }
+    }
+    manifestsChanged(report.staticPods, &step)
     reconcileComponents(&step)
     for worker in componentWorkers {
       update(worker.number, &step) { kubelet, worker, step in kubelet.requestSync(&worker, &step) }
@@ -65,28 +70,26 @@ extension KubeletWork {
       ComponentCommand(name: components.statuses[index].name, shouldRun: isWanted))
   }
 
+  /// Nil while the component has no manifest.
+  func staticPod(of status: ComponentStatus) -> Pod? {
+    guard var pod: Pod = status.manifest else { return nil }
+    let key: ObjectKey = mirrorKey(of: status)
+    pod.metadata = ObjectMeta(name: key.name, namespace: key.namespace)
+    pod.metadata.labels = status.manifest?.metadata.labels ?? [:]
+    pod.metadata.annotations = status.manifest?.metadata.annotations ?? [:]
+    pod.makeStatic(on: config.nodeName, hash: Hexadecimal.hash(key.name) ^ status.revision)
+    // The engine restarts the process whatever the manifest says.
+    pod.spec.restartPolicy = "Always"
+    for at in pod.spec.containers.indices where pod.spec.containers[at].restartPolicy != nil {
+      pod.spec.containers[at].restartPolicy = "Always"
+    }
+    return pod
+  }
+
   private mutating func createMirrorPod(of status: ComponentStatus, _ step: inout Step) {
-    guard var pod: Pod = status.manifest, let owner: Node = node.object,
-      !components.awaitedMirrors.contains(status.name)
+    guard !components.awaitedMirrors.contains(status.name),
+      let request: APIRequest = staticPod(of: status).flatMap(mirrorCreation)
     else { return }
-    pod.metadata.name = mirrorKey(of: status).name
-    let hash: String = String(Hexadecimal.text(Hexadecimal.hash(pod.metadata.name)).prefix(32))
-    pod.metadata.annotations.merge([
-      "kubernetes.io/config.hash": hash, Pod.mirrorAnnotation: hash,
-      "kubernetes.io/config.source": "file",
-    ])
-    pod.metadata.ownerReferences = [
-      OwnerReference(
-        apiVersion: "v1", kind: "Node", name: config.nodeName, uid: owner.metadata.uid,
-        controller: true)
-    ]
-    pod.spec.nodeName = config.nodeName
-    var toleration: Toleration = Toleration()
-    (toleration.operatorName, toleration.effect) = ("Exists", "NoExecute")
-    pod.spec.tolerations = [toleration]
-    var request: APIRequest = APIRequest(
-      .create, .pod, namespace: pod.metadata.namespace, name: pod.metadata.name)
-    request.body = .object(pod.boxed)
     components.awaitedMirrors.append(status.name)
     client.call(request, tag: .mirrorPod(status.name), now: step.now, into: &step.effects)
   }
@@ -103,7 +106,7 @@ extension KubeletWork {
     reconcileComponents(&step)
   }
 
-  private func mirrorKey(of status: ComponentStatus) -> ObjectKey {
+  func mirrorKey(of status: ComponentStatus) -> ObjectKey {
     ObjectKey(namespace: "kube-system", name: "\(status.name)-\(config.nodeName)")
   }
 
@@ -112,30 +115,7 @@ extension KubeletWork {
       "\(status.name).yaml", status.manifest == nil ? "absent" : "present", .memory)
     step.decide(
       ObjectReference(.pod, mirrorKey(of: status)), decision,
-      Basis(
-        "static pods", inputs: [file],
-        parameters: [Basis.Parameter("staticPodPath", "/etc/kubernetes/manifests")]))
-  }
-}
-
-enum StaticPodDecision: ControllerDecision {
-  case started, stopped, mirrorReplaced
-
-  func text(about subject: ObjectReference?) -> String {
-    let name: String = subject?.key.name ?? ""
-    return switch self {
-    case .started: "starts static pod \(name): its manifest is back"
-    case .stopped: "stops static pod \(name): its manifest is gone"
-    case .mirrorReplaced: "recreates mirror pod \(name), and leaves its container running"
-    }
-  }
-
-  var comparison: (desired: String, current: String)? {
-    switch self {
-    case .started: ("running", "stopped")
-    case .stopped: ("stopped", "running")
-    case .mirrorReplaced: ("a mirror pod", "deleted")
-    }
+      Basis("static pods", inputs: [file], parameters: [StaticPodDecision.path]))
   }
 }
 

@@ -1,0 +1,149 @@
+import Basics
+import ControllerRuntime
+import KubeAPI
+
+struct StaticPodState: Sendable {
+  /// As the host last reported them.
+  var manifests: [Pod] = []
+  /// The pods that the manifests ask for.
+  var wanted: [Pod] = []
+  /// The mirror pods with a recent request, each with the time when it may be repeated.
+  var holds: [(key: ObjectKey, until: Tick)] = []
+}
+
+// Static pods other than the control plane's. They have ordinary workers, and need no API server.
+extension KubeletWork {
+  var staticWorkers: [PodWorker] {
+    workers.values.compactMap { $0.wrappedValue.isStatic ? $0.wrappedValue : nil }
+  }
+
+  mutating func manifestsChanged(_ manifests: [Pod], _ step: inout Step) {
+    guard manifests != staticPods.manifests else { return }
+    var wanted: [Pod] = []
+    var taken = components.statuses.map(mirrorKey)
+    for manifest in manifests {
+      let pod = staticPod(from: manifest)
+      if let resource = manifest.apiReference {
+        guard !staticPods.manifests.contains(manifest) else { continue }
+        note(.refused(resource), about: pod.key, &step)
+      } else if !taken.contains(pod.key) {
+        taken.append(pod.key)
+        wanted.append(pod)
+      }
+    }
+    (staticPods.manifests, staticPods.wanted) = (manifests, wanted)
+    areStaticPodsStale = true
+  }
+
+  /// `applyDefaults`. Of the metadata, a manifest sets only names, labels and annotations.
+  private func staticPod(from manifest: Pod) -> Pod {
+    let namespace = manifest.metadata.namespace
+    var pod = Pod(
+      name: "\(manifest.metadata.name)-\(config.nodeName)",
+      namespace: namespace.isEmpty ? "default" : namespace)
+    pod.metadata.labels = manifest.metadata.labels
+    pod.metadata.annotations = manifest.metadata.annotations
+    pod.metadata.annotations[Pod.mirrorAnnotation] = nil
+    pod.spec = manifest.spec
+    pod.makeStatic(
+      on: config.nodeName, hash: Hexadecimal.hash(config.nodeName + manifest.boxed.json().text()))
+    pod.status.phase = "Pending"
+    return pod
+  }
+
+  /// Runs at the end of a step, when no worker is being changed.
+  mutating func reconcileStaticPods(_ step: inout Step) {
+    areStaticPodsStale = false
+    guard runtime.hasList else { return }
+    let cause = step.effects.cause
+    for worker in staticWorkers
+    where !worker.isGone && !staticPods.wanted.contains(where: { $0.metadata.uid == worker.uid }) {
+      let isReplaced = staticPods.wanted.contains { $0.key == worker.key }
+      note(isReplaced ? .replaced : .stopped, about: worker.key, &step)
+      removed(worker.uid, &step)
+      step.effects.because(cause)
+    }
+    // A pod starts only after its predecessor of the same name has stopped.
+    let running = staticWorkers.map(\.key)
+    for var pod in staticPods.wanted where !running.contains(pod.key) {
+      pod.metadata.annotations["kubernetes.io/config.seen"] = step.wall.rfc3339Micro
+      staticPods.holds.removeAll { $0.key == pod.key }
+      note(.added, about: pod.key, &step)
+      added(pod.boxed, isStatic: true, found: runtime.found, &step)
+      runtime.found?.sandboxes.removeAll { $0.uid == pod.metadata.uid }
+      step.effects.because(cause)
+    }
+    if pods.hasSynced { reconcileMirrorPods(&step) }
+  }
+
+  func note(_ decision: StaticPodDecision, about pod: ObjectKey, _ step: inout Step) {
+    step.decide(
+      ObjectReference(.pod, pod), decision,
+      Basis("static pods", parameters: [StaticPodDecision.path]))
+  }
+}
+
+extension Pod {
+  /// Gives the pod its node, its UID, and what the kubelet adds to every pod from a file.
+  mutating func makeStatic(on node: String, hash: UInt64) {
+    let text = String(Hexadecimal.text(hash).prefix(32))
+    metadata.uid = UID(text: text) ?? .none
+    metadata.annotations.merge([Self.hashAnnotation: text, "kubernetes.io/config.source": "file"])
+    spec.nodeName = node
+    var toleration = Toleration()
+    (toleration.operatorName, toleration.effect) = ("Exists", "NoExecute")
+    if !spec.tolerations.contains(toleration) { spec.tolerations.append(toleration) }
+  }
+
+  static let hashAnnotation: String = "kubernetes.io/config.hash"
+
+  /// The first resource of the API that the pod refers to. A static pod may refer to none
+  /// (`PreventStaticPodAPIReferences`).
+  public var apiReference: String? {
+    if !spec.serviceAccountName.isEmpty { return "serviceaccounts" }
+    let needs = VolumeNeeds(self)
+    let objects =
+      needs.mounts + (spec.initContainers + spec.containers).flatMap(VolumeNeeds.references)
+    if objects.contains(where: { $0.kind == .secret }) { return "secrets" }
+    if !objects.isEmpty { return "configmaps" }
+    if spec.carried["resourceClaims"]?.elements.isEmpty == false { return "resourceclaims" }
+    if !needs.tokenVolume.isEmpty { return "serviceaccounts (via projected volumes)" }
+    return [
+      ("csi", "csidrivers (via CSI volumes)"), ("persistentVolumeClaim", "persistentvolumeclaims"),
+      ("ephemeral", "persistentvolumeclaims (via ephemeral volumes)"),
+    ].first { source, _ in spec.volumes.contains { $0.carried[source] != nil } }?.1
+  }
+}
+
+enum StaticPodDecision: ControllerDecision {
+  case added, started, stopped, replaced, mirrorReplaced, mirrorOutdated
+  /// With the resource that the manifest refers to.
+  case refused(String)
+  case mirrorRefused(String)
+
+  static let path: Basis.Parameter = Basis.Parameter("staticPodPath", "/etc/kubernetes/manifests")
+
+  func text(about subject: ObjectReference?) -> String {
+    let name: String = subject?.key.name ?? ""
+    return switch self {
+    case .added: "runs static pod \(name) from its manifest"
+    case .started: "starts static pod \(name): its manifest is back"
+    case .stopped: "stops static pod \(name): its manifest is gone"
+    case .replaced: "replaces static pod \(name): its manifest has changed"
+    case .mirrorReplaced: "recreates mirror pod \(name), and leaves its container running"
+    case .mirrorOutdated: "deletes mirror pod \(name): it matches no manifest"
+    case .refused(let resource):
+      "ignores the manifest of \(name): static pods may not reference \(resource)"
+    case .mirrorRefused(let problem): "fails to create mirror pod \(name): \(problem)"
+    }
+  }
+
+  var comparison: (desired: String, current: String)? {
+    switch self {
+    case .added, .started: ("running", "stopped")
+    case .stopped: ("stopped", "running")
+    case .mirrorReplaced: ("a mirror pod", "deleted")
+    case .replaced, .mirrorOutdated, .refused, .mirrorRefused: nil
+    }
+  }
+}
