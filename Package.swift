@@ -341,6 +341,9 @@ let package: Package = Package(
       ], exclude: ["Golden"]),
     tests(
       "Tools/Fuzzing", ["Basics", "Engine", "Etcd", "Fuzzing", "Linearizability", "Scenarios"]),
+    tests(
+      "Tools/Importing", ["Basics", "Engine", "Importing", "KubeAPI", "Manifests", "Scenarios"],
+      exclude: ["Data"]),
     tests("Tools/Linearizability", ["Basics", "Linearizability"]),
     tests("App/Architecture", []),
     tests("App/EndToEnd", ["Ncurses", "TerminalCore"], exclude: ["Stories"]),

@@ -12,6 +12,7 @@
   X(lessons_page, "lessons") \
   X(drills_page, "drills") \
   X(scenarios_page, "scenarios") \
+  X(import_page, "import") \
   X(recordings_page, "recordings") \
   X(files_page, "files") \
   X(clients_page, "clients") \
@@ -64,6 +65,9 @@ static const unsigned char drills_page[] = {
 };
 static const unsigned char scenarios_page[] = {
 #embed "../../Manual/scenarios.md" suffix(, 0)
+};
+static const unsigned char import_page[] = {
+#embed "../../Manual/import.md" suffix(, 0)
 };
 static const unsigned char recordings_page[] = {
 #embed "../../Manual/recordings.md" suffix(, 0)
