@@ -224,10 +224,17 @@ let package: Package = Package(
     module("Clients/Etcdctl", ["Basics", "Engine", "Etcd", "FileAccess", "KubeAPI", "MVCC"]),
 
     module(
+      "Clients/NodeTools",
+      [
+        "Basics", "ContainerModel", "Engine", "Etcd", "Etcdctl", "KubeAPI", "KubeProxy", "Kubectl",
+        "Kubelet", "MVCC", "Manifests", "SimulationKernel",
+      ]),
+
+    module(
       "Teaching/Scenarios",
       [
         "APIServer", "Basics", "CZlib", "ContainerModel", "Engine", "Etcd", "Etcdctl", "Explain",
-        "FileAccess", "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests",
+        "FileAccess", "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests", "NodeTools",
       ]),
     module(
       "Teaching/Lessons",

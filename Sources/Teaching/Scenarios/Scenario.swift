@@ -38,6 +38,8 @@ public struct ScenarioStep: Sendable {
     /// The arguments of etcdctl, etcdutl or etcd (program name first), its standard input, and the
     /// expected exit code.
     case etcdctl([String], input: String?, exitCode: Int32?)
+    /// A shell command on a machine, and the exit code expected of it.
+    case ssh(host: String, command: String, exitCode: Int32?)
     case fail(Fault)
     case heal(Fault.Target)
     case healAll

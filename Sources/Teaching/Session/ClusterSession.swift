@@ -94,6 +94,7 @@ public struct ClusterSession: Sendable {
 
   public init(_ options: Options) {
     var world: World = options.world ?? World(options.spec)
+    world.installSoftware()
     if let bug = options.plantedBug { world.plant(bug) }
     if options.world == nil { world.powerOn() }
     timeline = Timeline(world)

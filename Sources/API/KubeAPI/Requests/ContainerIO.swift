@@ -53,6 +53,8 @@ public enum TerminalInput: Sendable, Equatable {
   /// The end of standard input.
   case end
   case close
+  /// The text that the user's editor has saved; nil if it failed.
+  case edited(String?)
 }
 
 /// An HTTP request that the API server relays: through a forwarded port, or a `proxy` subresource.

@@ -11,6 +11,8 @@ extension Note {
     indirect case poweredOn(host: String)
     indirect case machineAdded(host: String, isMaster: Bool)
     indirect case machineRemoved(host: String)
+    /// Something that the user did in a node's shell, such as `edits /etc/default/kubelet`.
+    indirect case nodeAction(String, host: String)
     indirect case compactionRequested(revision: Int64)
     indirect case backendUp(host: String)
     indirect case backendDown(host: String, failedChecks: Int)
@@ -78,6 +80,8 @@ extension Note {
     case ready
     case killed
     case exited(code: Int, error: String)
+    /// A line of the process's own log.
+    case logged(String)
     case syncedRules(services: Int, endpoints: Int)
   }
 

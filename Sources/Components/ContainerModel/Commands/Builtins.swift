@@ -17,7 +17,7 @@ extension Shell {
     process.foreground = words.joined(separator: " ").prefix(bytes: 200)
     // The last command replaces its process.
     if process.frames.isEmpty, process.traps.count == 0 { process.title = process.foreground }
-    if !Self.builtins.contains(path), container.lacks(path, files, in: process.directory) {
+    if !Self.builtins.contains(path), lacks(path) {
       process.status = fail(
         process.isBash
           ? "bash: \(path): " + (path.contains("/") ? FileSystem.notFound : "command not found")
@@ -45,6 +45,7 @@ extension Shell {
   /// Nil if the program, or this use of it, is not simulated.
   private mutating func utility(_ name: String, _ words: [String]) -> Int32? {
     let rest = Array(words.dropFirst())
+    if let status = nodeCommand(name, rest) { return status }
     if let status = wrapper(name, rest) { return status }
     if let status = printer(name, rest) { return status }
     if let status = fileCommand(name, words) { return status }
@@ -185,8 +186,8 @@ extension Shell {
 
   /// Where a program is installed; nil if the image lacks it.
   mutating func location(of name: String) -> String? {
-    guard !container.lacks(name, files, in: process.directory) else { return nil }
-    if container.knownPrograms == nil { assume("whether the image has \(name)") }
+    guard !lacks(name) else { return nil }
+    if knownPrograms == nil { assume("whether the image has \(name)") }
     return name.contains("/")
       ? name : script(at: name) ?? (isBusyBox ? "/bin/" : "/usr/bin/") + name
   }

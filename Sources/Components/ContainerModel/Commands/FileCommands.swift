@@ -209,7 +209,7 @@ extension Shell {
   private mutating func fill(_ name: String, bytes: Int64?, for program: String) -> Int32? {
     guard let bytes else { return nil }
     let stream: Stream? = open(name, appends: false, context: "\(program): can't open '\(name)'")
-    if case .file(let path)? = stream { files[path] = .file(File(nil, size: bytes)) }
+    if case .file(let path, _)? = stream { files[path] = .file(File(nil, size: bytes)) }
     return stream == nil ? 1 : 0
   }
 }

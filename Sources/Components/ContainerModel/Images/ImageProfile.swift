@@ -12,6 +12,7 @@ final class ImageLibrary: Sendable {
   let utilities: Utilities
   let databaseClients: JSONValue
   let bases: JSONValue
+  let node: JSONValue
   private let profiles: LookupTable<String, ImageProfile>
 
   private init() {
@@ -22,6 +23,7 @@ final class ImageLibrary: Sendable {
     unlisted = data.words("unlisted")
     for path in data.words("directories") + unlisted { files.set(.directory, at: path) }
     bases = data["bases"] ?? .null
+    node = data["node"] ?? .null
     var profiles = LookupTable<String, ImageProfile>()
     for entry in data.items("images") {
       let profile = ImageProfile(entry, bases: bases, commonFiles: files)
@@ -197,7 +199,7 @@ final class ImageProgram: Sendable {
 
 extension JSONValue {
   /// A list that is written as words separated by spaces, in one string or several.
-  func words(_ key: String) -> [String] {
+  package func words(_ key: String) -> [String] {
     ([string(key)] + strings(key)).flatMap { $0.split(separator: " ") }.map(String.init)
   }
 }

@@ -29,6 +29,7 @@ struct FileTree: Sendable {
   var attributes: PersistentMap<String, FileAttributes> = PersistentMap()
   /// Whether a path without an entry is known not to exist.
   var isComplete: Bool = true
+  var version: Int = 0
 
   var bytes: Int64 { entries.values.reduce(0) { $0 + ($1.file?.size ?? 0) } }
 
@@ -49,6 +50,7 @@ struct FileTree: Sendable {
       isComplete = false
       return
     }
+    version += 1
     if entry == .missing {
       attributes[path] = nil
       for (descendant, _) in descendants(of: path) { entries[descendant] = .missing }
@@ -75,6 +77,8 @@ struct Mount: Sendable {
 
   var isInMemory: Bool { volume.hasPrefix("memory/") || volume.hasPrefix("projected/") }
 
+  var isOnNode: Bool { volume.hasPrefix("node/") }
+
   func inner(_ absolute: String) -> String { subPath + absolute.dropFirst(path.count) }
 }
 
@@ -89,6 +93,8 @@ struct FileSystem {
   let mounts: [Mount]
   var layer: FileTree
   var volumes: VolumeStore
+  /// `layer` is a node's root.
+  var isOnNode: Bool = false
 
   static func resolve(_ path: String, in directory: String) -> String {
     let absolute: String = path.first == "/" ? path : directory + "/" + path
@@ -131,7 +137,12 @@ struct FileSystem {
   func isComplete(_ path: String) -> Bool {
     guard locate(path).tree.isComplete, image?.unlisted.contains(where: path.hasPrefix) != true
     else { return false }
-    if mount(of: path) != nil || path.isWithin("/tmp") { return true }
+    if let mount: Mount = mount(of: path) {
+      // What a pod expects in a folder of its own on the node may have been put there by hand.
+      return !mount.isOnNode || NodeImage.isListed(mount.inner(path)) && mount.subPath.isEmpty
+        || mount.inner(path).isWithin("/etc/kubernetes")
+    }
+    if path.isWithin("/tmp") || isOnNode && NodeImage.isListed(path) { return true }
     if layer.attributes[path] != nil, layer.entries[path] == .directory { return true }
     guard let image else { return false }
     return image.program?.documentRoot.map(path.isWithin) == true
@@ -187,8 +198,8 @@ struct FileSystem {
   }
 
   mutating func markIncomplete() {
-    layer.isComplete = false
-    for mount in mounts where !mount.isReadOnly {
+    if !isOnNode { layer.isComplete = false }
+    for mount in mounts where !mount.isReadOnly && !mount.isOnNode {
       volumes.trees.modify(mount.volume) { $0.isComplete = false }
     }
   }
@@ -196,7 +207,7 @@ struct FileSystem {
 
 extension String {
   /// Whether this path is `folder` or lies below it.
-  func isWithin(_ folder: String) -> Bool {
+  package func isWithin(_ folder: String) -> Bool {
     folder == "/" || hasPrefix(folder) && utf8.dropFirst(folder.utf8.count).first ?? 47 == 47
   }
 }

@@ -20,6 +20,7 @@ public struct PodMachine: Sendable {
     /// An exec or a hook has ended.
     case finished(token: UInt64, ContainerOutput)
     case request(Caller, NetworkRequest)
+    case call(ProgramCaller, ProgramCall)
     case output(terminal: UInt64, [UInt8], isError: Bool)
     case closed(terminal: UInt64, code: Int32)
   }

@@ -84,6 +84,9 @@ extension PodMachine {
     containers.insert(shell.container, at: index)
     volumes = shell.volumes
     for request in shell.requests { send(request, from: id, in: index, at: time) }
+    for (number, call) in shell.calls {
+      actions.append(.call(ProgramCaller(container: shell.container.id, process: id, call: number), call))
+    }
     return hasProgressed
   }
 

@@ -41,6 +41,7 @@ extension PodMachine {
     let isWaiting = containers[index].processes.values.contains {
       guard $0.session == id else { return false }
       if case .request? = $0.frames.last { return true }
+      if case .program? = $0.frames.last { return true }
       return $0.wakeTime(after: lastRun) != nil && !$0.isBackground
     }
     return (
@@ -65,6 +66,7 @@ extension PodMachine {
       } else if console.typed.count < Limits.fileBytes {
         console.typed += bytes
       }
+    case .edited: return
     case .resize(let columns, let rows): console.size = (columns, rows)
     case .end: console.isClosed = console.isClosed || endsInput && !console.isTTY
     case .close:

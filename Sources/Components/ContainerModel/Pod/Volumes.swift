@@ -25,10 +25,11 @@ extension ContainerSetup {
         mount.volume = "projected/\(name)/" + (mount.subPath.isEmpty ? "" : spec.name)
         mount.isReadOnly = true
         if !isUpdate || mount.subPath.isEmpty { store.trees[mount.volume] = project(source) }
-      } else if let (key, isNew) = disk(source, name) {
+      } else if let (key, isNew, folder) = disk(source, name) {
         mount.volume = key
+        mount.subPath = (folder == "/" ? "" : folder) + mount.subPath
         mount.isPersistent = true
-        tree.isComplete = isNew
+        tree.isComplete = isNew || mount.isOnNode
       }
       if !store.trees.contains(mount.volume) { store.trees[mount.volume] = tree }
       mounts.append(mount)
@@ -43,7 +44,7 @@ extension ContainerSetup {
   }
 
   /// Identifies storage that outlives the pod. Only a provisioned disk is known to start empty.
-  private func disk(_ source: JSONValue, _ name: String) -> (key: String, isNew: Bool)? {
+  private func disk(_ source: JSONValue, _ name: String) -> (key: String, isNew: Bool, folder: String)? {
     let claim: String =
       source["persistentVolumeClaim"]?.string("claimName") ?? "\(metadata.name)-\(name)"
     let bound: JSONValue? = object(.persistentVolumeClaim, claim)?.unstructured?.fields["spec"]
@@ -51,18 +52,18 @@ extension ContainerSetup {
     let backing: JSONValue = volume?.unstructured?.fields["spec"] ?? source
     // Recycling empties a volume, so each claim has files of its own.
     if backing.string("persistentVolumeReclaimPolicy") == "Recycle" {
-      return ("recycled/" + (object(.persistentVolumeClaim, claim)?.metadata.uid.text ?? ""), true)
+      return ("recycled/" + (object(.persistentVolumeClaim, claim)?.metadata.uid.text ?? ""), true, "/")
     }
     if let local: JSONValue = backing["hostPath"] ?? backing["local"] {
-      return ("node/" + podSpec.nodeName + FileSystem.resolve(local.string("path"), in: "/"), false)
+      return (VolumeStore.key(ofNode: podSpec.nodeName), false, FileSystem.resolve(local.string("path"), in: "/"))
     }
     if let nfs: JSONValue = backing["nfs"] {
-      return ("nfs/" + nfs.string("server") + nfs.string("path"), false)
+      return ("nfs/" + nfs.string("server") + nfs.string("path"), false, "/")
     }
     guard let volume else { return nil }
     return (
       "disk/" + (backing["csi"]?.string("volumeHandle") ?? volume.key.name),
-      volume.metadata.annotations["pv.kubernetes.io/provisioned-by"] != nil
+      volume.metadata.annotations["pv.kubernetes.io/provisioned-by"] != nil, "/"
     )
   }
 

@@ -54,7 +54,9 @@ extension Shell {
       return join(children, deadline, failsWithAny: !isWait && process.options.contains("p"))
     case .filter(let arguments, let status): return continueFilter(arguments, status: status)
     case .follow(let path, let offset, let poll): return follow(path, from: offset, poll: poll)
-    case .request: return false
+    case .request, .program: return false
+    case .call(let words): return call(words)
+    case .programOutput(let output): show(output)
     case .response(let client, let response): process.status = report(response, to: client)
     case .serve(let server):
       guard hasPassed(server.end) else { return false }

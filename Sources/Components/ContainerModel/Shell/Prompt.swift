@@ -85,7 +85,7 @@ extension Shell {
     let stem = word.last == "/" ? "" : word.baseName
     let folder = resolve(String(word.dropLast(stem.count)))
     let isProgram = word.count == before.count && !word.contains("/")
-    let names = (isProgram ? container.knownPrograms ?? [] : files.children(of: folder))
+    let names = (isProgram ? knownPrograms ?? [] : files.children(of: folder))
       .filter { $0.hasPrefix(stem) && ($0.first != "." || stem.first == ".") }
       .map { $0 + (!isProgram && files[resolve(folder + "/" + $0)] == .directory ? "/" : " ") }
     guard let first = names.first else { return }

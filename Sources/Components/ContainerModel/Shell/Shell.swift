@@ -13,18 +13,19 @@ struct Shell {
   /// The other containers whose processes it can see.
   let neighbors: [ContainerInstance]
   var requests: [NetworkRequest] = []
+  var calls: [(number: Int, call: ProgramCall)] = []
   /// The process ends after this step. After an error, an interactive shell goes on.
   var ending: (status: Int32, isError: Bool)?
 
   var now: Tick { time.monotonic }
-  var image: ImageProfile? { container.profile }
-  var isBusyBox: Bool { container.isBusyBox }
+  var image: ImageProfile? { process.isOnNode ? NodeImage.profile : container.profile }
+  var isBusyBox: Bool { !process.isOnNode && container.isBusyBox }
   var session: Session? { container.sessions[process.session] }
 
   var isUserCommand: Bool {
     switch session?.kind {
     case .exec?, .stream?: true
-    default: isInteractive
+    default: isInteractive || process.isOnNode
     }
   }
 
@@ -68,7 +69,7 @@ struct Shell {
       case .join(_, _, isInterruptible: true)?:
         process.frames.removeLast()
         process.status = 128 + (Signal.number(of: signal) ?? 0)
-      case .sleep?, .join?, .follow?, .filter?, .request?, .serve?, .collect?, .substitute?: return
+      case .sleep?, .join?, .follow?, .filter?, .request?, .serve?, .collect?, .substitute?, .call?, .program?, .programOutput?: return
       default: break
       }
       process.pendingSignal = nil

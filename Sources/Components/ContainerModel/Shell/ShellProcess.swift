@@ -30,6 +30,8 @@ struct ShellProcess: Sendable {
   var options: String = ""
   var constants: [String] = []
   var isBash: Bool = false
+  /// Its root is the node's.
+  var isOnNode: Bool = false
   /// It was started with `&`, so it ignores Ctrl-C.
   var isBackground: Bool = false
   /// `$$`.
@@ -90,6 +92,10 @@ enum Frame: Sendable {
   indirect case request(Client)
   indirect case response(Client, NetworkResponse)
   indirect case serve(Server)
+  /// Starts one of a node's programs, waits for it, and writes what it has printed.
+  case call([String])
+  case program(Int)
+  indirect case programOutput(ProgramOutput)
 
   var isPrompt: Bool {
     switch self {
@@ -107,7 +113,7 @@ enum Stream: Sendable, Equatable {
   /// The output that a session returns.
   case stdout, stderr
   case pipe(Int)
-  case file(String)
+  case file(String, isOnNode: Bool)
 }
 
 struct Pipe: Sendable {

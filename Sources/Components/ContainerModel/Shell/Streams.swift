@@ -5,10 +5,19 @@ import PersistentCollections
 // Redirection, and reading and writing streams and files.
 extension Shell {
   var files: FileSystem {
-    get { container.fileSystem(volumes) }
+    get {
+      guard process.isOnNode else { return container.fileSystem(volumes) }
+      return FileSystem(
+        setup: container.setup, image: image, user: container.user, mounts: [],
+        layer: volumes.trees[nodeVolume] ?? FileTree(), volumes: volumes, isOnNode: true)
+    }
     set {
-      container.layer = newValue.layer
       volumes = newValue.volumes
+      if process.isOnNode {
+        volumes.trees[nodeVolume] = newValue.layer
+      } else {
+        container.layer = newValue.layer
+      }
       container.version += 1
     }
   }
@@ -50,9 +59,12 @@ extension Shell {
       guard var pipe: Pipe = container.pipes[id] else { return exit(141) }
       pipe.text = bounded(pipe.text + text)
       container.pipes[id] = pipe
-    case .file(let path):
+    case .file(let path, var isOnNode):
+      // The file may have been opened before a chroot.
+      swap(&process.isOnNode, &isOnNode)
       files.append(text, to: path)
       touch(path)
+      process.isOnNode = isOnNode
     }
   }
 
@@ -62,7 +74,8 @@ extension Shell {
     case .null, .terminal: break
     case .log, .stdout, .stderr: remark(subject)
     case .pipe: assume(subject)
-    case .file(let path): files[path] = .file(File(nil))
+    case .file(let path, let isOnNode):
+      if isOnNode == process.isOnNode { files[path] = .file(File(nil)) } else { assume(subject) }
     }
   }
 
@@ -87,7 +100,7 @@ extension Shell {
     }
     if !appends || entry.file == nil { files[path] = .file(File("")) }
     touch(path, isNew: entry.file == nil)
-    return .file(path)
+    return .file(path, isOnNode: process.isOnNode)
   }
 
   /// Sets a file's time, and the owner of a new one.

@@ -68,17 +68,17 @@ extension Character {
 extension StringProtocol {
   var isVariableName: Bool { first?.isDigit == false && allSatisfy(\.isNameCharacter) }
 
-  var baseName: String { String(split(separator: "/").last ?? "") }
+  package var baseName: String { String(split(separator: "/").last ?? "") }
 
   /// The text on either side of the first `separator`.
-  func cut(at separator: Character) -> (before: String, after: String)? {
+  package func cut(at separator: Character) -> (before: String, after: String)? {
     firstIndex(of: separator).map { (String(self[..<$0]), String(self[index(after: $0)...])) }
   }
 }
 
 extension String {
   /// The lines, without their line feeds.
-  var lines: [String] {
+  package var lines: [String] {
     let parts: [String] = utf8.split(separator: 10, omittingEmptySubsequences: false).map {
       String(decoding: $0, as: UTF8.self)
     }

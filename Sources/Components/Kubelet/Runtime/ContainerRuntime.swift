@@ -108,6 +108,8 @@ public struct ContainerRuntime: Sendable {
       drive(caller.container, time, &effects) {
         $0.deliver(response, to: caller, at: time.monotonic)
       }
+    case .programOutput(let caller, let output):
+      drive(caller.container, time, &effects) { $0.deliver(output, to: caller) }
     case .inbound(let request): serve(request, time, &effects)
     case .terminal(let terminal, let input):
       guard let number = container(ofTerminal: terminal) else { return }

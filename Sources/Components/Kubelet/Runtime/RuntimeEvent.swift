@@ -13,6 +13,7 @@ public enum RuntimeEvent: Sendable {
   indirect case response(PodMachine.Caller, NetworkResponse)
   indirect case inbound(InboundRequest)
   indirect case terminal(UInt64, TerminalInput)
+  indirect case programOutput(PodMachine.ProgramCaller, ProgramOutput)
   /// A fault injected from outside the simulation.
   case fault(ContainerFault)
   case command(RuntimeCommand)
@@ -67,6 +68,8 @@ public enum RuntimeEffect: ComponentEffect {
   case event(ContainerEvent)
   case arm(TimerID, Span)
   indirect case outbound(OutboundRequest)
+  /// A shell that has changed its root to the node's starts one of the node's programs.
+  indirect case call(PodMachine.ProgramCaller, ProgramCall)
   /// The answer to an `InboundRequest`.
   case served(Page)
   case output(terminal: UInt64, [UInt8], isError: Bool)

@@ -105,6 +105,7 @@ extension ContainerRuntime {
     case .output(let terminal, let bytes, let isError):
       effects.append(.output(terminal: terminal, bytes, isError: isError))
     case .closed(let terminal, let code): effects.append(.closed(terminal: terminal, code: code))
+    case .call(let caller, let call): effects.append(.call(caller, call))
     case .request(let caller, let request):
       let ip: String = containers[caller.container]?.config.setup.podIP ?? ""
       effects.send(OutboundRequest(pod: pod, ip: ip, caller: caller, request: request))
@@ -175,6 +176,10 @@ extension ContainerRuntime {
 
   func container(ofTerminal terminal: UInt64) -> UInt64? {
     pods.values.lazy.compactMap { $0.wrappedValue.machine.container(ofTerminal: terminal) }.first
+  }
+
+  public func isWaiting(_ caller: PodMachine.ProgramCaller) -> Bool {
+    machine(of: caller.container).isWaiting(caller)
   }
 
   /// The bytes that have been typed and not read, and whether a command needs time to pass.

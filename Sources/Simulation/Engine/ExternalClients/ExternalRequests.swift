@@ -17,6 +17,10 @@ extension World {
       stepClient(processes.user, .response(id, .status(refusal)), cause: cause)
       return nil
     }
+    if let refusal: APIStatus = certificateRefusal(by: server) {
+      stepClient(processes.user, .response(id, .status(refusal)), cause: cause)
+      return nil
+    }
     let connection: ConnectionID = openConnection(
       from: processes.user, to: server.id,
       via: origin.isBalanced ? processes[processes.balancer].host : nil)
@@ -43,6 +47,13 @@ extension World {
     }
     if let open: Connection = api.connections[Int(connection)] { forget(open) }
     return .response(id, response)
+  }
+
+  /// A gateway's own certificate stays valid, so its client gets this error in the response.
+  func certificateRefusal(by server: Process) -> APIStatus? {
+    certificateError(of: server.id, seenFrom: processes[processes.user].host).map {
+      APIStatus(code: 502, reason: .unknown, message: $0)
+    }
   }
 
   func apiServerProcess(on master: String) -> Process? {

@@ -42,6 +42,8 @@ extension Fault {
   /// Where in its target's menu a fault is listed.
   package enum MenuSection {
     case general, power, network, pressure
+    /// Listed for a master.
+    case certificates
     /// Listed while the process is running.
     case signals
     /// Listed if the process runs as a static pod.

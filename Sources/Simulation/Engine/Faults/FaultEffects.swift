@@ -26,6 +26,10 @@ extension Fault {
     case removeManifest
     /// A process outside all pods uses up the rest of a node's resource.
     case pressure(NodeResource)
+    /// A node's CNI configuration is put aside.
+    case removeNetwork
+    /// The certificates that kubeadm issued on a master have expired.
+    case expireCertificates
     case slow(Span)
     case full
     /// Simulates a brief power loss: etcd loses the writes that its disk had not synced.
@@ -55,7 +59,7 @@ extension Fault {
 extension Fault.Effect {
   /// Every effect, in menu order, with the argument that menus and completion offer.
   package static let examples: [Fault.Effect] = [
-    .powerOff, .shutdown, .cut, .pressure(.memory), .pressure(.disk),
+    .powerOff, .shutdown, .cut, .pressure(.memory), .pressure(.disk), .removeNetwork, .expireCertificates,
     .delay(.milliseconds(200)), .loss(percent: 20), .flap(up: .seconds(10), down: .seconds(5)),
     .stop, .terminate, .pause, .removeManifest, .overload(.milliseconds(500)),
     .slow(.milliseconds(500)), .full, .unsynced, .corruptLog, .corruptValue, .lost,
@@ -101,6 +105,16 @@ extension Fault.Effect {
         "\($0.noun) runs out of \(resource.noun)"
       }
       return Definition(resource == .memory ? "memory-pressure" : "disk-pressure", uses: [use])
+    case .removeNetwork:
+      let use = Use(.host, .degrades, menu: "N", "Remove its CNI configuration", in: .pressure) {
+        "the CNI configuration of \($0.noun) is removed"
+      }
+      return Definition("remove-cni", uses: [use])
+    case .expireCertificates:
+      let use = Use(.host, .degrades, menu: "E", "Let its certificates expire", in: .certificates) {
+        "the certificates of \($0.noun) expire"
+      }
+      return Definition("expire-certs", uses: [use])
 
     case .delay(let span):
       let use = Use(.link, .degrades, menu: "d", "Delay of 200 ms") {

@@ -4,16 +4,21 @@ import KubeAPI
 import SimulationKernel
 
 extension World {
-  mutating func carryOut(_ input: Input) throws(FaultProblem) -> UInt64? {
+  /// Unlike `apply`, this keeps no record, so a node's programs can use it: replaying what was typed
+  /// runs them again.
+  @discardableResult
+  package mutating func carryOut(_ input: Input) throws(FaultProblem) -> UInt64? {
     switch input {
     case .request(let request):
       monitor.observe(userRequest: request, in: store)
       return submit(request)
     case .fail(let fault): try fail(fault)
     case .heal(let target): try heal(target)
-    case .healAll: while let fault = activeFaults.last { try heal(fault.target) }
+    case .healAll:
+      for fault in activeFaults.reversed() where isFailed(fault.target) { try heal(fault.target) }
     case .load(let load): try setLoad(load)
     case .terminal(let id, let input): send(input, toTerminal: id)
+    case .ssh(let login): try logIn(login)
     case .kill(let host, let name):
       let process = try process(name, on: host)
       let note = Note(.input, nil, .process(name, host: host, .killed))
@@ -134,7 +139,11 @@ extension World {
         reviewConnections()
         etcdServersReview()
       }
-    case .pressure:
+    case .expireCertificates:
+      guard hosts[try hostID(name)].role == .master else {
+        throw FaultProblem(message: "\(name) has no certificates that expire; expected a master")
+      }
+    case .pressure, .removeNetwork:
       let id = try hostID(name)
       guard process(.kubelet, on: id) != nil else {
         throw FaultProblem(message: "\(name) is not a node; expected a worker or a master")
@@ -196,6 +205,7 @@ extension World {
     case .probes(let probes): try inflict(.probes(probes), on: target, cause: cause)
     }
     if !fault.isMomentary { list(fault) }
+    writeFiles(for: fault, cause: cause)
   }
 
   private func processID(of target: Fault.Target) throws(FaultProblem) -> ProcessID {
@@ -215,7 +225,7 @@ extension World {
   }
 
   /// Adds a fault to the active list, replacing an older one of the same kind.
-  private mutating func list(_ fault: Fault) {
+  mutating func list(_ fault: Fault) {
     faultState.active.removeAll {
       $0.target == fault.target && $0.effect.name == fault.effect.name
     }
@@ -263,6 +273,7 @@ extension World {
 
   private mutating func heal(_ target: Fault.Target) throws(FaultProblem) {
     let cause = record(Note(.input, nil, .faultHealed(target: target.text)), by: nil, cause: .none)
+    for fault in activeFaults where fault.target == target { restoreFiles(after: fault, cause: cause) }
     faultState.active.removeAll { $0.target == target }
     switch target {
     case .host(let name):

@@ -21,6 +21,7 @@ extension World {
       ? record(Note(.lifecycle, nil, .poweredOn(host: hosts[host].name)), by: nil, cause: cause)
       : cause
     cloud.setState(hosts[host].name, .running)
+    loadServices(on: host)
     var at = now
     for (order, id) in hosts[host].processes.enumerated() {
       let delay = Process.bootDelay(processes[id].role, isFirst: order == 0)
@@ -40,6 +41,7 @@ extension World {
     hosts[host].isShuttingDown = false
     hosts[host].poweredAt = now
     cloud.setState(hosts[host].name, .shutdown)
+    if nodes.contains(host) { nodes.modify(host) { $0.shells = nil } }
     for id in hosts[host].processes {
       if processes[id].role == .etcd {
         var draws = draws(.power, id)
@@ -75,7 +77,8 @@ extension World {
 
   /// Marks a process as dead and drops its pending deliveries.
   private mutating func end(_ id: ProcessID, code: Int, cause: TraceID) {
-    if processes[id].isAlive {
+    if processes[id].isAlive || processes[id].container?.isStalled == true {
+      processes[id].container?.isStalled = false
       let startedAt: Tick = processes[id].startedAt
       processes[id].container?.lastStartedAt = startedAt
       processes[id].container?.lastExitCode = UInt8(truncatingIfNeeded: code)
@@ -139,7 +142,7 @@ extension World {
       !hosts[processes[id].host].isShuttingDown
     else { return }
     let process = processes[id]
-    guard startCondition(of: process) == nil else { return setState(of: id, to: .stopped) }
+    guard startCondition(of: process) == nil, prepareStart(of: id, cause: cause) else { return setState(of: id, to: .stopped) }
     setState(of: id, to: .running)
     processes[id].startedAt = now
     if process.incarnation > 0 { processes[id].restarts += 1 }
@@ -153,6 +156,7 @@ extension World {
     processes[id].startedBy = cause
     processes[id].container?.starts += 1
     containerChanged(id, cause: cause)
+    guard beginLaunch(of: id, cause: cause) else { return }
     let host = process.host
     let incarnation = process.incarnation
     switch process.role {
@@ -203,7 +207,9 @@ extension World {
       guard processes[id].isRunning else { return }
       lose(id, reason, cause: cause)
     case .connectionSilent(let connection): silenceOver(connection)
-    case .powerOn(let host): powerOn(HostID(host), cause: cause)
+    case .powerOn(let host): finishReboot(of: HostID(host), cause: cause)
+    case .nodeShell(let host): stepNode(HostID(host))
+    case .launchFails: failLaunch(of: id, cause: cause)
     case .shutdownOver(let host):
       if hosts[HostID(host)].isShuttingDown { powerOff(HostID(host), cause: cause) }
     case .flap(let number): turnFlap(number)

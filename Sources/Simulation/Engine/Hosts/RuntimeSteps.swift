@@ -15,7 +15,12 @@ extension World {
     case .timer(let raw): stepRuntime(id, .timer(timerID(raw)), cause: cause)
     case .message(let message):
       if case .cri(var request) = message.content {
-        request.supply(surroundings)
+        var mountsHostPath = false
+        request.supply {
+          mountsHostPath = $0.mountsHostPath
+          return surroundings(of: $0)
+        }
+        if mountsHostPath { open(processes[id].host) }
         stepRuntime(id, .request(request), cause: cause)
       }
     case .diskDone, .control: break
@@ -24,7 +29,7 @@ extension World {
 
   /// - Returns: the response to an inbound request.
   @discardableResult
-  mutating func stepRuntime(_ id: ProcessID, _ event: RuntimeEvent, cause: TraceID) -> Page? {
+  package mutating func stepRuntime(_ id: ProcessID, _ event: RuntimeEvent, cause: TraceID) -> Page? {
     runtimeEffects.reset(cause: cause)
     let index: Int = processes[id].index
     swap(&runtimes[index].disks, &volumeFiles)
@@ -37,6 +42,7 @@ extension World {
     for effect in list {
       switch effect {
       case .outbound(let request): requests.append(request)
+      case .call(let caller, let call): startProgram(call, for: caller, on: processes[id].host, isInPod: true)
       case .served(let page): served = page
       case .output(let terminal, let bytes, let isError):
         terminals.modify(terminal) { $0.append(TerminalChunk(bytes: bytes, isError: isError)) }
@@ -48,9 +54,11 @@ extension World {
       case .because(let other): cause = other
       }
     }
+    if !nodes.isEmpty { noticeFiles(on: processes[id].host) }
     if !activeFaults.isEmpty { keepProbesFailing(on: id, cause: cause) }
     for request in requests {
-      let response: NetworkResponse = answer(request, from: processes[id].host, cause: cause)
+      let response: NetworkResponse = answer(
+        request.request, from: TrafficSource(host: processes[id].host, pod: request.pod), ip: request.ip, cause: cause)
       stepRuntime(id, .response(request.caller, response), cause: cause)
     }
     return served

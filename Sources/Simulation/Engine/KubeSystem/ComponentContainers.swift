@@ -6,11 +6,17 @@ import SimulationKernel
 /// The container of a process that runs in a pod.
 package struct ComponentContainer: Sendable {
   /// The start time of the last run that has ended.
-  var lastStartedAt: Tick = .zero
-  var starts: Int32 = 0
-  var lastExitCode: UInt8 = 0
+  package var lastStartedAt: Tick = .zero
+  package var starts: Int32 = 0
+  package var lastExitCode: UInt8 = 0
   /// Whether the kubelet has a pod for it.
   package var isWanted: Bool
+  /// That of the manifest that it was started from.
+  var revision: UInt64 = 0
+  /// Why it cannot be created.
+  package var waiting: (reason: String, message: String)?
+  /// Its process runs, but has not got through its start.
+  package var isStalled: Bool = false
 }
 
 // The engine stands in for the container runtime of the control plane and kube-proxy: it carries out
@@ -37,6 +43,7 @@ extension World {
   package func startCondition(of process: Process) -> String? {
     guard let container: ComponentContainer = process.container else { return nil }
     if isManifestRemoved(process) && !container.isWanted { return "its manifest is restored" }
+    if let waiting = container.waiting { return "its manifest is corrected: " + waiting.message }
     // A process that the user starts by hand needs no kubelet.
     let needsKubelet: Bool =
       !container.isWanted || process.backoff > .zero
@@ -49,8 +56,7 @@ extension World {
   }
 
   private func isManifestRemoved(_ process: Process) -> Bool {
-    activeFaults.contains(
-      Fault(.process(host: hosts[process.host].name, name: process.role.name), .removeManifest))
+    process.isStaticPod && nodes.contains(process.host) && manifest(of: process) == nil
   }
 
   // MARK: From the kubelet
@@ -65,6 +71,7 @@ extension World {
         startContainer(id, cause: cause)
       } else {
         processes[id].container?.starts = 0
+        processes[id].container?.waiting = nil
         sendSIGTERM(to: id, cause: cause)
       }
     }
@@ -78,9 +85,9 @@ extension World {
     reportToKubelet(on: host, cause: cause)
   }
 
-  private mutating func startContainer(_ id: ProcessID, cause: TraceID) {
+  mutating func startContainer(_ id: ProcessID, cause: TraceID) {
     guard processes[id].container?.isWanted == true, processes[id].state == .stopped,
-      !processes[id].isHeldDown
+      !processes[id].isHeldDown, processes[id].container?.waiting == nil
     else { return }
     setState(of: id, to: .starting)
     schedule(.control(.start), to: id, at: now + Self.containerLatency, cause: cause)
@@ -100,6 +107,12 @@ extension World {
   mutating func reportToKubelet(on host: HostID, cause: TraceID) {
     guard let kubelet: Process = process(.kubelet, on: host), kubelet.isRunning else { return }
     var report: HostReport = HostReport()
+    if nodes.contains(host) {
+      readManifests(on: host, cause: cause)
+      applyManifests(on: host, cause: cause)
+      report.staticPods = ordinaryStaticPods(on: host)
+      report.isNetworkReady = isNetworkConfigured(on: host)
+    }
     report.components = hosts[host].processes.compactMap { componentStatus(processes[$0]) }
     report.exhausted = NodeResource.allCases.filter {
       activeFaults.contains(Fault(.host(hosts[host].name), .pressure($0)))
@@ -113,12 +126,14 @@ extension World {
       (time(of: process.id).wall + (tick - now)).truncatedToSeconds
     }
     var status: ComponentStatus = ComponentStatus(name: process.role.name)
-    if process.role.isControlPlane, !isManifestRemoved(process) {
-      status.manifest = staticPod(of: process)
+    if process.role.isControlPlane, let (pod, revision) = manifest(of: process) {
+      (status.manifest, status.revision) = (pod, revision)
     }
     status.isWanted = container.isWanted
     status.starts = container.starts
-    if process.isAlive {
+    if let (reason, message) = container.waiting {
+      status.state = .waiting(reason: reason, message: message)
+    } else if process.isAlive || container.isStalled {
       status.state = .running(since: wall(process.startedAt), isResponsive: process.isRunning)
     } else if process.state == .starting, process.backoff >= .seconds(10) {
       status.state = .backingOff(process.backoff)
@@ -127,6 +142,7 @@ extension World {
       var end: ContainerTermination = ContainerTermination()
       end.exitCode = Int32(container.lastExitCode)
       end.reason = end.exitCode == 0 ? "Completed" : end.exitCode == 255 ? "Unknown" : "Error"
+      if end.exitCode == 128 { end.reason = "StartError" }
       (end.startedAt, end.finishedAt) = (wall(container.lastStartedAt), wall(endedAt))
       status.lastExit = end
     }

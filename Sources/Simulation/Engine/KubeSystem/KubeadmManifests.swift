@@ -1,4 +1,5 @@
 import CKubeData
+import ContainerModel
 import Controllers
 import KubeAPI
 import SimulationKernel
@@ -10,6 +11,12 @@ enum KubeadmManifests {
   static let configuration: [APIObject] = objects("configuration")
   /// CoreDNS and kube-proxy.
   static let addons: [APIObject] = objects("addons")
+
+  /// The lines of the files that a node's packages install, by path.
+  static let nodeFiles: [JSONObject.Field] = file?["nodeFiles"]?.objectValue?.fields ?? []
+
+  /// The names of the flags that the real binary accepts.
+  static func flags(of program: String) -> [String] { file?["flags"]?.words(program) ?? [] }
 
   private static let file: JSONValue? = try? JSONParser.parse(
     String(cString: kube_data_kube_system()))

@@ -65,6 +65,8 @@ extension World {
     for link in network.faultyDirections where link.from == host || link.to == host {
       network.setFault(Network.Fault(), from: link.from, to: link.to)
     }
+    nodes[host] = nil
+    volumeFiles.erase(node: name)
     hostNumbers[name] = nil
     hosts[host].isRemoved = true
     hosts[host].zone = ""

@@ -7,11 +7,9 @@ import SimulationKernel
 
 // Answers the connections of programs in containers. Nothing leaves the simulation.
 extension World {
-  mutating func answer(_ outbound: OutboundRequest, from host: HostID, cause: TraceID)
-    -> NetworkResponse
-  {
-    let source = TrafficSource(host: host, pod: outbound.pod)
-    let request = outbound.request
+  mutating func answer(
+    _ request: NetworkRequest, from source: TrafficSource, ip client: String, cause: TraceID
+  ) -> NetworkResponse {
     var response = lookUp(request.host, with: request.resolver, from: source)
     guard let port = request.port, let ip = response.addresses.first else { return response }
     guard port != 0 else {
@@ -36,7 +34,7 @@ extension World {
     case .success(let backend):
       var passed = request
       if isIngress { passed.isSecure = false }
-      response.outcome = .connected(page(for: passed, at: backend, from: outbound.ip, cause: cause))
+      response.outcome = .connected(page(for: passed, at: backend, from: client, cause: cause))
     }
     return response
   }

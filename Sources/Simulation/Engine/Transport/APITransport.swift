@@ -56,6 +56,9 @@ extension World {
 
   private mutating func dial(_ client: ProcessID) -> Dial {
     let host = processes[client].host
+    if !nodes.isEmpty, let error = nodes[host]?.launches[client]?.dialError {
+      return .failed(error, after: error.hasSuffix("timeout") ? Connection.dialTimeout : .milliseconds(1))
+    }
     let server: ProcessID
     let via: HostID?
     var waited = Span.zero
@@ -102,6 +105,9 @@ extension World {
       // The kernel accepts the connection, but the process does not answer the TLS handshake.
       return .failed(
         "net/http: TLS handshake timeout", after: roundTrip + waited + Connection.handshakeTimeout)
+    }
+    if let error = handshakeError(from: client, to: server) {
+      return .failed(error, after: roundTrip * 2 + waited)
     }
     let id: ConnectionID = openConnection(from: client, to: server, via: via)
     // TCP's and TLS 1.3's handshakes take a round trip each.

@@ -89,8 +89,24 @@ extension World {
     return usage
   }
 
-  /// A component's trace records in klog's format. The cursor counts records.
-  private func log(of process: Process, in pod: ObjectKey, _ options: LogOptions) -> KubeletResponse
+  /// A trace record in klog's format.
+  package func logLine(of entry: Trace.Entry) -> String {
+    let note = entry.record.note
+    var (level, text) = (note.kind == .failure ? "E" : "I", note.message)
+    switch note.reason {
+    case .process(_, _, .logged(let line)), .process(_, _, .exited(_, let line)):
+      // Go's flag packages, etcd and the simulator's own notices do not write through klog.
+      if ["Error: ", "flag ", "{", "[orrery]"].contains(where: line.hasPrefix) { return line }
+      (level, text) = ("E", line)
+    default: break
+    }
+    let time = spec.startTime + (entry.at - Tick.zero)
+    let subject = note.subject.map { " object=\"\($0.text)\"" } ?? ""
+    return level + (time.formatted("%m%d %T.%f") ?? "") + " " + text + subject
+  }
+
+  /// A component's trace records as its log. The cursor counts records.
+  package func log(of process: Process, in pod: ObjectKey, _ options: LogOptions) -> KubeletResponse
   {
     guard !options.previous || process.endedAt != nil else {
       return .failure(
@@ -100,7 +116,7 @@ extension World {
     }
     let run: UInt64 = UInt64(process.incarnation)
     guard options.cursor?.container ?? run == run else { return .output(ContainerOutput()) }
-    let isEarlier: Bool = options.previous && process.isAlive
+    let isEarlier: Bool = options.previous && (process.isAlive || process.container?.isStalled == true)
     let unseen: Int = Int(trace.total) - max(options.cursor?.line ?? 0, 0)
     let entries: [Trace.Entry] = trace.newest(ContainerLog.capacity, scanning: max(unseen, 0)) {
       $0.record.process == process.id && !$0.record.note.isHeartbeat
@@ -108,12 +124,7 @@ extension World {
     }
     var log: ContainerLog = ContainerLog()
     for entry in entries.reversed() {
-      let note: Note = entry.record.note
-      let time: Timestamp = spec.startTime + (entry.at - Tick.zero)
-      let header: String =
-        (note.kind == .failure ? "E" : "I") + (time.formatted("%m%d %T.%f") ?? "")
-      let subject: String = note.subject.map { " object=\"\($0.text)\"" } ?? ""
-      log.append("\(header) \(note.message)\(subject)\n", at: time)
+      log.append(logLine(of: entry) + "\n", at: spec.startTime + (entry.at - Tick.zero))
     }
     var query: LogOptions = options
     query.cursor?.line = 0

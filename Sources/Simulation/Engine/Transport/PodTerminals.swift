@@ -1,4 +1,5 @@
 import Basics
+import ContainerModel
 import KubeAPI
 import Kubelet
 import PersistentCollections
@@ -23,23 +24,32 @@ package struct TerminalUpdate: Sendable {
   package var unread: Int = 0
   /// A command needs time to pass.
   package var isBusy: Bool = false
+  /// A program waits for the client to edit this file and send `TerminalInput.edited`.
+  package var draft: (name: String, text: String)?
 }
 
-/// An exec or attach stream, which lasts as long as the processes that it passes through.
+/// An exec, attach or ssh stream, which lasts as long as what it passes through.
 struct PodTerminal: Sendable {
   static let limit: Int = 1_024
   /// The most output that is kept for a client that has not read it.
   private static let outputLimit: Int = 4 << 20
 
-  let runtime: ProcessID
-  let route: [(process: ProcessID, incarnation: UInt32)]
+  enum Path: Sendable {
+    /// Through an API server, a kubelet and a container runtime.
+    case pod([(process: ProcessID, incarnation: UInt32)])
+    case login(HostID, boot: UInt64)
+  }
+
+  let path: Path
+  let hasEditor: Bool
+  var draft: (name: String, text: String)?
+  /// The answer to the draft, until the program takes it.
+  var edited: String??
   var exitCode: Int32?
   private(set) var chunks: PersistentLog<TerminalChunk> = PersistentLog()
   private var byteCount: Int = 0
 
-  init(runtime: ProcessID, route: [(process: ProcessID, incarnation: UInt32)]) {
-    (self.runtime, self.route) = (runtime, route)
-  }
+  init(_ path: Path, hasEditor: Bool = false) { (self.path, self.hasEditor) = (path, hasEditor) }
 
   mutating func append(_ chunk: TerminalChunk) {
     chunks.append(chunk)
@@ -54,38 +64,70 @@ struct PodTerminal: Sendable {
 extension World {
   mutating func openTerminal(_ id: UInt64, through server: ProcessID, _ kubelet: Process) {
     guard let runtime = process(.containerRuntime, on: kubelet.host) else { return }
+    let route = [processes[server], kubelet, runtime].map { ($0.id, $0.incarnation) }
+    addTerminal(id, PodTerminal(.pod(route)))
+  }
+
+  mutating func addTerminal(_ id: UInt64, _ terminal: PodTerminal) {
     if terminals.count >= PodTerminal.limit, let oldest = terminals.keys.min() {
       terminals[oldest] = nil
     }
-    terminals[id] = PodTerminal(
-      runtime: runtime.id,
-      route: [processes[server], kubelet, runtime].map { ($0.id, $0.incarnation) })
+    terminals[id] = terminal
+  }
+
+  /// Asks the client to open a text in the user's editor. False if it has none.
+  package mutating func edit(_ text: String, named name: String, onTerminal id: UInt64) -> Bool {
+    guard terminals[id]?.hasEditor == true else { return false }
+    terminals.modify(id) { ($0.draft, $0.edited) = ((name, text), nil) }
+    return true
+  }
+
+  /// Nil until the editor has ended, and `.some(nil)` if it has failed.
+  package mutating func takeEdited(onTerminal id: UInt64) -> String?? {
+    guard let edited = terminals[id]?.edited else { return nil }
+    terminals.modify(id) { $0.edited = nil }
+    return .some(edited)
   }
 
   /// Keys arrive without delay. They are lost if the stream is broken.
   mutating func send(_ input: TerminalInput, toTerminal id: UInt64) {
     guard let terminal = terminals[id] else { return }
     if input == .close { terminals[id] = nil }
-    guard processes[terminal.runtime].isRunning, input == .close || problem(of: terminal) == nil
-    else { return }
-    stepRuntime(terminal.runtime, .terminal(id, input), cause: .none)
+    guard input == .close || problem(of: terminal) == nil else { return }
+    switch (terminal.path, input) {
+    case (_, .edited(let text)):
+      if terminal.draft != nil { terminals.modify(id) { ($0.draft, $0.edited) = (nil, .some(text)) } }
+    case (.login(let host, _), _):
+      let time = hosts[host].clock.read(at: now)
+      driveShells(on: host) { $0.receive(input, from: id, at: time) }
+    case (.pod(let route), _):
+      guard processes[route[2].process].isRunning else { return }
+      stepRuntime(route[2].process, .terminal(id, input), cause: .none)
+    }
   }
 
   private func problem(of terminal: PodTerminal) -> String? {
-    let (server, node) = (
-      processes[terminal.route[0].process].host, processes[terminal.runtime].host
-    )
-    for (id, incarnation) in terminal.route
-    where !processes[id].isAlive || processes[id].incarnation != incarnation {
-      let host = hosts[processes[id].host]
-      return "connection lost: "
-        + (host.isPowered
-          ? "\(processes[id].role.name) on \(host.name) stopped" : "\(host.name) is down")
+    var (source, node) = (processes[processes.user].host, 0)
+    switch terminal.path {
+    case .login(let host, let boot):
+      node = host
+      guard hosts[host].isPowered, hosts[host].boots == boot else {
+        return "Connection to \(hosts[host].name) closed by remote host."
+      }
+    case .pod(let route):
+      (source, node) = (processes[route[0].process].host, processes[route[2].process].host)
+      for (id, incarnation) in route
+      where !processes[id].isAlive || processes[id].incarnation != incarnation {
+        let host = hosts[processes[id].host]
+        return "connection lost: "
+          + (host.isPowered
+            ? "\(processes[id].role.name) on \(host.name) stopped" : "\(host.name) is down")
+      }
     }
-    return isOpen(server, node) ? nil : "connection lost: \(hosts[node].name) is unreachable"
+    return isOpen(source, node) ? nil : "connection lost: \(hosts[node].name) is unreachable"
   }
 
-  fileprivate func update(ofTerminal id: UInt64, after cursor: Int) -> TerminalUpdate {
+  package func terminal(_ id: UInt64, after cursor: Int) -> TerminalUpdate {
     guard let terminal = terminals[id] else {
       return TerminalUpdate(cursor: cursor, end: .dropped("the terminal is closed"))
     }
@@ -93,12 +135,16 @@ extension World {
       return TerminalUpdate(
         cursor: cursor, end: .dropped("the output came faster than it was read"))
     }
-    let (unread, isBusy) = runtimes[processes[terminal.runtime].index].state(ofTerminal: id)
+    let (unread, isBusy) =
+      switch terminal.path {
+      case .pod(let route): runtimes[processes[route[2].process].index].state(ofTerminal: id)
+      case .login(let host, _): nodes[host]?.shells?.state(ofTerminal: id) ?? (0, false)
+      }
     return TerminalUpdate(
       chunks: (cursor..<terminal.chunks.endIndex).map { terminal.chunks[$0] },
       cursor: terminal.chunks.endIndex,
       end: terminal.exitCode.map { .exited($0) } ?? problem(of: terminal).map { .dropped($0) },
-      unread: unread, isBusy: isBusy)
+      unread: unread, isBusy: isBusy, draft: terminal.draft)
   }
 }
 
@@ -107,6 +153,6 @@ extension Timeline {
   package var nextTerminal: UInt64 { UInt64(seen) + 1 }
 
   package func terminal(_ id: UInt64, after cursor: Int) -> TerminalUpdate {
-    world.update(ofTerminal: id, after: cursor)
+    world.terminal(id, after: cursor)
   }
 }

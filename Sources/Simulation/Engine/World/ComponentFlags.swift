@@ -80,7 +80,9 @@ extension ClusterSpec.ComponentFlag {
 
   /// Whether the flag is in `known`. Every flag that the engine reads must be listed there.
   static func isKnown(_ component: String, _ name: String) -> Bool {
-    known.contains { $0.component == component && $0.flags.contains { $0.0 == name } }
+    component == "kubelet"
+      ? World.kubeletFields.contains { $0.value == name }
+      : known.contains { $0.component == component && $0.flags.contains { $0.0 == name } }
   }
 
   /// A one-line reason why the flag is invalid or unsupported; nil if it is valid.

@@ -38,6 +38,7 @@ extension World {
     }
     let isServing: Bool = loadBalancer.backends.contains {
       $0.isUp && isAPIServerReady(on: hosts[processes[$0.server].host].name)
+        && certificateError(of: $0.server, seenFrom: 0) == nil
     }
     return isServing && processes[processes.balancer].isRunning
       ? [] : ["no API server is available"]

@@ -55,6 +55,10 @@ package enum Control: Sendable {
   case hostReport
   /// The next step of a join or a removal of this host.
   case kubeadm(Int32)
+  /// A shell or a program on this host goes on.
+  case nodeShell(Int32)
+  /// A process whose files are wrong gives up, or is killed by its probe.
+  case launchFails
 }
 
 /// Identifies a pending delivery by its position in the queue. The ID is stable until the delivery

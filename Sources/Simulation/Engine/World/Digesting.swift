@@ -29,6 +29,10 @@ extension World {
     for kubelet in kubelets { kubelet.digest(into: &digest) }
     for runtime in runtimes { runtime.digest(into: &digest) }
     for proxy in proxies { proxy.digest(into: &digest) }
+    for host in nodes.sortedKeys {
+      digest.combine(nodes[host]?.seenVersion ?? 0)
+      nodes[host]?.shells?.digest(into: &digest)
+    }
     digest.combine(trace.total)
     return digest
   }

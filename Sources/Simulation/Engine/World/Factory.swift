@@ -18,6 +18,7 @@ extension World {
   }
 
   func makeEtcdMember(_ index: Int, host: HostID, incarnation: UInt32) -> EtcdMember {
+    let spec = spec(of: .etcd, on: host)
     let launch = etcd.launches[index]
     let name = hosts[host].name
     var config = EtcdConfig(
@@ -51,6 +52,7 @@ extension World {
   }
 
   func makeAPIServer(host: HostID, incarnation: UInt32) -> APIServer {
+    let spec = spec(of: .apiServer, on: host)
     // Removed masters count too: two servers with one seed would issue the same UIDs.
     let index: Int = processes.count { $0.role == .apiServer && $0.host < host }
     var configuration = APIServer.Configuration(name: hosts[host].name, address: hosts[host].ip)
@@ -78,7 +80,8 @@ extension World {
   }
 
   /// The timing from the component's `--leader-elect-…` flags.
-  private func election(of component: String) -> LeaderElector.Timing {
+  private func election(of role: Process.Role, on host: HostID) -> LeaderElector.Timing {
+    let (spec, component) = (spec(of: role, on: host), role.name)
     var timing = LeaderElector.Timing()
     for (name, key) in [
       ("leader-elect-lease-duration", \LeaderElector.Timing.leaseDuration),
@@ -91,7 +94,8 @@ extension World {
   }
 
   /// Applies `--kube-api-qps` and `--kube-api-burst`, if they are set for the component.
-  private func setClientLimits(of component: String, qps: inout Int, burst: inout Int) {
+  private func setClientLimits(of role: Process.Role, on host: HostID, qps: inout Int, burst: inout Int) {
+    let (spec, component) = (spec(of: role, on: host), role.name)
     func limit(_ name: String) -> Int? {
       spec.flag(component, name).flatMap(Int.init).flatMap { $0 > 0 ? $0 : nil }
     }
@@ -101,8 +105,8 @@ extension World {
 
   func makeScheduler(host: HostID, process: ProcessID, incarnation: UInt32) -> SchedulerProcess {
     var config = SchedulerProcess.Config(identity: identity(host, process, incarnation))
-    setClientLimits(of: "kube-scheduler", qps: &config.qps, burst: &config.burst)
-    config.election = election(of: "kube-scheduler")
+    setClientLimits(of: .scheduler, on: host, qps: &config.qps, burst: &config.burst)
+    config.election = election(of: .scheduler, on: host)
     return SchedulerProcess(config, seed: seed(process, incarnation))
   }
 
@@ -117,7 +121,7 @@ extension World {
   ) -> ControllerManager {
     var config = ControllerManager.Config(
       identity: identity(host, process, incarnation), seed: seed(process, incarnation))
-    let component = "kube-controller-manager"
+    let (spec, component) = (spec(of: .controllerManager, on: host), "kube-controller-manager")
     if let span = spec.duration(component, "node-monitor-grace-period") {
       config.nodeLifecycle.gracePeriod = span
     }
@@ -125,8 +129,8 @@ extension World {
     if let span = spec.duration(component, "node-monitor-period") {
       config.nodeLifecycle.monitorPeriod = span
     }
-    setClientLimits(of: component, qps: &config.qps, burst: &config.burst)
-    config.election = election(of: component)
+    setClientLimits(of: .controllerManager, on: host, qps: &config.qps, burst: &config.burst)
+    config.election = election(of: .controllerManager, on: host)
     return ControllerManager(config)
   }
 
@@ -135,9 +139,8 @@ extension World {
   ) -> CloudControllerManager {
     var config = CloudControllerManager.Config(
       identity: identity(host, process, incarnation), seed: seed(process, incarnation))
-    let component = "cloud-controller-manager"
-    setClientLimits(of: component, qps: &config.qps, burst: &config.burst)
-    config.election = election(of: component)
+    setClientLimits(of: .cloudControllerManager, on: host, qps: &config.qps, burst: &config.burst)
+    config.election = election(of: .cloudControllerManager, on: host)
     return CloudControllerManager(config)
   }
 
@@ -169,7 +172,7 @@ extension World {
         config.registerWithTaints.append(Taint(key: Taint.controlPlane, effect: "NoSchedule"))
       }
     }
-    for flag in spec.flags where flag.component == "kubelet" {
+    for flag in spec(of: .kubelet, on: host).flags where flag.component == "kubelet" {
       _ = config.set(flag: flag.name, to: flag.value)
     }
     config.bootNumber = hosts[host].boots

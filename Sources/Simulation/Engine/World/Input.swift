@@ -16,6 +16,8 @@ public enum Input: Sendable {
   indirect case load(Load)
   /// What the client of an exec or attach sends.
   indirect case terminal(UInt64, TerminalInput)
+  /// Opens a shell on a machine. `terminal` inputs type into it.
+  indirect case ssh(NodeLogin)
   /// A process is killed once; its supervisor starts it again.
   case kill(host: String, process: String)
   /// Connects an external client to the etcd member on a host. `apply` returns the client's ID.

@@ -42,6 +42,7 @@ extension Timeline {
       members.counterpart(of: recorded.input).map { (recorded.at, $0) }
     }
     var start = World(other)
+    start.software = world.software
     start.powerOn()
     let delay = Self.bootDelay(of: start, before: done.first?.0)
     let catchesUp = now + delay
@@ -98,7 +99,7 @@ private struct Counterparts {
     case .etcdJoin(let host): .etcdJoin(host: member(host))
     case .etcdRestore(let restore): .etcdRestore(counterpart(of: restore))
     case .etcdForceNewCluster(let host): .etcdForceNewCluster(host: member(host))
-    case .request, .terminal, .load, .healAll, .etcdRequest, .etcdClose, .addMachine,
+    case .request, .terminal, .ssh, .load, .healAll, .etcdRequest, .etcdClose, .addMachine,
       .removeMachine:
       input
     case .deliver, .hold, .drop: nil

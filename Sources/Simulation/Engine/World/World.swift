@@ -71,6 +71,10 @@ public struct World: Sendable {
   let imageProfiles: [ImageProfile]
   /// The files on persistent volumes and host paths.
   var volumeFiles: VolumeStore = VolumeStore()
+  /// The machines that someone has looked inside.
+  package var nodes: LookupTable<HostID, NodeState> = LookupTable()
+  /// Set it before the first input.
+  public var software: any NodeSoftware = BareSoftware()
 
   /// The number of deliveries so far, and a digest of all of them in order.
   public internal(set) var events: UInt64 = 0

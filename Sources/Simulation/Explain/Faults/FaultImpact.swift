@@ -69,6 +69,8 @@ extension World {
       return "the kubelet runs a static pod only while its file exists"
     case (.host, .pressure):
       return "its kubelet evicts pods, and the node is tainted against new ones"
+    case (.host, .removeNetwork): return "it is NotReady, and new pods get no network there"
+    case (.host, .expireCertificates): return "clients refuse its API server"
     case (.process, .pause): return "it does nothing, and its connections stay open"
     case (.process, .overload): return "requests are queuing"
     default: return ""

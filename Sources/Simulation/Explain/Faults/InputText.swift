@@ -50,6 +50,8 @@ extension Fault {
     case (.process(let host, let name), .removeManifest):
       "removed the manifest of \(name) from \(host)"
     case (.host(let name), .pressure(let resource)): "used up the \(resource.noun) of \(name)"
+    case (.host(let name), .removeNetwork): "removed the CNI configuration of \(name)"
+    case (.host(let name), .expireCertificates): "let the certificates of \(name) expire"
     case (.process(let host, let name), .pause): "paused \(name) on \(host)"
     default: "injected a fault (\(text))"
     }

@@ -233,6 +233,9 @@ extension World {
         return make(.timer, .poll, "kubeadm takes its next step for \(hosts[HostID(host)].name)")
       case .installAddons:
         return make(.timer, .poll, "kubeadm installs CoreDNS and kube-proxy", isRoutine: true)
+      case .nodeShell(let host):
+        return make(.timer, .poll, "a command on \(hosts[HostID(host)].name) continues", isRoutine: true)
+      case .launchFails: return make(.timer, .timeout, "\(processes[id].role.name) fails again")
       case .hostReport:
         return make(.timer, .relist, "notices what has changed on its machine")
       case .healthCheck:

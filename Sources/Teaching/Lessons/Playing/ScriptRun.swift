@@ -177,6 +177,7 @@ public struct ScriptRun: Sendable {
   private func commandLine(_ step: ScenarioStep) -> String? {
     switch step.action {
     case .apply: return "$ kubectl apply -f -"
+    case .ssh(let host, let command, _): return "root@\(host):~# " + command
     case .kubectl, .etcdctl:
       return steps.first?.tree.fields.first.map {
         "$ \($0.key) " + state.figures.fill($0.tree.json.stringValue ?? "")

@@ -9,9 +9,9 @@ import Manifests
 extension ScenarioParser {
   /// The key that identifies a step's type.
   private enum Verb: String, CaseIterable {
-    case apply, kubectl, fail, heal, kill, wait, until, expect
+    case apply, kubectl, ssh, fail, heal, kill, wait, until, expect
     /// These verbs are used by recordings.
-    case reach, fault, request, message, client, terminal
+    case reach, fault, request, message, client, terminal, login
     case etcdClients, etcdctl, etcdutl, etcd
     case addNode, removeNode, load
 
@@ -23,12 +23,13 @@ extension ScenarioParser {
       case .apply, .kubectl: ["exitCode", "output"] + ScenarioParser.timeWords
       case .etcdctl, .etcdutl, .etcd:
         ["exitCode", "output", "input"] + ScenarioParser.timeWords
+      case .ssh: ["run", "exitCode", "output"] + ScenarioParser.timeWords
       case .fail: ["how", "count"] + Fault.Effect.namesWithArgument
       case .until, .expect: ScenarioParser.timeWords
       case .reach: ["digest"]
       case .load: ["rate"]
       case .etcdClients: ["seed"]
-      case .heal, .kill, .fault, .request, .client, .terminal: ["command"]
+      case .heal, .kill, .fault, .request, .client, .terminal, .login: ["command"]
       case .wait, .message, .addNode, .removeNode: []
       }
     }
@@ -83,6 +84,14 @@ extension ScenarioParser {
       let words = [verb.rawValue] + ShellWords.split(try text(value))
       let code = try exitCode(step)
       return .etcdctl(words, input: try optional(step["input"], text), exitCode: code)
+    case .ssh:
+      guard let command = try optional(step["run"], text), !command.isEmpty else {
+        throw problem(step, "an ssh step needs run: a shell command")
+      }
+      return .ssh(host: try text(value), command: command, exitCode: try exitCode(step))
+    case .login:
+      try check(value, ["host", "terminal", "command", "tty", "editor"])
+      return .input(.ssh(NodeLogin(recorded: value.json)))
     case .fail: return .fail(try fault(value, beside: step))
     case .heal: return try text(value) == "all" ? .healAll : .heal(try target(value))
     case .kill:

@@ -1,4 +1,5 @@
 import Basics
+import Engine
 import KubeAPI
 
 // Requests that reach into containers, and what is typed there, as recordings store them.
@@ -55,6 +56,21 @@ extension ExecOptions {
   }
 }
 
+extension NodeLogin {
+  var recorded: JSONValue {
+    .fields([
+      "host": host, "terminal": JSONValue.unsigned(terminal), "command": command, "tty": isTTY,
+      "editor": hasEditor,
+    ])
+  }
+
+  init(recorded json: JSONValue) {
+    self.init(
+      host: json.string("host"), terminal: UInt64(clamping: json["terminal"]?.integerValue ?? 0),
+      command: json.string("command"), isTTY: json.isTrue("tty"), hasEditor: json.isTrue("editor"))
+  }
+}
+
 extension RelayedRequest {
   var recorded: JSONValue {
     .fields(["port": port, "method": method, "path": path, "headers": headers.json])
@@ -79,6 +95,7 @@ extension TerminalInput {
       [.string("resize"), .integer(Int64(columns)), .integer(Int64(rows))]
     case .end: [.string("end")]
     case .close: [.string("close")]
+    case .edited(let text): [.string("edited")] + (text.map { [.string($0)] } ?? [])
     }
   }
 
@@ -93,6 +110,7 @@ extension TerminalInput {
     case ("type", let text?): self = .bytes(Array(text.utf8))
     case ("resize", _) where numbers.count == 2:
       self = .resize(columns: numbers[0], rows: numbers[1])
+    case ("edited", _): self = .edited(text)
     case ("end", _): self = .end
     case ("close", _): self = .close
     default:

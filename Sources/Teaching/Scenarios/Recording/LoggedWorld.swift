@@ -28,5 +28,6 @@ struct LoggedWorld: APIAccess, EtcdAccess {
 
   mutating func takeAnswer(_ id: UInt64) -> APIResponse? { world.takeAnswer(id) }
   mutating func takeWatchEvents(_ id: UInt64) -> WatchEvents? { world.takeWatchEvents(id) }
+  func terminal(_ id: UInt64, after cursor: Int) -> TerminalUpdate { world.terminal(id, after: cursor) }
   mutating func step(through deadline: Tick) -> Bool { world.step(through: deadline) }
 }

@@ -140,6 +140,7 @@ public struct Recording: Sendable {
     case .healAll: "heal: all"
     case .terminal(let id, let input):
       "terminal: \(Self.yaml(.array([.unsigned(id)] + input.recorded)))"
+    case .ssh(let login): "login: \(Self.yaml(login.recorded))"
     case .load(let load): "load: \(Self.quoted(load.target.text))\n    rate: \(load.rate)"
     case .kill(let host, let process): "kill: \(Self.quoted("process/\(host)/\(process)"))"
     case .deliver(let id): "message: [deliver, \(Self.place(id))]"

@@ -145,7 +145,8 @@ struct Replay: Sendable {
     switch input {
     case .deliver: "deliver a message"
     case .hold: "hold a message"
-    case .terminal: "type into a pod"
+    case .terminal: "type into a shell"
+    case .ssh(let login): "log in to \(login.host)"
     case .drop: "drop a message"
     case .load(let load): "set the load on \(load.target.text) to \(load.rate) requests/s"
     case .etcdRestore(let restore): "restore etcd on \(restore.host)"

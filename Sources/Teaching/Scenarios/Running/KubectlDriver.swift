@@ -57,6 +57,7 @@ package protocol APIAccess {
   mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64?
   mutating func takeAnswer(_ id: UInt64) -> APIResponse?
   mutating func takeWatchEvents(_ id: UInt64) -> WatchEvents?
+  func terminal(_ id: UInt64, after cursor: Int) -> TerminalUpdate
   mutating func step(through deadline: Tick) -> Bool
 }
 

@@ -40,6 +40,7 @@ public struct ScenarioRunner: Sendable {
   public init(_ scenario: Scenario, world: World) {
     self.scenario = scenario
     self.world = world
+    self.world.installSoftware()
     replay = Replay(scenario)
   }
 
@@ -76,6 +77,8 @@ public struct ScenarioRunner: Sendable {
     case .etcdctl(let arguments, let input, let exitCode):
       let words: [String] = SnapshotFiles.resolve(arguments, in: step.files)
       return etcdctl(EtcdctlInvocation(words, input: input), exitCode: exitCode, step)
+    case .ssh(let host, let command, let exitCode):
+      return ssh(to: host, command, exitCode: exitCode, step)
     case .fail(let fault):
       for fault in step.faults(fault, in: world) { try give(.fail(fault), step) }
     case .heal(let target):
@@ -229,6 +232,22 @@ public struct ScenarioRunner: Sendable {
         source: step.source, text: invocation.arguments.joined(separator: " "), at: begun,
         end: world.now, output: invocation.output + invocation.errorOutput,
         exitCode: invocation.exitCode),
+      exitCode, step)
+  }
+
+  private mutating func ssh(
+    to host: String, _ command: String, exitCode: Int32?, _ step: ScenarioStep
+  ) -> Bool {
+    let begun = world.now
+    var cluster = LoggedWorld(world: world, log: InputLog())
+    let (output, code) = cluster.run(command, on: host, for: step.timeout ?? ScenarioStep.defaultTimeout)
+    world = cluster.world
+    log.append(contentsOf: cluster.log)
+    let lines = command.split(separator: "\n")
+    return judge(
+      Act(
+        source: step.source, text: "ssh \(host) \(lines.first ?? "")\(lines.count > 1 ? " …" : "")",
+        at: begun, end: world.now, output: output, exitCode: code ?? Act.interrupted),
       exitCode, step)
   }
 

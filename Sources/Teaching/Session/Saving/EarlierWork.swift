@@ -101,6 +101,7 @@ public struct EarlierWork: Sendable {
 extension World {
   package static func poweredOn(_ spec: ClusterSpec) -> World {
     var world = World(spec)
+    world.installSoftware()
     world.powerOn()
     return world
   }

@@ -39,6 +39,7 @@ package struct Guide: Sendable {
       "apply \(manifests.map { $0.object.reference.text }.joined(separator: ", ")) (press x)"
     case .etcdctl(let words, _, _): ":\(words.joined(separator: " ")) (press x)"
     case .kubectl(let words, _): ":\(words.joined(separator: " ")) (press x)"
+    case .ssh(let host, let command, _): ":ssh \(host) \(command.prefix { $0 != "\n" }) (press x)"
     case .fail(let fault): "\(fault.text) (press x)"
     case .heal(let target): "heal \(target.text) (press x)"
     case .healAll: "heal everything (press x)"
@@ -71,7 +72,7 @@ package struct Guide: Sendable {
     case .wait(let span): world.now >= since + span
     case .until(let predicate, _), .expect(let predicate, _): predicate.evaluate(world).holds
     case .reach: true
-    case .apply, .kubectl, .etcdctl, .kill, .request, .input, .etcdClients: false
+    case .apply, .kubectl, .etcdctl, .ssh, .kill, .request, .input, .etcdClients: false
     }
   }
 }
@@ -110,6 +111,9 @@ extension ClusterSession {
       start(invocation, words: words.joined(separator: " "))
     case .etcdctl(let words, let input, _):
       start(EtcdctlInvocation(SnapshotFiles.resolve(words, in: step.files), input: input))
+    case .ssh(let host, let command, _):
+      let login = NodeLogin(host: host, terminal: timeline.nextTerminal, command: command)
+      give(.ssh(login), said: "ssh \(host) is running")
     case .fail(let fault):
       for fault in step.faults(fault, in: timeline.world) { give(.fail(fault), said: fault.text) }
     case .heal(let target):

@@ -54,6 +54,7 @@ extension Note {
     case .machineAdded(let host, let isMaster):
       "\(host) is added with kubeadm join\(isMaster ? " --control-plane" : "")"
     case .machineRemoved(let host): "\(host) is removed with kubeadm reset"
+    case .nodeAction(let action, let host): "\(action) on \(host)"
     case .poweredOn(let host): "\(host) is powered on"
     case .compactionRequested(let revision): "compacts etcd to revision \(revision)"
     case .backendUp(let host): "kube-apiserver on \(host) is up"
@@ -136,6 +137,7 @@ extension Note.ProcessEvent {
     case .ready: "is ready"
     case .killed: "is killed"
     case .exited(let code, let error): "exits with code \(code): \(error)"
+    case .logged(let line): "logs: \(line)"
     case .syncedRules(let services, let endpoints):
       "synced \(services) services, \(endpoints) endpoints"
     }

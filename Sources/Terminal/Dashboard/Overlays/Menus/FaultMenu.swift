@@ -101,6 +101,7 @@ extension AppState {
     items += [.heading("Network")] + entries(.host(name), in: .network)
     items.append(
       MenuItem("l", "A link to another machine", "cut, delay, loss, flap", .menu(.linkTo(name))))
+    if host.role == .master { items += entries(.host(name), in: .certificates) }
     items += diskItems(name)
     items += [.heading("Clock")] + entries(.clock(name))
     if isNode { items += nodeItems(name, host) }
@@ -136,7 +137,7 @@ extension AppState {
         "T", "Taint", "NoExecute: evicts pods without a toleration",
         .kubectl("taint nodes \(name) experiment=yes:NoExecute")),
     ]
-    items += [.heading("Node pressure")] + entries(.host(name), in: .pressure)
+    items += [.heading("The node's resources and files")] + entries(.host(name), in: .pressure)
     items += [.heading("Cloud and zone")] + entries(.cloud(name))
     return items + entries(.zone(host.zone), prefix: "Zone \(host.zone): ")
   }

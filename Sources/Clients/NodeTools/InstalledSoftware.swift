@@ -1,0 +1,35 @@
+import Engine
+import KubeAPI
+import Manifests
+
+/// The tools in a node's shell, and the YAML library for its files.
+///
+/// They run inside the world, so they must be deterministic and never reach the host's files,
+/// environment, clock or network. `node.tools` in `images.json` lists the names that a shell knows.
+public struct InstalledSoftware: NodeSoftware {
+  public init() {}
+
+  public func parse(_ text: String) throws(FaultProblem) -> JSONValue {
+    do {
+      return try YAMLTree.documents(text, file: "", repeatedKeys: .lastWins).first?.json ?? .null
+    } catch {
+      throw FaultProblem(message: "yaml: " + (error.yamlMessage.isEmpty ? error.message : error.yamlMessage))
+    }
+  }
+
+  public func text(of json: JSONValue) -> String { json.yaml }
+
+  public func program(named name: String) -> (any NodeProgram)? {
+    switch name {
+    // Packages and kubeadm
+
+    // etcd
+
+    // Editors and kubectl
+
+    // The operating system
+    case "reboot": Reboot()
+    default: nil
+    }
+  }
+}

@@ -1,0 +1,86 @@
+import Basics
+import KubeAPI
+import PersistentCollections
+
+/// A node's own files, which its shell and its pods' `hostPath` volumes share. They exist only in
+/// memory. Paths are absolute and normalised.
+public struct NodeFiles: Sendable {
+  var tree: FileTree
+
+  /// Changes whenever a file does.
+  public var version: Int { tree.version }
+  public var bytes: Int64 { tree.bytes }
+
+  public static func resolve(_ path: String, in directory: String = "/") -> String {
+    FileSystem.resolve(path, in: directory)
+  }
+
+  /// A file's text; nil if there is no such file. It is empty if only the size is known.
+  public subscript(path: String) -> String? { tree.entry(at: path)?.file.map { $0.text ?? "" } }
+
+  public func isDirectory(_ path: String) -> Bool {
+    (tree.entry(at: path) ?? NodeImage.profile.files.entry(at: path)) == .directory
+  }
+
+  public func exists(_ path: String) -> Bool { self[path] != nil || isDirectory(path) }
+
+  /// The files at any depth below a folder, in order.
+  public func files(below folder: String) -> [(path: String, size: Int64)] {
+    tree.descendants(of: folder).compactMap { path, entry in entry.file.map { (path, $0.size) } }
+  }
+
+  /// The files directly in a folder, in order.
+  public func files(in folder: String) -> [String] {
+    files(below: folder).map(\.path).filter { Self.resolve("..", in: $0) == folder }
+  }
+
+  /// - Parameter size: for a file whose text only stands for its contents.
+  public mutating func write(
+    _ text: String, to path: String, at time: Timestamp, mode: UInt16 = 0o644, size: Int64? = nil
+  ) {
+    makeDirectory(Self.resolve("..", in: path))
+    tree.set(.file(File(text, size: size)), at: path)
+    tree.attributes[path] = FileAttributes(
+      mode: tree.attributes[path]?.mode ?? mode, modified: time)
+  }
+
+  /// Creates its parents too.
+  public mutating func makeDirectory(_ path: String) {
+    guard path != "/", tree.entries[path] != .directory else { return }
+    makeDirectory(Self.resolve("..", in: path))
+    tree.set(.directory, at: path)
+  }
+
+  /// Removes a file, or a folder with all that is in it.
+  public mutating func remove(_ path: String) {
+    if exists(path) { tree.set(.missing, at: path) }
+  }
+}
+
+extension VolumeStore {
+  static func key(ofNode name: String) -> String { "node/" + name }
+
+  public subscript(node name: String) -> NodeFiles {
+    get { NodeFiles(tree: trees[Self.key(ofNode: name)] ?? FileTree()) }
+    set { trees[Self.key(ofNode: name)] = newValue.tree }
+  }
+
+  public mutating func erase(node name: String) { trees[Self.key(ofNode: name)] = nil }
+}
+
+/// A node's operating system: `node` in `images.json`.
+enum NodeImage {
+  static let profile: ImageProfile = ImageProfile(ImageLibrary.shared.node)
+  /// The programs that act on the cluster, which the world runs.
+  static let tools: [String] = profile.entry.words("tools")
+  static let programs: [String] = (profile.allPrograms(isAlpine: false) ?? []) + tools
+  private static let listed: [String] = profile.entry.words("listed")
+
+  /// Whether every file at this path is known, though the operating system has files nearby.
+  static func isListed(_ path: String) -> Bool { listed.contains(where: path.isWithin) }
+}
+
+extension ContainerSetup {
+  /// Whether the pod can see any of its node's files.
+  public var mountsHostPath: Bool { podSpec.volumes.contains { $0.carried["hostPath"] != nil } }
+}

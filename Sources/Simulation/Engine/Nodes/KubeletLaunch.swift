@@ -1,0 +1,149 @@
+import Basics
+import ContainerModel
+import KubeAPI
+import SimulationKernel
+
+// Starts the kubelet from its systemd unit, its configuration file and its kubeconfig.
+extension World {
+  /// The fields of `KubeletConfiguration` that the engine acts on, and its flag for each.
+  static let kubeletFields: KeyValuePairs<String, String> = [
+    "maxPods": "max-pods", "kubeAPIQPS": "kube-api-qps", "kubeAPIBurst": "kube-api-burst",
+    "eventRecordQPS": "event-qps", "eventBurst": "event-burst",
+    "nodeStatusUpdateFrequency": "node-status-update-frequency",
+    "nodeStatusReportFrequency": "node-status-report-frequency",
+    "nodeLeaseDurationSeconds": "node-lease-duration-seconds",
+    "crashLoopBackOff.maxContainerRestartPeriod": "max-container-restart-period",
+  ]
+
+  /// A service's unit file and its drop-ins, in the order in which they apply.
+  package func unitFiles(of unit: String, on host: HostID) -> [String] {
+    let files = self[filesOf: host]
+    let places = ["/usr/lib", "/etc"].map { "\($0)/systemd/system/\(unit).service" }
+    let dropIns = places.flatMap { files.files(in: $0 + ".d") }.filter { $0.hasSuffix(".conf") }
+    // A file in /etc hides one of the same name in /usr/lib.
+    let names = Set(dropIns.map(\.baseName)).sorted()
+    return places.filter { files[$0] != nil }.suffix(1)
+      + names.compactMap { name in dropIns.last { $0.baseName == name } }
+  }
+
+  /// The kubelet's unit as it is on disk.
+  package func kubeletUnit(on host: HostID) -> String {
+    unitFiles(of: "kubelet", on: host).compactMap { self[filesOf: host][$0] }.joined(separator: "\n")
+  }
+
+  /// `systemctl daemon-reload`.
+  package mutating func reloadUnits(on host: HostID) {
+    let unit = kubeletUnit(on: host)
+    nodes.modify(host) { $0.loadedUnit = unit }
+  }
+
+  /// The last `ExecStart`, with its variables expanded.
+  package func kubeletCommand(on host: HostID) -> [String] {
+    var (variables, fromFiles, command) = (StringMap(), StringMap(), [String]())
+    for line in (nodes[host]?.loadedUnit ?? "").lines {
+      guard let (key, value) = line.cut(at: "=") else { continue }
+      if key == "ExecStart" { command = ShellWords.split(value) }
+      for case let (name, text)? in key == "Environment" ? ShellWords.split(value).map({ $0.cut(at: "=") }) : [] {
+        variables[name] = text
+      }
+      guard key == "EnvironmentFile" else { continue }
+      for line in self[filesOf: host][String(value.trimmingPrefix("-"))]?.lines ?? [] where line.first != "#" {
+        guard let (name, text) = line.cut(at: "=") else { continue }
+        fromFiles[name] = ShellWords.split(text).joined(separator: " ")
+      }
+    }
+    return command.flatMap { word in
+      guard word.first == "$" else { return [word] }
+      let name = word.filter { !"${}".contains($0) }
+      return (fromFiles[name] ?? variables[name] ?? "").split(separator: " ").map(String.init)
+    }
+  }
+
+  mutating func readKubeletFiles(on host: HostID, into launch: inout Launch) throws(LaunchFailure) {
+    func fatal(_ text: String) -> LaunchFailure { LaunchFailure(Process.Role.kubelet.fatal(text)) }
+    let (files, missing) = (self[filesOf: host], "no such file or directory")
+    launch.commandLine = kubeletCommand(on: host)
+    let program = launch.commandLine.first ?? ""
+    guard program == "/usr/bin/kubelet" else {
+      throw LaunchFailure(
+        "kubelet.service: Failed at step EXEC spawning \(program): No such file or directory", code: 203)
+    }
+    let flags = CommandFlags(launch.commandLine.dropFirst())
+    try read(flags, of: "kubelet", usually: CommandFlags(["--cloud-provider=external"]), into: &launch)
+    let config = try kubeletConfiguration(at: flags["config"], on: host, &launch)
+    if let path = flags["client-ca-file"] ?? config["authentication"]?["x509"]?["clientCAFile"]?.stringValue,
+      files[NodeFiles.resolve(path)] == nil
+    {
+      throw fatal(
+        "failed to construct kubelet dependencies: unable to load client CA file \(path): open \(path): \(missing)")
+    }
+    if let path = flags["kubeconfig"] {
+      guard files[NodeFiles.resolve(path)] != nil else {
+        throw fatal(
+          "failed to run Kubelet: "
+            + (flags["bootstrap-kubeconfig"].map { "unable to load bootstrap kubeconfig: stat \($0)" }
+              ?? "invalid kubeconfig: stat \(path)") + ": \(missing)")
+      }
+      do { try load(kubeconfig: NodeFiles.resolve(path), on: host, into: &launch) } catch {
+        throw fatal("failed to run Kubelet: " + error.message)
+      }
+    } else {
+      launch.remarks.append("\"Standalone mode, no API client\"")
+      launch.dialError = "no API client"
+    }
+    let socket = "/run/containerd/containerd.sock"
+    let endpoint = flags["container-runtime-endpoint"] ?? config["containerRuntimeEndpoint"]?.stringValue ?? socket
+    let path = String(endpoint.trimmingPrefix("unix://"))
+    guard path == socket || path == "/var" + socket else {
+      throw fatal(
+        "failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "
+          + "\"\(endpoint)\": rpc error: code = Unavailable desc = connection error: desc = \"transport: "
+          + "Error while dialing: dial unix \(path): connect: \(missing)\"")
+    }
+    let folder = flags["pod-manifest-path"] ?? config.string("staticPodPath")
+    if !folder.isEmpty, !files.exists(NodeFiles.resolve(folder)) {
+      launch.remarks.append(
+        "\"Unable to read config path\" err=\"path does not exist, ignoring\" path=\"\(folder)\"")
+    }
+    // No file is directly in this folder, so an empty setting runs no static pods.
+    nodes.modify(host) { $0.staticPodPath = NodeFiles.resolve(folder.isEmpty ? "/dev/null" : folder) }
+  }
+
+  private func kubeletConfiguration(at path: String?, on host: HostID, _ launch: inout Launch)
+    throws(LaunchFailure) -> JSONValue
+  {
+    guard let path else { return .null }
+    func fatal(_ text: String) -> LaunchFailure {
+      LaunchFailure(
+        Process.Role.kubelet.fatal("failed to load kubelet config file, path: \(path), error: " + text))
+    }
+    guard let text = self[filesOf: host][NodeFiles.resolve(path)] else {
+      throw fatal(
+        "failed to load Kubelet config file \(path), error failed to read kubelet config file "
+          + "\"\(path)\", error: open \(path): no such file or directory")
+    }
+    let config: JSONValue
+    do { config = try software.parse(text) } catch { throw fatal("failed to decode: " + error.message) }
+    guard let fields = config.objectValue else { throw fatal("kubelet config file \"\(path)\" was empty") }
+    let usual = (try? software.parse(defaultFile(NodePath.kubeletConfig))) ?? .null
+    guard config["kind"] == usual["kind"], config["apiVersion"] == usual["apiVersion"] else {
+      throw fatal(
+        "failed to decode: no kind \"\(config.string("kind"))\" is registered for version "
+          + "\"\(config.string("apiVersion"))\"")
+    }
+    var fromFile: [ClusterSpec.ComponentFlag] = []
+    for (field, name) in Self.kubeletFields {
+      guard let value = fields[path: field] else { continue }
+      let flag = ClusterSpec.ComponentFlag(component: "kubelet", name: name, value: value.stringValue ?? value.text())
+      guard flag.problem == nil else { throw fatal("failed to decode: invalid value \(value.text()) for \(field)") }
+      fromFile.append(flag)
+    }
+    launch.flags = fromFile + launch.flags
+    let used = ["authentication", "containerRuntimeEndpoint", "staticPodPath"]
+      + Self.kubeletFields.map { String($0.key.prefix { $0 != "." }) }
+    for field in fields.fields where !used.contains(field.key) && usual[field.key] != field.value {
+      launch.remark(unsimulated: "the effect of \(field.key) in \(path)")
+    }
+    return config
+  }
+}

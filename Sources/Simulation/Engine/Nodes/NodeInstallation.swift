@@ -1,0 +1,72 @@
+import Basics
+import ContainerModel
+import KubeAPI
+import SimulationKernel
+
+// The files that the packages and kubeadm leave on a machine.
+extension World {
+  /// When the cluster was set up.
+  var installedAt: Timestamp { spec.startTime }
+
+  mutating func installFiles(on host: HostID) {
+    var files = self[filesOf: host]
+    let isNode = hosts[host].role != .etcd
+    for field in KubeadmManifests.nodeFiles where isNode {
+      files.write(defaultFile(field.key), to: field.key, at: installedAt)
+    }
+    for unit in isNode ? ["containerd", "kubelet"] : ["etcd"] {
+      files.write("", to: NodePath.link(enabling: unit), at: installedAt)
+    }
+    self[filesOf: host] = files
+    installKubeadmFiles(on: host, at: installedAt)
+  }
+
+  /// Writes what `kubeadm join` does, and `kubeadm reset` removes.
+  package mutating func installKubeadmFiles(on host: HostID, at time: Timestamp) {
+    var files = self[filesOf: host]
+    installCertificates(in: &files, of: host, at: time)
+    if hosts[host].role != .etcd {
+      files.makeDirectory(NodePath.manifests)
+      files.write(kubeletConfiguration, to: NodePath.kubeletConfig, at: time)
+      let flags = "/var/lib/kubelet/kubeadm-flags.env"
+      files.write(defaultFile(flags), to: flags, at: time)
+    }
+    for id in hosts[host].processes where processes[id].isStaticPod {
+      files.write(
+        defaultManifest(of: processes[id]), to: NodePath.manifest(of: processes[id].role.name),
+        at: time, mode: 0o600)
+    }
+    self[filesOf: host] = files
+  }
+
+  package func defaultFile(_ path: String) -> String {
+    let lines = KubeadmManifests.nodeFiles.first { $0.key == path }?.value.arrayValue ?? []
+    let text = lines.map { ($0.stringValue ?? "") + "\n" }.joined()
+    guard path == NodePath.kubeletConfig, software is BareSoftware else { return text }
+    return software.text(of: .fields(["staticPodPath": NodePath.manifests]))
+  }
+
+  func defaultManifest(of process: Process) -> String {
+    software.text(of: staticPod(of: process)?.boxed.json().withoutStatus ?? .null)
+  }
+
+  /// With the kubelet's flags from the cluster's specification.
+  private var kubeletConfiguration: String {
+    let text = defaultFile(NodePath.kubeletConfig)
+    let flags = spec.flags.filter { $0.component == "kubelet" }
+    guard !flags.isEmpty, var fields = (try? software.parse(text))?.objectValue else { return text }
+    for flag in flags {
+      guard let field = Self.kubeletFields.first(where: { $0.value == flag.name }) else { continue }
+      fields[path: field.key] = Int64(flag.value).map(JSONValue.integer) ?? .string(flag.value)
+    }
+    return software.text(of: .object(fields))
+  }
+}
+
+extension JSONValue {
+  fileprivate var withoutStatus: JSONValue {
+    var fields = objectValue ?? JSONObject()
+    fields["status"] = nil
+    return .object(fields)
+  }
+}
