@@ -35,7 +35,7 @@ setup:
   - until: {deployment: $(app), available: $(replicas)}
 check:
   - {check: $(app) answers, that: {traffic: $(app), atLeast: 100}, requests: true}
-  - check: $(replicas) replicas are ready and up to date
+  - check: $(app) has all its replicas, up to date
     that: {value: {rolledOut: deployment/$(app)}, atLeast: $(replicas)}
 ---
 # A Deployment $(client) that calls $(app) by name, and logs the result.
@@ -89,3 +89,47 @@ check:
   - check: $(db) has its data
     run:
       - {kubectl: exec $(db)-0 -- cat /data/records, output: "4711", timeout: 3s}
+---
+# Like web, but a rollout stops the old pods first, so a bad release is an outage.
+apiVersion: orrery/v1
+kind: Sample
+metadata: {name: fragile-web}
+uses: [web]
+setup:
+  - kubectl: >
+      patch deployment $(app) -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
+---
+# A Deployment $(agent) that lists pods through the API, as the ServiceAccount $(agent).
+apiVersion: orrery/v1
+kind: Sample
+metadata: {name: agent}
+names:
+  agent: [monitor, discovery, exporter, auditor]
+setup:
+  - kubectl: create serviceaccount $(agent)
+  - kubectl: create role pod-reader --verb=get,list --resource=pods
+  - kubectl: create rolebinding $(agent) --role=pod-reader --serviceaccount=default:$(agent)
+  - apply:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: $(agent)}
+      spec:
+        selector: {matchLabels: {app: $(agent)}}
+        template:
+          metadata: {labels: {app: $(agent)}}
+          spec:
+            serviceAccountName: $(agent)
+            containers:
+              - name: agent
+                image: bitnami/kubectl
+                command: [sh, -c, "trap exit TERM; while true; do kubectl get pods; sleep 20; done"]
+  - until: {deployment: $(agent), available: 1}
+check:
+  - check: $(agent) sees the pods
+    run:
+      - {kubectl: exec deploy/$(agent) -- kubectl get pods, output: Running, timeout: 3s}
+keep:
+  - check: $(agent) must not read Secrets
+    that: {user: "system:serviceaccount:default:$(agent)", cannot: list secrets}
+  - check: Other pods must not see the pods
+    that: {user: "system:serviceaccount:default:default", cannot: list pods}

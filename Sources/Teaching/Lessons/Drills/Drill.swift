@@ -10,6 +10,8 @@ public struct Drill: Sendable {
   struct Script: Sendable {
     let steps: [LessonStep]
     let file: String
+    /// The name of the drill or sample that has them.
+    let part: String
   }
 
   struct Checkpoint: Sendable {
@@ -107,7 +109,7 @@ public struct Drill: Sendable {
         throw part.syntax.problem(stray.tree, "expected until or expect; this belongs under check")
       }
       figures = reader.figures
-      if !steps.isEmpty { scripts.append(Script(steps: steps, file: part.syntax.file)) }
+      if !steps.isEmpty { scripts.append(Script(steps: steps, file: part.syntax.file, part: part.name)) }
     }
     return scripts
   }
@@ -131,7 +133,7 @@ public struct Drill: Sendable {
         checkpoints.removeAll { $0.name == name }
         checkpoints.append(
           Checkpoint(
-            name: name, script: Script(steps: steps, file: syntax.file), isTrial: isTrial,
+            name: name, script: Script(steps: steps, file: syntax.file, part: part.name), isTrial: isTrial,
             isGuard: field == "keep", countsRequests: countsRequests))
       }
     }

@@ -25,7 +25,7 @@ public struct DrillCheck: Sendable {
         lines += ["   Evidence: " + step.text] + (step.clue.map { ["     " + $0] } ?? [])
       }
     } catch {
-      note("The evidence is there: \(error)", false)
+      note("The evidence is there: \(error.description.prefix(400))", false)
     }
     var idle: Incident = opening
     idle.pass(.minutes(10), stride: .seconds(5)) { $0.isCured }

@@ -51,7 +51,16 @@ public struct Incident: Sendable {
   /// drill says it does.
   public func evidence() throws(ManifestProblem) -> [Change] {
     var copy: Incident = self
-    return try copy.play(drill.evidence)
+    var found: [Change] = []
+    for (index, script) in drill.evidence.enumerated() {
+      // One cause may hide the next, so it is repaired first.
+      if index > 0 {
+        found += try copy.play(drill.repair.filter { $0.part == drill.evidence[index - 1].part })
+        copy.pass(.minutes(2), stride: .seconds(10))
+      }
+      found += try copy.play([script])
+    }
+    return found
   }
 
   /// Plays the model repair, and waits for it to work. Returns its commands.
