@@ -70,11 +70,11 @@ break:
 complaint: $(app) has refused all requests since the last deploy, although its pods are Running.
 hints:
   - Running is not the same as ready. Look at the READY column.
-  - A pod's events and its log both show what the kubelet asks for, and the answer.
+  - Read a pod's events. What does the kubelet ask the container for, and what is the answer?
   - The readiness probe needs a path that exists, such as /. Edit the Deployment, or undo the rollout.
 evidence:
   - {kubectl: get events, output: Readiness probe failed}
-  - {kubectl: logs deploy/$(app), output: $(path)}
+  - {kubectl: describe deployment $(app), output: $(path)}
 repair:
   - kubectl: rollout undo deployment/$(app)
 explain: >

@@ -37,6 +37,8 @@ public struct Incident: Sendable {
       if let problem: ManifestProblem = run.problem { throw problem }
       state = run.state
     }
+    // The replay starts here, and should not show the tail of the setup.
+    world.advance(to: world.now + .seconds(20))
     timeline = Timeline(world)
     pass(.seconds(2))
     causes = try play(drill.breakage)

@@ -164,7 +164,9 @@ public struct Narrator {
   /// Prints what is new in the drill's complaint, hints, check or debrief.
   private mutating func announceDrill() {
     guard let drill = session.drill else { return }
-    let (stage, lines) = ([drill.index, drill.results.count], drill.report)
+    let stage: [Int] = [drill.index, drill.results.count]
+    let lines: [SheetLine] =
+      drill.report + (session.isReplayingDrill ? [drill.chapter(at: state.timeline.now)] : [])
     // The heading has an exam's clock, so it is printed only once.
     let fresh = stage == told.stage ? lines.dropFirst().filter { !told.lines.contains($0) } : lines
     sentences += fresh.map { $0.runs.map(\.text).joined() }

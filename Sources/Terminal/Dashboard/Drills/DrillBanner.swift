@@ -23,16 +23,14 @@ struct DrillBanner {
         TextWidth.wrapped(run.text, columns: columns).map { [TextRun($0, run.role)] }
       }
     }
-    let most: Int = max(min(height - 16, 14), 6)
+    var most: Int = max(min(height - 20, 14), 6)
     var text: [[TextRun]]
     if state.session.isReplayingDrill {
-      let chapters = player.chapters
-      let chapter = chapters.last { $0.change.at <= state.timeline.now }
-      text = wrap(
-        SheetLine(
-          chapter.map { "\($0.label): \($0.change.text)" } ?? "The cluster works.", .info))
+      let isCause: Bool = state.timeline.now < player.incident.timeline.now
+      let note: String = isCause ? "The views say \"you\" for anybody who uses kubectl." : ""
       // A fixed height keeps the view still.
-      lines = Array((text + [[]]).prefix(2))
+      lines = Array(
+        (wrap(player.chapter(at: state.timeline.now)) + [[TextRun(note, .dim)]]).prefix(2))
       return
     } else if let verdict: SheetLine = player.verdict {
       text = ([verdict] + player.causeLines).flatMap(wrap)
@@ -44,6 +42,7 @@ struct DrillBanner {
         hints.removeFirst()
       }
       text += hints.joined() + check
+      most = max(most, height - 14)
     }
     let more: [TextRun] = [TextRun("Type :drill to read the rest.", .dim)]
     lines = text.count > most ? text.prefix(most - 1) + [more] : text
@@ -134,7 +133,9 @@ struct DrillBanner {
       switch entry.intent {
       case .prompt where state.isOnCall: add("Command", 20)
       case .open where state.isOnCall: add("Describe", 10)
-      case .guidedPace, .failOrHeal, .faultMenu, .tick: continue
+      // "N Next" would stand beside "^N Next drill".
+      case .nextMoment where state.session.isReplayingDrill: add("Next step", 9)
+      case .nextMoment, .guidedPace, .failOrHeal, .faultMenu, .tick: continue
       default: hints.append(hint)
       }
     }

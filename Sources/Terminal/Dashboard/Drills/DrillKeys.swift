@@ -8,7 +8,7 @@ import TerminalCore
 /// until it is added here.
 extension AppState {
   static let onCallRefusal: String =
-    "Not while you are on call: a real cluster has no such thing. Press ? for help"
+    "That is off until the drill ends. Work as on a real cluster, or type :help"
 
   /// The dashboard's commands that neither reveal nor undo a fault.
   private static let onCallWords: Set<String> = [
@@ -20,6 +20,8 @@ extension AppState {
   /// The lists read etcd directly, so they must go dark when kubectl does.
   private var isAPIAnswering: Bool { masters.contains { timeline.world.isAPIServerReady(on: $0) } }
   var showsListOnCall: Bool { isOnCall && screen == .resources && isAPIAnswering }
+  /// The commands and their output fill the screen, as in a terminal.
+  var showsLogOnCall: Bool { isOnCall && !showsListOnCall }
 
   func isRefusedOnCall(word: String) -> Bool {
     isOnCall && !Self.onCallWords.contains(word) && !(word == "filter" && showsListOnCall)
@@ -100,7 +102,7 @@ extension AppState {
       overlays.removeAll {
         if case .sheet(let sheet) = $0 { sheet.content == .drill } else { false }
       }
-      openSheet(.drill, isOnCall ? "Drill" : "Debrief", player.report.map(\.escaped))
+      openSheet(.drill, isOnCall ? "Drill" : "Debrief", player.report.dropFirst().map(\.escaped))
     case ["hint"]: send(.drill(.showHint))
     case ["give-up"]: send(.drill(.giveUp))
     case ["replay"]: send(.drill(.replay))
@@ -124,7 +126,7 @@ extension AppState {
     guard topSheet?.content != .commands else { return back() }
     let rows: [(String, String)] = [
       (":", "run kubectl or etcdctl: get pods -A, describe pod NAME"),
-      (":pods -A", "a live list of any kind. Enter describes, e edits, i opens a shell"),
+      (":pods -A", "a live list of any kind: Enter describes, e edits, i shell"),
       ("!", "a shell for the real kubectl, if you started with --serve"),
       ("L", "read earlier output (:log)"),
       ("Space + - >", "pause, change the speed, skip 10 s (:drill wait 1m)"),

@@ -33,6 +33,13 @@ extension DrillPlayer {
 
   var causeLines: [SheetLine] { incident.explanations.map { SheetLine("Cause: " + $0) } }
 
+  /// The latest change that the replay has reached.
+  func chapter(at now: Tick) -> SheetLine {
+    let latest = chapters.last { $0.change.at <= now }
+    return SheetLine(
+      latest.map { "\($0.label): \($0.change.text)" } ?? "Before the incident", .info)
+  }
+
   /// Where the drill stands.
   var brief: [SheetLine] {
     if let verdict { return [.heading(heading), verdict] + causeLines }
@@ -59,7 +66,7 @@ extension DrillPlayer {
     lines += section("What you did", debrief.changes, isTimed: true)
     lines += section("The model repair", debrief.repair, isTimed: false)
     if let problem: String = debrief.problem { lines.append(SheetLine(problem, .error)) }
-    if isExam {
+    if isExam, !hasNext {
       lines += [SheetLine(""), .heading(score)]
       lines += results.map { SheetLine("  \($0.drill): \($0.summary)") }
     }

@@ -79,6 +79,7 @@ public enum MainScreen {
       if !main.isEmpty { state.openScreen.render(&canvas, in: main) }
     } else if state.isBlind {
       let bottom = below.isEmpty ? layout.message.y : below.y
+      if state.isOnCall { canvas.frame.geometry.view = main }
       BlindScreen.render(
         state, &canvas,
         in: Rect(x: 0, y: 1, width: layout.header.width, height: bottom - 1))

@@ -7,7 +7,11 @@ struct CommandLogView {
   /// The height in rows, including the title.
   var height: Int { rows.isEmpty ? 0 : rows.count + 1 }
 
-  private var rowLimit: Int { state.screenSize.height < 34 ? 3 : 6 }
+  private var rowLimit: Int {
+    // The pane's title and the command's own line take two rows.
+    if state.showsLogOnCall { return max(state.geometry.view.height - 2, 1) }
+    return state.screenSize.height < 34 ? 3 : 6
+  }
 
   private var rows: [TextRun] {
     guard state.commandLog.isVisible, !state.isBlind || state.showsListOnCall,

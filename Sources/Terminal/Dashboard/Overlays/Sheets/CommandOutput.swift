@@ -8,7 +8,7 @@ extension AppState {
     guard let run: CommandRun = command else { return }
     if topSheet?.content == .command { overlays.removeLast() }
     let isInLog: Bool = topSheet?.content == .log
-    let isDocked: Bool = run.isRedirected || !(run.isReading || run.isEtcdStream)
+    let isDocked: Bool = showsLogOnCall || run.isRedirected || !(run.isReading || run.isEtcdStream)
     commandLog.begin(run.title, running: run.number, isDocked: isDocked && !isInLog)
     if !isDocked, !isInLog { openSheet(.command, run.title, lines(of: run)) }
     updateSheets(isForced: true)

@@ -1,0 +1,96 @@
+import Lessons
+import Manifests
+import TestSupport
+import Testing
+
+@Suite struct DrillTests {
+  private static let builtIn: [DrillSource] = (try? DrillLibrary().drills) ?? []
+
+  /// An unoptimised engine plays only the first drill of each topic.
+  private static let played: [String] = builtIn.map(\.id).filter {
+    Repository.isEngineOptimised || $0.hasSuffix("-1")
+  }
+
+  private static let file: String = """
+    apiVersion: orrery/v1
+    kind: Drill
+    metadata: {name: mine, title: Mine, topic: network, level: 1}
+    cluster: {masters: 1, workers: 1}
+    uses: [web]
+    break: [{kubectl: set selector service $(app) app=other}]
+    complaint: $(app) is down.
+    hints: [One, Two, Three]
+    repair: [{kubectl: set selector service $(app) app=$(app)}]
+    explain: The selector was wrong.
+    """
+
+  private func drill(_ old: String = "Mine", _ new: String = "Mine", seed: UInt64 = 1) throws
+    -> Drill
+  {
+    let text: String = Self.file.replacing(old, with: new)
+    return try Drill(DrillLibrary(bytes: Array(text.utf8), file: "mine.yaml").drills[0], seed: seed)
+  }
+
+  @Test(arguments: played, Repository.sweep(1...5, cutTo: 1))
+  func isBrokenStaysBrokenAndIsCured(id: String, seed: UInt64) throws {
+    let check = try DrillCheck(Drill(#require(Self.builtIn.first { $0.id == id }), seed: seed))
+    #expect(check.passed, "\(check.lines)")
+    #expect(check.lines.contains { $0.contains("Evidence:") })
+  }
+
+  @Test func everyDrillIsReadableAndNamedAfterItsTopic() throws {
+    let drills: [DrillSource] = try DrillLibrary().drills
+    #expect(drills.count >= 25)
+    for source in drills {
+      #expect(source.id.hasPrefix(source.topic.rawValue + "-"))
+      _ = try Drill(source, seed: 1)
+    }
+  }
+
+  @Test func theSeedPicksTheDrillAndTheNames() throws {
+    let seeds: ClosedRange<UInt64> = 1...4
+    #expect(Set(seeds.map { Self.builtIn.shuffled(seed: $0)[0].id }).count > 1)
+    #expect(Set(Self.builtIn.shuffled(seed: 1).prefix(5).map(\.topic)).count == 5)
+    let complaints: [String] = try [1, 2, 1].map { try Incident(drill(seed: $0)).complaint }
+    #expect(complaints[0] != complaints[1] && complaints[0] == complaints[2])
+  }
+
+  @Test(arguments: [
+    ("delete service $(app)}, {kubectl: expose deployment $(app)", true),
+    ("delete deployment $(app)}, {kubectl: set selector service $(app) app=$(bystander)", false),
+    ("scale deploy $(app) --replicas=1}, {kubectl: set selector service $(app) app=$(app)", false),
+  ])
+  func onlyARealRepairCounts(repair: String, counts: Bool) throws {
+    var incident = try Incident(drill("set selector service $(app) app=$(app)", repair))
+    _ = try incident.repair()
+    #expect(incident.judge.isCured == counts)
+  }
+
+  @Test func aFaultThatPassesByItselfFailsTheCheck() throws {
+    let check = try DrillCheck(
+      drill(
+        "set selector service $(app) app=other",
+        "patch deployment $(app) -p '$(slow)'}]\nnames: {slow: ['\(Self.slowStart)']}\nsetup: [{wait: 1s"
+      ))
+    #expect(check.lines.contains("   PASS  It is broken at first"))
+    #expect(check.lines.contains("   FAIL  It stays broken for ten minutes if nobody acts"))
+    #expect(!check.passed)
+  }
+
+  private static let slowStart: String =
+    #"{"spec":{"template":{"metadata":{"annotations":{"orrery/behavior":"{startup: 40s}"}}}}}"#
+
+  @Test(arguments: [
+    ("level: 1", "level: 4", "mine.yaml:3:"),
+    ("[web]", "[wbe]", "mine.yaml:5:8: expected the name"),
+    ("[One, Two, Three]", "[One]", "mine.yaml:8:8: expected three hints"),
+    ("$(app) is down", "$(ap) is down", "mine.yaml:7:12: unknown figure"),
+    ("uses: [web]", "names: {app: [a]}", "expected a field \"check\""),
+    ("explain:", "explian:", "mine.yaml:10:1:"),
+    ("uses: [web]", "uses: [web]\nsetup: [{apply: /etc/hosts}]", "mine.yaml:6: uses /etc/hosts"),
+  ])
+  func aMistakeIsLocated(old: String, new: String, message: String) {
+    let problem = #expect(throws: ManifestProblem.self) { try drill(old, new) }
+    #expect(problem?.description.contains(message) == true, "\(String(describing: problem))")
+  }
+}

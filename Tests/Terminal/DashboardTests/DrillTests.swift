@@ -1,0 +1,90 @@
+import Lessons
+import Testing
+
+@testable import Dashboard
+@testable import Session
+
+@Suite struct DrillTests {
+  /// With seed 5, the first drill's application is `checkout`.
+  private static let opened: DrillPlayer? = try? player(examSeconds: nil)
+
+  private static func player(examSeconds: Int?) throws -> DrillPlayer {
+    let drills = try DrillLibrary().drills.filter { ["network-1", "network-7"].contains($0.id) }
+    return try DrillPlayer(drills, seed: 5, examSeconds: examSeconds, startTime: nil)
+  }
+
+  private func desk(_ player: DrillPlayer? = opened) throws -> Desk {
+    let player = try #require(player)
+    var desk = Desk(cold: Desk.options)
+    desk.loop.edit { $0.updateSession { $0.play(player) } }
+    desk.press("space")
+    return desk
+  }
+
+  @Test func nothingRevealsOrUndoesTheCause() throws {
+    var desk = try desk()
+    let (now, inputs) = (desk.microseconds, desk.state.timeline.inputs.count)
+    for key in "w f F H A B J P a N n < [ 1 2 5 7 8 ctrl-k".split(separator: " ") {
+      desk.press(String(key))
+      #expect(desk.text.contains("until the drill ends"), "\(key)")
+    }
+    for line in [
+      "heal all", "why lb", "faults", "goto 1s", "restart all", "lesson tour", "request",
+    ] {
+      desk.command(line)
+      #expect(desk.text.contains("until the drill ends"), "\(line)")
+    }
+    #expect(desk.microseconds == now && desk.state.timeline.inputs.count == inputs)
+    #expect(desk.state.overlays.isEmpty && desk.text.contains("Every request to checkout"))
+    #expect(!desk.text.contains("network") && !desk.text.contains("selector"))
+  }
+
+  @Test func kubectlListsAndHintsRemain() throws {
+    var desk = try desk()
+    desk.command("get svc checkout")
+    #expect(desk.state.overlays.isEmpty && desk.text.contains("80/TCP"))
+    desk.command("svc")
+    desk.press("enter")
+    desk.settle()
+    #expect(desk.text.contains("kubectl describe service checkout"))
+    desk.press("ctrl-g ctrl-g")
+    #expect(desk.text.contains("Hint 2:") && desk.text.contains("Every request to checkout"))
+  }
+
+  @Test func aRepairLeadsToTheDebriefAndItsReplay() throws {
+    var desk = try desk()
+    desk.press("ctrl-g")
+    desk.command("set selector service checkout app=checkout")
+    desk.command("drill wait 5s")
+    #expect(desk.state.isOnCall && desk.text.contains("[x] checkout answers"))
+    desk.command("drill wait 10s")
+    let result = try #require(desk.state.session.drill?.results.first)
+    #expect(result.outcome == .solved && result.hints == 1)
+    // 20 requests a second, for the half minute before the learner was called.
+    #expect((560...660).contains(result.lostRequests))
+    #expect(
+      desk.text.contains("Solved in 0:0") && desk.text.contains("Cause: The Service selected"))
+    let end = desk.microseconds
+    desk.press("page-down")
+    var chapters: [String] = []
+    for _ in 0..<300 where desk.state.session.isReplayingDrill {
+      if chapters.last != desk.lines[1] { chapters.append(desk.lines[1]) }
+      desk.sleep(microseconds: 200_000)
+      desk.frame()
+    }
+    #expect(chapters.map { $0.split(separator: " ")[0] } == ["Before", "The", "You:"])
+    #expect(desk.microseconds == end && !desk.state.isRunning)
+    desk.press("ctrl-n")
+    #expect(desk.state.isOnCall && desk.text.contains("Customers get 503"))
+  }
+
+  @Test func anExamEndsWhenItsTimeIsUp() throws {
+    var desk = try desk(Self.player(examSeconds: 60))
+    desk.press("ctrl-g")
+    #expect(desk.text.contains("no hints in an exam") && desk.text.contains("1:00 left"))
+    desk.sleep(microseconds: 60_000_000)
+    desk.press("ctrl-n")
+    #expect(desk.text.contains("Out of time after 1:00") && desk.text.contains("0 of 2 solved"))
+    #expect(desk.state.session.drill?.finalResults.map(\.outcome) == [.outOfTime, .unfinished])
+  }
+}
