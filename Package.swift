@@ -242,6 +242,12 @@ let package: Package = Package(
         "Basics", "Engine", "Etcd", "Inspection", "KubeAPI", "LessonFiles", "Manifests", "Platform",
         "Scenarios",
       ]),
+    module(
+      "Teaching/WhatIf",
+      [
+        "Basics", "Engine", "Explain", "Inspection", "KubeAPI", "KubeProxy", "Kubectl", "MVCC",
+        "Platform", "Scenarios", "SimulationKernel",
+      ]),
     data("Teaching/LessonFiles", exclude: ["data", "drills"]),
     module(
       "Teaching/Session",
@@ -268,7 +274,8 @@ let package: Package = Package(
       "Terminal/Dashboard",
       [
         "Basics", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI", "Lessons",
-        "Manifests", "PersistentCollections", "Session", "TerminalCore", "Themes", "Widgets",
+        "Manifests", "PersistentCollections", "Session", "TerminalCore", "Themes", "WhatIf",
+        "Widgets",
       ]),
 
     module(
@@ -276,7 +283,7 @@ let package: Package = Package(
       [
         "Basics", "Dashboard", "Engine", "Explain", "Inspection", "KubeAPI", "Kubectl", "Lessons",
         "MVCC", "Ncurses", "Platform", "Raft", "Scenarios", "Session", "SimulationKernel",
-        "TerminalCore",
+        "TerminalCore", "WhatIf",
       ]),
     module(
       "Tools/Fuzzing",
@@ -299,7 +306,7 @@ let package: Package = Package(
         "Inspection",
         "KubeAPI",
         "Lessons", "Manifests", "ManualFiles", "Ncurses", "Platform", "Scenarios", "Session",
-        "TerminalCore", "Themes",
+        "TerminalCore", "Themes", "WhatIf",
       ] + products("ArgumentParser", of: "swift-argument-parser"),
       path: "Sources/App/orrery", swiftSettings: settings(of: "orrery")),
     data("App/ManualFiles"),
@@ -338,6 +345,7 @@ let package: Package = Package(
         "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests", "Scenarios",
         "SimulationKernel",
       ], exclude: ["Data"]),
+    tests("Teaching/WhatIf", ["Basics", "Engine", "Manifests", "Platform", "Scenarios", "WhatIf"]),
     tests("Teaching/Lessons", ["Engine", "Lessons", "Manifests"]),
     tests("Terminal/TerminalCore", ["Ncurses", "TerminalCore", "Themes", "Widgets"]),
     tests(

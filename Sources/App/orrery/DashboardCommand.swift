@@ -10,6 +10,7 @@ import Scenarios
 import Session
 import TerminalCore
 import Themes
+import WhatIf
 
 /// `orrery [MANIFEST… | SCENARIO]`: the dashboard.
 struct DashboardCommand: ParsableCommand {
@@ -29,6 +30,10 @@ struct DashboardCommand: ParsableCommand {
   var speed: String?
   @Flag(help: "Wait for a key before time passes.") var paused = false
   @Flag(help: "Open at power-on instead of on a cluster at rest.") var cold = false
+  @Option(
+    help: ArgumentHelp(
+      "Open just before a failure of `orrery what-if`: node/NAME, zone/NAME or drain/NAME.",
+      valueName: "failure")) var before: String?
   @Option(help: "Colours: a theme's name.") var theme: String?
   @Option(help: "How many colours: 24bit, 256, 16, 8 or none. Default: what the terminal has.")
   var color: String?
@@ -70,7 +75,9 @@ struct DashboardCommand: ParsableCommand {
     if !plain, !files.isEmpty { Console.attachKeyboard() }
     let options = options(user, start.scenario)
     let (span, frameTime) = (plainSpan, 1_000_000 / UInt64(fps(user)))
-    var session = start.continuedSession(options.session) ?? ClusterSession(options.session)
+    var session =
+      before.map { self.session(before: $0, start, options.session) }
+      ?? start.continuedSession(options.session) ?? ClusterSession(options.session)
     // With --answers, progress comes from that file, because learners may share an account.
     if answers == nil { session.lessonProgress = .saved }
     if let drill { session.play(drill.player) }
@@ -118,6 +125,32 @@ struct DashboardCommand: ParsableCommand {
     loop.files.end(loop.state.session, served, resumeCommand: resumeCommand)
     if let problem { Failure.badInput(problem) }
     Terminal.reraisePendingSignal()
+  }
+
+  /// The cluster that `what-if` starts from, paused, with the failure as the step to run.
+  private func session(before text: String, _ start: SessionStart, _ given: ClusterSession.Options)
+    -> ClusterSession
+  {
+    guard let failure = SingleFailure(text) else {
+      Failure.badInput("--before \(text): expected node/NAME, zone/NAME or drain/NAME")
+    }
+    guard !cold, !start.continues || start.scenario.isRecording && work.record == nil else {
+      Failure.badInput(
+        "--before starts a new run on a cluster at rest, so it cannot continue one or be --cold")
+    }
+    let runner = ScenarioRunner.atRest(start.scenario)
+    let known = runner.world.singleFailures.filter { $0.kind == failure.kind }
+    guard known.contains(failure) else {
+      let names = known.prefix(12).map(\.target).joined(separator: ", ")
+      Failure.badInput(
+        "--before \(text): "
+          + (known.isEmpty
+            ? "the cluster has only one zone" : "no such failure; there are \(names)"))
+    }
+    var options = given
+    options.steps = [ScenarioStep(failure.action, source: "--before")]
+    options.isPaused = true
+    return ClusterSession(options, after: runner)
   }
 
   /// For testing crash handling: `ORRERY_TRAP_AT=7m` makes the engine trap at that virtual time.

@@ -17,7 +17,7 @@ struct Orrery: ParsableCommand {
     version: "orrery 0.3.0 (engine revision \(Recording.engineRevision))",
     subcommands: [
       DashboardCommand.self, RunCommand.self, ServeCommand.self, ImportCommand.self,
-      FuzzCommand.self,
+      WhatIfCommand.self, FuzzCommand.self,
       BenchCommand.self, LessonsCommand.self, LessonCommand.self, DrillCommand.self,
       GradeCommand.self, ManualCommand.self,
     ],

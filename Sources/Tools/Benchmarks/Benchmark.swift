@@ -20,11 +20,12 @@ package struct Benchmark: Sendable {
     [kernel] + raftFamily + mvccFamily + [etcdElection]
     + [cluster, firstFrame, pausedDashboard, frame8, frame1000, views10, viewsLate, views1000]
     + [converge100, converge1000]
+    + [whatIf10]
     + [timelineSmall, timeline, sceneOpening]
     + gateway
   /// Run only when named.
   package static let onRequest = [
-    converge1000Defaults, converge5000, views5000, link10, link1000, history,
+    converge1000Defaults, converge5000, views5000, link10, link1000, history, whatIf100,
   ]
 
   #if Gateways

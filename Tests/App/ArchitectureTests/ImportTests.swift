@@ -89,7 +89,7 @@ struct ImportTests {
   @Test func theDashboardImportsNoComponent() throws {
     let allowed = [
       "Basics", "Engine", "Explain", "FileAccess", "Inspection", "KubeAPI", "Lessons", "Manifests",
-      "PersistentCollections", "Session", "TerminalCore", "Themes", "Widgets",
+      "PersistentCollections", "Session", "TerminalCore", "Themes", "WhatIf", "Widgets",
     ]
     #expect(try #require(imports["Dashboard"]).subtracting(allowed) == [])
   }

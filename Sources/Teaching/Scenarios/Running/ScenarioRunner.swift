@@ -98,6 +98,8 @@ public struct ScenarioRunner: Sendable {
     return true
   }
 
+  package mutating func comeToRest() { world.comeToRest() }
+
   private mutating func advance(to deadline: Tick) {
     if clients != nil {
       clients?.advance(&world, to: deadline)

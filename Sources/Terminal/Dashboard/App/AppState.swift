@@ -67,6 +67,7 @@ public struct AppState: Sendable {
   var shellScroll: Int = 0
   /// A question to ask as soon as a jump arrives at its time.
   var pendingWhy: (row: RowID, at: Tick)?
+  var whatIf: WhatIfState?
   /// The key bindings in effect.
   var keys = KeyTable()
   /// Side effects for the main loop to perform, in order.

@@ -4,6 +4,7 @@ import Lessons
 import Session
 import TerminalCore
 import Themes
+import WhatIf
 
 /// The terminal operations that the dashboard needs. The real implementation uses ncurses, and
 /// tests supply their own.
@@ -36,6 +37,7 @@ public struct DashboardLoop {
   public var saveHistory: (@Sendable ([String]) -> Void)?
   var savedHistory: [String] = []
   var cast: SessionCast?
+  var analysis: Analysis?
   public var answers: AnswersFile?
   /// Receives the progress in lessons before and after each change.
   public var saveProgress: (@Sendable (LessonProgress, LessonProgress) -> Void)?
@@ -145,7 +147,10 @@ public struct DashboardLoop {
 
   /// Runs until the user quits.
   public mutating func run(on terminal: some DashboardTerminal, clock: () -> UInt64) {
-    defer { state.session.gateway?.shut() }
+    defer {
+      state.session.gateway?.shut()
+      analysis?.cancel()
+    }
     present(on: terminal, clock)
     // Whether the state has changed since the last frame was drawn.
     var isStale = false
@@ -160,6 +165,7 @@ public struct DashboardLoop {
       }
       if state.effects.contains(.shell) { openShell(on: terminal, clock) }
       perform(on: terminal, clock)
+      pollWhatIf()
       let wasBooting: Bool = state.isBooting
       let hasClientWaiting: Bool = advance(clock)
       let mayWait = state.isBusy || hasClientWaiting || isStale
@@ -215,7 +221,7 @@ public struct DashboardLoop {
     if state.needsFullSpeed { return 0 }
     if let interval = state.session.clientPollInterval { return (interval + 999) / 1000 }
     // A drill's clock is real, and runs while the cluster is paused.
-    guard state.isBusy || isStale else { return state.isOnCall ? 500 : -1 }
+    guard state.isBusy || isStale else { return analysis != nil ? 100 : state.isOnCall ? 500 : -1 }
     let wait = min((lastDraw + frameTime).saturatingDifference(now), Self.longestWait)
     return Int((wait + 999) / 1000)
   }

@@ -51,6 +51,7 @@ extension AppState {
       }
     }
     for event in session.takeEvents() { receive(event) }
+    dropStaleWhatIf()
     if timeline.now != before || snapshot.isStale(timeline.world) { refreshIfDue() }
     if let question = pendingWhy, seek == nil {
       pendingWhy = nil

@@ -6,6 +6,8 @@ import TerminalCore
 /// A side effect that the main loop performs for `AppState`, which does no I/O itself.
 public enum Effect: Sendable, Hashable {
   case quit, suspend, shell
+  /// Starts the analysis of single failures.
+  case whatIf
   /// Copies text to the clipboard.
   case copy(String)
   /// Saves a screenshot to a file.

@@ -11,6 +11,7 @@ extension DashboardLoop {
     for effect in state.takeEffects() {
       switch effect {
       case .quit, .shell: break
+      case .whatIf: startWhatIf()
       case .suspend: terminal.suspend()
       case .copy(let text):
         terminal.copy(text)

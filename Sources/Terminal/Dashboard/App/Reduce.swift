@@ -141,6 +141,7 @@ extension AppState {
     case .failOrHeal: failOrHeal()
     case .healAll: healAll()
     case .why: why()
+    case .whatIf: openWhatIf()
     case .runWithout: runWithout()
     case .doStep: send(.doScenarioStep)
     case .help: toggleHelp()

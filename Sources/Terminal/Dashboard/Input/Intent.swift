@@ -33,6 +33,8 @@ public enum Intent: Sendable, Hashable {
   /// Runs the scenario's next step.
   case doStep
   case why
+  /// Tries every single failure on copies of the cluster.
+  case whatIf
   /// Replays the simulation without the action that a "why" answer names as the cause.
   case runWithout
   /// Opens the fault menu, the list of active faults or the node menu.

@@ -136,6 +136,7 @@ extension AppState {
     self[OverviewScreen.self].layout = layout
     narration = NarrationState()
     commandLog = CommandLog()
+    whatIf = nil
     queuedLines = []
     screen = lesson.map { ScreenID($0.scene.view) } ?? .overview
     focus = screen.panes[0]

@@ -78,6 +78,7 @@ extension AppState {
       if case .sheet(let sheet) = overlays.removeLast() {
         if sheet.content == .command { send(.closeCommand) }
         if sheet.content == .stream { send(.closeStream) }
+        if sheet.content == .whatIf, isWhatIfRunning { whatIf = nil }
         if sheet.content == .log, overlays.isEmpty, !commandLog.isVisible {
           send(.closeCommand)
           send(.closeStream)
@@ -98,6 +99,7 @@ extension AppState {
       send(.closeShell)
     } else {
       notice = nil
+      whatIf = nil
     }
   }
 
@@ -126,7 +128,7 @@ extension AppState {
       case .diff(let reference, let from, let to):
         sheet.update(diffLines(reference, from: from, to: to))
       case .log: sheet.update(commandLog.lines)
-      case .help, .commands, .drill, .why, .comparison, .message: continue
+      case .help, .commands, .drill, .why, .comparison, .whatIf, .message: continue
       }
       overlays[index] = .sheet(sheet)
     }

@@ -61,6 +61,7 @@ struct Sheet: Sendable {
     case diff(ObjectReference, from: Int64, to: Int64)
     /// Two branches side by side.
     case comparison
+    case whatIf
     case log
     /// The list of commands.
     case commands

@@ -114,11 +114,15 @@ extension Canvas {
   /// Draws a node's frame, with what is really wrong with the machine as its badge.
   mutating func machineCard(_ node: Observation.Node, in rect: Rect) -> Rect {
     let isCut = context.cluster.network.isIsolated(node.host)
-    let badge = !node.isPowered ? "OFF" : isCut ? "CUT" : node.faults.isEmpty ? nil : "FAULT"
+    let isCritical = context.criticalMachines.contains(node.name)
+    let badge =
+      !node.isPowered
+      ? "OFF" : isCut ? "CUT" : !node.faults.isEmpty ? "FAULT" : isCritical ? "RISK" : nil
     spot(.node(node.name), of: .nodes, in: rect)
     return card(
       node.name, in: rect,
-      border: !node.isPowered || isCut ? .error : node.health == .ok ? .border : node.health,
+      border: !node.isPowered || isCut
+        ? .error : node.health != .ok ? node.health : isCritical ? .warn : .border,
       badge: badge,
       isSelected: isFocused(.nodes) && context.selectedRow(in: .nodes) == .node(node.name),
       isLit: context.isActing(.kubelet, on: node.name)

@@ -10,10 +10,12 @@ struct NodeCells {
   func render(_ canvas: inout Canvas, in area: Rect) {
     let nodes = canvas.context.observation.nodes
     var zones: [(name: String, members: [Int])] = []
+    let critical = canvas.context.criticalMachines
     var troubled: [Int] = []
     var roles = [Role](repeating: .ok, count: nodes.count)
     for index in nodes.indices where nodes[index].isWorker {
       roles[index] = nodes[index].health
+      if roles[index] == .ok, critical.contains(nodes[index].name) { roles[index] = .warn }
       if roles[index] != .ok { troubled.append(index) }
       if let zone = zones.firstIndex(where: { $0.name == nodes[index].zone }) {
         zones[zone].members.append(index)
@@ -34,13 +36,13 @@ struct NodeCells {
         ? " +\(troubled.count - named.height)" : ""
       let (words, bar) = named.row(row).cut(left: named.width * 3 / 5)
       let state = [
-        node.isPowered ? nil : "OFF",
+        !node.isPowered ? "OFF" : critical.contains(node.name) ? "RISK" : nil,
         node.belief(in: canvas.context)?.forms[0] ?? node.faults.first?.text,
       ]
       .compactMap { $0 }
       canvas.line(
-        "\(PodsPane.glyph(node.health, canvas.glyphs)) \(node.name) \(state.joined(separator: ", "))\(more)",
-        node.health, in: words)
+        "\(PodsPane.glyph(roles[index], canvas.glyphs)) \(node.name) \(state.joined(separator: ", "))\(more)",
+        roles[index], in: words)
       canvas.spot(.node(node.name), of: .nodes, in: words)
       if let wait = picture.waits.first(where: { $0.host == node.name }) {
         canvas.waitBar(wait, labels: wait.kind.labels, in: bar)

@@ -8,6 +8,7 @@ struct NodesPane {
   let nodes: [Observation.Node]
   /// Nothing can be written, so a status may be out of date.
   let isFrozen: Bool
+  var critical: Set<String> = []
 
   var counts: String { "\(nodes.readyCount) of \(nodes.count) Ready" }
 
@@ -24,7 +25,7 @@ struct NodesPane {
 
   /// Widens STATUS to fit `Ready,SchedulingDisabled` if that displaces no essential column.
   func columns(width: Int) -> [Column] {
-    let widest = max(nodes.widestStatus, 8)
+    let widest = max(nodes.widestStatus, critical.isEmpty ? 8 : 10)
     // The mark, NAME, POWER, PODS and LEASE need 23 cells, and the gaps need 5.
     let space = max(width - 28, 8)
     let name: Int = min(max(nodes.prefix(100).map(\.name.count).max() ?? 0, 8), width / 2)
@@ -52,6 +53,8 @@ struct NodesPane {
       let (glyph, role) = Self.mark(node, theme.glyphs)
       return .text(glyph, theme[role])
     case 1: return .text(node.name)
+    case 2 where node.status == "Ready" && critical.contains(node.name):
+      return .text("Ready RISK", theme[.warn])
     case 2 where isFrozen && !node.isPowered: return .text(node.status + "?", theme[.warn])
     case 2: return .text(node.status, theme[isFrozen ? .dim : Self.statusRole(node)])
     case 3:

@@ -41,7 +41,8 @@ struct OverviewView {
     let theme = canvas.theme
     let view = NodesPane(
       nodes: canvas.context.observation.nodes,
-      isFrozen: canvas.context.snapshot.health.frozenBy != nil)
+      isFrozen: canvas.context.snapshot.health.frozenBy != nil,
+      critical: canvas.context.criticalMachines)
     var inner = canvas.framed(.nodes, in: rect, subtitle: canvas.subtitle(counts: view.counts))
     if view.nodes.count >= inner.height, let summary = view.unhealthy(theme) {
       let parts = inner.cut(bottom: 1)

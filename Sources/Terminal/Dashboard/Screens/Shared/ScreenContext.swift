@@ -23,6 +23,8 @@ final class ScreenContext {
   let step: Step?
   let firstUnshownStep: TraceID?
   let track: TimeTrack
+  /// The machines whose loss takes something down, according to what-if.
+  let criticalMachines: Set<String>
   /// When the setup ended.
   let openedAt: Tick?
   /// The connected external clients, short enough for the map.
@@ -44,6 +46,7 @@ final class ScreenContext {
     hasOverlay = !state.overlays.isEmpty || state.isInShell
     hasSomethingToClose = !state.filter.isEmpty || state.commandLog.isVisible || state.seek != nil
     (track, clientLabel, geometry) = (state.track, state.clientLabel, state.geometry)
+    criticalMachines = state.criticalMachines
     openedAt = state.session.openedAt
     selectedObject = { state.reference(of: state.selectedRow) }
     podDetails = {

@@ -1,0 +1,146 @@
+import Basics
+import Engine
+import Manifests
+import Platform
+import Scenarios
+import Testing
+import WhatIf
+
+struct WhatIfTests {
+  static func deployment(_ name: String, replicas: Int, _ spec: String = "") -> String {
+    """
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: \(name)}
+    spec:
+      replicas: \(replicas)
+      selector: {matchLabels: {app: \(name)}}
+      template:
+        metadata: {labels: {app: \(name)}}
+        spec: {containers: [{name: app, image: "nginx:1.27"}], \(spec)}
+
+    """
+  }
+
+  /// Each workload has one weakness, and all of them show on worker-1.
+  static let manifests: String =
+    deployment("pinned", replicas: 1, "nodeSelector: {kubernetes.io/hostname: worker-1}")
+    + deployment("single", replicas: 1, prefersFirstWorker)
+    + deployment("guarded", replicas: 1, prefersFirstWorker)
+    + deployment(
+      "apart", replicas: 2,
+      "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: "
+        + "[{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: apart}}}]}}")
+    + deployment("web", replicas: 4) + """
+      ---
+      {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+      ---
+      apiVersion: policy/v1
+      kind: PodDisruptionBudget
+      metadata: {name: guarded}
+      spec: {minAvailable: 1, selector: {matchLabels: {app: guarded}}}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: bare}
+      spec: {nodeName: worker-1, containers: [{name: app, image: "nginx:1.27"}]}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: db-1, annotations: {orrery/unknown-controller: Cluster/db}}
+      spec: {nodeName: worker-1, containers: [{name: app, image: "nginx:1.27"}]}
+      ---
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: agent}
+      spec:
+        selector: {matchLabels: {app: agent}}
+        template:
+          metadata: {labels: {app: agent}}
+          spec: {containers: [{name: app, image: "nginx:1.27"}]}
+      """
+
+  static let prefersFirstWorker: String =
+    "affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, "
+    + "preference: {matchFields: [{key: metadata.name, operator: In, values: [worker-1]}]}}]}}"
+
+  static let baseline: Baseline = {
+    let documents = (try? ManifestReader.read(text: manifests, file: "test")) ?? []
+    var runner = ScenarioRunner(
+      Scenario(
+        name: "test", cluster: ClusterSpec(masters: 1, workers: 2),
+        steps: [ScenarioStep(.apply(documents, exitCode: 0))]))
+    try? runner.run()
+    runner.comeToRest()
+    return Baseline(runner.world)
+  }()
+
+  static let report: Report = Analysis().run(baseline, threads: 3)
+
+  private func findings(_ failure: SingleFailure) throws -> [String: Impact] {
+    let outcome = try #require(Self.report.outcomes.first { $0.failure == failure })
+    return Dictionary(uniqueKeysWithValues: outcome.findings.map { ($0.workload.name, $0) })
+  }
+
+  @Test func theLossOfANodeIsJudgedForEachWorkload() throws {
+    let found = try findings(.node("worker-1"))
+    #expect(
+      found.mapValues(\.severity) == [
+        "pinned": .staysDown, "bare": .staysDown, "db": .staysDown, "single": .down,
+        "guarded": .down, "apart": .staysShort, "web": .losesRequests,
+      ])
+    #expect(Set(found.filter(\.value.recovers).keys) == ["single", "guarded", "web"])
+    #expect(found["pinned"]?.downSeconds == 1800)
+    #expect((335...365).contains(try #require(found["single"]).downSeconds))
+    // Half of ten requests a second, until the node is marked NotReady.
+    #expect((190...290).contains(try #require(found["web"]).lostRequests))
+    #expect(found["db"]?.workload.kind == "Cluster")
+    for name in ["bare", "db"] {
+      #expect(found[name]?.cause.first?.contains("not replaceable") == true)
+    }
+    #expect(found["apart"]?.cause.first?.contains("anti-affinity") == true)
+    #expect(found["pinned"]?.remedy.contains("kubernetes.io/hostname=worker-1") == true)
+  }
+
+  @Test func aDrainIsShortButABudgetBlocksIt() throws {
+    let found = try findings(.drain("worker-1"))
+    #expect(found["guarded"]?.severity == .blocksDrain)
+    #expect(found["guarded"]?.cause.first?.contains("budget guarded") == true)
+    #expect(found["pinned"]?.severity == .staysDown)
+    #expect(try #require(found["single"]).downSeconds < 15)
+    #expect(found["agent"] == nil)
+  }
+
+  @Test func theWorstComesFirstAndTheOnlyMasterMatters() {
+    #expect(Self.report.outcomes.first?.failure == .node("worker-1"))
+    #expect(Self.report.total == 6)
+    #expect(Self.report.criticalMachines == ["worker-1", "master-1"])
+    #expect(Self.report.breach(of: .hours(24))?.hasPrefix("exceeded by 2 of 6 failures") == true)
+  }
+
+  @Test func oneThreadGivesTheSameReport() {
+    #expect(Analysis().run(Self.baseline, threads: 1) == Self.report)
+  }
+
+  @Test func cancellingKeepsWhatWasFound() {
+    let analysis = Analysis()
+    let report = analysis.run(Self.baseline, threads: 1) { if $0.done == 1 { analysis.cancel() } }
+    #expect(report.outcomes.map(\.failure) == [.node("master-1")])
+    #expect(report.text { $0.target }.hasPrefix("Interrupted: 1 of 6 single failures"))
+  }
+
+  @Test(arguments: [1, 2, 7]) func theParallelMapKeepsTheOrderAndStopsAtAnError(threads: Int) {
+    struct Enough: Error {}
+    var seen: [Int] = []
+    #expect(throws: Enough.self) {
+      try Parallel.map(count: .max, threads: threads) {
+        $0 * 2
+      } deliver: {
+        seen.append($0)
+        if seen.count == 1000 { throw Enough() }
+      }
+    }
+    #expect(seen == (0..<1000).map { $0 * 2 })
+  }
+}
