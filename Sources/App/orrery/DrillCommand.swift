@@ -145,7 +145,7 @@ struct DrillCommand: ParsableCommand {
     (dashboard.cast, dashboard.config, dashboard.gateway) = (cast, config, gateway)
     let player: DrillPlayer = try DrillPlayer(
       drills, seed: first, examSeconds: exam.map { (minutes ?? $0 * 6) * 60 },
-      startTime: serve ? ClusterSession.servedDrillStart : nil)
+      opensAt: serve ? ClusterSession.present : nil)
     dashboard.run(lesson: nil, answers: nil, drill: (player, file))
   }
 }

@@ -1,3 +1,5 @@
+import Basics
+import Engine
 import Lessons
 import Manifests
 import TestSupport
@@ -64,6 +66,12 @@ import Testing
     var incident = try Incident(drill("set selector service $(app) app=$(app)", repair))
     _ = try incident.repair()
     #expect(incident.judge.isCured == counts)
+  }
+
+  @Test func aServedDrillOpensAtTheGivenTime() throws {
+    let present = try #require(Timestamp(rfc3339: "2031-05-01T12:00:00Z"))
+    let player = try DrillPlayer([drill().source], seed: 1, examSeconds: nil, opensAt: present)
+    #expect(abs((player.incident.timeline.world.wallClock - present).microseconds) < 5_000_000)
   }
 
   @Test func aFaultThatPassesByItselfFailsTheCheck() throws {

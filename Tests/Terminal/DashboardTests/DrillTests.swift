@@ -10,7 +10,7 @@ import Testing
 
   private static func player(examSeconds: Int?) throws -> DrillPlayer {
     let drills = try DrillLibrary().drills.filter { ["network-1", "network-7"].contains($0.id) }
-    return try DrillPlayer(drills, seed: 5, examSeconds: examSeconds, startTime: nil)
+    return try DrillPlayer(drills, seed: 5, examSeconds: examSeconds)
   }
 
   private func desk(_ player: DrillPlayer? = opened) throws -> Desk {

@@ -33,13 +33,25 @@ public struct DrillPlayer: Sendable {
   private var spent: UInt64 = 0
   private var countedTo: UInt64?
 
-  /// - Parameter drills: not empty.
-  public init(_ drills: [DrillSource], seed: UInt64, examSeconds: Int?, startTime: Timestamp?)
+  /// - Parameters:
+  ///   - drills: not empty.
+  ///   - opensAt: what the cluster's clock should say when the drill opens.
+  public init(_ drills: [DrillSource], seed: UInt64, examSeconds: Int?, opensAt: Timestamp? = nil)
     throws(ManifestProblem)
   {
     (self.drills, self.seed, self.examSeconds) = (drills, seed, examSeconds)
-    incident = try Incident(Drill(drills[0], seed: seed, startTime: startTime))
+    incident = try Self.open(drills[0], seed: seed, at: opensAt)
     judge = incident.judge
+  }
+
+  private static func open(_ source: DrillSource, seed: UInt64, at time: Timestamp?)
+    throws(ManifestProblem) -> Incident
+  {
+    let incident: Incident = try Incident(Drill(source, seed: seed))
+    guard let time else { return incident }
+    // Only a first run tells how long the setup and the breakage take.
+    let start: Timestamp = time + (Tick.zero - incident.timeline.now)
+    return try Incident(Drill(source, seed: seed, startTime: start.truncatedToSeconds))
   }
 
   public var isExam: Bool { examSeconds != nil }
@@ -104,10 +116,9 @@ public struct DrillPlayer: Sendable {
   }
 
   /// Opens the next drill, if `hasNext`.
-  public mutating func openNext(startTime: Timestamp?) throws(ManifestProblem) {
+  public mutating func openNext(at time: Timestamp?) throws(ManifestProblem) {
     guard hasNext, debrief != nil else { return }
-    incident = try Incident(
-      Drill(drills[index + 1], seed: seed &+ UInt64(index + 1), startTime: startTime))
+    incident = try Self.open(drills[index + 1], seed: seed &+ UInt64(index + 1), at: time)
     index += 1
     (judge, hintsShown, debrief, spent, countedTo) = (incident.judge, 0, nil, 0, nil)
   }

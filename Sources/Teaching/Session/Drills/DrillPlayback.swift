@@ -24,11 +24,8 @@ extension ClusterSession {
   package var isOnCall: Bool { drillPlayback != nil && drillPlayback?.player.debrief == nil }
   package var isReplayingDrill: Bool { drillPlayback?.chapters != nil }
 
-  /// Real clients compute ages from their own clock, so a served drill must open in the past, but
-  /// only just.
-  public static var servedDrillStart: Timestamp {
-    Timestamp(microseconds: Int64(time(nil) - 120) * 1_000_000)
-  }
+  /// Real clients compute ages from their own clock, so a served drill opens at the present.
+  public static var present: Timestamp { Timestamp(microseconds: Int64(time(nil)) * 1_000_000) }
 
   public mutating func play(_ player: DrillPlayer) {
     speed = .real
@@ -66,7 +63,7 @@ extension ClusterSession {
       say(player.isExam ? "The exam is over" : "That was the last drill", .warn)
     case .next:
       do throws(ManifestProblem) {
-        try player.openNext(startTime: gateway == nil ? nil : Self.servedDrillStart)
+        try player.openNext(at: gateway == nil ? nil : Self.present)
         play(player)
       } catch {
         emit(.refused(error.description))
