@@ -1,4 +1,3 @@
-import FileAccess
 import KubeAPI
 
 /// The kubeconfig state that persists between commands. There is only one context.
@@ -7,7 +6,10 @@ public struct KubectlContext: Sendable {
   public internal(set) var namespace = ""
 
   /// Where commands look for the files that they name.
-  public var files: FileScope = FileScope()
+  public var files: any KubectlFiles
+
+  /// What `config view` shows, if the kubeconfig is a file on a node.
+  public var kubeconfig: JSONValue?
 
   /// The resource types that commands can name: kubectl's discovery cache.
   private(set) var registry: ResourceRegistry = ResourceRegistry()
@@ -15,7 +17,9 @@ public struct KubectlContext: Sendable {
   /// Whether the caller can show a terminal for `exec -it`.
   public var hasTerminal: Bool = false
 
-  public init(namespace: String = "") { self.namespace = namespace }
+  public init(namespace: String, files: any KubectlFiles) {
+    (self.namespace, self.files) = (namespace, files)
+  }
 
   /// This context for a command against a cluster that serves `registry`.
   public func discovering(_ registry: ResourceRegistry) -> KubectlContext {

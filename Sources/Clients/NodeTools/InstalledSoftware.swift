@@ -13,7 +13,8 @@ public struct InstalledSoftware: NodeSoftware {
     do {
       return try YAMLTree.documents(text, file: "", repeatedKeys: .lastWins).first?.json ?? .null
     } catch {
-      throw FaultProblem(message: "yaml: " + (error.yamlMessage.isEmpty ? error.message : error.yamlMessage))
+      throw FaultProblem(
+        message: "yaml: " + (error.yamlMessage.isEmpty ? error.message : error.yamlMessage))
     }
   }
 
@@ -26,6 +27,8 @@ public struct InstalledSoftware: NodeSoftware {
     // etcd
 
     // Editors and kubectl
+    case "kubectl", "k": NodeKubectl()
+    case "vi", "vim", "nano": Editor()
 
     // The operating system
     case "reboot": Reboot()

@@ -40,9 +40,7 @@ struct ReplaceVerb: KubectlVerb {
     for flag in ["filename", "namespace", "recursive", "grace-period", "timeout"] {
       words += arguments.all(flag).map { "--\(flag)=\($0)" }
     }
-    var delete = try KubectlArguments(words, of: "delete")
-    delete.context = arguments.context
-    return try DeleteVerb(delete)
+    return try DeleteVerb(KubectlArguments(words, of: "delete", in: arguments.context))
   }
 
   mutating func begin(_ io: inout KubectlIO) {

@@ -25,7 +25,11 @@ struct ConfigVerb: KubectlVerb {
     let words = Array(arguments.words.dropFirst())
     switch arguments.words.first {
     case nil: throw .unknown([], below: "config")
-    case "current-context": text = KubectlContext.name + "\n"
+    case "current-context":
+      guard let name = file["current-context"]?.stringValue else {
+        throw KubectlProblem(message: "error: current-context is not set")
+      }
+      text = name + "\n"
     case "get-contexts": text = try contexts(words, arguments)
     case "set-context": try set(words, arguments)
     case "use-context", "use":
@@ -90,7 +94,7 @@ struct ConfigVerb: KubectlVerb {
     case nil, "yaml": return file.yaml
     case "json": return file.text(pretty: true) + "\n"
     case let text?:
-      guard let template = try OutputTemplate(text, template: nil) else {
+      guard let template = try OutputTemplate(text, template: nil, files: context.files) else {
         throw KubectlProblem(
           message: "error: unable to match a printer suitable for the output format \"\(text)\", "
             + "allowed formats are: json,jsonpath,yaml")
@@ -102,6 +106,7 @@ struct ConfigVerb: KubectlVerb {
   }
 
   private var file: JSONValue {
+    if let kubeconfig = context.kubeconfig { return kubeconfig }
     func object(_ fields: (String, JSONValue)...) -> JSONValue { .object(JSONObject(fields)) }
     let place =
       context.namespace.isEmpty ? [] : [("namespace", JSONValue.string(context.namespace))]

@@ -9,14 +9,16 @@ struct KubectlArguments {
   private(set) var wordsBeforeDashes: Int?
   /// Whether the session is interactive, so that watching and editing are possible.
   var isInteractive = false
-  /// Provides the default namespace.
-  var context = KubectlContext()
+  /// Provides the default namespace and the files.
+  let context: KubectlContext
   /// The command name, such as `rollout status`.
   var command: String { known.command }
   private let known: KubectlFlags
   private var flags: [(name: String, value: String)] = []
 
-  init(_ arguments: [String], of command: String) throws(KubectlProblem) {
+  init(_ arguments: [String], of command: String, in context: KubectlContext) throws(KubectlProblem)
+  {
+    self.context = context
     known = KubectlFlags(of: command)
     var rest = arguments[...]
     while let word = rest.popFirst() {

@@ -1,6 +1,3 @@
-import FileAccess
-import Manifests
-
 /// The flags that name files. A scenario's commands find these files beside the scenario too, and
 /// the user is told about those that lie elsewhere, so every such flag must be listed here.
 extension KubectlArguments {
@@ -9,7 +6,7 @@ extension KubectlArguments {
   ]
 
   /// Replaces each file name by the path at which `scope` finds it, and returns those paths.
-  mutating func resolvePaths(in scope: FileScope) -> [String] {
+  mutating func resolvePaths(in scope: any KubectlFiles) -> [String] {
     let isRecursive: Bool = isSet("recursive")
     let hasTemplateFile: Bool = Self.fileFormats.contains(self["output"] ?? "")
     var paths: [String] = []
@@ -26,9 +23,9 @@ extension KubectlArguments {
       let list: [String] = value.split(separator: ",").map(String.init)
       switch name {
       case "filename":
-        let isOne: Bool = list.isEmpty || FileStatus(scope.resolve(value)) != nil
+        let isOne: Bool = list.isEmpty || scope.exists(scope.resolve(value))
         let found: [String] = (isOne ? [value] : list).map(scope.resolve)
-        paths += found.flatMap { ManifestReader.paths($0, isRecursive: isRecursive) }
+        paths += found.flatMap { scope.manifests(at: $0, isRecursive: isRecursive) }
         return found
       case "from-file": return list.map(resolveAfterKey)
       case "from-env-file": return list.map(resolve)
@@ -45,11 +42,12 @@ extension KubectlArguments {
 
 extension KubectlInvocation {
   /// The paths that a command would read, found without reading them.
-  public static func inputPaths(of words: [String], in scope: FileScope) -> [String] {
+  public static func inputPaths(of words: [String], in scope: any KubectlFiles) -> [String] {
     let command: CommandPath = CommandPath(
       names.contains(words.first ?? "") ? Array(words.dropFirst()) : words)
     var arguments: KubectlArguments? = try? KubectlArguments(
-      Array(command.words.dropFirst()), of: command.name)
+      Array(command.words.dropFirst()), of: command.name,
+      in: KubectlContext(namespace: "", files: scope))
     return arguments?.resolvePaths(in: scope) ?? []
   }
 }

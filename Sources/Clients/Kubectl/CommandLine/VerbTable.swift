@@ -108,7 +108,7 @@ extension KubectlInvocation {
     let command = CommandPath(line)
     guard !command.name.isEmpty else {
       // Flags without a command can still be invalid, as in `kubectl --version`.
-      _ = try KubectlArguments(line, of: "")
+      _ = try KubectlArguments(line, of: "", in: context)
       return HelpVerb(help)
     }
     let verb = command.words[0]
@@ -123,10 +123,12 @@ extension KubectlInvocation {
     if let refusal = Unsimulated.refusal(of: command.words) {
       throw KubectlProblem(message: refusal)
     }
-    var arguments = try KubectlArguments(Array(command.words.dropFirst()), of: command.name)
+    var arguments = try KubectlArguments(
+      Array(command.words.dropFirst()), of: command.name, in: context)
     arguments.isInteractive = isInteractive
-    arguments.context = context
-    if arguments.resolvePaths(in: context.files).contains("-"), isInteractive {
+    if arguments.resolvePaths(in: context.files).contains("-"), isInteractive,
+      !context.files.hasInput
+    {
       throw KubectlProblem(message: "error: standard input is the keyboard here; name a file")
     }
     isRecorded = arguments["record"] != nil

@@ -95,7 +95,7 @@ extension CreateVerb {
     ]
     for (name, path, mark, what) in parts {
       let bytes: [UInt8]
-      do throws(ManifestProblem) { bytes = try ManifestReader.bytes(path: path) } catch {
+      do throws(ManifestProblem) { bytes = try arguments.context.files.bytes(at: path) } catch {
         let why = error.kind == .missingFile ? "no such file or directory" : error.message
         throw KubectlProblem(message: "error: Cannot read file \(path), open \(path): \(why)")
       }

@@ -43,15 +43,15 @@ struct DataSources {
     var entries: [Entry] = []
     for source in paths("from-file") {
       let (key, path) = try Self.split(source)
-      if let names = ManifestReader.files(inFolder: path) {
+      if let names = arguments.context.files.names(inFolder: path) {
         guard !source.contains("=") else {
           throw KubectlProblem(message: "error: cannot give a key name for a directory path")
         }
         for name in names {
-          entries.append(Entry(key: name, bytes: try Self.bytes(path + "/" + name)))
+          entries.append(Entry(key: name, bytes: try bytes(path + "/" + name)))
         }
       } else {
-        entries.append(Entry(key: key, bytes: try Self.bytes(path)))
+        entries.append(Entry(key: key, bytes: try bytes(path)))
       }
     }
     return entries
@@ -64,10 +64,10 @@ struct DataSources {
   func variables(_ what: String) throws(KubectlProblem) -> [Entry] {
     var entries: [Entry] = []
     for path in paths("from-env-file") {
-      guard ManifestReader.files(inFolder: path) == nil else {
+      guard arguments.context.files.names(inFolder: path) == nil else {
         throw KubectlProblem(message: "error: env \(what) file cannot be a directory")
       }
-      let text = TextDecoding.text(try Self.bytes(path))
+      let text = TextDecoding.text(try bytes(path))
       for line in text.split(whereSeparator: \.isNewline) {
         let line = line.drop(while: \.isWhitespace)
         guard let first = line.first, first != "#" else { continue }
@@ -107,8 +107,8 @@ struct DataSources {
     return (parts[0], parts[1])
   }
 
-  private static func bytes(_ path: String) throws(KubectlProblem) -> [UInt8] {
-    do throws(ManifestProblem) { return try ManifestReader.bytes(path: path) } catch {
+  private func bytes(_ path: String) throws(KubectlProblem) -> [UInt8] {
+    do throws(ManifestProblem) { return try arguments.context.files.bytes(at: path) } catch {
       let why = error.kind == .missingFile ? "no such file or directory" : error.message
       throw KubectlProblem(message: "error: error reading \(path): \(why)")
     }

@@ -51,7 +51,7 @@ struct PatchVerb: KubectlVerb {
         message: "error: must specify --patch or --patch-file containing the contents of the patch")
     }
     do throws(ManifestProblem) {
-      return TextDecoding.text(try ManifestReader.bytes(path: file))
+      return TextDecoding.text(try arguments.context.files.bytes(at: file))
     } catch {
       throw KubectlProblem(message: "error: unable to read patch file: \(error.message)")
     }

@@ -48,13 +48,16 @@ struct GetVerb: KubectlVerb {
     labelColumns = arguments.all("label-columns").flatMap {
       $0.split(separator: ",").map(String.init)
     }
-    format = try Self.format(arguments["output"] ?? "", template: arguments["template"])
+    format = try Self.format(
+      arguments["output"] ?? "", template: arguments["template"], files: arguments.context.files)
   }
 
   private static func format(
-    _ text: String, template: String?
+    _ text: String, template: String?, files: any KubectlFiles
   ) throws(KubectlProblem) -> Format {
-    if let template = try OutputTemplate(text, template: template) { return .template(template) }
+    if let template = try OutputTemplate(text, template: template, files: files) {
+      return .template(template)
+    }
     switch text {
     case "": return .table
     case "wide": return .wide
@@ -65,7 +68,8 @@ struct GetVerb: KubectlVerb {
     case _ where text.hasPrefix("custom-columns="):
       return .columns(try CustomColumns(String(text.dropFirst("custom-columns=".count))))
     case _ where text.hasPrefix("custom-columns-file="):
-      return .columns(try CustomColumns(file: String(text.dropFirst("custom-columns-file=".count))))
+      return .columns(
+        try CustomColumns(file: String(text.dropFirst("custom-columns-file=".count)), in: files))
     default:
       throw KubectlProblem(
         message: "error: unable to match a printer suitable for the output format \"\(text)\", "

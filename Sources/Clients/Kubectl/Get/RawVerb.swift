@@ -33,7 +33,7 @@ struct RawVerb: KubectlVerb {
     var request: RESTRequest = RESTRequest(
       method: method, target: path, headers: [RESTHeader("User-Agent", "kubectl")])
     if let file: String = files.first {
-      do { request.body = try ManifestReader.bytes(path: file) } catch {
+      do { request.body = try arguments.context.files.bytes(at: file) } catch {
         throw KubectlProblem(message: "error: " + error.message)
       }
     }

@@ -23,8 +23,10 @@ struct CustomColumns {
   }
 
   /// `custom-columns-file`: a line of headers above a line of paths.
-  init(file path: String) throws(KubectlProblem) {
-    let lines = try OutputTemplate.text(of: path, "template \(path)").split(separator: "\n").map {
+  init(file path: String, in files: any KubectlFiles) throws(KubectlProblem) {
+    let lines = try OutputTemplate.text(of: path, "template \(path)", in: files).split(
+      separator: "\n"
+    ).map {
       $0.split(whereSeparator: \.isWhitespace).map(String.init)
     }
     guard lines.count >= 2 else {

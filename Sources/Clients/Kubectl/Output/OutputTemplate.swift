@@ -24,7 +24,7 @@ struct OutputTemplate: Sendable {
   ///
   /// - Parameter template: the value of `--template`, used if `format` includes no template.
   ///   Without a format, it is a Go template.
-  init?(_ format: String, template: String?) throws(KubectlProblem) {
+  init?(_ format: String, template: String?, files: any KubectlFiles) throws(KubectlProblem) {
     let parts = format.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     let name = parts.first.map(String.init) ?? ""
     let isAlone = name.isEmpty && template != nil
@@ -34,7 +34,7 @@ struct OutputTemplate: Sendable {
     guard !value.isEmpty else {
       throw KubectlProblem(message: "error: template format specified but no template given")
     }
-    raw = known.isFile ? try Self.text(of: value, "--template \(value)") : value
+    raw = known.isFile ? try Self.text(of: value, "--template \(value)", in: files) : value
     if known.name.hasPrefix("jsonpath") {
       do throws(JSONPathProblem) {
         let template = try JSONPathTemplate(raw)
@@ -50,9 +50,11 @@ struct OutputTemplate: Sendable {
   }
 
   /// Reads a template file.
-  static func text(of path: String, _ name: String) throws(KubectlProblem) -> String {
+  static func text(of path: String, _ name: String, in files: any KubectlFiles)
+    throws(KubectlProblem) -> String
+  {
     do throws(ManifestProblem) {
-      return TextDecoding.text(try ManifestReader.bytes(path: path))
+      return TextDecoding.text(try files.bytes(at: path))
     } catch {
       let why = error.kind == .missingFile ? "no such file or directory" : error.message
       throw KubectlProblem(message: "error: error reading \(name), open \(path): \(why)")

@@ -25,7 +25,8 @@ struct ManifestFiles {
           message: "error: there is no network beyond this simulation; -f takes files and folders, "
             + "not \(file)")
       }
-      let paths = ManifestReader.paths(file, isRecursive: arguments.isSet("recursive"))
+      let paths = arguments.context.files.manifests(
+        at: file, isRecursive: arguments.isSet("recursive"))
       guard !paths.isEmpty else {
         throw KubectlProblem(
           message: "error: error reading [\(file)]: recognized file extensions are "
@@ -33,7 +34,7 @@ struct ManifestFiles {
       }
       for path in paths {
         try read(
-          path, arguments.context.registry,
+          path, arguments.context,
           isValidated: isStrict && Self.makers.contains(arguments.command))
       }
     }
@@ -77,14 +78,14 @@ struct ManifestFiles {
     }
   }
 
-  private mutating func read(_ path: String, _ registry: ResourceRegistry, isValidated: Bool)
+  private mutating func read(_ path: String, _ context: KubectlContext, isValidated: Bool)
     throws(KubectlProblem)
   {
     do throws(ManifestProblem) {
-      try Kustomization.check(path: path)
-      let bytes = try ManifestReader.bytes(path: path)
+      try context.files.refuseKustomization(at: path)
+      let bytes = try context.files.bytes(at: path)
       let stream = ManifestStream(
-        bytes, of: path, isValidated: isValidated, registry: registry, &problems)
+        bytes, of: path, isValidated: isValidated, registry: context.registry, &problems)
       objects += stream.objects
     } catch {
       // A missing file fails the whole command.

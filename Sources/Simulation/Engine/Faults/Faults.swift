@@ -66,6 +66,11 @@ extension World {
   public mutating func takeAnswer(_ id: UInt64) -> APIResponse? { user.take(id) }
   /// Takes the new events of a watch started with `apply`; nil once its end has been reported.
   public mutating func takeWatchEvents(_ id: UInt64) -> WatchEvents? { user.takeWatchEvents(id) }
+  /// Ends a watch that a node's program has started.
+  package mutating func cancelWatch(_ id: UInt64) {
+    guard user.forgetWatch(id), processes[processes.user].connection != 0 else { return }
+    sendToServer(processes.user, .apiCancel(0, id), cause: .none)
+  }
   public func hasAnswer(_ id: UInt64) -> Bool { user.hasAnswer(id) }
 
   /// Whether this target has an active fault.
@@ -273,7 +278,9 @@ extension World {
 
   private mutating func heal(_ target: Fault.Target) throws(FaultProblem) {
     let cause = record(Note(.input, nil, .faultHealed(target: target.text)), by: nil, cause: .none)
-    for fault in activeFaults where fault.target == target { restoreFiles(after: fault, cause: cause) }
+    for fault in activeFaults where fault.target == target {
+      restoreFiles(after: fault, cause: cause)
+    }
     faultState.active.removeAll { $0.target == target }
     switch target {
     case .host(let name):

@@ -118,6 +118,13 @@ package struct UserClient: Sendable {
     return batch
   }
 
+  /// Returns whether the watch was still open.
+  mutating func forgetWatch(_ id: RequestID) -> Bool {
+    watches.removeValue(forKey: id)
+    defer { liveWatches.removeAll { $0 == id } }
+    return liveWatches.contains(id)
+  }
+
   /// Removes and returns the response to a request.
   mutating func take(_ id: RequestID) -> APIResponse? { answers.removeValue(forKey: id) }
   func hasAnswer(_ id: RequestID) -> Bool { answers.contains(id) }

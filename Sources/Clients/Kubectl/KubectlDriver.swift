@@ -1,7 +1,5 @@
 import Basics
-import Engine
 import KubeAPI
-import Kubectl
 
 /// Carries one kubectl command's requests into a world, and the responses back. It never lets time
 /// pass: its owner does, and then calls `pump`.
@@ -21,7 +19,7 @@ package struct KubectlDriver: Sendable {
   package var isSleeping: Bool { open.isEmpty && !delayed.isEmpty }
 
   /// Delivers the responses that have arrived, and sends the requests that are due.
-  package mutating func pump(_ cluster: inout some APIAccess) {
+  package mutating func pump(_ cluster: inout some KubectlTransport) {
     for request in open {
       guard let response = cluster.takeAnswer(request.id) else { continue }
       open.removeAll { $0.id == request.id }
@@ -38,7 +36,7 @@ package struct KubectlDriver: Sendable {
     delayed += invocation.takeRequests(seed: cluster.seed).map { (now + $0.delay, $0) }
     for (at, outgoing) in delayed where at <= now {
       // The world accepts every request. A failure comes back as its response.
-      guard let id = try? cluster.apply(.request(outgoing.request)) else { continue }
+      guard let id = cluster.send(outgoing.request) else { continue }
       if outgoing.request.verb == .watch {
         invocation.watchNumber = id
       } else {
@@ -49,36 +47,13 @@ package struct KubectlDriver: Sendable {
   }
 }
 
-/// What a kubectl command needs from a world, a timeline, or a world whose inputs are logged.
-package protocol APIAccess {
+/// The cluster that a driver sends its requests to.
+package protocol KubectlTransport {
   var now: Tick { get }
   var wallClock: Timestamp { get }
   var seed: UInt64 { get }
-  mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64?
+  /// Returns the ID of the response, or of the watch.
+  mutating func send(_ request: APIRequest) -> UInt64?
   mutating func takeAnswer(_ id: UInt64) -> APIResponse?
   mutating func takeWatchEvents(_ id: UInt64) -> WatchEvents?
-  func terminal(_ id: UInt64, after cursor: Int) -> TerminalUpdate
-  mutating func step(through deadline: Tick) -> Bool
-}
-
-extension APIAccess {
-  /// Runs a command to its end, advancing virtual time only as needed and by at most `span`.
-  package mutating func run(_ invocation: inout KubectlInvocation, for span: Span) {
-    let deadline = now + span
-    var driver = KubectlDriver(invocation)
-    driver.pump(&self)
-    while !driver.invocation.isFinished, driver.invocation.draft == nil, now < deadline {
-      _ = step(through: min(deadline, driver.nextWake ?? deadline))
-      driver.pump(&self)
-    }
-    invocation = driver.invocation
-  }
-}
-
-extension World: APIAccess {
-  package var seed: UInt64 { spec.seed }
-}
-
-extension Timeline: APIAccess {
-  package var seed: UInt64 { world.spec.seed }
 }

@@ -1,0 +1,42 @@
+import ContainerModel
+import KubeAPI
+import Kubectl
+import Manifests
+
+/// A node's files and a program's standard input, as kubectl reads them.
+struct ShellFiles: KubectlFiles {
+  let files: NodeFiles
+  let call: ProgramCall
+
+  var hasInput: Bool { true }
+
+  /// Errors name a file as it was typed.
+  func resolve(_ name: String) -> String { name }
+  private func absolute(_ path: String) -> String { NodeFiles.resolve(path, in: call.directory) }
+  func exists(_ path: String) -> Bool { files.exists(absolute(path)) }
+
+  func bytes(at path: String) throws(ManifestProblem) -> [UInt8] {
+    if path == "-" || path == "/dev/stdin" { return Array(call.input.utf8) }
+    if let text = files[absolute(path)] { return Array(text.utf8) }
+    let location = SourceLocation(file: path)
+    guard !exists(path) else { throw ManifestProblem(location, "is a directory; expected a file") }
+    throw ManifestProblem(location, "the path \"\(path)\" does not exist", kind: .missingFile)
+  }
+
+  func names(inFolder path: String) -> [String]? {
+    files.isDirectory(absolute(path)) ? files.files(in: absolute(path)).map(\.baseName) : nil
+  }
+
+  func manifests(at path: String, isRecursive: Bool) -> [String] {
+    let folder = absolute(path)
+    guard path != "-", files.isDirectory(folder) else { return [path] }
+    return (isRecursive ? files.files(below: folder).map(\.path) : files.files(in: folder))
+      .filter { [".json", ".yaml", ".yml"].contains(where: $0.hasSuffix) }
+  }
+
+  func refuseKustomization(at path: String) throws(ManifestProblem) {
+    guard path.baseName.lowercased().hasPrefix("kustomization."), exists(path) else { return }
+    throw ManifestProblem(
+      SourceLocation(file: path), "a kustomization cannot be rendered on a node")
+  }
+}

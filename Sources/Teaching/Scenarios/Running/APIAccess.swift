@@ -1,0 +1,35 @@
+import Basics
+import Engine
+import KubeAPI
+import Kubectl
+
+/// What a kubectl command needs from a world, a timeline, or a world whose inputs are logged.
+package protocol APIAccess: KubectlTransport {
+  mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64?
+  func terminal(_ id: UInt64, after cursor: Int) -> TerminalUpdate
+  mutating func step(through deadline: Tick) -> Bool
+}
+
+extension APIAccess {
+  package mutating func send(_ request: APIRequest) -> UInt64? { try? apply(.request(request)) }
+
+  /// Runs a command to its end, advancing virtual time only as needed and by at most `span`.
+  package mutating func run(_ invocation: inout KubectlInvocation, for span: Span) {
+    let deadline = now + span
+    var driver = KubectlDriver(invocation)
+    driver.pump(&self)
+    while !driver.invocation.isFinished, driver.invocation.draft == nil, now < deadline {
+      _ = step(through: min(deadline, driver.nextWake ?? deadline))
+      driver.pump(&self)
+    }
+    invocation = driver.invocation
+  }
+}
+
+extension World: APIAccess {
+  package var seed: UInt64 { spec.seed }
+}
+
+extension Timeline: APIAccess {
+  package var seed: UInt64 { world.spec.seed }
+}
