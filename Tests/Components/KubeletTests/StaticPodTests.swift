@@ -111,9 +111,8 @@ struct StaticPodTests {
   }
 
   @Test func mayNotReferToTheAPI() {
-    let lab = lab([manifest { $0.spec.serviceAccountName = "robot" }])
-    #expect(lab.running.isEmpty && lab.pod(name) == nil)
-    #expect(lab.notes.contains { $0.contains("may not reference serviceaccounts") })
+    #expect(manifest().apiReference == nil)
+    #expect(manifest { $0.spec.serviceAccountName = "robot" }.apiReference == "serviceaccounts")
   }
 
   @Test func preemptsOnlyIfThatMakesRoom() {

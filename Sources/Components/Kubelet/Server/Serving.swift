@@ -5,6 +5,10 @@ import PersistentCollections
 
 // Handles incoming connections to pods.
 extension ContainerRuntime {
+  public func pod(at ip: String) -> ObjectKey? {
+    sandboxes.values.first { $0.isReady && !$0.config.hostNetwork && $0.ip == ip }?.config.pod
+  }
+
   public func accepts(connectionsTo ip: String, port: Int32) -> Bool {
     listener(at: ip, port: port) != nil
   }

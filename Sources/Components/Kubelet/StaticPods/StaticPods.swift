@@ -19,19 +19,9 @@ extension KubeletWork {
 
   mutating func manifestsChanged(_ manifests: [Pod], _ step: inout Step) {
     guard manifests != staticPods.manifests else { return }
-    var wanted: [Pod] = []
-    var taken = components.statuses.map(mirrorKey)
-    for manifest in manifests {
-      let pod = staticPod(from: manifest)
-      if let resource = manifest.apiReference {
-        guard !staticPods.manifests.contains(manifest) else { continue }
-        note(.refused(resource), about: pod.key, &step)
-      } else if !taken.contains(pod.key) {
-        taken.append(pod.key)
-        wanted.append(pod)
-      }
-    }
-    (staticPods.manifests, staticPods.wanted) = (manifests, wanted)
+    let taken = components.statuses.map(mirrorKey)
+    staticPods.manifests = manifests
+    staticPods.wanted = manifests.map(staticPod(from:)).filter { !taken.contains($0.key) }
     areStaticPodsStale = true
   }
 
@@ -64,8 +54,9 @@ extension KubeletWork {
       step.effects.because(cause)
     }
     // A pod starts only after its predecessor of the same name has stopped.
-    let running = staticWorkers.map(\.key)
+    var running = staticWorkers.map(\.key)
     for var pod in staticPods.wanted where !running.contains(pod.key) {
+      running.append(pod.key)
       pod.metadata.annotations["kubernetes.io/config.seen"] = step.wall.rfc3339Micro
       staticPods.holds.removeAll { $0.key == pod.key }
       note(.added, about: pod.key, &step)
@@ -117,8 +108,6 @@ extension Pod {
 
 enum StaticPodDecision: ControllerDecision {
   case added, started, stopped, replaced, mirrorReplaced, mirrorOutdated
-  /// With the resource that the manifest refers to.
-  case refused(String)
   case mirrorRefused(String)
 
   static let path: Basis.Parameter = Basis.Parameter("staticPodPath", "/etc/kubernetes/manifests")
@@ -132,8 +121,6 @@ enum StaticPodDecision: ControllerDecision {
     case .replaced: "replaces static pod \(name): its manifest has changed"
     case .mirrorReplaced: "recreates mirror pod \(name), and leaves its container running"
     case .mirrorOutdated: "deletes mirror pod \(name): it matches no manifest"
-    case .refused(let resource):
-      "ignores the manifest of \(name): static pods may not reference \(resource)"
     case .mirrorRefused(let problem): "fails to create mirror pod \(name): \(problem)"
     }
   }
@@ -143,7 +130,7 @@ enum StaticPodDecision: ControllerDecision {
     case .added, .started: ("running", "stopped")
     case .stopped: ("stopped", "running")
     case .mirrorReplaced: ("a mirror pod", "deleted")
-    case .replaced, .mirrorOutdated, .refused, .mirrorRefused: nil
+    case .replaced, .mirrorOutdated, .mirrorRefused: nil
     }
   }
 }

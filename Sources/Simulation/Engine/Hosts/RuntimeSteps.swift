@@ -29,7 +29,8 @@ extension World {
 
   /// - Returns: the response to an inbound request.
   @discardableResult
-  package mutating func stepRuntime(_ id: ProcessID, _ event: RuntimeEvent, cause: TraceID) -> Page? {
+  package mutating func stepRuntime(_ id: ProcessID, _ event: RuntimeEvent, cause: TraceID) -> Page?
+  {
     runtimeEffects.reset(cause: cause)
     let index: Int = processes[id].index
     swap(&runtimes[index].disks, &volumeFiles)
@@ -42,7 +43,8 @@ extension World {
     for effect in list {
       switch effect {
       case .outbound(let request): requests.append(request)
-      case .call(let caller, let call): startProgram(call, for: caller, on: processes[id].host, isInPod: true)
+      case .call(let caller, let call):
+        startProgram(call, for: caller, on: processes[id].host, isInPod: true)
       case .served(let page): served = page
       case .output(let terminal, let bytes, let isError):
         terminals.modify(terminal) { $0.append(TerminalChunk(bytes: bytes, isError: isError)) }
@@ -58,7 +60,8 @@ extension World {
     if !activeFaults.isEmpty { keepProbesFailing(on: id, cause: cause) }
     for request in requests {
       let response: NetworkResponse = answer(
-        request.request, from: TrafficSource(host: processes[id].host, pod: request.pod), ip: request.ip, cause: cause)
+        request.request, from: TrafficSource(host: processes[id].host, pod: request.pod),
+        ip: request.ip, cause: cause)
       stepRuntime(id, .response(request.caller, response), cause: cause)
     }
     return served
@@ -81,7 +84,10 @@ extension World {
   /// started.
   public func behaviorSource(ofContainer name: String, in pod: Pod) -> String? {
     host(named: pod.spec.nodeName).flatMap { process(.containerRuntime, on: $0.id) }
-      .flatMap { runtimes[$0.index].behaviorSource(ofContainer: name, inPod: pod.metadata.uid) }
+      .flatMap {
+        runtimes[$0.index].behaviorSource(
+          ofContainer: name, inPod: pod.staticUID ?? pod.metadata.uid)
+      }
   }
 
   private mutating func tellKubelet(_ id: ProcessID, _ message: CRIMessage, cause: TraceID) {

@@ -2,6 +2,7 @@ import Basics
 import ContainerModel
 import KubeAPI
 import KubeRegistry
+import Kubelet
 import SimulationKernel
 
 /// A file in the kubelet's `staticPodPath`.
@@ -57,7 +58,8 @@ extension World {
       }
       do throws(FaultProblem) { return try manifest(text, at: path, on: host) } catch {
         problems.append(
-          "\"Could not process manifest file\" err=\(error.message.debugDescription) path=\"\(path)\"")
+          "\"Could not process manifest file\" err=\(error.message.debugDescription) path=\"\(path)\""
+        )
         return StaticManifest(path: path, text: text, pod: nil, revision: 0, component: nil)
       }
     }
@@ -94,9 +96,8 @@ extension World {
     if let cause = object.validateCreate().first {
       throw FaultProblem(message: "invalid pod: [\(cause.field): \(cause.message)]")
     }
-    let references = ["configMap", "secret", "persistentVolumeClaim", "projected"]
-    if let kind = references.first(where: { key in pod.spec.volumes.contains { $0.carried[key] != nil } }) {
-      throw FaultProblem(message: "static pods may not reference \(kind.lowercased())s")
+    if let resource = object.pod?.apiReference {
+      throw FaultProblem(message: "static pods may not reference \(resource)")
     }
     var digest = Digest()
     digest.combine(object.json().text())
@@ -107,7 +108,9 @@ extension World {
 
   /// Restarts the components whose manifests have changed.
   mutating func applyManifests(on host: HostID, cause: TraceID) {
-    guard nodes.contains(host), process(.containerRuntime, on: host)?.isRunning == true else { return }
+    guard nodes.contains(host), process(.containerRuntime, on: host)?.isRunning == true else {
+      return
+    }
     for id in hosts[host].processes where processes[id].isStaticPod {
       guard let revision = manifest(of: processes[id])?.revision,
         revision != processes[id].container?.revision

@@ -147,6 +147,13 @@ extension World {
     let pod: Pod? = objects(.pod).compactMap(\.pod).first {
       $0.status.podIP == backend.ip && !["Succeeded", "Failed"].contains($0.status.phase)
     }
+    // A static pod may have no mirror pod, or one with an old address.
+    for host in pod == nil ? nodes.sortedKeys : [] {
+      guard let runtime = process(.containerRuntime, on: host),
+        let key = runtimes[runtime.index].pod(at: backend.ip)
+      else { continue }
+      return Backend(ip: backend.ip, port: backend.port, nodeName: hosts[host].name, target: key)
+    }
     return Backend(
       ip: backend.ip, port: backend.port, nodeName: pod?.spec.nodeName ?? "", target: pod?.key)
   }
