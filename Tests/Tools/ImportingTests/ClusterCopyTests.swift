@@ -44,6 +44,7 @@ struct ClusterCopyTests {
       "queue-0": "b", "cni-b": "b", "kube-proxy-b": "b", "coredns-6f9-a": "b",
     ]
     #expect(world.placement.filter { recorded[$0.key] != nil } == recorded)
+    #expect(world.placement.keys.count { $0.hasPrefix("kube-proxy-") } == 7)
     // Only the DaemonSet adds pods, on the three other nodes and on no master.
     let added = world.userObjects(.pod).compactMap(\.pod).filter {
       recorded[$0.metadata.name] == nil

@@ -68,7 +68,9 @@ struct DumpReadingTests {
   @Test func `A mixed or oversized dump is refused`() {
     let other = Imported.managed.replacing("8000-000000000001", with: "8000-000000000002")
     let bomb = (1...9).map { "a\($0): &a\($0) [\(String(repeating: "*a\($0 - 1),", count: 9))]\n" }
+    let chain = (1...200).map { "a\($0): &a\($0) [*a\($0 - 1)]\n" }
     let cases: [(String, String)] = [
+      ("a0: &a0 x\n\(chain.joined())", "100 levels"),
       (Imported.managed + "---\n" + other, "mixes two clusters"),
       (
         Imported.managed.replacing("nodeName: ", with: "nodeName: other-"),

@@ -61,7 +61,9 @@ extension ClusterCopy {
         "resources": spec.items("containers").first?["resources"],
       ])
       spec.setList(at: "containers", [container])
-      spec.setList(at: "initContainers", [])
+      // Every node needs it. On GKE the DaemonSet selects none, and static pods do its work.
+      for field in ["initContainers", "nodeSelector", "affinity"] { spec[at: field] = nil }
+      spec.setList(at: "tolerations", [.fields(["operator": "Exists"])])
       pod[at: "spec"] = spec
       return
     }

@@ -144,6 +144,9 @@ extension ClusterCopy {
   ) {
     var alike: [(shape: JSONValue, pods: [DumpPod])] = []
     for (pod, shape) in pods {
+      if !pod.isReady, !pod.node.isEmpty {
+        report.assume("Pods that were not ready become ready", pod.key.text)
+      }
       if let index = alike.lastIndex(where: { $0.shape == shape }) {
         alike[index].pods.append(pod)
       } else {

@@ -11,8 +11,10 @@ final class YAMLDump {
   private var inputProblem: ManifestProblem?
   /// The size of the open object.
   private var size: (bytes: Int, values: Int) = (0, 0)
-  private var anchors: [String: (value: JSONValue, bytes: Int, values: Int)] = [:]
+  private var anchors: [String: (value: JSONValue, bytes: Int, values: Int, levels: Int)] = [:]
   private var anchoredBytes: Int = 0
+  /// The deepest level reached inside the open value, after alias expansion.
+  private var deepest: Int = 0
 
   init(_ text: DumpText, first: [UInt8]) {
     self.text = text
@@ -107,9 +109,7 @@ final class YAMLDump {
   /// The value that begins with the current event.
   private func value(depth: Int) throws(ManifestProblem) -> JSONValue {
     size.values += 1
-    guard depth <= DumpLimits.depth else {
-      throw text.problem("nested deeper than the limit of \(DumpLimits.depth) levels", line: line)
-    }
+    try reach(depth)
     guard size.values <= DumpLimits.objectValues, size.bytes <= DumpLimits.objectBytes else {
       throw text.problem(DumpLimits.objectTooLarge, line: line)
     }
@@ -120,19 +120,29 @@ final class YAMLDump {
         throw text.problem("yaml: found undefined alias", line: line)
       }
       size = (size.bytes + known.bytes, size.values + known.values)
+      try reach(depth + known.levels)
       return known.value
     }
-    let before = size.values
+    let (before, deepestBefore) = (size.values, deepest)
+    deepest = depth
+    defer { deepest = max(deepest, deepestBefore) }
     let value = try content(depth: depth)
     if let anchor {
       let bytes = value.text().utf8.count
-      anchors[anchor] = (value, bytes, size.values - before)
+      anchors[anchor] = (value, bytes, size.values - before, deepest - depth)
       anchoredBytes += bytes + anchor.utf8.count
       guard anchoredBytes <= DumpLimits.objectBytes else {
         throw text.problem("anchors hold more than the limit of 16 MiB", line: line)
       }
     }
     return value
+  }
+
+  private func reach(_ depth: Int) throws(ManifestProblem) {
+    deepest = max(deepest, depth)
+    guard depth <= DumpLimits.depth else {
+      throw text.problem("nested deeper than the limit of \(DumpLimits.depth) levels", line: line)
+    }
   }
 
   private func content(depth: Int) throws(ManifestProblem) -> JSONValue {
@@ -164,8 +174,13 @@ final class YAMLDump {
 
   @discardableResult
   private func advance() throws(ManifestProblem) -> yaml_event_type_t {
-    yaml_event_delete(&event)
-    if yaml_parser_parse(parser, &event) == 1 { return event.type }
+    // The parser calls `fill`, which reads `event`.
+    var next = yaml_event_t()
+    if yaml_parser_parse(parser, &next) == 1 {
+      yaml_event_delete(&event)
+      event = next
+      return event.type
+    }
     let state = parser.pointee
     let reason = "yaml: " + (state.problem.map { String(cString: $0) } ?? "cannot be read")
     let mark = state.error == YAML_READER_ERROR ? state.mark : state.problem_mark

@@ -174,11 +174,13 @@ items:
     selector: {matchLabels: {k8s-app: kube-proxy}}
     template:
       metadata: {labels: {k8s-app: kube-proxy}}
-      spec: &daemon
-        hostNetwork: true
-        priorityClassName: system-node-critical
-        tolerations: [{operator: Exists}]
-        containers: [{name: agent, image: ecr.example/eks/agent:1, resources: {requests: {cpu: 100m}}}]
+      spec:
+        nodeSelector: {proxy-ready: "true"}
+        <<: &daemon
+          hostNetwork: true
+          priorityClassName: system-node-critical
+          tolerations: [{operator: Exists}]
+          containers: [{name: agent, image: ecr.example/eks/agent:1, resources: {requests: {cpu: 100m}}}]
 - apiVersion: v1
   kind: Pod
   metadata:
