@@ -31,7 +31,15 @@ public struct InstalledSoftware: NodeSoftware {
     case "vi", "vim", "nano": Editor()
 
     // The operating system
-    case "reboot": Reboot()
+    case "systemctl", "service": Systemctl()
+    case "journalctl": Journalctl()
+    case "crictl": Crictl()
+    case "df", "free", "uptime", "ps", "ss", "netstat", "ip": MachineStatus()
+    case "iptables-save", "iptables": IptablesSave()
+    case "openssl": OpenSSL()
+    case "scp": SecureCopy()
+    case "ssh": RemoteCommand()
+    case "reboot", "poweroff", "shutdown": Reboot()
     default: nil
     }
   }

@@ -2,14 +2,14 @@ import Basics
 import KubeAPI
 
 /// A command line, split into options and operands as `getopt_long` does.
-struct Arguments: Sendable {
-  let program: String
-  private(set) var operands: [String] = []
+package struct Arguments: Sendable {
+  package let program: String
+  package private(set) var operands: [String] = []
   private var options: [(name: String, value: String)] = []
 
   /// - Parameter valued: the options that take a value, separated by spaces.
   /// - Parameter stopsAtOperand: what follows the first operand is another program's command line.
-  init(_ words: [String], valued: String = "", stopsAtOperand: Bool = false) {
+  package init(_ words: [String], valued: String = "", stopsAtOperand: Bool = false) {
     program = words.first?.baseName ?? ""
     let valued: [Substring] = valued.split(separator: " ")
     var rest: ArraySlice<String> = words.dropFirst()
@@ -40,24 +40,24 @@ struct Arguments: Sendable {
   }
 
   /// The value of an option, under any of its names.
-  subscript(names: String...) -> String? {
+  package subscript(names: String...) -> String? {
     names.compactMap { name in options.last { $0.name == name }?.value }.first
   }
 
-  func all(_ names: String...) -> [String] {
+  package func all(_ names: String...) -> [String] {
     options.filter { names.contains($0.name) }.map(\.value)
   }
 
-  func has(_ names: String...) -> Bool { options.contains { names.contains($0.name) } }
+  package func has(_ names: String...) -> Bool { options.contains { names.contains($0.name) } }
 
-  func hasOnly(_ letters: String = "", names: [String] = []) -> Bool {
+  package func hasOnly(_ letters: String = "", names: [String] = []) -> Bool {
     options.allSatisfy {
       $0.name.count == 1 && letters.contains($0.name) || names.contains($0.name)
     }
   }
 
   /// Parses `5`, `0.5` or `2m`. The result is capped at one year.
-  static func duration(_ text: String?) -> Span? {
+  package static func duration(_ text: String?) -> Span? {
     guard let text, let last: Character = text.last else { return nil }
     let unit: Double? = ["s": 1, "m": 60, "h": 3600, "d": 86_400][last]
     guard let count: Double = Double(text.dropLast(unit == nil ? 0 : 1)), count >= 0 else {

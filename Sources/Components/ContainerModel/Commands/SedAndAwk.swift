@@ -19,58 +19,105 @@ extension TextFilter {
 
   /// Takes `/pattern/`; nil if it is not supported.
   private static func takeSearch(_ rest: inout Substring, isExtended: Bool) -> Address? {
-    rest.removeFirst()
-    return take(until: "/", &rest).flatMap { Pattern(regex: $0, isExtended: isExtended) }.map {
+    let delimiter = rest.removeFirst()
+    return take(until: delimiter, &rest).flatMap { Pattern(regex: $0, isExtended: isExtended) }.map
+    {
       pattern in { line, _, _ in pattern.firstMatch(in: Array(line)) != nil }
     }
   }
 
-  /// `s`, `d` and `p`, after an optional line number, range of numbers, `$` or `/pattern/`.
+  /// Takes a line number, `$`, `/pattern/` or `\|pattern|`. Without one, every line matches.
+  private static func takeAddress(_ rest: inout Substring, isExtended: Bool) -> Address? {
+    if rest.first == "\\" {
+      rest.removeFirst()
+      return rest.isEmpty ? nil : takeSearch(&rest, isExtended: isExtended)
+    }
+    if rest.first == "/" { return takeSearch(&rest, isExtended: isExtended) }
+    let written = rest.first == "$" ? rest.prefix(1) : rest.prefix(while: \.isDigit)
+    rest = rest[written.endIndex...]
+    return { _, number, isLast in written.isEmpty || Int(written).map { $0 == number } ?? isLast }
+  }
+
+  /// Takes the text of `a`, `i` or `c`, in GNU's one-line form too.
+  private static func takeText(_ rest: inout Substring) -> String {
+    rest = rest.drop { $0 == " " }
+    if rest.first == "\\" { rest = rest.dropFirst().trimmingPrefix("\n") }
+    var text = ""
+    while let character = rest.popFirst(), character != "\n" {
+      let escaped = character == "\\" ? rest.popFirst() : nil
+      text.append(escaped == "n" ? "\n" : escaped == "t" ? "\t" : escaped ?? character)
+    }
+    return text + "\n"
+  }
+
+  /// `s`, `d`, `p`, `a`, `i` and `c`, after an optional address or range, and an optional `!`.
   static func sed(_ arguments: Arguments) -> TextFilter? {
     let given = arguments.all("e")
     var rest = (given.isEmpty ? arguments.operands.first ?? "" : given.joined(separator: "\n"))[...]
     let isExtended = arguments.has("E", "r")
-    var commands: [(applies: Address, run: (inout String?, inout String) -> Void)] = []
+    typealias Action = (_ line: inout String?, _ output: inout String) -> Void
+    var commands:
+      [(start: Address, end: Address?, isNegated: Bool, letter: Character, run: Action)] = []
     var needsPosition = false
     while true {
       rest = rest.drop { $0.isWhitespace || $0 == ";" }
       guard let first = rest.first, commands.count < 50 else { break }
-      var address: Address? = { _, _, _ in true }
-      if first == "/" {
-        address = takeSearch(&rest, isExtended: isExtended)
-      } else if first.isDigit || first == "$" {
-        let written = rest.prefix { $0.isDigit || ",$".contains($0) }
-        rest = rest[written.endIndex...]
-        let ends = written.split(separator: ",").map { Int($0) }
-        address = { _, number, isLast in
-          ends[0].map { $0 <= number && number <= (ends[ends.count - 1] ?? .max) } ?? isLast
-        }
-        needsPosition = true
+      guard let start = takeAddress(&rest, isExtended: isExtended) else { return nil }
+      var end: Address?
+      if rest.first == "," {
+        rest.removeFirst()
+        let last = Int(rest.prefix(while: \.isDigit))
+        guard let address = takeAddress(&rest, isExtended: isExtended) else { return nil }
+        end = last.map { last in { _, number, _ in number >= last } } ?? address
       }
-      guard let address, let letter = rest.popFirst() else { return nil }
+      needsPosition = needsPosition || end != nil || first.isDigit || first == "$"
+      rest = rest.drop { $0 == " " }
+      let isNegated = rest.first == "!"
+      rest = rest.trimmingPrefix("!")
+      guard let letter = rest.popFirst() else { return nil }
+      let run: Action
       switch letter {
-      case "d": commands.append((address, { line, _ in line = nil }))
-      case "p": commands.append((address, { line, output in output += (line ?? "") + "\n" }))
+      case "d": run = { line, _ in line = nil }
+      case "p": run = { line, output in output += (line ?? "") + "\n" }
+      case "a", "i", "c":
+        guard letter != "c" || end == nil else { return nil }
+        let text = takeText(&rest)
+        run = { line, output in
+          output += text
+          if letter == "c" { line = nil }
+        }
       case "s":
-        guard let run = substitution(&rest, isExtended: isExtended) else { return nil }
-        commands.append((address, run))
+        guard let substitution = substitution(&rest, isExtended: isExtended) else { return nil }
+        run = substitution
       default: return nil
       }
+      commands.append((start, end, isNegated, letter, run))
     }
     guard rest.isEmpty else { return nil }
     return TextFilter(isLineByLine: !needsPosition, ownOperands: given.isEmpty ? 1 : 0) { text in
-      var output = ""
+      var (output, isInRange) = ("", commands.map { _ in false })
       let lines = text.lines
       for (index, original) in lines.enumerated() where output.utf8.count <= Limits.fileBytes {
-        var line: String? = original
-        for command in commands {
+        var (line, appended): (String?, String) = (original, "")
+        let (number, isLast) = (index + 1, index + 1 == lines.count)
+        for (place, command) in commands.enumerated() {
           guard let current = line else { break }
-          if command.applies(current, index + 1, index + 1 == lines.count) {
+          let applies = isInRange[place] || command.start(current, number, isLast)
+          if applies, let end = command.end {
+            // A closing pattern counts only from the next line on, so the first line is hidden from it.
+            isInRange[place] = !end(isInRange[place] ? current : "\0", number, isLast)
+          }
+          guard applies != command.isNegated else { continue }
+          if command.letter == "a" {
+            command.run(&line, &appended)
+          } else {
             command.run(&line, &output)
           }
         }
-        guard let line, !arguments.has("n") else { continue }
-        output += line + (index + 1 < lines.count || text.utf8.last == 10 ? "\n" : "")
+        if let line, !arguments.has("n") {
+          output += line + (!isLast || text.utf8.last == 10 || !appended.isEmpty ? "\n" : "")
+        }
+        output += appended
       }
       return output
     }

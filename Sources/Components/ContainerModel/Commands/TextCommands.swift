@@ -5,6 +5,19 @@ import KubeAPI
 extension Shell {
   mutating func textCommand(_ name: String, _ words: [String]) -> Int32? {
     if name == "egrep" { return textCommand("grep", ["grep", "-E"] + words.dropFirst()) }
+    if name == "less" || name == "more", process.isOnNode {
+      return textCommand("cat", ["cat"] + words.dropFirst())
+    }
+    if name == "sed", let index = words.firstIndex(where: { $0.hasPrefix("-i.") }) {
+      var plain = words
+      plain[index] = "-i"
+      let arguments = Arguments(plain, valued: "e")
+      push(.invoke(plain))
+      for file in arguments.operands.dropFirst(arguments.has("e") ? 0 : 1) {
+        push(.invoke(["cp", file, file + words[index].dropFirst(2)]))
+      }
+      return 0
+    }
     if name == "base64", words.contains("--decode") {
       return textCommand(name, words.map { $0 == "--decode" ? "-d" : $0 })
     }
@@ -13,7 +26,23 @@ extension Shell {
     guard arguments.hasOnly(all), arguments.operands.count <= Limits.files,
       let filter = TextFilter.make(arguments)
     else { return nil }
-    let names = arguments.operands.dropFirst(filter.ownOperands).filter { $0 != "-" }
+    var names = arguments.operands.dropFirst(filter.ownOperands).filter { $0 != "-" }
+    if name == "grep", arguments.has("r", "R") {
+      var pending = Array((names.isEmpty ? ["."] : names).reversed())
+      names = []
+      while let next = pending.popLast(), names.count < Limits.files {
+        container.steps += 1
+        guard files[resolve(next)] == .directory else {
+          names.append(next)
+          continue
+        }
+        guard files.isComplete(resolve(next)) else { return nil }
+        pending += files.children(of: resolve(next)).reversed().map {
+          next + (next.last == "/" ? "" : "/") + $0
+        }
+      }
+      if names.isEmpty { return 1 }
+    }
     if name == "tee" {
       for file in names
       where open(file, appends: arguments.has("a"), context: "tee: \(file)") == nil {
@@ -75,8 +104,13 @@ extension Shell {
       if program == "head" || program == "tail", names.count > 1, !arguments.has("q") {
         print((index > 0 ? "\n" : "") + "==> \(name) <==\n")
       }
+      if program == "grep", arguments.has("l") {
+        if filter.apply(text)?.isEmpty == false { best = print(name + "\n") }
+        continue
+      }
       let isNamed =
-        program == "sha256sum" || arguments.has("H") || names.count > 1 && !arguments.has("h")
+        program == "sha256sum" || arguments.has("H")
+        || (names.count > 1 || program == "grep" && arguments.has("r", "R")) && !arguments.has("h")
       best = min(best, apply(filter, to: text, arguments, name: isNamed ? name : nil))
     }
     return arguments.has("q") && best == 0 ? 0 : max(best, failure)

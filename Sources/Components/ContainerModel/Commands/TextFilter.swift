@@ -11,7 +11,8 @@ struct TextFilter {
 
   /// Each command's supported options, and those among them that take a value.
   static let options: [String: (all: String, valued: String)] = [
-    "cat": ("", ""), "tee": ("a", ""), "grep": ("qvicsEFnwxeohH", "e"), "head": ("nc", "n c"),
+    "cat": ("", ""), "tee": ("a", ""), "grep": ("qvicsEFnwxeohHABCrRl", "e A B C"),
+    "head": ("nc", "n c"),
     "tail": ("nfFqc", "n c"), "wc": ("lwc", ""), "cut": ("dfc", "d f c"), "sort": ("rnu", ""),
     "base64": ("dw", "w"), "tr": ("ds", ""), "uniq": ("c", ""), "sed": ("niEre", "e"),
     "awk": ("F", "F"), "rev": ("", ""), "xargs": ("rn", "n"), "sha256sum": ("", ""),
@@ -168,6 +169,27 @@ struct TextFilter {
         }
       }
       return found
+    }
+    guard let before = UInt16(arguments["B", "C"] ?? "0"),
+      let after = UInt16(arguments["A", "C"] ?? "0")
+    else { return nil }
+    if before > 0 || after > 0 {
+      return TextFilter(isLineByLine: false, ownOperands: given.isEmpty ? 1 : 0) { text in
+        let lines = text.lines
+        let isHit = lines.map { matches(Array($0)).isEmpty == arguments.has("v") }
+        var (output, next) = ([String](), 0)
+        for hit in lines.indices where isHit[hit] {
+          let (start, end) = (max(next, hit - Int(before)), min(lines.count, hit + Int(after) + 1))
+          if start > next, !output.isEmpty { output.append("--") }
+          for index in start..<max(start, end) {
+            output.append(
+              (arguments.has("n") ? "\(index + 1)" + (isHit[index] ? ":" : "-") : "") + lines[index]
+            )
+          }
+          next = end
+        }
+        return String(lines: output)
+      }
     }
     return TextFilter(isLineByLine: !arguments.has("c", "n"), ownOperands: given.isEmpty ? 1 : 0) {
       text in

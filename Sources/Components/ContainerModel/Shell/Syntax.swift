@@ -87,7 +87,7 @@ extension String {
 
   init(lines: some Sequence<String>) { self = lines.map { $0 + "\n" }.joined() }
 
-  func padded(to width: Int) -> String {
+  package func padded(to width: Int) -> String {
     let padding = String(repeating: " ", count: max(abs(width) - count, 0))
     return width < 0 ? self + padding : padding + self
   }

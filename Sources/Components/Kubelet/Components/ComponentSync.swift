@@ -76,8 +76,7 @@ extension PodWorker {
 
   fileprivate mutating func show(_ status: ComponentStatus) {
     var record: ContainerRecord = ContainerRecord(isInit: false, isSidecar: false)
-    // The runtime's own IDs never have the top bit set.
-    let id: UInt64 = (Hexadecimal.hash(key.name) ^ status.revision &* 0x1_0001) | 1 << 63
+    let id: UInt64 = SandboxID(componentPod: key.name, revision: status.revision).rawValue
     sandbox = SandboxID(rawValue: id)
     isSandboxReady = true
     record.attempt = max(0, status.starts - 1)
@@ -118,5 +117,12 @@ extension PodWorker {
       (record.state, record.isStarted, record.isReady) = (.running, true, true)
     }
     containers[at] = record
+  }
+}
+
+extension SandboxID {
+  /// The runtime's own IDs never have the top bit set.
+  package init(componentPod name: String, revision: UInt64) {
+    self.init(rawValue: (Hexadecimal.hash(name) ^ revision &* 0x1_0001) | 1 << 63)
   }
 }

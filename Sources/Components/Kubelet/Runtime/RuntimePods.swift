@@ -157,6 +157,10 @@ extension ContainerRuntime {
     }
   }
 
+  package func memoryInUse(at now: Tick) -> Int64 {
+    usage(at: now).flatMap(\.containers).reduce(0) { $0 + min($1.usage.memoryBytes, 1 << 50) }
+  }
+
   private func usage(at now: Tick) -> [PodUsage] {
     sandboxes.values.map { sandbox in
       let running: [ContainerUsage] = sandbox.containers.compactMap { number in

@@ -230,7 +230,7 @@ extension World {
   }
 
   /// Adds a fault to the active list, replacing an older one of the same kind.
-  mutating func list(_ fault: Fault) {
+  package mutating func list(_ fault: Fault) {
     faultState.active.removeAll {
       $0.target == fault.target && $0.effect.name == fault.effect.name
     }

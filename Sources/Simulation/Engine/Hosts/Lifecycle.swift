@@ -105,7 +105,7 @@ extension World {
 
   /// Ends a process on a running host (SIGKILL, a crash or an exit). Its supervisor restarts it
   /// after a back-off, unless a fault keeps it down.
-  mutating func kill(_ id: ProcessID, code: Int = 137, cause: TraceID) {
+  package mutating func kill(_ id: ProcessID, code: Int = 137, cause: TraceID) {
     guard processes[id].isAlive || processes[id].state == .starting else { return }
     if processes[id].role == .etcd { etcd.disks[processes[id].index].loseWriter() }
     let ranFor = now - processes[id].startedAt
@@ -142,7 +142,9 @@ extension World {
       !hosts[processes[id].host].isShuttingDown
     else { return }
     let process = processes[id]
-    guard startCondition(of: process) == nil, prepareStart(of: id, cause: cause) else { return setState(of: id, to: .stopped) }
+    guard startCondition(of: process) == nil, prepareStart(of: id, cause: cause) else {
+      return setState(of: id, to: .stopped)
+    }
     setState(of: id, to: .running)
     processes[id].startedAt = now
     if process.incarnation > 0 { processes[id].restarts += 1 }

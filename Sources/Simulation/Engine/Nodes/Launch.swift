@@ -86,6 +86,12 @@ extension World {
   mutating func beginLaunch(of id: ProcessID, cause: TraceID) -> Bool {
     guard let launch = nodes[processes[id].host]?.launches[id] else { return true }
     for line in launch.remarks { log(line, by: id, cause: cause) }
+    if let error = launch.dialError, launch.failure == nil {
+      let action =
+        processes[id].role == .kubelet
+        ? "Unable to register node with API server" : "Error retrieving lease lock"
+      log("\"\(action)\" err=\(error.debugDescription)", by: id, cause: cause)
+    }
     listFileFaults(on: processes[id].host)
     switch launch.failure?.kind {
     case nil: return true
@@ -110,7 +116,8 @@ extension World {
   func handshakeError(from client: ProcessID, to server: ProcessID) -> String? {
     if let error = certificateError(of: server, seenFrom: processes[client].host) { return error }
     let hasManagedCertificate = [.scheduler, .controllerManager].contains(processes[client].role)
-    return hasManagedCertificate && wallClock(of: processes[server].host) > certificateExpiry(of: client)
+    return hasManagedCertificate
+      && wallClock(of: processes[server].host) > certificateExpiry(of: client)
       ? "Unauthorized" : nil
   }
 

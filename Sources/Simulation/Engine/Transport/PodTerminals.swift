@@ -68,6 +68,8 @@ extension World {
     addTerminal(id, PodTerminal(.pod(route)))
   }
 
+  package func hasTerminal(_ id: UInt64) -> Bool { terminals.contains(id) }
+
   mutating func addTerminal(_ id: UInt64, _ terminal: PodTerminal) {
     if terminals.count >= PodTerminal.limit, let oldest = terminals.keys.min() {
       terminals[oldest] = nil
@@ -96,7 +98,9 @@ extension World {
     guard input == .close || problem(of: terminal) == nil else { return }
     switch (terminal.path, input) {
     case (_, .edited(let text)):
-      if terminal.draft != nil { terminals.modify(id) { ($0.draft, $0.edited) = (nil, .some(text)) } }
+      if terminal.draft != nil {
+        terminals.modify(id) { ($0.draft, $0.edited) = (nil, .some(text)) }
+      }
     case (.login(let host, _), _):
       let time = hosts[host].clock.read(at: now)
       driveShells(on: host) { $0.receive(input, from: id, at: time) }

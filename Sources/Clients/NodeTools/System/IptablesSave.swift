@@ -1,0 +1,98 @@
+import Basics
+import ContainerModel
+import Engine
+import KubeAPI
+import KubeProxy
+import Kubelet
+
+/// kube-proxy's rules on this node, as `iptables-save` and `iptables -S` print them.
+struct IptablesSave: NodeProgram {
+  private var filter: [String] = []
+  private var nat: [String] = []
+
+  mutating func step(_ io: inout ProgramIO, in world: inout World) {
+    let arguments = Arguments(io.call.words, valued: "t table")
+    let isSave = arguments.program == "iptables-save"
+    guard arguments.hasOnly(isSave ? "t" : "tS", names: ["table"]), isSave || arguments.has("S")
+    else {
+      return io.refuse("\(io.call.words.joined(separator: " ")); use iptables-save")
+    }
+    if let proxy = world.process(.kubeProxy, on: io.host) {
+      let table = world.proxies[proxy.index].rules
+      for case let service? in table.services.values.map(\.service.service) {
+        for port in service.spec.ports { add(port, of: service, table) }
+      }
+      let entries = ["PREROUTING", "OUTPUT"].map {
+        "-A \($0) \(Self.comment("kubernetes service portals")) -j KUBE-SERVICES"
+      }
+      if !nat.isEmpty {
+        nat = entries + ["-A KUBE-MARK-MASQ -j MARK --set-xmark 0x4000/0x4000"] + nat
+      }
+    }
+    let wanted = arguments["t", "table"] ?? (isSave ? nil : "filter")
+    for (name, rules) in [("filter", filter), ("nat", nat)] where wanted ?? name == name {
+      func chain(_ rule: String) -> String { String(rule.dropFirst(3).prefix { $0 != " " }) }
+      let chains = Set(rules.map(chain)).sorted().filter { arguments.operands.first ?? $0 == $0 }
+      if isSave { io.print("*" + name) }
+      for name in chains where name.hasPrefix("KUBE") {
+        io.print(isSave ? ":\(name) - [0:0]" : "-N " + name)
+      }
+      let grouped = Dictionary(grouping: rules, by: chain)
+      for name in chains { io.write((grouped[name] ?? []).map { $0 + "\n" }.joined()) }
+      if isSave { io.print("COMMIT") }
+    }
+    io.exit()
+  }
+
+  private mutating func add(_ port: ServicePort, of service: Service, _ table: RuleTable) {
+    let ip = service.spec.clusterIP
+    let scheme = port.protocolName.isEmpty ? "tcp" : port.protocolName.lowercased()
+    let name = service.key.text + (port.name.isEmpty ? "" : ":" + port.name)
+    guard
+      let backends = table.backends(
+        of: Frontend(ip: ip, port: port.port, protocolName: scheme.uppercased()))
+    else { return }
+    func match(_ ip: String?, _ text: String, port: Int32) -> String {
+      (ip.map { "-d \($0)/32 " } ?? "")
+        + "-p \(scheme) \(Self.comment(text)) -m \(scheme) --dport \(port)"
+    }
+    guard !backends.isEmpty else {
+      let rule = match(ip, name + " has no endpoints", port: port.port)
+      return filter.append("-A KUBE-SERVICES \(rule) -j REJECT --reject-with icmp-port-unreachable")
+    }
+    let suffix = Self.suffix(name + scheme)
+    nat.append(
+      "-A KUBE-SERVICES \(match(ip, name + " cluster IP", port: port.port)) -j KUBE-SVC-\(suffix)")
+    for ingress in service.status.ingress where !ingress.ip.isEmpty {
+      nat.append(
+        "-A KUBE-SERVICES \(match(ingress.ip, name + " loadbalancer IP", port: port.port)) -j KUBE-EXT-\(suffix)"
+      )
+    }
+    if port.nodePort > 0 {
+      nat.append("-A KUBE-NODEPORTS \(match(nil, name, port: port.nodePort)) -j KUBE-EXT-\(suffix)")
+      nat += ["KUBE-MARK-MASQ", "KUBE-SVC-" + suffix].map { "-A KUBE-EXT-\(suffix) -j \($0)" }
+    }
+    for (index, backend) in backends.enumerated() {
+      let address = "\(backend.ip):\(backend.port)"
+      let (chain, left) = (
+        "KUBE-SEP-" + Self.suffix(name + scheme + address), backends.count - index
+      )
+      let digits = String(100_000_000_000 + 100_000_000_000 / left).dropFirst()
+      let choice = left == 1 ? "" : " -m statistic --mode random --probability 0." + digits
+      nat += [
+        "-A KUBE-SVC-\(suffix) \(Self.comment("\(name) -> \(address)"))\(choice) -j \(chain)",
+        "-A \(chain) -s \(backend.ip)/32 \(Self.comment(name)) -j KUBE-MARK-MASQ",
+        "-A \(chain) -p \(scheme) \(Self.comment(name)) -m \(scheme) -j DNAT --to-destination \(address)",
+      ]
+    }
+  }
+
+  private static func comment(_ text: String) -> String { "-m comment --comment \"\(text)\"" }
+
+  /// Sixteen base32 characters that depend on the text alone.
+  private static func suffix(_ text: String) -> String {
+    let alphabet = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZ234567")
+    var draws = Draws(SandboxID(componentPod: text, revision: 0).rawValue, 0)
+    return String((0..<16).map { _ in alphabet[Int(draws.below(32))] })
+  }
+}

@@ -1,0 +1,51 @@
+import Basics
+import ContainerModel
+import Engine
+
+/// `openssl x509`, for a certificate's names and dates.
+struct OpenSSL: NodeProgram {
+  mutating func step(_ io: inout ProgramIO, in world: inout World) {
+    var words = io.arguments.dropFirst().map { String($0.drop { $0 == "-" }) }
+    var (path, text): (String, String?) = ("<stdin>", io.call.input)
+    if let index = words.firstIndex(of: "in"), index + 1 < words.count {
+      path = words[index + 1]
+      text = world[filesOf: io.host][io.resolve(path)]
+      words.removeSubrange(index...index + 1)
+    }
+    guard io.arguments.first == "x509",
+      words.allSatisfy(
+        ["noout", "text", "dates", "startdate", "enddate", "subject", "issuer"].contains)
+    else { return io.refuse() }
+    guard let text else {
+      return io.fail(
+        "Could not open file or uri for loading certificate from \(path): No such file or directory"
+      )
+    }
+    guard let certificate = NodeCertificate(text) else {
+      return io.fail("Could not find certificate from \(path)")
+    }
+    let dates = [certificate.notBefore, certificate.notAfter].map {
+      $0.formatted("%b %e %T %Y GMT") ?? ""
+    }
+    for word in words {
+      if word == "subject" { io.print("subject=CN=" + certificate.subject) }
+      if word == "issuer" { io.print("issuer=CN=" + certificate.issuer) }
+      if word == "dates" || word == "startdate" { io.print("notBefore=" + dates[0]) }
+      if word == "dates" || word == "enddate" { io.print("notAfter=" + dates[1]) }
+      guard word == "text" else { continue }
+      io.print(
+        """
+        Certificate:
+            Data:
+                Version: 3 (0x2)
+                Issuer: CN=\(certificate.issuer)
+                Validity
+                    Not Before: \(dates[0])
+                    Not After : \(dates[1])
+                Subject: CN=\(certificate.subject)
+        """)
+    }
+    if !words.contains("noout") { io.write(certificate.text) }
+    io.exit()
+  }
+}

@@ -1,0 +1,100 @@
+import Basics
+import ContainerModel
+import Engine
+import KubeAPI
+import SimulationKernel
+
+extension World {
+  /// The machine that `[root@]NAME` names, if another machine can log in to it.
+  fileprivate mutating func reach(_ place: String, _ io: inout ProgramIO) -> HostID? {
+    do {
+      let host = try checkLogin(to: place.cut(at: "@")?.after ?? place, from: io.host)
+      open(host)
+      return host
+    } catch {
+      io.fail(error.message, code: 255)
+      return nil
+    }
+  }
+}
+
+/// Copies files between machines.
+struct SecureCopy: NodeProgram {
+  mutating func step(_ io: inout ProgramIO, in world: inout World) {
+    let arguments = Arguments(io.call.words)
+    guard arguments.hasOnly("rpq"), arguments.operands.count > 1 else { return io.refuse() }
+    var places: [(host: HostID, path: String)] = []
+    for operand in arguments.operands {
+      guard let (name, path) = operand.cut(at: ":") else {
+        places.append((io.host, io.resolve(operand)))
+        continue
+      }
+      guard let host = world.reach(name, &io) else { return }
+      places.append((host, NodeFiles.resolve(String(path.trimmingPrefix("~/")), in: "/root")))
+    }
+    let target = places.removeLast()
+    for (host, path) in places {
+      let (source, there) = (world[filesOf: host], world[filesOf: target.host])
+      let destination =
+        there.isDirectory(target.path)
+        ? NodeFiles.resolve(path.baseName, in: target.path) : target.path
+      for missing in [
+        source.exists(path) ? nil : path,
+        there.isDirectory(NodeFiles.resolve("..", in: destination)) ? nil : destination,
+      ] {
+        if let missing { return io.fail("scp: \(missing): No such file or directory") }
+      }
+      guard source[path] != nil || arguments.has("r") else {
+        return io.fail("scp: \(path): not a regular file")
+      }
+      let time = world.wallClock(of: target.host)
+      for file in source.files(below: NodeFiles.resolve("..", in: path))
+      where file.path.isWithin(path) {
+        world[filesOf: target.host].write(
+          source[file.path] ?? "", to: destination + file.path.dropFirst(path.count), at: time,
+          size: file.size)
+      }
+    }
+    io.exit()
+  }
+}
+
+/// `ssh NODE COMMAND` from one machine to another.
+struct RemoteCommand: NodeProgram {
+  private var terminal: UInt64?
+  private var cursor: Int = 0
+
+  mutating func step(_ io: inout ProgramIO, in world: inout World) {
+    guard let terminal else { return begin(&io, &world) }
+    let update = world.terminal(terminal, after: cursor)
+    cursor = update.cursor
+    for chunk in update.chunks {
+      io.write(String(decoding: chunk.bytes, as: UTF8.self), isError: chunk.isError)
+    }
+    switch update.end {
+    case .exited(let code)?: io.exit(code)
+    case .dropped(let reason)?: io.fail(reason, code: 255)
+    case nil: return
+    }
+    interrupt(in: &world)
+  }
+
+  private mutating func begin(_ io: inout ProgramIO, _ world: inout World) {
+    guard io.arguments.count > 1, io.arguments[0].first != "-" else {
+      return io.refuse("ssh from a node without a command; type exit, and log in from outside")
+    }
+    guard let host = world.reach(io.arguments[0], &io) else { return }
+    // A number that no client's terminal has.
+    var id = 1 << 41 + world.events
+    while world.hasTerminal(id) { id += 1 }
+    let login = NodeLogin(
+      host: world.hosts[host].name, terminal: id,
+      command: io.arguments.dropFirst().joined(separator: " "))
+    do { try world.carryOut(.ssh(login)) } catch { return io.fail(error.message, code: 255) }
+    terminal = id
+  }
+
+  mutating func interrupt(in world: inout World) {
+    if let terminal { _ = try? world.carryOut(.terminal(terminal, .close)) }
+  }
+}
