@@ -12,7 +12,9 @@ public struct RESTDocument: Sendable {
   /// Whether the response depends on the API server reaching etcd.
   public var needsEtcd: Bool { HealthChecks(url)?.needsEtcd ?? false }
 
-  public func response(isEtcdHealthy: Bool) -> RESTResponse {
+  public func response(isEtcdHealthy: Bool, version: String = ServerVersion.gitVersion)
+    -> RESTResponse
+  {
     if let checks: HealthChecks = HealthChecks(url) {
       return checks.response(isEtcdHealthy: isEtcdHealthy)
     }
@@ -25,7 +27,7 @@ public struct RESTDocument: Sendable {
       return RESTResponse(
         body: JSONValue.fields(["paths": paths.sorted()]).encoded(pretty: true, indent: 2))
     case "/version":
-      return RESTResponse(body: ServerVersion.server.encoded(pretty: true, indent: 2))
+      return RESTResponse(body: ServerVersion.server(version).encoded(pretty: true, indent: 2))
     case "/metrics":
       return RESTResponse(
         APIStatus(code: 404, reason: .notFound, message: "Orrery does not simulate /metrics"))

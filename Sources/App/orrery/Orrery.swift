@@ -55,6 +55,8 @@ struct ClusterOptions: ParsableArguments {
   var flags: [String] = []
   @Option(help: "One node, no demo, and the names and StorageClass of this tool: kind or minikube.")
   var like: String?
+  @Option(help: "The version that the cluster starts at: 1.35 or 1.36. Default: 1.36.")
+  var kubernetesVersion: String?
   @Option(help: "A file of image profiles, for the images of a course.") var images: String?
 
   mutating func validate() throws {
@@ -72,6 +74,9 @@ struct ClusterOptions: ParsableArguments {
     }
     if let like, LocalCluster(rawValue: like) == nil {
       throw ValidationError("--like \(like): expected kind or minikube")
+    }
+    if let kubernetesVersion, KubernetesVersion(series: kubernetesVersion) == nil {
+      throw ValidationError("--kubernetes-version \(kubernetesVersion): expected 1.35 or 1.36")
     }
     for text in flags {
       guard let flag = ClusterSpec.ComponentFlag(text) else {
@@ -113,6 +118,7 @@ struct ClusterOptions: ParsableArguments {
     } catch {
       Failure.badInput(error.description)
     }
+    result.version = kubernetesVersion.flatMap(KubernetesVersion.init(series:)) ?? spec.version
     if let seed { result.seed = seed }
     result.flags += flags.compactMap { ClusterSpec.ComponentFlag($0) }
     if let problem = RaftTiming(result).problem { Failure.badInput("etcd: \(problem)") }

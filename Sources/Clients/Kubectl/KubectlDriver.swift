@@ -24,6 +24,7 @@ package struct KubectlDriver: Sendable {
       guard let response = cluster.takeAnswer(request.id) else { continue }
       open.removeAll { $0.id == request.id }
       lastResponseAt = cluster.now
+      invocation.versions.server = cluster.serverGitVersion
       invocation.receive(request.token, response, now: cluster.wallClock)
     }
     if let number = invocation.watchNumber, let batch = cluster.takeWatchEvents(number) {
@@ -52,6 +53,8 @@ package protocol KubectlTransport {
   var now: Tick { get }
   var wallClock: Timestamp { get }
   var seed: UInt64 { get }
+  /// That of the API server which has answered last.
+  var serverGitVersion: String { get }
   /// Returns the ID of the response, or of the watch.
   mutating func send(_ request: APIRequest) -> UInt64?
   mutating func takeAnswer(_ id: UInt64) -> APIResponse?

@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import KubeREST
 import Manifests
 
 /// One run of `kubectl`.
@@ -9,6 +10,10 @@ import Manifests
 public struct KubectlInvocation: Sendable {
   /// Leaves the control characters in a container's output, for a caller that escapes them itself.
   public var keepsControls: Bool = false
+  /// The versions to report. The caller knows which API server answers.
+  public var versions: (client: String, server: String) = (
+    ServerVersion.gitVersion, ServerVersion.gitVersion
+  )
 
   /// A request to send, and the token that identifies its response.
   public struct Outgoing: Sendable {
@@ -260,6 +265,7 @@ public struct KubectlInvocation: Sendable {
   private mutating func advance(_ progress: Progress) {
     guard var verb else { return }
     var io = KubectlIO()
+    io.versions = versions
     switch progress {
     case .begin(let seed):
       io.seed = seed
@@ -303,6 +309,7 @@ struct KubectlIO {
   var failureCode: Int32 = 1
   /// The world's seed. Set only during `begin`.
   fileprivate(set) var seed: UInt64 = 0
+  fileprivate(set) var versions: (client: String, server: String) = ("", "")
 
   /// Text to open in the user's editor. `KubectlVerb.edited` receives the result.
   fileprivate(set) var draft: String?

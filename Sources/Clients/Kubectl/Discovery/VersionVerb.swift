@@ -3,12 +3,10 @@ import KubeAPI
 import KubeREST
 import Manifests
 
-/// `kubectl version`: prints the client and server versions. All simulated API servers have the
-/// same version.
+/// `kubectl version`: prints the client and server versions.
 struct VersionVerb: KubectlVerb {
   static var isReading: Bool { true }
 
-  private static let version: String = ServerVersion.gitVersion
   /// The version built into kubectl 1.36.
   private static let kustomizeVersion = "v5.8.1"
 
@@ -45,16 +43,17 @@ struct VersionVerb: KubectlVerb {
 
   private func print(hasServer: Bool, _ io: inout KubectlIO) {
     var parts: [(String, JSONValue)] = [
-      ("clientVersion", ServerVersion.client), ("kustomizeVersion", .string(Self.kustomizeVersion)),
+      ("clientVersion", ServerVersion.client(io.versions.client)),
+      ("kustomizeVersion", .string(Self.kustomizeVersion)),
     ]
-    if hasServer { parts.append(("serverVersion", ServerVersion.server)) }
+    if hasServer { parts.append(("serverVersion", ServerVersion.server(io.versions.server))) }
     let all = JSONValue.object(JSONObject(parts))
     switch format {
     case "yaml": io.print(all.yaml)
     case "json": io.print(String(decoding: all.encoded(pretty: true, indent: 2), as: UTF8.self))
     default:
-      io.print("Client Version: \(Self.version)\nKustomize Version: \(Self.kustomizeVersion)")
-      if hasServer { io.print("Server Version: \(Self.version)") }
+      io.print("Client Version: \(io.versions.client)\nKustomize Version: \(Self.kustomizeVersion)")
+      if hasServer { io.print("Server Version: \(io.versions.server)") }
     }
   }
 }

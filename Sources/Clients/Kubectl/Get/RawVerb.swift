@@ -67,7 +67,8 @@ struct RawVerb: KubectlVerb {
     let answer: RESTResponse =
       switch route {
       case .refusal(let refusal): refusal
-      case .document(let document): document.response(isEtcdHealthy: isEtcdHealthy)
+      case .document(let document):
+        document.response(isEtcdHealthy: isEtcdHealthy, version: io.versions.server)
       case .call(let call): call.response(response, now: now)
       }
     let text: String = String(decoding: answer.body, as: UTF8.self)

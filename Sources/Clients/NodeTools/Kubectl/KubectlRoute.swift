@@ -10,7 +10,7 @@ struct KubectlRoute: Sendable {
   /// The error of the dial, and when it comes.
   var refusal: (message: String, at: Tick)?
   /// Nil for the load balancer.
-  private var master: String?
+  private(set) var master: String?
   /// The client certificate's subject; nil if the server will not accept it.
   private var user: String?
 
@@ -68,6 +68,9 @@ struct NodeTransport: KubectlTransport {
   var now: Tick { world.pointee.now }
   var wallClock: Timestamp { world.pointee.wallClock }
   var seed: UInt64 { world.pointee.spec.seed }
+  var serverGitVersion: String {
+    (route.master.map(world.pointee.serverVersion(on:)) ?? world.pointee.serverVersion).description
+  }
 
   func send(_ request: APIRequest) -> UInt64? {
     route.refusal == nil ? try? world.pointee.carryOut(.request(route.addressed(request))) : 0

@@ -62,8 +62,9 @@ struct NodeKubectl: NodeProgram {
     var context = KubectlContext(
       namespace: namespace, files: ShellFiles(files: world[filesOf: io.host], call: io.call))
     context.kubeconfig = file.omittingKeys
-    let invocation = KubectlInvocation(
+    var invocation = KubectlInvocation(
       words, isInteractive: true, context: context.discovering(world.registry))
+    invocation.versions.client = world.installedVersion(of: "kubectl", on: io.host).description
     guard invocation.context.namespace != namespace else { return invocation }
     var contexts = file.items("contexts")
     guard let path, var fields = file.objectValue, var first = contexts.first?.objectValue else {

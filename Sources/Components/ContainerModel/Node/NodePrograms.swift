@@ -19,12 +19,14 @@ public struct ProgramOutput: Sendable {
   public var pieces: [(text: String, isError: Bool)] = []
   /// What the program was asked for and does not simulate.
   public var unsimulated: String?
+  /// The program waits for a line of standard input, which comes as a call without words.
+  public var wantsLine: Bool = false
   /// Nil while it runs.
   public var exitCode: Int32?
 
   public init() {}
 
-  public var isEmpty: Bool { pieces.isEmpty && unsimulated == nil && exitCode == nil }
+  public var isEmpty: Bool { pieces.isEmpty && !wantsLine && unsimulated == nil && exitCode == nil }
 }
 
 // The shell on a node: `chroot /host`, and the programs that the world runs for it.
@@ -97,7 +99,24 @@ extension Shell {
     return true
   }
 
+  /// Hands the waiting program a line of input; false until there is one.
+  mutating func answerProgram() -> Bool {
+    let (text, isComplete) = input()
+    guard isComplete || text.utf8.contains(10) else { return false }
+    let line = String(decoding: text.utf8.prefix { $0 != 10 }, as: UTF8.self)
+    consumeInput(bytes: line.utf8.count + 1)
+    guard case .program(let number)? = process.frames.last else { return true }
+    let call = ProgramCall(words: [], variables: [:], directory: "", input: line, terminal: nil)
+    calls.append((number, call))
+    return true
+  }
+
   mutating func show(_ output: ProgramOutput) {
+    if output.wantsLine {
+      var question = ProgramOutput()
+      question.wantsLine = true
+      push(.programOutput(question))
+    }
     for piece in output.pieces { write(piece.text, to: process.streams[piece.isError ? 2 : 1]) }
     if let subject = output.unsimulated { assume(subject) }
     guard let code = output.exitCode else { return }

@@ -56,6 +56,8 @@ extension Shell {
     case .follow(let path, let offset, let poll): return follow(path, from: offset, poll: poll)
     case .request, .program: return false
     case .call(let words): return call(words)
+    case .programOutput(let output) where output.wantsLine && output.pieces.isEmpty:
+      return answerProgram()
     case .programOutput(let output): show(output)
     case .response(let client, let response): process.status = report(response, to: client)
     case .serve(let server):

@@ -92,7 +92,8 @@ public struct APIDispatcher: ClientGateway {
         of: access, user: caller.user,
         credentials: caller.credentials, at: timeline.wallClock(on: origin.master))
       let isHealthy: Bool = timeline.linearizableStore(through: origin.master) != nil
-      exchange.finish(.access(refusal: refusal, isEtcdHealthy: isHealthy))
+      let version: String = timeline.serverVersion(on: origin.master).description
+      exchange.finish(.access(refusal: refusal, isEtcdHealthy: isHealthy, version: version))
     case .precheck(let request):
       var refusal: APIStatus?
       if case .response(.status(let status), _) = timeline.read(
@@ -101,7 +102,7 @@ public struct APIDispatcher: ClientGateway {
       {
         refusal = status
       }
-      exchange.finish(.access(refusal: refusal, isEtcdHealthy: true))
+      exchange.finish(.access(refusal: refusal, isEtcdHealthy: true, version: ""))
     case .terminal(let unsigned, let link):
       var request = caller.signed(unsigned)
       request.options.origin = origin

@@ -40,9 +40,11 @@ struct RequestHandler: Sendable {
       let takesPrecedence: Bool = resource != nil || refusal?.code == 401 || caller.isAnonymous
       response = refusal.flatMap { takesPrecedence ? RESTResponse($0) : nil } ?? problem
     case .document(let document):
-      let (refusal, isHealthy): (APIStatus?, Bool) = try await access(
+      let (refusal, isHealthy, version): (APIStatus?, Bool, String) = try await access(
         AccessAttributes(verb: "get", path: document.path), caller)
-      response = refusal.map { RESTResponse($0) } ?? document.response(isEtcdHealthy: isHealthy)
+      response =
+        refusal.map { RESTResponse($0) }
+        ?? document.response(isEtcdHealthy: isHealthy, version: version)
     case .call(let call) where call.terminal != nil || call.request.subresource == .portforward:
       return try await upgrade(call, for: caller, request, writer)
     case .call(let call) where call.request.verb == .watch:
@@ -101,11 +103,12 @@ struct RequestHandler: Sendable {
 
   private func access(
     _ attributes: AccessAttributes, _ caller: Caller
-  ) async throws -> (refusal: APIStatus?, isEtcdHealthy: Bool) {
-    for await case .access(let refusal, let isHealthy) in ask(.access(attributes), for: caller)
-      .replies
-    {
-      return (refusal, isHealthy)
+  ) async throws -> (refusal: APIStatus?, isEtcdHealthy: Bool, version: String) {
+    for await case .access(let refusal, let isHealthy, let version) in ask(
+      .access(attributes), for: caller
+    )
+    .replies {
+      return (refusal, isHealthy, version)
     }
     throw Disconnected()
   }

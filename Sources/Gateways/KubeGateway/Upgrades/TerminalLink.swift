@@ -32,6 +32,7 @@ final class TerminalLink: Sendable {
       case .bytes(let bytes): $0.bytes += bytes
       case .resize: $0.size = input
       case .end, .close: $0.end = input
+      case .edited: break
       }
       if $0.bytes.count >= Self.window { socket.setReading(false) }
     }

@@ -40,10 +40,14 @@ extension World {
     }
     let command: [String] = pod.spec.containers[0].command.map { expand($0, on: process.host) }
     pod.spec.containers[0].command = command + flags
+    pod.spec.containers[0].image = expand(pod.spec.containers[0].image, on: process.host)
     return pod
   }
 
   func expanded(_ object: APIObject) -> APIObject {
+    if object.kind == .daemonSet {
+      return (try? APIObject(json: JSONParser.parse(expand(object.json().text(), on: 0)))) ?? object
+    }
     guard var map: ConfigMap = object.configMap else { return object }
     for entry in map.data.entries { map.data[entry.key] = expand(entry.value, on: 0) }
     return map.boxed
@@ -64,6 +68,7 @@ extension World {
     case "HOST": hosts[host].name
     case "IP": hosts[host].ip
     case "ENDPOINT": ControlPlaneEndpoint.ip + ":6443"
+    case "VERSION": initialVersion(of: host).description
     case "PODS": podNetwork.text
     case "ETCD" where spec.etcd == .stacked: "https://127.0.0.1:2379"
     case "ETCD": etcdMemberNames.map { EtcdLaunch.clientURL($0) }.joined(separator: ",")

@@ -43,6 +43,8 @@ extension World {
     let ip: String = Self.address(block, hosts.count { $0.ip.hasPrefix("10.\(block).") } + 1)
     addHost(machine.name, isMaster ? .master : .worker, zone: machine.zone, ip: ip)
     machineChanges.added[host] = machine
+    machineChanges.versions[host] = Self.version(
+      configuredIn: object(.configMap, ObjectKey(namespace: "kube-system", name: "kubeadm-config")))
     machineChanges.noteChange(of: hosts[host])
     if isMaster, spec.etcd == .stacked {
       // It learns its own ID and the cluster's from its peers when it starts.

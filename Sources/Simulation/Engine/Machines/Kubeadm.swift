@@ -25,7 +25,10 @@ extension World {
   mutating func stepKubeadm(on host: HostID, cause: TraceID) {
     switch machineChanges.phases[host] {
     case .addingLearner, .promotingLearner: joinEtcdAsLearner(host, cause: cause)
-    case .removingMember: leaveEtcd(host, cause: cause)
+    case .removingMember:
+      let laptop: HostID = processes[processes.user].host
+      // The request comes from the user's machine, so that a dead master can be removed too.
+      if leaveEtcd(host, from: laptop, cause: cause) { decommission(host, cause: cause) }
     case .deletingNode(let request): deleteNode(of: host, after: request, cause: cause)
     case nil: break
     }
@@ -43,7 +46,7 @@ extension World {
     }
   }
 
-  func etcdMember(on host: HostID, in state: AppliedState) -> ClusterMember? {
+  package func etcdMember(on host: HostID, in state: AppliedState) -> ClusterMember? {
     state.members.first {
       $0.name == hosts[host].name || $0.peerURLs.contains(where: hosts[host].hasPeerURL)
     }
@@ -73,17 +76,15 @@ extension World {
     }
   }
 
-  /// Sends the request from the user's machine, so that a dead master can be removed too.
-  private mutating func leaveEtcd(_ host: HostID, cause: TraceID) {
-    let laptop: HostID = processes[processes.user].host
-    guard let leader: Int = etcdLeader(reachableFrom: laptop),
+  /// Asks for the next change that takes a host's member out of etcd. True once it has gone.
+  package mutating func leaveEtcd(_ host: HostID, from client: HostID, cause: TraceID) -> Bool {
+    guard let leader: Int = etcdLeader(reachableFrom: client),
       let state: AppliedState = etcd.members[leader].state
-    else { return }
-    guard let member: ClusterMember = etcdMember(on: host, in: state) else {
-      return decommission(host, cause: cause)
-    }
+    else { return false }
+    guard let member: ClusterMember = etcdMember(on: host, in: state) else { return true }
     guard member.id == etcd.members[leader].id else {
-      return ask(leader, .memberRemove(id: member.id), from: laptop, cause: cause)
+      ask(leader, .memberRemove(id: member.id), from: client, cause: cause)
+      return false
     }
     // Transferring leadership first avoids an election.
     let successor: ClusterMember? = state.members.first { other in
@@ -92,7 +93,33 @@ extension World {
       return process.isRunning && machineChanges.phases[process.host] == nil
         && isOpen(host, process.host)
     }
-    if let successor { ask(leader, .moveLeader(to: successor.id), from: laptop, cause: cause) }
+    if let successor { ask(leader, .moveLeader(to: successor.id), from: client, cause: cause) }
+    return false
+  }
+
+  /// What `kubeadm reset` does to the processes, and to the data of a local etcd member.
+  package mutating func removeContainers(on host: HostID, cause: TraceID) {
+    if machineChanges.phases[host] != .removingMember { machineChanges.phases[host] = nil }
+    if let runtime: Process = process(.containerRuntime, on: host), runtime.isRunning {
+      runtimes[runtime.index].powerLost()
+      startRuntime(runtime.id, cause: cause)
+    }
+    for id in hosts[host].processes where processes[id].container != nil {
+      processes[id].container?.isWanted = false
+      processes[id].container?.waiting = nil
+      stopForMaintenance(id, cause: cause)
+      processes[id].container?.starts = 0
+      if processes[id].role == .etcd { etcd.disks[processes[id].index].erase() }
+    }
+  }
+
+  /// Has a master whose member has left etcd join it again.
+  package mutating func rejoinEtcd(_ host: HostID, cause: TraceID) {
+    guard let own: Process = process(.etcd, on: host) else { return }
+    etcd.disks[own.index].erase()
+    etcd.launches[own.index] = EtcdLaunch(
+      memberID: .max, clusterID: 0, initialCluster: [], joinsExisting: true)
+    beginKubeadm(.addingLearner, on: host, cause: cause)
   }
 
   /// One attempt is enough: the cloud controller manager also deletes a Node without a machine.

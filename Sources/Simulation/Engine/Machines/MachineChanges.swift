@@ -15,6 +15,8 @@ package struct MachineChanges: Sendable {
   }
 
   var added: LookupTable<HostID, ClusterSpec.Machine> = LookupTable()
+  /// The cluster's version when each was added.
+  var versions: LookupTable<HostID, KubernetesVersion> = LookupTable()
   package var phases: LookupTable<HostID, Phase> = LookupTable()
   /// A cache key that differs between worlds with different machines.
   package private(set) var version: UInt64 = 0

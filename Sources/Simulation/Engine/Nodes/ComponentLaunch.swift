@@ -30,6 +30,7 @@ extension World {
       let container = pod.spec.containers.first
     else { return }
     try checkContainer(of: pod, against: usual, on: process.host)
+    launch.version = KubernetesVersion(image: container.image)
     launch.commandLine = container.command + container.args
     let flags = CommandFlags(launch.commandLine.dropFirst())
     let usualFlags = CommandFlags(usual.command.dropFirst())

@@ -62,6 +62,7 @@ extension World {
   mutating func readKubeletFiles(on host: HostID, into launch: inout Launch) throws(LaunchFailure) {
     func fatal(_ text: String) -> LaunchFailure { LaunchFailure(Process.Role.kubelet.fatal(text)) }
     let (files, missing) = (self[filesOf: host], "no such file or directory")
+    launch.version = installedVersion(of: "kubelet", on: host)
     launch.commandLine = kubeletCommand(on: host)
     let program = launch.commandLine.first ?? ""
     guard program == "/usr/bin/kubelet" else {

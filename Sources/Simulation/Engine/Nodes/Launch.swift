@@ -12,6 +12,7 @@ package struct Launch: Sendable {
   /// Why it cannot reach the API server that its kubeconfig names.
   package var dialError: String?
   var certificatesExpire: Timestamp?
+  var version: KubernetesVersion?
   /// Lines for its log.
   var remarks: [String] = []
   package var failure: LaunchFailure?

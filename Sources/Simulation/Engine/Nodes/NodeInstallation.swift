@@ -14,6 +14,7 @@ extension World {
     for field in KubeadmManifests.nodeFiles where isNode {
       files.write(defaultFile(field.key), to: field.key, at: installedAt)
     }
+    if isNode { installPackages(in: &files, of: host) }
     for unit in isNode ? ["containerd", "kubelet"] : ["etcd"] {
       files.write("", to: NodePath.link(enabling: unit), at: installedAt)
     }
@@ -46,8 +47,13 @@ extension World {
     return software.text(of: .fields(["staticPodPath": NodePath.manifests]))
   }
 
-  func defaultManifest(of process: Process) -> String {
-    software.text(of: staticPod(of: process)?.boxed.json().withoutStatus ?? .null)
+  /// - Parameter version: nil for the one that the machine was set up with.
+  package func defaultManifest(of process: Process, at version: KubernetesVersion? = nil) -> String {
+    var pod = staticPod(of: process)
+    if let version, let image = pod?.spec.containers[0].image, process.role != .etcd {
+      pod?.spec.containers[0].image = image.prefix { $0 != ":" } + ":\(version)"
+    }
+    return software.text(of: pod?.boxed.json().withoutStatus ?? .null)
   }
 
   /// With the kubelet's flags from the cluster's specification.

@@ -100,6 +100,10 @@ extension World {
     _ call: ProgramCall, for caller: PodMachine.ProgramCaller, on host: HostID, isInPod: Bool
   ) {
     open(host)
+    if call.words.isEmpty {
+      nodes.modify(host) { $0.answers.append((caller, call.input)) }
+      return
+    }
     let run = RunningProgram(
       program: software.program(named: call.words[0]), call: call, caller: caller, isInPod: isInPod,
       due: now + .milliseconds(5))
@@ -136,6 +140,9 @@ extension World {
     }
     guard run.due <= now else { return true }
     var io = ProgramIO(host: host, call: run.call, output: run.output)
+    if let index = nodes[host]?.answers.firstIndex(where: { $0.caller == run.caller }) {
+      nodes.modify(host) { io.answer = $0.answers.remove(at: index).line }
+    }
     if run.program == nil { io.refuse() }
     if io.output.exitCode == nil { run.program?.step(&io, in: &self) }
     for other in nodes.sortedKeys { noticeFiles(on: other) }

@@ -44,6 +44,9 @@ public struct ProgramIO: Sendable {
   public var pause: Span = .milliseconds(20)
   public internal(set) var output: ProgramOutput = ProgramOutput()
 
+  /// The line that was typed after `ask`, in the one step that follows it.
+  public internal(set) var answer: String?
+
   /// The words after the program's name.
   public var arguments: [String] { Array(call.words.dropFirst()) }
 
@@ -51,6 +54,12 @@ public struct ProgramIO: Sendable {
 
   public mutating func write(_ text: String, isError: Bool = false) {
     if !text.isEmpty { output.pieces.append((text, isError)) }
+  }
+
+  /// Writes a question. At the end of standard input, the answer is empty.
+  public mutating func ask(_ question: String) {
+    write(question)
+    output.wantsLine = true
   }
 
   public mutating func print(_ line: String) { write(line + "\n") }

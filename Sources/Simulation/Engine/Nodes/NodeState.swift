@@ -21,6 +21,8 @@ package struct NodeState: Sendable {
 
   var shells: PodMachine?
   var programs: [RunningProgram] = []
+  /// Lines of input that programs have asked for and not yet taken.
+  var answers: [(caller: PodMachine.ProgramCaller, line: String)] = []
   var wake: Tick?
 }
 

@@ -45,6 +45,7 @@ public struct ClusterSpec: Sendable, Equatable {
   public var hasKubeSystem: Bool = true
   /// The wall time at power-on.
   public var startTime: Timestamp = .powerOn
+  public var version: KubernetesVersion = .latest
   public var like: LocalCluster?
   /// Image profiles, in addition to the built-in ones.
   public var images: [JSONValue] = []

@@ -94,7 +94,9 @@ extension World {
   }
 
   /// Applies `--kube-api-qps` and `--kube-api-burst`, if they are set for the component.
-  private func setClientLimits(of role: Process.Role, on host: HostID, qps: inout Int, burst: inout Int) {
+  private func setClientLimits(
+    of role: Process.Role, on host: HostID, qps: inout Int, burst: inout Int
+  ) {
     let (spec, component) = (spec(of: role, on: host), role.name)
     func limit(_ name: String) -> Int? {
       spec.flag(component, name).flatMap(Int.init).flatMap { $0 > 0 ? $0 : nil }
@@ -152,6 +154,8 @@ extension World {
     var config = KubeletConfig(nodeName: hosts[host].name, seed: seed)
     config.nodeIP = hosts[host].ip
     config.isCloudProviderExternal = true
+    config.version =
+      (process(.kubelet, on: host).map { version(of: $0.id) } ?? spec.version).description
     let machine = machineChanges.added[host] ?? spec.machines.first { $0.name == hosts[host].name }
     if let cpu = machine?.cpu { config.capacity["cpu"] = cpu }
     if let memory = machine?.memory { config.capacity["memory"] = memory }

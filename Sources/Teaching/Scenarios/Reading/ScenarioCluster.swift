@@ -12,7 +12,7 @@ extension ScenarioParser {
       tree,
       [
         "masters", "workers", "zones", "etcd", "etcdMembers", "seed", "machines", "flags",
-        "kubeSystem", "like", "images", "startTime",
+        "kubeSystem", "like", "images", "startTime", "version",
       ])
     var topology = ClusterSpec.EtcdTopology.stacked
     if let etcd = tree["etcd"] {
@@ -38,6 +38,12 @@ extension ScenarioParser {
       spec.like = LocalCluster(rawValue: try text(like))
       guard let tool = spec.like else { throw problem(like, "expected kind or minikube") }
       tool.rename(&spec.machines)
+    }
+    if let version = tree["version"] {
+      guard let release = KubernetesVersion(series: try text(version)) else {
+        throw problem(version, "expected 1.35 or 1.36")
+      }
+      spec.version = release
     }
     if let start = tree["startTime"] {
       let latest = Timestamp(microseconds: 7_000_000_000_000_000)

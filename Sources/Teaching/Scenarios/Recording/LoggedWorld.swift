@@ -11,6 +11,7 @@ struct LoggedWorld: APIAccess, EtcdAccess {
   var now: Tick { world.now }
   var wallClock: Timestamp { world.wallClock }
   var seed: UInt64 { world.spec.seed }
+  var serverVersion: KubernetesVersion { world.serverVersion }
   var etcdHosts: [String] { world.etcdHosts }
   var runningEtcdHosts: [String] { world.runningEtcdHosts }
   var etcdInitialCluster: [(name: String, peerURLs: [String])] { world.etcdInitialCluster }
@@ -28,6 +29,8 @@ struct LoggedWorld: APIAccess, EtcdAccess {
 
   mutating func takeAnswer(_ id: UInt64) -> APIResponse? { world.takeAnswer(id) }
   mutating func takeWatchEvents(_ id: UInt64) -> WatchEvents? { world.takeWatchEvents(id) }
-  func terminal(_ id: UInt64, after cursor: Int) -> TerminalUpdate { world.terminal(id, after: cursor) }
+  func terminal(_ id: UInt64, after cursor: Int) -> TerminalUpdate {
+    world.terminal(id, after: cursor)
+  }
   mutating func step(through deadline: Tick) -> Bool { world.step(through: deadline) }
 }

@@ -5,12 +5,15 @@ import Kubectl
 
 /// What a kubectl command needs from a world, a timeline, or a world whose inputs are logged.
 package protocol APIAccess: KubectlTransport {
+  var serverVersion: KubernetesVersion { get }
   mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64?
   func terminal(_ id: UInt64, after cursor: Int) -> TerminalUpdate
   mutating func step(through deadline: Tick) -> Bool
 }
 
 extension APIAccess {
+  package var serverGitVersion: String { serverVersion.description }
+
   package mutating func send(_ request: APIRequest) -> UInt64? { try? apply(.request(request)) }
 
   /// Runs a command to its end, advancing virtual time only as needed and by at most `span`.
