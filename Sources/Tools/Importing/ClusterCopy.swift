@@ -14,6 +14,8 @@ public struct ClusterCopy {
   /// The entries of the scenario's `pods:`.
   var groups: [JSONValue] = []
   let dump: Dump
+  /// The first value of a wrong type. An API server prints none, so the dump is damaged.
+  private var damage: String?
 
   /// - Parameter source: the name of the dump in errors.
   public init(_ dump: Dump, source: String) throws(ManifestProblem) {
@@ -25,6 +27,9 @@ public struct ClusterCopy {
     copyWorkloads(pods)
     copyVolumes()
     fitNodes()
+    if let damage {
+      throw ManifestProblem(SourceLocation(file: source), "the dump is damaged: " + damage)
+    }
     for (kind, count) in dump.skipped { report.skip(kind: kind, count) }
     report.countKept(self)
   }
@@ -61,19 +66,20 @@ public struct ClusterCopy {
   /// The object, without any fields that Kubernetes 1.36 lacks. A refusal is reported.
   mutating func accepted(_ json: JSONValue) -> (object: APIObject, json: JSONValue)? {
     var unknown: [String]? = []
-    let problem: String
+    func described(_ problem: String) -> String {
+      let key = ObjectKey(
+        namespace: json.text(at: "metadata.namespace"), name: json.text(at: "metadata.name"))
+      return "\(json.string("kind")) \(key.text) (\(problem.prefix(200)))"
+    }
     do {
       let object = try APIObject(json: json, as: nil, unknown: &unknown)
-      guard let found = Preload.problem(in: object) else {
+      guard let problem = Preload.problem(in: object) else {
         return (object, unknown == [] ? json : object.json())
       }
-      problem = found
+      report.skip("Invalid objects", described(problem))
     } catch {
-      problem = error.reason
+      damage = damage ?? described(error.reason)
     }
-    let key = ObjectKey(
-      namespace: json.text(at: "metadata.namespace"), name: json.text(at: "metadata.name"))
-    report.skip("Invalid objects", "\(json.string("kind")) \(key.text) (\(problem.prefix(200)))")
     return nil
   }
 

@@ -70,6 +70,7 @@ struct DumpReadingTests {
     let bomb = (1...9).map { "a\($0): &a\($0) [\(String(repeating: "*a\($0 - 1),", count: 9))]\n" }
     let chain = (1...200).map { "a\($0): &a\($0) [*a\($0 - 1)]\n" }
     let cases: [(String, String)] = [
+      (Imported.managed.replacing("replicas: 2", with: "replicas: two"), "damaged"),
       ("a0: &a0 x\n\(chain.joined())", "100 levels"),
       (Imported.managed + "---\n" + other, "mixes two clusters"),
       (

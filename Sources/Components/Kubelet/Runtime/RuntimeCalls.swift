@@ -63,7 +63,7 @@ extension ContainerRuntime {
   }
 
   /// Allocated addresses stay reserved if the new network contains them.
-  private mutating func setNetwork(_ cidr: String) {
+  package mutating func setNetwork(_ cidr: String) {
     addresses = AddressPool(cidr: cidr)
     for (_, sandbox) in sandboxes where sandbox.isReady { addresses?.reserve(sandbox.address) }
   }

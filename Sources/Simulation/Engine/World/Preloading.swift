@@ -28,7 +28,11 @@ extension World {
   mutating func preload() {
     var stored = PreloadedObjects(spec)
     for (number, host) in hosts.filter({ $0.role == .master || $0.role == .worker }).enumerated() {
-      stored.add(registeredNode(host, number: number).boxed)
+      let node = registeredNode(host, number: number)
+      stored.add(node.boxed)
+      // Without its network a node would be NotReady at first, and evict impatient pods.
+      guard let runtime = process(.containerRuntime, on: host.id) else { continue }
+      runtimes[runtime.index].setNetwork(node.spec.podCIDR)
     }
     stored.addPreload()
     var pulled: Set<[String]> = []

@@ -245,5 +245,9 @@ items:
     name: queue-0
     namespace: other
     ownerReferences: [{apiVersion: apps.kruise.io/v1beta1, kind: StatefulSet, name: queue, controller: true}]
-  spec: {nodeName: b, nodeSelector: {pool: relabelled}, containers: [{name: queue, image: redis}]}
+  spec:
+    nodeName: b
+    nodeSelector: {pool: relabelled}
+    tolerations: [{key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 0}]
+    containers: [{name: queue, image: redis}]
 kind: List
