@@ -26,19 +26,26 @@ struct PictureTests {
   }
 
   @Test func aRolloutIsToldToItsEnd() {
-    var desk = Desk(picture: (80, 24))
+    var desk = Desk(picture: (80, 24)) { $0.isBig = true }
     desk.command("set image deployment/web nginx=nginx:1.28")
     var captions: [String] = []
-    while captions.count < 40, !desk.text.contains("nothing happens") {
+    func isOver() -> Bool {
+      captions.contains { $0.contains("is complete") } && desk.state.observation.pods.userCount == 8
+    }
+    while captions.count < 40 {
       captions.append(desk.caption)
       #expect(!desk.lines[0].contains("available"), "\(desk.text)")
       #expect(!desk.text.contains(/\bwe v/), "\(desk.text)")
+      let pods = desk.state.observation.pods.userPods.filter { !$0.isTerminating }
+      #expect(
+        desk.text.contains("pods \(pods.count(where: \.isReady))/\(pods.count)"), "\(desk.text)")
+      if isOver() { break }
       desk.press("N")
       desk.settle()
     }
     #expect(captions.contains { $0.contains("wants 5 pods of web v1") }, "\(captions)")
     #expect(captions.contains { $0.contains("is removed from etcd") }, "\(captions)")
-    #expect(desk.state.observation.pods.userCount == 8 && !desk.text.contains("web v1"))
+    #expect(isOver() && !desk.text.contains("web v1"))
   }
 
   @Test func refusedRequestsAreExplainedWhenNothingIsBroken() {

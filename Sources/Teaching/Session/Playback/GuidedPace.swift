@@ -203,7 +203,7 @@ extension ClusterSession {
     let horizon = search.since + Search.horizon
     while !pace.skipToQueuedStep() {
       guard timeline.now < horizon else {
-        if showLastRepeat(&pace, of: search) { return }
+        if showEnding(&pace, of: search) { return }
         giveUp(search, "nothing happens", advice: "make a change, such as f on a node")
         pace = GuidedPace(timeline, level: pace.level)
         return
@@ -219,14 +219,21 @@ extension ClusterSession {
     emit(.arrived)
   }
 
-  /// A story can end in repeats, and stopping short of them would leave its picture unfinished.
-  /// Goes back to the last one that the search passed. Returns false if there is none.
-  private mutating func showLastRepeat(_ pace: inout GuidedPace, of search: Search) -> Bool {
+  /// A story can end in repeats, or in requests that recover, and stopping short of those would
+  /// leave its picture unfinished. Goes back to that end. Returns false if the search passed none.
+  private mutating func showEnding(_ pace: inout GuidedPace, of search: Search) -> Bool {
+    // kube-proxy takes up to a second to follow, and requests are sampled once a second.
+    let lag = TimeSpan.seconds(2)
+    let requests = [search.since, search.since + lag].map {
+      track.moments(upTo: $0, seconds: 1).last?.requests
+    }
+    let passed = pace.skipped.flatMap { $0.at > search.since ? $0 : nil }
+    let isRecovering = requests[0] != 100 && requests[1] == 100
     // The way there is replayed within one frame, so it must be short.
-    guard let last = pace.skipped, last.at > search.since, last.at < search.since + .minutes(1),
-      search.undo(&self)
+    guard let last = passed ?? (isRecovering ? pace.step : nil),
+      last.at < search.since + .minutes(1), search.undo(&self)
     else { return false }
-    let end = last.at + GuidedPace.settleTime
+    let end = max(last.at, search.since) + lag
     while timeline.now < end {
       timeline.advance(to: min(end, timeline.now + .milliseconds(100)))
       pump()

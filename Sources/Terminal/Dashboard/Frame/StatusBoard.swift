@@ -33,10 +33,14 @@ struct StatusBoard {
     // The board shows what is true: a machine that is off is not ready, whatever etcd says.
     let dark = observation.nodes.filter { !$0.isPowered }
     let deadPods = dark.flatMap { observation.pods.pods(on: $0.name) }.count {
-      $0.isReady && !$0.key.isSystemComponent
+      $0.isReady && !$0.isTerminating && !$0.key.isSystemComponent
     }
-    let leaving = observation.pods.userTally.byStatus.filter {
+    let leaving = observation.pods.userTally.entries.filter {
       ["Terminating", "Completed"].contains($0.status)
+    }
+    // A pod that is stopping stays ready for a moment, and counts on neither side.
+    let ready = leaving.reduce(observation.pods.readyCount) {
+      $0 - ($1.state.isReady ? $1.count : 0)
     }
     let users = requests.map {
       Tile(
@@ -49,7 +53,7 @@ struct StatusBoard {
         good: observation.nodes.readyCount - dark.count { $0.ready == "True" },
         all: observation.nodes.count, alert: alert),
       Tile(
-        name: "pods", status: status, good: max(observation.pods.readyCount - deadPods, 0),
+        name: "pods", status: status, good: max(ready - deadPods, 0),
         all: leaving.reduce(observation.pods.userCount) { $0 - $1.count }, alert: alert),
       Tile(name: "API", status: "ready", good: servers.ready, all: servers.all),
       Tile(

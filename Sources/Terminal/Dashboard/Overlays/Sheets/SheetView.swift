@@ -73,6 +73,7 @@ struct SheetView {
     "A simulated Kubernetes cluster in virtual time. Type :help for commands.",
     "You can pause, skip and rewind time. A change in the past starts a branch.",
     "Click to select, again to open. f fails or heals; right-click for more.",
+    "Type /legend here to see what the marks and colours of the overview mean.",
   ]
   private static let strip =
     "The timeline at the bottom shows writes over time. Click it to jump there."
