@@ -14,6 +14,8 @@ public protocol EtcdAccess {
   var etcdInitialCluster: [(name: String, peerURLs: [String])] { get }
   /// False for a standalone etcd cluster.
   var hasKubernetes: Bool { get }
+  /// Nil if the command runs on the user's own machine.
+  var shell: (any EtcdMachine)? { get }
   /// The machine of this name or IP address.
   func machine(at address: String) -> (name: String, ip: String)?
   func etcdHeader(_ client: UInt64) -> EtcdHeader?
@@ -23,6 +25,10 @@ public protocol EtcdAccess {
   /// Runs the next simulation event, if it is due by `deadline`.
   @discardableResult
   mutating func step(through deadline: Tick) -> Bool
+}
+
+extension EtcdAccess {
+  public var shell: (any EtcdMachine)? { nil }
 }
 
 extension World: EtcdAccess {
@@ -146,6 +152,9 @@ public struct EtcdctlInvocation: Sendable {
     }
   }
 
+  /// The value of a flag on the command line.
+  package func flag(_ name: String) -> String? { flags?[name] }
+
   private mutating func fail(_ problem: EtcdctlProblem) {
     errorOutput += "Error: " + problem.message + "\n"
     exitCode = problem.code
@@ -209,7 +218,8 @@ public struct EtcdctlInvocation: Sendable {
       now: cluster.now, arguments: flags, members: cluster.etcdHosts,
       running: cluster.runningEtcdHosts,
       initialCluster: cluster.etcdInitialCluster, hasKubernetes: cluster.hasKubernetes,
-      addresses: cluster.etcdHosts.map { cluster.machine(at: $0)?.ip }, printer: printer)
+      addresses: cluster.etcdHosts.map { cluster.machine(at: $0)?.ip }, printer: printer,
+      shell: cluster.shell)
     io.isStreaming = isStreaming
     io.wakeAt = wakeAt
     var problem: EtcdctlProblem?

@@ -58,6 +58,7 @@ struct EtcdctlIO {
   /// The IP addresses of `members`.
   let addresses: [String?]
   let printer: EtcdctlPrinter
+  let shell: (any EtcdMachine)?
 
   var output = ""
   var errorOutput = ""
@@ -104,9 +105,10 @@ struct EtcdctlIO {
   }
 
   /// The member that a URL names by host name or address. Runbooks assume a shell on a member's
-  /// host, so loopback means the first running member.
+  /// host, so on the user's machine loopback means the first running member.
   func member(at text: String) -> String? {
     let url: EtcdURL = EtcdURL(text)
+    if url.isLoopback, let shell { return members.first { $0 == shell.name } }
     if url.isLoopback { return running.first ?? members.first }
     return zip(members, addresses).first { $0 == url.host || $1 == url.host }?.0
   }

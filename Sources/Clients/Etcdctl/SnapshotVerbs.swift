@@ -30,11 +30,7 @@ struct SnapshotSaveVerb: EtcdctlVerb {
   ) throws(EtcdctlProblem) {
     guard case .response(.snapshot(let state), _) = try answer.checked(code: 5) else { return }
     let path = io.arguments.words[0]
-    do throws(SnapshotFileProblem) {
-      try SnapshotFiles.save(BackendFile.snapshot(of: state), to: path)
-    } catch {
-      throw EtcdctlProblem(error.message, code: 5)
-    }
+    try io.save(BackendFile.snapshot(of: state), to: path)
     io.print("Snapshot saved at \(path)")
     io.print("Server version \(EtcdctlPrinter.storageVersion)")
   }
@@ -48,7 +44,7 @@ struct SnapshotStatusVerb: EtcdctlVerb {
       throw EtcdctlProblem("snapshot status requires exactly one argument")
     }
     let status: BackendFile.Status
-    let bytes = try SnapshotFiles.bytes(of: io.arguments.words[0])
+    let bytes = try io.bytes(of: io.arguments.words[0])
     do throws(BackendFile.Problem) { status = try BackendFile.status(of: bytes) } catch {
       throw EtcdctlProblem(error.description, code: 1)
     }
@@ -82,7 +78,7 @@ struct FileHashKVVerb: EtcdctlVerb {
       throw EtcdctlProblem("accepts 1 arg(s), received \(words.count)", code: 1)
     }
     let revision = max(0, try io.arguments.integer("rev"))
-    let bytes = try SnapshotFiles.bytes(of: words[0])
+    let bytes = try io.bytes(of: words[0])
     let file: BackendFile
     do throws(BackendFile.Problem) {
       file = try BackendFile(snapshot: bytes, skipHashCheck: true)
@@ -114,7 +110,7 @@ struct FileHashKVVerb: EtcdctlVerb {
 
 /// `etcdutl snapshot restore`: stops the member on the host `--name`, replaces its data with the
 /// snapshot, and restarts it. Without `--name`, it stops and restores all members together, as a
-/// runbook would.
+/// runbook would. On a node it only writes a data directory, as the real one does.
 struct SnapshotRestoreVerb: EtcdctlVerb {
   mutating func begin(_ io: inout EtcdctlIO) throws(EtcdctlProblem) {
     let arguments = io.arguments
@@ -129,11 +125,11 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
     guard (bump > 0) == arguments.isSet("mark-compacted") else {
       throw EtcdctlProblem("--mark-compacted required if --revision-bump > 0")
     }
-    let bytes = try SnapshotFiles.bytes(of: arguments.words[0])
+    let bytes = try io.bytes(of: arguments.words[0])
     let given: [(name: String, peerURLs: [String])] = try Self.cluster(arguments, io)
     // Runbooks choose names such as `m1`; the peer URL then says which host is meant.
     func hostName(of name: String) -> String {
-      guard !io.members.contains(name) else { return name }
+      guard io.shell == nil, !io.members.contains(name) else { return name }
       return given.first { $0.name == name }?.peerURLs.compactMap(io.member).first ?? name
     }
     let cluster: [(name: String, peerURLs: [String])] = given.map {
@@ -150,6 +146,11 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
       throw EtcdctlProblem(error.description, code: 1)
     }
     if io.hasKubernetes { try Self.checkObjects(in: restored.state.store, &io) }
+    if let shell = io.shell {
+      let restore = EtcdRestore(
+        host: shell.name, cluster: cluster, token: token, snapshot: bytes, bump: bump)
+      return try Self.write(restored, from: restore, on: shell, &io)
+    }
     let hosts = arguments["name"].map { [hostName(of: $0)] } ?? cluster.map(\.name)
     for host in hosts {
       if let url = arguments["initial-advertise-peer-urls"],
@@ -169,6 +170,43 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
         "info\trestored snapshot\t{\"path\": \"\(arguments.words[0])\", \"data-dir\": "
           + "\"\(arguments["data-dir"] ?? "/var/lib/etcd")\", \"member\": \"\(host)\"}")
     }
+    io.end()
+  }
+
+  /// etcdutl's default member.
+  private static let local: (name: String, peerURLs: [String]) = (
+    "default", ["http://localhost:2380"]
+  )
+
+  private static func write(
+    _ restored: RestoredCluster, from restore: EtcdRestore, on shell: any EtcdMachine,
+    _ io: inout EtcdctlIO
+  ) throws(EtcdctlProblem) {
+    let name = io.arguments["name"] ?? local.name
+    guard let own = restored.members.first(where: { $0.name == name }) else {
+      throw EtcdctlProblem(
+        "couldn't find local name \"\(name)\" in the initial cluster configuration", code: 1)
+    }
+    let urls = own.peerURLs.joined(separator: ",")
+    let advertised = io.arguments["initial-advertise-peer-urls"] ?? local.peerURLs[0]
+    guard urls == advertised else {
+      throw EtcdctlProblem(
+        "--initial-cluster has \(name)=\(urls) but missing from --initial-advertise-peer-urls=\(advertised)",
+        code: 1)
+    }
+    let directory = io.arguments["data-dir"].flatMap { $0.isEmpty ? nil : $0 } ?? name + ".etcd"
+    do { try shell.write(directory, for: own.id, of: restored, from: restore) } catch {
+      throw EtcdctlProblem(error.message, code: 1)
+    }
+    for member in restored.members {
+      io.warn(
+        "info\tadded member\t{\"cluster-id\": \"\(String(restored.clusterID, radix: 16))\", "
+          + "\"added-peer-id\": \"\(String(member.id, radix: 16))\", \"added-peer-peer-urls\": \(member.peerURLs)}"
+      )
+    }
+    io.warn(
+      "info\trestored snapshot\t{\"path\": \"\(io.arguments.words[0])\", \"data-dir\": \"\(directory)\"}"
+    )
     io.end()
   }
 
@@ -201,12 +239,14 @@ struct SnapshotRestoreVerb: EtcdctlVerb {
   private static func cluster(
     _ arguments: EtcdctlArguments, _ io: EtcdctlIO
   ) throws(EtcdctlProblem) -> [(name: String, peerURLs: [String])] {
-    guard let text = arguments["initial-cluster"] else { return io.initialCluster }
+    guard let text = arguments["initial-cluster"] else {
+      return io.shell == nil ? io.initialCluster : [local]
+    }
     var cluster: [(name: String, peerURLs: [String])] = []
     for part in text.split(separator: ",") {
       let pair = part.split(separator: "=", maxSplits: 1).map(String.init)
       guard pair.count == 2, !pair[1].isEmpty else {
-        throw EtcdctlProblem("empty URL given for \"\(pair[0])\"", code: 1)
+        throw EtcdctlProblem("empty URL given for \"\(pair.first ?? "")\"", code: 1)
       }
       if let known = cluster.firstIndex(where: { $0.name == pair[0] }) {
         cluster[known].peerURLs.append(pair[1])

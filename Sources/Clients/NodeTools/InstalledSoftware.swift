@@ -25,6 +25,7 @@ public struct InstalledSoftware: NodeSoftware {
     // Packages and kubeadm
 
     // etcd
+    case "etcdctl", "etcdutl": NodeEtcdctl()
 
     // Editors and kubectl
     case "kubectl", "k": NodeKubectl()

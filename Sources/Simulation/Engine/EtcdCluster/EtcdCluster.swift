@@ -10,9 +10,11 @@ package struct EtcdCluster: Sendable {
   package var disks: [Disk<WALRecord>] = []
   /// How each member is started. A restore or a replacement changes it.
   var launches: [EtcdLaunch] = []
+  /// The snapshots and data directories in the nodes' files.
+  var files: EtcdFiles = EtcdFiles()
   /// The current cluster. A restore creates a new one.
   package var clusterID: UInt64 = 0
-  /// For each cluster made by `--force-new-cluster`, the ID that it inherited.
+  /// For each cluster made by `--force-new-cluster` or from a node's files, the ID that clients see.
   var forcedFrom: LookupTable<UInt64, UInt64> = LookupTable()
   /// How many times a restore has replaced the store.
   package var restoreCount: Int = 0

@@ -164,9 +164,10 @@ extension World {
     let isFirst = !continuesRestore(restored, of: restore)
     let cause = isFirst ? report(restored, of: restore, note) : record(note, by: nil, cause: .none)
     stopForMaintenance(process, cause: cause)
+    replaceEtcdDirectory(index, isErased: false)
     layOut(restored, for: own.id, at: index)
-    if isFirst { forgetCauses(after: restored) }
-    begin(restored)
+    if isFirst { forgetCauses(after: restored.state) }
+    begin(restored.clusterID, from: restored.state)
     etcd.restoredHosts = (isFirst ? [] : etcd.restoredHosts) + [restore.host]
     startAfterMaintenance(process, cause: cause)
   }
@@ -180,19 +181,19 @@ extension World {
   }
 
   /// Makes the restored cluster the current one, even if members of the old cluster still run.
-  mutating func begin(_ restored: RestoredCluster) {
-    etcd.clusterID = restored.clusterID
+  mutating func begin(_ cluster: UInt64, from state: AppliedState) {
+    etcd.clusterID = cluster
     etcd.restoreCount += 1
-    etcd.lastStore = restored.state.store
-    activateKinds(in: restored.state.store)
-    if !Self.hasAddons(restored.state.store) { beginAddonInstallation() }
-    monitor.restored(restored.state.store, index: restored.state.index, at: now)
+    etcd.lastStore = state.store
+    activateKinds(in: state.store)
+    if !Self.hasAddons(state.store) { beginAddonInstallation() }
+    monitor.restored(state.store, index: state.index, at: now)
   }
 
   /// Forgets the causes of revisions after the snapshot, because the new cluster reuses those
   /// numbers.
-  mutating func forgetCauses(after restored: RestoredCluster) {
-    let newest = restored.state.store.revisions.map(\.modRevision).max() ?? 0
+  mutating func forgetCauses(after state: AppliedState) {
+    let newest = state.store.revisions.map(\.modRevision).max() ?? 0
     revisionCauses.forget(after: newest)
     earlyRecords = []
   }
@@ -204,14 +205,14 @@ extension World {
   }
 
   /// Records a restore and the changes that it lost.
-  private mutating func report(
-    _ restored: RestoredCluster, of restore: EtcdRestore, _ note: Note
+  mutating func report(
+    _ restored: RestoredCluster, of restore: EtcdRestore, _ note: Note, cause: TraceID = .none
   ) -> TraceID {
-    guard let before = store else { return record(note, by: nil, cause: .none) }
+    guard let before = store else { return record(note, by: nil, cause: cause) }
     let difference = RestoreReport.Difference(from: before, to: restored.state.store)
     var note = note
     note.basis = difference.basis
-    let id = record(note, by: nil, cause: .none)
+    let id = record(note, by: nil, cause: cause)
     restores.append(RestoreReport(of: restore, difference, record: id, at: now))
     return id
   }
@@ -229,6 +230,7 @@ extension World {
       .member(host, .joining))
     let cause = record(note, by: nil, cause: .none)
     stopForMaintenance(process, cause: cause)
+    replaceEtcdDirectory(index, isErased: true)
     etcd.disks[index].erase()
     etcd.launches[index].joinsExisting = true
     startAfterMaintenance(process, cause: cause)
@@ -261,12 +263,14 @@ extension World {
   mutating func prepareLaunch(_ index: Int) -> String? {
     guard etcd.disks[index].durable.isEmpty else { return nil }
     let host = processes[processes.etcd[index]].host
-    let peers = etcd.members.indices.compactMap { other -> AppliedState? in
+    let peers = etcd.members.indices.compactMap {
+      other -> (state: AppliedState, cluster: UInt64)? in
       let process = processes[processes.etcd[other]]
       guard other != index, process.isRunning, isOpen(host, process.host) else { return nil }
-      return etcd.members[other].state
+      return etcd.members[other].state.map { ($0, etcd.launches[other].clusterID) }
     }
-    let known = peers.max { $0.index < $1.index }
+    let newest = peers.max { $0.state.index < $1.state.index }
+    let (known, cluster) = (newest?.state, newest?.cluster ?? etcd.clusterID)
     let own = known?.members.first { $0.peerURLs.contains(where: hosts[host].hasPeerURL) }
     guard etcd.launches[index].joinsExisting else {
       // Initial members start together, before any has published its client URLs. One that has
@@ -284,9 +288,6 @@ extension World {
     guard let own else {
       return "error validating peerURLs: member count is unequal"
     }
-    let cluster =
-      etcd.members.indices.first { memberIndex(known.members.first?.id ?? 0) == $0 }
-      .map { etcd.launches[$0].clusterID } ?? etcd.clusterID
     etcd.launches[index] = EtcdLaunch(
       memberID: own.id, clusterID: cluster, initialCluster: known.members, joinsExisting: true)
     return nil

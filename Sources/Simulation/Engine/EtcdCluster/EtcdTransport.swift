@@ -47,7 +47,7 @@ extension World {
 
   mutating func startEtcd(_ id: ProcessID, cause: TraceID) {
     let index = processes[id].index
-    if let refusal = prepareLaunch(index) {
+    if let refusal = openEtcdDirectory(index, cause: cause) {
       return exit(id, code: 1, reason: refusal, cause: cause)
     }
     etcd.members[index] = makeEtcdMember(
@@ -57,6 +57,7 @@ extension World {
       records: Array(log), firstRecord: log.startIndex,
       corruptRecord: etcd.disks[index].corruptRecord)
     stepMember(id, .start(contents), cause: cause)
+    renumberEtcdDirectory(index)
     for server in apiServers.indices where etcd.endpoints[server] == index {
       etcd.serverArrivals[server] = (now, now)
     }

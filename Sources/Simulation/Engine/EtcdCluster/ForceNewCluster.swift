@@ -14,30 +14,37 @@ extension World {
     guard hosts[processes[process].host].isPowered else {
       throw FaultProblem(message: "\(host) is switched off")
     }
-    let launch: EtcdLaunch = etcd.launches[index]
     guard let state: AppliedState = committedState(of: index), state.index > 0 else {
       throw FaultProblem(
         message: "etcd on \(host) has no readable data; restore a snapshot instead")
     }
+    let note: Note = Note(
+      .input, nil, .member(host, .forcedNewCluster(revision: state.store.revision)))
+    let cause: TraceID = record(note, by: nil, cause: .none)
+    stopForMaintenance(process, cause: cause)
+    replaceEtcdDirectory(index, isErased: false)
+    force(index, from: state)
+    startAfterMaintenance(process, cause: cause)
+  }
+
+  /// Makes a stopped member the only one of a new cluster that begins with `state`.
+  mutating func force(_ index: Int, from state: AppliedState) {
+    let launch: EtcdLaunch = etcd.launches[index]
+    let host: String = hosts[processes[processes.etcd[index]].host].name
     let member: ClusterMember =
       state.member(launch.memberID)
       ?? ClusterMember(id: launch.memberID, name: host, peerURLs: [EtcdLaunch.peerURL(host)])
     let forced: RestoredCluster = RestoredCluster(
       forcing: member, from: state,
       clusterID: ClusterMember.clusterIdentity([launch.clusterID, UInt64(etcd.restoreCount)]))
-    let note: Note = Note(
-      .input, nil, .member(host, .forcedNewCluster(revision: state.store.revision)))
-    let cause: TraceID = record(note, by: nil, cause: .none)
-    stopForMaintenance(process, cause: cause)
     etcd.forcedFrom[forced.clusterID] = etcd.reportedID(of: launch.clusterID)
     layOut(forced, for: member.id, at: index)
-    forgetCauses(after: forced)
-    begin(forced)
-    startAfterMaintenance(process, cause: cause)
+    forgetCauses(after: forced.state)
+    begin(forced.clusterID, from: forced.state)
   }
 
   /// A member's applied state, or the state that it would recover from its disk if it were started.
-  private func committedState(of index: Int) -> AppliedState? {
+  func committedState(of index: Int) -> AppliedState? {
     if let state: AppliedState = etcd.members[index].state { return state }
     let disk: Disk<WALRecord> = etcd.disks[index]
     guard !disk.durable.isEmpty else { return nil }

@@ -243,6 +243,7 @@ extension World {
     if processes[process].isAlive {
       exit(process, code: 1, reason: "failed to sync WAL: input/output error", cause: cause)
     }
+    replaceEtcdDirectory(index, isErased: true)
     etcd.disks[index].erase()
   }
 

@@ -211,6 +211,7 @@ extension World {
     case .connectionSilent(let connection): silenceOver(connection)
     case .powerOn(let host): finishReboot(of: HostID(host), cause: cause)
     case .nodeShell(let host): stepNode(HostID(host))
+    case .etcdPurge: purgeEtcdFiles(id, cause: cause)
     case .launchFails: failLaunch(of: id, cause: cause)
     case .shutdownOver(let host):
       if hosts[HostID(host)].isShuttingDown { powerOff(HostID(host), cause: cause) }

@@ -222,6 +222,9 @@ public struct InvariantMonitor: Sendable {
     if term >= last.term { votes[member] = (term, candidate) }
   }
 
+  /// The member starts from another data directory, which has votes of its own.
+  mutating func forgetVote(of member: Int) { votes[member] = (0, 0) }
+
   /// Checks that a restarted member has recovered its last vote from disk.
   mutating func observeStart(of etcd: EtcdMember, member: Int, at now: Tick) {
     let last = votes[member]

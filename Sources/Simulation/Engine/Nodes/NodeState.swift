@@ -58,6 +58,7 @@ extension World {
     }
     nodes[host] = NodeState()
     installFiles(on: host)
+    installEtcdFiles(on: host)
     reloadUnits(on: host)
     readManifests(on: host, cause: .none)
     let (version, files) = (self[filesOf: host].version, configuration(of: host))
@@ -83,6 +84,7 @@ extension World {
   /// - Parameter cause: nil if the user has changed them by hand.
   package mutating func noticeFiles(on host: HostID, cause: TraceID? = nil) {
     guard let state = nodes[host], state.seenVersion != self[filesOf: host].version else { return }
+    noticeEtcdFiles(on: host)
     let (version, files) = (self[filesOf: host].version, configuration(of: host))
     nodes.modify(host) { ($0.seenVersion, $0.seenFiles) = (version, files) }
     let changes =
@@ -93,7 +95,8 @@ extension World {
     let hasNewFaults = listFileFaults(on: host)
     guard !changes.isEmpty || hasNewFaults else { return }
     let more = changes.count > 2 ? " and \(changes.count - 2) more files" : ""
-    let action = changes.isEmpty ? "changes files" : changes.prefix(2).joined(separator: ", ") + more
+    let action =
+      changes.isEmpty ? "changes files" : changes.prefix(2).joined(separator: ", ") + more
     let cause = cause ?? record(action: action, on: host)
     for id in hosts[host].processes where processes[id].container?.waiting != nil {
       processes[id].container?.waiting = nil

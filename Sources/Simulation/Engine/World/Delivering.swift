@@ -420,8 +420,9 @@ extension Control {
   /// its process.
   package var outlivesProcess: Bool {
     switch self {
-    case .connectionSilent, .powerOn, .shutdownOver, .flap, .installAddons, .kubeadm, .nodeShell: true
-    case .start, .dialFailed, .hostReport, .healthCheck, .launchFails: false
+    case .connectionSilent, .powerOn, .shutdownOver, .flap, .installAddons, .kubeadm, .nodeShell:
+      true
+    case .start, .dialFailed, .hostReport, .healthCheck, .launchFails, .etcdPurge: false
     }
   }
 }

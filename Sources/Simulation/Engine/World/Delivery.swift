@@ -59,6 +59,8 @@ package enum Control: Sendable {
   case nodeShell(Int32)
   /// A process whose files are wrong gives up, or is killed by its probe.
   case launchFails
+  /// etcd looks into a data directory that has been removed.
+  case etcdPurge
 }
 
 /// Identifies a pending delivery by its position in the queue. The ID is stable until the delivery

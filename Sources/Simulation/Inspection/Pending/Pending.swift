@@ -234,7 +234,9 @@ extension World {
       case .installAddons:
         return make(.timer, .poll, "kubeadm installs CoreDNS and kube-proxy", isRoutine: true)
       case .nodeShell(let host):
-        return make(.timer, .poll, "a command on \(hosts[HostID(host)].name) continues", isRoutine: true)
+        return make(
+          .timer, .poll, "a command on \(hosts[HostID(host)].name) continues", isRoutine: true)
+      case .etcdPurge: return make(.timer, .timeout, "etcd lists its data directory")
       case .launchFails: return make(.timer, .timeout, "\(processes[id].role.name) fails again")
       case .hostReport:
         return make(.timer, .relist, "notices what has changed on its machine")

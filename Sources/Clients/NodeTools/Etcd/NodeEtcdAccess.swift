@@ -1,0 +1,106 @@
+import Basics
+import ContainerModel
+import Engine
+import Etcd
+import Etcdctl
+import KubeAPI
+import SimulationKernel
+
+/// Lends the world to etcdctl for one step, as a node sees it. Holding it by value would copy it.
+struct NodeEtcdAccess: EtcdAccess {
+  /// What lasts from one step to the next.
+  struct State: Sendable {
+    var directory: String = "/"
+    var security: EtcdClientSecurity?
+    /// The member of each client.
+    var members: LookupTable<UInt64, ProcessID> = LookupTable()
+    /// The clients whose request was not sent, and when they try again.
+    var retries: LookupTable<UInt64, Tick> = LookupTable()
+    var reported: [String] = []
+    /// Lines that wait to be printed.
+    var warnings: [String] = []
+  }
+
+  let world: UnsafeMutablePointer<World>
+  let host: HostID
+  var state: State
+
+  var now: Tick { world.pointee.now }
+  var etcdHosts: [String] { world.pointee.etcdHosts }
+  var runningEtcdHosts: [String] { world.pointee.runningEtcdHosts }
+  var etcdInitialCluster: [(name: String, peerURLs: [String])] { world.pointee.etcdInitialCluster }
+  var hasKubernetes: Bool { world.pointee.hasKubernetes }
+  var shell: (any EtcdMachine)? { self }
+
+  func machine(at address: String) -> (name: String, ip: String)? {
+    world.pointee.machine(at: address)
+  }
+  func etcdHeader(_ client: UInt64) -> EtcdHeader? { world.pointee.etcdHeader(client) }
+  /// A program never advances time.
+  func step(through deadline: Tick) -> Bool { false }
+
+  mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64? {
+    if case .etcdRequest(let client, _) = input, let member = state.members[client],
+      let error = state.security?.error(
+        reaching: world.pointee.processes[member], from: host, in: world.pointee)
+    {
+      state.retries[client] = now + .milliseconds(100)
+      guard !state.reported.contains(error) else { return nil }
+      state.reported.append(error)
+      state.warnings.append(
+        "{\"level\":\"warn\",\"logger\":\"etcd-client\",\"msg\":\"retrying of unary invoker failed\","
+          + "\"error\":\("connection error: desc = \"\(error)\"".debugDescription)}")
+      return nil
+    }
+    let number = try world.pointee.carryOut(input)
+    if case .etcdOpen(let name) = input, let number, let place = world.pointee.host(named: name) {
+      state.members[number] = world.pointee.process(.etcd, on: place.id)?.id
+    }
+    return number
+  }
+
+  mutating func takeEtcdEvents(_ client: UInt64) -> [EtcdClientEvent] {
+    let events = world.pointee.takeEtcdEvents(client)
+    guard let due = state.retries[client], due <= now else { return events }
+    state.retries[client] = nil
+    return events + [.disconnected("connection error")]
+  }
+}
+
+extension NodeEtcdAccess: EtcdMachine {
+  var name: String { world.pointee.hosts[host].name }
+  private func resolve(_ path: String) -> String { NodeFiles.resolve(path, in: state.directory) }
+
+  func bytes(of file: String) throws(FaultProblem) -> [UInt8] {
+    if let bytes = world.pointee.etcdDatabase(at: resolve(file), on: host) { return bytes }
+    let isFolder = world.pointee[filesOf: host].isDirectory(resolve(file))
+    throw FaultProblem(
+      message: isFolder ? "open \(file): is a directory" : "stat \(file): no such file or directory"
+    )
+  }
+
+  func save(_ snapshot: [UInt8], to file: String) throws(FaultProblem) {
+    let (path, files) = (resolve(file), world.pointee[filesOf: host])
+    guard files.isDirectory(NodeFiles.resolve("..", in: path)) else {
+      throw FaultProblem(
+        message: "could not open \(file).part (open \(file).part: no such file or directory)")
+    }
+    guard !files.isDirectory(path) else {
+      throw FaultProblem(message: "could not rename \(file).part to \(file) (file exists)")
+    }
+    try world.pointee.saveEtcdSnapshot(snapshot, to: path, on: host)
+  }
+
+  func write(
+    _ directory: String, for member: UInt64, of cluster: RestoredCluster, from restore: EtcdRestore
+  )
+    throws(FaultProblem)
+  {
+    let (path, files) = (resolve(directory), world.pointee[filesOf: host])
+    guard files[path] == nil, files.files(below: path).isEmpty else {
+      throw FaultProblem(message: "data-dir \"\(directory)\" not empty or could not be read")
+    }
+    try world.pointee.writeEtcdDirectory(path, for: member, of: cluster, from: restore, on: host)
+    world.pointee.record(action: "restores an etcd snapshot into \(path)", on: host)
+  }
+}
