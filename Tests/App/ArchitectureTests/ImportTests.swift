@@ -75,6 +75,19 @@ struct ImportTests {
     }
   }
 
+  /// A node's shell runs these, and gives them its own files.
+  @Test(arguments: [("Kubectl", ["KubectlFiles.swift"]), ("NodeTools", [])])
+  func onlyOneFileOfKubectlKnowsTheUsersFiles(target: String, allowed: [String]) throws {
+    let folder = Self.root.appending(path: "Sources/Clients/" + target)
+    let access =
+      /FileAccess|FileScope|FileManager|ProcessInfo|getenv|ManifestReader\.(?:bytes|paths|files|isFolder|read\(path)|Kustomization\.check/
+    let found = try FileManager.default.subpathsOfDirectory(atPath: folder.path).filter {
+      try $0.hasSuffix(".swift")
+        && String(contentsOf: folder.appending(path: $0), encoding: .utf8).contains(access)
+    }
+    #expect(found == allowed)
+  }
+
   @Test func screensReadValuesAndNeverTheWorld() throws {
     let screens = Self.root.appending(path: "Sources/Terminal/Dashboard/Screens")
     let imported = try Self.imports(in: screens)

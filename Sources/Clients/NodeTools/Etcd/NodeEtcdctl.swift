@@ -4,6 +4,7 @@ import Engine
 import Etcd
 import Etcdctl
 import KubeAPI
+import SimulationKernel
 
 /// `etcdctl` and `etcdutl` on a node: the built-in ones, with the node's files and network.
 struct NodeEtcdctl: NodeProgram {
@@ -57,7 +58,7 @@ struct NodeEtcdctl: NodeProgram {
       return io.refuse("\(io.call.words[0]) --\(flag)")
     }
     var flags = ["--endpoints=127.0.0.1:2379"]
-    for (key, value) in io.call.variables.entries
+    for (key, value) in io.call.variables.entries.map({ ($0.key, $0.value) })
     where key.hasPrefix("ETCDCTL_") && io.call.words[0] == "etcdctl" && !value.isEmpty {
       let flag = key.dropFirst("ETCDCTL_".count).lowercased().replacing("_", with: "-")
       guard Self.globalFlags.contains(flag) else {

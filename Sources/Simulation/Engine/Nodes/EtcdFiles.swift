@@ -222,7 +222,7 @@ extension World {
       }
       guard host == process.host, missingEtcdFolder(on: host) != nil else { continue }
       let elapsed = (now - process.startedAt).microseconds % Self.purgeInterval.microseconds
-      let delay = Span.microseconds(Self.purgeInterval.microseconds - elapsed)
+      let delay = Span.microseconds(Int(Self.purgeInterval.microseconds - elapsed))
       schedule(.control(.etcdPurge), to: process.id, at: now + delay, cause: .none)
     }
   }

@@ -92,7 +92,7 @@ extension World {
       guard let own = restored.members.first(where: { $0.name == name }) else { continue }
       layOut(restored, for: own.id, at: index)
     }
-    begin(restored)
+    begin(restored.clusterID, from: restored.state)
   }
 
   /// Adds each pod's containers to its node's runtime, and returns the objects with updated pods.
