@@ -5,7 +5,9 @@ import KubeAPI
 extension World {
   /// The Deployment, StatefulSet or other workload at the top of an object's owners.
   func workload(of object: APIObject) -> ObjectReference {
-    guard let owner = object.metadata.controller else { return object.reference }
+    guard let owner = object.metadata.controller,
+      object.metadata.annotations[Pod.unknownControllerAnnotation] == nil
+    else { return object.reference }
     let kinds: [ResourceKind] = [
       .replicaSet, .deployment, .statefulSet, .daemonSet, .replicationController, .job,
     ]
