@@ -23,6 +23,8 @@ struct FuzzCommand: ParsableCommand {
   @Option(name: .customLong("for"), help: "Virtual time of the cluster under faults for each seed.")
   var span = "10m"
   @Flag(help: "Only etcd and its clients.") var etcd = false
+  @Flag(help: "Also replay each cluster's run, as a scenario and as a recording.") var replay:
+    Bool = false
   @Option(
     help: ArgumentHelp(
       "Write what etcd's clients saw to this file as JSON lines, for checkers of others; implies --etcd.",
@@ -49,11 +51,15 @@ struct FuzzCommand: ParsableCommand {
     var outputs: OutputPaths = OutputPaths(force: force)
     let lines: AppendingFile? = try outputs.claim("--history", history, as: .history)?.open()
     var failures = 0
-    let (first, hasCluster) = (seed, !etcd && lines == nil)
+    let (first, hasCluster, replays) = (seed, !etcd && lines == nil, replay)
     try Parallel.map(count: seeds, threads: threads.count) { index in
       let number = first + UInt64(index)
+      let cluster = hasCluster ? Fuzzer(seed: number, span: length).run() : nil
       return (
-        cluster: hasCluster ? Fuzzer(seed: number, span: length).run() : nil,
+        cluster: cluster,
+        difference: cluster.flatMap {
+          replays && $0.isGood ? $0.scenario.replayProblem(endingIn: $0.digest) : nil
+        },
         etcd: EtcdFuzzer(seed: number).run(), seed: number
       )
     } deliver: { results throws(FileProblem) in
@@ -63,6 +69,10 @@ struct FuzzCommand: ParsableCommand {
           failures += 1
           save(result.scenario)
         }
+      }
+      if let difference = results.difference {
+        failures += 1
+        say("  FAILED to replay: " + difference)
       }
       say(results.etcd.text)
       if !results.etcd.isGood {

@@ -34,6 +34,29 @@ public struct FuzzScenario: Sendable {
     steps.append(.optional("etcdctl: \(line)\n    exitCode: any\n    timeout: \(timeout.text)"))
   }
 
+  mutating func ssh(_ host: String, _ command: String, timeout: Span, isRequired: Bool) {
+    let step =
+      "ssh: \(host)\n    run: |-\n      \(command)\n    exitCode: any\n    timeout: \(timeout.text)"
+    steps.append(isRequired ? .required(step) : .optional(step))
+  }
+
+  /// Runs the file, and then the recording of that run. Says which of them, if any, does not end
+  /// in the world with this digest.
+  public func replayProblem(endingIn digest: String) -> String? {
+    var text = text
+    for form in ["scenario", "recording"] {
+      guard let scenario = try? ScenarioReader.read(bytes: Array(text.utf8), file: name) else {
+        return "its \(form) cannot be read"
+      }
+      var runner = ScenarioRunner(scenario)
+      try? runner.run()
+      let found = runner.world.digest().hexadecimal
+      guard found == digest else { return "its \(form) ends with digest \(found)" }
+      text = runner.recordingText
+    }
+    return nil
+  }
+
   /// Adds inputs that shrinking keeps or removes together.
   mutating func add(together inputs: [Input]) {
     var recording: Recording = Recording(spec)

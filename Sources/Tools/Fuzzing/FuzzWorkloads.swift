@@ -9,6 +9,8 @@ struct FuzzWorkloads: Sendable {
     case apply(String)
     case kubectl(String)
     case etcdctl(String)
+    /// A machine and a shell command.
+    case ssh(String, String)
     case input(Input)
   }
 

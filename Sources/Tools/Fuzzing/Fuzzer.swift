@@ -44,6 +44,7 @@ public struct Fuzzer: Sendable {
   private var scenario: FuzzScenario
   private var workloads: FuzzWorkloads
   private var interventions: FuzzInterventions
+  private var nodeEdits: FuzzNodeEdits
   private let recovery: Span
   private var faults = 0
   /// Workloads and restores that the healthy cluster did not accept.
@@ -65,6 +66,8 @@ public struct Fuzzer: Sendable {
     scenario = FuzzScenario(name: "fuzz-\(seed)", world.spec)
     workloads = FuzzWorkloads(world.spec)
     interventions = FuzzInterventions(world.spec)
+    nodeEdits = FuzzNodeEdits(world.spec)
+    world.installSoftware()
     world.powerOn()
   }
 
@@ -80,14 +83,21 @@ public struct Fuzzer: Sendable {
     for action in workloads.setUp() where !perform(action) { refused.append("\(action)") }
     wait(.seconds(30))
     if interventions.restoresSnapshot { restoreSnapshot() }
+    for host in nodeEdits.hosts { ssh(host, FuzzNodeEdits.backup, isRequired: true) }
     let end = world.now + span
     while world.now < end, world.monitor.violations.isEmpty {
       act()
       if let action: FuzzWorkloads.Action = workloads.next() { perform(action) }
       if let action: FuzzWorkloads.Action = interventions.next() { perform(action) }
+      if let action: FuzzWorkloads.Action = nodeEdits.next() { perform(action) }
       wait(prng.span(.milliseconds(100), .seconds(40)))
     }
     give(.healAll)
+    for host in nodeEdits.hosts {
+      // A reboot may be under way.
+      wait(.seconds(10))
+      ssh(host, FuzzNodeEdits.repair, isRequired: true)
+    }
     repair()
     // Wait first: the components have yet to react to the repairs.
     wait(Convergence.quietSpan)
@@ -136,6 +146,9 @@ public struct Fuzzer: Sendable {
       var invocation: EtcdctlInvocation = EtcdctlInvocation(line: "etcdctl " + line)
       world.run(&invocation, for: .seconds(12))
       return invocation.exitCode == 0
+    case .ssh(let host, let command):
+      faults += 1
+      return ssh(host, command)
     case .input(let input):
       give(input)
       return true
@@ -149,6 +162,12 @@ public struct Fuzzer: Sendable {
       world.run(&invocation, for: .minutes(1))
       return invocation.exitCode == 0
     }
+  }
+
+  @discardableResult
+  private mutating func ssh(_ host: String, _ command: String, isRequired: Bool = false) -> Bool {
+    scenario.ssh(host, command, timeout: .seconds(12), isRequired: isRequired)
+    return world.run(command, on: host, for: .seconds(12)).exitCode == 0
   }
 
   /// Takes a snapshot, makes a change, and restores the snapshot on every member. A value that does

@@ -60,15 +60,15 @@ struct FuzzTests {
   }
 
   /// The first seed whose scenario has each of these inputs passes, and its scenario repeats it.
-  @Test func directWritesPinnedPodsAndRestoresRaiseNoAlarm() throws {
-    var inputs = ["--prefix", "nodeName:", "zlib"]
+  @Test func directWritesPinnedPodsRestoresAndNodeEditsRaiseNoAlarm() throws {
+    var inputs = ["--prefix", "nodeName:", "zlib", "sed -i"]
     for seed in 1...20 as ClosedRange<UInt64> where !inputs.isEmpty {
       let result = Fuzzer(seed: seed, span: .minutes(2)).run()
       #expect(result.isGood, "\(result.text)")
       let text = result.scenario.text
       guard inputs.contains(where: { text.contains($0) }) else { continue }
       inputs.removeAll(where: { text.contains($0) })
-      #expect(try play(text).world.digest().hexadecimal == result.digest, "seed \(seed)")
+      #expect(result.scenario.replayProblem(endingIn: result.digest) == nil, "seed \(seed)")
     }
     #expect(inputs == [])
   }
