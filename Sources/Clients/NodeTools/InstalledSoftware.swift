@@ -23,6 +23,9 @@ public struct InstalledSoftware: NodeSoftware {
   public func program(named name: String) -> (any NodeProgram)? {
     switch name {
     // Packages and kubeadm
+    case "kubeadm": Procedure { try $0.kubeadm(&$1) }
+    case "apt", "apt-cache", "apt-get", "apt-mark", "dpkg", "kubelet":
+      Procedure { try $0.managePackages(&$1) }
 
     // etcd
     case "etcdctl", "etcdutl": NodeEtcdctl()

@@ -12,16 +12,20 @@ struct KubectlRoute: Sendable {
   /// Nil for the load balancer.
   private(set) var master: String?
   /// The client certificate's subject; nil if the server will not accept it.
-  private var user: String?
+  private(set) var user: String?
 
   init() {}
 
   init(_ config: NodeKubeconfig, from host: HostID, in world: World) {
-    let place = EtcdURL(config.server)
+    self.init(server: config.server, certificate: config.certificate, from: host, in: world)
+  }
+
+  init(server url: String, certificate: NodeCertificate?, from host: HostID, in world: World) {
+    let place = EtcdURL(url)
     let target = world.hosts.first {
       place.isLoopback ? $0.id == host : [$0.name, $0.ip].contains(place.host)
     }
-    var error = world.dialError(toAPIServer: config.server, from: host)
+    var error = world.dialError(toAPIServer: url, from: host)
     if error == nil, let target {
       if !target.isPowered || !world.isOpen(host, target.id) {
         error = "dial tcp \(target.ip):6443: i/o timeout"
@@ -34,7 +38,7 @@ struct KubectlRoute: Sendable {
       }
     }
     refusal = error.map { ($0, world.now + ($0.hasSuffix("timeout") ? .seconds(30) : .zero)) }
-    if let own = config.certificate, own.issuer == "kubernetes", own.notAfter >= world.wallClock {
+    if let own = certificate, own.issuer == "kubernetes", own.notAfter >= world.wallClock {
       user = own.subject
     }
   }

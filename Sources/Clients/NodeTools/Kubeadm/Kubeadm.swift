@@ -1,0 +1,258 @@
+import Basics
+import ContainerModel
+import Engine
+import KubeAPI
+import SimulationKernel
+
+// kubeadm's commands, and what they share: errors, preflight checks and the API client.
+extension Procedure.Run {
+  static let adminConfig: String = "/etc/kubernetes/admin.conf"
+  static let kubeletConfig: String = "/etc/kubernetes/kubelet.conf"
+
+  mutating func kubeadm(_ world: inout World) throws {
+    guard world.hosts[host].role != .etcd else {
+      throw Procedure.Stop.failure("bash: kubeadm: command not found", code: 127)
+    }
+    let words = io.arguments
+    func options(of command: String, _ flags: String = "", operands: Int = 0) throws
+      -> Procedure.Options?
+    {
+      let path = command.split(separator: " ").map(String.init)
+      guard words.starts(with: path) else { return nil }
+      let options = try Procedure.Options(words.dropFirst(path.count), flags)
+      guard let extra = options.operands.dropFirst(operands).first else { return options }
+      throw failure("unknown command \"\(extra)\" for \"kubeadm \(command)\"")
+    }
+    let checked = " ignore-preflight-errors="
+    let upgrading = "kubeconfig= certificate-renewal etcd-upgrade" + checked
+    if words.isEmpty || words[0] == "help" || words.contains("--help") || words.contains("-h") {
+      print(Self.usage)
+    } else if let options = try options(of: "version", "output|o=") {
+      try printVersion(as: options["output"], world)
+    } else if let options = try options(
+      of: "token create", "kubeconfig= ttl= print-join-command description= certificate-key=",
+      operands: 1)
+    {
+      try createToken(options, &world)
+    } else if let options = try options(of: "token list", "kubeconfig=") {
+      try listTokens(options, world)
+    } else if let options = try options(of: "token delete", "kubeconfig=", operands: .max) {
+      try deleteTokens(options, world)
+    } else if try options(of: "token generate") != nil {
+      print(newToken(world))
+    } else if try options(of: "certs certificate-key") != nil {
+      print(newCertificateKey(world))
+    } else if let options = try options(
+      of: "init phase upload-certs", "kubeconfig= upload-certs certificate-key=")
+    {
+      try uploadCertificates(options, &world)
+    } else if let options = try options(of: "certs check-expiration", "kubeconfig=") {
+      readConfigurationIfPossible(for: "check-expiration", options, world)
+      then { $0.checkExpiration($1) }
+    } else if let options = try options(of: "certs renew", "kubeconfig=", operands: 1) {
+      try renew(options, world)
+    } else if let options = try options(
+      of: "join",
+      "token= discovery-token= discovery-token-ca-cert-hash= control-plane certificate-key= "
+        + "discovery-token-unsafe-skip-ca-verification" + checked, operands: 1)
+    {
+      try join(options, &world)
+    } else if let options = try options(of: "reset", "force|f") {
+      try reset(options, world)
+    } else if let options = try options(of: "upgrade plan", "kubeconfig=" + checked, operands: 1) {
+      try planUpgrade(options, world)
+    } else if let options = try options(
+      of: "upgrade apply", "yes|y force|f " + upgrading, operands: 1)
+    {
+      try applyUpgrade(options, world)
+    } else if let options = try options(of: "upgrade node", upgrading) {
+      try upgradeNode(options, world)
+    } else if ["token", "certs", "upgrade"].contains(words.joined(separator: " ")) {
+      print(Self.usage)
+    } else if ["token", "certs", "upgrade", "init", "config", "kubeconfig", "completion", "alpha"]
+      .contains(words[0]) || words[0].first == "-"
+    {
+      throw Procedure.Stop.unsimulated()
+    } else {
+      throw failure("unknown command \"\(words[0])\" for \"kubeadm\"")
+    }
+  }
+
+  private static let usage: String = """
+    Simulated commands:
+      kubeadm version [-o short|json|yaml]
+      kubeadm token create [--ttl 24h] [--print-join-command [--certificate-key KEY]]
+      kubeadm token list | delete TOKEN | generate
+      kubeadm init phase upload-certs --upload-certs
+      kubeadm join ADDRESS --token TOKEN --discovery-token-ca-cert-hash HASH
+                   [--control-plane --certificate-key KEY]
+      kubeadm reset [-f]
+      kubeadm certs check-expiration | renew all | renew NAME
+      kubeadm upgrade plan | apply VERSION [-y] [--force] | node
+    """
+
+  private mutating func printVersion(as format: String?, _ world: World) throws {
+    let version = world.installedVersion(of: "kubeadm", on: host)
+    let info: JSONValue = .fields([
+      "major": "1", "minor": "\(version.minor)", "gitVersion": "\(version)",
+      "platform": "linux/amd64",
+    ])
+    switch format {
+    case nil:
+      print(
+        "kubeadm version: &version.Info{Major:\"1\", Minor:\"\(version.minor)\", "
+          + "GitVersion:\"\(version)\", Platform:\"linux/amd64\"}")
+    case "short": print("\(version)")
+    case "json": print(JSONValue.fields(["clientVersion": info]).text(pretty: true))
+    case "yaml": print(world.software.text(of: .fields(["clientVersion": info])))
+    case let other?: throw failure("invalid output format: \(other)")
+    }
+  }
+
+  func failure(_ message: String) -> Procedure.Stop {
+    .failure("error: " + (phase.map { "error execution phase \($0): " } ?? "") + message)
+  }
+
+  mutating func begin(phase name: String?) { then { run, _ in run.phase = name } }
+
+  mutating func confirm(_ tag: String, orElse refusal: String, flag: String) {
+    ask("[\(tag)] Are you sure you want to proceed? [y/N]: ") { run, answer in
+      guard answer != "y", answer != "yes" else { return }
+      throw run.failure(refusal + (answer.isEmpty ? "\n[orrery] answer y, or pass \(flag)" : ""))
+    }
+  }
+
+  /// Fails unless the user has chosen to ignore all of these errors.
+  mutating func report(
+    preflight errors: [(check: String, text: String)], _ options: Procedure.Options
+  )
+    throws
+  {
+    let ignored = (options["ignore-preflight-errors"] ?? "").lowercased().split(separator: ",")
+    var fatal = ""
+    for (check, text) in errors {
+      if ignored.contains("all") || ignored.contains(check.lowercased()[...]) {
+        warn("\t[WARNING \(check)]: \(text)")
+      } else {
+        fatal += "\t[ERROR \(check)]: \(text)\n"
+      }
+    }
+    guard !fatal.isEmpty else { return }
+    throw failure(
+      "[preflight] Some fatal errors occurred:\n\(fatal)[preflight] If you know what you are doing, "
+        + "you can make a check non-fatal with `--ignore-preflight-errors=...`")
+  }
+
+  // MARK: The API
+
+  mutating func connect(
+    _ options: Procedure.Options, usually path: String = adminConfig, _ world: World
+  )
+    throws
+  {
+    do throws(FaultProblem) {
+      let config = try world.kubeconfig(at: io.resolve(options["kubeconfig"] ?? path), on: host)
+      guard config.certificate != nil else { throw FaultProblem(message: "it has no credentials") }
+      client = (config.server, config.certificate)
+    } catch {
+      throw failure("failed to load admin kubeconfig: " + error.message)
+    }
+  }
+
+  typealias Receiver<Value> = @Sendable (inout Self, inout World, Value) throws -> Void
+
+  /// Hands over the objects in the response, or the error.
+  mutating func attempt(
+    _ request: APIRequest, _ receive: @escaping Receiver<(objects: [APIObject], error: APIStatus?)>
+  ) {
+    then { run, world in
+      let route = KubectlRoute(
+        server: run.client.server, certificate: run.client.certificate, from: run.host, in: world)
+      let master =
+        route.master
+        ?? world.loadBalancer.backends.lazy.filter(\.isUp)
+        .map { [hosts = world.hosts, all = world.processes] in hosts[all[$0.server].host].name }
+        .first(where: world.isAPIServerReady)
+      let isRejected = run.client.certificate != nil && route.user == nil
+      if let error = route.refusal?.message ?? (isRejected ? "Unauthorized" : nil) {
+        return try receive(&run, &world, ([], .transport(error)))
+      }
+      var request = request
+      request.user = route.user ?? "system:anonymous"
+      request.options.origin = master.map {
+        RequestOrigin(client: "kubeadm", master: $0, isBalanced: route.master == nil)
+      }
+      let (id, deadline) = (try world.carryOut(.request(request)) ?? 0, world.now + .seconds(10))
+      run.poll(every: .milliseconds(20)) { run, world in
+        var response = world.takeAnswer(id)
+        if case .warned(_, let inner)? = response { response = inner }
+        switch response {
+        case nil where world.now < deadline: return false
+        case nil: try receive(&run, &world, ([], .transport("context deadline exceeded")))
+        case .object(let object)?: try receive(&run, &world, ([object], nil))
+        case .list(let objects, _, _)?: try receive(&run, &world, (objects, nil))
+        case .status(let status)? where !(200..<300).contains(status.code):
+          try receive(&run, &world, ([], status))
+        default: try receive(&run, &world, ([], nil))
+        }
+        return true
+      }
+    }
+  }
+
+  /// Ends the command if the request fails.
+  mutating func send(
+    _ request: APIRequest, to purpose: String,
+    _ receive: @escaping Receiver<[APIObject]> = { _, _, _ in }
+  ) {
+    attempt(request) { run, world, result in
+      if let error = result.error { throw run.failure("failed to \(purpose): \(error.message)") }
+      try receive(&run, &world, result.objects)
+    }
+  }
+
+  static func request(_ verb: APIRequest.Verb, _ kind: ResourceKind, _ name: String = "")
+    -> APIRequest
+  {
+    APIRequest(verb, kind, namespace: kind.isNamespaced ? "kube-system" : "", name: name)
+  }
+
+  private mutating func announceConfiguration(_ tag: String) {
+    thenPrint(
+      "[\(tag)] Reading configuration from the \"kubeadm-config\" ConfigMap in namespace "
+        + "\"kube-system\"...")
+  }
+
+  /// Hands over the cluster's configured version, and the text that it is in.
+  mutating func readConfiguration(
+    for tag: String, _ receive: @escaping Receiver<(version: KubernetesVersion, text: String)>
+  ) {
+    announceConfiguration(tag)
+    send(Self.request(.get, .configMap, "kubeadm-config"), to: "get config map") {
+      run, world, maps in
+      guard let version = World.version(configuredIn: maps.first) else {
+        throw run.failure("the kubeadm-config ConfigMap has no valid kubernetesVersion")
+      }
+      let own = world.installedVersion(of: "kubeadm", on: run.host)
+      guard version.minor >= own.minor - 1 else {
+        throw run.failure(
+          "this version of kubeadm only supports deploying clusters with the control plane version "
+            + ">= 1.\(own.minor - 1).0. Current version: \(version)")
+      }
+      try receive(&run, &world, (version, maps[0].configMap?.data["ClusterConfiguration"] ?? ""))
+    }
+  }
+
+  /// The certificate commands have to work when the API server does not.
+  mutating func readConfigurationIfPossible(
+    for tag: String, _ options: Procedure.Options, _ world: World
+  ) {
+    guard (try? connect(options, world)) != nil else { return }
+    announceConfiguration(tag)
+    attempt(Self.request(.get, .configMap, "kubeadm-config")) { run, _, result in
+      let fallback =
+        "[\(tag)] Error reading configuration from the Cluster. Falling back to default configuration\n"
+      run.print(result.error == nil ? "" : fallback)
+    }
+  }
+}

@@ -1,0 +1,199 @@
+import Basics
+import ContainerModel
+import Engine
+import Etcd
+import KubeAPI
+
+// `kubeadm join`.
+extension Procedure.Run {
+  mutating func join(_ options: Procedure.Options, _ world: inout World) throws {
+    let token = options["discovery-token"] ?? options["token"] ?? ""
+    guard let address = options.operands.first, !token.isEmpty else {
+      throw failure("discovery: Invalid value: \"\": bootstrapToken or file must be set")
+    }
+    guard let (id, secret) = Self.parts(ofToken: token) else {
+      throw failure(
+        "discovery.bootstrapToken.token: Invalid value: \"\": the bootstrap token is invalid")
+    }
+    let hash = options["discovery-token-ca-cert-hash"]
+    guard hash != nil || options.isSet("discovery-token-unsafe-skip-ca-verification") else {
+      throw failure(
+        "discovery.bootstrapToken: Invalid value: \"\": using token-based discovery without "
+          + "caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config "
+          + "file or pass --discovery-token-unsafe-skip-ca-verification flag to continue")
+    }
+    (phase, client) = ("preflight", ("https://" + address, nil))
+    print("[preflight] Running pre-flight checks")
+    let isMaster = world.hosts[host].role == .master
+    try report(preflight: leftovers(isMaster: isMaster, world), options)
+    guard options.isSet("control-plane") == isMaster else {
+      throw Procedure.Stop.unsimulated(
+        "a change of role; this machine joins \(isMaster ? "with" : "without") --control-plane")
+    }
+    discover(id: id, secret: secret, hash: hash, until: world.now + .minutes(5))
+    readConfiguration(for: "preflight") { run, world, configuration in
+      let kubelet = Self.kubeletSkew(on: run.host, from: configuration.version, world)
+      try run.report(preflight: kubelet.map { [("KubeletVersion", $0)] } ?? [], options)
+      if isMaster { try run.prepareControlPlane(key: options["certificate-key"], world) }
+      run.startKubelet(at: configuration.version, isMaster: isMaster)
+    }
+  }
+
+  private func leftovers(isMaster: Bool, _ world: World) -> [(check: String, text: String)] {
+    let files = world[filesOf: host]
+    var errors: [(check: String, text: String)] = []
+    func name(_ path: String) -> String { String(path.map { $0 == "/" ? "-" : $0 }) }
+    if world.process(.containerRuntime, on: host)?.isRunning != true {
+      errors.append(("CRI", "could not connect to the container runtime"))
+    }
+    if isMaster, !files.files(in: NodePath.manifests).isEmpty {
+      errors.append(
+        ("DirAvailable-" + name(NodePath.manifests), NodePath.manifests + " is not empty"))
+    }
+    for path in [Self.kubeletConfig] + (isMaster ? [] : [ManagedCertificate.path(of: "ca")])
+    where files.exists(path) {
+      errors.append(("FileAvailable-" + name(path), path + " already exists"))
+    }
+    if world.process(.kubelet, on: host)?.isAlive == true {
+      errors.append(("Port-10250", "Port 10250 is in use"))
+    }
+    return errors
+  }
+
+  /// Why the installed kubelet must not run against this control plane.
+  static func kubeletSkew(on host: Int, from version: KubernetesVersion, _ world: World) -> String?
+  {
+    let kubelet = world.installedVersion(of: "kubelet", on: host)
+    if kubelet.minor > version.minor {
+      return
+        "the kubelet version is higher than the control plane version. This is not a supported "
+        + "version skew and may lead to a malfunctional cluster. Kubelet version: \"\(kubelet)\" "
+        + "Control plane version: \"\(version)\""
+    }
+    guard kubelet.minor < version.minor - 3 else { return nil }
+    return
+      "Kubelet version \"\(kubelet)\" is lower than kubeadm can support. Please upgrade kubelet"
+  }
+
+  /// Reads the token's Secret in place of the signature that a controller would derive from it.
+  private mutating func discover(id: String, secret: String, hash: String?, until deadline: Tick) {
+    attempt(Self.request(.get, .secret, "bootstrap-token-" + id)) { run, world, result in
+      let prefix = "couldn't validate the identity of the API Server: "
+      guard let token = result.objects.first,
+        token.secretExpiry.map({ $0 > world.wallClock }) ?? true
+      else {
+        let reason =
+          result.error.flatMap {
+            $0.code == 404 ? nil : "failed to request the cluster-info ConfigMap: " + $0.message
+          }
+          ?? "could not find a JWS signature in the cluster-info ConfigMap for token ID \"\(id)\""
+        guard world.now < deadline else { throw run.failure(prefix + reason) }
+        run.sleep(.seconds(5))
+        return run.discover(id: id, secret: secret, hash: hash, until: deadline)
+      }
+      guard token.secretValue("token-secret") == secret else {
+        throw run.failure(
+          prefix
+            + "failed to verify JWS signature of received cluster info object, can't trust this API Server"
+        )
+      }
+      let actual = Self.authorityHash(world)
+      guard hash?.lowercased().split(separator: ",").contains(actual[...]) == false else { return }
+      throw run.failure(
+        prefix + "cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "
+          + "\"\(actual)\" are pinned")
+    }
+  }
+
+  private mutating func prepareControlPlane(key: String?, _ world: World) throws {
+    print(
+      "[preflight] Running pre-flight checks before initializing the new control plane instance")
+    if let key {
+      phase = "control-plane-prepare/download-certs"
+      let (name, place) = ("Secret \"kubeadm-certs\"", "in the \"kube-system\" Namespace")
+      print("[download-certs] Downloading the certificates in \(name) \(place)")
+      attempt(Self.request(.get, .secret, "kubeadm-certs")) { run, world, result in
+        guard let secret = result.objects.first, secret.secretExpiry ?? .powerOn > world.wallClock
+        else {
+          throw run.failure(
+            "error downloading certs: \(name) was not found \(place). "
+              + "This Secret might have expired. Please, run `kubeadm init phase upload-certs "
+              + "--upload-certs` on a control plane to generate a new one")
+        }
+        guard secret.secretValue("ca.key") != Self.digest(key) else { return }
+        throw run.failure(
+          "error downloading certs: error decoding secret data with provided key: cipher: message "
+            + "authentication failed")
+      }
+    } else if let problem = missingAuthority(world) {
+      throw failure(
+        "\nOne or more conditions for hosting a new control plane instance is not satisfied.\n\n"
+          + problem + "\n\nPlease ensure that:\n* The cluster has a stable controlPlaneEndpoint "
+          + "address.\n* The certificates that must be shared among control plane instances are provided."
+      )
+    }
+    guard world.spec.etcd == .stacked else { return }
+    begin(phase: "check-etcd")
+    thenPrint("[check-etcd] Checking that the etcd cluster is healthy")
+    wait(upTo: .minutes(2), until: { $0.etcdHealth.healthy >= $0.etcdVoters }) { run, _ in
+      throw run.failure("etcd cluster is not healthy: context deadline exceeded")
+    }
+  }
+
+  private mutating func startKubelet(at version: KubernetesVersion, isMaster: Bool) {
+    let host = host
+    begin(phase: "kubelet-start")
+    then { run, world in
+      let name = world.hosts[host].name
+      run.attempt(Self.request(.get, .node, name)) { run, _, result in
+        guard result.objects.first?.node?.status.conditions.isTrue("Ready") == true else { return }
+        throw run.failure(
+          "a Node with name \"\(name)\" and status \"Ready\" already exists in the cluster. You must "
+            + "delete the existing Node or change the name of the new joining Node")
+      }
+    }
+    then { run, world in
+      guard let kubelet = world.process(.kubelet, on: host)?.id else { return }
+      let cause = world.record(action: "runs kubeadm join", on: host)
+      let own = world[filesOf: host][NodePath.kubeconfig]
+      world.installKubeadmFiles(on: host, at: world.wallClock(of: host))
+      // kubeadm leaves the user's own kubeconfig alone.
+      world[filesOf: host].remove(NodePath.kubeconfig)
+      if let own { world.write(own, toFile: NodePath.kubeconfig, on: host, mode: 0o600) }
+      for process in world.hosts[host].processes.map({ world.processes[$0] })
+      where process.isStaticPod {
+        let (name, text) = (process.role.name, world.defaultManifest(of: process, at: version))
+        world.write(text, toFile: NodePath.manifest(of: name), on: host)
+        run.print("[control-plane] Creating static Pod manifest for \"\(name)\"")
+      }
+      if let state = world.newestEtcdState, world.etcdMember(on: host, in: state) == nil {
+        world.rejoinEtcd(host, cause: cause)
+      }
+      world.noticeFiles(on: host, cause: cause)
+      world.restartService(kubelet, cause: cause)
+      run.print(
+        "[kubelet-start] Writing kubelet configuration to file \"\(NodePath.kubeletConfig)\"")
+      run.print("[kubelet-start] Starting the kubelet")
+    }
+    sleep(.seconds(1))
+    if isMaster {
+      begin(phase: "etcd-join")
+      wait(upTo: .minutes(4), until: { $0.isAPIServerReady(on: $0.hosts[host].name) }) { run, _ in
+        throw run.failure(
+          "error creating local etcd static pod manifest file: context deadline exceeded")
+      }
+    }
+    begin(phase: "kubelet-wait-bootstrap")
+    thenPrint("[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap")
+    wait(upTo: .minutes(4)) {
+      $0.process(.kubelet, on: host)?.isRunning == true
+        && $0.object(.node, ObjectKey(name: $0.hosts[host].name)) != nil
+    } otherwise: { run, _ in
+      throw run.failure("the kubelet is not healthy after 4m0s; see 'journalctl -u kubelet'")
+    }
+    thenPrint(
+      "\nThis node has joined the cluster"
+        + (isMaster ? " and a new control plane instance was created." : ".")
+        + "\n\nRun 'kubectl get nodes' on the control-plane to see this node join the cluster.")
+  }
+}

@@ -1,0 +1,147 @@
+import Basics
+import ContainerModel
+import Engine
+import KubeAPI
+
+// `kubeadm token`, and the Secret through which masters share their authorities.
+extension Procedure.Run {
+  static let tokenPattern: String = #"\\A([a-z0-9]{6})\\.([a-z0-9]{16})\\z"#
+  private static let tokenType: String = "bootstrap.kubernetes.io/token"
+  private static let alphabet: [Character] = Array("0123456789abcdefghijklmnopqrstuvwxyz")
+
+  static func parts(ofToken text: String) -> (id: String, secret: String)? {
+    guard let (id, secret) = text.cut(at: "."), id.count == 6, secret.count == 16,
+      (id + secret).allSatisfy(alphabet.contains)
+    else { return nil }
+    return (id, secret)
+  }
+
+  private func randomBytes(_ world: World) -> [UInt8] {
+    SHA256.hash(Array("\(world.spec.seed) \(host) \(world.now.microseconds)".utf8))
+  }
+
+  func newToken(_ world: World) -> String {
+    let letters = randomBytes(world).map { Self.alphabet[Int($0) % 36] }
+    return String(letters[..<6] + ["."] + letters[6..<22])
+  }
+
+  func newCertificateKey(_ world: World) -> String { Self.digest("\(randomBytes(world))") }
+
+  static func authorityHash(_ world: World) -> String {
+    "sha256:" + digest("ca \(world.spec.seed)")
+  }
+
+  static func digest(_ text: String) -> String {
+    String(
+      SHA256.hash(Array(text.utf8)).flatMap { [alphabet[Int($0 >> 4)], alphabet[Int($0 & 15)]] })
+  }
+
+  private mutating func createSecret(_ name: String, type: String, _ data: JSONValue) throws {
+    var request = Self.request(.create, .secret, name)
+    let metadata: JSONValue = .fields(["name": name, "namespace": "kube-system"])
+    let json: JSONValue = .fields([
+      "apiVersion": "v1", "kind": "Secret", "metadata": metadata, "type": type, "stringData": data,
+    ])
+    request.body = .object(try APIObject(json: json))
+    send(request, to: "create Secret \"\(name)\"")
+  }
+
+  mutating func createToken(_ options: Procedure.Options, _ world: inout World) throws {
+    let (token, text) = (options.operands.first ?? newToken(world), options["ttl"] ?? "24h")
+    guard let (id, secret) = Self.parts(ofToken: token) else {
+      throw failure("the bootstrap token \"\(token)\" was not of the form \"\(Self.tokenPattern)\"")
+    }
+    guard let lifetime = text == "0" ? .zero : Span(goDuration: text), lifetime >= .zero else {
+      throw failure("invalid argument \"\(text)\" for \"--ttl\" flag: time: invalid duration")
+    }
+    guard options["certificate-key"] == nil || options.isSet("print-join-command") else {
+      throw failure("cannot use --certificate-key without --print-join-command")
+    }
+    try connect(options, world)
+    let expiry = lifetime == .zero ? nil : (world.wallClock(of: host) + lifetime).rfc3339
+    try createSecret(
+      "bootstrap-token-" + id, type: Self.tokenType,
+      .fields([
+        "token-id": id, "token-secret": secret, "expiration": expiry?.json ?? .null,
+        "description": options["description"]?.json ?? .null,
+        "usage-bootstrap-authentication": "true", "usage-bootstrap-signing": "true",
+        "auth-extra-groups": "system:bootstrappers:kubeadm:default-node-token",
+      ]))
+    let command =
+      "kubeadm join \(client.server.trimmingPrefix("https://")) --token \(token) "
+      + "--discovery-token-ca-cert-hash \(Self.authorityHash(world))"
+      + (options["certificate-key"].map { " --control-plane --certificate-key " + $0 } ?? "")
+    thenPrint(options.isSet("print-join-command") ? command : token)
+  }
+
+  mutating func listTokens(_ options: Procedure.Options, _ world: World) throws {
+    try connect(options, world)
+    send(Self.request(.list, .secret), to: "list bootstrap tokens") { run, world, secrets in
+      let time = world.wallClock(of: run.host)
+      let rows = secrets.filter { $0.secret?.type == Self.tokenType }.map { token -> [String] in
+        let usages = ["authentication", "signing"].filter {
+          token.secretValue("usage-bootstrap-" + $0) == "true"
+        }
+        return [
+          (token.secretValue("token-id") ?? "") + "." + (token.secretValue("token-secret") ?? ""),
+          token.secretExpiry.map { ($0 - time).residualTime } ?? "<forever>",
+          token.secretExpiry?.rfc3339 ?? "<never>",
+          usages.isEmpty ? "<none>" : usages.joined(separator: ","),
+          token.secretValue("description") ?? "<none>",
+          token.secretValue("auth-extra-groups") ?? "<none>",
+        ]
+      }
+      guard !rows.isEmpty else { return }
+      run.print(
+        table: [["TOKEN", "TTL", "EXPIRES", "USAGES", "DESCRIPTION", "EXTRA GROUPS"]] + rows)
+    }
+  }
+
+  mutating func deleteTokens(_ options: Procedure.Options, _ world: World) throws {
+    let patterns = "\"\(Self.tokenPattern)\" or " + #""\\A([a-z0-9]{6})\\z""#
+    guard !options.operands.isEmpty else {
+      throw failure("missing argument; 'token delete' is missing token of form " + patterns)
+    }
+    try connect(options, world)
+    for token in options.operands {
+      guard let id = token.count == 6 ? token : Self.parts(ofToken: token)?.id else {
+        throw failure("given token didn't match pattern " + patterns)
+      }
+      send(
+        Self.request(.delete, .secret, "bootstrap-token-" + id),
+        to: "delete bootstrap token \"\(id)\"")
+      thenPrint("bootstrap token \"\(id)\" deleted")
+    }
+  }
+
+  /// The Secret holds a digest of the key in place of the encrypted files.
+  mutating func uploadCertificates(_ options: Procedure.Options, _ world: inout World) throws {
+    guard options.isSet("upload-certs") else {
+      return print("[upload-certs] Skipping phase. Please see --upload-certs")
+    }
+    phase = "upload-certs"
+    try connect(options, world)
+    if let problem = missingAuthority(world) { throw failure(problem) }
+    let key = options["certificate-key"] ?? newCertificateKey(world)
+    guard key.count == 64, key.allSatisfy(\.isHexDigit) else {
+      throw failure("the certificate key must be 32 bytes in hexadecimal")
+    }
+    print(
+      "[upload-certs] Storing the certificates in Secret \"kubeadm-certs\" in the \"kube-system\" Namespace"
+    )
+    attempt(Self.request(.delete, .secret, "kubeadm-certs")) { _, _, _ in }
+    let expiry = world.wallClock(of: host) + .hours(2)
+    try createSecret(
+      "kubeadm-certs", type: "Opaque",
+      .fields(["ca.key": Self.digest(key), "expiration": expiry.rfc3339]))
+    thenPrint("[upload-certs] Using certificate key:\n" + key)
+  }
+}
+
+extension APIObject {
+  func secretValue(_ key: String) -> String? {
+    secret?.data[key].flatMap { Base64.decode($0) }.map { String(decoding: $0, as: UTF8.self) }
+  }
+
+  var secretExpiry: Timestamp? { secretValue("expiration").flatMap { Timestamp(rfc3339: $0) } }
+}
