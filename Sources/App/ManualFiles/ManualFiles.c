@@ -27,6 +27,7 @@
   X(scaling_page, "scaling") \
   X(access_page, "access") \
   X(nodes_page, "nodes") \
+  X(kubeadm_page, "kubeadm") \
   X(etcd_page, "etcd") \
   X(configuration_page, "configuration") \
   X(limits_page, "limits") \
@@ -110,6 +111,9 @@ static const unsigned char access_page[] = {
 };
 static const unsigned char nodes_page[] = {
 #embed "../../Manual/nodes.md" suffix(, 0)
+};
+static const unsigned char kubeadm_page[] = {
+#embed "../../Manual/kubeadm.md" suffix(, 0)
 };
 static const unsigned char etcd_page[] = {
 #embed "../../Manual/etcd.md" suffix(, 0)

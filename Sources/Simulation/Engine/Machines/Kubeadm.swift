@@ -109,14 +109,20 @@ extension World {
       processes[id].container?.waiting = nil
       stopForMaintenance(id, cause: cause)
       processes[id].container?.starts = 0
-      if processes[id].role == .etcd { etcd.disks[processes[id].index].erase() }
+      if processes[id].role == .etcd { eraseEtcdData(processes[id].index) }
     }
+  }
+
+  private mutating func eraseEtcdData(_ index: Int) {
+    replaceEtcdDirectory(index, isErased: true)
+    etcd.disks[index].erase()
+    monitor.forgetVote(of: index)
   }
 
   /// Has a master whose member has left etcd join it again.
   package mutating func rejoinEtcd(_ host: HostID, cause: TraceID) {
     guard let own: Process = process(.etcd, on: host) else { return }
-    etcd.disks[own.index].erase()
+    eraseEtcdData(own.index)
     etcd.launches[own.index] = EtcdLaunch(
       memberID: .max, clusterID: 0, initialCluster: [], joinsExisting: true)
     beginKubeadm(.addingLearner, on: host, cause: cause)
