@@ -10,7 +10,7 @@ public struct Incident: Sendable {
   public struct Change: Sendable {
     public let at: Tick
     public let text: String
-    /// The line that has the `output` which its step expects.
+    /// The line that has the `output` which its step expects, or the manifest that it applies.
     public fileprivate(set) var clue: String?
 
     public init(at: Tick, text: String) { (self.at, self.text) = (at, text) }
@@ -94,9 +94,12 @@ public struct Incident: Sendable {
         run.step(on: &timeline)
         changes += run.actions[known...].map { action in
           let step: YAMLTree = script.steps[action.step].tree
-          // `apply -f -` says little without its input.
-          let input: String? = step["apply"]?.json.text()
-          var change = Change(at: now, text: action.text + (input.map { " <<< '\($0)'" } ?? ""))
+          var change = Change(at: now, text: action.text)
+          if let manifest: YAMLTree = step["apply"] {
+            let objects: String = action.output.split(separator: "\n").joined(separator: ", ")
+            change = Change(at: now, text: action.text + "  # " + objects)
+            change.clue = manifest.json.text()
+          }
           if let wanted: String = step["output"]?.json.stringValue.map(run.state.figures.fill) {
             change.clue = action.output.split(separator: "\n").first { $0.contains(wanted) }?
               .split(separator: " ").joined(separator: " ")

@@ -26,11 +26,8 @@ struct DrillBanner {
     var most: Int = max(min(height - 20, 14), 6)
     var text: [[TextRun]]
     if state.session.isReplayingDrill {
-      let isCause: Bool = state.timeline.now < player.incident.timeline.now
-      let note: String = isCause ? "The views say \"you\" for anybody who uses kubectl." : ""
       // A fixed height keeps the view still.
-      lines = Array(
-        (wrap(player.chapter(at: state.timeline.now)) + [[TextRun(note, .dim)]]).prefix(2))
+      lines = Array((wrap(player.chapter(at: state.timeline.now)) + [[]]).prefix(2))
       return
     } else if let verdict: SheetLine = player.verdict {
       text = ([verdict] + player.causeLines).flatMap(wrap)
@@ -94,7 +91,7 @@ struct DrillBanner {
   }
 
   private var status: String {
-    if state.session.isReplayingDrill { return "Replay" }
+    if state.session.isReplayingDrill { return "Replay; \"you\" is any kubectl user" }
     let time: String =
       player.secondsLeft.map { DrillResult.clock($0) + " left" }
       ?? DrillResult.clock(player.seconds)
