@@ -96,6 +96,9 @@ struct InputCodingTests {
       .deliver(message), .hold(message), .drop(DeliveryID(due: .zero, order: 0, process: 0)),
       .etcdJoin(host: "a"), .etcdForceNewCluster(host: "a"), .removeMachine(name: "a"),
       .load(Load(ObjectReference(.deployment, ObjectKey(namespace: "a", name: "b")), rate: 7)),
+      .ssh(
+        NodeLogin(host: "a", terminal: 7, command: "echo 'x'\nexit", isTTY: true, hasEditor: true)),
+      .terminal(7, .edited("a: b\n")), .terminal(7, .edited(nil)),
       .load(Load(ObjectReference(.service, ObjectKey(namespace: "c", name: "d")), rate: 0)),
       .request(
         APIRequest(.list, try #require(ResourceKind(commandLineName: "hpa.v1.autoscaling")))),
