@@ -3,7 +3,10 @@ import Scenarios
 import Testing
 
 struct KubeSystemTests {
-  @Test(arguments: ["static-pods", "addons", "disk-pressure", "memory-pressure"])
+  @Test(arguments: [
+    "static-pods", "addons", "disk-pressure", "memory-pressure", "create-static-pod",
+    "static-pod-life", "edited-node",
+  ])
   func scenarioHolds(_ name: String) throws {
     var runner = ScenarioRunner(
       try ScenarioReader.read(path: DataFile.path("KubeSystem/\(name).yaml")))

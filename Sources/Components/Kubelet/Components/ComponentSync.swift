@@ -44,14 +44,27 @@ extension KubeletWork {
     switch reason {
     case "ContainerCreating": return
     case "CrashLoopBackOff": return recordBackOff(worker, at, &step)
-    case "ErrImagePull":
-      record(worker, at, "Pulling", "Pulling \(image)", &step)
-      record(worker, at, "Failed", "Failed to pull \(image): \(message)", type: "Warning", &step)
-    case "ImagePullBackOff": record(worker, at, "BackOff", "Back-off pulling \(image)", &step)
+    case "ErrImagePull": return recordFailedPull(message, worker, &step)
+    case "ImagePullBackOff":
+      let backOff: String = "Back-off pulling \(image)"
+      // The host may report the back-off without the failure that led to it.
+      if old.waiting?.reason != "ErrImagePull" {
+        recordFailedPull(message.replacing(backOff + ": ErrImagePull: ", with: ""), worker, &step)
+      }
+      record(worker, at, "BackOff", backOff, &step)
     default: break
     }
     let problem: String = reason.hasSuffix("Error") ? message : reason
     record(worker, at, "Failed", "Error: \(problem)", type: "Warning", &step)
+  }
+
+  private mutating func recordFailedPull(_ problem: String, _ worker: PodWorker, _ step: inout Step)
+  {
+    let at: Int = worker.processIndex
+    let image: String = "image \"\(worker.spec(at).image)\""
+    record(worker, at, "Pulling", "Pulling \(image)", &step)
+    record(worker, at, "Failed", "Failed to pull \(image): \(problem)", type: "Warning", &step)
+    record(worker, at, "Failed", "Error: ErrImagePull", type: "Warning", &step)
   }
 
   private mutating func stopComponent(_ index: Int, _ worker: inout PodWorker, _ step: inout Step) {
