@@ -119,6 +119,8 @@ def settle():
 
 
 def record(folder):
+    while not api("/api/v1/namespaces/kube-node-lease"):
+        time.sleep(1)
     for name, value in PRIORITIES.items():
         api("/apis/scheduling.k8s.io/v1/priorityclasses", "POST", {"metadata": {"name": name}, "value": value})
     draws = {cluster: random.Random(cluster) for cluster in CLUSTERS}
@@ -154,6 +156,10 @@ def record(folder):
     silent.update(lost.values())
     time.sleep(375)
     after = settle()
+    dead = {item["metadata"]["name"] for item in api("/api/v1/nodes")["items"]
+            if any(taint["effect"] == "NoExecute" for taint in item["spec"].get("taints", []))}
+    if dead != silent:
+        raise SystemExit(f"these nodes are not in the intended state: {sorted(dead ^ silent)}")
     short = {cluster: {"node": lost[cluster], "short": sorted(
         key[1] for key, places in before.items() if key[0] == cluster and len(after.get(key, [])) < len(places))}
         for cluster in CLUSTERS}

@@ -13,6 +13,7 @@
   X(drills_page, "drills") \
   X(scenarios_page, "scenarios") \
   X(import_page, "import") \
+  X(what_if_page, "what-if") \
   X(recordings_page, "recordings") \
   X(files_page, "files") \
   X(clients_page, "clients") \
@@ -66,6 +67,9 @@ static const unsigned char drills_page[] = {
 };
 static const unsigned char scenarios_page[] = {
 #embed "../../Manual/scenarios.md" suffix(, 0)
+};
+static const unsigned char what_if_page[] = {
+#embed "../../Manual/what-if.md" suffix(, 0)
 };
 static const unsigned char import_page[] = {
 #embed "../../Manual/import.md" suffix(, 0)

@@ -2,6 +2,7 @@ import Basics
 import Engine
 import KubeAPI
 import KubeProxy
+import MVCC
 import SimulationKernel
 
 /// A workload as the report names it. Its kind need not be one that the cluster knows.
@@ -64,6 +65,7 @@ package struct Baseline: Sendable {
     findControllers()
     findPods()
     findServices()
+    noteCustomResources()
     if !world.singleFailures.contains(where: { $0.kind == "zone" }) {
       notes.append("All machines are in one zone, so the loss of a zone was not tried.")
     }
@@ -118,8 +120,22 @@ package struct Baseline: Sendable {
         + short.listed(limit: 8) + ".")
   }
 
+  private mutating func noteCustomResources() {
+    let kinds = world.objects(.customResourceDefinition).compactMap { definition -> String? in
+      let group = definition.fields[path: "spec.group"]?.stringValue ?? ""
+      let plural = definition.fields[path: "spec.names.plural"]?.stringValue ?? ""
+      let stored = try? world.store?.range(
+        RangeRequest(prefix: Key("/registry/\(group)/\(plural)/"), serializable: true))
+      return stored?.kvs.isEmpty == false ? plural : nil
+    }
+    guard !kinds.isEmpty else { return }
+    notes.append(
+      "No operator runs here, so any pods that one would create for \(kinds.listed(limit: 5)) are "
+        + "missing. An import of the running cluster has them.")
+  }
+
   private static func name(ofUnmanaged pod: Pod) -> WorkloadName {
-    let imported = pod.metadata.annotations["orrery/unknown-controller"]?
+    let imported = pod.metadata.annotations[Pod.unknownControllerAnnotation]?
       .split(separator: "/", maxSplits: 1).map(String.init)
     let owner = imported ?? pod.metadata.controller.map { [$0.kind, $0.name] } ?? []
     let (kind, name) = owner.count == 2 ? (owner[0], owner[1]) : ("Pod", pod.key.name)

@@ -34,9 +34,7 @@ extension Trial {
     let workload = baseline.workloads[entry.index]
     let lostRequests = Int(entry.lostRequests.rounded())
     guard entry.wasShort || entry.down > .zero || lostRequests > 0 else { return nil }
-    let severity: Severity =
-      if entry.isDown { .staysDown } else if entry.down > .zero { .down } else if entry.missing > 0
-      { .staysShort } else { lostRequests > 0 ? .losesRequests : .harmless }
+    let severity = entry.severity
     var finding = Impact(
       workload: workload.name, severity: severity, down: entry.down,
       recovers: !entry.isDown && entry.missing == 0, missing: entry.missing,
@@ -44,7 +42,8 @@ extension Trial {
     if !finding.recovers {
       (finding.cause, finding.remedy) = whyNotRecovered(entry, workload)
     } else if severity == .down {
-      finding.cause = [placement(of: workload)] + (entry.delay.map { [$0] } ?? [])
+      let eviction = drain == nil ? [] : ["The drain does not wait for a replacement."]
+      finding.cause = [placement(of: workload)] + eviction + entry.delays
       finding.remedy = prevention(for: workload)
     } else if severity == .losesRequests, drain == nil {
       finding.cause =
@@ -82,12 +81,11 @@ extension Trial {
       return ([placement(of: workload)], "Let the DaemonSet run on more nodes.")
     }
     guard let answer = obstacle(entry) else { return ([], "") }
-    let details = (answer.unmet?.details ?? []).prefix(3).map { "- " + $0 }
-    let remedies = [
-      confinement(of: workload), answer.advice,
-      entry.isDown && workload.controller?.kind == .statefulSet ? prevention(for: workload) : nil,
-    ]
-    return ([answer.summary] + details, remedies.compactMap { $0 }.joined(separator: " "))
+    guard let (cause, remedy) = confinement(of: workload) else {
+      let isAlone = entry.isDown && workload.controller?.kind == .statefulSet
+      return ([answer.summary], answer.advice + (isAlone ? " " + prevention(for: workload) : ""))
+    }
+    return ([cause, answer.summary], answer.advice + " To prevent it, \(remedy).")
   }
 
   private func placement(of workload: Baseline.Workload) -> String {
@@ -108,24 +106,40 @@ extension Trial {
   private func prevention(for workload: Baseline.Workload) -> String {
     let label = failure.kind == "zone" ? "topology.kubernetes.io/zone" : "kubernetes.io/hostname"
     let spread = "a topologySpreadConstraint on \(label)"
-    let budget = drain == nil ? "." : ", and add a PodDisruptionBudget."
-    return (workload.strength == 1 ? "Run two replicas, with " : "Spread the replicas with ")
-      + spread + budget
+    let hasClaim = workload.replicas.contains { !$0.pod.claims.isEmpty }
+    let volumes = hasClaim ? "a volume each and " : ""
+    let more =
+      drain != nil
+      ? ", and add a PodDisruptionBudget."
+      : workload.controller?.kind == .statefulSet ? "." : ", or lower its tolerationSeconds."
+    return
+      (workload.strength == 1 ? "Run two replicas, with " + volumes : "Spread the replicas with ")
+      + spread + more
   }
 
   /// Nil unless the workload's node selector or affinity allows only machines that have failed.
-  private func confinement(of workload: Baseline.Workload) -> String? {
+  private func confinement(of workload: Baseline.Workload) -> (cause: String, remedy: String)? {
     guard let spec = workload.replicas.first?.pod.spec else { return nil }
     let affinity = RequiredNodeAffinity(spec)
-    let hasOther = world.objects(.node).contains { node in
-      affinity.matches(node.metadata.labels, name: node.key.name)
-        && world.host(named: node.key.name).map(isAffected) == false
-    }
-    guard !affinity.isEmpty, !hasOther else { return nil }
-    let place = failure.kind == "zone" ? "a node in another zone" : "a second node"
-    let labels = spec.nodeSelector.entries.map { "\($0.key)=\($0.value)" }.joined(separator: ",")
-    return labels.isEmpty
-      ? "Let its node affinity match \(place)." : "Label \(place) with \(labels)."
+    guard !affinity.isEmpty,
+      !world.objects(.node).contains(where: { node in
+        affinity.matches(node.metadata.labels, name: node.key.name)
+          && world.host(named: node.key.name).map(isAffected) == false
+      })
+    else { return nil }
+    let (here, other) =
+      failure.kind == "zone"
+      ? ("in zone " + failure.name, "a node in another zone")
+      : ("on " + failure.name, "a second node")
+    let labels = spec.nodeSelector.entries
+    let rule = labels.isEmpty ? "node affinity" : "nodeSelector"
+    // Labels such as the host name and the zone are not the user's to hand out.
+    let isOwn = !labels.isEmpty && !labels.contains { $0.key.contains("kubernetes.io/") }
+    let text = labels.map { "\($0.key)=\($0.value)" }.joined(separator: ",")
+    return (
+      "Its \(rule) lets it run only \(here).",
+      isOwn ? "label \(other) with \(text)" : "let its \(rule) match \(other)"
+    )
   }
 
   /// The workloads whose pods are still on a node that could not be drained.
@@ -147,5 +161,13 @@ extension Trial {
         strength: workload.strength, lostRequests: 0, lossy: .zero, cause: [answer.summary],
         remedy: answer.advice)
     }
+  }
+}
+
+extension Trial.Watched {
+  fileprivate var severity: Severity {
+    if down > .zero || isDown { return isDown ? .staysDown : .down }
+    if missing > 0 { return .staysShort }
+    return lostRequests >= 0.5 ? .losesRequests : .harmless
   }
 }

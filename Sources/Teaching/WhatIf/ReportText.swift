@@ -5,7 +5,7 @@ import Inspection
 extension Report {
   package enum Line: Sendable, Equatable {
     case plain(String)
-    case failure(SingleFailure, Severity)
+    case failure(SingleFailure)
     case finding(String, Severity)
     case detail(label: String, String)
     /// Where to tell how to watch the failure.
@@ -35,7 +35,7 @@ extension Report {
     for outcome in outcomes {
       let section = section(outcome, failures)
       guard !section.isEmpty else { continue }
-      lines += [.plain(""), .failure(outcome.failure, outcome.severity)] + section
+      lines += [.plain(""), .failure(outcome.failure)] + section
       lines.append(.end(outcome.failure))
     }
     return lines + ([""] + notes + limits).map(Line.plain)
@@ -51,7 +51,7 @@ extension Report {
     ]
     return [
       "\(tried)\(counted(total, "single failure")) tried on \(counted(workloadCount, "workload")), "
-        + "each for \(span.brief). By their worst effect:"
+        + "each for \(span.humanDuration). Worst effects:"
     ]
       + classes.compactMap { severity, words in
         let count = String(outcomes.count { $0.severity == severity })
@@ -121,7 +121,7 @@ extension Report {
     return lines.map { line in
       switch line {
       case .plain(let text): text
-      case .failure(let failure, _): "If \(failure.text) (\(failure.target))"
+      case .failure(let failure): "If \(failure.text) (\(failure.target))"
       case .finding(let text, _): "  " + text
       case .detail(let label, let text): detail(label, text)
       case .end(let failure): "  Watch it: " + command(failure)

@@ -41,9 +41,6 @@ package enum SingleFailure: Sendable, Hashable {
     }
   }
 
-  /// Nil for a drain.
-  package var fault: Fault? { if case .fail(let fault) = action { fault } else { nil } }
-
   /// The step that a trial performs, and that the dashboard offers.
   package var action: ScenarioStep.Action {
     switch self {

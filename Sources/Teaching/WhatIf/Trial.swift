@@ -26,8 +26,9 @@ struct Trial {
     var down: Span = .zero
     var lossy: Span = .zero
     var lostRequests: Double = 0
-    /// What Why said while the workload was down.
-    var delay: String?
+    /// What Why said about each long wait while the workload was down.
+    var delays: [String] = []
+    var explainedAt: Tick = .zero
   }
 
   let baseline: Baseline
@@ -43,6 +44,7 @@ struct Trial {
   private var revision: Int64
   private var changedAt: Tick
   private var nextLook: Tick
+  private var nextEviction: Tick = .zero
   private let end: Tick
 
   /// How long the pods must be left alone before Why is asked whether anything is still to come.
@@ -207,7 +209,7 @@ struct Trial {
     if isWhole || isControlPlaneDown { return true }
     explainDelays()
     nextLook = world.now + Self.quietSpan
-    return !isAnyPodMoving
+    return world.now >= nextEviction && !isAnyPodMoving()
   }
 
   var isControlPlaneDown: Bool {
@@ -215,7 +217,7 @@ struct Trial {
   }
 
   /// Whether a pod is still to be scheduled, started, stopped or evicted before the end.
-  private var isAnyPodMoving: Bool {
+  private mutating func isAnyPodMoving() -> Bool {
     for entry in watched {
       for replica in entry.replicas {
         let pod = replica.pod
@@ -229,7 +231,9 @@ struct Trial {
           guard let waiter = world.whyNot(.evicted(pod.key)).waiter, waiter.who != nil else {
             continue
           }
-          if waiter.earliest ?? world.now < end { return true }
+          guard waiter.earliest ?? world.now < end else { continue }
+          nextEviction = waiter.earliest ?? world.now
+          return true
         }
       }
     }
@@ -237,8 +241,11 @@ struct Trial {
   }
 
   private mutating func explainDelays() {
-    for (position, entry) in watched.enumerated() where entry.isDown && entry.delay == nil {
-      watched[position].delay = obstacle(entry)?.summary
+    for (position, entry) in watched.enumerated()
+    where entry.isDown && entry.changedAt > entry.explainedAt && entry.delays.count < 3 {
+      watched[position].explainedAt = world.now
+      guard let delay = obstacle(entry)?.summary, !entry.delays.contains(delay) else { continue }
+      watched[position].delays.append(delay)
     }
   }
 

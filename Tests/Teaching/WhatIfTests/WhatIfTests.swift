@@ -65,8 +65,10 @@ struct WhatIfTests {
     "affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, "
     + "preference: {matchFields: [{key: metadata.name, operator: In, values: [worker-1]}]}}]}}"
 
-  static let baseline: Baseline = {
-    let documents = (try? ManifestReader.read(text: manifests, file: "test")) ?? []
+  static let baseline: Baseline = baseline(manifests)
+
+  static func baseline(_ text: String) -> Baseline {
+    let documents = (try? ManifestReader.read(text: text, file: "test")) ?? []
     var runner = ScenarioRunner(
       Scenario(
         name: "test", cluster: ClusterSpec(masters: 1, workers: 2),
@@ -74,7 +76,7 @@ struct WhatIfTests {
     try? runner.run()
     runner.comeToRest()
     return Baseline(runner.world)
-  }()
+  }
 
   static let report: Report = Analysis().run(baseline, threads: 3)
 
@@ -100,7 +102,8 @@ struct WhatIfTests {
       #expect(found[name]?.cause.first?.contains("not replaceable") == true)
     }
     #expect(found["apart"]?.cause.first?.contains("anti-affinity") == true)
-    #expect(found["pinned"]?.remedy.contains("kubernetes.io/hostname=worker-1") == true)
+    #expect(found["pinned"]?.cause.first == "Its nodeSelector lets it run only on worker-1.")
+    #expect(found["single"]?.cause.last?.contains("tolerationSeconds 300") == true)
   }
 
   @Test func aDrainIsShortButABudgetBlocksIt() throws {
@@ -117,6 +120,30 @@ struct WhatIfTests {
     #expect(Self.report.total == 6)
     #expect(Self.report.criticalMachines == ["worker-1", "master-1"])
     #expect(Self.report.breach(of: .hours(24))?.hasPrefix("exceeded by 2 of 6 failures") == true)
+  }
+
+  @Test func aStatefulSetWaitsForItsNodeAndAVolumeForItsDetach() throws {
+    let text =
+      Self.deployment(
+        "disk", replicas: 1,
+        Self.prefersFirstWorker
+          + ", volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]")
+      + Self.deployment("set", replicas: 1, Self.prefersFirstWorker).replacing(
+        "Deployment", with: "StatefulSet") + """
+        ---
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata: {name: data}
+        spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+        """
+    let analysis = Analysis()
+    let report = analysis.run(Self.baseline(text), threads: 1) {
+      if $0.done == 2 { analysis.cancel() }
+    }
+    let found = try #require(report.outcomes.first).findings
+    #expect(found.map(\.workload.name) == ["set", "disk"])
+    #expect(found.map(\.recovers) == [false, true])
+    #expect((690...780).contains(try #require(found.last).downSeconds))
   }
 
   @Test func oneThreadGivesTheSameReport() {

@@ -65,19 +65,18 @@ extension AppState {
     let marks =
       report.criticalMachines.isEmpty
       ? "No machine's loss takes a workload or the control plane down."
-      : "RISK marks the machines whose loss takes a workload or the control plane down."
+      : "RISK now marks each machine whose loss takes something down."
     return [SheetLine(marks, .info)] + report.lines.compactMap(Self.sheetLine)
   }
 
   private static func sheetLine(_ line: Report.Line) -> SheetLine? {
     switch line {
     case .plain(let text): SheetLine(text)
-    case .failure(let failure, _):
-      SheetLine([TextRun("  If \(failure.text)", .title)], target: failure.fault?.target)
+    case .failure(let failure): .heading("If \(failure.text)")
     case .finding(let text, let severity):
-      SheetLine("    " + text, severity >= .controlPlaneDown ? .error : .warn)
+      SheetLine("  " + text, severity >= .controlPlaneDown ? .error : .warn)
     case .detail(let label, let text):
-      SheetLine([TextRun("      " + padded(label, 8), .dim), TextRun(text)])
+      SheetLine([TextRun("    " + (label.isEmpty ? "" : label + ": "), .dim), TextRun(text)])
     case .end: nil
     }
   }
