@@ -60,8 +60,9 @@ public struct Dump {
       var reader = JSONDump(text)
       try reader.read(first: first, take: take)
     } else {
-      try YAMLDump(text, first: first).read(take: take)
-      if !text.endsWithNewline, !last.hasStatus {
+      let reader = YAMLDump(text, first: first)
+      try reader.read(take: take)
+      if !reader.isClosed, !text.endsWithNewline, !last.hasStatus {
         throw text.problem(DumpLimits.cutOff + "; expected this object's status", line: last.line)
       }
     }

@@ -4,6 +4,8 @@ import Manifests
 
 /// Reads YAML documents and their `items` from libyaml's events, one object at a time.
 final class YAMLDump {
+  /// Whether a list's `kind` follows the last object, which proves that object complete.
+  private(set) var isClosed: Bool = false
   private let text: DumpText
   private let parser: UnsafeMutablePointer<yaml_parser_t> = .allocate(capacity: 1)
   private var event: yaml_event_t = yaml_event_t()
@@ -79,6 +81,7 @@ final class YAMLDump {
       fields[key] = try value(depth: 1)
       guard key == "kind" else { continue }
       kinds += 1
+      isClosed = kinds == lists
       guard kinds == 1 && lists == 0 || fields[key]?.stringValue?.hasSuffix("List") == true else {
         throw text.problem(
           lists == 0
