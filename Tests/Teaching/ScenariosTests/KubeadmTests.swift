@@ -13,15 +13,36 @@ struct KubeadmTests {
   private func finish(_ runner: inout ScenarioRunner) throws {
     try runner.run()
     #expect(runner.failed.map { "\($0.source): found \($0.found)" } == [])
-    #expect(runner.isFinished)
+    // A failure would print the whole of any value in the expression.
+    let (isFinished, faults) = (runner.isFinished, runner.world.activeFaults)
+    #expect(isFinished)
+    #expect(faults == [])
     #expect(runner.world.monitor.violations.map(\.evidence) == [])
-    #expect(runner.world.activeFaults == [])
   }
 
   @Test(arguments: ["certificates", "rejoin-worker", "rejoin-master", "skew"])
   func procedureWorks(_ name: String) throws {
     var runner = try runner(name)
     try finish(&runner)
+  }
+
+  @Test func aQuestionWaitsForWhatIsTyped() throws {
+    var world = try expectPasses("- wait: 1s").world
+    try world.apply(.ssh(NodeLogin(host: "worker-1", terminal: 1, isTTY: true)))
+    func type(_ text: String) throws -> String {
+      let cursor = world.terminal(1, after: 0).cursor
+      try world.apply(.terminal(1, .bytes(Array(text.utf8))))
+      world.advance(to: world.now + .seconds(2))
+      return String(
+        decoding: world.terminal(1, after: cursor).chunks.flatMap(\.bytes), as: UTF8.self)
+    }
+    #expect(try type("kubeadm reset\r").hasSuffix("[y/N]: "))
+    #expect(try type("n\r").contains("aborted reset operation"))
+    #expect(try type("kubeadm reset\r").hasSuffix("[y/N]: "))
+    #expect(try type("\u{3}").hasSuffix("# "))
+    #expect(world.activeFaults == [])
+    #expect(try type("kubeadm reset\r").hasSuffix("[y/N]: "))
+    #expect(try type("y\r").contains("Stopping the kubelet service"))
   }
 
   /// Plays the inputs again, and asks the application and the API as it goes.
@@ -45,7 +66,6 @@ struct KubeadmTests {
       world.reach(input.at, events: input.events)
       try world.apply(input.input)
     }
-    print("MEASURED", sent, lost, reads, failedReads)
     #expect(sent > 5000 && lost == 0)
     // A read can be in flight to an API server, or its etcd member, as that one restarts.
     #expect(reads > 50 && failedReads * 20 <= reads)

@@ -5,7 +5,7 @@ extension Shell {
   /// Each command's supported options, and those among them that take a value.
   private static let fileOptions: [String: (all: String, valued: String)] = [
     "touch": ("", ""), "mkdir": ("p", ""), "rm": ("rRf", ""), "rmdir": ("", ""),
-    "cp": ("rRafpL", ""), "mv": ("f", ""), "dd": ("", ""), "fallocate": ("l", "l"),
+    "cp": ("rRafipL", ""), "mv": ("f", ""), "dd": ("", ""), "fallocate": ("l", "l"),
     "chmod": ("R", ""), "chown": ("R", ""), "stat": ("c", "c"),
   ]
 
@@ -30,6 +30,18 @@ extension Shell {
       : name.hasPrefix("ch") && !operands.isEmpty ? operands.removeFirst() : nil
     guard !operands.isEmpty else {
       return name == "rm" && arguments.has("f") ? 0 : fail("\(name): missing operand")
+    }
+    if name == "cp", arguments.has("i"), let target,
+      let taken = operands.map({
+        files[resolve(target)] == .directory ? target + "/" + $0.baseName : target
+      })
+      .first(where: { files[resolve($0)] != .missing })
+    {
+      guard operands.count == 1, arguments.hasOnly("i") else { return nil }
+      let script =
+        #"printf "cp: overwrite '%s'? " "$2" >&2; read a; case $a in y*|Y*) cp "$1" "$2";; *) false;; esac"#
+      push(.invoke(["sh", "-c", script, "cp", operands[0], taken]))
+      return 0
     }
     var worst: Int32 = 0
     for operand in operands {

@@ -90,7 +90,7 @@ extension World {
     let successor: ClusterMember? = state.members.first { other in
       guard !other.isLearner, let index: Int = memberIndex(other.id) else { return false }
       let process: Process = processes[processes.etcd[index]]
-      return process.isRunning && machineChanges.phases[process.host] == nil
+      return process.isRunning && process.host != host && machineChanges.phases[process.host] == nil
         && isOpen(host, process.host)
     }
     if let successor { ask(leader, .moveLeader(to: successor.id), from: client, cause: cause) }

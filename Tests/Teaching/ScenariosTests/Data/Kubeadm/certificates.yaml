@@ -25,7 +25,7 @@ timeline:
   - {ssh: master-1, run: kubectl get nodes, exitCode: 1, output: Unauthorized}
   - ssh: master-1
     run: |
-      sudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config
+      echo y | sudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config
       sudo chown $(id -u):$(id -g) $HOME/.kube/config
       kubectl get nodes
     output: worker-1

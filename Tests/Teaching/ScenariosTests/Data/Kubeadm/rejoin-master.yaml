@@ -21,8 +21,10 @@ timeline:
   - until: converged
   - expect: {etcd: {healthy: 3}}
   - expect: {node: master-3, condition: Ready, status: "True"}
-  # The new member counts towards the quorum.
-  - fail: node/master-1
-  - wait: 15s
-  - {ssh: master-3, run: kubectl create namespace after}
-  - heal: node/master-1
+  # One of these is etcd's leader. Then the new member carries the cluster alone.
+  - {ssh: master-1, run: kubeadm reset -f, timeout: 30s}
+  - {ssh: master-2, run: kubeadm reset -f, timeout: 30s}
+  - wait: 10s
+  - {ssh: master-3, run: kubectl delete node master-1 master-2}
+  - {ssh: master-3, run: ssh master-1 $(cat join) && ssh master-2 $(cat join)}
+  - expect: {etcd: {healthy: 3}}

@@ -31,6 +31,7 @@ timeline:
   - expect: {node: worker-1, condition: Ready, status: Unknown}
   - kubectl: delete node worker-1
   - {ssh: worker-1, run: sudo sh join, output: This node has joined the cluster}
-  - {until: {traffic: web, atLeast: 100}, within: 3m}
+  - until: converged
+  - expect: {traffic: web, atLeast: 100}
   - {ssh: master-1, run: kubeadm token delete abcdef oldold, output: token "oldold" deleted}
   - {kubectl: -n kube-system get secret bootstrap-token-abcdef, exitCode: 1}

@@ -82,8 +82,8 @@ timeline:
   - {kubectl: get nodes}
   - {ssh: master-2, run: "kubectl get nodes | grep ' Ready ' | grep -c v1.36.2", output: "5"}
   - ssh: master-2
-    run: "echo $(kubectl get pods -A -o yaml | grep -c 'image: registry.k8s.io/kube-.*v1.35') old"
-    output: 0 old
+    run: kubectl get pods -A -o 'custom-columns=:.spec.containers[0].image' | grep -c kube-.*v1.36.2
+    output: "14"
   - {ssh: master-3, run: kubeadm upgrade plan, output: You're up-to-date}
   - {kubectl: version, output: "Server Version: v1.36.2"}
   - {kubectl: get --raw /version, output: '"minor": "36"'}
