@@ -87,6 +87,7 @@ timeline:
   - {ssh: master-3, run: kubeadm upgrade plan, output: You're up-to-date}
   - {kubectl: version, output: "Server Version: v1.36.2"}
   - {kubectl: get --raw /version, output: '"minor": "36"'}
+  - {load: web, rate: 0}
 
   # A new machine has the cluster's version.
   - addNode: worker
