@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import KubeAPI
 import Scenarios
 import Testing
 
@@ -14,7 +15,7 @@ struct NodeEtcdTests {
   private func ssh(_ host: String, _ command: String, _ output: String = "", code: Int = 0)
     -> String
   {
-    "- {ssh: \(host), run: \(command.debugDescription), exitCode: \(code)"
+    "- {ssh: \(host), run: \(JSONValue.string(command).text()), exitCode: \(code)"
       + (output.isEmpty ? "}" : ", output: \(output.debugDescription)}")
   }
 
