@@ -51,6 +51,10 @@ struct NodeEtcdTests {
       \(ssh("master-1", useDirectory("restored")))
       - wait: 60s
       - {kubectl: get deployment web, output: 1/1}
+      # Lists come from the API server's cache, so the page has the components restarted too.
+      \(ssh("master-1", "crictl stop $(crictl ps -q --name kube-)"))
+      \(ssh("worker-1", "systemctl restart kubelet"))
+      - wait: 30s
       - {kubectl: get deployments, output: web}
       - kubectl: scale deployment web --replicas=2
       - until: {pods: {selector: app=web, ready: 2}}
@@ -105,7 +109,7 @@ struct NodeEtcdTests {
     try expectPasses(
       """
       \(ssh("master-1", "\(etcdctl) put k old; cp -r /var/lib/etcd /var/lib/copy; \(etcdctl) put k new"))
-      \(ssh("master-1", useDirectory("typo")))
+      \(ssh("master-1", useDirectory("etcd-typo")))
       - wait: 15s
       \(value(is: ""))
       \(ssh("master-1", useDirectory("etcd")))
@@ -123,12 +127,31 @@ struct NodeEtcdTests {
       """)
   }
 
+  @Test func oneOfThreeMembersReturnsToItsOwnDirectory() throws {
+    let log = "crictl logs $(crictl ps -a --name etcd -q | head -1)"
+    try expectPasses(
+      """
+      \(ssh("master-1", "\(etcdctl) put k old; \(etcdctl) snapshot save s.db; cp -a /var/lib/etcd /var/lib/etcd-copy; \(etcdctl) put k new"))
+      \(ssh("master-1", "etcdutl snapshot restore s.db --data-dir /var/lib/etcd-alone; " + useDirectory("etcd-alone")))
+      - wait: 10s
+      \(value(is: "old"))
+      \(value(is: "new", on: "master-2"))
+      \(ssh("master-1", useDirectory("etcd-copy") + "; sleep 5; " + log, "is out of range"))
+      \(ssh("master-1", useDirectory("etcd-typo") + "; " + addFlag("--initial-cluster-state=existing")))
+      - wait: 1s
+      \(ssh("master-1", useDirectory("etcd")))
+      - wait: 10s
+      \(value(is: "new"))
+      - expect: {etcd: {healthy: 3}}
+      """, cluster: "masters: 3, workers: 0")
+  }
+
   @Test func aForcedMemberGoesOnAlone() throws {
     try expectPasses(
       """
       \(ssh("master-1", "\(etcdctl) put k kept"))
-      - fail: master-2
-      - fail: master-3
+      - fail: node/master-2
+      - fail: node/master-3
       \(ssh("master-1", addFlag("--force-new-cluster")))
       - wait: 15s
       \(value(is: "kept"))

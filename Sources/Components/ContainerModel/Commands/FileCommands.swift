@@ -175,7 +175,10 @@ extension Shell {
     if entry == .directory, arguments.program == "cp", !arguments.has("r", "R", "a", "recursive") {
       return fail("cp: omitting directory '\(source)'")
     }
-    if entry.file != nil, read(source, for: arguments.program) == nil { return 1 }
+    // A copy has all that is known of a file, however little of its text that is.
+    if entry.file != nil, !files.allows(4, from), read(source, for: arguments.program) == nil {
+      return 1
+    }
     guard entry.file != nil || entry == .directory && files.isComplete(from) else { return nil }
     let isInto: Bool = files[resolve(target)] == .directory || target.last == "/"
     let to: String = resolve(isInto ? target + "/" + source.baseName : target)

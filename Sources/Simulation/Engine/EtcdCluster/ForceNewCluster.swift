@@ -55,7 +55,10 @@ extension World {
       index, host: processes[processes.etcd[index]].host, incarnation: 0)
     var ignored: [EtcdEffect] = []
     member.step(.start(contents), now: now, into: &ignored)
-    return member.state
+    let applied: AppliedState? = etcd.files.mounts[processes[processes.etcd[index]].host]?.applied
+    return member.state.map { recovered in
+      applied.flatMap { $0.index > recovered.index ? $0 : nil } ?? recovered
+    }
   }
 
   /// A forced cluster tells its former members that they were removed, and they exit.

@@ -93,6 +93,7 @@ extension World {
       {
         etcd.lastStore = member.store
       }
+      closeEtcdDirectory(processes[id].index)
       etcd.members[processes[id].index].crash()
     }
     setState(of: id, to: .stopped)

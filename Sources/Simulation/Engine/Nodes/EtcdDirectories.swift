@@ -64,13 +64,6 @@ extension World {
       adopt(launch.clusterID, startedAt: index)
     }
     etcd.files.mounts.modify(process.host) { ($0.path, $0.formerMembers) = (path, nil) }
-    for number in etcd.files.contents.sortedKeys {
-      guard case .directory(var other)? = etcd.files.contents[number],
-        other.launch.memberID == launch.memberID, other.launch.clusterID == launch.clusterID
-      else { continue }
-      other.isOutdated = true
-      etcd.files.contents[number] = .directory(other)
-    }
     return nil
   }
 
@@ -102,6 +95,7 @@ extension World {
       var disk = directory.disk
       (disk.delay, disk.isFull) = (etcd.disks[index].delay, etcd.disks[index].isFull)
       (etcd.disks[index], etcd.launches[index]) = (disk, directory.launch)
+      etcd.files.mounts.modify(host) { $0.applied = directory.state }
       if directory.isOutdated, let state = directory.state { force(index, from: state) }
     case .snapshot?, nil: break
     }

@@ -32,6 +32,8 @@ struct EtcdFiles: Sendable {
     var number: UInt64?
     /// The members that the previous directory knew, from a change of directory until a start.
     var formerMembers: [ClusterMember]?
+    /// What the member had applied when it last ended. Its log may not say that all is committed.
+    var applied: AppliedState?
   }
 
   /// How many snapshots and restored directories the nodes can hold. Old copies of data directories
@@ -173,6 +175,22 @@ extension World {
     }
     setEtcdDirectoryAside(index, isOutdated: true)
     etcd.files.mounts.modify(host) { $0.number = number }
+  }
+
+  /// Called before a member's process ends.
+  mutating func closeEtcdDirectory(_ index: Int) {
+    let (host, launch) = (processes[processes.etcd[index]].host, etcd.launches[index])
+    guard nodes.contains(host), let state = etcd.members[index].state, state.index > 0 else {
+      return
+    }
+    etcd.files.mounts.modify(host) { $0.applied = state }
+    for number in etcd.files.contents.sortedKeys {
+      guard case .directory(var other)? = etcd.files.contents[number],
+        other.launch.memberID == launch.memberID, other.launch.clusterID == launch.clusterID
+      else { continue }
+      other.isOutdated = true
+      etcd.files.contents[number] = .directory(other)
+    }
   }
 
   /// Shows in a node's files that an input is about to replace or erase the member's disk.
