@@ -19,7 +19,7 @@ struct MachineStatus: NodeProgram {
         return String(bytes >> (arguments.has("g") ? 30 : arguments.has("m") ? 20 : 10))
       }
       let (shift, unit): (Int64, String) = bytes >= 1 << 30 ? (30, "G") : (20, "M")
-      let tenths = (bytes >> (shift - 10)) * 10 >> 10
+      let tenths = ((bytes >> (shift - 10)) * 10) >> 10
       return bytes == 0
         ? "0" : (tenths < 100 ? "\(tenths / 10).\(tenths % 10)" : "\(tenths / 10)") + unit + suffix
     }

@@ -12,7 +12,10 @@ extension Pod {
     let mounts = (spec.containers.first?.carried["volumeMounts"]?.arrayValue ?? []).map {
       (name: $0.string("name"), path: NodeFiles.resolve($0.string("mountPath")))
     }
-    guard let mount = mounts.filter({ path.isWithin($0.path) }).max(by: { $0.path.count < $1.path.count }),
+    guard
+      let mount = mounts.filter({ path.isWithin($0.path) }).max(by: {
+        $0.path.count < $1.path.count
+      }),
       let source = spec.volumes.first(where: { $0.name == mount.name })?.carried["hostPath"]
     else { return nil }
     return NodeFiles.resolve(source.string("path") + "/" + path.dropFirst(mount.path.count))
@@ -24,7 +27,8 @@ extension World {
   /// How long kube-apiserver tries to reach etcd at its start.
   private static let etcdPatience: Span = .seconds(20)
 
-  func readManifest(_ pod: Pod, of process: Process, into launch: inout Launch) throws(LaunchFailure)
+  func readManifest(_ pod: Pod, of process: Process, into launch: inout Launch)
+    throws(LaunchFailure)
   {
     guard let usual = staticPod(of: process)?.spec.containers.first,
       let container = pod.spec.containers.first
@@ -36,7 +40,9 @@ extension World {
     let usualFlags = CommandFlags(usual.command.dropFirst())
     try read(flags, of: process.role.name, usually: usualFlags, into: &launch)
     for (name, path) in flags.entries where name.namesFile {
-      guard pod.hostPath(of: path).flatMap({ self[filesOf: process.host][$0] }) == nil else { continue }
+      guard pod.hostPath(of: path).flatMap({ self[filesOf: process.host][$0] }) == nil else {
+        continue
+      }
       let call = name.hasSuffix("kubeconfig") ? "stat" : "open"
       throw LaunchFailure(process.role.fatal("\(call) \(path): no such file or directory"))
     }
@@ -75,7 +81,8 @@ extension World {
     }
     let (name, tag) = container.image.baseName.cut(at: ":") ?? (container.image.baseName, "latest")
     let (usualName, usualTag) = usual.image.baseName.cut(at: ":") ?? ("", "")
-    let isFromUsualRegistry = container.image.prefix { $0 != "/" } == usual.image.prefix { $0 != "/" }
+    let isFromUsualRegistry =
+      container.image.prefix { $0 != "/" } == usual.image.prefix { $0 != "/" }
     let reference = ImageCatalogue.normalized(container.image)
     var pullError: String?
     if case .failure(let error) = ImageCatalogue.resolve(container.image) {
@@ -103,19 +110,26 @@ extension World {
   private static func isRelease(_ tag: String, like usual: String) -> Bool {
     let isEtcd = usual.first != "v"
     guard isEtcd ? tag.hasSuffix("-0") : tag.first == "v" else { return false }
-    let parts = (isEtcd ? tag.dropLast(2) : tag.dropFirst()).split(separator: ".").map { Int($0) ?? -1 }
+    let parts = (isEtcd ? tag.dropLast(2) : tag.dropFirst()).split(separator: ".").map {
+      Int($0) ?? -1
+    }
     guard parts.count == 3, (0...20).contains(parts[2]) else { return false }
-    return isEtcd ? parts[0] == 3 && (5...6).contains(parts[1]) : parts[0] == 1 && (30...36).contains(parts[1])
+    return isEtcd
+      ? parts[0] == 3 && (5...6).contains(parts[1]) : parts[0] == 1 && (30...36).contains(parts[1])
   }
 
   /// Checks the flags' names, and takes the values of those that the engine acts on.
   func read(
-    _ flags: CommandFlags, of program: String, usually usual: CommandFlags, into launch: inout Launch
+    _ flags: CommandFlags, of program: String, usually usual: CommandFlags,
+    into launch: inout Launch
   ) throws(LaunchFailure) {
     let (isEtcd, known) = (program == "etcd", KubeadmManifests.flags(of: program))
-    let prefix = program == "kubelet" ? "\"command failed\" err=\"failed to parse kubelet flag: " : "Error: "
+    let prefix =
+      program == "kubelet" ? "\"command failed\" err=\"failed to parse kubelet flag: " : "Error: "
     func error(_ text: String) -> LaunchFailure {
-      isEtcd ? LaunchFailure(text, code: 2) : LaunchFailure(prefix + text + (program == "kubelet" ? "\"" : ""))
+      isEtcd
+        ? LaunchFailure(text, code: 2)
+        : LaunchFailure(prefix + text + (program == "kubelet" ? "\"" : ""))
     }
     for (name, value) in flags.entries {
       let flag = ClusterSpec.ComponentFlag(component: program, name: name, value: value)
@@ -153,18 +167,27 @@ extension World {
   ) throws(LaunchFailure) {
     var own = spec
     own.flags = launch.flags
-    if let problem = RaftTiming(own).problem { throw LaunchFailure(Process.Role.etcd.fatal(problem)) }
+    if let problem = RaftTiming(own).problem {
+      throw LaunchFailure(Process.Role.etcd.fatal(problem))
+    }
     launch.certificatesExpire = certificate("cert-file")?.notAfter
     for (flag, port) in [("listen-client-urls", "2379"), ("listen-peer-urls", "2380")] {
-      let urls = (flags[flag] ?? "http://localhost:" + port).split(separator: ",").map { EtcdURL(String($0)) }
-      if let url = urls.first(where: { !$0.isLoopback && ![hosts[host].ip, "0.0.0.0"].contains($0.host) }) {
+      let urls = (flags[flag] ?? "http://localhost:" + port).split(separator: ",").map {
+        EtcdURL(String($0))
+      }
+      if let url = urls.first(where: {
+        !$0.isLoopback && ![hosts[host].ip, "0.0.0.0"].contains($0.host)
+      }) {
         throw LaunchFailure(
-          Process.Role.etcd.fatal("listen tcp \(url.host):\(url.port ?? port): bind: cannot assign requested address"))
+          Process.Role.etcd.fatal(
+            "listen tcp \(url.host):\(url.port ?? port): bind: cannot assign requested address"))
       }
       guard let url = urls.first(where: { $0.port != port }) else { continue }
       launch.remarks.append(
-        "{\"level\":\"info\",\"msg\":\"serving \(port == "2379" ? "client" : "peer") traffic\",\"address\":\"\(url.host):\(url.port ?? "")\"}")
-      throw LaunchFailure("--\(flag) has port \(url.port ?? "none"), but it is expected on \(port)", .stalls(nil))
+        "{\"level\":\"info\",\"msg\":\"serving \(port == "2379" ? "client" : "peer") traffic\",\"address\":\"\(url.host):\(url.port ?? "")\"}"
+      )
+      throw LaunchFailure(
+        "--\(flag) has port \(url.port ?? "none"), but it is expected on \(port)", .stalls(nil))
     }
   }
 
@@ -172,15 +195,20 @@ extension World {
     _ flags: CommandFlags, _ certificate: (String) -> NodeCertificate?, on host: HostID,
     _ launch: inout Launch
   ) throws(LaunchFailure) {
-    func fatal(_ text: String) -> LaunchFailure { LaunchFailure(Process.Role.apiServer.fatal(text)) }
+    func fatal(_ text: String) -> LaunchFailure {
+      LaunchFailure(Process.Role.apiServer.fatal(text))
+    }
     guard let servers = flags["etcd-servers"], !servers.isEmpty else {
       throw fatal("--etcd-servers must be specified")
     }
-    guard flags["service-account-issuer"] != nil, flags["service-account-signing-key-file"] != nil else {
-      throw fatal("--service-account-signing-key-file and --service-account-issuer are required flags")
+    guard flags["service-account-issuer"] != nil, flags["service-account-signing-key-file"] != nil
+    else {
+      throw fatal(
+        "--service-account-signing-key-file and --service-account-issuer are required flags")
     }
     let modes = ["AlwaysAllow", "AlwaysDeny", "ABAC", "Webhook", "RBAC", "Node"]
-    for mode in (flags["authorization-mode"] ?? "").split(separator: ",") where !modes.contains(String(mode)) {
+    for mode in (flags["authorization-mode"] ?? "").split(separator: ",")
+    where !modes.contains(String(mode)) {
       throw fatal("authorization-mode \"\(mode)\" is not a valid mode")
     }
     guard let serving = certificate("tls-cert-file") else {
@@ -191,7 +219,8 @@ extension World {
     let member = urls.lazy.compactMap { url in
       processes.etcd.first {
         let place = hosts[processes[$0].host]
-        return url.port == "2379" && ([place.name, place.ip].contains(url.host) || url.isLoopback && place.id == host)
+        return url.port == "2379"
+          && ([place.name, place.ip].contains(url.host) || url.isLoopback && place.id == host)
       }
     }.first
     let (client, time) = (certificate("etcd-certfile"), wallClock(of: host))
@@ -199,11 +228,16 @@ extension World {
     var problem: String?
     if let member {
       if certificate("etcd-cafile")?.subject != "etcd-ca" {
-        problem = handshake + "tls: failed to verify certificate: x509: certificate signed by unknown authority"
-      } else if let error = certificateError(of: member, seenFrom: host), processes[member].isAlive {
+        problem =
+          handshake
+          + "tls: failed to verify certificate: x509: certificate signed by unknown authority"
+      } else if let error = certificateError(of: member, seenFrom: host), processes[member].isAlive
+      {
         problem = handshake + error
       } else if client?.issuer != "etcd-ca" || client?.notAfter ?? time < time {
-        problem = handshake + "remote error: tls: \(client?.issuer == "etcd-ca" ? "expired" : "bad") certificate"
+        problem =
+          handshake
+          + "remote error: tls: \(client?.issuer == "etcd-ca" ? "expired" : "bad") certificate"
       } else if spec.etcd == .stacked, processes[member].host != host {
         launch.remark(unsimulated: "--etcd-servers on other machines; the local member is used")
       }
@@ -227,7 +261,8 @@ extension World {
     let usualPort = String(usual.ports.first?.containerPort ?? 0)
     let port =
       process.role == .etcd
-      ? flags["listen-metrics-urls"].flatMap { EtcdURL($0).port } ?? "" : flags["secure-port"] ?? usualPort
+      ? flags["listen-metrics-urls"].flatMap { EtcdURL($0).port } ?? ""
+      : flags["secure-port"] ?? usualPort
     guard process.role == .etcd || UInt16(port) != nil else {
       throw LaunchFailure("Error: invalid argument \"\(port)\" for \"--secure-port\" flag")
     }
@@ -244,7 +279,9 @@ extension World {
           + "dial tcp \(address): connect: connection refused", code: 137,
         isHidden ? .stalls(span) : .isKilled(after: span))
     }
-    if isHidden { throw LaunchFailure("it listens on port \(port), not on \(usualPort)", .stalls(nil)) }
+    if isHidden {
+      throw LaunchFailure("it listens on port \(port), not on \(usualPort)", .stalls(nil))
+    }
   }
 }
 
@@ -260,7 +297,7 @@ extension Process.Role {
   /// The last line of a run that fails at its start.
   func fatal(_ error: String) -> String {
     self == .etcd
-      ? "{\"level\":\"fatal\",\"msg\":\"discovery failed\",\"error\":\(error.debugDescription)}"
-      : "\"command failed\" err=\(error.debugDescription)"
+      ? "{\"level\":\"fatal\",\"msg\":\"discovery failed\",\"error\":\(error.goQuoted)}"
+      : "\"command failed\" err=\(error.goQuoted)"
   }
 }

@@ -11,6 +11,8 @@ package struct Launch: Sendable {
   var flags: [ClusterSpec.ComponentFlag] = []
   /// Why it cannot reach the API server that its kubeconfig names.
   package var dialError: String?
+  /// The load balancer or the master that its kubeconfig names.
+  var endpoint: HostID?
   var certificatesExpire: Timestamp?
   var version: KubernetesVersion?
   /// Lines for its log.
@@ -75,7 +77,7 @@ extension World {
     processes[id].container?.waiting = (reason, failure.message)
     if let kubelet = self.process(.kubelet, on: host) {
       log(
-        "\"Error syncing pod, skipping\" err=\(failure.message.debugDescription) "
+        "\"Error syncing pod, skipping\" err=\(failure.message.goQuoted) "
           + "pod=\"kube-system/\(process.role.name)-\(hosts[host].name)\"", by: kubelet.id,
         cause: cause)
     }
@@ -91,7 +93,7 @@ extension World {
       let action =
         processes[id].role == .kubelet
         ? "Unable to register node with API server" : "Error retrieving lease lock"
-      log("\"\(action)\" err=\(error.debugDescription)", by: id, cause: cause)
+      log("\"\(action)\" err=\(error.goQuoted)", by: id, cause: cause)
     }
     listFileFaults(on: processes[id].host)
     switch launch.failure?.kind {
@@ -124,12 +126,19 @@ extension World {
 
   /// The error of a connection from a host to this URL, unless an API server's address is there.
   package func dialError(toAPIServer url: String, from host: HostID) -> String? {
-    let place = EtcdURL(url)
-    let known = ([0] + masterHosts).contains {
-      hosts[$0].ip == place.host || hosts[$0].name == place.host || place.isLoopback && $0 == host
+    guard endpoint(at: url, from: host) != nil else {
+      return dialError(to: EtcdURL(url), port: "443")
     }
-    guard known, place.port == "6443" else { return dialError(to: place, port: "443") }
     return url.hasPrefix("http://") ? "Client sent an HTTP request to an HTTPS server." : nil
+  }
+
+  private func endpoint(at url: String, from host: HostID) -> HostID? {
+    let place = EtcdURL(url)
+    return ([0] + masterHosts).first {
+      place.port == "6443"
+        && (hosts[$0].ip == place.host || hosts[$0].name == place.host
+          || place.isLoopback && $0 == host)
+    }
   }
 
   /// The error of a connection to a port on which nothing listens.
@@ -148,6 +157,7 @@ extension World {
     throws(FaultProblem)
   {
     let config = try kubeconfig(at: path, on: host)
+    launch.endpoint = endpoint(at: config.server, from: host)
     launch.certificatesExpire = config.certificate?.notAfter
     launch.dialError =
       dialError(toAPIServer: config.server, from: host)
@@ -178,4 +188,9 @@ package struct CommandFlags: Sendable {
   }
 
   package subscript(name: String) -> String? { entries.last { $0.name == name }?.value }
+}
+
+extension String {
+  /// As klog prints a value.
+  var goQuoted: String { "\"" + replacing("\\", with: "\\\\").replacing("\"", with: "\\\"") + "\"" }
 }

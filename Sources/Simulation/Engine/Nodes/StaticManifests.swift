@@ -58,7 +58,7 @@ extension World {
       }
       do throws(FaultProblem) { return try manifest(text, at: path, on: host) } catch {
         problems.append(
-          "\"Could not process manifest file\" err=\(error.message.debugDescription) path=\"\(path)\""
+          "\"Could not process manifest file\" err=\(error.message.goQuoted) path=\"\(path)\""
         )
         return StaticManifest(path: path, text: text, pod: nil, revision: 0, component: nil)
       }

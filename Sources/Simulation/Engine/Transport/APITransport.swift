@@ -57,7 +57,8 @@ extension World {
   private mutating func dial(_ client: ProcessID) -> Dial {
     let host = processes[client].host
     if !nodes.isEmpty, let error = nodes[host]?.launches[client]?.dialError {
-      return .failed(error, after: error.hasSuffix("timeout") ? Connection.dialTimeout : .milliseconds(1))
+      return .failed(
+        error, after: error.hasSuffix("timeout") ? Connection.dialTimeout : .milliseconds(1))
     }
     let server: ProcessID
     let via: HostID?
@@ -146,11 +147,12 @@ extension World {
   }
 
   /// kubeadm points a master's own components, its kubelet included (ControlPlaneKubeletLocalMode),
-  /// at that master's API server; everything else goes through the load balancer.
+  /// at that master's API server; everything else goes through the load balancer. An edited kubeconfig can name either.
   package func localServer(of client: ProcessID) -> ProcessID? {
-    switch processes[client].role {
+    let host = processes[client].host
+    return switch processes[client].role {
     case .scheduler, .controllerManager, .cloudControllerManager, .kubelet:
-      process(.apiServer, on: processes[client].host)?.id
+      process(.apiServer, on: nodes[host]?.launches[client]?.endpoint ?? host)?.id
     default: nil
     }
   }

@@ -133,3 +133,54 @@ keep:
     that: {user: "system:serviceaccount:default:$(agent)", cannot: list secrets}
   - check: Other pods must not see the pods
     that: {user: "system:serviceaccount:default:default", cannot: list pods}
+---
+# Like web, and every node is Ready.
+apiVersion: orrery/v1
+kind: Sample
+metadata: {name: nodes}
+uses: [web]
+check:
+  - {check: All four nodes are Ready, that: {value: {nodes: ready}, is: 4}}
+---
+# Like web, and the control plane carries out a change.
+apiVersion: orrery/v1
+kind: Sample
+metadata: {name: control-plane}
+uses: [web]
+cluster: {masters: 1, workers: 2}
+names:
+  manifests: [/etc/kubernetes/manifests]
+  etcdctl:
+    - >-
+      etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt
+      --key=/etc/kubernetes/pki/etcd/server.key
+check:
+  - check: A scale-up gets its new pod
+    run:
+      - {kubectl: scale deployment $(bystander) --replicas=2, timeout: 2s}
+      - {until: {deployment: $(bystander), available: 2}, timeout: 8s}
+---
+# Like control-plane, with three masters behind the load balancer.
+apiVersion: orrery/v1
+kind: Sample
+metadata: {name: three-masters}
+uses: [control-plane]
+cluster: {masters: 3, workers: 2}
+check:
+  - check: Three commands in a row succeed, each within 0.3 s
+    run:
+      - {kubectl: create configmap probe-1, timeout: 300ms}
+      - {kubectl: create configmap probe-2, timeout: 300ms}
+      - {kubectl: create configmap probe-3, timeout: 300ms}
+---
+# Like control-plane, with a ConfigMap that only a backup can bring back.
+apiVersion: orrery/v1
+kind: Sample
+metadata: {name: licence}
+uses: [control-plane]
+names:
+  key: [7Q4-K2X, M81-ZP3, 5TT-90B, C6W-1HD]
+check:
+  - check: The ConfigMap licence has its current key
+    run:
+      - {kubectl: get configmap licence -o yaml, output: $(key), timeout: 2s}
