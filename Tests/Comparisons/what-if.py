@@ -79,13 +79,17 @@ def workload(cluster, number, draw):
 
 def kubelets(nodes):
     leases, renewed = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases", 0
+
+    def renewal():
+        return {"spec": {"renewTime": now("%Y-%m-%dT%H:%M:%S.%fZ")}}
+
     for name in nodes:
-        api(leases, "POST", {"metadata": {"name": name}, "spec": {"holderIdentity": name}})
+        api(leases, "POST", {"metadata": {"name": name}, **renewal()})
     while True:
         if time.time() > renewed + 10:
             renewed = time.time()
             for name in set(nodes) - silent:
-                api(f"{leases}/{name}", "PATCH", {"spec": {"renewTime": now("%Y-%m-%dT%H:%M:%S.%fZ")}})
+                api(f"{leases}/{name}", "PATCH", renewal())
         for pod in api("/api/v1/pods")["items"]:
             meta = pod["metadata"]
             path = f"/api/v1/namespaces/{meta['namespace']}/pods/{meta['name']}"

@@ -17,8 +17,7 @@ package final class Analysis: Sendable {
     }
   }
 
-  /// Long enough for the slow cases: a zone's nodes are tainted one every ten seconds, and a volume
-  /// leaves a dead node six minutes after its pod's eviction.
+  /// Long enough for a zone of 100 nodes, which are tainted one every ten seconds.
   package static let defaultSpan: Span = .minutes(30)
   /// The requests per second to a Service that has no load of its own.
   static let assumedRate: Int = 10

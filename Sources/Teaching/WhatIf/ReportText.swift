@@ -92,7 +92,8 @@ extension Report {
         .finding("\($0.workload.text): \($0.verdict)", $0.severity)
       }
       if shown < group.count {
-        lines.append(.finding("and \(group.count - shown) more that lose no more", first.severity))
+        lines.append(
+          .finding("and \(group.count - shown) more, with as many or fewer", first.severity))
       }
       lines += first.cause.enumerated().map { .detail(label: $0 == 0 ? "cause" : "", $1) }
       if !first.remedy.isEmpty { lines.append(.detail(label: "remedy", first.remedy)) }

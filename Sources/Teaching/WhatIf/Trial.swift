@@ -225,7 +225,12 @@ struct Trial {
           let isUnschedulable = pod.status.conditions["PodScheduled"]?.status == "False"
           if !isUnschedulable || !pod.status.nominatedNodeName.isEmpty { return true }
         } else if !isStranded(replica) {
-          if replica.isLeaving || !replica.isReady && entry.missing > 0 { return true }
+          if replica.isLeaving { return true }
+          guard !replica.isReady, entry.missing > 0 else { continue }
+          // A pod whose volume is attached to a dead node waits for the user, not for a component.
+          guard let waiter = world.whyNot(.running(pod.key)).waiter, waiter.who == nil else {
+            return true
+          }
         } else if !replica.isLeaving, entry.missing > 0 || entry.failing > 0 {
           if replica.isReady { return true }
           guard let waiter = world.whyNot(.evicted(pod.key)).waiter, waiter.who != nil else {

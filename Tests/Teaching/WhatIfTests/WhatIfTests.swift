@@ -122,12 +122,13 @@ struct WhatIfTests {
     #expect(Self.report.breach(of: .hours(24))?.hasPrefix("exceeded by 2 of 6 failures") == true)
   }
 
-  @Test func aStatefulSetWaitsForItsNodeAndAVolumeForItsDetach() throws {
+  @Test func aStatefulSetAndAnAttachedVolumeWaitForTheirNode() throws {
     let text =
       Self.deployment(
         "disk", replicas: 1,
         Self.prefersFirstWorker
-          + ", volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]")
+          + ", volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]"
+      ).replacing("name: app,", with: "name: app, volumeMounts: [{name: data, mountPath: /data}],")
       + Self.deployment("set", replicas: 1, Self.prefersFirstWorker).replacing(
         "Deployment", with: "StatefulSet") + """
         ---
@@ -141,9 +142,10 @@ struct WhatIfTests {
       if $0.done == 2 { analysis.cancel() }
     }
     let found = try #require(report.outcomes.first).findings
-    #expect(found.map(\.workload.name) == ["set", "disk"])
-    #expect(found.map(\.recovers) == [false, true])
-    #expect((690...780).contains(try #require(found.last).downSeconds))
+    #expect(found.map(\.workload.name) == ["disk", "set"])
+    #expect(found.map(\.severity) == [.staysDown, .staysDown])
+    #expect(found.first?.remedy.contains("out-of-service") == true)
+    #expect(found.last?.remedy.contains("force-delete") == true)
   }
 
   @Test func oneThreadGivesTheSameReport() {
