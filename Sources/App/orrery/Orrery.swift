@@ -27,6 +27,7 @@ struct Orrery: ParsableCommand {
   static func main() {
     // Make exceeding the file size limit a write error instead of a fatal signal.
     signal(SIGXFSZ, SIG_IGN)
+    SSHClient.runIfNamed()
     HugePages.enable()
     do {
       var command = try parseAsRoot()

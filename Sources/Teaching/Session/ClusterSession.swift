@@ -86,8 +86,12 @@ public struct ClusterSession: Sendable {
   package internal(set) var command: CommandRun?
   /// A watch that continues behind the foreground command.
   package internal(set) var stream: CommandRun?
-  /// The terminal in a pod, open or ended.
+  /// The terminal in a pod or on a node, open or ended.
   package internal(set) var podShell: PodShell?
+  /// The logins of `ssh` in the user's own shell, by connection.
+  var relayedShells: [Int: PodShell] = [:]
+  /// False in plain mode, which has no shell pane and no editor.
+  package var hasScreen: Bool = true
   var commandCount: Int = 0
   var kubectlContext: KubectlContext = KubectlContext()
   private var events: [SessionEvent] = []

@@ -50,9 +50,11 @@ package enum SessionCommand: Sendable {
   case cancelEdit(problem: String)
   case listFiles(prefix: String)
 
-  // The pod shell
+  // The shell in a pod or on a node
   case typeInShell([UInt8])
   case closeShell
+  /// The text that the editor saved; nil if it failed.
+  case finishNodeEdit(String?)
 }
 
 extension ClusterSession {
@@ -108,6 +110,7 @@ extension ClusterSession {
     case .cancelEdit(let problem): dropDraft(problem)
     case .typeInShell(let bytes): typeInShell(bytes)
     case .closeShell: closeShell()
+    case .finishNodeEdit(let text): finishNodeEdit(text)
     case .listFiles(let prefix): emit(.listedFiles(PathCompletion.manifests(beginning: prefix)))
     }
   }

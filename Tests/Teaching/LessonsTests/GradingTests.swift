@@ -131,4 +131,14 @@ private struct Learner {
     }
     #expect(problem?.description.hasPrefix("a:5:35: expected a recorded action") == true)
   }
+
+  @Test func anAnswersFileHasRecordedLoginsButNoSSHSteps() throws {
+    func read(_ step: String) throws -> AnswerSheet {
+      let scene = "{scene: 4, ranAt: 1s, actions: [{\(step), at: 0s}]}"
+      let text = AnswerSheet.header + "lesson: L06\nscenes:\n- " + scene
+      return try AnswerSheet(bytes: Array(text.utf8), file: "a")
+    }
+    #expect(throws: ManifestProblem.self) { try read("ssh: worker-1, run: ls") }
+    #expect(try read("login: {host: worker-1, terminal: 1, command: ls}").text.contains("login:"))
+  }
 }

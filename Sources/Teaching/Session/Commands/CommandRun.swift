@@ -11,6 +11,7 @@ package struct CommandRun: Sendable {
   private enum Program: Sendable {
     case kubectl(KubectlDriver)
     case etcd(EtcdctlInvocation)
+    case ssh(SSHRun)
   }
 
   private var program: Program
@@ -48,18 +49,31 @@ package struct CommandRun: Sendable {
     lastResponseAt = now
   }
 
+  init(_ ssh: SSHCommand, hasEditor: Bool, on timeline: inout Timeline) {
+    program = .ssh(SSHRun(ssh, hasEditor: hasEditor, on: &timeline))
+    recorded = RecordedCommand(["ssh", ssh.host, ssh.command])
+    let lines = ssh.command.split(separator: "\n")
+    line = "\(ssh.host) \(lines.first ?? "")" + (lines.count > 1 ? " ..." : "")
+    startedAt = timeline.now
+    lastResponseAt = timeline.now
+  }
+
   /// The program's name, for a title.
   package var name: String {
     switch program {
     case .kubectl: "kubectl"
     case .etcd(let invocation): invocation.arguments.first ?? "etcdctl"
+    case .ssh: "ssh"
     }
   }
 
   /// The server that the command is waiting for; nil between polls, as in `kubectl wait`.
   package var server: String? {
-    guard case .kubectl(let driver) = program else { return "etcd" }
-    return driver.isSleeping ? nil : "the API server"
+    switch program {
+    case .kubectl(let driver): driver.isSleeping ? nil : "the API server"
+    case .etcd: "etcd"
+    case .ssh: nil
+    }
   }
 
   package var exitCode: Int32? {
@@ -67,18 +81,21 @@ package struct CommandRun: Sendable {
     return switch program {
     case .kubectl(let driver): driver.invocation.exitCode
     case .etcd(let invocation): invocation.exitCode
+    case .ssh(let run): run.exitCode
     }
   }
   package var output: String {
     switch program {
     case .kubectl(let driver): driver.invocation.output
     case .etcd(let invocation): invocation.output
+    case .ssh(let run): run.text(isError: false)
     }
   }
   package var errorOutput: String {
     switch program {
     case .kubectl(let driver): driver.invocation.errorOutput
     case .etcd(let invocation): invocation.errorOutput
+    case .ssh(let run): run.text(isError: true)
     }
   }
 
@@ -88,6 +105,7 @@ package struct CommandRun: Sendable {
     return switch program {
     case .kubectl(let driver): driver.invocation.pieces.map { ($0.text, $0.isError) }
     case .etcd(let invocation): [(invocation.output, false), (invocation.errorOutput, true)]
+    case .ssh(let run): run.pieces
     }
   }
 
@@ -99,6 +117,7 @@ package struct CommandRun: Sendable {
     return switch program {
     case .kubectl(let driver): driver.invocation.isFollowing
     case .etcd(let invocation): invocation.isEndless
+    case .ssh: false
     }
   }
 
@@ -107,6 +126,7 @@ package struct CommandRun: Sendable {
     switch program {
     case .kubectl(let driver): driver.invocation.isReading
     case .etcd(let invocation): invocation.isReading
+    case .ssh: false
     }
   }
 
@@ -120,7 +140,19 @@ package struct CommandRun: Sendable {
   }
 
   /// Whether the command needs virtual time to pass in order to finish.
-  package var isAwaited: Bool { !isFinished && !isEndless && draft == nil }
+  package var isAwaited: Bool { !isFinished && !isEndless && draft == nil && nodeDraft == nil }
+
+  package var isOnNode: Bool { if case .ssh = program { true } else { false } }
+
+  var nodeDraft: (name: String, text: String)? {
+    if case .ssh(let run) = program, !isFinished { run.shell.draft } else { nil }
+  }
+
+  mutating func finishNodeEdit(_ text: String?, _ timeline: inout Timeline) {
+    guard case .ssh(var run) = program else { return }
+    run.shell.finishEdit(text, &timeline)
+    program = .ssh(run)
+  }
 
   /// The text that the command is waiting for the user to edit.
   package var draft: String? {
@@ -151,6 +183,7 @@ package struct CommandRun: Sendable {
 
   /// The latest time at which `pump` must be called again.
   package func horizon(_ now: Tick) -> Tick {
+    if isOnNode { return now + .milliseconds(20) }
     let limit = lastResponseAt + Self.responseTimeout
     guard case .etcd(let invocation) = program, let wake = invocation.nextWake else { return limit }
     return min(limit, max(now, wake))
@@ -161,6 +194,7 @@ package struct CommandRun: Sendable {
     if !isFinished {
       isInterrupted = true
       ending = "interrupted"
+      if case .ssh(var run) = program { run.shell.close(&timeline) }
       feedPipeline()
     }
     guard case .etcd(var invocation) = program else { return }
@@ -172,7 +206,8 @@ package struct CommandRun: Sendable {
   package mutating func pump(_ timeline: inout Timeline) {
     guard !isInterrupted else { return }
     defer { feedPipeline() }
-    timeline.command = recorded
+    // A login replays from its own inputs.
+    timeline.command = isOnNode ? nil : recorded
     defer { timeline.command = nil }
     switch program {
     case .kubectl(var driver):
@@ -183,6 +218,10 @@ package struct CommandRun: Sendable {
     case .etcd(var invocation):
       invocation.pump(&timeline)
       program = .etcd(invocation)
+    case .ssh(var run):
+      run.pump(&timeline)
+      (lastResponseAt, ending) = (timeline.now, run.exitCode.map { "exit code \($0)" })
+      program = .ssh(run)
     }
   }
 
@@ -216,6 +255,7 @@ package struct CommandRun: Sendable {
   }
 
   private mutating func feedPipeline() {
+    guard pipeline != nil else { return }
     let (printed, code): (String, Int32?) = (output, exitCode)
     pipeline?.update(printed, exitCode: code)
   }

@@ -7,6 +7,11 @@ import Kubectl
 extension ClusterSession {
   mutating func start(_ line: String, isConfirmed: Bool = false) {
     guard !isBooting else { return sayBooting() }
+    do throws(SSHCommand.Problem) {
+      if let ssh = try SSHCommand(line: line) { return start(ssh, line: line) }
+    } catch {
+      return emit(.commandRefused(line: line, reason: error.message))
+    }
     do throws(ShellProblem) {
       let shell: ShellCommand = try ShellCommand(line)
       guard let program: String = shell.words.first else { return }
@@ -74,7 +79,7 @@ extension ClusterSession {
     emit(.movedToBackground)
   }
 
-  private mutating func launch(_ started: CommandRun) {
+  mutating func launch(_ started: CommandRun) {
     if started.isEndless { dropCommand() } else { keepStream() }
     dropCommand()
     var run: CommandRun = started

@@ -5,6 +5,7 @@ import Platform
 package struct ExternalEditor {
   /// The file in the state folder that keeps an edit which could not be applied.
   private static let rejectedName: String = "rejected-edit.yaml"
+  private static let nodeFileLimit: Int = 64 << 10
 
   private let environment: [String: String] = ProcessInfo.processInfo.environment
 
@@ -28,6 +29,36 @@ package struct ExternalEditor {
       }
     } catch {
       return .cancelEdit(problem: error.description)
+    }
+  }
+
+  /// Opens a node's file. Returns what was saved, or else why it cannot be used.
+  package func edit(_ draft: (name: String, text: String), run: ([String]) -> Int32?)
+    -> (text: String?, problem: String?)
+  {
+    let tooLarge = "is larger than \(Self.nodeFileLimit >> 10) KiB"
+    guard draft.text.utf8.count <= Self.nodeFileLimit else {
+      return (nil, "\(draft.name) \(tooLarge), which is too much for the editor")
+    }
+    // The name comes from the node, and may end up in a shell's command line.
+    let safe = draft.name.filter { $0.isASCII && ($0.isLetter || $0.isNumber || ".-".contains($0)) }
+    do throws(FileProblem) {
+      let file = try TemporaryFile(prefix: "node-", suffix: "-" + safe.suffix(60), text: draft.text)
+      defer { withExtendedLifetime(file) {} }
+      switch run(command(opening: file.path)) {
+      case nil: return (nil, "unable to launch the editor \"\(name)\"; set EDITOR")
+      case 0: break
+      default: return (nil, "there was a problem with the editor \"\(name)\"")
+      }
+      let bytes = try InputFile.read(file.path)
+      let text = String(decoding: bytes, as: UTF8.self)
+      let isText = text.utf8.elementsEqual(bytes)
+      if isText, bytes.count <= Self.nodeFileLimit { return (text, nil) }
+      try Self.keep(rejected: text)
+      let kept = Paths.join(PrivateFolder.state.path, Self.rejectedName)
+      return (nil, "the saved file \(isText ? tooLarge : "is not UTF-8"); a copy is in \(kept)")
+    } catch {
+      return (nil, error.description)
     }
   }
 

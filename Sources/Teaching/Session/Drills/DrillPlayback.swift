@@ -99,16 +99,20 @@ extension ClusterSession {
   /// One for each of the learner's commands that changed the cluster or ran in a container.
   private var changesOnCall: [Incident.Change] {
     var changes: [Incident.Change] = []
+    var keys: [UInt64: TypedLines] = [:]
     for recorded in timeline.inputs.dropFirst(drill?.incident.timeline.inputs.count ?? 0)
     where recorded.input.isChange {
       var text: String? = recorded.command.map { "$ " + $0.line }
       if case .request(let request) = recorded.input, text == nil {
         text = "\(request.clientName): \(request.verb.rawValue) \(request.path)"
-      } else if case .terminal(_, let typed) = recorded.input {
-        guard case .bytes(let bytes) = typed, bytes.contains(13) || bytes.contains(10) else {
-          continue
+      } else if case .ssh(let login) = recorded.input {
+        text = "$ ssh \(login.host) \(login.command.prefix { $0 != "\n" })"
+      } else if case .terminal(let id, let typed) = recorded.input {
+        guard case .bytes(let bytes) = typed else { continue }
+        for line in keys[id, default: TypedLines()].add(bytes) {
+          changes.append(Incident.Change(at: recorded.at, text: line))
         }
-        text = "commands in a shell"
+        continue
       }
       let change = Incident.Change(at: recorded.at, text: text ?? "a change")
       if change.text != changes.last?.text { changes.append(change) }

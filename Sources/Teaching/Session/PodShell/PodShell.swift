@@ -2,17 +2,30 @@ import Basics
 import Engine
 import KubeAPI
 
-/// The client's end of `kubectl exec -it`: it sends what is typed as inputs, and collects the output.
+/// The client's end of `kubectl exec -it` or `ssh`: it sends what is typed as inputs, and collects
+/// the output.
 package struct PodShell: Sendable {
   package struct Ending: Sendable {
     package let text: String
     package var isFailure: Bool = true
     /// Whether the user left a shell, so that nothing remains to be read.
     var isLogout: Bool = false
+    /// What `ssh` would exit with.
+    var exitCode: Int32 = 255
+    /// The command did not end by itself.
+    var isDropped: Bool = true
   }
 
+  /// The name of the pod, or of the node.
   package let pod: String
-  package let container: String
+  /// Nil on a node.
+  package let container: String?
+  /// The file that a program on the node wants edited.
+  private(set) var draft: (name: String, text: String)?
+  /// If set, the output collects here instead of in the scrollback.
+  var rawOutput: [TerminalChunk]?
+  /// Standard input ends after what is waiting.
+  var endsInput: Bool = false
   package private(set) var scrollback: Scrollback = Scrollback()
   package private(set) var ending: Ending?
   /// The request's ID, until it is answered.
@@ -32,14 +45,16 @@ package struct PodShell: Sendable {
   private static let pieceLimit: Int = 32 << 10
   private static let unreadLimit: Int = 64 << 10
   /// The most virtual time that one input is given.
-  private static let patience: TimeSpan = .seconds(60)
+  private var patience: TimeSpan { container == nil ? Self.nodePatience : .seconds(60) }
+  /// Enough for kubeadm's longest waits.
+  static let nodePatience: TimeSpan = .seconds(600)
   private static let settleTime: TimeSpan = .milliseconds(20)
 
   init?(_ exec: APIRequest, on timeline: inout Timeline) {
     guard case .exec(var options) = exec.body else { return nil }
     (id, pod, container) = (timeline.nextTerminal, exec.name, options.container)
     isShell = options.command.count == 1 && options.command[0].hasSuffix("sh")
-    (sentAt, quietAt) = (timeline.now, timeline.now + Self.patience)
+    (sentAt, quietAt) = (timeline.now, timeline.now + .seconds(60))
     (options.terminal, options.isTTY, options.hasInput) = (id, true, true)
     var request = exec
     request.body = .exec(options)
@@ -48,9 +63,37 @@ package struct PodShell: Sendable {
     _ = continuity.isBroken(in: timeline)
   }
 
+  /// Logs in to a node. If that fails, the shell has ended with ssh's error.
+  init(_ ssh: SSHCommand, isTTY: Bool, hasEditor: Bool, on timeline: inout Timeline) {
+    (id, pod, container, isShell) = (timeline.nextTerminal, ssh.host, nil, ssh.command.isEmpty)
+    (sentAt, quietAt) = (timeline.now, timeline.now + Self.settleTime)
+    let login = NodeLogin(
+      host: ssh.host, terminal: id, command: ssh.command, isTTY: isTTY, hasEditor: hasEditor)
+    do throws(FaultProblem) {
+      try timeline.world.checkLogin(to: ssh.host)
+      guard ssh.user == "root" else {
+        throw FaultProblem(message: "\(ssh.user)@\(ssh.host): Permission denied (publickey).")
+      }
+      try timeline.apply(.ssh(login))
+    } catch {
+      ending = Ending(text: error.message)
+    }
+    _ = continuity.isBroken(in: timeline)
+  }
+
+  package var isOnNode: Bool { container == nil }
+  var hasRoom: Bool { queue.count < Self.pieceLimit }
+
+  /// Answers the draft; nil if the editor has failed.
+  mutating func finishEdit(_ text: String?, _ timeline: inout Timeline) {
+    guard draft.take() != nil, endIfRewound(timeline) else { return }
+    send(.edited(text), &timeline)
+    (sentAt, quietAt) = (timeline.now, timeline.now + Self.settleTime)
+  }
+
   /// Whether it needs virtual time to show the result of what was typed.
   func isWaiting(at now: Tick) -> Bool {
-    ending == nil && now < min(quietAt, sentAt + Self.patience)
+    ending == nil && draft == nil && now < min(quietAt, sentAt + patience)
   }
 
   /// Returns false if some of the bytes did not fit. Ctrl-C discards what is waiting.
@@ -74,18 +117,22 @@ package struct PodShell: Sendable {
     guard endIfRewound(timeline), hasStarted(&timeline) else { return }
     let update = timeline.terminal(id, after: cursor)
     cursor = update.cursor
-    for chunk in update.chunks { scrollback.write(chunk.bytes) }
+    draft = update.end == nil ? update.draft : nil
+    rawOutput? += update.chunks
+    for chunk in update.chunks where rawOutput == nil { scrollback.write(chunk.bytes) }
     if update.isBusy || !update.chunks.isEmpty || !queue.isEmpty {
       quietAt = timeline.now + Self.settleTime
     }
     guard let end = update.end else { return sendQueue(unread: update.unread, &timeline) }
     close(&timeline)
     switch end {
-    case .dropped(let reason): ending = Ending(text: "The shell has ended: " + reason)
+    case .dropped(let reason):
+      ending = Ending(text: isOnNode ? reason : "The shell has ended: " + reason)
     case .exited(let code):
       ending = Ending(
         text: code == 0 ? "The command has ended" : "command terminated with exit code \(code)",
-        isFailure: code != 0, isLogout: isShell && code != 137 && code != 143)
+        isFailure: code != 0, isLogout: isShell && code != 137 && code != 143, exitCode: code,
+        isDropped: false)
     }
   }
 
@@ -108,6 +155,10 @@ package struct PodShell: Sendable {
     if let size, size != sentSize, sentSize == nil || !queue.isEmpty {
       send(size, &timeline)
       sentSize = size
+    }
+    if endsInput, queue.isEmpty {
+      send(.end, &timeline)
+      (endsInput, sentAt, quietAt) = (false, timeline.now, timeline.now + Self.settleTime)
     }
     guard let first = queue.first, unread < Self.unreadLimit || first == 3 else { return }
     let piece = Array(queue.prefix(Self.pieceLimit))

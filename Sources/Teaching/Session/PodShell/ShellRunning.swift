@@ -4,7 +4,10 @@ import KubeAPI
 
 /// Opens and closes the session's pod shell, and gives it virtual time.
 extension ClusterSession {
-  var isShellWaiting: Bool { podShell?.isWaiting(at: timeline.now) == true }
+  var isShellWaiting: Bool {
+    podShell?.isWaiting(at: timeline.now) == true
+      || relayedShells.values.contains { $0.isWaiting(at: timeline.now) }
+  }
 
   /// Opens the shell once `kubectl exec -it` has found its pod.
   mutating func openRequestedShell() {
@@ -24,7 +27,7 @@ extension ClusterSession {
 
   mutating func typeInShell(_ bytes: [UInt8]) {
     guard podShell?.type(bytes) == false else { return }
-    say("the paste was cut: at most \(PodShell.queueLimit >> 10) KiB can wait for the pod", .warn)
+    say("the paste was cut: at most \(PodShell.queueLimit >> 10) KiB can wait for the shell", .warn)
   }
 
   package mutating func resizeShell(columns: Int, rows: Int) {
@@ -36,16 +39,21 @@ extension ClusterSession {
     // A search that finds nothing is undone, so the shell must not see its time.
     guard !isSearching else { return }
     openRequestedShell()
-    guard podShell != nil, podShell?.ending == nil else { return }
-    podShell?.pump(&timeline)
+    guard podShell != nil && podShell?.ending == nil || !relayedShells.isEmpty else { return }
+    pumpShells()
     while isShellWaiting, isSlow, seek == nil, !(isRunning && isPlayingScene) {
       guidedPace?.follow(timeline)
       timeline.advance(to: timeline.now + .milliseconds(10))
       guidedPace?.notice(timeline)
       pump()
-      podShell?.pump(&timeline)
+      pumpShells()
       if sendResponses() || !hasTime() { break }
     }
     if podShell?.ending?.isLogout == true { podShell = nil }
+  }
+
+  private mutating func pumpShells() {
+    podShell?.pump(&timeline)
+    for number in relayedShells.keys.sorted() { relayedShells[number]?.pump(&timeline) }
   }
 }

@@ -112,8 +112,7 @@ extension ClusterSession {
     case .etcdctl(let words, let input, _):
       start(EtcdctlInvocation(SnapshotFiles.resolve(words, in: step.files), input: input))
     case .ssh(let host, let command, _):
-      let login = NodeLogin(host: host, terminal: timeline.nextTerminal, command: command)
-      give(.ssh(login), said: "ssh \(host) is running")
+      launch(CommandRun(SSHCommand(host: host, command: command), hasEditor: false, on: &timeline))
     case .fail(let fault):
       for fault in step.faults(fault, in: timeline.world) { give(.fail(fault), said: fault.text) }
     case .heal(let target):

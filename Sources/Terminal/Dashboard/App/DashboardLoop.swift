@@ -157,7 +157,8 @@ public struct DashboardLoop {
     while true {
       let keys = Self.keys(
         from: terminal,
-        within: state.command?.draft == nil ? keyTimeout(at: clock(), isStale: isStale) : 0)
+        within: state.command?.draft == nil && state.session.nodeDraft == nil
+          ? keyTimeout(at: clock(), isStale: isStale) : 0)
       guard handle(keys) else {
         state.run([.closeShell])
         updateOutputFiles(nil, now: clock())
@@ -193,15 +194,23 @@ public struct DashboardLoop {
 
   /// Hands the terminal to the user's shell. The cluster keeps running and serving requests.
   private mutating func openShell(on terminal: some DashboardTerminal, _ clock: () -> UInt64) {
-    guard let kubeconfig else {
-      return state.say("start orrery with --serve to use the real kubectl, helm or k9s", .warn)
+    guard let logins = LoginServer(),
+      let command = try? ExternalShell.command(
+        kubeconfig: kubeconfig, logins: logins, isPaused: !state.isRunning,
+        note: state.isOnCall ? state.session.drill?.incident.complaint.escapingControls : nil)
+    else {
+      return state.report("the shell needs a temporary folder: check TMPDIR", isProblem: true)
     }
-    let command: [String] = ExternalShell.command(
-      kubeconfig: kubeconfig, isPaused: !state.isRunning,
-      note: state.isOnCall ? state.session.drill?.incident.complaint.escapingControls : nil)
-    if run(command, on: terminal, clock) == nil {
-      state.report("the shell could not be started", isProblem: true)
+    let code = terminal.run(command) {
+      logins.serve(&state.session)
+      _ = advance(clock)
+      logins.serve(&state.session)
+      lastDraw = clock()
+      let wait = keyTimeout(at: lastDraw, isStale: false)
+      return logins.hasClients && wait != 0 ? 5 : wait
     }
+    logins.shut(&state.session)
+    if code == nil { state.report("the shell could not be started", isProblem: true) }
   }
 
   /// Hands the terminal to a program. If clients are served, the cluster keeps running behind it.

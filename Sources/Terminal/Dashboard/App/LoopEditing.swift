@@ -1,13 +1,20 @@
 import FileAccess
 import Session
 
-/// Runs the user's editor for `kubectl edit`.
+/// Runs the user's editor for `kubectl edit`, and for the files of a node.
 extension DashboardLoop {
   /// Opens the text in the user's editor and passes the result to the waiting command.
   mutating func edit(_ text: String, on terminal: some DashboardTerminal, _ clock: () -> UInt64) {
     let result: SessionCommand = ExternalEditor().edit(text) { run($0, on: terminal, clock) }
     if case .finishEdit(let edited, _) = result { editedText = edited }
     state.run([result])
+  }
+
+  mutating func editNodeFile(on terminal: some DashboardTerminal, _ clock: () -> UInt64) {
+    guard let draft = state.session.nodeDraft else { return }
+    let (text, problem) = ExternalEditor().edit(draft) { run($0, on: terminal, clock) }
+    state.run([.finishNodeEdit(text)])
+    if let problem { state.report(problem, isProblem: true) }
   }
 
   /// Once the command has ended, saves the edited text if it was not applied.

@@ -8,6 +8,7 @@ extension DashboardLoop {
   mutating func perform(on terminal: some DashboardTerminal, _ clock: () -> UInt64) {
     settleDraft()
     if let draft = state.command?.draft { edit(draft, on: terminal, clock) }
+    editNodeFile(on: terminal, clock)
     for effect in state.takeEffects() {
       switch effect {
       case .quit, .shell: break

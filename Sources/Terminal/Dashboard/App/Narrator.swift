@@ -28,8 +28,10 @@ public struct Narrator {
   public init(_ state: AppState, files: SessionFiles = SessionFiles()) {
     self.state = state
     self.files = files
+    self.state.session.hasScreen = false
     guard state.session.drill == nil else {
-      sentences.append("Type a kubectl command, hint, drill wait 1m, drill give-up or help.")
+      sentences.append(
+        "Type a kubectl command, ssh NODE COMMAND, hint, drill wait 1m, drill give-up or help.")
       return
     }
     let spec = state.timeline.world.spec
@@ -213,6 +215,7 @@ public struct Narrator {
     where !line.isEmpty {
       sentences.append("  " + line)
     }
+    if run.isOnNode, let ending = run.ending { sentences.append("  (\(ending))") }
     state.run([.closeCommand])
     state.overlays = []
   }

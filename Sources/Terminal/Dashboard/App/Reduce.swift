@@ -159,7 +159,7 @@ extension AppState {
     case .copy: copy()
     case .edit: edit()
     case .podShell: enterShell()
-    case .leaveShell: isShellOpen ? enterShell() : say("no pod shell is open")
+    case .leaveShell: isShellOpen ? enterShell() : say("no shell is open")
     case .mark: send(.mark(""))
     case .marks: open(.marks)
     case .goTo(let tick): send(.jump(tick))

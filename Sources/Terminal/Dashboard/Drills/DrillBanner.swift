@@ -108,6 +108,7 @@ struct DrillBanner {
     if state.isOnCall {
       let hasHint: Bool = !player.isExam && player.hintsShown < player.incident.hints.count
       return (hasHint ? [("^G", "Hint", .ctrl("g"))] : []) + [("^X", "Give up", .ctrl("x"))]
+        + (state.isRefusedOnCall(.podShell) ? [("i", "ssh", .char("i"))] : [])
     }
     return [
       ("PgDn", state.session.isReplayingDrill ? "Skip ahead" : "Replay", .pageDown),

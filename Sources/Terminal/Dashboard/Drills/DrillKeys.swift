@@ -62,6 +62,8 @@ extension AppState {
     case (_, .scroll) where overlays.isEmpty && !showsListOnCall,
       (_, .move(.up)) where overlays.isEmpty && !showsListOnCall:
       toggleCommandLog()
+    case (_, .podShell) where overlays.isEmpty && isRefusedOnCall(.podShell):
+      ask(.command, text: "ssh ")
     case (_, let intent?) where Self.listIntents.contains(intent) && isRefusedOnCall(intent):
       say(overlays.isEmpty ? "Open a live list first, such as :pods" : "Press Esc first")
     default: return false
@@ -127,7 +129,8 @@ extension AppState {
     let rows: [(String, String)] = [
       (":", "run kubectl or etcdctl: get pods -A, describe pod NAME"),
       (":pods -A", "a live list of any kind: Enter describes, e edits, i shell"),
-      ("!", "a shell for the real kubectl, if you started with --serve"),
+      (":ssh NODE", "a shell on a node: systemctl, journalctl, crictl, vi"),
+      ("!", "your own shell, with ssh; with --serve, the real kubectl"),
       ("L", "read earlier output (:log)"),
       ("Space + - >", "pause, change the speed, skip 10 s (:drill wait 1m)"),
       ("Ctrl-G", "show a hint (:hint)"), ("Ctrl-X", "give up (:drill give-up)"),

@@ -30,7 +30,8 @@ extension AppState {
         "load-down" where !timeline.world.loads.isEmpty:
         priority = 8
       case "pod-shell" where isShellOpen: (title, priority) = ("Shell", 9)
-      case "pod-shell" where selectedPod == nil: continue
+      case "pod-shell" where selectedPod == nil && selectedMachine == nil: continue
+      case "pod-shell" where selectedPod == nil: title = "ssh"
       case "pod-shell": title = "Shell"
       case "lessons" where isNew: priority = 9
       case "next-moment" where isNarrow: title = "Next"

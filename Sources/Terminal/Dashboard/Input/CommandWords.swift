@@ -18,6 +18,7 @@ struct CommandWord: Sendable {
   }
 
   static let all = [
+    CommandWord("ssh", "a shell on a node: ssh worker-1, ssh master-1 crictl ps"),
     CommandWord("fail", "inject a fault: fail node/worker-2 cut"),
     CommandWord("heal", "remove a fault: heal node/worker-2, or all"),
     CommandWord("kill", "kill a process once: kill process/master-1/etcd"),
@@ -61,6 +62,7 @@ extension AppState {
     case "keys", "help": apply(.help)
     case "why" where isBlind, "faults" where isBlind, "request" where isBlind:
       say(BlindScreen.refusal, .warn)
+    case "ssh": return false
     case "log": toggleCommandLog()
     case "fail": fail(rest)
     case "heal" where isBlind && (rest.isEmpty || rest == ["all"]):
@@ -159,6 +161,10 @@ extension AppState {
     case (let word, _) where isRefusedOnCall(word: word): return []
     case ("node", _), ("kubeadm", _): return nodeCandidates(after: words)
     case ("load", 1...2): return loadCandidates(after: words)
+    case ("ssh", 1):
+      let names = timeline.world.hosts.filter { $0.isInCluster && $0.role != .loadBalancer }
+        .prefix(500).map(\.name)
+      return prompt?.head.contains("@") == true ? names.map { "root@" + $0 } : names
     case ("theme", 1): return themeNames
     case ("speed", 1): return ["1", "10", "100", "1/10", "1/100", "max"]
     case ("fail", 1): return targets

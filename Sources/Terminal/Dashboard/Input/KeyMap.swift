@@ -83,9 +83,9 @@ enum KeyMap {
         "do-step", "Run the step", cluster, [.char("x")], [.main, .popup], priority: 9, .doStep),
       Entry("edit", "Edit as YAML", cluster, [.char("e")], [.main, .popup], .edit),
       Entry(
-        "pod-shell", "Shell in the pod", cluster, [.char("i")], [.main, .popup], priority: 6,
+        "pod-shell", "Shell in pod or node", cluster, [.char("i")], [.main, .popup], priority: 6,
         .podShell),
-      Entry("leave-shell", "Leave the pod's shell", cluster, [.ctrl("]")], [.main], .leaveShell),
+      Entry("leave-shell", "Leave the shell", cluster, [.ctrl("]")], [.main], .leaveShell),
       Entry("prompt", "Command", cluster, [.char(":")], [.main, .popup], priority: 7, .prompt),
 
       Entry("up", "Up", view, [.up, .char("k")], [.main, .popup], .move(.up)),

@@ -27,7 +27,7 @@ extension KeyMap {
       "palette", "Search actions", program, [.ctrl("k")], [.main, .popup], priority: 6,
       .palette),
     Entry("command-log", "Command log", program, [.char("L")], [.main, .popup], .commandLog),
-    Entry("shell", "Shell for real kubectl", program, [.char("!")], [.main], .shell),
+    Entry("shell", "Your shell: kubectl, ssh", program, [.char("!")], [.main], .shell),
     Entry("lessons", "Lessons", program, [.char("P")], [.main], .lesson("")),
     Entry("copy", "Copy the selection", program, [.char("y")], [.main, .popup], .copy),
   ]

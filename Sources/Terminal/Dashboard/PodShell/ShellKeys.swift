@@ -1,20 +1,35 @@
+import Engine
+import KubeAPI
 import Session
 import TerminalCore
 
-/// Opens the pod shell's pane, and gives it the keys while it has the focus.
+/// Opens the pane of a pod's or a node's shell, and gives it the keys while it has the focus.
 extension AppState {
   var podShell: PodShell? { session.podShell }
   var isShellOpen: Bool { podShell != nil && podShell?.ending == nil }
   var isInShell: Bool { podShell != nil && isShellFocused && overlays.isEmpty && prompt == nil }
 
-  /// The pod that is selected, or whose details are open.
-  var selectedPod: (name: String, namespace: String)? {
-    var row = selectedRow
-    if let sheet = topSheet {
-      guard case .details(let about) = sheet.content else { return nil }
-      row = about
+  /// The row that is selected, or whose details are open.
+  private var shellRow: RowID? {
+    guard let sheet = topSheet else { return selectedRow }
+    return if case .details(let about) = sheet.content { about } else { nil }
+  }
+
+  /// The selected machine, or that of the selected component or etcd member.
+  var selectedMachine: String? {
+    switch shellRow {
+    case .node(let name)?, .member(let name)?, .control(_, let name)?: name
+    case .host(let name)?:
+      timeline.world.host(named: name).flatMap {
+        $0.isInCluster && $0.role != .loadBalancer ? name : nil
+      }
+    case .object(let kind, let key)? where kind == .node: key.name
+    default: nil
     }
-    guard let object = reference(of: row), object.kind == .pod else { return nil }
+  }
+
+  var selectedPod: (name: String, namespace: String)? {
+    guard let object = reference(of: shellRow), object.kind == .pod else { return nil }
     return (object.key.name, object.key.namespace)
   }
 
@@ -24,8 +39,10 @@ extension AppState {
       isShellFocused = true
     } else if let pod = selectedPod {
       send(.run("kubectl exec -it \(pod.name) -n \(pod.namespace) -- sh"))
+    } else if let machine = selectedMachine {
+      send(.run("ssh " + machine))
     } else {
-      say("select a pod to open a shell in it", .warn)
+      say("select a pod or a node to open a shell there, or type :ssh NODE", .warn)
     }
   }
 

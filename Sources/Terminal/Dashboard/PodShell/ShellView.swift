@@ -2,13 +2,17 @@ import Session
 import TerminalCore
 import Widgets
 
-/// Draws the pod shell below the open view.
+/// Draws the shell of a pod or a node below the open view.
 struct ShellView {
   let state: AppState
 
   /// The rows that it takes from the view. If both don't fit, the one with the focus gets them all.
   func height(of view: Rect, screenHeight: Int) -> Int {
     guard state.podShell != nil else { return 0 }
+    if state.podShell?.isOnNode == true, state.isShellFocused, !state.session.isReplayingDrill {
+      // A node's tools print far more than a pod's.
+      return view.height < 36 ? view.height : view.height - (state.isOnCall ? 10 : view.height / 3)
+    }
     let rows = min(screenHeight * 2 / 5, view.height - 7)
     return rows >= 4 ? rows : state.isShellFocused || !state.isShellOpen ? view.height : 0
   }
@@ -35,7 +39,8 @@ struct ShellView {
         ? (label(.leaveShell, canvas.glyphs), " Dashboard")
         : (label(.podShell, canvas.glyphs), " Type here")
     let title = TextWidth.truncatedMiddle(
-      "Shell: \(shell.pod) (\(shell.container))", columns: rect.width - 24,
+      shell.container.map { "Shell: \(shell.pod) (\($0))" } ?? "Node shell: root@\(shell.pod)",
+      columns: rect.width - 24,
       ellipsis: canvas.glyphs.ellipsis)
     let inner = PaneFrame(
       title: title, key: "", isFocused: state.isInShell, style: canvas.style,

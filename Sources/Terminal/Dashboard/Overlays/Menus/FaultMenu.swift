@@ -105,6 +105,9 @@ extension AppState {
     items += diskItems(name)
     items += [.heading("Clock")] + entries(.clock(name))
     if isNode { items += nodeItems(name, host) }
+    if host.role != .loadBalancer {
+      items += [.heading("Log in"), MenuItem("I", "Shell", "ssh", .kubectl("ssh " + name))]
+    }
     items.append(.heading("Processes"))
     let keys = Array("1234567890".unicodeScalars)
     for (index, id) in host.processes.prefix(10).enumerated() {

@@ -1,0 +1,33 @@
+import Engine
+
+/// Logs in to nodes, in the shell pane or for one command.
+extension ClusterSession {
+  mutating func start(_ ssh: SSHCommand, line: String) {
+    let needsPane = ssh.command.isEmpty || ssh.wantsTTY == true
+    guard needsPane else {
+      return launch(CommandRun(ssh, hasEditor: hasScreen, on: &timeline))
+    }
+    guard hasScreen else {
+      return say("ssh needs a command in plain mode, as in: ssh \(ssh.host) crictl ps", .warn)
+    }
+    let shell = PodShell(ssh, isTTY: true, hasEditor: true, on: &timeline)
+    if let ending = shell.ending { return emit(.commandRefused(line: line, reason: ending.text)) }
+    closeShell()
+    dropStream()
+    podShell = shell
+    emit(.shellOpened)
+  }
+
+  /// The file that a program on a node is waiting for the user to edit.
+  package var nodeDraft: (name: String, text: String)? {
+    (podShell?.ending == nil ? podShell?.draft : nil) ?? command?.nodeDraft
+  }
+
+  mutating func finishNodeEdit(_ text: String?) {
+    if podShell?.ending == nil, podShell?.draft != nil {
+      podShell?.finishEdit(text, &timeline)
+    } else {
+      command?.finishNodeEdit(text, &timeline)
+    }
+  }
+}

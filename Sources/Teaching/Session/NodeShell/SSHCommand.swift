@@ -1,0 +1,63 @@
+import Basics
+
+/// The arguments of `ssh [-t] [root@]NODE [COMMAND]`.
+package struct SSHCommand: Sendable {
+  package struct Problem: Error {
+    package let message: String
+  }
+
+  package private(set) var user: String = "root"
+  package private(set) var host: String
+  /// Empty for a shell.
+  package var command: String
+  /// `-t` or `-T`.
+  package private(set) var wantsTTY: Bool?
+  /// False with `-n`.
+  package private(set) var readsInput: Bool = true
+
+  init(host: String, command: String) { (self.host, self.command) = (host, command) }
+
+  /// From words that a shell has split. As in ssh, the command's are joined with spaces.
+  package init(arguments: [String]) throws(Problem) {
+    self.init(host: "", command: "")
+    var rest = arguments[...]
+    while let option = rest.first, option.hasPrefix("-") {
+      switch rest.removeFirst() {
+      case "-t", "-tt": wantsTTY = true
+      case "-T": wantsTTY = false
+      case "-n": readsInput = false
+      default:
+        throw Problem(message: "ssh: \(option) is not simulated; the options are -t, -T and -n")
+      }
+    }
+    guard let target = rest.popFirst() else {
+      throw Problem(message: "usage: ssh [root@]NODE [COMMAND]")
+    }
+    let sign = target.lastIndex(of: "@")
+    if let sign { user = String(target[..<sign]) }
+    host = sign.map { String(target[$0...].dropFirst()) } ?? target
+    command = rest.joined(separator: " ")
+  }
+
+  /// From the dashboard's command line; nil for another program's. The text after the node is left
+  /// to the node's shell, unless all of it is in quotes.
+  init?(line: String) throws(Problem) {
+    var rest = line.drop { $0.isWhitespace || $0 == "$" }
+    func takeWord() -> String? {
+      let word = rest.prefix { !$0.isWhitespace }
+      rest = rest[word.endIndex...].drop(while: \.isWhitespace)
+      return word.isEmpty ? nil : String(word)
+    }
+    guard takeWord() == "ssh" else { return nil }
+    var arguments: [String] = []
+    while arguments.last?.hasPrefix("-") ?? true, let word = takeWord() { arguments.append(word) }
+    try self.init(arguments: arguments)
+    let words = ShellWords.split(String(rest))
+    let isQuoted = ["'", "\""].contains(rest.first) && rest.last { !$0.isWhitespace } == rest.first
+    command = isQuoted && words.count == 1 ? words[0] : String(rest)
+  }
+
+  package static func quoted(_ text: String) -> String {
+    "'" + text.replacing("'", with: "'\\''") + "'"
+  }
+}

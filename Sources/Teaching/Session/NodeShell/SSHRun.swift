@@ -1,0 +1,52 @@
+import Basics
+import Engine
+
+/// `ssh NODE COMMAND` as a foreground command.
+struct SSHRun: Sendable {
+  var shell: PodShell
+  private(set) var pieces: [(text: String, isError: Bool)] = []
+  private(set) var exitCode: Int32?
+  private var byteCount: Int = 0
+  private let deadline: Tick
+
+  private static let outputLimit: Int = 1 << 20
+
+  init(_ ssh: SSHCommand, hasEditor: Bool, on timeline: inout Timeline) {
+    shell = PodShell(ssh, isTTY: false, hasEditor: hasEditor, on: &timeline)
+    shell.rawOutput = []
+    deadline = timeline.now + PodShell.nodePatience
+  }
+
+  func text(isError: Bool) -> String {
+    pieces.filter { $0.isError == isError }.map(\.text).joined()
+  }
+
+  mutating func pump(_ timeline: inout Timeline) {
+    guard exitCode == nil else { return }
+    shell.pump(&timeline)
+    for chunk in shell.rawOutput ?? [] where byteCount <= Self.outputLimit {
+      byteCount += chunk.bytes.count
+      add(String(decoding: chunk.bytes, as: UTF8.self), isError: chunk.isError)
+    }
+    shell.rawOutput = []
+    if let ending = shell.ending {
+      if ending.isDropped { add(ending.text + "\n", isError: true) }
+      exitCode = ending.exitCode
+    } else if byteCount > Self.outputLimit {
+      stop("1 MiB of output", &timeline)
+    } else if timeline.now >= deadline, shell.draft == nil {
+      stop("\(PodShell.nodePatience.humanDuration) of virtual time", &timeline)
+    }
+  }
+
+  private mutating func stop(_ limit: String, _ timeline: inout Timeline) {
+    shell.close(&timeline)
+    add("ssh: the command was stopped after \(limit)\n", isError: true)
+    exitCode = 255
+  }
+
+  private mutating func add(_ text: String, isError: Bool) {
+    guard pieces.last?.isError == isError else { return pieces.append((text, isError)) }
+    pieces[pieces.count - 1].text += text
+  }
+}
