@@ -28,6 +28,7 @@
   X(scaling_page, "scaling") \
   X(access_page, "access") \
   X(nodes_page, "nodes") \
+  X(node_shell_page, "node-shell") \
   X(kubeadm_page, "kubeadm") \
   X(etcd_page, "etcd") \
   X(configuration_page, "configuration") \
@@ -115,6 +116,9 @@ static const unsigned char access_page[] = {
 };
 static const unsigned char nodes_page[] = {
 #embed "../../Manual/nodes.md" suffix(, 0)
+};
+static const unsigned char node_shell_page[] = {
+#embed "../../Manual/node-shell.md" suffix(, 0)
 };
 static const unsigned char kubeadm_page[] = {
 #embed "../../Manual/kubeadm.md" suffix(, 0)

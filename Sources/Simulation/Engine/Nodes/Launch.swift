@@ -16,7 +16,7 @@ package struct Launch: Sendable {
   var certificatesExpire: Timestamp?
   var version: KubernetesVersion?
   /// Lines for its log.
-  var remarks: [String] = []
+  package var remarks: [String] = []
   package var failure: LaunchFailure?
 
   mutating func remark(unsimulated subject: String) {

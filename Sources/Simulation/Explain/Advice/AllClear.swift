@@ -37,7 +37,7 @@ extension World {
 
   private func trouble(withProcess process: Process) -> WhyNot? {
     let chain: RequirementChain = RequirementChain("")
-    guard process.isRunning else {
+    guard process.isRunning, misconfiguration(of: process) == nil else {
       return chain.blocked(problem(with: process), advice: remedy(for: process))
     }
     if let impact: FaultImpact = faultImpacts(to: process.id).first {
@@ -78,6 +78,10 @@ extension World {
     let (name, chain): (String, RequirementChain) = (node.metadata.name, RequirementChain(""))
     if let silent: Process = silentProcess(ofNode: name) {
       return chain.blocked(problem(with: silent), advice: remedy(for: silent))
+    }
+    for id in host(named: name)?.processes ?? [] {
+      guard let found = misconfiguration(of: processes[id]) else { continue }
+      return chain.blocked(found.problem, advice: found.advice)
     }
     let conditions: [Condition] = node.status.conditions
     let bad: Condition? = conditions.first { ($0.status == "True") != ($0.type == "Ready") }

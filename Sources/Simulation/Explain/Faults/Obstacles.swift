@@ -21,6 +21,7 @@ extension World {
   func state(of process: Process) -> String {
     let name = self.name(of: process.id)
     if let recorded = suppressor(of: process) { return "\(name): \(recorded.text(in: self))" }
+    if let found = misconfiguration(of: process) { return found.problem }
     switch process.state {
     case .running: return "\(name): running"
     case .paused: return "\(name): paused"
@@ -33,6 +34,7 @@ extension World {
   func problem(with process: Process) -> String {
     let host: Host = hosts[process.host]
     if !host.isPowered { return "\(host.name) is off" }
+    if let found = misconfiguration(of: process) { return found.problem }
     let name: String = "\(process.role.name) on \(host.name)"
     switch process.state {
     case .stopped: return "\(name) is stopped"
@@ -44,14 +46,16 @@ extension World {
 
   /// How to get a process working again, as an instruction.
   func remedy(for process: Process) -> String {
-    suppressor(of: process)?.remedy ?? startCondition(of: process).map {
+    suppressor(of: process)?.remedy ?? misconfiguration(of: process)?.advice ?? startCondition(
+      of: process
+    ).map {
       "\(name(of: process.id)) starts when \($0)"
     } ?? "Wait for \(name(of: process.id)) to come back"
   }
 
   /// The scheduled restart of a process, or else what the user must do.
   func recovery(of process: Process) -> WhyNot.Waiter {
-    restart(of: process)
+    (misconfiguration(of: process) == nil ? restart(of: process) : nil)
       ?? WhyNot.Waiter(nil, remedy(for: process), suppressor: suppressor(of: process))
   }
 }

@@ -61,7 +61,9 @@ extension World {
         "the kubelet on \(pod.spec.nodeName) evicted the pod", [pod.status.message],
         advice: "Free the node's memory or disk, and request what the pod really uses")
     }
-    if let component: Process = process(runBy: pod), !component.isRunning {
+    if let component: Process = process(runBy: pod),
+      !component.isRunning || misconfiguration(of: component) != nil
+    {
       chain.fail(problem(with: component), [state(of: component)])
       return chain.answer(recovery(of: component))
     }
