@@ -282,8 +282,8 @@ let package: Package = Package(
       "Tools/Benchmarks",
       [
         "Basics", "Dashboard", "Engine", "Explain", "Inspection", "KubeAPI", "Kubectl", "Lessons",
-        "MVCC", "Ncurses", "Platform", "Raft", "Scenarios", "Session", "SimulationKernel",
-        "TerminalCore", "WhatIf",
+        "MVCC", "Manifests", "Ncurses", "Platform", "Raft", "Scenarios", "Session",
+        "SimulationKernel", "TerminalCore", "WhatIf",
       ]),
     module(
       "Tools/Fuzzing",

@@ -82,6 +82,17 @@ public struct ControllerContext: Sendable {
     self[T.kind].get(key, as: type)
   }
 
+  /// The cached pods of a namespace that `selector` matches, in the order of their names.
+  public mutating func pods(in namespace: String, matching selector: LabelSelector) -> [APIObject] {
+    informers[informerOfKind[.pod]].store.objects(in: namespace, matching: selector)
+  }
+
+  /// The cached Services or disruption budgets that select a pod, in the order of their names.
+  public mutating func objects(_ kind: ResourceKind, selecting pod: Pod) -> [APIObject] {
+    let at = informerOfKind[kind]
+    return at >= 0 ? informers[at].store.objects(selecting: pod) : []
+  }
+
   // MARK: Queueing
 
   /// Adds a key to the controller's own queue.

@@ -16,7 +16,7 @@ public struct Informer: Sendable {
   public let namespace: String
   public let fieldSelector: FieldSelector?
   public let labelSelector: LabelSelector?
-  public private(set) var store: Store
+  public internal(set) var store: Store
   public private(set) var phase = Phase.idle
   /// True once the initial list has completed, as in `cache.WaitForCacheSync`.
   public private(set) var hasSynced = false

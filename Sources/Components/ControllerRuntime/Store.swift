@@ -36,6 +36,16 @@ public struct Store: Sendable {
   private var byOwner = PersistentMap<UID, PersistentMap<ObjectKey, APIObject>>()
   private var keysByOwner = PersistentMap<UID, PersistentMap<ObjectKey, Bool>>()
 
+  /// The first query that needs a label index builds it, so that unused labels cost nothing.
+  private var labelIndices: Shared<LabelIndices>?
+
+  private struct LabelIndices: Sendable {
+    /// The label keys that `byLabel` covers.
+    var keys: [String] = []
+    var byLabel: LabelIndex = LabelIndex()
+    var bySelector: LabelIndex?
+  }
+
   public init(indices: [Index] = []) { self.indices = indices }
 
   public var count: Int { objects.count }
@@ -60,6 +70,49 @@ public struct Store: Sendable {
     }
   }
 
+  /// The objects of one namespace that `selector` matches, in the order of their names.
+  public mutating func objects(in namespace: String, matching selector: LabelSelector)
+    -> [APIObject]
+  {
+    for (key, _) in selector.requiredLabels { indexLabel(key) }
+    var found: [APIObject] = []
+    if let names = labelIndices?.wrappedValue.byLabel.candidates(for: selector, in: namespace) {
+      found = names.keys.compactMap { objects[ObjectKey(namespace: namespace, name: $0)] }
+    } else {
+      forEach(inNamespace: namespace) { found.append($0) }
+    }
+    return found.filter { selector.matches($0.metadata.labels) }
+  }
+
+  /// The Services or disruption budgets that select a pod, in the order of their names.
+  public mutating func objects(selecting pod: Pod) -> [APIObject] {
+    if objects.isEmpty { return [] }
+    indexSelectors()
+    let (namespace, labels) = (pod.metadata.namespace, pod.metadata.labels)
+    let names = labelIndices?.wrappedValue.bySelector?.candidates(selecting: labels, in: namespace)
+    return (names ?? []).compactMap { objects[ObjectKey(namespace: namespace, name: $0)] }
+      .filter { $0.podSelector?.matches(labels) == true }
+  }
+
+  private mutating func indexLabel(_ name: String) {
+    if labelIndices?.wrappedValue.keys.contains(name) == true { return }
+    var built = labelIndices?.wrappedValue ?? LabelIndices()
+    built.keys.append(name)
+    for (key, object) in objects {
+      for label in object.metadata.labels.entries where label.key == name {
+        built.byLabel.set(key.name, in: key.namespace, label: label, isPresent: true)
+      }
+    }
+    labelIndices = Shared(wrappedValue: built)
+  }
+
+  private mutating func indexSelectors() {
+    guard labelIndices?.wrappedValue.bySelector == nil else { return }
+    if labelIndices == nil { labelIndices = Shared(wrappedValue: LabelIndices()) }
+    labelIndices?.wrappedValue.bySelector = LabelIndex()
+    for (key, object) in objects { reindexSelector(key, old: nil, new: object) }
+  }
+
   /// The names in the `nodeName` index.
   public var nodeNames: [String] { Array(byNode.keys) }
 
@@ -80,13 +133,13 @@ public struct Store: Sendable {
     let key = object.key
     let old = objects.updateValue(object, forKey: key)
     if let old, old.resourceVersion == object.resourceVersion { return nil }
-    if !indices.isEmpty { reindex(key, old: old, new: object) }
+    reindex(key, old: old, new: object)
     return old.map { .updated(old: $0, new: object) } ?? .added(object)
   }
 
   public mutating func remove(_ key: ObjectKey) -> Delta? {
     guard let old = objects.removeValue(forKey: key) else { return nil }
-    if !indices.isEmpty { reindex(key, old: old, new: nil) }
+    reindex(key, old: old, new: nil)
     return .deleted(old)
   }
 
@@ -104,7 +157,35 @@ public struct Store: Sendable {
     return deltas
   }
 
+  private mutating func reindexLabels(_ key: ObjectKey, old: APIObject?, new: APIObject?) {
+    guard let keys = labelIndices?.wrappedValue.keys, !keys.isEmpty else { return }
+    let before = old?.metadata.labels ?? StringMap()
+    let after = new?.metadata.labels ?? StringMap()
+    guard before != after else { return }
+    for (labels, others, isPresent) in [(before, after, false), (after, before, true)] {
+      for label in labels.entries where keys.contains(label.key) && others[label.key] != label.value
+      {
+        labelIndices?.wrappedValue.byLabel.set(
+          key.name, in: key.namespace, label: label, isPresent: isPresent)
+      }
+    }
+  }
+
+  private mutating func reindexSelector(_ key: ObjectKey, old: APIObject?, new: APIObject?) {
+    guard labelIndices?.wrappedValue.bySelector != nil else { return }
+    let (before, after) = (old?.podSelector, new?.podSelector)
+    guard before != after else { return }
+    for case (let selector?, let isPresent) in [(before, false), (after, true)] {
+      labelIndices?.wrappedValue.bySelector?.set(
+        key.name, in: key.namespace, selector: selector, isPresent: isPresent)
+    }
+  }
+
   private mutating func reindex(_ key: ObjectKey, old: APIObject?, new: APIObject?) {
+    if labelIndices != nil {
+      reindexLabels(key, old: old, new: new)
+      reindexSelector(key, old: old, new: new)
+    }
     for index in indices {
       switch index {
       case .nodeName:
@@ -127,6 +208,16 @@ public struct Store: Sendable {
         for owner in after { keysByOwner.put(true, key, under: owner.uid) }
       }
     }
+  }
+}
+
+extension APIObject {
+  /// Nil selects no pod. An empty selector selects all for a budget, but none for a Service.
+  fileprivate var podSelector: LabelSelector? {
+    if let selector = service?.spec.selector {
+      return selector.isEmpty ? nil : LabelSelector(matchLabels: selector)
+    }
+    return kind == .podDisruptionBudget ? PodDisruptionBudget(self).selector : nil
   }
 }
 

@@ -28,8 +28,8 @@ struct KubeProxyWork: Sendable {
   @Shared private(set) var events: EventSeriesBroadcaster
   @Shared private(set) var services: Informer
   @Shared private(set) var slices: Informer
-  /// EndpointSlices indexed by service, updated on each watch event.
-  private(set) var slicesOf = PersistentMap<ObjectKey, PersistentMap<String, APIObject>>()
+  /// EndpointSlices by service and in the order of their names, updated on each watch event.
+  private(set) var slicesOf = PersistentMap<ObjectKey, [APIObject]>()
   private var dirty = LookupSet<ObjectKey>()
   private(set) var dirtyOrder: [ObjectKey] = []
   private(set) var isSyncArmed = false
@@ -202,18 +202,29 @@ struct KubeProxyWork: Sendable {
   ) {
     for delta in deltas {
       let object = delta.object
-      let metadata = object.metadata
-      guard let name = metadata.labels["kubernetes.io/service-name"] else { continue }
-      let service = ObjectKey(namespace: metadata.namespace, name: name)
+      guard let name = object.metadata.labels["kubernetes.io/service-name"] else { continue }
+      let key = object.key
+      let service = ObjectKey(namespace: key.namespace, name: name)
       if case .deleted = delta {
-        slicesOf[service]?[metadata.name] = nil
+        slicesOf[service]?.removeAll { $0.key.name == key.name }
         if slicesOf[service]?.isEmpty == true { slicesOf[service] = nil }
-      } else {
-        slicesOf[service, default: PersistentMap()][metadata.name] = object
+      } else if !slicesOf.modify(service, { Self.put(object, in: &$0, replacing: delta) }) {
+        slicesOf[service] = [object]
       }
       mark(service)
     }
     if !deltas.isEmpty { scheduleSync(now, &effects) }
+  }
+
+  private static func put(_ slice: APIObject, in slices: inout [APIObject], replacing delta: Delta)
+  {
+    if case .updated(let old, _) = delta, let at = slices.firstIndex(where: { $0 === old }) {
+      slices[at] = slice
+      return
+    }
+    let name = slice.key.name
+    slices.removeAll { $0.key.name == name }
+    slices.insert(slice, at: slices.partitioningIndex { $0.key.name > name })
   }
 
   private mutating func mark(_ service: ObjectKey) {
@@ -258,7 +269,7 @@ struct KubeProxyWork: Sendable {
     guard let object = services.store[key], let spec = object.service?.spec,
       spec.type != "ExternalName", !spec.clusterIP.isEmpty, spec.clusterIP != "None"
     else { return nil }
-    let list = slicesOf[key].map { $0.map { $0.value } } ?? []
+    let list = slicesOf[key] ?? []
     return ServiceRules(
       service: object, slices: list, endpointCount: EndpointChoice.count(list, at: spec.ports))
   }

@@ -79,9 +79,11 @@ public struct RuleTable: Sendable {
 
   /// Replaces the rules of one service; nil removes them.
   mutating func set(_ key: ObjectKey, _ rules: ServiceRules?) {
-    let old = services[key]
+    let old =
+      if let rules { services.updateValue(rules, forKey: key) } else {
+        services.removeValue(forKey: key)
+      }
     endpointCount += (rules?.endpointCount ?? 0) - (old?.endpointCount ?? 0)
-    services[key] = rules
     let before = old?.service
     let after = rules?.service
     // Frontends depend only on the Service object.

@@ -19,7 +19,7 @@ package struct Benchmark: Sendable {
   package static let all =
     [kernel] + raftFamily + mvccFamily + [etcdElection]
     + [cluster, firstFrame, pausedDashboard, frame8, frame1000, views10, viewsLate, views1000]
-    + [converge100, converge1000]
+    + [converge100, convergeServices, converge1000]
     + [whatIf10]
     + [timelineSmall, timeline, sceneOpening]
     + gateway

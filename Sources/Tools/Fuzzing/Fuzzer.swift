@@ -103,7 +103,7 @@ public struct Fuzzer: Sendable {
     wait(Convergence.quietSpan)
     scenario.require("until: converged\n    timeout: \(recovery.text)")
     world.advance(to: world.now + recovery, every: .seconds(1)) { world in
-      !world.monitor.violations.isEmpty || world.convergence().isConverged
+      !world.monitor.violations.isEmpty || world.isConverged
     }
     let state = world.convergence()
     return Result(

@@ -31,6 +31,53 @@ import Testing
     #expect(store.owned(by: UID(high: 7, low: 1)).isEmpty)
   }
 
+  @Test func labelQueriesAgreeWithAWalkOfTheNamespace() {
+    var prng = PRNG(seed: 1)
+    func labels() -> StringMap {
+      var labels = StringMap()
+      for key in ["app", "tier", "zone"] where prng.index(below: 2) == 0 {
+        labels[key] = ["", "a", "b"][prng.index(below: 3)]
+      }
+      return labels
+    }
+    var (pods, services) = (Store(), Store())
+    var matches = 0
+    for revision in 1...400 as ClosedRange<Int64> {
+      let namespace = ["one", "two"][prng.index(below: 2)]
+      var pod = Pod(name: "p\(prng.index(below: 8))", namespace: namespace)
+      var service = Service(name: pod.metadata.name, namespace: namespace)
+      (pod.resourceVersion, pod.metadata.labels) = (revision, labels())
+      (service.resourceVersion, service.spec.selector) = (revision, labels())
+      if prng.index(below: 5) == 0 {
+        _ = (pods.remove(pod.key), services.remove(service.key))
+      } else {
+        _ = (pods.put(pod.boxed), services.put(service.boxed))
+      }
+      // The indices are first built over a store that already has objects.
+      guard revision > 20 else { continue }
+      var selector = LabelSelector(matchLabels: labels())
+      if prng.index(below: 2) == 0 {
+        selector.matchExpressions = [
+          SelectorRequirement(
+            key: "tier", operatorName: ["In", "NotIn"][prng.index(below: 2)],
+            values: [["a"], ["a", "b"]][prng.index(below: 2)])
+        ]
+      }
+      var (selected, selecting) = ([ObjectKey](), [ObjectKey]())
+      pods.forEach(inNamespace: namespace) {
+        if selector.matches($0.metadata.labels) { selected.append($0.key) }
+      }
+      services.forEach(inNamespace: namespace) {
+        let wanted = $0.service?.spec.selector ?? StringMap()
+        if !wanted.isEmpty, wanted.isSubset(of: pod.metadata.labels) { selecting.append($0.key) }
+      }
+      #expect(pods.objects(in: namespace, matching: selector).map(\.key) == selected)
+      #expect(services.objects(selecting: pod).map(\.key) == selecting)
+      matches += min(selected.count, selecting.count)
+    }
+    #expect(matches > 20)
+  }
+
   @Test func anIndexOfKeysFollowsTheOwners() {
     let name = ObjectKey(namespace: "default", name: "a")
     var store = Store(indices: [.ownerOfKeys])

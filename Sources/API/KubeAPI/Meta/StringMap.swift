@@ -1,3 +1,5 @@
+import Basics
+
 /// A small string-to-string map for labels, annotations, selectors and data.
 ///
 /// It is an array sorted by key, so iteration is deterministic and copies share storage.
@@ -23,20 +25,24 @@ public struct StringMap: Sendable, Hashable, ExpressibleByDictionaryLiteral {
   public var count: Int { entries.count }
 
   public subscript(key: String) -> String? {
-    get {
-      // Maps are small: a linear scan beats a search that compares strings by order.
-      for entry in entries where entry.key == key { return entry.value }
-      return nil
-    }
+    get { index(of: key).map { entries[$0].value } }
     set {
-      if let at = entries.firstIndex(where: { $0.key == key }) {
+      if let at = index(of: key) {
         if let newValue { entries[at].value = newValue } else { entries.remove(at: at) }
       } else if let newValue {
-        let at = entries.firstIndex { $0.key > key } ?? entries.count
-        entries.insert(Entry(key: key, value: newValue), at: at)
+        entries.insert(Entry(key: key, value: newValue), at: lowerBound(key))
       }
     }
   }
+
+  private func index(of key: String) -> Int? {
+    // Most maps are small, and there a scan beats a search that compares strings by order.
+    guard entries.count > 8 else { return entries.indices.first { entries[$0].key == key } }
+    let at = lowerBound(key)
+    return at < entries.count && entries[at].key == key ? at : nil
+  }
+
+  private func lowerBound(_ key: String) -> Int { entries.partitioningIndex { $0.key >= key } }
 
   /// True when every pair of `self` is in `other`: how a map selector matches labels.
   public func isSubset(of other: StringMap) -> Bool {

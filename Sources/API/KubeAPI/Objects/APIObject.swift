@@ -90,7 +90,12 @@ public final class APIObject: BlobContent, @unchecked Sendable {
 
   public var kind: ResourceKind { header.kind }
   public var resourceVersion: Int64 { header.resourceVersion }
-  public var metadata: ObjectMeta { header.metadata.wrappedValue }
+  public var metadata: ObjectMeta {
+    _read {
+      let box: Shared<ObjectMeta> = header.metadata
+      yield box.wrappedValue
+    }
+  }
   public var key: ObjectKey {
     header.metadata.withPointer {
       ObjectKey(namespace: $0.pointee.namespace, name: $0.pointee.name)

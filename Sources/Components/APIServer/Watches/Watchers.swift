@@ -3,7 +3,8 @@ import KubeAPI
 import KubeRegistry
 import PersistentCollections
 
-struct Watcher: Sendable {
+/// A class, because it is read for every change that it is sent.
+final class Watcher: Sendable {
   let client: APIServer.Client
   /// The kind, in the API version that the client requested.
   let kind: ResourceKind
@@ -14,6 +15,14 @@ struct Watcher: Sendable {
   /// When the server closes the watch.
   let deadline: Tick
 
+  init(
+    client: APIServer.Client, kind: ResourceKind, selection: Selection, from: Int64,
+    wantsBookmarks: Bool, deadline: Tick
+  ) {
+    (self.client, self.kind, self.selection) = (client, kind, selection)
+    (self.from, self.wantsBookmarks, self.deadline) = (from, wantsBookmarks, deadline)
+  }
+
   func converted(_ events: [WatchEvent]) -> [WatchEvent] {
     kind.isEssential ? events : events.map { WatchEvent($0.kind, $0.object.converted(to: kind)) }
   }
@@ -22,7 +31,7 @@ struct Watcher: Sendable {
 /// The open watches of one kind, indexed by selector like the cacher's indexed watchers. A pod
 /// change is then matched against the watches for its node, not those of every kubelet.
 struct Watchers: Sendable {
-  private(set) var slots = BoxedVector<Watcher?>()
+  private(set) var slots = PagedVector<Watcher?>()
   private var free: [Int] = []
   /// Watches that fit none of the indices.
   private var wide: [Int] = []

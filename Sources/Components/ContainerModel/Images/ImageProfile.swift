@@ -13,6 +13,8 @@ final class ImageLibrary: Sendable {
   let databaseClients: JSONValue
   let bases: JSONValue
   let node: JSONValue
+  /// The programs of each base, including those of the base that it extends.
+  let basePrograms: LookupTable<String, [String]>
   private let profiles: LookupTable<String, ImageProfile>
 
   private init() {
@@ -22,7 +24,13 @@ final class ImageLibrary: Sendable {
     var files = FileTree()
     unlisted = data.words("unlisted")
     for path in data.words("directories") + unlisted { files.set(.directory, at: path) }
-    bases = data["bases"] ?? .null
+    let bases = data["bases"] ?? .null
+    var basePrograms = LookupTable<String, [String]>()
+    for base in bases.objectValue?.fields ?? [] {
+      let extended = bases[base.value.string("extends")] ?? .null
+      basePrograms[base.key] = extended.words("programs") + base.value.words("programs")
+    }
+    (self.bases, self.basePrograms) = (bases, basePrograms)
     node = data["node"] ?? .null
     var profiles = LookupTable<String, ImageProfile>()
     for entry in data.items("images") {
@@ -48,7 +56,7 @@ final class ImageLibrary: Sendable {
 
   /// `nginx` for `docker.io/library/nginx:1.27`.
   static func repository(of image: String) -> String {
-    var name = image.prefix { $0 != "@" }
+    var name = Substring(image.utf8.prefix { $0 != UInt8(ascii: "@") })
     if let colon = name.utf8.lastIndex(of: 58), !name.utf8[colon...].contains(47) {
       name = name[..<colon]
     }
@@ -77,7 +85,6 @@ public final class ImageProfile: Sendable {
   let unlisted: [String]
   let programs: [ImageProgram]
   let entry: JSONValue
-  private let base: JSONValue
 
   var name: String { names.first ?? "" }
   var isRoot: Bool { user == 0 }
@@ -90,7 +97,7 @@ public final class ImageProfile: Sendable {
 
   fileprivate init(_ entry: JSONValue, bases: JSONValue, commonFiles: FileTree) {
     self.entry = entry
-    base = bases[entry.string("base")] ?? .null
+    let base = bases[entry.string("base")] ?? .null
     names = entry.words("names").map(ImageLibrary.repository)
     entrypoint = entry.strings("entrypoint")
     command = entry.strings("command")
@@ -120,10 +127,9 @@ public final class ImageProfile: Sendable {
   /// All of the image's programs; nil if the profile does not list them.
   func allPrograms(isAlpine: Bool) -> [String]? {
     guard entry["programs"] != nil else { return nil }
-    let bases = ImageLibrary.shared.bases
-    let own = isAlpine && entry.string("base") == "debian" ? bases["alpine"] ?? .null : base
-    return (bases[own.string("extends")] ?? .null).words("programs") + own.words("programs")
-      + entry.words("programs") + programs.flatMap(\.names)
+    let base = isAlpine && entry.string("base") == "debian" ? "alpine" : entry.string("base")
+    return (ImageLibrary.shared.basePrograms[base] ?? []) + entry.words("programs")
+      + programs.flatMap(\.names)
   }
 
   /// For an image whose programs are not all listed.
@@ -200,7 +206,8 @@ final class ImageProgram: Sendable {
 extension JSONValue {
   /// A list that is written as words separated by spaces, in one string or several.
   package func words(_ key: String) -> [String] {
-    ([string(key)] + strings(key)).flatMap { $0.split(separator: " ") }.map(String.init)
+    ([string(key)] + strings(key)).flatMap { $0.utf8.split(separator: UInt8(ascii: " ")) }
+      .map { String(Substring($0)) }
   }
 }
 

@@ -28,10 +28,11 @@ extension ContainerSetup {
   }
 
   func environment(_ volumes: VolumeStore, isRoot: Bool) -> StringMap {
-    var variables: StringMap = [
-      "PATH": Self.defaultPath, "HOSTNAME": hostname, "HOME": isRoot ? "/root" : "/",
+    var variables = declaredVariables(volumes)
+    let defaults = [
+      ("PATH", Self.defaultPath), ("HOSTNAME", hostname), ("HOME", isRoot ? "/root" : "/"),
     ]
-    variables.merge(declaredVariables(volumes))
+    for (name, value) in defaults where variables[name] == nil { variables[name] = value }
     return variables
   }
 

@@ -3,8 +3,7 @@ import KubeAPI
 
 /// What a kubelet gives a container beyond its pod's own objects.
 public final class Surroundings: Sendable {
-  /// The Services of the pod's namespace.
-  let services: [APIObject]
+  let services: ServiceLinks
   let accountUID: UID
   let tokenKey: UInt64
   let node: APIObject?
@@ -12,7 +11,7 @@ public final class Surroundings: Sendable {
   let images: [ImageProfile]
 
   public init(
-    services: [APIObject], accountUID: UID, tokenKey: UInt64, node: APIObject?,
+    services: ServiceLinks, accountUID: UID, tokenKey: UInt64, node: APIObject?,
     images: [ImageProfile]
   ) {
     (self.services, self.accountUID, self.tokenKey) = (services, accountUID, tokenKey)
@@ -42,6 +41,20 @@ extension ContainerSetup {
 
   /// `WEB_SERVICE_HOST` and the like, for the Services that existed when the container was created.
   var serviceVariables: StringMap {
+    let isEnabled = podSpec.carried["enableServiceLinks"] != .bool(false)
+    return ((isEnabled ? surroundings?.services : nil) ?? .onlyKubernetes).variables
+  }
+}
+
+/// The environment variables for the Services of a namespace. Its containers share them.
+public final class ServiceLinks: Sendable {
+  fileprivate static let onlyKubernetes: ServiceLinks = ServiceLinks([])
+
+  public let services: [APIObject]
+  fileprivate let variables: StringMap
+
+  public init(_ services: [APIObject]) {
+    self.services = services
     var variables = StringMap()
     func add(_ service: String, _ ip: String, _ ports: [ServicePort]) {
       func upper(_ name: String) -> String { name.uppercased().replacing("-", with: "_") }
@@ -64,11 +77,10 @@ extension ContainerSetup {
     var https = ServicePort()
     (https.name, https.port, https.protocolName) = ("https", 443, "TCP")
     add("kubernetes", "10.96.0.1", [https])
-    guard podSpec.carried["enableServiceLinks"] != .bool(false) else { return variables }
-    for case let service? in (surroundings?.services ?? []).lazy.map(\.service)
+    for case let service? in services.lazy.map(\.service)
     where variables.count < Limits.variables / 2 && !["", "None"].contains(service.spec.clusterIP) {
       add(service.metadata.name, service.spec.clusterIP, service.spec.ports)
     }
-    return variables
+    self.variables = variables
   }
 }

@@ -19,6 +19,7 @@ struct HorizontalPodAutoscalerController: Controller {
   private var histories: LookupTable<ObjectKey, ScalingHistory> = LookupTable()
   /// Each target's selector as last read, to find autoscalers that share pods.
   private var selectors: LookupTable<ObjectKey, LabelSelector> = LookupTable()
+  private var bySelector: LabelIndex = LabelIndex()
 
   mutating func observe(_ delta: Delta, _ context: inout ControllerContext) {
     guard case .deleted = delta else {
@@ -27,7 +28,7 @@ struct HorizontalPodAutoscalerController: Controller {
     context.withdraw(delta.object.reference)
     syncs[delta.object.key] = nil
     histories[delta.object.key] = nil
-    selectors[delta.object.key] = nil
+    setSelector(nil, of: delta.object.key)
   }
 
   mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
@@ -92,7 +93,7 @@ struct HorizontalPodAutoscalerController: Controller {
     sync.desired = sync.current == 0 ? 0 : sync.autoscaler.clamped(sync.current)
     sync.status["currentReplicas"] = scale.replicas.json
     sync.status["currentMetrics"] = nil
-    selectors[key] = scale.selector
+    setSelector(scale.selector, of: key)
     histories[key] = histories[key] ?? ScalingHistory(replicas: sync.current, now: context.now)
     if sync.current == 0 {
       sync.fail(
@@ -117,18 +118,29 @@ struct HorizontalPodAutoscalerController: Controller {
     }
   }
 
+  private mutating func setSelector(_ selector: LabelSelector?, of key: ObjectKey) {
+    let old = selectors[key]
+    guard old != selector else { return }
+    if let old { bySelector.set(key.name, in: key.namespace, selector: old, isPresent: false) }
+    if let selector {
+      bySelector.set(key.name, in: key.namespace, selector: selector, isPresent: true)
+    }
+    selectors[key] = selector
+  }
+
   private mutating func metricsRead(
     _ response: APIResponse, _ sync: inout AutoscalerSync, _ context: inout ControllerContext
   ) {
     let (key, selector): (ObjectKey, LabelSelector) = (sync.autoscaler.key, sync.selector)
-    var pods: [Pod] = []
-    context[.pod].forEach(inNamespace: key.namespace) { object in
-      if let pod: Pod = object.pod, selector.matches(pod.metadata.labels) { pods.append(pod) }
+    let pods: [Pod] = context.pods(in: key.namespace, matching: selector).compactMap(\.pod)
+    var claimants = LookupSet<ObjectKey>()
+    for labels in pods.map(\.metadata.labels) {
+      for name in bySelector.candidates(selecting: labels, in: key.namespace) {
+        let other = ObjectKey(namespace: key.namespace, name: name)
+        if selectors[other]?.matches(labels) == true { claimants.insert(other) }
+      }
     }
-    let owners: [ObjectKey] = selectors.sortedKeys.filter { other in
-      other.namespace == key.namespace
-        && pods.contains { selectors[other]?.matches($0.metadata.labels) == true }
-    }
+    let owners: [ObjectKey] = claimants.sorted
     guard owners.count < 2 else {
       let names: String = owners.map(\.text).joined(separator: " ")
       let cause: String =

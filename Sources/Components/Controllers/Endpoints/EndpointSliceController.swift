@@ -73,10 +73,10 @@ public struct EndpointSliceController: Controller {
     guard tracker.isFresh(key.key, existing) else {
       return context.fail("EndpointSlice informer cache is out of date")
     }
-    var changes: [EndpointTriggers.PodChange] = []
+    let pods = context.pods(of: service)
     var skipped: [String] = []
-    let groups = desired(service, context, &changes, &skipped)
-    let trigger = triggers.first(of: service, changes)
+    let groups = desired(service, pods, context, &skipped)
+    let trigger = triggers.first(of: service, pods.compactMap(EndpointTriggers.PodChange.init))
     apply(service, groups, existing, trigger, &context)
     guard let first = skipped.first else { return }
     tellFailure(
@@ -99,11 +99,10 @@ public struct EndpointSliceController: Controller {
     return found
   }
 
-  /// Returns the desired endpoints grouped by ports, the time of each pod's last readiness change,
-  /// and the pods that were skipped because their node is unknown.
+  /// Returns the desired endpoints grouped by ports, and the pods that were skipped because their
+  /// node is unknown.
   private func desired(
-    _ service: Service, _ context: ControllerContext,
-    _ changes: inout [EndpointTriggers.PodChange], _ skipped: inout [String]
+    _ service: Service, _ pods: [Pod], _ context: ControllerContext, _ skipped: inout [String]
   ) -> [(ports: [EndpointPort], endpoints: [Endpoint])] {
     var groups: [(ports: [EndpointPort], endpoints: [Endpoint])] = []
     let hasNamedPorts = service.spec.ports.contains { port in
@@ -111,24 +110,17 @@ public struct EndpointSliceController: Controller {
       return false
     }
     var zones = LookupTable<String, String>()
-    var missing: [String] = []
-    var seen: [EndpointTriggers.PodChange] = []
-    context[.pod].forEach(inNamespace: service.metadata.namespace) { object in
-      guard let pod = object.pod, service.spec.selector.isSubset(of: pod.metadata.labels) else {
-        return
-      }
-      if let change = EndpointTriggers.PodChange(pod) { seen.append(change) }
-      guard pod.isEndpoint else { return }
+    for pod in pods where pod.isEndpoint {
       let name = pod.spec.nodeName
       if zones[name] == nil, let node = context.get(ObjectKey(name: name), as: Node.self) {
         zones[name] = node.metadata.labels[Label.zone] ?? ""
       }
       // With `publishNotReadyAddresses`, a pod is included even if its node is unknown.
       guard zones[name] != nil || service.spec.publishNotReadyAddresses else {
-        missing.append(
+        skipped.append(
           "skipping Pod \(pod.metadata.name) for Service \(service.key.text): "
             + "Node \(name) Not Found")
-        return
+        continue
       }
       let endpoint = endpoint(pod, service, zone: zones[name] ?? "")
       if groups.isEmpty || hasNamedPorts {
@@ -142,8 +134,6 @@ public struct EndpointSliceController: Controller {
         groups[0].endpoints.append(endpoint)
       }
     }
-    skipped = missing
-    changes = seen
     return groups
   }
 

@@ -56,12 +56,7 @@ struct EndpointsController: Controller {
       return context.call(.delete(.endpoints, key.key))
     }
     guard service.selectsPods else { return }
-    var pods: [Pod] = []
-    context[.pod].forEach(inNamespace: key.key.namespace) { object in
-      if let pod: Pod = object.pod, service.spec.selector.isSubset(of: pod.metadata.labels) {
-        pods.append(pod)
-      }
-    }
+    let pods: [Pod] = context.pods(of: service)
     let trigger: Timestamp? = triggers.first(
       of: service, pods.compactMap(EndpointTriggers.PodChange.init))
     var new: Endpoints = old ?? Endpoints(name: key.name, namespace: key.key.namespace)

@@ -46,7 +46,7 @@ extension Service {
 
 extension ControllerContext {
   /// The Services whose endpoints may change with this pod.
-  func services(affectedBy delta: Delta, _ pod: Pod) -> [ObjectKey] {
+  mutating func services(affectedBy delta: Delta, _ pod: Pod) -> [ObjectKey] {
     guard case .updated(let before, _) = delta, let old: Pod = before.pod else {
       return pod.isEndpoint ? services(selecting: pod) : []
     }
@@ -61,14 +61,12 @@ extension ControllerContext {
     return isChanged ? services(selecting: pod) : []
   }
 
-  private func services(selecting pod: Pod) -> [ObjectKey] {
-    var found: [ObjectKey] = []
-    self[.service].forEach(inNamespace: pod.metadata.namespace) { object in
-      guard let selector: StringMap = object.service?.spec.selector, !selector.isEmpty,
-        selector.isSubset(of: pod.metadata.labels)
-      else { return }
-      found.append(object.key)
-    }
-    return found
+  private mutating func services(selecting pod: Pod) -> [ObjectKey] {
+    objects(.service, selecting: pod).map(\.key)
+  }
+
+  mutating func pods(of service: Service) -> [Pod] {
+    let selector = LabelSelector(matchLabels: service.spec.selector)
+    return pods(in: service.metadata.namespace, matching: selector).compactMap(\.pod)
   }
 }

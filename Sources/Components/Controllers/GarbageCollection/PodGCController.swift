@@ -1,6 +1,7 @@
 import Basics
 import ControllerRuntime
 import KubeAPI
+import PersistentCollections
 
 /// Deletes pods that no kubelet will ever finish: bound to nodes that are gone, terminating on
 /// nodes out of service, terminating before they were scheduled, and too many finished ones
@@ -45,11 +46,17 @@ public struct PodGCController: Controller {
     let pods = context[.pod].objects
     var finished: [Pod] = []
     var absent: [String] = []
-    // Looking up each pod's node is most of a pass, so nodes are checked once each first.
-    let hasOrphans: Bool = context[.pod].nodeNames.contains {
-      !$0.isEmpty && context[.node][ObjectKey(name: $0)] == nil
+    // Most passes find nothing, which the nodes show without a look at each pod.
+    var hasOrphans = false
+    var hasCandidates = pods.count > terminatedThreshold && terminatedThreshold > 0
+    for name in context[.pod].nodeNames {
+      let node = context.get(ObjectKey(name: name), as: Node.self)
+      if node == nil, !name.isEmpty { hasOrphans = true }
+      if node?.spec.taints.contains(where: { $0.key == Taint.outOfService }) ?? true {
+        hasCandidates = true
+      }
     }
-    for (_, object) in pods {
+    for (_, object) in hasCandidates ? pods : [:] {
       guard let pod = object.pod else { continue }
       if pod.isFinished { finished.append(pod) }
       if hasOrphans || pod.metadata.deletionTimestamp != nil { look(pod, &absent, &context) }

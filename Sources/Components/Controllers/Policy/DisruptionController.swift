@@ -20,11 +20,14 @@ struct DisruptionController: Controller {
     recent.observe(delta)
     guard let pod: Pod = delta.object.pod else { return context.enqueue(delta.object.reference) }
     let old: Pod? = if case .updated(let old, _) = delta { old.pod } else { nil }
-    let budgets = context.views(of: PodDisruptionBudget.self, in: pod.metadata.namespace)
-    let covering = budgets.filter { $0.covers(pod) }
-    for budget in budgets where budget.covers(pod) || old.map(budget.covers) == true {
-      context.enqueue(budget.reference)
+    let covering = context.objects(.podDisruptionBudget, selecting: pod)
+    var affected = covering
+    if let old, old.metadata.labels != pod.metadata.labels {
+      let before = context.objects(.podDisruptionBudget, selecting: old)
+      affected += before.filter { budget in !covering.contains { $0 === budget } }
+      affected.sort { $0.key < $1.key }
     }
+    for budget in affected { context.enqueue(budget.reference) }
     if covering.count > 1 {
       context.event(
         delta.object, type: "Warning", reason: "MultiplePodDisruptionBudgets",
@@ -36,13 +39,8 @@ struct DisruptionController: Controller {
   mutating func reconcile(_ key: ObjectReference, _ context: inout ControllerContext) {
     context.withdraw(key)
     guard let budget: PodDisruptionBudget = recent.view(key.key, context) else { return }
-    let selector: LabelSelector? = budget.selector
-    var pods: [Pod] = []
-    context[.pod].forEach(inNamespace: key.key.namespace) { object in
-      if let pod: Pod = object.pod, selector?.matches(pod.metadata.labels) == true {
-        pods.append(pod)
-      }
-    }
+    let selected = budget.selector.map { context.pods(in: key.key.namespace, matching: $0) }
+    let pods: [Pod] = selected?.compactMap(\.pod) ?? []
     if pods.isEmpty {
       context.event(budget.object, reason: "NoPods", message: "No matching pods found")
     }

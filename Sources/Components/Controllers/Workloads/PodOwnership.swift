@@ -74,7 +74,7 @@ extension ControllerContext {
 
 /// Adopts the orphans that a workload selects, and releases the pods that it no longer selects.
 ///
-/// It searches a namespace only for a new workload, or after a change of labels or owners.
+/// It searches only for a new workload, or after a change of labels or owners.
 struct PodOwnership: Sendable {
   let kind: ResourceKind
   private var unsettled: LookupSet<ObjectKey> = LookupSet()
@@ -124,11 +124,15 @@ struct PodOwnership: Sendable {
       let selector: LabelSelector = owner.selector
     else { return true }
     let uid: UID = owner.metadata.uid
-    let cache: Store = context[.pod]
-    cache.forEach(inNamespace: owner.key.namespace) { object in
-      guard let pod: Pod = object.pod, pod.metadata.deletionTimestamp == nil else { return }
+    let namespace: String = owner.key.namespace
+    let strays = context.dependents(.pod, of: owner.object).filter {
+      $0.key.namespace == namespace && !selector.matches($0.metadata.labels)
+    }
+    let candidates = context.pods(in: namespace, matching: selector) + strays
+    for object in candidates.sorted(by: { $0.key < $1.key }) {
+      guard let pod: Pod = object.pod, pod.metadata.deletionTimestamp == nil else { continue }
       let controller: UID? = pod.metadata.controller?.uid
-      guard controller == nil || controller == uid else { return }
+      guard controller == nil || controller == uid else { continue }
       let matches: Bool = selector.matches(pod.metadata.labels) && accepts(pod.metadata.name)
       if controller == nil, matches { context.adopt(object, by: owner.object) }
       if controller == uid, !matches { context.release(pod, from: owner.object) }

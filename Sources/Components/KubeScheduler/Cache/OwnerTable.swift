@@ -1,4 +1,5 @@
 import Basics
+import ControllerRuntime
 import KubeAPI
 
 /// The selectors of services and of the controllers that own pods. The default topology spread
@@ -12,12 +13,8 @@ struct OwnerTable: Sendable {
     var name: String
   }
 
-  private struct ServiceSelector: Sendable {
-    var name: String
-    var selector: StringMap
-  }
-
-  private var services = LookupTable<String, [ServiceSelector]>()
+  private var services = LookupTable<ObjectKey, LabelSelector>()
+  private var servicesBySelector: LabelIndex = LabelIndex()
   private var controllers = LookupTable<Key, LabelSelector>()
 
   init() {}
@@ -26,13 +23,14 @@ struct OwnerTable: Sendable {
     removeService(service.key)
     // A service without a selector selects nothing, not everything.
     guard !service.spec.selector.isEmpty else { return }
-    services[service.metadata.namespace, default: []].append(
-      ServiceSelector(name: service.metadata.name, selector: service.spec.selector))
+    let (key, selector) = (service.key, LabelSelector(matchLabels: service.spec.selector))
+    services[key] = selector
+    servicesBySelector.set(key.name, in: key.namespace, selector: selector, isPresent: true)
   }
 
   mutating func removeService(_ key: ObjectKey) {
-    services[key.namespace]?.removeAll { $0.name == key.name }
-    if services[key.namespace]?.isEmpty == true { services.removeValue(forKey: key.namespace) }
+    guard let selector = services.removeValue(forKey: key) else { return }
+    servicesBySelector.set(key.name, in: key.namespace, selector: selector, isPresent: false)
   }
 
   mutating func setController(_ key: Key, _ selector: LabelSelector?) {
@@ -43,9 +41,11 @@ struct OwnerTable: Sendable {
   func selector(for pod: Pod) -> LabelSelector {
     let metadata = pod.metadata
     var result = LabelSelector()
-    for service in services[metadata.namespace] ?? []
-    where service.selector.isSubset(of: metadata.labels) {
-      result.matchLabels.merge(service.selector)
+    for name in servicesBySelector.candidates(selecting: metadata.labels, in: metadata.namespace) {
+      guard let selector = services[ObjectKey(namespace: metadata.namespace, name: name)],
+        selector.matches(metadata.labels)
+      else { continue }
+      result.matchLabels.merge(selector.matchLabels)
     }
     guard let owner = metadata.controller else { return result }
     let key = Key(

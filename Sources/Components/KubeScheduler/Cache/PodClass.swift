@@ -1,4 +1,5 @@
 import Basics
+import ControllerRuntime
 import KubeAPI
 
 /// A group of pods with the same namespace, labels and affinity terms, such as the replicas of one
@@ -54,17 +55,31 @@ struct PodClassTable: Sendable {
     var labels: StringMap
   }
 
+  private struct Label: Hashable, Sendable {
+    let namespace: String
+    let key: String
+    let value: String
+  }
+
   private(set) var classes: [PodClass] = []
   private var free: [Int32] = []
   private var numbers = LookupTable<Key, [Int32]>()
   private var byNamespace = LookupTable<String, [Int32]>()
+  private var byLabel: LookupTable<Label, [Int32]> = LookupTable()
   /// The classes with any affinity term, and those with a required anti-affinity term.
   private(set) var withTerms: [Int32] = []
   private(set) var withRequiredAntiAffinity: [Int32] = []
 
   subscript(number: Int32) -> PodClass { classes[Int(number)] }
 
-  func inNamespace(_ name: String) -> [Int32] { byNamespace[name] ?? [] }
+  /// The classes of a namespace that `selector` matches.
+  func matching(_ selector: LabelSelector, in namespace: String) -> [Int32] {
+    let candidates =
+      selector.requiredLabels
+      .map { byLabel[Label(namespace: namespace, key: $0.key, value: $0.value)] ?? [] }
+      .min { $0.count < $1.count } ?? byNamespace[namespace] ?? []
+    return candidates.filter { selector.matches(classes[Int($0)].labels) }
+  }
 
   /// Returns the number of a pod's class, creating the class if needed.
   mutating func number(of info: PodInfo) -> Int32 {
@@ -83,6 +98,10 @@ struct PodClassTable: Sendable {
     }
     numbers[key, default: []].append(number)
     byNamespace[key.namespace, default: []].append(number)
+    for entry in key.labels.entries {
+      let label = Label(namespace: key.namespace, key: entry.key, value: entry.value)
+      byLabel[label, default: []].append(number)
+    }
     if !info.terms.isEmpty { withTerms.append(number) }
     if !info.terms.requiredAntiAffinity.isEmpty { withRequiredAntiAffinity.append(number) }
     return number
@@ -100,6 +119,11 @@ struct PodClassTable: Sendable {
     numbers[key]?.removeAll { $0 == number }
     if numbers[key]?.isEmpty == true { numbers.removeValue(forKey: key) }
     byNamespace[gone.namespace]?.removeAll { $0 == number }
+    for entry in gone.labels.entries {
+      let label = Label(namespace: gone.namespace, key: entry.key, value: entry.value)
+      byLabel[label]?.removeAll { $0 == number }
+      if byLabel[label]?.isEmpty == true { byLabel.removeValue(forKey: label) }
+    }
     withTerms.removeAll { $0 == number }
     withRequiredAntiAffinity.removeAll { $0 == number }
     free.append(number)

@@ -70,10 +70,7 @@ struct SpreadConstraint {
   /// counts no pods, although it matches all of them (`countPodsMatchSelector`).
   func forEachClass(in namespace: String, _ cache: SchedulerCache, _ body: (Int32) -> Void) {
     guard let selector, !selector.isEmpty else { return }
-    for number in cache.classes.inNamespace(namespace)
-    where selector.matches(cache.classes[number].labels) {
-      body(number)
-    }
+    for number in cache.classes.matching(selector, in: namespace) { body(number) }
   }
 }
 

@@ -68,14 +68,20 @@ extension World {
   }
 
   /// Read from etcd, because simulated kubelets do not watch Services.
-  private func surroundings(of setup: ContainerSetup) -> Surroundings {
+  private mutating func surroundings(of setup: ContainerSetup) -> Surroundings {
     let namespace = setup.metadata.namespace
     let prefix = Key(
       Self.storageKey(of: ObjectReference(.service, ObjectKey(namespace: namespace, name: ""))))
     let account = ObjectKey(namespace: namespace, name: setup.podSpec.serviceAccountName)
+    let services =
+      (try? store?.range(RangeRequest(prefix: prefix, limit: 50, serializable: true)))?
+      .kvs.compactMap { StoredObject.object(in: $0.value) } ?? []
+    let known = serviceLinks[namespace]
+    let isCurrent = known?.services.elementsEqual(services) { $0 === $1 } == true
+    let links = (isCurrent ? known : nil) ?? ServiceLinks(services)
+    if !isCurrent { serviceLinks[namespace] = links }
     return Surroundings(
-      services: (try? store?.range(RangeRequest(prefix: prefix, limit: 50, serializable: true)))?
-        .kvs.compactMap { StoredObject.object(in: $0.value) } ?? [],
+      services: links,
       accountUID: object(.serviceAccount, account)?.metadata.uid ?? .none, tokenKey: spec.seed,
       node: object(.node, ObjectKey(name: setup.podSpec.nodeName)), images: imageProfiles)
   }

@@ -103,13 +103,13 @@ public struct InvariantMonitor: Sendable {
   private struct WatchState: Sendable {
     let kind: ResourceKind
     let isWhole: Bool
-    /// The client and the API server that it uses.
-    let who: String
+    /// The last revision sent. Bookmarks are checked but not stored, because thousands of idle
+    /// watches get one each minute.
+    var sent: Int64
   }
   private var watches = PersistentMap<WatchKey, WatchState>()
-  /// The last revision sent on each watch, stored separately because nothing else changes.
-  /// Bookmarks are checked but not stored, because thousands of idle watches get one each minute.
-  private var sent = PersistentMap<WatchKey, Int64>()
+  /// Each watch's client and API server, stored separately because only a breach needs them.
+  private var watchers = PersistentMap<WatchKey, String>()
 
   init() {
     kindRevisions = KindTable(repeating: PersistentLog())
@@ -440,14 +440,15 @@ public struct InvariantMonitor: Sendable {
       request.namespace.isEmpty && request.name.isEmpty && options.fieldSelector == nil
       && options.labelSelector == nil && (options.resourceVersion ?? 0) > 0
     let key = WatchKey(connection: connection, request: id)
-    watches[key] = WatchState(kind: request.kind, isWhole: isWhole, who: who)
-    sent[key] = options.resourceVersion ?? 0
+    watches[key] = WatchState(
+      kind: request.kind, isWhole: isWhole, sent: options.resourceVersion ?? 0)
+    watchers[key] = who
   }
 
   mutating func watchEnded(_ connection: ConnectionID, _ id: UInt64) {
     let key = WatchKey(connection: connection, request: id)
     watches.removeValue(forKey: key)
-    sent.removeValue(forKey: key)
+    watchers.removeValue(forKey: key)
   }
 
   /// Checks the watch events that an API server sends.
@@ -455,8 +456,9 @@ public struct InvariantMonitor: Sendable {
     _ connection: ConnectionID, _ id: UInt64, _ events: [WatchEvent], at now: Tick
   ) {
     let key = WatchKey(connection: connection, request: id)
-    guard let state = watches[key], let before = sent[key] else { return }
-    var last = before
+    guard let state = watches[key] else { return }
+    var who: String { watchers[key] ?? "" }
+    var last = state.sent
     for event in events {
       let revision = event.object.resourceVersion
       if event.kind == .bookmark {
@@ -464,7 +466,7 @@ public struct InvariantMonitor: Sendable {
         if state.isWhole, let missed = missed(state.kind, between: last, and: revision + 1) {
           breach(
             .watchesComplete, at: now,
-            "the watch of \(state.kind.plural) of \(state.who) got a bookmark of \(revision) after \(last) "
+            "the watch of \(state.kind.plural) of \(who) got a bookmark of \(revision) after \(last) "
               + "without \(missed)")
         }
         continue
@@ -473,19 +475,19 @@ public struct InvariantMonitor: Sendable {
       if last > 0, revision < last || revision == last && !mayShare(revision, state.kind) {
         breach(
           .watchesComplete, at: now,
-          "the watch of \(state.kind.plural) of \(state.who) got revision \(revision) after \(last)"
+          "the watch of \(state.kind.plural) of \(who) got revision \(revision) after \(last)"
         )
       } else if state.isWhole,
         let missed = missed(state.kind, between: last, and: revision)
       {
         breach(
           .watchesComplete, at: now,
-          "the watch of \(state.kind.plural) of \(state.who) went from \(last) to \(revision) without "
+          "the watch of \(state.kind.plural) of \(who) went from \(last) to \(revision) without "
             + "\(missed)")
       }
       last = revision
     }
-    if last != before { sent.modify(key) { $0 = last } }
+    if last != state.sent { watches.modify(key) { $0.sent = last } }
   }
 
   /// Whether several objects of a kind may have changed in one revision, as they do when a range is

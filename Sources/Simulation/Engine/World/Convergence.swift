@@ -29,6 +29,11 @@ extension World {
     Convergence(missing: outages + unmetGoals(), quietFor: now - lastWorkAt)
   }
 
+  /// `convergence().isConverged`, which scans the objects only after a long enough quiet period.
+  public var isConverged: Bool {
+    now - lastWorkAt >= Convergence.quietSpan && convergence().isConverged
+  }
+
   /// Why nothing can be written. The objects then show only their last known state, and the absence
   /// of writes means nothing.
   private var outages: [String] {
@@ -131,15 +136,14 @@ extension World {
   @discardableResult
   public mutating func converge(deadline: Tick) -> Bool {
     while now < deadline {
-      // The check scans all objects, so run it only after a long enough quiet period.
       let quietAt = lastWorkAt + Convergence.quietSpan
       let next = max(now + .milliseconds(100), quietAt)
       advance(to: min(deadline, next))
-      if now - lastWorkAt >= Convergence.quietSpan, convergence().isConverged { return true }
+      if isConverged { return true }
       if now - lastWorkAt >= Convergence.quietSpan {
         advance(to: min(deadline, now + .seconds(1)))
       }
     }
-    return convergence().isConverged
+    return isConverged
   }
 }

@@ -15,7 +15,7 @@ extension World {
     let id = ProcessID(delivery.target)
     events += 1
     // Without this, a long run without keyframes would hold one copy of the data per replica.
-    if events & 0xFFFF == 0 { shareReplicas() }
+    if events & 0x3_FFFF == 0 { shareReplicas() }
     rolling.combine(now.microseconds)
     rolling.combine(UInt64(id) << 8 | delivery.payload.code)
 

@@ -69,6 +69,8 @@ public struct World: Sendable {
   var recentObjects = RecentObjects()
   var terminals: PersistentMap<UInt64, PodTerminal> = PersistentMap()
   let imageProfiles: [ImageProfile]
+  /// What each namespace's latest container was given, for the next one to reuse.
+  var serviceLinks: PersistentMap<String, ServiceLinks> = PersistentMap()
   /// The files on persistent volumes and host paths.
   var volumeFiles: VolumeStore = VolumeStore()
   /// The machines that someone has looked inside.

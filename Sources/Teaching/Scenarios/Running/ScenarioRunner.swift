@@ -188,11 +188,13 @@ public struct ScenarioRunner: Sendable {
     let deadline = world.now + span
     let interval: Span =
       if case .converged = predicate { .seconds(1) } else { .milliseconds(100) }
-    var finding = predicate.evaluate(world)
-    while !finding.holds, world.now < deadline, world.monitor.violations.isEmpty {
-      advance(to: min(deadline, world.now + interval))
-      finding = predicate.evaluate(world)
+    func holds(_ world: World) -> Bool {
+      if case .converged = predicate { world.isConverged } else { predicate.evaluate(world).holds }
     }
+    while !holds(world), world.now < deadline, world.monitor.violations.isEmpty {
+      advance(to: min(deadline, world.now + interval))
+    }
+    let finding = predicate.evaluate(world)
     keep(
       predicate.text, holds: finding.holds, found: finding.found,
       causes: finding.holds ? [] : predicate.causes(in: world), step)

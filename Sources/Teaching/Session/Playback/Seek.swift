@@ -153,9 +153,7 @@ extension ClusterSession {
         guard let records = nextRecords(&search) else {
           return giveUp(search, "no changes")
         }
-        if search.isColdStart, setup == nil, !records.isEmpty,
-          timeline.world.convergence().isConverged
-        {
+        if search.isColdStart, setup == nil, !records.isEmpty, timeline.world.isConverged {
           return end(search, with: "the cluster has converged")
         }
         // A snapshot scans the whole cluster, so take one only after a non-routine record or a
