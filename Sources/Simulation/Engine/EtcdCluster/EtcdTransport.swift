@@ -38,7 +38,9 @@ extension World {
         stepMember(id, .client(token: token, requestID: number, request), cause: cause)
       case .etcdClientGone(let token): stepMember(id, .disconnected(token: token), cause: cause)
       case .diskFailed:
-        if etcd.disks[processes[id].index].isFull { stepMember(id, .diskFailed, cause: cause) }
+        guard etcd.disks[processes[id].index].isFull else { return }
+        rememberState(ofMember: processes[id].index)
+        stepMember(id, .diskFailed, cause: cause)
       default: break
       }
     case .control: break
@@ -61,6 +63,17 @@ extension World {
     for server in apiServers.indices where etcd.endpoints[server] == index {
       etcd.serverArrivals[server] = (now, now)
     }
+  }
+
+  /// Keeps what a member has applied. One that ends by itself has dropped its state by then, so this
+  /// also comes before an event that ends it.
+  mutating func rememberState(ofMember index: Int) {
+    let member = etcd.members[index]
+    if member.config.clusterID == etcd.clusterID, member.revision > (etcd.lastStore?.revision ?? 0)
+    {
+      etcd.lastStore = member.store
+    }
+    closeEtcdDirectory(index)
   }
 
   /// The token for a connection to a member. It encodes the API server and its incarnation.

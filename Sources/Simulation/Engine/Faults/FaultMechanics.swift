@@ -98,7 +98,9 @@ extension World {
   private mutating func askToEnd(_ id: ProcessID, cause: TraceID) {
     guard processes[id].isAlive else { return }
     switch processes[id].role {
-    case .etcd where processes[id].isRunning: stepMember(id, .stop, cause: cause)
+    case .etcd where processes[id].isRunning:
+      rememberState(ofMember: processes[id].index)
+      stepMember(id, .stop, cause: cause)
     case .scheduler where processes[id].isRunning:
       effects.reset(cause: cause)
       schedulers[processes[id].index].terminate(at: time(of: id), into: &effects)

@@ -87,13 +87,7 @@ extension World {
     processes[id].endedAt = now
     processes[id].endedBy = settled(cause)
     if processes[id].role == .etcd {
-      let member = etcd.members[processes[id].index]
-      if member.config.clusterID == etcd.clusterID,
-        member.revision > (etcd.lastStore?.revision ?? 0)
-      {
-        etcd.lastStore = member.store
-      }
-      closeEtcdDirectory(processes[id].index)
+      rememberState(ofMember: processes[id].index)
       etcd.members[processes[id].index].crash()
     }
     setState(of: id, to: .stopped)
