@@ -14,7 +14,9 @@ extension DashboardLoop {
     guard let draft = state.session.nodeDraft else { return }
     let (text, problem) = ExternalEditor().edit(draft) { run($0, on: terminal, clock) }
     state.run([.finishNodeEdit(text)])
-    if let problem { state.report(problem, isProblem: true) }
+    guard let problem else { return }
+    state.report(problem, isProblem: true)
+    state.openLongNotice()
   }
 
   /// Once the command has ended, saves the edited text if it was not applied.

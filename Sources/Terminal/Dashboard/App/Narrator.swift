@@ -239,7 +239,9 @@ public struct Narrator {
     guard let first = text.first else { return text }
     // Don't capitalize a component's name.
     let isName = text.prefix { $0 != " " }.contains("-") || text.prefix { $0 != " " }.contains("/")
-    let head = isName || first == "k" || first == "e" ? String(first) : first.uppercased()
+    let head =
+      isName || text.hasPrefix("ssh") || first == "k" || first == "e"
+      ? String(first) : first.uppercased()
     let end = text.hasSuffix(".") || text.hasSuffix("?") || text.hasSuffix(")") ? "" : "."
     return head + text.dropFirst() + end
   }

@@ -31,6 +31,14 @@ struct DrillBanner {
       return
     } else if let verdict: SheetLine = player.verdict {
       text = ([verdict] + player.causeLines).flatMap(wrap)
+    } else if !isTall, state.isInShell, state.podShell?.isOnNode == true {
+      // The shell needs the rows.
+      let marks: [TextRun] = player.checkRuns
+      let held: Int = marks.count { $0.role == .ok }
+      text = wrap(player.hintLines.last ?? SheetLine(player.incident.complaint, .title))
+      text.append([
+        TextRun("\(held) of \(marks.count) checks hold", held < marks.count ? .warn : .ok)
+      ])
     } else {
       let check: [[TextRun]] = Self.flow(player.checkRuns, columns: columns)
       var hints: [[[TextRun]]] = player.hintLines.map(wrap)

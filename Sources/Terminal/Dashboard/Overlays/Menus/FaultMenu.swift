@@ -101,7 +101,9 @@ extension AppState {
     items += [.heading("Network")] + entries(.host(name), in: .network)
     items.append(
       MenuItem("l", "A link to another machine", "cut, delay, loss, flap", .menu(.linkTo(name))))
-    if host.role == .master { items += entries(.host(name), in: .certificates) }
+    if host.role == .master {
+      items += [.heading("Certificates")] + entries(.host(name), in: .certificates)
+    }
     items += diskItems(name)
     items += [.heading("Clock")] + entries(.clock(name))
     if isNode { items += nodeItems(name, host) }

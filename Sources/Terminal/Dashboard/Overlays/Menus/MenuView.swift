@@ -101,7 +101,7 @@ struct MenuView {
   /// only its own detail.
   private static func detailColumn(titles: Int, details: Int, in list: Rect) -> Int {
     let space = list.width - 7
-    return min(titles, max(space - min(details, 40), space * 2 / 5))
+    return min(titles, max(space - min(details, 39), space * 2 / 5))
   }
 
   /// Draws the highlighted item's detail if it was truncated in the list, and then its warning or
