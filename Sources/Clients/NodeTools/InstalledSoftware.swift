@@ -40,6 +40,7 @@ public struct InstalledSoftware: NodeSoftware {
     case "crictl": Crictl()
     case "df", "free", "uptime", "ps", "ss", "netstat", "ip": MachineStatus()
     case "iptables-save", "iptables": IptablesSave()
+    case "diff": Diff()
     case "openssl": OpenSSL()
     case "scp": SecureCopy()
     case "ssh": RemoteCommand()

@@ -104,6 +104,7 @@ struct NodeShellTests {
 
   @Test(arguments: [
     ("sed '/b/a\\  x'", "a,b,  x,c,d,"), ("sed '2i x'", "a,x,b,c,d,"), ("sed '/c/c x'", "a,b,x,d,"),
+    ("cat > a; sed '1d; s/c/x/' a > b; diff a b", "1d0,< a,3c2,< c,---,> x,"),
     ("sed /b/,/c/d", "a,d,"), ("sed '2,3!d'", "b,c,"), ("grep -A1 b", "b,c,"),
     ("grep -C1 -n d", "3-c,4:d,"),
   ])

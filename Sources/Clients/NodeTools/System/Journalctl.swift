@@ -55,7 +55,9 @@ struct Journalctl: NodeProgram {
     }
     let unseen = Int(clamping: world.trace.total - (seen ?? 0))
     var lines = Self.lines(of: units, in: world, scanning: unseen, since: since)
-    if seen == nil { lines = lines.suffix(count) }
+    if seen == nil {
+      lines = (lines + units.flatMap { Self.retries(of: $0, in: world) }).suffix(count)
+    }
     if lines.isEmpty, !follows { lines = ["-- No entries --"] }
     for line in arguments.has("r", "reverse") ? lines.reversed() : lines { io.print(line) }
     (seen, io.pause) = (world.trace.total, .milliseconds(500))
@@ -98,6 +100,30 @@ struct Journalctl: NodeProgram {
       default: return [own]
       }
     }
+  }
+
+  /// The kubelet's latest failure to renew its lease. The trace leaves out such routine retries.
+  static func retries(of unit: Unit, in world: World) -> [String] {
+    let (process, host) = (unit.process, world.hosts[unit.process.host])
+    guard process.role == .kubelet, process.isRunning else { return [] }
+    let renewedAt = world.kubelets[process.index].leaseRenewedAt
+    let silence =
+      renewedAt.map { world.time(of: process.id).monotonic - $0 } ?? world.now - process.startedAt
+    guard silence > .seconds(20) else { return [] }
+    let server = world.localServer(of: process.id).map { world.processes[$0] }
+    let target = world.hosts[server?.host ?? 0]
+    let dial = "dial tcp \(target.ip):6443: "
+    let error =
+      world.nodes[host.id]?.launches[process.id]?.dialError
+      ?? (!target.isPowered || !world.isOpen(host.id, target.id) ? dial + "i/o timeout" : nil)
+      ?? (server?.isAlive == false ? dial + "connect: connection refused" : nil)
+      ?? server.flatMap { world.certificateError(of: $0.id, seenFrom: host.id) }
+      ?? "context deadline exceeded"
+    let time = world.wallClock.truncatedToSeconds
+    return [
+      "\(time.formatted("%b %d %T") ?? "") \(host.name) kubelet: E\(time.formatted("%m%d %T.%f") ?? "") "
+        + "\"Failed to ensure lease exists, will retry\" err=\"\(error)\" interval=\"7s\""
+    ]
   }
 
   static func status(_ code: Int) -> String {

@@ -85,6 +85,9 @@ struct MachineStatus: NodeProgram {
       io.print(
         "2: eth0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500\n    inet \(host.ip)/8 scope global eth0"
       )
+    case "ip" where words.count == 1 && "route".hasPrefix(words[0]) && arguments.hasOnly("4"):
+      io.print(
+        "default via 10.0.0.1 dev eth0\n10.0.0.0/8 dev eth0 proto kernel scope link src \(host.ip)")
     default: return io.refuse()
     }
     io.exit()

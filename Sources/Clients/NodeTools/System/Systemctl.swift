@@ -131,7 +131,8 @@ struct Systemctl: NodeProgram {
       io.print("             └─\(process.pid) \(command)")
     }
     io.print("")
-    for line in Journalctl.lines(of: [unit], in: world).suffix(Int(lines)) { io.print(line) }
+    let journal = Journalctl.lines(of: [unit], in: world) + Journalctl.retries(of: unit, in: world)
+    for line in journal.suffix(Int(lines)) { io.print(line) }
   }
 }
 

@@ -16,6 +16,10 @@ extension World {
       response.outcome = answersPing(ip, from: source) ? .resolved : .timedOut
       return response
     }
+    if ip == hosts[0].ip, port == Self.apiServerPort {
+      response.outcome = outcome(ofBalanced: request, from: source, cause: cause)
+      return response
+    }
     let isIngress =
       ip == Ingress.proxyAddress && request.path != nil
       && isAllowed(from: source, to: Backend(ip: ip, port: port), "TCP", by: networkPolicies)
@@ -37,6 +41,23 @@ extension World {
       response.outcome = .connected(page(for: passed, at: backend, from: client, cause: cause))
     }
     return response
+  }
+
+  /// A connection to the load balancer in front of the API servers.
+  private mutating func outcome(
+    ofBalanced request: NetworkRequest, from source: TrafficSource, cause: TraceID
+  )
+    -> NetworkResponse.Outcome
+  {
+    let address = Frontend(ip: hosts[0].ip, port: Self.apiServerPort)
+    if case .failure(.denied) = connect(from: source, to: address) { return .timedOut }
+    guard hosts[0].isPowered, isOpen(source.host, 0) else { return .timedOut }
+    guard processes[processes.balancer].isRunning,
+      let backend = loadBalancer.backends.first(where: { $0.isUp && processes[$0.server].isRunning }
+      )
+    else { return .refused }
+    return .connected(
+      apiPage(for: request, on: hosts[processes[backend.server].host].name, cause: cause))
   }
 
   /// The response of a backend that has accepted the connection.

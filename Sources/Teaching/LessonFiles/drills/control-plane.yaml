@@ -7,6 +7,7 @@ names:
   typo: [leader-election, leaderelect, leader-elected]
 break:
   - {ssh: $(master), run: sed -i 's/leader-elect=/$(typo)=/' $(manifests)/kube-scheduler.yaml}
+  - wait: 5s
   - kubectl: scale deployment $(app) --replicas=4
 complaint: New pods stay Pending in every namespace, without any events.
 hints:
@@ -111,6 +112,7 @@ names:
 break:
   - ssh: $(master)
     run: sed 's/v1.36.2/v1.63.2/' $(manifests)/kube-scheduler.yaml > $(manifests)/$(copy)
+  - wait: 5s
   - kubectl: scale deployment $(app) --replicas=4
 complaint: New pods stay Pending. A colleague found a typo in the scheduler's manifest and corrected it, but nothing changed.
 hints:
@@ -122,7 +124,9 @@ evidence:
   - {ssh: $(master), run: grep -r v1.63 $(manifests), output: $(copy)}
 repair:
   - {ssh: $(master), run: rm $(manifests)/$(copy)}
-explain: The backup $(copy) still had the typo. It lay beside the manifest, so the kubelet ran the backup.
+explain: >
+  The backup $(copy) still had the typo. The kubelet reads every file in the folder, and of two for one pod
+  it ran the one whose name sorts last.
 ---
 apiVersion: orrery/v1
 kind: Drill

@@ -12,12 +12,13 @@ complaint: Someone deleted the ConfigMap licence, and nobody knows the key in it
 hints:
   - Log in with `ssh $(master)`. `etcdutl snapshot restore FILE --data-dir DIR` unpacks a backup into a new folder.
   - etcd's static pod mounts its data from the node. Find the hostPath in $(manifests)/etcd.yaml.
-  - Change that path to the new folder, and give the control plane a minute to restart.
+  - Change that path to the new folder. Then restart the other components, whose caches are now wrong; `reboot` does.
 evidence:
   - {ssh: $(master), run: etcdutl snapshot status /var/backups/nightly.db -w table, output: TOTAL KEYS}
 repair:
   - {ssh: $(master), run: etcdutl snapshot restore /var/backups/nightly.db --data-dir /var/lib/etcd-restored}
   - {ssh: $(master), run: "sed -i 's|path: /var/lib/etcd.*|path: /var/lib/etcd-restored|' $(manifests)/etcd.yaml"}
+  - {ssh: $(master), run: sleep 10; reboot}
 explain: The ConfigMap was deleted. A restore takes the whole cluster back to the time of the backup.
 ---
 apiVersion: orrery/v1
@@ -45,11 +46,14 @@ hints:
   - Restore the one with the higher revision into a new folder, and put that in the hostPath of $(manifests)/etcd.yaml.
 evidence:
   - {kubectl: get configmap licence -o yaml, output: TRIAL}
-  - {ssh: $(master), run: "for f in /var/backups/*; do echo $f; etcdutl snapshot status $f -w table; done", output: REVISION}
+  - {ssh: $(master), run: "for f in /var/backups/*; do echo $f revision `etcdutl snapshot status $f | cut -d, -f2`; done | xargs", output: revision}
 repair:
   - {ssh: $(master), run: etcdutl snapshot restore /var/backups/etcd-copy.db --data-dir /var/lib/etcd-2}
   - {ssh: $(master), run: "sed -i 's|path: /var/lib/etcd-1|path: /var/lib/etcd-2|' $(manifests)/etcd.yaml"}
-explain: The restore used $(old), which was the older backup in spite of its name.
+  - {ssh: $(master), run: sleep 10; reboot}
+explain: >
+  The restore used $(old), which was the older backup in spite of its name. After any restore, restart the other
+  components too, or their caches keep what etcd has forgotten.
 ---
 apiVersion: orrery/v1
 kind: Drill
@@ -59,6 +63,7 @@ names:
   flag: [--snapshot-cont=5000, --auto-compaction=1h, --quota-backend=8G]
 break:
   - {ssh: $(master), run: "sed -i '/^    - etcd$/a\\    - $(flag)' $(manifests)/etcd.yaml"}
+  - wait: 20s
   - {ssh: $(master2), run: "sed -i '/^    - etcd$/a\\    - $(flag)' $(manifests)/etcd.yaml"}
 complaint: A tuning change was being rolled out to the masters one by one. Halfway through, kubectl stopped working.
 hints:
@@ -103,18 +108,20 @@ setup:
   - let: {slow: {leader: etcd}}
 break:
   - {fail: disk/$(slow), slow: 600ms}
-complaint: Every change with kubectl has become slow. The hardware team will check the masters' disks next week.
+complaint: >
+  Every change with kubectl has become slow. No command may be, whichever master answers it. New disks arrive next
+  week, and we can do without one master until then.
 hints:
   - Every write goes through etcd's leader. Find it with `etcdctl endpoint status --cluster -w table`.
-  - Read that member's log in kube-system. A slow follower would not hold up the other two.
+  - Read that member's log in kube-system. Moving the leader is not enough, since each API server uses the member beside it.
   - Take the slow master out of service. Log in to it, and move etcd.yaml and kube-apiserver.yaml out of $(manifests).
 evidence:
   - {kubectl: logs -n kube-system etcd-$(slow) --tail=5, output: slow disk}
 repair:
   - {ssh: $(slow), run: mv $(manifests)/kube-apiserver.yaml $(manifests)/etcd.yaml /root/}
 explain: >
-  The disk of $(slow), etcd's leader, took 600 ms for each fsync. The other two masters are a majority, and are
-  fast without it.
+  The disk of $(slow), etcd's leader, took 600 ms for each fsync. A new leader spares the other two masters, but the API
+  server on $(slow) and the controllers beside it wait for their own member, so the whole master had to leave.
 ---
 apiVersion: orrery/v1
 kind: Drill

@@ -82,6 +82,7 @@ hints:
 evidence:
   - {ssh: $(worker), run: journalctl -u kubelet -n 3, output: ":$(port): connect: connection refused"}
   - {ssh: $(worker2), run: grep server /etc/kubernetes/kubelet.conf, output: ":6443"}
+  - {ssh: $(worker), run: "curl -sk https://10.0.0.10:6443/healthz", output: ok}
 repair:
   - ssh: $(worker)
     run: sed -i 's/:$(port)/:6443/' /etc/kubernetes/kubelet.conf; systemctl restart kubelet
@@ -184,13 +185,14 @@ break:
   - fail: link/$(worker)->lb-1
   - wait: 60s
 complaint: >
-  One worker has been NotReady since a firewall change. The network team cannot look at it before Monday,
-  and we need the node today.
+  One worker has been NotReady since a change to the firewall at our load balancer, 10.0.0.10. The network team
+  cannot look at it before Monday, and we need the node today.
 hints:
   - Log in with `ssh NODE`. The kubelet is running. Which address does it call, according to its kubeconfig?
   - Try `nc -zv -w 2 ADDRESS 6443` with that address, and with the master's own from `get nodes -o wide`.
   - Only the way to the load balancer is blocked. Put the master's address in /etc/kubernetes/kubelet.conf, and restart the kubelet.
 evidence:
+  - {ssh: $(worker), run: journalctl -u kubelet -n 2, output: "10.0.0.10:6443: i/o timeout"}
   - {ssh: $(worker), run: grep server /etc/kubernetes/kubelet.conf; nc -zv -w 2 10.0.0.10 6443, exitCode: any, output: timed out}
   - {ssh: $(worker), run: nc -zv -w 2 10.1.0.2 6443}
 repair:
