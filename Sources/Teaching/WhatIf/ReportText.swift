@@ -47,7 +47,7 @@ extension Report {
       (.staysDown, "a workload is down and does not recover"),
       (.down, "a workload is down for a while"), (.controlPlaneDown, "the control plane is down"),
       (.staysShort, "a workload stays short of replicas"), (.blocksDrain, "the drain is blocked"),
-      (.losesRequests, "only some requests are lost"), (.harmless, "no harm"),
+      (.losesRequests, "only some requests are lost"), (.harmless, "no effect"),
     ]
     return [
       "\(tried)\(counted(total, "single failure")) tried on \(counted(workloadCount, "workload")), "
