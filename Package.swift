@@ -234,7 +234,8 @@ let package: Package = Package(
       "Teaching/Scenarios",
       [
         "APIServer", "Basics", "CZlib", "ContainerModel", "Engine", "Etcd", "Etcdctl", "Explain",
-        "FileAccess", "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests", "NodeTools",
+        "FileAccess", "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests",
+        "NodeTools",
       ]),
     module(
       "Teaching/Lessons",

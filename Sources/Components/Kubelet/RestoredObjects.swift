@@ -6,7 +6,8 @@ import KubeAPI
 extension KubeletWork {
   mutating func takeRestoredPods(upTo revision: Int64, _ step: inout Step) {
     for (_, listed) in pods.store.objects {
-      guard let number = numbers[listed.metadata.uid] ?? listed.pod?.staticUID.flatMap({ numbers[$0] }),
+      guard
+        let number = numbers[listed.metadata.uid] ?? listed.pod?.staticUID.flatMap({ numbers[$0] }),
         let held = workers[number]?.wrappedValue.object.resourceVersion,
         listed.resourceVersion < held, held <= revision
       else { continue }

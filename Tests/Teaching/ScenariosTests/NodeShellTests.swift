@@ -80,6 +80,17 @@ struct NodeShellTests {
       """)
   }
 
+  @Test func healingTheFilesOfAMachineThatIsOffStartsItsProcessesOnce() throws {
+    let runner = try expectPasses(
+      """
+      - fail: node/master-1
+      - {fail: node/master-1, how: expire-certs}
+      - heal: all
+      - wait: 30s
+      """, cluster: "masters: 1, workers: 0")
+    #expect(runner.world.process(named: "etcd@master-1")?.restarts == 1)
+  }
+
   @Test func aDebugPodSeesTheNodeAndItsRules() throws {
     try expectPasses(
       """

@@ -55,7 +55,8 @@ extension FileSystem {
   }
 
   func isReadOnly(_ path: String) -> Bool {
-    mount(of: path)?.isReadOnly ?? (!isOnNode && setup.security("readOnlyRootFilesystem") == .bool(true))
+    mount(of: path)?.isReadOnly
+      ?? (!isOnNode && setup.security("readOnlyRootFilesystem") == .bool(true))
   }
 
   /// The kubelet makes each file of a ConfigMap or Secret a link, so that it can swap them at once.

@@ -85,7 +85,8 @@ extension PodMachine {
     volumes = shell.volumes
     for request in shell.requests { send(request, from: id, in: index, at: time) }
     for (number, call) in shell.calls {
-      actions.append(.call(ProgramCaller(container: shell.container.id, process: id, call: number), call))
+      actions.append(
+        .call(ProgramCaller(container: shell.container.id, process: id, call: number), call))
     }
     return hasProgressed
   }

@@ -44,7 +44,9 @@ extension ContainerSetup {
   }
 
   /// Identifies storage that outlives the pod. Only a provisioned disk is known to start empty.
-  private func disk(_ source: JSONValue, _ name: String) -> (key: String, isNew: Bool, folder: String)? {
+  private func disk(_ source: JSONValue, _ name: String) -> (
+    key: String, isNew: Bool, folder: String
+  )? {
     let claim: String =
       source["persistentVolumeClaim"]?.string("claimName") ?? "\(metadata.name)-\(name)"
     let bound: JSONValue? = object(.persistentVolumeClaim, claim)?.unstructured?.fields["spec"]
@@ -52,10 +54,15 @@ extension ContainerSetup {
     let backing: JSONValue = volume?.unstructured?.fields["spec"] ?? source
     // Recycling empties a volume, so each claim has files of its own.
     if backing.string("persistentVolumeReclaimPolicy") == "Recycle" {
-      return ("recycled/" + (object(.persistentVolumeClaim, claim)?.metadata.uid.text ?? ""), true, "/")
+      return (
+        "recycled/" + (object(.persistentVolumeClaim, claim)?.metadata.uid.text ?? ""), true, "/"
+      )
     }
     if let local: JSONValue = backing["hostPath"] ?? backing["local"] {
-      return (VolumeStore.key(ofNode: podSpec.nodeName), false, FileSystem.resolve(local.string("path"), in: "/"))
+      return (
+        VolumeStore.key(ofNode: podSpec.nodeName), false,
+        FileSystem.resolve(local.string("path"), in: "/")
+      )
     }
     if let nfs: JSONValue = backing["nfs"] {
       return ("nfs/" + nfs.string("server") + nfs.string("path"), false, "/")

@@ -69,7 +69,9 @@ struct Shell {
       case .join(_, _, isInterruptible: true)?:
         process.frames.removeLast()
         process.status = 128 + (Signal.number(of: signal) ?? 0)
-      case .sleep?, .join?, .follow?, .filter?, .request?, .serve?, .collect?, .substitute?, .call?, .program?, .programOutput?: return
+      case .sleep?, .join?, .follow?, .filter?, .request?, .serve?, .collect?, .substitute?, .call?,
+        .program?, .programOutput?:
+        return
       default: break
       }
       process.pendingSignal = nil

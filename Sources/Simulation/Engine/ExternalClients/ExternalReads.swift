@@ -39,7 +39,8 @@ extension World {
   ) -> ExternalRead {
     guard let server: Process = apiServerProcess(on: origin.master) else { return .blocked }
     if let refusal: APIStatus = certificateRefusal(by: server) {
-      return request.verb == .watch ? .watchEnded(refusal) : .response(.status(refusal), latency: .zero)
+      return request.verb == .watch
+        ? .watchEnded(refusal) : .response(.status(refusal), latency: .zero)
     }
     var store: MVCC.Store? = linearizableStore(through: server)
     if let store, request.verb == .list || request.verb == .watch {

@@ -59,7 +59,8 @@ extension Fault {
 extension Fault.Effect {
   /// Every effect, in menu order, with the argument that menus and completion offer.
   package static let examples: [Fault.Effect] = [
-    .powerOff, .shutdown, .cut, .pressure(.memory), .pressure(.disk), .removeNetwork, .expireCertificates,
+    .powerOff, .shutdown, .cut, .pressure(.memory), .pressure(.disk), .removeNetwork,
+    .expireCertificates,
     .delay(.milliseconds(200)), .loss(percent: 20), .flap(up: .seconds(10), down: .seconds(5)),
     .stop, .terminate, .pause, .removeManifest, .overload(.milliseconds(500)),
     .slow(.milliseconds(500)), .full, .unsynced, .corruptLog, .corruptValue, .lost,

@@ -134,7 +134,7 @@ extension World {
   /// Starts a new incarnation of a process, with empty memory.
   private mutating func start(_ id: ProcessID, cause: TraceID) {
     guard hosts[processes[id].host].isPowered, !processes[id].isHeldDown,
-      !hosts[processes[id].host].isShuttingDown
+      !hosts[processes[id].host].isShuttingDown, !processes[id].isAlive
     else { return }
     let process = processes[id]
     guard startCondition(of: process) == nil, prepareStart(of: id, cause: cause) else {

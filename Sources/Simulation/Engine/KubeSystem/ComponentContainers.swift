@@ -87,7 +87,8 @@ extension World {
 
   mutating func startContainer(_ id: ProcessID, cause: TraceID) {
     guard processes[id].container?.isWanted == true, processes[id].state == .stopped,
-      !processes[id].isHeldDown, processes[id].container?.waiting == nil
+      !processes[id].isHeldDown, processes[id].container?.waiting == nil,
+      hosts[processes[id].host].isPowered
     else { return }
     setState(of: id, to: .starting)
     schedule(.control(.start), to: id, at: now + Self.containerLatency, cause: cause)

@@ -74,7 +74,8 @@ package struct ManagedCertificate: Sendable {
   package static func path(of name: String) -> String {
     name.hasSuffix(".conf")
       ? "/etc/kubernetes/" + name
-      : NodePath.pki + (name.hasPrefix("etcd-") ? "/etcd/" + name.dropFirst(5) : "/" + name) + ".crt"
+      : NodePath.pki + (name.hasPrefix("etcd-") ? "/etcd/" + name.dropFirst(5) : "/" + name)
+        + ".crt"
   }
 }
 
@@ -119,7 +120,8 @@ extension World {
   }
 
   /// Issues a certificate again. Running processes keep the one that they have loaded.
-  package mutating func issue(_ managed: ManagedCertificate, on host: HostID, until end: Timestamp) {
+  package mutating func issue(_ managed: ManagedCertificate, on host: HostID, until end: Timestamp)
+  {
     var files = self[filesOf: host]
     write(managed, in: &files, of: host, until: end, at: wallClock(of: host))
     self[filesOf: host] = files
@@ -127,7 +129,8 @@ extension World {
 
   /// When the certificates that a process has loaded expire.
   package func certificateExpiry(of id: ProcessID) -> Timestamp {
-    nodes[processes[id].host]?.launches[id]?.certificatesExpire ?? installedAt + NodeCertificate.year
+    nodes[processes[id].host]?.launches[id]?.certificatesExpire ?? installedAt
+      + NodeCertificate.year
   }
 
   /// The error that a client on this host gets from an API server's certificate.
@@ -147,7 +150,9 @@ extension World {
         subject: subject, issuer: subject, notBefore: installedAt,
         notAfter: installedAt + NodeCertificate.year * 10)
       files.write(own.text, to: path, at: time)
-      if role == .master { files.write(Self.key, to: path.dropLast(3) + "key", at: time, mode: 0o600) }
+      if role == .master {
+        files.write(Self.key, to: path.dropLast(3) + "key", at: time, mode: 0o600)
+      }
     }
     let hasEtcd = process(.etcd, on: host) != nil
     for managed in ManagedCertificate.all
@@ -160,7 +165,8 @@ extension World {
     if role == .master {
       others.append(("cloud-controller-manager.conf", "system:cloud-controller-manager"))
       files.write(Self.key, to: NodePath.pki + "/sa.key", at: time, mode: 0o600)
-      files.write(NodeCertificate.armour("PUBLIC KEY", "simulated"), to: NodePath.pki + "/sa.pub", at: time)
+      files.write(
+        NodeCertificate.armour("PUBLIC KEY", "simulated"), to: NodePath.pki + "/sa.pub", at: time)
       files.write(
         files["/etc/kubernetes/admin.conf"] ?? "", to: NodePath.kubeconfig, at: time, mode: 0o600)
     }

@@ -34,7 +34,8 @@ extension World {
     }
     switch fault.effect {
     case .removeManifest:
-      for manifest in currentManifests(on: host).0 where manifest.component == fault.target.role?.name {
+      for manifest in currentManifests(on: host).0
+      where manifest.component == fault.target.role?.name {
         move(manifest.path, to: "/etc/kubernetes/" + manifest.path.baseName)
       }
     case .removeNetwork:
@@ -42,7 +43,8 @@ extension World {
         move(path, to: path + ".disabled")
       }
     case .pressure:
-      files.write("DEBUG retrying\n", to: Self.runawayLog, at: time, size: Self.fullDiskBytes + 8 << 30)
+      files.write(
+        "DEBUG retrying\n", to: Self.runawayLog, at: time, size: Self.fullDiskBytes + 8 << 30)
     case .full: files.write("", to: Self.coreDump, at: time, size: 16 << 30)
     default: break
     }
@@ -65,9 +67,12 @@ extension World {
     case .removeManifest:
       guard let process = fault.target.role.flatMap({ process($0, on: host) }) else { return }
       let (name, folder) = (process.role.name + ".yaml", nodes[host]?.staticPodPath ?? "")
-      move("/etc/kubernetes/" + name, to: folder + "/" + name, orWrite: defaultManifest(of: process))
+      move(
+        "/etc/kubernetes/" + name, to: folder + "/" + name, orWrite: defaultManifest(of: process))
     case .removeNetwork:
-      move(Self.networkFile + ".disabled", to: Self.networkFile, orWrite: defaultFile(Self.networkFile))
+      move(
+        Self.networkFile + ".disabled", to: Self.networkFile, orWrite: defaultFile(Self.networkFile)
+      )
     case .pressure:
       for file in files.files(below: "/") where file.size >= 1 << 30 && file.path != Self.coreDump {
         files.remove(file.path)
@@ -110,7 +115,9 @@ extension World {
       if isActive, !activeFaults.contains(fault) { faultState.active.append(fault) }
       if !isActive { faultState.active.removeAll { $0 == fault } }
     }
-    if let etcd = process(.etcd, on: host), etcd.index < self.etcd.disks.count, !files.exists(Self.coreDump) {
+    if let etcd = process(.etcd, on: host), etcd.index < self.etcd.disks.count,
+      !files.exists(Self.coreDump)
+    {
       self.etcd.disks[etcd.index].isFull = false
       set(Fault(.disk(name), .full), false)
     }
@@ -121,7 +128,9 @@ extension World {
     for id in hosts[host].processes where processes[id].isStaticPod {
       let component = processes[id].role.name
       // A file that is there but invalid is no fault that `heal` could undo.
-      let isThere = manifests.contains { $0.component == component || $0.path.baseName == component + ".yaml" }
+      let isThere = manifests.contains {
+        $0.component == component || $0.path.baseName == component + ".yaml"
+      }
       set(Fault(.process(host: name, name: component), .removeManifest), !isThere)
     }
     let isExpired = hosts[host].processes.contains {

@@ -28,7 +28,8 @@ extension World {
 
   /// The kubelet's unit as it is on disk.
   package func kubeletUnit(on host: HostID) -> String {
-    unitFiles(of: "kubelet", on: host).compactMap { self[filesOf: host][$0] }.joined(separator: "\n")
+    unitFiles(of: "kubelet", on: host).compactMap { self[filesOf: host][$0] }.joined(
+      separator: "\n")
   }
 
   /// `systemctl daemon-reload`.
@@ -43,11 +44,14 @@ extension World {
     for line in (nodes[host]?.loadedUnit ?? "").lines {
       guard let (key, value) = line.cut(at: "=") else { continue }
       if key == "ExecStart" { command = ShellWords.split(value) }
-      for case let (name, text)? in key == "Environment" ? ShellWords.split(value).map({ $0.cut(at: "=") }) : [] {
+      for case let (name, text)? in key == "Environment"
+        ? ShellWords.split(value).map({ $0.cut(at: "=") }) : []
+      {
         variables[name] = text
       }
       guard key == "EnvironmentFile" else { continue }
-      for line in self[filesOf: host][String(value.trimmingPrefix("-"))]?.lines ?? [] where line.first != "#" {
+      for line in self[filesOf: host][String(value.trimmingPrefix("-"))]?.lines ?? []
+      where line.first != "#" {
         guard let (name, text) = line.cut(at: "=") else { continue }
         fromFiles[name] = ShellWords.split(text).joined(separator: " ")
       }
@@ -67,22 +71,28 @@ extension World {
     let program = launch.commandLine.first ?? ""
     guard program == "/usr/bin/kubelet" else {
       throw LaunchFailure(
-        "kubelet.service: Failed at step EXEC spawning \(program): No such file or directory", code: 203)
+        "kubelet.service: Failed at step EXEC spawning \(program): No such file or directory",
+        code: 203)
     }
     let flags = CommandFlags(launch.commandLine.dropFirst())
-    try read(flags, of: "kubelet", usually: CommandFlags(["--cloud-provider=external"]), into: &launch)
+    try read(
+      flags, of: "kubelet", usually: CommandFlags(["--cloud-provider=external"]), into: &launch)
     let config = try kubeletConfiguration(at: flags["config"], on: host, &launch)
-    if let path = flags["client-ca-file"] ?? config["authentication"]?["x509"]?["clientCAFile"]?.stringValue,
+    if let path = flags["client-ca-file"]
+      ?? config["authentication"]?["x509"]?["clientCAFile"]?.stringValue,
       files[NodeFiles.resolve(path)] == nil
     {
       throw fatal(
-        "failed to construct kubelet dependencies: unable to load client CA file \(path): open \(path): \(missing)")
+        "failed to construct kubelet dependencies: unable to load client CA file \(path): open \(path): \(missing)"
+      )
     }
     if let path = flags["kubeconfig"] {
       guard files[NodeFiles.resolve(path)] != nil else {
         throw fatal(
           "failed to run Kubelet: "
-            + (flags["bootstrap-kubeconfig"].map { "unable to load bootstrap kubeconfig: stat \($0)" }
+            + (flags["bootstrap-kubeconfig"].map {
+              "unable to load bootstrap kubeconfig: stat \($0)"
+            }
               ?? "invalid kubeconfig: stat \(path)") + ": \(missing)")
       }
       do { try load(kubeconfig: NodeFiles.resolve(path), on: host, into: &launch) } catch {
@@ -93,7 +103,9 @@ extension World {
       launch.dialError = "no API client"
     }
     let socket = "/run/containerd/containerd.sock"
-    let endpoint = flags["container-runtime-endpoint"] ?? config["containerRuntimeEndpoint"]?.stringValue ?? socket
+    let endpoint =
+      flags["container-runtime-endpoint"] ?? config["containerRuntimeEndpoint"]?.stringValue
+      ?? socket
     let path = String(endpoint.trimmingPrefix("unix://"))
     guard path == socket || path == "/var" + socket else {
       throw fatal(
@@ -107,7 +119,9 @@ extension World {
         "\"Unable to read config path\" err=\"path does not exist, ignoring\" path=\"\(folder)\"")
     }
     // No file is directly in this folder, so an empty setting runs no static pods.
-    nodes.modify(host) { $0.staticPodPath = NodeFiles.resolve(folder.isEmpty ? "/dev/null" : folder) }
+    nodes.modify(host) {
+      $0.staticPodPath = NodeFiles.resolve(folder.isEmpty ? "/dev/null" : folder)
+    }
   }
 
   private func kubeletConfiguration(at path: String?, on host: HostID, _ launch: inout Launch)
@@ -116,7 +130,8 @@ extension World {
     guard let path else { return .null }
     func fatal(_ text: String) -> LaunchFailure {
       LaunchFailure(
-        Process.Role.kubelet.fatal("failed to load kubelet config file, path: \(path), error: " + text))
+        Process.Role.kubelet.fatal(
+          "failed to load kubelet config file, path: \(path), error: " + text))
     }
     guard let text = self[filesOf: host][NodeFiles.resolve(path)] else {
       throw fatal(
@@ -124,8 +139,12 @@ extension World {
           + "\"\(path)\", error: open \(path): no such file or directory")
     }
     let config: JSONValue
-    do { config = try software.parse(text) } catch { throw fatal("failed to decode: " + error.message) }
-    guard let fields = config.objectValue else { throw fatal("kubelet config file \"\(path)\" was empty") }
+    do { config = try software.parse(text) } catch {
+      throw fatal("failed to decode: " + error.message)
+    }
+    guard let fields = config.objectValue else {
+      throw fatal("kubelet config file \"\(path)\" was empty")
+    }
     let usual = (try? software.parse(defaultFile(NodePath.kubeletConfig))) ?? .null
     guard config["kind"] == usual["kind"], config["apiVersion"] == usual["apiVersion"] else {
       throw fatal(
@@ -135,12 +154,16 @@ extension World {
     var fromFile: [ClusterSpec.ComponentFlag] = []
     for (field, name) in Self.kubeletFields {
       guard let value = fields[path: field] else { continue }
-      let flag = ClusterSpec.ComponentFlag(component: "kubelet", name: name, value: value.stringValue ?? value.text())
-      guard flag.problem == nil else { throw fatal("failed to decode: invalid value \(value.text()) for \(field)") }
+      let flag = ClusterSpec.ComponentFlag(
+        component: "kubelet", name: name, value: value.stringValue ?? value.text())
+      guard flag.problem == nil else {
+        throw fatal("failed to decode: invalid value \(value.text()) for \(field)")
+      }
       fromFile.append(flag)
     }
     launch.flags = fromFile + launch.flags
-    let used = ["authentication", "containerRuntimeEndpoint", "staticPodPath"]
+    let used =
+      ["authentication", "containerRuntimeEndpoint", "staticPodPath"]
       + Self.kubeletFields.map { String($0.key.prefix { $0 != "." }) }
     for field in fields.fields where !used.contains(field.key) && usual[field.key] != field.value {
       launch.remark(unsimulated: "the effect of \(field.key) in \(path)")

@@ -48,7 +48,8 @@ extension World {
   }
 
   /// - Parameter version: nil for the one that the machine was set up with.
-  package func defaultManifest(of process: Process, at version: KubernetesVersion? = nil) -> String {
+  package func defaultManifest(of process: Process, at version: KubernetesVersion? = nil) -> String
+  {
     var pod = staticPod(of: process)
     if let version, let image = pod?.spec.containers[0].image, process.role != .etcd {
       pod?.spec.containers[0].image = image.prefix { $0 != ":" } + ":\(version)"

@@ -16,7 +16,8 @@ public struct NodeLogin: Sendable, Equatable {
   public var hasEditor: Bool
 
   public init(
-    host: String, terminal: UInt64, command: String = "", isTTY: Bool = false, hasEditor: Bool = false
+    host: String, terminal: UInt64, command: String = "", isTTY: Bool = false,
+    hasEditor: Bool = false
   ) {
     (self.host, self.terminal, self.command) = (host, terminal, command)
     (self.isTTY, self.hasEditor) = (isTTY, hasEditor)
@@ -38,9 +39,13 @@ struct RunningProgram: Sendable {
 extension World {
   /// Throws ssh's error if the user cannot log in now.
   @discardableResult
-  package func checkLogin(to name: String, from source: HostID? = nil) throws(FaultProblem) -> HostID {
-    guard let host = host(named: name) ?? hosts.first(where: { $0.ip == name }), host.isInCluster else {
-      throw FaultProblem(message: "ssh: Could not resolve hostname \(name): Name or service not known")
+  package func checkLogin(to name: String, from source: HostID? = nil) throws(FaultProblem)
+    -> HostID
+  {
+    guard let host = host(named: name) ?? hosts.first(where: { $0.ip == name }), host.isInCluster
+    else {
+      throw FaultProblem(
+        message: "ssh: Could not resolve hostname \(name): Name or service not known")
     }
     let prefix = "ssh: connect to host \(name) port 22: "
     guard host.isPowered, isOpen(source ?? processes[processes.user].host, host.id) else {
@@ -64,7 +69,9 @@ extension World {
       throw FaultProblem(message: "ssh: \(login.host) has too many processes")
     }
     nodes.modify(host) { $0.shells = machine }
-    addTerminal(login.terminal, PodTerminal(.login(host, boot: hosts[host].boots), hasEditor: login.hasEditor))
+    addTerminal(
+      login.terminal, PodTerminal(.login(host, boot: hosts[host].boots), hasEditor: login.hasEditor)
+    )
     driveShells(on: host) { _ in }
   }
 
@@ -75,7 +82,9 @@ extension World {
     change(&machine)
     let actions = machine.run(disks: &volumeFiles, at: time)
     nodes.modify(host) { $0.shells = machine }
-    if let due = machine.wakeTime { wakeNode(host, at: now + max(due - time.monotonic, .milliseconds(1))) }
+    if let due = machine.wakeTime {
+      wakeNode(host, at: now + max(due - time.monotonic, .milliseconds(1)))
+    }
     noticeFiles(on: host)
     var requests: [(PodMachine.Caller, NetworkRequest)] = []
     for action in actions {
@@ -90,7 +99,8 @@ extension World {
       }
     }
     for (caller, request) in requests {
-      let response = answer(request, from: TrafficSource(host: host), ip: hosts[host].ip, cause: .none)
+      let response = answer(
+        request, from: TrafficSource(host: host), ip: hosts[host].ip, cause: .none)
       driveShells(on: host) { $0.deliver(response, to: caller, at: time.monotonic) }
     }
   }

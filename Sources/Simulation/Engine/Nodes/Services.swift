@@ -35,13 +35,18 @@ extension World {
     for id in hosts[host].processes { forgetSignals(of: id) }
     let fault = Fault(.host(hosts[host].name), .pressure(.memory))
     faultState.active.removeAll { $0 == fault }
-    schedule(.control(.powerOn(Int32(host))), to: processes.user, at: now + Self.rebootTime, cause: cause)
+    schedule(
+      .control(.powerOn(Int32(host))), to: processes.user, at: now + Self.rebootTime, cause: cause)
   }
 
   /// Ends a reboot, unless the machine has been switched off meanwhile.
   mutating func finishReboot(of host: HostID, cause: TraceID) {
-    let targets: [Fault.Target] = [.host(hosts[host].name), .cloud(hosts[host].name), .zone(hosts[host].zone)]
-    let isOff = activeFaults.contains { targets.contains($0.target) && [.powerOff, .shutdown].contains($0.effect) }
+    let targets: [Fault.Target] = [
+      .host(hosts[host].name), .cloud(hosts[host].name), .zone(hosts[host].zone),
+    ]
+    let isOff = activeFaults.contains {
+      targets.contains($0.target) && [.powerOff, .shutdown].contains($0.effect)
+    }
     if !isOff { powerOn(host, cause: cause) }
   }
 
@@ -51,7 +56,9 @@ extension World {
     reloadUnits(on: host)
     for id in hosts[host].processes
     where [.kubelet, .containerRuntime].contains(processes[id].role) || hosts[host].role == .etcd {
-      guard !self[filesOf: host].exists(NodePath.link(enabling: processes[id].role.name)) else { continue }
+      guard !self[filesOf: host].exists(NodePath.link(enabling: processes[id].role.name)) else {
+        continue
+      }
       processes[id].isHeldDown = true
       list(Fault(target(of: id), .terminate))
     }

@@ -116,7 +116,8 @@ extension World {
     }
     let run: UInt64 = UInt64(process.incarnation)
     guard options.cursor?.container ?? run == run else { return .output(ContainerOutput()) }
-    let isEarlier: Bool = options.previous && (process.isAlive || process.container?.isStalled == true)
+    let isEarlier: Bool =
+      options.previous && (process.isAlive || process.container?.isStalled == true)
     let unseen: Int = Int(trace.total) - max(options.cursor?.line ?? 0, 0)
     let entries: [Trace.Entry] = trace.newest(ContainerLog.capacity, scanning: max(unseen, 0)) {
       $0.record.process == process.id && !$0.record.note.isHeartbeat

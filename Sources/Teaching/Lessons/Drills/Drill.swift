@@ -109,7 +109,9 @@ public struct Drill: Sendable {
         throw part.syntax.problem(stray.tree, "expected until or expect; this belongs under check")
       }
       figures = reader.figures
-      if !steps.isEmpty { scripts.append(Script(steps: steps, file: part.syntax.file, part: part.name)) }
+      if !steps.isEmpty {
+        scripts.append(Script(steps: steps, file: part.syntax.file, part: part.name))
+      }
     }
     return scripts
   }
@@ -133,7 +135,8 @@ public struct Drill: Sendable {
         checkpoints.removeAll { $0.name == name }
         checkpoints.append(
           Checkpoint(
-            name: name, script: Script(steps: steps, file: syntax.file, part: part.name), isTrial: isTrial,
+            name: name, script: Script(steps: steps, file: syntax.file, part: part.name),
+            isTrial: isTrial,
             isGuard: field == "keep", countsRequests: countsRequests))
       }
     }

@@ -244,7 +244,8 @@ public struct ScenarioRunner: Sendable {
   ) -> Bool {
     let begun = world.now
     var cluster = LoggedWorld(world: world, log: InputLog())
-    let (output, code) = cluster.run(command, on: host, for: step.timeout ?? ScenarioStep.defaultTimeout)
+    let (output, code) = cluster.run(
+      command, on: host, for: step.timeout ?? ScenarioStep.defaultTimeout)
     world = cluster.world
     log.append(contentsOf: cluster.log)
     let lines = command.split(separator: "\n")
