@@ -42,7 +42,7 @@ import Testing
 
   @Test func everyDrillIsReadableAndNamedAfterItsTopic() throws {
     let drills: [DrillSource] = try DrillLibrary().drills
-    #expect(drills.count >= 25)
+    #expect(drills.count >= 40)
     for source in drills {
       #expect(source.id.hasPrefix(source.topic.rawValue + "-"))
       _ = try Drill(source, seed: 1)

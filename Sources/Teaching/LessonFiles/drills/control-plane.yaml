@@ -154,9 +154,16 @@ explain: >
 apiVersion: orrery/v1
 kind: Drill
 metadata: {name: control-plane-8, title: One after the other, topic: control-plane, level: 3}
-uses: [control-plane-1, control-plane-3]
+uses: [control-plane-3]
+break:
+  - {ssh: $(master), run: sed -i 's/leader-elect=/leader-election=/' $(manifests)/kube-scheduler.yaml}
 complaint: kubectl has not worked since the flags on $(master) were "tidied up".
 hints:
   - Begin with `ssh $(master)` and `crictl ps -a`. More than one container has exited.
   - Read the logs of kube-apiserver and kube-scheduler with `crictl logs ID`.
   - The API server needs etcd's port 2379, and the scheduler's flag is --leader-elect.
+evidence:
+  - {ssh: $(master), run: crictl logs `crictl ps -aq --name kube-scheduler | head -1`, output: unknown flag}
+repair:
+  - {ssh: $(master), run: sed -i 's/leader-election=/leader-elect=/' $(manifests)/kube-scheduler.yaml}
+explain: kube-scheduler's manifest had the unknown flag --leader-election, so it exited at every start.
