@@ -18,10 +18,10 @@ struct CommandWord: Sendable {
   }
 
   static let all = [
-    CommandWord("ssh", "a shell on a node: ssh worker-1, ssh master-1 crictl ps"),
     CommandWord("fail", "inject a fault: fail node/worker-2 cut"),
     CommandWord("heal", "remove a fault: heal node/worker-2, or all"),
     CommandWord("kill", "kill a process once: kill process/master-1/etcd"),
+    CommandWord("ssh", "a shell on a node: ssh worker-1, ssh master-1 crictl ps"),
     CommandWord("restart", "restart components: restart control-plane, restart all"),
     CommandWord(
       "why", "explain a state: why node/worker-2, why drain worker-2, why lb", needsMore: false),

@@ -18,7 +18,7 @@ see AFTER-EDIT
 see exit code 3
 press esc !
 see kubectl is not set up
-type echo piped | ssh worker-1 'cat note - | wc -l; exit 4' > $DIR/out.txt; echo code $? >> $DIR/out.txt; exit
+type echo piped | ssh worker-1 'cat >> note; wc -l < note; exit 4' > $DIR/out.txt; echo code $? >> $DIR/out.txt; exit
 press enter
 holds out.txt code 4
 see PAUSE | no faults
