@@ -64,7 +64,7 @@ import Testing
     let world = try World.booted(masters: 1, workers: 1)
     let zone = try #require(world.host(named: "worker-1")).zone
     let targets: [Fault.Target] = [
-      .host("worker-1"), .process(host: "master-1", name: "kube-apiserver"),
+      .host("master-1"), .process(host: "master-1", name: "kube-apiserver"),
       .process(host: "worker-1", name: "kubelet"), .disk("master-1"), .clock("worker-1"),
       .link(from: "master-1", to: "worker-1", isOneWay: true), .zone(zone), .cloud("worker-1"),
     ]
@@ -75,6 +75,13 @@ import Testing
         do { try copy.apply(.fail(Fault(target, effect))) } catch { isAccepted = false }
         #expect(isAccepted == target.effects.contains(effect), "\(target.text) \(effect.name)")
       }
+    }
+    // Only a master has certificates that kubeadm issued.
+    for effect in Fault.Target.host("worker-1").effects {
+      var copy = world
+      var isAccepted = true
+      do { try copy.apply(.fail(Fault(.host("worker-1"), effect))) } catch { isAccepted = false }
+      #expect(isAccepted == (effect != .expireCertificates), "\(effect.name)")
     }
   }
 }

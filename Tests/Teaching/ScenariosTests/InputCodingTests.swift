@@ -31,8 +31,10 @@ struct InputCodingTests {
     var fields = Fields()
     _ = fields.describe(try Self.inputs())
     let constant = fields.values.filter { $0.value.count < 2 }.keys.sorted()
-    // Only the API server sets `clientKind`.
-    #expect(constant == ["Options.clientKind"], "set these fields in a sample, and encode them")
+    // Only the API server sets `clientKind`, and no added machine is cordoned or managed.
+    #expect(
+      constant == ["Machine.isCordoned", "Machine.isManaged", "Options.clientKind"],
+      "set these fields in a sample, and encode them")
     #expect(fields.values["APIRequest.dialsAnew"] == ["true", "false"])
     #expect(fields.values["Options.dryRun"] == ["true", "false"])
   }
@@ -78,6 +80,8 @@ struct InputCodingTests {
     (machine.cpu, machine.memory, machine.pods, machine.zone) = (
       Quantity("2"), Quantity("1Gi"), 9, "z"
     )
+    machine.allocatable["cpu"] = Quantity("1")
+    machine.isDedicated = false
     machine.labels["a"] = "b"
     machine.labels["c"] = "d"
     machine.taints = [Taint(key: "k", value: "v", effect: "NoSchedule")]
@@ -98,6 +102,7 @@ struct InputCodingTests {
       .load(Load(ObjectReference(.deployment, ObjectKey(namespace: "a", name: "b")), rate: 7)),
       .ssh(
         NodeLogin(host: "a", terminal: 7, command: "echo 'x'\nexit", isTTY: true, hasEditor: true)),
+      .ssh(NodeLogin(host: "b", terminal: 1 << 40)),
       .terminal(7, .edited("a: b\n")), .terminal(7, .edited(nil)),
       .load(Load(ObjectReference(.service, ObjectKey(namespace: "c", name: "d")), rate: 0)),
       .request(

@@ -41,7 +41,7 @@ struct ScenarioReaderTests {
     ),
     (
       head + "timeline:\n  - explode: node/worker-1\n",
-      "s.yaml:4:5: unknown step \"explode\"; expected apply, kubectl, fail, heal"
+      "s.yaml:4:5: unknown step \"explode\"; expected apply, kubectl, ssh, fail, heal"
     ),
     (head + "timeline:\n  - wait\n", "s.yaml:4:5: expected a step: one of apply"),
     (

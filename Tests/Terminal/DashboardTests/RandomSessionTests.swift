@@ -290,6 +290,8 @@ struct Monkey {
     let old = (desk.width, desk.height)
     (desk.width, desk.height) = (80, 24)
     for _ in 0..<40 { frame([.escape]) }
+    // A shell takes Esc itself.
+    if desk.state.isInShell { frame([.ctrl("]")]) }
     #expect(desk.state.overlays.isEmpty && desk.state.prompt == nil)
     #expect(desk.state.seek == nil || desk.state.isBooting)
     frame([.char("?")])
