@@ -64,7 +64,7 @@ struct NodeShellTests {
       - {fail: process/master-1/kube-scheduler, how: remove-manifest}
       - {fail: node/worker-1, how: remove-cni}
       - {fail: node/worker-1, how: disk-pressure}
-      \(ssh("worker-1", "df -h", "100G  99G"))
+      \(ssh("worker-1", "df -h", "99%"))
       \(ssh("master-1", "mv /etc/kubernetes/kube-scheduler.yaml \(Self.manifests)"))
       \(ssh("master-1", "scp /etc/cni/net.d/* worker-1:/etc/cni/net.d; ssh worker-1 rm /var/log/debug.log"))
       """)

@@ -76,12 +76,12 @@ extension World {
 
   private func trouble(withNode node: Node) -> WhyNot? {
     let (name, chain): (String, RequirementChain) = (node.metadata.name, RequirementChain(""))
-    if let silent: Process = silentProcess(ofNode: name) {
-      return chain.blocked(problem(with: silent), advice: remedy(for: silent))
-    }
     for id in host(named: name)?.processes ?? [] {
       guard let found = misconfiguration(of: processes[id]) else { continue }
       return chain.blocked(found.problem, advice: found.advice)
+    }
+    if let silent: Process = silentProcess(ofNode: name) {
+      return chain.blocked(problem(with: silent), advice: remedy(for: silent))
     }
     let conditions: [Condition] = node.status.conditions
     let bad: Condition? = conditions.first { ($0.status == "True") != ($0.type == "Ready") }
