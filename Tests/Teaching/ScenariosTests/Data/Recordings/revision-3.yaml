@@ -48,4 +48,4 @@ timeline:
     events: 23258
   - reach: 132063075us
     events: 30970
-    digest: "1a840c3242e32d32"
+    digest: "b5d23fa3345b8250"
