@@ -81,6 +81,7 @@ struct InputCodingTests {
       Quantity("2"), Quantity("1Gi"), 9, "z"
     )
     machine.allocatable["cpu"] = Quantity("1")
+    machine.allocatable["memory"] = Quantity("512Mi")
     machine.isDedicated = false
     machine.labels["a"] = "b"
     machine.labels["c"] = "d"
