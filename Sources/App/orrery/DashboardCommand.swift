@@ -34,25 +34,15 @@ struct DashboardCommand: ParsableCommand {
     help: ArgumentHelp(
       "Open just before a failure of `orrery what-if`: node/NAME, zone/NAME or drain/NAME.",
       valueName: "failure")) var before: String?
-  @Option(help: "Colours: a theme's name.") var theme: String?
-  @Option(help: "How many colours: 24bit, 256, 16, 8 or none. Default: what the terminal has.")
-  var color: String?
-  @Flag(help: "Draw nothing outside ASCII.") var ascii = false
-  @Flag(help: "Drawn large, for projectors.") var big = false
+  @OptionGroup var display: DisplayOptions
+  @Flag(help: "Use the layout for projectors.") var big = false
   @Flag(help: "No screen: what happens as sentences, commands from standard input.")
   var plain = false
   @Option(name: .customLong("for"), help: "With --plain: end after so much virtual time.")
   var span: String?
   @Flag(inversion: .prefixedNo, help: "Take the mouse; without it the terminal selects text.")
   var mouse: Bool?
-  @Option(help: "Pictures a second at most, 1 to 60; 4 suits a slow link. Default: 30.")
-  var fps: Int?
   @OptionGroup var work: WorkOptions
-  @Option(
-    help: "Write the session as an asciicast, or as a moving picture if the name ends in .svg.")
-  var cast: String?
-  @Option(help: "The configuration. Default: $XDG_CONFIG_HOME/orrery/config.yaml.")
-  var config: String?
   @Flag(help: "Serve the Kubernetes and etcd APIs, as `orrery serve` does.") var serve = false
   @OptionGroup var gateway: GatewayOptions
 
@@ -63,7 +53,7 @@ struct DashboardCommand: ParsableCommand {
     drill: (player: DrillPlayer, results: DrillResultsFile)? = nil
   ) {
     // Everything is checked before the terminal is touched.
-    let user = UserFiles(configurationPath: config)
+    let (user, cast) = (UserFiles(configurationPath: display.config), display.cast)
     if plain, cast != nil { Failure.badInput("--cast records the screen, and --plain has none") }
     var start = SessionStart(
       files, work, cluster: cluster, manifests: manifests, asksFirst: isatty(STDOUT_FILENO) == 1)
@@ -97,7 +87,7 @@ struct DashboardCommand: ParsableCommand {
       return Terminal.reraisePendingSignal()
     }
     var configuration = Terminal.Configuration(
-      depth: depth(user), ascii: ascii || user.configuration.ascii ?? false)
+      depth: depth(user), ascii: display.ascii || user.configuration.ascii ?? false)
     configuration.mouse = mouse ?? user.configuration.mouse ?? true
     let terminal = Terminal(configuration)
     let sessionFiles = start.sessionFiles(served)
@@ -163,7 +153,7 @@ struct DashboardCommand: ParsableCommand {
   }
 
   private func fps(_ user: UserFiles) -> Int {
-    let wanted = fps ?? user.configuration.fps ?? 30
+    let wanted = display.fps ?? user.configuration.fps ?? 30
     guard (1...60).contains(wanted) else {
       Failure.badInput("--fps \(wanted): expected a number from 1 to 60")
     }
@@ -175,7 +165,7 @@ struct DashboardCommand: ParsableCommand {
   }
 
   private func depth(_ user: UserFiles) -> ColorDepth? {
-    guard let color else { return user.configuration.color }
+    guard let color = display.color else { return user.configuration.color }
     guard let depth = Configuration.depth(color) else {
       Failure.badInput("--color \(color): expected 24bit, 256, 16, 8 or none")
     }
@@ -185,7 +175,7 @@ struct DashboardCommand: ParsableCommand {
   private func options(_ user: UserFiles, _ scenario: Scenario) -> AppState.Options {
     var options = AppState.Options()
     options.themeNames = user.themeNames
-    options.themeName = theme ?? user.configuration.theme ?? ThemeLibrary.standard.name
+    options.themeName = display.theme ?? user.configuration.theme ?? ThemeLibrary.standard.name
     guard options.themeNames.contains(options.themeName) else {
       let known = options.themeNames.joined(separator: ", ")
       Failure.badInput("--theme \(options.themeName): no such theme; there are \(known)")

@@ -33,12 +33,7 @@ struct DrillCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Keep the results here, for `orrery grade`.", valueName: "file"))
   var answers: String?
   @Flag(help: "No screen: commands from standard input.") var plain: Bool = false
-  @Flag(help: "Draw with ASCII characters only.") var ascii: Bool = false
-  @Option(help: "The color theme.") var theme: String?
-  @Option(help: "The color depth: 24bit, 256, 16, 8 or none.") var color: String?
-  @Option(help: "The most frames per second, 1 to 60. Default: 30.") var fps: Int?
-  @Option(help: "Write the session as an asciicast.") var cast: String?
-  @Option(help: "The configuration file.") var config: String?
+  @OptionGroup var display: DisplayOptions
   @Flag(help: "Serve the Kubernetes and etcd APIs, for the real kubectl.") var serve: Bool = false
   @OptionGroup var gateway: GatewayOptions
 
@@ -59,7 +54,7 @@ struct DrillCommand: ParsableCommand {
       !list || !check && exam == nil && seed == nil,
       "--list cannot go with --check, --exam or --seed")
     try require(
-      !(list || check) || !serve && !plain && cast == nil && (list || answers == nil),
+      !(list || check) || !serve && !plain && display.cast == nil && (list || answers == nil),
       "--serve, --plain, --cast and --answers apply only to a drill that you play")
   }
 
@@ -140,9 +135,8 @@ struct DrillCommand: ParsableCommand {
     for source in drills where drill != nil { _ = try Drill(source, seed: first) }
     if !plain { Console.attachKeyboard() }
     var dashboard: DashboardCommand = try DashboardCommand.parse([])
-    (dashboard.plain, dashboard.ascii, dashboard.serve) = (plain, ascii, serve)
-    (dashboard.theme, dashboard.color, dashboard.fps) = (theme, color, fps)
-    (dashboard.cast, dashboard.config, dashboard.gateway) = (cast, config, gateway)
+    (dashboard.plain, dashboard.display) = (plain, display)
+    (dashboard.serve, dashboard.gateway) = (serve, gateway)
     let player: DrillPlayer = try DrillPlayer(
       drills, seed: first, examSeconds: exam.map { (minutes ?? $0 * 6) * 60 },
       opensAt: serve ? ClusterSession.present : nil)

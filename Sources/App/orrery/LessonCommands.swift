@@ -46,12 +46,7 @@ struct LessonCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Save predictions and actions for `orrery grade`.", valueName: "file"))
   var answers: String?
   @Flag(help: "Use the layout for projectors.") var big: Bool = false
-  @Flag(help: "Draw with ASCII characters only.") var ascii: Bool = false
-  @Option(help: "The color theme.") var theme: String?
-  @Option(help: "The color depth: 24bit, 256, 16, 8 or none.") var color: String?
-  @Option(help: "The most frames per second, 1 to 60. Default: 30.") var fps: Int?
-  @Option(help: "Write the session as an asciicast.") var cast: String?
-  @Option(help: "The configuration file.") var config: String?
+  @OptionGroup var display: DisplayOptions
   @Flag(help: "Serve the Kubernetes and etcd APIs, as `orrery serve` does.") var serve: Bool = false
   @OptionGroup var gateway: GatewayOptions
   /// Accepted for consistency with the dashboard, and ignored: a scene always opens paused.
@@ -64,7 +59,7 @@ struct LessonCommand: ParsableCommand {
     guard modes == 0 || !serve else {
       throw ValidationError("--serve applies only to a lesson played on screen")
     }
-    guard modes == 0 || (answers == nil && scene == nil && cast == nil) else {
+    guard modes == 0 || (answers == nil && scene == nil && display.cast == nil) else {
       throw ValidationError("--answers, --scene and --cast apply only to a lesson played on screen")
     }
   }
@@ -101,12 +96,7 @@ struct LessonCommand: ParsableCommand {
     Console.attachKeyboard()
     var dashboard: DashboardCommand = try DashboardCommand.parse([])
     dashboard.big = big
-    dashboard.ascii = ascii
-    dashboard.theme = theme
-    dashboard.color = color
-    dashboard.fps = fps
-    dashboard.cast = cast
-    dashboard.config = config
+    dashboard.display = display
     dashboard.serve = serve
     dashboard.gateway = gateway
     let player: LessonPlayer = try LessonPlayer(
