@@ -186,6 +186,16 @@ import Testing
       "for i in $(seq 1 9); do wget -qO- http://${BACKEND}/ok && exit 0; sleep 5; done; exit 1",
       "back"
     ),
+    (
+      """
+      until [ "$(wget --server-response -O /dev/null back 2>&1 | awk '/^  HTTP/{print $2}')" = 200 ]
+      do sleep 3; done
+      """, "back"
+    ),
+    (
+      "until curl --include --user-agent me --user a:b back | grep -q '200 OK'; do sleep 3; done",
+      "back"
+    ),
     ("until mysqladmin ping -h mysql --silent; do sleep 3; done", "mysql"),
     ("until curl -sf -o /dev/null https://api.shop.svc:8443/healthz; do sleep 3; done", "shop/api"),
   ])

@@ -26,6 +26,12 @@ extension Shell {
   /// How long Linux retries a connection that gets no reply.
   static let connectTimeout: Span = .seconds(127)
 
+  private static let wgetValued: String =
+    "O T t U P timeout tries header post-data output-document user-agent directory-prefix"
+  private static let curlValued: String =
+    "o m w H X d u A output max-time connect-timeout write-out header request data retry cacert "
+    + "user user-agent"
+
   mutating func networkCommand(_ name: String, _ words: [String]) -> Int32? {
     let arguments: Arguments
     var request: NetworkRequest?
@@ -34,12 +40,7 @@ extension Shell {
     case "ping": return ping(words)
     case "kubectl": return kubectl(words)
     case "wget", "curl":
-      arguments = Arguments(
-        words,
-        valued: name == "wget"
-          ? "O T t U P timeout tries header post-data output-document"
-          : "o m w H X d u A output max-time connect-timeout write-out header request data retry cacert"
-      )
+      arguments = Arguments(words, valued: name == "wget" ? Self.wgetValued : Self.curlValued)
       timeout = arguments["T", "timeout", "m", "max-time", "connect-timeout"]
       request = httpRequest(arguments)
     case "nc", "ncat", "netcat", "telnet":
@@ -99,7 +100,8 @@ extension Shell {
     where arguments.program == "curl" && arguments.has(option) {
       assume("curl's option \(option)")
     }
-    request.headers["user-agent"] = arguments.program == "wget" ? "Wget" : "curl"
+    request.headers["user-agent"] =
+      arguments["U", "A", "user-agent"] ?? (arguments.program == "wget" ? "Wget" : "curl")
     for (field, value) in arguments.all("H", "header").compactMap({ $0.cut(at: ":") }) {
       request.headers[field.lowercased()] = String(value.drop { $0 == " " })
     }
@@ -230,12 +232,12 @@ extension Shell {
     if !isQuiet {
       fail("Connecting to \(client.request.host) (\(address):\(client.request.port ?? 0))")
     }
-    if arguments.has("S") {
+    if arguments.has("S", "server-response") {
       fail(page.head(at: time.wall).map { "  " + $0 }.joined(separator: "\n"))
     }
     guard page.status < 400 else { return fail("wget: server returned error: " + page.statusLine) }
     if arguments.has("spider") { return isQuiet ? 0 : fail("remote file exists", status: 0) }
-    let name: String = (arguments["P"] ?? ".") + "/" + client.request.fileName
+    let name: String = (arguments["P", "directory-prefix"] ?? ".") + "/" + client.request.fileName
     return save(page, client, as: arguments["O", "output-document"] ?? name)
   }
 
@@ -253,14 +255,15 @@ extension Shell {
       return endCurl(client, code: code, status: 22, "The requested URL returned error: \(code)")
     }
     let name: String =
-      arguments["o", "output"] ?? (arguments.has("O") ? client.request.fileName : "-")
+      arguments["o", "output"]
+      ?? (arguments.has("O", "remote-name") ? client.request.fileName : "-")
     var page: Page = page
     let head = (page.head(at: time.wall) + ["", ""]).joined(separator: "\r\n")
     if arguments.has("v", "verbose") {
       fail(page.head(at: time.wall).map { "< " + $0 }.joined(separator: "\n"))
     }
     if arguments.has("I", "head") { page.body = "" }
-    if arguments.has("I", "head", "i") { page.body = page.body.map { head + $0 } }
+    if arguments.has("I", "head", "i", "include") { page.body = page.body.map { head + $0 } }
     let status: Int32 = save(page, client, as: name) == 0 ? 0 : 23
     return endCurl(client, code: code, status: status, "Failure writing output to destination")
   }
@@ -273,7 +276,8 @@ extension Shell {
       if text.contains("%{") { assume("curl -w \(format)") }
       print(text)
     }
-    let isSilent: Bool = client.arguments.has("s", "silent") && !client.arguments.has("S")
+    let isSilent: Bool =
+      client.arguments.has("s", "silent") && !client.arguments.has("S", "show-error")
     return status == 0 || isSilent ? status : fail("curl: (\(status)) \(problem)", status: status)
   }
 
