@@ -1,8 +1,6 @@
 import Basics
 import Engine
 import KubeAPI
-import Kubectl
-import Manifests
 import Platform
 import Scenarios
 import WhatIf
@@ -19,9 +17,7 @@ extension Benchmark {
       var world = ScenarioRunner(
         Scenario(name: name, cluster: ClusterSpec(workers: workers, zones: 3))
       ).world
-      let text = (0..<3 * workers).map { application("app-\($0)") }.joined()
-      var apply = KubectlInvocation.apply((try? ManifestReader.read(text: text, file: name)) ?? [])
-      world.run(&apply, for: .minutes(30))
+      deploy(&world, services: 3 * workers)
       world.comeToRest()
       let setupSeconds = setup.wallSeconds
       let stopwatch = Stopwatch()
@@ -40,27 +36,5 @@ extension Benchmark {
           ("peakMemoryMiB", .integer(Int64(Stopwatch.peakMemoryMiB))),
         ])
     }
-  }
-
-  /// A Deployment of ten probed replicas, and its Service.
-  private static func application(_ name: String) -> String {
-    """
-    ---
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: \(name)}
-    spec:
-      replicas: 10
-      selector: {matchLabels: {app: \(name)}}
-      template:
-        metadata: {labels: {app: \(name)}}
-        spec: {containers: [{name: web, image: "nginx:1.27", readinessProbe: {httpGet: {port: 80}}}]}
-    ---
-    apiVersion: v1
-    kind: Service
-    metadata: {name: \(name)}
-    spec: {selector: {app: \(name)}, ports: [{port: 80}]}
-
-    """
   }
 }
