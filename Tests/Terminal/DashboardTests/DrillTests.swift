@@ -24,7 +24,7 @@ import Testing
   @Test func nothingRevealsOrUndoesTheCause() throws {
     var desk = try desk()
     let (now, inputs) = (desk.microseconds, desk.state.timeline.inputs.count)
-    for key in "w f F H A B J P a N n < [ 1 2 5 7 8 ctrl-k".split(separator: " ") {
+    for key in "F H A B J P N < [ 1 2 5 7 8 ctrl-k".split(separator: " ") {
       desk.press(String(key))
       #expect(desk.text.contains("until the drill ends"), "\(key)")
     }
@@ -33,6 +33,11 @@ import Testing
     ] {
       desk.command(line)
       #expect(desk.text.contains("until the drill ends"), "\(line)")
+    }
+    desk.command("pods")
+    for key in ["w", "f", "a", "n"] {
+      desk.press(key)
+      #expect(desk.text.contains("until the drill ends"), "\(key)")
     }
     #expect(desk.microseconds == now && desk.state.timeline.inputs.count == inputs)
     #expect(desk.state.overlays.isEmpty && desk.text.contains("Every request to checkout"))
@@ -49,6 +54,16 @@ import Testing
     #expect(desk.text.contains("kubectl describe service checkout"))
     desk.press("ctrl-g ctrl-g")
     #expect(desk.text.contains("Hint 2:") && desk.text.contains("Every request to checkout"))
+  }
+
+  @Test func aCommandNeedsNoColon() throws {
+    var desk = try desk()
+    for (line, output) in [("get svc checkout", "80/TCP"), ("kubectl get nodes", "control-plane")] {
+      desk.type(line)
+      desk.press("enter")
+      desk.settle()
+      #expect(desk.text.contains(output))
+    }
   }
 
   @Test func aRepairLeadsToTheDebriefAndItsReplay() throws {

@@ -56,6 +56,11 @@ extension AppState {
     case (_, .quit) where !wasLeaving:
       narration.isLeaving = true
       say("A drill cannot be resumed. Press the key again to leave it", .warn)
+    case (.character(let letter, []), let intent)
+    where letter.properties.isLowercase && showsLogOnCall && overlays.isEmpty && intent != .quit
+      && intent != .podShell:
+      // The screen looks like a terminal, so people type the next command without a colon.
+      ask(.command, text: String(letter))
     case (_, .help): openOnCallHelp()
     case (_, .view(.nodes)): submit("nodes")
     case (_, .view(.pods)): submit("pods")

@@ -12,7 +12,7 @@ struct BlindScreen {
   ]
 
   private static let drillTips: [String] = [
-    "Type : and a command, as on a real cluster. Time is passing; ? lists the keys.",
+    "Type a command, as on a real cluster. Time is passing; ? lists the keys.",
     "  get pods -A -o wide     describe pod NAME     logs NAME     get events",
     "  pods, svc or any other kind alone opens a live list",
     "  ssh NODE opens a shell on a node, even when kubectl gets no answer",
