@@ -23,10 +23,8 @@ extension ContainerSetup {
       && program.entry["portVariable"] == nil && program.entry["ports"] != nil
   }
 
-  /// The ports of a container without a machine; nil means any port.
-  public var plainPorts: [Int32]? {
-    isPlainServer ? profile?.program?.ports : nil
-  }
+  /// The ports on which the image's own server listens, if they are known.
+  public var imagePorts: [Int32]? { profile?.program?.ports }
 
   var entryPointName: String { "the image \(spec.image)" }
 }

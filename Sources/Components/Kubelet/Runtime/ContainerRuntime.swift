@@ -46,6 +46,8 @@ public struct ContainerRuntime: Sendable {
     /// Whether a `PodMachine` simulates the container. False for a plain server that has not been
     /// inspected.
     var hasMachine: Bool = false
+    /// The ports that it accepts while it has no machine; nil means any port.
+    var plainPorts: [Int32]?
     var isOutOfMemory: Bool = false
     var probeFaults = ProbeFaults()
     /// `StopContainer` calls that wait for the exit.

@@ -226,6 +226,7 @@ extension ContainerRuntime {
       $0.state = .running
       $0.startedAt = time.wall
       $0.hasMachine = hasMachine
+      $0.plainPorts = hasMachine ? nil : setup.imagePorts
       $0.cause = cause
     }
     if hasMachine { runPod(container.podNumber, time, &effects) }

@@ -51,7 +51,7 @@ extension ContainerRuntime {
       }
       return container.hasMachine
         ? machine(of: number).accepts(port: port, isCertain: isCertain)
-        : container.config.setup.plainPorts?.contains(port) ?? !isCertain
+        : container.plainPorts?.contains(port) ?? !isCertain
     }
   }
 }
