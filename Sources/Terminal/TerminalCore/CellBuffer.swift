@@ -98,6 +98,19 @@ public struct CellBuffer: Hashable, Sendable {
     }
   }
 
+  /// Makes the text in `rect` bold, and gives it `color` where it has a `faint` one.
+  public mutating func embolden(_ rect: Rect, replacing faint: [Color], with color: Color) {
+    let area = rect.intersection(bounds)
+    guard !area.isEmpty else { return }
+    for y in area.y..<area.bottom {
+      for index in y * width + area.x..<y * width + area.right {
+        cells[index].attributes.remove(.dim)
+        cells[index].attributes.insert(.bold)
+        if faint.contains(cells[index].foreground) { cells[index].foreground = color }
+      }
+    }
+  }
+
   private mutating func detachEdges(_ area: Rect, _ y: Int) {
     let start = y * width + area.x
     if cells[start].width == 0 && area.x > 0 { unpair(start - 1) }

@@ -25,14 +25,8 @@ enum BigScreen {
     frame.cursor = body.cursor.map { Point(x: $0.x, y: $0.y + top) }
     let faint: [Color] = [Role.dim, .border, .tab].map { theme[$0].foreground }
     let text: Color = theme[.text].over(theme.base).foreground
-    for y in 0..<body.buffer.height {
-      for (x, var cell) in body.buffer.row(y).enumerated() where cell.width > 0 {
-        cell.attributes.remove(.dim)
-        cell.attributes.insert(.bold)
-        if faint.contains(cell.foreground) { cell.foreground = text }
-        frame.buffer.set(cell, x: x, y: y + top)
-      }
-    }
+    frame.buffer.copy(rows: 0..<body.buffer.height, of: body.buffer, x: 0, y: top)
+    frame.buffer.embolden(frame.buffer.bounds.cut(top: top).rest, replacing: faint, with: text)
     var board: Rect = frame.buffer.bounds.cut(top: top).top
     if top == 0, state.overlays.isEmpty, let tab: Rect = body.geometry.screens[.overview] {
       board = frame.buffer.bounds.row(tab.y)

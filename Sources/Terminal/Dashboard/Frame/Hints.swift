@@ -10,9 +10,10 @@ extension AppState {
     let context = context
     let isNarrow = screenSize.width < 100
     let own = context == .main ? openScreen.hints(ScreenContext(self)) : [:]
+    let hidesKeys = isBlind || isOnCall
     var hints: [HintLine.Hint] = []
     for (index, entry) in keys.entries.enumerated() where entry.contexts.contains(context) {
-      guard let key = entry.keys.first, !isHidden(entry.intent) else { continue }
+      guard let key = entry.keys.first, !(hidesKeys && isHidden(entry.intent)) else { continue }
       var title = entry.title
       var priority = entry.priority
       switch entry.id {
