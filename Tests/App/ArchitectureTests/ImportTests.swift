@@ -29,11 +29,12 @@ struct ImportTests {
 
   static func imports(in folder: URL) throws -> Set<String> {
     var names: Set<String> = []
+    let statement = /\s*(?:@?\w+ )*import (?:\w+ )?(\w+)[\w.]*/
     for path in try FileManager.default.subpathsOfDirectory(atPath: folder.path)
     where path.hasSuffix(".swift") {
       let text = try String(contentsOf: folder.appending(path: path), encoding: .utf8)
       for line in text.prefix(4000).split(separator: "\n") where line.contains("import ") {
-        if let match = line.wholeMatch(of: /\s*(?:@?\w+ )*import (?:\w+ )?(\w+)[\w.]*/) {
+        if let match = line.wholeMatch(of: statement) {
           names.insert(String(match.1))
         }
       }

@@ -40,6 +40,8 @@ struct EtcdFuzzTests {
   struct Planted: Sendable, CustomTestStringConvertible {
     let bug: PlantedBug
     let check: String
+    /// The seed to try first.
+    var knownSeed: UInt64 = 1
 
     var testDescription: String { "\(bug): \(check)" }
   }
@@ -50,19 +52,20 @@ struct EtcdFuzzTests {
       bug: .diskForgets(records: 60),
       check: InvariantMonitor.Rule.acknowledgedWritesSurvive.rawValue),
     Planted(
-      bug: .etcd(.raft(.readsWithoutQuorum)), check: EtcdWorkload.Check.linearizable.rawValue),
+      bug: .etcd(.raft(.readsWithoutQuorum)), check: EtcdWorkload.Check.linearizable.rawValue,
+      knownSeed: 134),
     Planted(bug: .etcd(.compactsOneTooFar), check: EtcdWorkload.Check.pastReads.rawValue),
     Planted(bug: .etcd(.watchGap), check: EtcdWorkload.Check.watches.rawValue),
   ]
 
   @Test(.enabled(if: PlantedBug.isCompiled), arguments: planted)
   func `A planted bug is found`(_ planted: Planted) {
-    for seed in 1...200 as ClosedRange<UInt64> {
+    for seed in [planted.knownSeed] + Array(1...200) {
       let result = EtcdFuzzer(seed: seed, bug: planted.bug).run()
       guard result.findings.contains(planted.check) else { continue }
       print("\(planted.testDescription), seed \(seed): \(result.text.prefix(700))")
       // The same seeds pass without the bug, so the bug caused the finding.
-      for same in 1...seed {
+      for same in Set(Repository.sweep(1...seed, cutTo: 1)).union([seed]) {
         let clean = EtcdFuzzer(seed: same).run()
         #expect(clean.isGood, "\(clean.text)")
       }
