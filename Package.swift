@@ -32,7 +32,12 @@ func optimisation(of name: String) -> [SwiftSetting] {
   let variant = environment["ORRERY_BUILD"]
   let isOptimised = (variant == "tests" ? engine : core).contains(name)
   guard isOptimised || variant != nil else { return [] }
-  let flags = [isOptimised ? "-O" : "-Onone", "-whole-module-optimization", "-num-threads", "2"]
+  let flags = [
+    isOptimised ? "-O" : "-Onone", "-whole-module-optimization", "-num-threads", "2",
+    "-disable-batch-mode",
+    // A separate job for the module's interface would parse it and expand its macros again.
+    "-no-emit-module-separately-wmo",
+  ]
   return [.unsafeFlags(flags, .when(configuration: .debug))]
 }
 
