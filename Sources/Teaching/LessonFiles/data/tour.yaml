@@ -9,7 +9,6 @@ cluster: {masters: 3, workers: 3}
 scenes:
   - title: Masters and workers
     view: topology
-    focus: pods
     say: >
       Masters run the control plane: the API server, the scheduler, two controller managers and
       etcd. Every node, master or worker, runs a container runtime, a kubelet and kube-proxy.
