@@ -18,7 +18,11 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 RANDOM = "[bcdfghjklmnpqrstvwxz2456789]"
+# Long values come first, since a random part of one may look like a port or a hash.
 MASKS = [
+    (r"eyJ[\w.-]+", "TOKEN"),
+    (r"/\S*(LIVE|MERGED|kubectl-edit)-\d+", r"\1"),
+    (r"127\.0\.0\.1:\d+", "SERVER"),
     (r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "UID"),
     (r"\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?(Z| \+0000)", "TIME"),
     (r"\w{3}, \d\d \w{3} \d{4} \d\d:\d\d:\d\d \+0000", "TIME"),
@@ -26,11 +30,8 @@ MASKS = [
     (r'(?i)(resource ?Version\\?"?: *\\?"?)\d+', r"\1N"),
     (r"\b10\.(9[6-9]|10\d|11[01])\.\d+\.\d+\b", "IP"),
     (r"\b3[0-2]\d{3}\b", "PORT"),
-    (r"127\.0\.0\.1:\d+", "SERVER"),
     (rf"\b{RANDOM}{{8,10}}\b", "HASH"),
     (rf"(?<=-){RANDOM}{{5}}\b", "NAME"),
-    (r"/\S*(LIVE|MERGED|kubectl-edit)-\d+", r"\1"),
-    (r"eyJ[\w.-]+", "TOKEN"),
     (r"(?<=\S)  +", "  "),
     (r"(?m)[ \t]+$", ""),
 ]
