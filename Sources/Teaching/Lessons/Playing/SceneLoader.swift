@@ -15,6 +15,8 @@ public struct SceneLoader: Sendable {
   public let lesson: Lesson
   private var starts: [Int: Position] = [:]
   private var ends: [Int: Position] = [:]
+  /// The cluster that was booted last. Most scenes that start afresh ask for the same one.
+  private var booted: (cluster: ClusterSpec, world: World)?
 
   public init(_ lesson: Lesson) { self.lesson = lesson }
 
@@ -26,8 +28,7 @@ public struct SceneLoader: Sendable {
     let base: Position
     if var cluster: ClusterSpec = scene.cluster {
       cluster.seed = lesson.seed ?? cluster.seed
-      let world: World = ScenarioRunner(Scenario(name: lesson.id, cluster: cluster)).world
-      base = Position(world: world, state: ScriptState())
+      base = Position(world: boot(cluster), state: ScriptState())
     } else if let known: Position = ends[index - 1] {
       base = known
     } else {
@@ -44,6 +45,13 @@ public struct SceneLoader: Sendable {
     let start: Position = Position(world: world, state: setup.state)
     starts[index] = start
     return start
+  }
+
+  private mutating func boot(_ cluster: ClusterSpec) -> World {
+    if let booted, booted.cluster == cluster { return booted.world }
+    let world = ScenarioRunner(Scenario(name: lesson.id, cluster: cluster)).world
+    booted = (cluster, world)
+    return world
   }
 
   /// The steps of a scene that opened at `start`, ready to run on `timeline`.
