@@ -6,7 +6,7 @@ extension Note.MemberEvent {
     case .startedEmpty: "started with an empty log"
     case .recovered(let snapshot, let commit, let lastIndex, let term):
       "started with snapshot \(snapshot), commit \(commit), log up to \(lastIndex), term \(term)"
-    case .restored(let revision): "is restored from a snapshot of revision \(revision)"
+    case .restored(let revision): "is restored from a snapshot, at revision \(revision)"
     case .forcedNewCluster(let revision):
       "is restarted with --force-new-cluster at revision \(revision)"
     case .joining: "is started with an empty data directory and --initial-cluster-state existing"
