@@ -35,6 +35,22 @@ struct SnapshotTests {
     #expect(shell.world.monitor.violations.isEmpty, "\(shell.world.monitor.violations)")
   }
 
+  @Test func eachRestoreBringsBackItsOwnSnapshot() throws {
+    let folder = try Folder()
+    var shell = try Shell.three()
+    for value in ["a", "b"] {
+      shell.ok("etcdctl put /s \(value)")
+      shell.ok("etcdctl snapshot save \(folder.path)/\(value).db")
+    }
+    for value in ["a", "b", "b", "a"] {
+      shell.ok("etcdctl put /s later")
+      shell.ok("etcdutl snapshot restore \(folder.path)/\(value).db")
+      shell.wait(.seconds(10))
+      #expect(shell.ok("etcdctl get /s") == "/s\n\(value)\n")
+    }
+    #expect(shell.world.monitor.violations.isEmpty, "\(shell.world.monitor.violations)")
+  }
+
   /// The hash of a snapshot file equals the hash that its member reported.
   @Test func theHashOfAFileIsThatOfItsMember() throws {
     let folder = try Folder()

@@ -20,6 +20,8 @@ package struct EtcdCluster: Sendable {
   package var restoreCount: Int = 0
   /// The hosts that have received the latest restore.
   var restoredHosts: [String] = []
+  /// The latest restore and its decoded snapshot, which the other members' restores reuse.
+  private var lastDecoded: (restore: EtcdRestore, file: BackendFile)?
   /// Pairs of members that have noticed they belong to different clusters.
   var mismatchedPairs: LookupSet<Int> = LookupSet()
   /// The newest store of a stopped member, shown while no member is running.
@@ -34,6 +36,18 @@ package struct EtcdCluster: Sendable {
   package var endpoints: [Int] = []
   /// For each API server, whether its connection has died unnoticed.
   var isSilent: [Bool] = []
+
+  mutating func decodeSnapshot(of restore: EtcdRestore) throws(BackendFile.Problem) -> BackendFile {
+    if let last = lastDecoded, last.restore.snapshot == restore.snapshot,
+      last.restore.skipHashCheck == restore.skipHashCheck
+    {
+      return last.file
+    }
+    let file = try BackendFile(
+      snapshot: restore.snapshot, skipHashCheck: restore.skipHashCheck, box: StoredObject.box)
+    lastDecoded = (restore, file)
+    return file
+  }
 
   /// Makes the members share storage for identical data. Their behavior does not change.
   mutating func shareReplicas() {

@@ -136,8 +136,7 @@ extension World {
     }
     let restored: RestoredCluster
     do throws(BackendFile.Problem) {
-      let file = try BackendFile(
-        snapshot: restore.snapshot, skipHashCheck: restore.skipHashCheck, box: StoredObject.box)
+      let file = try etcd.decodeSnapshot(of: restore)
       restored = try RestoredCluster(
         file, cluster: restore.cluster, token: restore.token, bump: restore.bump)
     } catch {
