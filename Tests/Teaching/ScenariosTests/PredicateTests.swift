@@ -58,6 +58,10 @@ struct PredicateTests {
 
   @Test(arguments: [
     ("{pods: {selector: app=shop, ready: 5}}", "6 pods, 6 ready, 0 terminating (6 Running)"),
+    (
+      "{pods: {namespace: kube-system, name: etcd-master-1, ready: 0}}",
+      "1 pod, 1 ready, 0 terminating (1 Running)"
+    ),
     ("{pods: {selector: app=nothing}}", "0 pods, 0 ready, 0 terminating"),
     ("{node: worker-9, condition: Ready, status: \"True\"}", "there is no node worker-9"),
     ("{node: worker-1, condition: Happy, status: \"True\"}", "worker-1 has no condition Happy"),

@@ -237,7 +237,7 @@ extension PodsPredicate {
       && (terminating ?? going) == going && areInPhase && (!asksNothing || !staying.isEmpty)
     let states = Self.tally(staying.map { PodSummary($0).status })
     return Finding(
-      holds, "\(staying.count) pods, \(readyCount) ready, \(going) terminating\(states)")
+      holds, "\(counted(staying.count, "pod")), \(readyCount) ready, \(going) terminating\(states)")
   }
 
   /// Counts each distinct word, in sorted order: ` (1 Pending, 2 Running)`. Empty for no words.
