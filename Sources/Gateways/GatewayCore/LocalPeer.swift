@@ -25,17 +25,24 @@ package enum LocalPeer {
   package static func user(
     ofSocketAt local: SocketAddress, connectedTo remote: SocketAddress, in table: [UInt8]
   ) -> uid_t? {
-    let (locals, remotes) = (spellings(of: local), spellings(of: remote))
-    for row in table.split(separator: UInt8(ascii: "\n")) {
-      // sl, local_address, rem_address, st, queues, timer, retrnsmt, uid, timeout, inode
-      let fields = row.split(separator: UInt8(ascii: " "), maxSplits: 10)
-      func field(_ index: Int) -> String { String(decoding: fields[index], as: UTF8.self) }
-      // A socket that its program has closed has no inode, and is listed as root's.
-      if fields.count > 9, locals.contains(field(1)), remotes.contains(field(2)), field(9) != "0" {
-        return uid_t(field(7))
+    // A busy machine lists thousands of sockets, and this runs on the event loop, so only the rows
+    // that match are split into fields.
+    String(decoding: table, as: UTF8.self).withCString { text in
+      for source in spellings(of: local) {
+        for target in spellings(of: remote) {
+          var rest = text
+          while let row = strstr(rest, " \(source) \(target) ") {
+            let bytes = UnsafeRawBufferPointer(start: row, count: Int(strcspn(row, "\n")))
+            // local_address, rem_address, st, queues, timer, retrnsmt, uid, timeout, inode
+            let fields = String(decoding: bytes, as: UTF8.self).split(separator: " ")
+            // A socket that its program has closed has no inode, and is listed as root's.
+            if fields.count > 8, fields[8] != "0" { return uid_t(fields[6]) }
+            rest = UnsafePointer(row) + bytes.count
+          }
+        }
       }
+      return nil
     }
-    return nil
   }
 
   /// An address as the tables print it. An IPv4 address also appears mapped into IPv6.
