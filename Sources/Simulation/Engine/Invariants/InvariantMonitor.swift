@@ -54,26 +54,26 @@ public struct InvariantMonitor: Sendable {
   public private(set) var checks = [Int](repeating: 0, count: Rule.allCases.count)
 
   // Raft
-  private var leaders = PersistentMap<UInt64, Int>()
+  var leaders = PersistentMap<UInt64, Int>()
   /// The terms of committed entries, by index. By Raft's log matching property, term and index
   /// identify an entry. 32 bits are enough, because an election takes about a second.
-  private var log = PersistentLog<UInt32>(startIndex: 1)
-  private var checkedCommit: [UInt64] = []
-  private var acknowledged: (index: UInt64, revision: Int64) = (0, 0)
+  var log = PersistentLog<UInt32>(startIndex: 1)
+  var checkedCommit: [UInt64] = []
+  var acknowledged: (index: UInt64, revision: Int64) = (0, 0)
   /// The last vote that each member sent to a candidate.
-  private var votes: [(term: UInt64, candidate: UInt64)] = []
+  var votes: [(term: UInt64, candidate: UInt64)] = []
 
   // The store
-  private var revisions: [Int64] = []
-  private var incarnations: [UInt32] = []
+  var revisions: [Int64] = []
+  var incarnations: [UInt32] = []
   public private(set) var appliedRevision: Int64 = 1
-  private var kindRevisions: KindTable<PersistentLog<UInt32>>
+  private(set) var kindRevisions: KindTable<PersistentLog<UInt32>>
   /// The base of the revisions in `kindRevisions`, which are stored as 32-bit offsets.
-  private var firstRevision: Int64 = 0
+  private(set) var firstRevision: Int64 = 0
   var attachments: AttachmentLedger = AttachmentLedger()
   var evictions: EvictionLedger = EvictionLedger()
   /// The highest revision before a restore. Revision numbers up to it may be used twice.
-  private var reused: Int64 = 0
+  private(set) var reused: Int64 = 0
   private var nodes = PersistentMap<String, NodeCharge>()
   /// Pods that got their node without the scheduler. It is for the kubelet to reject them if they
   /// do not fit, so they are not charged.
@@ -92,7 +92,7 @@ public struct InvariantMonitor: Sendable {
   }
 
   // API watches that cover a whole kind
-  private struct WatchKey: Comparable, Sendable {
+  struct WatchKey: Comparable, Sendable {
     let connection: ConnectionID
     let request: UInt64
 
@@ -100,16 +100,16 @@ public struct InvariantMonitor: Sendable {
       (a.connection, a.request) < (b.connection, b.request)
     }
   }
-  private struct WatchState: Sendable {
+  struct WatchState: Sendable {
     let kind: ResourceKind
     let isWhole: Bool
     /// The last revision sent. Bookmarks are checked but not stored, because thousands of idle
     /// watches get one each minute.
     var sent: Int64
   }
-  private var watches = PersistentMap<WatchKey, WatchState>()
+  var watches = PersistentMap<WatchKey, WatchState>()
   /// Each watch's client and API server, stored separately because only a breach needs them.
-  private var watchers = PersistentMap<WatchKey, String>()
+  var watchers = PersistentMap<WatchKey, String>()
 
   init() {
     kindRevisions = KindTable(repeating: PersistentLog())
@@ -182,126 +182,6 @@ public struct InvariantMonitor: Sendable {
   }
 
   mutating func count(_ rule: Rule) { checks[rule.place] += 1 }
-
-  // MARK: Raft
-
-  /// Checks a member that claims to lead a term. It must have every entry acknowledged in earlier
-  /// terms. A member that learns of its election late, such as after a long fsync, may lack entries
-  /// that a later leader has committed.
-  mutating func observeLeader(_ member: Int, term: UInt64, lastIndex: UInt64, at now: Tick) {
-    count(.oneLeaderPerTerm)
-    if let other = leaders[term], other != member {
-      breach(
-        .oneLeaderPerTerm, at: now,
-        "members \(other + 1) and \(member + 1) both lead term \(term)")
-    }
-    leaders[term] = member
-    count(.acknowledgedWritesSurvive)
-    if lastIndex < acknowledged.index, committedTerm(at: lastIndex + 1) < term {
-      breach(
-        .acknowledgedWritesSurvive, at: now,
-        "member \(member + 1) leads term \(term) with a log up to \(lastIndex); "
-          + "\(acknowledged.index) was acknowledged")
-    }
-  }
-
-  /// The term of a committed entry; 0 if the entry is too old to be kept.
-  private func committedTerm(at index: UInt64) -> UInt64 {
-    Int(index) < log.startIndex ? 0 : UInt64(log[Int(index)])
-  }
-
-  /// Checks that a member votes only once per term.
-  mutating func observeVote(of member: Int, for candidate: UInt64, term: UInt64, at now: Tick) {
-    count(.votesKept)
-    let last = votes[member]
-    if term == last.term, candidate != last.candidate {
-      breach(
-        .votesKept, at: now,
-        "member \(member + 1) voted for \(last.candidate) and for \(candidate) in term \(term)")
-    }
-    if term >= last.term { votes[member] = (term, candidate) }
-  }
-
-  /// The member starts from another data directory, which has votes of its own.
-  mutating func forgetVote(of member: Int) { votes[member] = (0, 0) }
-
-  /// Checks that a restarted member has recovered its last vote from disk.
-  mutating func observeStart(of etcd: EtcdMember, member: Int, at now: Tick) {
-    let last = votes[member]
-    guard last.term > 0 else { return }
-    if etcd.lastIndex == 0 {
-      // A member with an empty disk counts as a new member.
-      votes[member] = (0, 0)
-      return
-    }
-    count(.votesKept)
-    if etcd.term < last.term || etcd.term == last.term && etcd.vote != last.candidate {
-      breach(
-        .votesKept, at: now,
-        "member \(member + 1) voted for \(last.candidate) in term \(last.term), and starts in term "
-          + "\(etcd.term) with \(etcd.vote == 0 ? "no vote" : "a vote for \(etcd.vote)")")
-    }
-  }
-
-  /// Whether a member's step changed anything that the monitor checks.
-  func mustLook(at member: Int, incarnation: UInt32, commit: UInt64, revision: Int64) -> Bool {
-    incarnation != incarnations[member] || commit > checkedCommit[member]
-      || revision != revisions[member]
-  }
-
-  /// The index up to which a member's log has been checked in this incarnation.
-  mutating func checkedCommit(of member: Int, incarnation: UInt32) -> UInt64 {
-    if incarnation != incarnations[member] {
-      incarnations[member] = incarnation
-      checkedCommit[member] = 0
-      revisions[member] = 0
-    }
-    return checkedCommit[member]
-  }
-
-  mutating func checked(_ commit: UInt64, of member: Int) { checkedCommit[member] = commit }
-
-  /// Checks that a committed entry is the same on all members.
-  mutating func observe(_ index: UInt64, term: UInt64, member: Int, at now: Tick) {
-    count(.logsMatch)
-    if Int(index) < log.endIndex {
-      guard Int(index) >= log.startIndex else { return }
-      if UInt64(log[Int(index)]) != term {
-        breach(
-          .logsMatch, at: now,
-          "member \(member + 1) committed index \(index) in term \(term), others in "
-            + "\(log[Int(index)])")
-      }
-    } else if Int(index) == log.endIndex {
-      log.append(UInt32(clamping: term))
-      if log.count > 40_000 { log.dropPrefix(before: log.endIndex - 20_000) }
-    }
-  }
-
-  /// Records a member's revision. Returns true if no member has reached it before, in which case
-  /// the caller must call `apply`.
-  mutating func observe(_ revision: Int64, of member: Int, at now: Tick) -> Bool {
-    guard revision != revisions[member] else { return false }
-    count(.revisionsGrow)
-    if revision < revisions[member] {
-      breach(
-        .revisionsGrow, at: now,
-        "member \(member + 1) went back from revision \(revisions[member]) to \(revision)")
-    }
-    revisions[member] = revision
-    return revision > appliedRevision
-  }
-
-  /// A write was acknowledged to an API server.
-  mutating func acknowledge(revision: Int64, at now: Tick) {
-    count(.acknowledgedWritesSurvive)
-    if revision > max(appliedRevision, reused) {
-      breach(
-        .acknowledgedWritesSurvive, at: now,
-        "revision \(revision) was acknowledged and no member has applied it")
-    }
-    acknowledged = (UInt64(max(0, log.endIndex - 1)), max(acknowledged.revision, revision))
-  }
 
   // MARK: The store
 
@@ -428,92 +308,5 @@ public struct InvariantMonitor: Sendable {
     if role != .apiServer {
       breach(.objectsWrittenByAPIServers, at: now, "\(role.name) wrote to etcd")
     }
-  }
-
-  // MARK: Watches
-
-  mutating func watchOpened(
-    _ connection: ConnectionID, _ id: UInt64, _ request: APIRequest, by who: String
-  ) {
-    let options = request.options
-    let isWhole =
-      request.namespace.isEmpty && request.name.isEmpty && options.fieldSelector == nil
-      && options.labelSelector == nil && (options.resourceVersion ?? 0) > 0
-    let key = WatchKey(connection: connection, request: id)
-    watches[key] = WatchState(
-      kind: request.kind, isWhole: isWhole, sent: options.resourceVersion ?? 0)
-    watchers[key] = who
-  }
-
-  mutating func watchEnded(_ connection: ConnectionID, _ id: UInt64) {
-    let key = WatchKey(connection: connection, request: id)
-    watches.removeValue(forKey: key)
-    watchers.removeValue(forKey: key)
-  }
-
-  /// Checks the watch events that an API server sends.
-  mutating func watchSent(
-    _ connection: ConnectionID, _ id: UInt64, _ events: [WatchEvent], at now: Tick
-  ) {
-    let key = WatchKey(connection: connection, request: id)
-    guard let state = watches[key] else { return }
-    var who: String { watchers[key] ?? "" }
-    var last = state.sent
-    for event in events {
-      let revision = event.object.resourceVersion
-      if event.kind == .bookmark {
-        // A bookmark promises that all events up to its revision have been sent.
-        if state.isWhole, let missed = missed(state.kind, between: last, and: revision + 1) {
-          breach(
-            .watchesComplete, at: now,
-            "the watch of \(state.kind.plural) of \(who) got a bookmark of \(revision) after \(last) "
-              + "without \(missed)")
-        }
-        continue
-      }
-      count(.watchesComplete)
-      if last > 0, revision < last || revision == last && !mayShare(revision, state.kind) {
-        breach(
-          .watchesComplete, at: now,
-          "the watch of \(state.kind.plural) of \(who) got revision \(revision) after \(last)"
-        )
-      } else if state.isWhole,
-        let missed = missed(state.kind, between: last, and: revision)
-      {
-        breach(
-          .watchesComplete, at: now,
-          "the watch of \(state.kind.plural) of \(who) went from \(last) to \(revision) without "
-            + "\(missed)")
-      }
-      last = revision
-    }
-    if last != state.sent { watches.modify(key) { $0.sent = last } }
-  }
-
-  /// Whether several objects of a kind may have changed in one revision, as they do when a range is
-  /// deleted, a transaction writes several keys, or a lease expires.
-  private func mayShare(_ revision: Int64, _ kind: ResourceKind) -> Bool {
-    // The log lacks the revisions before a restore, and the deletions of unreadable values.
-    let prefix: KeyRange = KeyRange(prefix: Key(kind.registryPrefix))
-    if revision <= reused || interventions.contains(where: { $0.overlaps(prefix) }) { return true }
-    let log = kindRevisions[kind]
-    let second: Int = log.partitioningIndex { firstRevision + Int64($0) >= revision } + 1
-    return second < log.endIndex && firstRevision + Int64(log[second]) == revision
-  }
-
-  /// A revision of this kind strictly between `low` and `high`, if there is one.
-  private func missed(_ kind: ResourceKind, between low: Int64, and high: Int64) -> Int64? {
-    let log = kindRevisions[kind]
-    func revision(_ place: Int) -> Int64 { firstRevision + Int64(log[place]) }
-    let low = max(low, reused)
-    // Search from the end, because the events sent are usually recent.
-    var next = log.endIndex
-    while next > log.startIndex, revision(next - 1) >= high { next -= 1 }
-    var missed: Int64?
-    while next > log.startIndex, revision(next - 1) > low {
-      next -= 1
-      missed = revision(next)
-    }
-    return missed
   }
 }
