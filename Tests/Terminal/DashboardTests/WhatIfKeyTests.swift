@@ -1,4 +1,5 @@
 import Foundation
+import KubeAPI
 import Testing
 
 @testable import Dashboard
@@ -30,6 +31,20 @@ struct WhatIfKeyTests {
     #expect(desk.lines.filter { $0.contains("RISK") }.map { $0.contains("master-1") } == [true])
     desk.press("f")
     #expect(!desk.text.contains("RISK"))
+  }
+
+  @Test func anImportSuggestsTheKey() {
+    var map = ConfigMap()
+    (map.metadata.namespace, map.metadata.name) = ("default", "settings")
+    var options = Desk.options
+    options.spec = .init(masters: 1, workers: 2)
+    options.spec.preload.objects = [APIObject(map.body)]
+    options.manifests = []
+    var desk = Desk(cold: options, overview: .picture)
+    while desk.state.isBooting || desk.state.setup != nil { desk.frame() }
+    #expect(desk.state.suggestion?.hasPrefix("press W") == true)
+    desk.press("W")
+    #expect(desk.state.suggestion?.contains("press f") == true)
   }
 
   @Test func escapeStopsIt() {

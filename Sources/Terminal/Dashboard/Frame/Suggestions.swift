@@ -37,6 +37,9 @@ extension AppState {
     if screen == .etcd, let leader = observation.members.first(where: { $0.role == .leader }) {
       return "select \(leader.name) and press f: which member takes over, and when?"
     }
+    if whatIf == nil, !timeline.world.spec.preload.isEmpty {
+      return "press W to see which single failure takes a workload down"
+    }
     guard let worker = observation.nodes.last(where: { $0.isWorker && $0.pods > 0 }) else {
       return "select a node\(nodesPlace) and press f: who notices, and when?"
     }
