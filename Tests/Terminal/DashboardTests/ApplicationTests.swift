@@ -125,6 +125,32 @@ struct ApplicationTests {
     return Int((desk.now - start) / 1_000_000)
   }
 
+  /// Online Boutique has this shape.
+  @Test func twelveServicesStartWithinNinetySeconds() throws {
+    let text = (1...12).map {
+      """
+      {apiVersion: v1, kind: Service, metadata: {name: s\($0)}, spec: {selector: {app: s\($0)}, ports: [{port: 80}]}}
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: s\($0)}
+      spec:
+        selector: {matchLabels: {app: s\($0)}}
+        template:
+          metadata: {labels: {app: s\($0)}}
+          spec:
+            containers:
+              - {name: server, image: nginx, readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: \($0 % 3 * 10)}}
+
+      """
+    }
+    let manifests = try ManifestReader.read(
+      text: text.joined(separator: "---\n"), file: "shop.yaml")
+    var desk = Desk(opening: (80, 24)) { $0.manifests = manifests }
+    #expect(duration(&desk) <= 90)
+    #expect(desk.state.observation.pods.readyCount == 12)
+  }
+
   @Test func eachFirstStoryTakesAtMostAMinute() {
     var desk = Desk(opening: (80, 24))
     #expect(duration(&desk) <= 60)
