@@ -1,7 +1,7 @@
 import ArgumentParser
+import Basics
 import FileAccess
 import KubeAPI
-import Lessons
 import Session
 
 /// `orrery runs`
@@ -21,6 +21,6 @@ struct RunsCommand: ParsableCommand {
     let runs = SavedRun.all(in: .state)
     guard !runs.isEmpty else { return print(SessionStart.noRuns) }
     let rows = [["NAME", "SAVED", "LENGTH", "WHAT WAS DONE"]] + runs.map(\.summary)
-    for line in GradeTable.aligned(rows.map { $0.map(\.escapingControls) }) { print(line) }
+    for line in TextTable.lines(rows.map { $0.map(\.escapingControls) }, gap: 2) { print(line) }
   }
 }

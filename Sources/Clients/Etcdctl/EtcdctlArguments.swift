@@ -35,48 +35,27 @@ struct EtcdctlArguments: Sendable {
   ]
 
   init(_ arguments: [String]) throws(EtcdctlProblem) {
-    var rest = arguments[...]
-    while let word = rest.popFirst() {
-      if word == "--" {
-        words += rest
-        break
-      }
-      if word == "<<<" {
-        input = rest.joined(separator: " ").replacing("\\n", with: "\n")
-        break
-      }
-      if word.hasPrefix("--") {
-        let parts = word.dropFirst(2).split(
-          separator: "=", maxSplits: 1, omittingEmptySubsequences: false
-        ).map(String.init)
-        try take(parts[0], parts.count == 2 ? parts[1] : nil, &rest)
-      } else if word.hasPrefix("-"), word.count > 1 {
-        let letter = word[word.index(after: word.startIndex)]
-        guard let name = Self.short[letter] else {
-          throw EtcdctlProblem("unknown shorthand flag: '\(letter)' in \(word)", code: 1)
-        }
-        var value = String(word.dropFirst(2))
-        if value.hasPrefix("=") { value.removeFirst() }
-        try take(name, value.isEmpty ? nil : value, &rest)
-      } else {
-        words.append(word)
-      }
+    let own = arguments.prefix { $0 != "<<<" && $0 != "--" }
+    let hasInput = arguments.dropFirst(own.count).first == "<<<"
+    if hasInput {
+      input = arguments.dropFirst(own.count + 1).joined(separator: " ").replacing("\\n", with: "\n")
     }
-  }
-
-  private mutating func take(
-    _ name: String, _ value: String?, _ rest: inout ArraySlice<String>
-  ) throws(EtcdctlProblem) {
-    if Self.switches.contains(name) {
-      flags.append((name, value ?? "true"))
-    } else if Self.withValue.contains(name) {
-      guard let value = value ?? rest.popFirst() else {
-        throw EtcdctlProblem("flag needs an argument: --\(name)", code: 1)
-      }
-      flags.append((name, value))
-    } else {
-      throw EtcdctlProblem("unknown flag: --\(name)", code: 1)
+    func name(of option: OptionParser.Written) -> String? {
+      option.isShort ? option.name.first.flatMap { Self.short[$0] } : option.name
     }
+    let parsed = try OptionParser(hasInput ? own : arguments[...]) {
+      option throws(EtcdctlProblem) in
+      guard let name = name(of: option) else {
+        throw EtcdctlProblem("unknown shorthand flag: '\(option.name)' in \(option.text)", code: 1)
+      }
+      guard Self.switches.contains(name) || Self.withValue.contains(name) else {
+        throw EtcdctlProblem("unknown flag: --\(name)", code: 1)
+      }
+      return (name, Self.switches.contains(name) ? "true" : nil)
+    } missing: { option throws(EtcdctlProblem) in
+      throw EtcdctlProblem("flag needs an argument: --\(name(of: option) ?? "")", code: 1)
+    }
+    (words, flags) = (parsed.operands, parsed.options)
   }
 
   subscript(flag: String) -> String? { flags.last { $0.name == flag }?.value }

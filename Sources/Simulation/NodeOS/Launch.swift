@@ -61,19 +61,10 @@ package struct CommandFlags: Sendable {
   package private(set) var operands: [String] = []
 
   package init(_ words: some Sequence<String>) {
-    var takesValue = false
-    for word in words {
-      if word.first == "-" {
-        let flag = word.drop { $0 == "-" }
-        let (name, value) = flag.cut(at: "=") ?? (String(flag), "true")
-        entries.append((name, value))
-        takesValue = !flag.contains("=")
-      } else if takesValue {
-        (entries[entries.count - 1].value, takesValue) = (word, false)
-      } else {
-        operands.append(word)
-      }
-    }
+    let parsed = OptionParser(
+      Array(words), isLong: { _ in true },
+      meaning: { ($0.name, $0.candidate?.first == "-" ? "true" : nil) }, missing: { _ in "true" })
+    (entries, operands) = (parsed.options, parsed.operands)
   }
 
   package subscript(name: String) -> String? { entries.last { $0.name == name }?.value }

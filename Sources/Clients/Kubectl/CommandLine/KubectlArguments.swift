@@ -19,62 +19,27 @@ struct KubectlArguments {
   init(_ arguments: [String], of command: String, in context: KubectlContext) throws(KubectlProblem)
   {
     self.context = context
-    known = KubectlFlags(of: command)
-    var rest = arguments[...]
-    while let word = rest.popFirst() {
-      if word == "--" {
-        wordsBeforeDashes = words.count
-        words += rest
-        break
-      } else if word.hasPrefix("--") {
-        try take(long: word, &rest)
-      } else if word.hasPrefix("-"), word.count > 1 {
-        try take(short: word, &rest)
-      } else {
-        words.append(word)
-      }
+    let known = KubectlFlags(of: command)
+    self.known = known
+    let parsed = try OptionParser(arguments) { option throws(KubectlProblem) in
+      let name = option.isShort ? option.name.first.flatMap(known.name) ?? "" : option.name
+      if name == "kustomize" || option.text == "-k" { throw Self.kustomization(option.candidate) }
+      let written =
+        option.isShort ? "shorthand flag: '\(option.name)' in \(option.text)" : "flag: --\(name)"
+      if let refusal = known.refusal(of: name, written: written) { throw refusal }
+      return (name, known.impliedValue(of: name))
+    } missing: { option throws(KubectlProblem) in
+      throw known.problem(
+        "flag needs an argument: " + (option.isShort ? "'\(option.name)' in " : "") + option.text)
+    }
+    (words, wordsBeforeDashes) = (parsed.operands, parsed.operandsBeforeDashes)
+    for (name, value) in parsed.options {
+      let isImplied = value == known.impliedValue(of: name)
+      flags.append((name, isImplied ? value : try known.checked(value, of: name)))
     }
     // Among the rollout commands, only `undo` supports `--dry-run`.
     if command.hasPrefix("rollout"), command != "rollout undo", self["dry-run"] != nil {
       throw known.problem("unknown flag: --dry-run")
-    }
-  }
-
-  private mutating func take(
-    long word: String, _ rest: inout ArraySlice<String>
-  ) throws(KubectlProblem) {
-    let parts = word.dropFirst(2).split(
-      separator: "=", maxSplits: 1, omittingEmptySubsequences: false
-    ).map(String.init)
-    let name = parts[0]
-    if name == "kustomize" { throw Self.kustomization(parts.dropFirst().first ?? rest.first) }
-    if let refusal = known.refusal(of: name, written: "flag: --\(name)") { throw refusal }
-    let value = parts.count == 2 ? parts[1] : known.impliedValue(of: name) ?? rest.popFirst()
-    guard let value else { throw known.problem("flag needs an argument: --\(name)") }
-    flags.append((name, try known.checked(value, of: name)))
-  }
-
-  /// Parses a group of short flags. The first that needs a value takes the rest of the word, or
-  /// else the next word.
-  private mutating func take(
-    short word: String, _ rest: inout ArraySlice<String>
-  ) throws(KubectlProblem) {
-    var letters = word.dropFirst()
-    while let letter = letters.popFirst() {
-      let written = "shorthand flag: '\(letter)' in -\(letter)\(letters)"
-      let name = known.name(of: letter) ?? ""
-      if word == "-k" { throw Self.kustomization(rest.first) }
-      if let refusal = known.refusal(of: name, written: written) { throw refusal }
-      if letters.first != "=", let alone = known.impliedValue(of: name) {
-        flags.append((name, alone))
-        continue
-      }
-      if letters.first == "=" { letters.removeFirst() }
-      guard let value = letters.isEmpty ? rest.popFirst() : String(letters) else {
-        throw known.problem("flag needs an argument: '\(letter)' in -\(letter)")
-      }
-      flags.append((name, try known.checked(value, of: name)))
-      return
     }
   }
 

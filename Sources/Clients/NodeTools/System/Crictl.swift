@@ -10,7 +10,9 @@ struct Crictl: NodeProgram {
   private var cursor: LogCursor?
 
   private static let options: [String: String] = [
-    "ps": "a|all q|quiet name= namespace= p|pod= state=", "pods": "q|quiet name= namespace=",
+    "info": "", "version": "",
+    "ps": "a|all q|quiet l|latest no-trunc name= namespace= p|pod= state=",
+    "pods": "q|quiet name= namespace=",
     "images": "", "image": "", "logs": "f|follow p|previous t|timestamps tail=", "inspect": "",
     "stop": "", "rm": "f|force", "stopp": "", "rmp": "f|force",
   ]
@@ -37,6 +39,22 @@ struct Crictl: NodeProgram {
     }
     let containers = world.containers(on: io.host)
     switch verb {
+    case "version":
+      io.print(
+        "Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v2.2.1\nRuntimeApiVersion:  v1"
+      )
+    case "info":
+      let isReady = world.isNetworkConfigured(on: io.host)
+      let conditions: [JSONValue] = [
+        .fields(["type": "RuntimeReady", "status": JSONValue.bool(true)]),
+        .fields([
+          "type": "NetworkReady", "status": JSONValue.bool(isReady),
+          "reason": isReady ? "" : "NetworkPluginNotReady",
+          "message": isReady ? "" : "Network plugin returns error: cni plugin not initialized",
+        ]),
+      ]
+      let status: JSONValue = .fields(["conditions": JSONValue.array(conditions)])
+      io.print(JSONValue.fields(["status": status]).text(pretty: true))
     case "ps": list(containers, arguments, &io, world)
     case "pods": listPods(containers, arguments, &io, world, runtime)
     case "images", "image":
@@ -80,17 +98,19 @@ struct Crictl: NodeProgram {
   private func list(
     _ all: [HostContainer], _ arguments: Arguments, _ io: inout ProgramIO, _ world: World
   ) {
-    let state = arguments["state"]?.lowercased() ?? (arguments.has("a", "all") ? nil : "running")
+    let state =
+      arguments["state"]?.lowercased() ?? (arguments.has("all", "latest") ? nil : "running")
     let shown = all.filter {
       (state ?? $0.stateName.lowercased()) == $0.stateName.lowercased()
         && arguments.selects($0.name, in: $0.pod.namespace)
         && $0.sandbox.text.hasPrefix(arguments["pod"] ?? "")
-    }
+    }.prefix(arguments.has("latest") ? 1 : .max)
+    let digits = arguments.has("no-trunc") ? 64 : 13
     if arguments.has("q", "quiet") { return io.write(shown.map { $0.id.text + "\n" }.joined()) }
     let now = world.wallClock(of: io.host)
     let rows = shown.map {
       [
-        String($0.id.text.prefix(13)), Self.id(ofImage: $0.image), Self.age(now - $0.createdAt),
+        String($0.id.text.prefix(digits)), Self.id(ofImage: $0.image), Self.age(now - $0.createdAt),
         $0.stateName, $0.name,
         String($0.attempt), String($0.sandbox.text.prefix(13)), $0.pod.name, $0.pod.namespace,
       ]

@@ -4,17 +4,22 @@ import Engine
 /// `diff FILE FILE`, in its default format.
 struct Diff: NodeProgram {
   mutating func step(_ io: inout ProgramIO, in world: inout World) {
-    guard io.arguments.count == 2, !io.arguments.contains(where: { $0.first == "-" }) else {
+    guard let arguments = io.options("q|brief") else { return }
+    guard arguments.operands.count == 2, !arguments.operands.contains("-") else {
       return io.refuse()
     }
     var texts: [[String]] = []
-    for name in io.arguments {
+    for name in arguments.operands {
       let (files, path) = (world[filesOf: io.host], io.resolve(name))
       if files.isDirectory(path) { return io.refuse("diff of folders") }
       guard let text = files[path] else {
         return io.fail("diff: \(name): No such file or directory", code: 2)
       }
       texts.append(text.lines)
+    }
+    if arguments.has("q"), texts[0] != texts[1] {
+      io.print("Files \(arguments.operands.joined(separator: " and ")) differ")
+      return io.exit(1)
     }
     guard texts.allSatisfy({ $0.count <= 2000 }) else {
       return io.refuse("diff of more than 2000 lines")

@@ -7,7 +7,7 @@ import Kubelet
 /// `df`, `free`, `uptime`, `ps`, `ss`, `netstat` and `ip`.
 struct MachineStatus: NodeProgram {
   private static let options: [String: String] = [
-    "df": "-hk", "free": "-hmgk", "uptime": "", "ps": "-auxefAw", "ss": "-ltnpua4",
+    "df": "-hkP", "free": "-hmgk", "uptime": "", "ps": "-auxefAw", "ss": "-ltnpua4",
     "netstat": "-ltnpua4", "ip": "4",
   ]
 
@@ -28,12 +28,15 @@ struct MachineStatus: NodeProgram {
     case "ss" where words.isEmpty, "netstat" where words.isEmpty:
       let rows = world.runningProcesses(on: host).flatMap { process in
         Self.addresses(of: process, in: world).map {
-          ["LISTEN", $0, "users:((\"\(process.role.name.prefix(15))\",pid=\(process.pid)))"]
+          [
+            "LISTEN", "0", "4096", $0, "*:*",
+            "users:((\"\(process.role.name.prefix(15))\",pid=\(process.pid)))",
+          ]
         }
       }
       let head = [
-        ["State", "Local Address:Port", "Process"],
-        ["LISTEN", "*:22", "users:((\"sshd\",pid=512))"],
+        ["State", "Recv-Q", "Send-Q", "Local Address:Port", "Peer Address:Port", "Process"],
+        ["LISTEN", "0", "128", "*:22", "*:*", "users:((\"sshd\",pid=512))"],
       ]
       io.print(columns: head + rows)
     case "ip" where words.first.map("address".hasPrefix) == true:

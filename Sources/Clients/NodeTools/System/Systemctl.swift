@@ -21,6 +21,15 @@ struct Systemctl: NodeProgram {
     case "daemon-reload", "daemon-reexec":
       world.reloadUnits(on: io.host)
       return io.exit()
+    case "list-unit-files":
+      let rows = units.map { unit in
+        let link = NodePath.link(enabling: unit.process.role.name)
+        return [
+          unit.name, world[filesOf: io.host].exists(link) ? "enabled" : "disabled", "enabled",
+        ]
+      }
+      io.print(columns: [["UNIT FILE", "STATE", "PRESET"]] + rows, gap: 1)
+      return io.exit()
     case "reboot", "poweroff": return Reboot.run(reboots: verb == "reboot", &io, &world)
     case "list-units":
       let rows = units.filter { !arguments.has("failed") || $0.state.active != "active" }.map {

@@ -24,36 +24,26 @@ package struct Arguments: Sendable {
     func entry(_ name: Substring) -> Substring? {
       entries.first { $0.split { "|=".contains($0) }.contains(name) }
     }
-    var rest = words.dropFirst()
-    while let word = rest.popFirst() {
-      var flag = word.drop { $0 == "-" }
-      if word == "--" {
-        operands += rest
-        return
-      } else if word.first != "-" || flag.isEmpty {
-        operands += stopsAtOperand ? [word] + rest : [word]
-        if stopsAtOperand { return }
-        continue
-      }
-      // As in `tail -5`.
-      if flag.allSatisfy(\.isDigit), program == "head" || program == "tail" { flag = "n" + flag }
-      // Go programs, find and openssl write long options with one dash.
-      let isLong = word.hasPrefix("--") || flag.count > 1 && entry(flag) != nil
-      while !flag.isEmpty {
-        let name = isLong ? flag.prefix { $0 != "=" } : flag.prefix(1)
-        flag = flag[name.endIndex...]
-        guard let found = entry(name) ?? (entries.contains("*") ? name : nil) else { return nil }
-        var value = ""
-        if isLong || found.last == "=" {
-          value =
-            !flag.isEmpty
-            ? String(flag.dropFirst(isLong ? 1 : 0))
-            : found.last == "=" ? rest.popFirst() ?? "" : ""
-          flag = ""
-        }
-        options.append((found.split { "|=".contains($0) }, value))
-      }
+    // As in `tail -5`.
+    let isCounting = program == "head" || program == "tail"
+    let typed = zip(words, words.dropFirst()).map { before, word in
+      let isCount = word.count > 1 && word.first == "-" && word.dropFirst().allSatisfy(\.isDigit)
+      return isCounting && isCount && !["-n", "-c"].contains(before)
+        ? "-n" + word.dropFirst() : word
     }
+    struct Unhandled: Error {}
+    let parsed = try? OptionParser(
+      typed, stopsAtOperand: stopsAtOperand,
+      isLong: { $0.count > 1 && entry($0) != nil },
+      meaning: { option in
+        guard
+          let found = entry(option.name[...]) ?? (entries.contains("*") ? option.name[...] : nil)
+        else { throw Unhandled() }
+        return (String(found), found.last == "=" ? nil : "")
+      }, missing: { _ in "" })
+    guard let parsed else { return nil }
+    operands = parsed.operands
+    options = parsed.options.map { ($0.name.split { "|=".contains($0) }, $0.value) }
   }
 
   /// The value of an option, under any of its names.

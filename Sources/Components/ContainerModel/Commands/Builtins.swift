@@ -35,8 +35,15 @@ extension Shell {
     } else if let status = utility(path.baseName, words) {
       process.status = status
     } else {
-      runUnknown(path)
+      runUnknown(subject(words))
     }
+  }
+
+  /// What a notice names. A user is told the options too, since those may be all that is missing.
+  func subject(_ words: [String]) -> String {
+    let isShown = process.isOnNode || isInteractive
+    return (words.prefix(1) + words.dropFirst().filter { isShown && $0.first == "-" })
+      .joined(separator: " ")
   }
 
   /// The path of a file that was mounted or written, if the command names one.

@@ -10,7 +10,7 @@ extension Shell {
 
   mutating func fileCommand(_ name: String, _ words: [String]) -> Int32? {
     switch name {
-    case "ls": return Arguments(words, "-aAdl1nhLtrS color").map { list($0) }
+    case "ls": return Arguments(words, "-aAdl1nhLtrRS color").map { list($0) }
     case "du": return Arguments(words, "-shkm").map { diskUsage($0) }
     case "chgrp" where words.count > 2:
       return fileCommand("chown", ["chown", ":" + words[1]] + words.dropFirst(2))

@@ -16,9 +16,16 @@ extension Shell {
       }
     }
     print(listing(plain, in: process.directory, arguments))
+    if arguments.has("R") {
+      folders = folders.flatMap { tree(at: $0, for: "ls") ?? [] }.filter {
+        files[resolve($0)] == .directory && (arguments.has("a", "A") || !$0.contains("/."))
+      }
+    }
     for (index, name) in folders.enumerated() {
       let path = resolve(name)
-      if operands.count > 1 { print((index > 0 || !plain.isEmpty ? "\n" : "") + name + ":\n") }
+      if operands.count > 1 || arguments.has("R") {
+        print((index > 0 || !plain.isEmpty ? "\n" : "") + name + ":\n")
+      }
       let names =
         (arguments.has("a") ? [".", ".."] : [])
         + files.children(of: path).filter { $0.first != "." || arguments.has("a", "A") }
@@ -27,7 +34,7 @@ extension Shell {
         let kibibytes = names.reduce(0) {
           $0 + files.diskUsage(of: FileSystem.resolve($1, in: path))
         }
-        print("total \(arguments.has("h") ? Self.size(kibibytes << 10) : String(kibibytes))\n")
+        print("total \(arguments.has("h") ? size(kibibytes << 10) : String(kibibytes))\n")
       }
       print(listing(names, in: path, arguments))
       if !files.isComplete(path) { writeUnknown("other files in \(name)", to: process.streams[1]) }
@@ -81,7 +88,7 @@ extension Shell {
     let group =
       (arguments.has("n") ? nil : files.groupName(attributes.group)) ?? String(attributes.group)
     let bytes = isLink ? Int64(target.utf8.count) : file?.size ?? 4096
-    let size = arguments.has("h") ? Self.size(bytes) : String(bytes)
+    let size = arguments.has("h") ? self.size(bytes) : String(bytes)
     let isOld = time.wall - attributes.modified > .seconds(180 * 86_400)
     let date = attributes.modified.formatted(isOld ? "%b %e  %Y" : "%b %e %H:%M") ?? ""
     let links = file == nil ? "2" : "1"
@@ -92,11 +99,13 @@ extension Shell {
     return "\(String(mode)) \(middle) \(date) \(name)" + (isLink ? " -> " + target : "")
   }
 
-  /// `4.0K`.
-  private static func size(_ bytes: Int64) -> String {
+  /// `4.0K`. GNU's tools drop the decimal from ten on.
+  private func size(_ bytes: Int64) -> String {
     guard let power = (1...4).last(where: { bytes >= 1 << (10 * $0) }) else { return String(bytes) }
     let tenths = (bytes * 10 + 1 << (10 * power - 1)) >> (10 * power)
-    return "\(tenths / 10).\(tenths % 10)\(Array("KMGT")[power - 1])"
+    let number =
+      tenths < 100 || isBusyBox ? "\(tenths / 10).\(tenths % 10)" : "\((tenths + 9) / 10)"
+    return number + String(Array("KMGT")[power - 1])
   }
 
   /// A path and all that is below it, as written from `name`; nil after reporting that it is missing.
@@ -122,19 +131,29 @@ extension Shell {
     return found
   }
 
-  /// With `-name` and `-type` only.
+  /// With tests that all have to hold, and no actions.
   mutating func find(_ words: [String]) -> Int32? {
-    guard let arguments = Arguments(words, "name= type="), arguments.operands.count <= 1,
+    guard let arguments = Arguments(words, "name= iname= path= type= maxdepth= mindepth= print"),
+      !arguments.operands.contains(where: ["!", "("].contains),
       ["f", "d", nil].contains(arguments["type"]),
-      let pattern = Pattern(glob: arguments["name"] ?? "*")
+      let name = Pattern(glob: arguments["name"] ?? "*"),
+      let anyCase = Pattern(glob: arguments["iname"]?.lowercased() ?? "*"),
+      let whole = Pattern(glob: arguments["path"] ?? "*"),
+      let least = Int(arguments["mindepth"] ?? "0"), let most = Int(arguments["maxdepth"] ?? "99")
     else { return nil }
-    guard let paths = tree(at: arguments.operands.first ?? ".", for: "find") else { return 1 }
-    return print(
-      String(
-        lines: paths.filter {
-          pattern.matches($0.baseName)
-            && arguments["type"] != (files[resolve($0)] == .directory ? "f" : "d")
-        }))
+    var status: Int32 = 0
+    for root in arguments.operands.isEmpty ? ["."] : arguments.operands {
+      let paths = tree(at: root, for: "find")
+      if paths == nil { status = 1 }
+      let found = (paths ?? []).filter {
+        let depth = $0.split(separator: "/").count - root.split(separator: "/").count
+        return name.matches($0.baseName) && anyCase.matches($0.baseName.lowercased())
+          && whole.matches($0) && depth >= least && depth <= most
+          && arguments["type"] != (files[resolve($0)] == .directory ? "f" : "d")
+      }
+      print(String(lines: found))
+    }
+    return status
   }
 
   mutating func diskUsage(_ arguments: Arguments) -> Int32 {
@@ -152,7 +171,7 @@ extension Shell {
         }
         let text =
           arguments.has("h")
-          ? Self.size(sum << 10) : String(arguments.has("m") ? (sum + 1023) >> 10 : sum)
+          ? size(sum << 10) : String(arguments.has("m") ? (sum + 1023) >> 10 : sum)
         print("\(text)\t\(path)\n")
       }
     }

@@ -118,11 +118,11 @@ extension Shell {
     } else if utilities.writers.contains(name)
       || name == "sed" && rest.contains(where: { $0.hasPrefix("-i") })
     {
-      if isUserCommand { assume(name) } else { remark(name) }
+      if isUserCommand { assume(subject([name] + rest)) } else { remark(name) }
       forgetFiles()
     } else if utilities.readers.contains(name) {
-      assume(name)
-      writeUnknown(name, to: process.streams[1])
+      assume(subject([name] + rest))
+      writeUnknown(subject([name] + rest), to: process.streams[1])
     } else {
       return nil
     }

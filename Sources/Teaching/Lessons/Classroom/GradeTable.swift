@@ -18,17 +18,9 @@ public struct GradeTable: Sendable {
       let rows: [[String]] =
         [[book.lesson.id] + Self.columns(book.lesson)]
         + book.rows.map { [$0.learner.escapingControls] + $0.cells.map { $0.isEmpty ? "-" : $0 } }
-      return [""] + Self.aligned(rows)
+      return [""] + TextTable.lines(rows, gap: 2)
     }
     return tables + ["Q: prediction, * if right. T: task solved, (s) if the solution was seen."]
-  }
-
-  public static func aligned(_ rows: [[String]]) -> [String] {
-    let widths: [Int] = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
-    return rows.map { row in
-      zip(row, widths).dropLast().map { $0 + String(repeating: " ", count: $1 + 2 - $0.count) }
-        .joined() + (row.last ?? "")
-    }
   }
 
   /// One line for each learner, with the columns of all lessons side by side.

@@ -36,7 +36,7 @@ package enum NodeCommand: Sendable {
       return .remove(name)
     default:
       guard words.first == "kubeadm" else { return nil }
-      throw Problem(message: "expected kubeadm join [--control-plane] or kubeadm reset NAME")
+      throw Problem(message: "kubeadm runs on the nodes, as in: ssh NODE kubeadm token list")
     }
   }
 

@@ -1,0 +1,92 @@
+import Basics
+import Engine
+import Etcdctl
+import KubeAPI
+import NodeOS
+import Scenarios
+import Testing
+
+/// Whatever is declared to act must make a difference.
+struct ActingSettingsTests {
+  private static let values = [
+    "heartbeat-interval": "150", "pre-vote": "false", "election-timeout": "2000",
+    "snapshot-count": "20",
+    "snapshot-catchup-entries": "1", "experimental-initial-corrupt-check": "true",
+    "strict-reconfig-check": "false",
+    "feature-gates": "InitialCorruptCheck=true", "quota-backend-bytes": "200000",
+    "leader-elect-lease-duration": "40s",
+    "node-monitor-grace-period": "20s", "request-timeout": "1s",
+    "node-lease-duration-seconds": "20",
+  ]
+
+  /// What happens in a run with failures. Without kube-system, no flag is visible in an object.
+  private static func outcome(_ flags: [ClusterSpec.ComponentFlag]) -> [String] {
+    var spec = ClusterSpec(masters: 3, workers: 2)
+    (spec.hasKubeSystem, spec.flags) = (false, flags)
+    var world = World(spec)
+    world.powerOn()
+    world.advance(to: .zero + .seconds(40))
+    var seen = [
+      "create deployment web --image=nginx --replicas=40", "run crash --image=busybox -- false",
+    ].map {
+      world.kubectl($0, for: .seconds(5)).text
+    }
+    func change(_ input: Input, then seconds: Int) {
+      _ = try? world.apply(input)
+      world.advance(to: world.now + .seconds(seconds))
+      seen.append("\(world.events) \(world.store?.revision ?? 0)")
+    }
+    change(.fail(Fault(.host("master-1"))), then: 30)
+    var addition = EtcdctlInvocation(line: "member add extra --peer-urls=https://extra:2380")
+    world.run(&addition, for: .seconds(10))
+    seen.append(addition.errorOutput)
+    change(.healAll, then: 20)
+    change(.fail(Fault(.host("worker-2"))), then: 60)
+    seen.append(world.kubectl("get pods -o yaml", for: .seconds(5)).text)
+    for name in ["master-1", "master-2"] {
+      change(.fail(Fault(.process(host: name, name: "etcd"))), then: 1)
+    }
+    seen.append(world.kubectl("create namespace late", for: .seconds(10)).text + "\(world.now)")
+    return seen
+  }
+
+  /// The settings that others need in order to show.
+  private static let base = ["etcd.snapshot-count=100", "kubelet.event-qps=1"].compactMap(
+    ClusterSpec.ComponentFlag.init)
+  private static let usual = outcome(base)
+
+  /// The error for an unknown flag lists those that act.
+  private static let acting =
+    [
+      "etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager",
+      "cloud-controller-manager",
+    ].flatMap { name in
+      let list =
+        ClusterSpec.ComponentFlag(name + ".x=")?.problem?.split(separator: "expected ").last ?? ""
+      return list.split(separator: ", ").map { "\(name).\($0)" }
+    } + ClusterSpec.ComponentFlag.kubeletFields.map { "kubelet." + $0.value }
+
+  @Test(arguments: acting)
+  func aFlagChangesTheRun(name: String) throws {
+    let flag = try #require(ClusterSpec.ComponentFlag(name + "="))
+    let candidates = (Self.values[flag.name].map { [$0] } ?? ["2", "2s"]).compactMap {
+      ClusterSpec.ComponentFlag("\(name)=\($0)")
+    }
+    let changed = try #require(candidates.first { $0.problem == nil })
+    let isSame = Self.outcome(Self.base + [changed]) == Self.usual
+    #expect(!isSame)
+  }
+
+  @Test func anOptionThatNoCommandHandlesIsRefused() throws {
+    let commands = [
+      "ls", "cat /etc/hosts", "grep x /etc/hosts", "find /etc", "sort /etc/hosts", "curl localhost",
+      "df", "ps", "ss",
+      "systemctl status kubelet", "journalctl", "crictl ps", "kubeadm token list", "apt-get update",
+      "diff a b",
+      "scp a b", "ssh worker-1", "iptables-save", "openssl x509", "sysctl", "swapon",
+    ]
+    try expectPasses(
+      commands.map { "- {ssh: master-1, run: \($0) --nonsense || true, output: not simulated}" }
+        .joined(separator: "\n"))
+  }
+}
