@@ -6,6 +6,12 @@ public struct FileStatus {
 
   /// Nil if nothing is there; `errno` then says why.
   public init?(_ path: String) {
+    guard !HostFiles.isSealed else {
+      errno = ENOENT
+      guard let bytes = HostFiles.bytes(at: path) else { return nil }
+      (info.st_mode, info.st_size) = (S_IFREG, off_t(bytes.count))
+      return
+    }
     // The C library would silently use the part before a NUL.
     errno = EINVAL
     guard !path.utf8.contains(0), stat(path, &info) == 0 else { return nil }
@@ -42,6 +48,7 @@ public struct FileStatus {
   /// The owner of the symbolic link at `path`; nil if it is not a link.
   public static func linkOwner(_ path: String) -> uid_t? {
     var info: stat = stat()
-    return lstat(path, &info) == 0 && info.st_mode & S_IFMT == S_IFLNK ? info.st_uid : nil
+    return !HostFiles.isSealed && lstat(path, &info) == 0 && info.st_mode & S_IFMT == S_IFLNK
+      ? info.st_uid : nil
   }
 }

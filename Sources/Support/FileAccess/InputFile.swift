@@ -7,6 +7,10 @@ public enum InputFile {
 
   /// The bytes at `path`; `-` is standard input.
   public static func read(_ path: String, limit: Int = 16 << 20) throws(FileProblem) -> [UInt8] {
+    guard !HostFiles.isSealed else {
+      guard let bytes = HostFiles.bytes(at: path) else { throw FileProblem(path, code: ENOENT) }
+      return bytes
+    }
     let status = FileStatus(path)
     guard path == "-" || status != nil else { throw FileProblem(path) }
     let file: Descriptor = try Descriptor(

@@ -18,6 +18,8 @@ public struct OutputFile: Sendable {
     self.path = path
     self.type = type
     self.force = force
+    if HostFiles.isSealed, type.name == OutputType.snapshot.name { return }
+    try HostFiles.requireHost(for: path)
     if !force, let status: FileStatus = FileStatus(path), status.isRegular,
       inputs.contains(where: {
         status.isSameFile(as: $0 == "-" ? FileStatus(descriptor: STDIN_FILENO) : FileStatus($0))
@@ -33,6 +35,7 @@ public struct OutputFile: Sendable {
   /// Writes the whole file, or leaves the old one untouched. A replaced file keeps its mode,
   /// unless `resetsMode` is set.
   public func write(_ bytes: [UInt8], resetsMode: Bool = false) throws(FileProblem) {
+    guard !HostFiles.isSealed else { return try HostFiles.store(bytes, at: path) }
     let target: String = Paths.canonical(path)
     switch try destination() {
     case .new,
@@ -72,6 +75,7 @@ public struct OutputFile: Sendable {
 
   /// Runs again before each write, because the file may have changed since the start.
   private func destination() throws(FileProblem) -> Destination {
+    try HostFiles.requireHost(for: path)
     if !type.isPrivate, let number: Int32 = ["/dev/stdout": 1, "/dev/stderr": 2][path] {
       return .inherited(number)
     }

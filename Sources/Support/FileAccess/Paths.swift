@@ -6,6 +6,7 @@ public enum Paths {
 
   /// Expands a leading `~/` or `$TMPDIR/`, as a shell would.
   public static func expanded(_ name: String) -> String {
+    guard !HostFiles.isSealed else { return name }
     if name.hasPrefix("~/") {
       let home: String =
         ProcessInfo.processInfo.environment["HOME"]
@@ -34,7 +35,8 @@ public enum Paths {
 
   /// The absolute path without links, `.` or `..`. The last component need not exist.
   public static func canonical(_ path: String) -> String {
-    resolved(path) ?? resolved(folder(of: path)).map { join($0, name(of: path)) }
+    guard !HostFiles.isSealed else { return HostFiles.key(path) }
+    return resolved(path) ?? resolved(folder(of: path)).map { join($0, name(of: path)) }
       ?? URL(fileURLWithPath: path).standardized.path
   }
 
@@ -47,7 +49,8 @@ public enum Paths {
 
   /// The sorted names in a folder; empty if it cannot be listed.
   public static func names(in folder: String) -> [String] {
-    ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted()
+    HostFiles.isSealed
+      ? [] : ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted()
   }
 
   private static func resolved(_ path: String) -> String? {

@@ -23,6 +23,7 @@ public struct PrivateFolder: Sendable {
   }
 
   public func create() throws(FileProblem) {
+    try HostFiles.requireHost(for: path)
     if FileStatus(path) == nil {
       let parent = Paths.folder(of: path)
       if parent != path, FileStatus(parent) == nil { try PrivateFolder(parent).create() }

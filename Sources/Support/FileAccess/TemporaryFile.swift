@@ -15,6 +15,7 @@ public final class TemporaryFile {
   /// - Parameter shown: the name that errors use.
   init(prefix: String, suffix: String, mode: mode_t, for shown: String) throws(FileProblem) {
     let path: String = prefix + String(UInt64.random(in: 0..<1 << 50), radix: 36) + suffix
+    try HostFiles.requireHost(for: shown)
     // With O_EXCL, open fails on any existing name, a symbolic link included.
     descriptor = try Descriptor(
       open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode), path: shown)

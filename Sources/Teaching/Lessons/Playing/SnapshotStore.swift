@@ -1,3 +1,4 @@
+import FileAccess
 import Platform
 
 /// The etcd snapshots that a lesson has saved. They are kept in memory, so a lesson leaves no files
@@ -8,7 +9,9 @@ struct SnapshotStore: Sendable {
   /// Calls `run` with an etcd command whose snapshot file is redirected to a temporary directory.
   /// Its second argument is that directory's prefix, or nil if nothing was redirected.
   mutating func redirect(_ words: [String], _ run: ([String], String?) throws -> Void) throws {
-    guard let verb: Int = words.firstIndex(of: "snapshot"), verb + 2 < words.count,
+    // A sealed process keeps all its snapshots in memory.
+    guard !HostFiles.isSealed, let verb: Int = words.firstIndex(of: "snapshot"),
+      verb + 2 < words.count,
       words[verb + 1] == "save" || files[words[verb + 2]] != nil, !words[verb + 2].hasPrefix("-")
     else { return try run(words, nil) }
     let name: String = words[verb + 2]

@@ -1,3 +1,4 @@
+import FileAccess
 import Basics
 import ContainerModel
 import Etcdctl
@@ -26,7 +27,7 @@ extension ClusterSession {
     }
     switch command.route {
     case .etcdctl(let words, let input):
-      let invocation = EtcdctlInvocation(words, input: input, files: user?.files ?? snapshotFiles)
+      let invocation = EtcdctlInvocation(words, input: input, files: user?.files ?? FileScope())
       if !isConfirmed, let question = question(before: invocation, line) {
         return emit(.needsConfirmation(question))
       }
