@@ -9,6 +9,12 @@ static const char resources[] = {
 static const char kube_system[] = {
 #embed "data/kube-system.json" suffix(, 0)
 };
+static const char gateway_api[] = {
+#embed "data/gateway-api.yaml" suffix(, 0)
+};
+static const char flannel[] = {
+#embed "data/flannel.yaml" suffix(, 0)
+};
 static const char time_zones[] = {
 #embed "data/time-zones.txt" suffix(, 0)
 };
@@ -47,6 +53,8 @@ static const char descriptions[] = {
 
 EMBED(resources, "resources.json");
 EMBED(kube_system, "kube-system.json");
+EMBED(gateway_api, "gateway-api.yaml");
+EMBED(flannel, "flannel.yaml");
 EMBED(time_zones, "time-zones.txt");
 EMBED(essential_types, "essential-types.txt");
 EMBED(other_types, "other-types.txt");
@@ -61,6 +69,8 @@ EMBED(descriptions, "descriptions.txt");
 
 const char *kube_data_resources(void) { return resources; }
 const char *kube_data_kube_system(void) { return kube_system; }
+const char *kube_data_gateway_api(void) { return gateway_api; }
+const char *kube_data_flannel(void) { return flannel; }
 const char *kube_data_time_zones(void) { return time_zones; }
 const char *kube_data_essential_types(void) { return essential_types; }
 const char *kube_data_other_types(void) { return other_types; }

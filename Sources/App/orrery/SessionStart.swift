@@ -47,7 +47,7 @@ struct SessionStart {
     let (name, files) = work.resume ? (files.first, []) : (nil, files)
     let input = InputFiles(
       files, cluster: cluster, options: manifests,
-      fallback: files.isEmpty && !work.empty && cluster.like == nil
+      fallback: files.isEmpty && !work.empty && cluster.like == nil && !cluster.bare
         ? DemoApplication.manifests : [], asksFirst: asksFirst)
     (scenario, inputPaths, source) = (input.scenario, input.paths, input.source)
     manifestSteps = input.manifestSteps

@@ -13,6 +13,8 @@ public struct ControllerManager: Sendable, Digestible {
     public var nodeLifecycle = NodeLifecycleConfig()
     /// `--cluster-cidr`; kubeadm's pod network. A large cluster needs a larger one.
     public var clusterCIDR = CIDR(base: 10 << 24 | 244 << 16, prefix: 16)
+    /// Without a cloud controller manager, this one runs the built-in proxy's controllers.
+    public var runsProxyControllers: Bool = false
     /// `--node-cidr-mask-size`
     public var nodeCIDRMaskSize = 24
     /// `--allocate-node-cidrs`
@@ -88,6 +90,7 @@ public struct ControllerManager: Sendable, Digestible {
       TTLController(),
       APIServiceController(),
     ]
+    if config.runsProxyControllers { controllers += [IngressController(), GatewayController()] }
     if config.allocateNodeCIDRs {
       controllers.append(
         NodeIPAMController(cluster: config.clusterCIDR, maskSize: config.nodeCIDRMaskSize))

@@ -47,6 +47,8 @@ public struct ClusterSpec: Sendable, Equatable {
   public var startTime: Timestamp = .powerOn
   public var version: KubernetesVersion = .latest
   public var like: LocalCluster?
+  /// The machines start with only an operating system.
+  public var isBare: Bool = false
   /// Image profiles, in addition to the built-in ones.
   public var images: [JSONValue] = []
   public var preload: Preload = Preload()
@@ -81,6 +83,16 @@ public struct ClusterSpec: Sendable, Equatable {
     add(.master, "master", masters)
     if etcd == .external { add(.etcd, "etcd", etcdMembers) }
     add(.worker, "worker", workers)
+  }
+
+  public var hasCloud: Bool { !isBare && like != .kubeadm }
+
+  /// Why these settings cannot go together.
+  public var problem: String? {
+    guard isBare else { return nil }
+    return etcd == .stacked && hasKubeSystem && preload.isEmpty && machines.count <= 20
+      ? nil
+      : "bare machines: expected at most 20, with stacked etcd, kube-system and nothing preloaded"
   }
 
   public var masters: [Machine] { machines.filter { $0.role == .master } }

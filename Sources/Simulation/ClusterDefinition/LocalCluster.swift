@@ -3,6 +3,8 @@ import KubeAPI
 /// A tool whose clusters books and courses assume.
 public enum LocalCluster: String, Sendable {
   case kind, minikube
+  /// The usual exam cluster.
+  case kubeadm
 
   /// Gives the masters and workers the tool's node names.
   public func rename(_ machines: inout [ClusterSpec.Machine]) {
@@ -10,6 +12,12 @@ public enum LocalCluster: String, Sendable {
     for index in machines.indices where machines[index].role != .etcd {
       let isMaster = machines[index].role == .master
       if isMaster { masters += 1 } else { workers += 1 }
+      guard self != .kubeadm else {
+        let (stem, number) = isMaster ? ("controlplane", masters) : ("node", workers)
+        machines[index].name =
+          isMaster && number == 1 ? stem : "\(stem)\(number < 10 ? "0" : "")\(number)"
+        continue
+      }
       let number = self == .minikube ? masters + workers : isMaster ? masters : workers
       let stem = self == .minikube ? "minikube" : isMaster ? "kind-control-plane" : "kind-worker"
       let separator = self == .kind ? "" : number < 10 ? "-m0" : "-m"
@@ -31,6 +39,6 @@ public enum LocalCluster: String, Sendable {
 
 extension ClusterSpec {
   package var taintsMasters: Bool {
-    like == nil || like == .kind && machines.contains { $0.role == .worker }
+    like == nil || like == .kubeadm || like == .kind && machines.contains { $0.role == .worker }
   }
 }

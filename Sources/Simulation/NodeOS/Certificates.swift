@@ -18,7 +18,7 @@ package struct NodeCertificate: Sendable, Equatable {
     return Self.armour("CERTIFICATE", fields.joined(separator: "\n"))
   }
 
-  static func armour(_ label: String, _ content: String) -> String {
+  package static func armour(_ label: String, _ content: String) -> String {
     var (lines, rest) = (["-----BEGIN \(label)-----"], Base64.encode(content.utf8)[...])
     while !rest.isEmpty {
       lines.append(String(rest.prefix(64)))

@@ -45,7 +45,8 @@ extension NodeSystem {
     guard var pod = KubeadmManifests.staticPods.first(where: { $0.metadata.name == role.name })
     else { return nil }
     let flags = spec.flags.filter { $0.component == role.name }.map { "--\($0.name)=\($0.value)" }
-    pod.spec.containers[0].command = pod.spec.containers[0].command.map(expand) + flags
+    pod.spec.containers[0].command =
+      pod.spec.containers[0].command.filter(applies).map(expand) + flags
     pod.spec.containers[0].image = expand(pod.spec.containers[0].image)
     return pod
   }
@@ -55,8 +56,19 @@ extension NodeSystem {
       return (try? APIObject(json: JSONParser.parse(expand(object.json().text())))) ?? object
     }
     guard var map = object.configMap else { return object }
-    for entry in map.data.entries { map.data[entry.key] = expand(entry.value) }
+    for entry in map.data.entries {
+      let lines = entry.value.split(separator: "\n", omittingEmptySubsequences: false)
+      map.data[entry.key] = expand(lines.filter { applies(String($0)) }.joined(separator: "\n"))
+    }
     return map.boxed
+  }
+
+  /// Whether this cluster has what a flag or a setting is about.
+  private func applies(_ line: String) -> Bool {
+    if line == "--cloud-provider=external" { return spec.hasCloud }
+    if line.hasPrefix("controlPlaneEndpoint:") { return setup.isEndpointStable }
+    return setup.podNetwork != nil
+      || line != "--allocate-node-cidrs=true" && !line.hasSuffix("$PODS")
   }
 
   private func expand(_ text: String) -> String {
@@ -74,7 +86,7 @@ extension NodeSystem {
     case "IP": ip
     case "ENDPOINT": setup.endpoint
     case "VERSION": version.description
-    case "PODS": setup.podNetwork
+    case "PODS": setup.podNetwork ?? ""
     case "ETCD": setup.etcdServers
     case "KUBELET": kubeletConfiguration
     default: preconditionFailure("kube-system.json uses the unknown variable \(variable)")

@@ -12,6 +12,8 @@ package enum NodePath {
 
   package static func manifest(of name: String) -> String { "\(manifests)/\(name).yaml" }
 
+  package static func unit(_ name: String) -> String { "/usr/lib/systemd/system/\(name).service" }
+
   /// The link that makes systemd start a service at boot.
   package static func link(enabling unit: String) -> String {
     "/etc/systemd/system/multi-user.target.wants/\(unit).service"

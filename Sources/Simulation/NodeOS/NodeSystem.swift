@@ -15,13 +15,16 @@ package struct NodeSystem: Sendable {
   /// What kubeadm fills into its templates.
   package struct Setup: Sendable {
     package var version: KubernetesVersion
-    package var podNetwork: String
+    package var podNetwork: String?
+    package var isEndpointStable: Bool
     package var etcdServers: String
     package var endpoint: String
 
     package init(
-      version: KubernetesVersion, podNetwork: String, etcdServers: String, endpoint: String
+      version: KubernetesVersion, podNetwork: String?, etcdServers: String, endpoint: String,
+      isEndpointStable: Bool
     ) {
+      self.isEndpointStable = isEndpointStable
       (self.version, self.podNetwork) = (version, podNetwork)
       (self.etcdServers, self.endpoint) = (etcdServers, endpoint)
     }

@@ -11,7 +11,11 @@ package struct NodePackage: Sendable {
 
   package let name: String
   package var version: KubernetesVersion
-  package var isHeld: Bool = true
+  package var isHeld: Bool
+
+  package init(name: String, version: KubernetesVersion, isHeld: Bool = true) {
+    (self.name, self.version, self.isHeld) = (name, version, isHeld)
+  }
 
   package var text: String {
     "Package: \(name)\nStatus: \(isHeld ? "hold" : "install") ok installed\n"
@@ -27,7 +31,8 @@ extension NodeSystem {
   /// A package whose entry is damaged has the version that the machine was set up with.
   package func packages() -> [NodePackage] {
     let lines = files[NodePackage.statusPath]?.lines ?? []
-    return NodePackage.names.map { name in
+    return NodePackage.names.filter { !spec.isBare || lines.contains("Package: " + $0) }.map {
+      name in
       let entry = lines.drop { $0 != "Package: " + name }.prefix(3)
       let version = entry.last.flatMap { KubernetesVersion(String($0.trimmingPrefix("Version: "))) }
       return NodePackage(
@@ -43,6 +48,7 @@ extension NodeSystem {
   mutating func installPackages() {
     let status = NodePackage.names.map { NodePackage(name: $0, version: version).text }
     files.write(status.joined(), to: NodePackage.statusPath, at: installedAt)
+    files.write("simulated\n", to: "/etc/apt/keyrings/kubernetes-apt-keyring.gpg", at: installedAt)
     files.write(
       "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] "
         + NodePackage.repository(of: version.series) + "/ /\n", to: NodePackage.sourcesPath,

@@ -4,7 +4,8 @@
 // In teaching order. A new lesson also needs its #embed below.
 #define LESSONS(X)                                                \
   X(tour) X(L01) X(L02) X(L03) X(L04) X(L05) X(L06) X(L07) X(L08) X(L09) \
-  X(L10) X(L11) X(L12) X(L13) X(L14) X(L15) X(L16) X(L17) X(L18) X(L19) X(L20) X(L21) X(L22)
+  X(L10) X(L11) X(L12) X(L13) X(L14) X(L15) X(L16) X(L17) X(L18) X(L19) X(L20) X(L21) X(L22) \
+  X(L23) X(L24)
 
 #if defined(__has_embed)
 #pragma clang diagnostic ignored "-Wc23-extensions"
@@ -74,6 +75,12 @@ static const unsigned char L19[] = {
 };
 static const unsigned char L20[] = {
 #embed "data/L20.yaml" suffix(, 0)
+};
+static const unsigned char L23[] = {
+#embed "data/L23.yaml" suffix(, 0)
+};
+static const unsigned char L24[] = {
+#embed "data/L24.yaml" suffix(, 0)
 };
 static const unsigned char L22[] = {
 #embed "data/L22.yaml" suffix(, 0)

@@ -48,7 +48,10 @@ package struct IngressRoute: Sendable {
 
   /// Nil if the backend is another kind of resource.
   package var service: ObjectKey? {
-    backend["service"].map { ObjectKey(namespace: ingress.namespace, name: $0.string("name")) }
+    backend["service"].map {
+      ObjectKey(
+        namespace: $0["namespace"]?.stringValue ?? ingress.namespace, name: $0.string("name"))
+    }
   }
 
   package var port: IntOrString {
@@ -87,6 +90,31 @@ package struct IngressRoute: Sendable {
       host.isEmpty ? 0 : host.hasPrefix("*") ? 1 : 2, pathType == nil ? -1 : path.count,
       pathType == "Exact" ? 1 : 0
     )
+  }
+}
+
+extension IngressRoute {
+  /// A backend of an HTTPRoute's rule.
+  package init(_ reference: JSONValue, of rule: HTTPRule) {
+    let key = GatewayRules.key(reference, from: rule.route)
+    let port: JSONValue = .fields(["number": reference["port"] ?? .null])
+    let service: JSONValue = .fields(["name": key.name, "namespace": key.namespace, "port": port])
+    self.init(
+      ingress: rule.route.key, host: rule.route.spec.strings("hostnames").first ?? "",
+      path: rule.text,
+      pathType: "", backend: .fields(["service": service]))
+  }
+}
+
+extension APIObject {
+  /// The Services that an Ingress or an HTTPRoute sends requests to.
+  package var routedServices: [ObjectKey] {
+    guard kind == .httpRoute else {
+      return view(as: Ingress.self)?.routes.compactMap(\.service) ?? []
+    }
+    return HTTPRule.all(of: self).flatMap(\.backends).map {
+      GatewayRules.key($0.reference, from: self)
+    }
   }
 }
 

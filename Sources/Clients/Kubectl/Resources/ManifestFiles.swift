@@ -20,6 +20,15 @@ struct ManifestFiles {
     }
     let isStrict = try Self.isStrict(arguments)
     for file in files {
+      if let text = Downloads.text(at: file) {
+        problems.standIns.append(file)
+        objects +=
+          ManifestStream(
+            Array(text.utf8), of: file, isValidated: false, registry: arguments.context.registry,
+            &problems
+          ).objects
+        continue
+      }
       guard !file.hasPrefix("http://"), !file.hasPrefix("https://") else {
         throw KubectlProblem(
           message: "error: there is no network beyond this simulation; -f takes files and folders, "
@@ -170,6 +179,10 @@ struct FileProblems {
   /// Simulated kinds that were requested with the wrong version or letter case.
   private var misnamed: [ResourceKind] = []
 
+  /// The URLs that were answered with Orrery's own manifests.
+  var standIns: [String] = []
+  private var lacksGatewayAPI: Bool = false
+
   mutating func add(_ failure: KubectlIO.Failure) { failures.append(failure) }
 
   mutating func add(_ problem: ManifestProblem, _ registry: ResourceRegistry) {
@@ -178,6 +191,8 @@ struct FileProblems {
     let name = problem.objectKind.lowercased()
     if let meant = registry.kinds.first(where: { $0.kind.lowercased() == name }) {
       if !misnamed.contains(meant) { misnamed.append(meant) }
+    } else if GatewayRules.kinds.contains(where: { $0.kind == problem.objectKind }) {
+      lacksGatewayAPI = true
     }
   }
 
@@ -185,7 +200,17 @@ struct FileProblems {
 
   /// Prints kubectl's errors, and the served version of each kind in `misnamed`.
   func say(_ io: inout KubectlIO) {
+    for url in standIns {
+      io.warn(
+        "[orrery] nothing was downloaded: this is Orrery's stand-in for "
+          + url.split(separator: "/").suffix(1).joined())
+    }
     io.failAll(failures)
+    if lacksGatewayAPI {
+      io.fail(
+        atEnd: .remark(
+          "this installs them, with no download: kubectl apply -f " + Downloads.gatewayAPI))
+    }
     for kind in misnamed {
       io.fail(atEnd: .remark("\(kind.kind) is in apiVersion \(kind.apiVersion)"))
     }

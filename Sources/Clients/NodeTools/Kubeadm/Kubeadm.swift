@@ -44,10 +44,14 @@ extension Procedure.Run {
       print(newToken(world))
     } else if try options(of: "certs certificate-key") != nil {
       print(newCertificateKey(world))
-    } else if let options = try options(
-      of: "init phase upload-certs", "kubeconfig= upload-certs certificate-key=")
-    {
-      try uploadCertificates(options, &world)
+    } else if let options = try options(of: "init phase", Self.initOptions + checked, operands: 2) {
+      try initialize(phase: options.operands, options, &world)
+    } else if let options = try options(of: "init", Self.initOptions + " skip-phases=" + checked) {
+      try initialize(phase: nil, options, &world)
+    } else if try options(of: "config images list") ?? options(of: "config images pull") != nil {
+      for image in images(world) {
+        print((words[2] == "pull" ? "[config/images] Pulled " : "") + image)
+      }
     } else if let options = try options(of: "certs check-expiration", "kubeconfig=") {
       readConfigurationIfPossible(for: "check-expiration", options, world)
       then { $0.checkExpiration($1) }
@@ -67,7 +71,9 @@ extension Procedure.Run {
       of: "upgrade apply", "yes|y force|f " + upgrading, operands: 1)
     {
       try applyUpgrade(options, world)
-    } else if let options = try options(of: "upgrade node", upgrading) {
+    } else if let options = try options(of: "upgrade node phase", upgrading, operands: 2)
+      ?? options(of: "upgrade node", upgrading)
+    {
       try upgradeNode(options, world)
     } else if ["token", "certs", "upgrade"].contains(words.joined(separator: " ")) {
       print(Self.usage)
@@ -85,12 +91,15 @@ extension Procedure.Run {
       kubeadm version [-o short|json|yaml]
       kubeadm token create [--ttl 24h] [--print-join-command [--certificate-key KEY]]
       kubeadm token list | delete TOKEN | generate
-      kubeadm init phase upload-certs --upload-certs
+      kubeadm init [--pod-network-cidr CIDR] [--control-plane-endpoint ADDRESS] [--upload-certs]
+                   [--config FILE] [--skip-phases PHASES]
+      kubeadm init phase PHASE [all | PART]
+      kubeadm config images list | pull
       kubeadm join ADDRESS --token TOKEN --discovery-token-ca-cert-hash HASH
                    [--control-plane --certificate-key KEY]
       kubeadm reset [-f]
       kubeadm certs check-expiration | renew all | renew NAME
-      kubeadm upgrade plan | apply VERSION [-y] [--force] | node
+      kubeadm upgrade plan | apply VERSION [-y] [--force] | node [phase PHASE]
     """
 
   private mutating func printVersion(as format: String?, _ world: World) throws {

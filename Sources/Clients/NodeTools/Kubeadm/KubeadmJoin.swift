@@ -25,7 +25,7 @@ extension Procedure.Run {
     (phase, client) = ("preflight", ("https://" + address, nil))
     print("[preflight] Running pre-flight checks")
     let isMaster = world.hosts[host].role == .master
-    try report(preflight: leftovers(isMaster: isMaster, world), options)
+    try checkMachine(isMaster: isMaster, options, world)
     guard options.isSet("control-plane") == isMaster else {
       throw Procedure.Stop.unsimulated(
         "a change of role; this machine joins \(isMaster ? "with" : "without") --control-plane")
@@ -34,17 +34,44 @@ extension Procedure.Run {
     readConfiguration(for: "preflight") { run, world, configuration in
       let kubelet = Self.kubeletSkew(on: run.host, from: configuration.version, world)
       try run.report(preflight: kubelet.map { [("KubeletVersion", $0)] } ?? [], options)
+      guard !isMaster || configuration.text.contains("controlPlaneEndpoint") else {
+        throw run.failure(
+          "\nOne or more conditions for hosting a new control plane instance is not satisfied.\n\n"
+            + "unable to add a new control plane instance to a cluster that doesn't have a stable "
+            + "controlPlaneEndpoint address")
+      }
       if isMaster { try run.prepareControlPlane(key: options["certificate-key"], world) }
       run.startKubelet(at: configuration.version, isMaster: isMaster)
     }
   }
 
-  private func leftovers(isMaster: Bool, _ world: World) -> [(check: String, text: String)] {
+  /// The preflight checks of `init` and `join`.
+  mutating func checkMachine(isMaster: Bool, _ options: Arguments, _ world: World) throws {
     let files = world[filesOf: host]
     var errors: [(check: String, text: String)] = []
     func name(_ path: String) -> String { String(path.map { $0 == "/" ? "-" : $0 }) }
     if world.process(.containerRuntime, on: host)?.isRunning != true {
       errors.append(("CRI", "could not connect to the container runtime"))
+    }
+    if files[NodePath.forwarding] != "1\n" {
+      errors.append(
+        (
+          "FileContent-" + name(NodePath.forwarding),
+          NodePath.forwarding + " contents are not set to 1"
+        ))
+    }
+    if world[systemOf: host].hasSwap {
+      warn(
+        "\t[WARNING Swap]: swap is supported for cgroup v2 only. The kubelet must be properly "
+          + "configured to use swap, or disable swap on the node")
+    }
+    if !files.exists(NodePath.unit("kubelet")) {
+      errors.append(
+        ("KubeletVersion", "couldn't get kubelet version: executable file not found in $PATH"))
+    } else if !files.exists(NodePath.link(enabling: "kubelet")) {
+      warn(
+        "\t[WARNING Service-kubelet]: kubelet service is not enabled, please run 'systemctl enable kubelet.service'"
+      )
     }
     if isMaster, !files.files(in: NodePath.manifests).isEmpty {
       errors.append(
@@ -57,7 +84,7 @@ extension Procedure.Run {
     if world.process(.kubelet, on: host)?.isAlive == true {
       errors.append(("Port-10250", "Port 10250 is in use"))
     }
-    return errors
+    try report(preflight: errors, options)
   }
 
   /// Why the installed kubelet must not run against this control plane.

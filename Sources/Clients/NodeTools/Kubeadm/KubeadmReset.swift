@@ -43,6 +43,7 @@ extension Procedure.Run {
     print("[reset] Stopping the kubelet service")
     if let kubelet = world.process(.kubelet, on: host) {
       world.stopService(kubelet.id, cause: cause)
+      world.retireService(kubelet.id)
     }
     world.removeContainers(on: host, cause: cause)
     let folders = [NodePath.manifests, "/var/lib/kubelet", NodePath.pki]

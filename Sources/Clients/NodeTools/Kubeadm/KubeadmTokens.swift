@@ -28,7 +28,12 @@ extension Procedure.Run {
   func newCertificateKey(_ world: World) -> String { Self.digest("\(randomBytes(world))") }
 
   static func authorityHash(_ world: World) -> String {
-    "sha256:" + digest("ca \(world.spec.seed)")
+    "sha256:" + digest(publicKey(of: "kubernetes", world))
+  }
+
+  /// What stands for the public key of a certificate with this subject.
+  static func publicKey(of subject: String, _ world: World) -> String {
+    "\(subject == "kubernetes" ? "ca" : subject) \(world.spec.seed)"
   }
 
   static func digest(_ text: String) -> String {
@@ -47,15 +52,30 @@ extension Procedure.Run {
   }
 
   mutating func createToken(_ options: Arguments, _ world: inout World) throws {
-    let (token, text) = (options.operands.first ?? newToken(world), options["ttl"] ?? "24h")
+    let token = options.operands.first ?? newToken(world)
+    guard options["certificate-key"] == nil || options.isSet("print-join-command") else {
+      throw failure("cannot use --certificate-key without --print-join-command")
+    }
+    try store(token: token, lifetime: options["ttl"], options, world)
+    thenPrint(
+      options.isSet("print-join-command")
+        ? joinCommand(token, key: options["certificate-key"], world) : token)
+  }
+
+  func joinCommand(_ token: String, key: String?, _ world: World) -> String {
+    "kubeadm join \(client.server.trimmingPrefix("https://")) --token \(token) "
+      + "--discovery-token-ca-cert-hash \(Self.authorityHash(world))"
+      + (key.map { " --control-plane --certificate-key " + $0 } ?? "")
+  }
+
+  mutating func store(token: String, lifetime: String?, _ options: Arguments, _ world: World) throws
+  {
+    let text = lifetime ?? "24h"
     guard let (id, secret) = Self.parts(ofToken: token) else {
       throw failure("the bootstrap token \"\(token)\" was not of the form \"\(Self.tokenPattern)\"")
     }
     guard let lifetime = text == "0" ? .zero : Span(goDuration: text), lifetime >= .zero else {
       throw failure("invalid argument \"\(text)\" for \"--ttl\" flag: time: invalid duration")
-    }
-    guard options["certificate-key"] == nil || options.isSet("print-join-command") else {
-      throw failure("cannot use --certificate-key without --print-join-command")
     }
     try connect(options, world)
     let expiry = lifetime == .zero ? nil : (world.wallClock(of: host) + lifetime).rfc3339
@@ -67,11 +87,6 @@ extension Procedure.Run {
         "usage-bootstrap-authentication": "true", "usage-bootstrap-signing": "true",
         "auth-extra-groups": "system:bootstrappers:kubeadm:default-node-token",
       ]))
-    let command =
-      "kubeadm join \(client.server.trimmingPrefix("https://")) --token \(token) "
-      + "--discovery-token-ca-cert-hash \(Self.authorityHash(world))"
-      + (options["certificate-key"].map { " --control-plane --certificate-key " + $0 } ?? "")
-    thenPrint(options.isSet("print-join-command") ? command : token)
   }
 
   mutating func listTokens(_ options: Arguments, _ world: World) throws {
@@ -115,14 +130,13 @@ extension Procedure.Run {
   }
 
   /// The Secret holds a digest of the key in place of the encrypted files.
-  mutating func uploadCertificates(_ options: Arguments, _ world: inout World) throws {
+  mutating func uploadCertificates(key: String, _ options: Arguments, _ world: inout World) throws {
     guard options.isSet("upload-certs") else {
       return print("[upload-certs] Skipping phase. Please see --upload-certs")
     }
     phase = "upload-certs"
     try connect(options, world)
     if let problem = missingAuthority(world) { throw failure(problem) }
-    let key = options["certificate-key"] ?? newCertificateKey(world)
     guard key.count == 64, key.allSatisfy(\.isHexDigit) else {
       throw failure("the certificate key must be 32 bytes in hexadecimal")
     }

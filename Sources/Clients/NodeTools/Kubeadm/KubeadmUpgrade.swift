@@ -49,12 +49,15 @@ extension Procedure.Run {
   /// Brings a node to the version that `apply` has stored, whichever kubeadm is installed.
   mutating func upgradeNode(_ options: Arguments, _ world: World) throws {
     let isMaster = world[filesOf: host].exists(NodePath.manifest(of: "kube-apiserver"))
+    let all = ["preflight", "control-plane", "kubelet-config", "addon"]
+    let phases = io.arguments.contains("phase") ? Array(options.operands.prefix(1)) : all
+    guard phases.first.map(all.contains) == true else { throw Procedure.Stop.unsimulated() }
     try connect(options, usually: isMaster ? Self.adminConfig : Self.kubeletConfig, world)
     readConfiguration(for: "upgrade") { run, world, configuration in
       let (target, own) = (
         configuration.version, world[systemOf: run.host].installedVersion(of: "kubeadm")
       )
-      run.print("[upgrade/preflight] Running pre-flight checks")
+      if phases.contains("preflight") { run.print("[upgrade/preflight] Running pre-flight checks") }
       if let skew = Self.kubeletSkew(on: run.host, from: target, world) {
         run.warn("\t[WARNING KubeletVersion]: " + skew)
       }
@@ -68,13 +71,13 @@ extension Procedure.Run {
           "[orrery] The cluster is at \(target), so this node stays there. For \(own), first run "
             + "`kubeadm upgrade apply \(own)` on one control plane node.")
       }
-      if isMaster {
+      if isMaster, phases.contains("control-plane") {
         try run.upgradeControlPlane(to: target, options, &world)
-      } else {
+      } else if phases.contains("control-plane") {
         run.print("[upgrade/control-plane] Skipping phase. Not a control plane node.")
       }
-      run.upgradeKubeletConfiguration()
-      if isMaster { run.upgradeAddons(to: target) }
+      if phases.contains("kubelet-config") { run.upgradeKubeletConfiguration() }
+      if isMaster, phases.contains("addon") { run.upgradeAddons(to: target) }
     }
   }
 

@@ -36,7 +36,7 @@ extension Procedure.Run {
       try install(packages.filter { !$0.isHeld }.map(\.name), keepingBack: held, options, world)
     case ("apt-cache", "madison"):
       for name in names {
-        _ = try package(name, world)
+        guard NodePackage.names.contains(name) else { throw Self.unknown(name) }
         for version in available(world) {
           let source = NodePackage.repository(of: version.series)
           print("   \(name) | \(version.packageVersion) | \(source)  Packages")
@@ -59,14 +59,40 @@ extension Procedure.Run {
 
   private func package(_ name: String, _ world: World) throws -> NodePackage {
     guard let package = world[systemOf: host].packages().first(where: { $0.name == name }) else {
-      throw Procedure.Stop.unsimulated(
-        "the package \(name); there are kubeadm, kubectl and kubelet")
+      throw NodePackage.names.contains(name)
+        ? Self.aptError("Unable to locate package " + name) : Self.unknown(name)
     }
     return package
   }
 
+  private static func unknown(_ name: String) -> Procedure.Stop {
+    .unsimulated("the package \(name); there are containerd, kubeadm, kubectl and kubelet")
+  }
+
+  /// The guides ask for these, and every machine has them.
+  private static let basePackages: [String] = [
+    "apt-transport-https", "ca-certificates", "curl", "gnupg", "gpg",
+  ]
+
+  /// Installs a package that the machine does not have. containerd starts at once.
+  private mutating func addPackage(_ name: String, _ version: KubernetesVersion?) {
+    sleep(.seconds(1))
+    then { run, world in
+      if let version { run.store(NodePackage(name: name, version: version, isHeld: false), &world) }
+      world[systemOf: run.host].unpack(name)
+      world.reloadUnits(on: run.host)
+      let cause = world.record(action: "installs \(name)", on: run.host)
+      world.noticeFiles(on: run.host, cause: cause)
+      if version == nil, let runtime = world.process(.containerRuntime, on: run.host) {
+        world.startService(runtime.id, cause: cause)
+      }
+      run.print("Setting up \(name) (\(version?.packageVersion ?? "2.2.1-1")) ...")
+    }
+  }
+
   private func store(_ package: NodePackage, _ world: inout World) {
-    let all = world[systemOf: host].packages().map { $0.name == package.name ? package : $0 }
+    let all = (world[systemOf: host].packages().filter { $0.name != package.name } + [package])
+      .sorted { $0.name < $1.name }
     world.write(all.map(\.text).joined(), toFile: NodePackage.statusPath, on: host)
   }
 
@@ -135,6 +161,12 @@ extension Procedure.Run {
         print("Err:\(index + 1) \(url)  InRelease\n  403  Forbidden")
         throw Self.aptError("The repository '\(url)  InRelease' is not signed.")
       }
+      guard !world[filesOf: host].files(in: "/etc/apt/keyrings").isEmpty else {
+        print(
+          "Err:\(index + 1) \(url)  InRelease\n  The following signatures couldn't be verified because the public key is not available"
+        )
+        throw Self.aptError("The repository '\(url)  InRelease' is not signed.")
+      }
       print("Get:\(index + 1) \(url)  Packages")
       world.write("Version: \(release.packageVersion)\n", toFile: Self.list(of: release), on: host)
     }
@@ -147,8 +179,26 @@ extension Procedure.Run {
   ) throws {
     print("Reading package lists... Done")
     var changes: [(old: NodePackage, new: KubernetesVersion)] = []
+    var added: [(name: String, version: KubernetesVersion?)] = []
     for request in requests {
       let (name, pattern) = request.cut(at: "=") ?? (request, "*")
+      let isRuntime = name == "containerd" || name == "containerd.io"
+      if isRuntime, !world[filesOf: host].exists(NodePath.unit("containerd")) {
+        added.append(("containerd", nil))
+        continue
+      } else if isRuntime || Self.basePackages.contains(name) {
+        print("\(name) is already the newest version.")
+        continue
+      } else if NodePackage.names.contains(name), (try? package(name, world)) == nil,
+        !available(world).isEmpty
+      {
+        guard let new = available(world).first(where: { Self.matches($0.packageVersion, pattern) })
+        else {
+          throw Self.aptError("Version '\(pattern)' for '\(name)' was not found")
+        }
+        added.append((name, new))
+        continue
+      }
       let old = try package(name, world)
       let versions = (available(world) + [old.version]).filter {
         Self.matches($0.packageVersion, pattern)
@@ -167,7 +217,7 @@ extension Procedure.Run {
     )
     let upgrades = changes.filter { $0.new > $0.old.version }
     for (title, names) in [
-      ("packages have been kept back", held),
+      ("NEW packages will be installed", added.map(\.name)), ("packages have been kept back", held),
       ("held packages will be changed", heldChanges.map(\.old.name)),
       ("packages will be upgraded", upgrades.map(\.old.name)),
       ("packages will be DOWNGRADED", downgrades.map(\.old.name)),
@@ -175,7 +225,7 @@ extension Procedure.Run {
       print("The following \(title):\n  " + names.joined(separator: " "))
     }
     print(
-      "\(upgrades.count) upgraded, 0 newly installed, "
+      "\(upgrades.count) upgraded, \(added.count) newly installed, "
         + (downgrades.isEmpty ? "" : "\(downgrades.count) downgraded, ") + "0 to remove.")
     if options.isSet("yes") {
       if !downgrades.isEmpty, !options.isSet("allow-downgrades") {
@@ -191,6 +241,7 @@ extension Procedure.Run {
         throw Procedure.Stop.failure("Abort.")
       }
     }
+    for (name, version) in added { addPackage(name, version) }
     for (old, new) in changes {
       thenPrint(
         "Unpacking \(old.name) (\(new.packageVersion)) over (\(old.version.packageVersion)) ...")

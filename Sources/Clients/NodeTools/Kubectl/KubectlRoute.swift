@@ -37,9 +37,7 @@ struct KubectlRoute: Sendable {
 
   init(server url: String, certificate: NodeCertificate?, from host: HostID, in world: World) {
     let place = EtcdURL(url)
-    let target = world.hosts.first {
-      place.isLoopback ? $0.id == host : [$0.name, $0.ip].contains(place.host)
-    }
+    let target = world.endpoint(at: url, from: host).map { world.hosts[$0] }
     var error = world.dialError(toAPIServer: url, from: host)
     if error == nil, let target {
       if !target.isPowered || !world.isOpen(host, target.id) {

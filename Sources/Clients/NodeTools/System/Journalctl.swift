@@ -20,7 +20,7 @@ struct Unit {
 
   static func all(on host: HostID, in world: World) -> [Unit] {
     world.hosts[host].processes.map { world.processes[$0] }.filter {
-      $0.container == nil && $0.role != .user
+      $0.container == nil && $0.role != .user && !world.isAbsent($0)
     }.map(
       Unit.init)
   }
@@ -38,7 +38,8 @@ struct Journalctl: NodeProgram {
   mutating func step(_ io: inout ProgramIO, in world: inout World) {
     guard
       let arguments = io.options(
-        "u|unit= n|lines= S|since= f|follow r|reverse l|full no-pager -exb")
+        "u|unit= n|lines= S|since= U|until= o|output= g|grep= f|follow r|reverse l|full q|quiet "
+          + "no-pager -exb")
     else { return }
     guard arguments.operands.isEmpty else { return io.refuse() }
     let (names, follows) = (arguments.all("unit"), arguments.has("f", "follow"))
@@ -52,16 +53,41 @@ struct Journalctl: NodeProgram {
     }
     var since = arguments.has("b") ? world.hosts[io.host].poweredAt : .zero
     if let text = arguments["since", "S"] {
-      guard let span = Self.span(ago: text) else { return io.refuse("--since \(text)") }
-      since = span < world.now - .zero ? world.now + span * -1 : .zero
+      guard let tick = Self.tick(text, in: world) else { return io.refuse("--since \(text)") }
+      since = tick
     }
+    guard let until = Self.tick(arguments["until"] ?? "now", in: world) else {
+      return io.refuse("--until \(arguments["until"] ?? "")")
+    }
+    guard ["short", "cat"].contains(arguments["output"] ?? "short"),
+      "".contains(regex: arguments["grep"] ?? "") != nil
+    else { return io.refuse() }
     let unseen = Int(clamping: world.trace.total - (seen ?? 0))
-    var lines = Self.lines(of: units, in: world, scanning: unseen, since: max(since, seenAt))
+    var lines = Self.lines(
+      of: units, in: world, scanning: unseen, since: max(since, seenAt), until: until)
+    if let pattern = arguments["grep"] {
+      let ignoresCase = pattern == pattern.lowercased()
+      lines.removeAll { (ignoresCase ? $0.lowercased() : $0).contains(regex: pattern) != true }
+    }
+    if arguments["output"] == "cat" {
+      lines = lines.map { String($0.split(separator: ": ", maxSplits: 1).last ?? "") }
+    }
     if seen == nil { lines = lines.suffix(count) }
     if lines.isEmpty, !follows { lines = ["-- No entries --"] }
     for line in arguments.has("r", "reverse") ? lines.reversed() : lines { io.print(line) }
     (seen, seenAt, io.pause) = (world.trace.total, world.now + .microseconds(1), .milliseconds(500))
     if !follows { io.exit() }
+  }
+
+  /// Reads `now`, `today`, `09:30`, `2026-03-01 09:30:00`, or a time ago.
+  private static func tick(_ text: String, in world: World) -> Tick? {
+    var parts = (text == "today" ? "00:00" : text).split(separator: " ").map(String.init)
+    if parts.count == 1 { parts.insert(world.wallClock.formatted("%F") ?? "", at: 0) }
+    let stamp = parts.joined(separator: "T") + (parts.last?.count == 5 ? ":00Z" : "Z")
+    let ago =
+      text == "now"
+      ? .zero : span(ago: text) ?? Timestamp(rfc3339: stamp).map { world.wallClock - $0 }
+    return ago.map { $0 < world.now - .zero ? world.now + $0 * -1 : .zero }
   }
 
   /// Reads `5 minutes ago`, `5m ago` and `-5m`.
@@ -74,7 +100,8 @@ struct Journalctl: NodeProgram {
   }
 
   static func lines(
-    of units: [Unit], in world: World, scanning: Int = .max / 2, since: Tick = .zero
+    of units: [Unit], in world: World, scanning: Int = .max / 2, since: Tick = .zero,
+    until: Tick = .distantFuture
   )
     -> [String]
   {
@@ -104,7 +131,7 @@ struct Journalctl: NodeProgram {
         ($0.at, unit, "\(unit.process.role.name): " + $0.line)
       }
     }
-    return lines.sorted { $0.at < $1.at }.map { at, unit, text in
+    return lines.filter { $0.at <= until }.sorted { $0.at < $1.at }.map { at, unit, text in
       let time = (world.spec.startTime + (at - .zero)).formatted("%b %d %T") ?? ""
       return "\(time) \(world.hosts[unit.process.host].name) " + text
     }

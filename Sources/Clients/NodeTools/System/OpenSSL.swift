@@ -1,6 +1,7 @@
 import Basics
 import ContainerModel
 import Engine
+import KubeAPI
 
 /// `openssl x509`, for a certificate's names and dates.
 struct OpenSSL: NodeProgram {
@@ -12,9 +13,22 @@ struct OpenSSL: NodeProgram {
       text = world[filesOf: io.host][io.resolve(path)]
       words.removeSubrange(index...index + 1)
     }
+    // The guides compute kubeadm's CA hash by piping `x509 -pubkey` through these two.
+    if io.arguments == ["rsa", "-pubin", "-outform", "der"], let text,
+      text.hasPrefix("-----BEGIN PUBLIC KEY")
+    {
+      io.write(
+        String(decoding: Base64.decode(text.lines.dropFirst().first ?? "") ?? [], as: UTF8.self))
+      return io.exit()
+    } else if io.arguments.starts(with: ["dgst", "-sha256"]),
+      words.dropFirst().allSatisfy({ $0 == "hex" })
+    {
+      io.print("SHA2-256(stdin)= " + Procedure.Run.digest(io.call.input))
+      return io.exit()
+    }
     guard io.arguments.first == "x509",
       words.allSatisfy(
-        ["noout", "text", "dates", "startdate", "enddate", "subject", "issuer"].contains)
+        ["noout", "pubkey", "text", "dates", "startdate", "enddate", "subject", "issuer"].contains)
     else { return io.refuse() }
     guard let text else {
       return io.fail(
@@ -28,6 +42,11 @@ struct OpenSSL: NodeProgram {
       $0.formatted("%b %e %T %Y GMT") ?? ""
     }
     for word in words {
+      if word == "pubkey" {
+        io.write(
+          NodeCertificate.armour(
+            "PUBLIC KEY", Procedure.Run.publicKey(of: certificate.subject, world)))
+      }
       if word == "subject" { io.print("subject=CN=" + certificate.subject) }
       if word == "issuer" { io.print("issuer=CN=" + certificate.issuer) }
       if word == "dates" || word == "startdate" { io.print("notBefore=" + dates[0]) }

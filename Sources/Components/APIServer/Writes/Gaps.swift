@@ -39,6 +39,17 @@ extension APIServer {
     if definition?.fields["spec"]?.text().contains("x-kubernetes-validations") == true {
       gaps.append("the CEL rules of \(kind.kind) were not checked: CEL is not simulated")
     }
+    if kind.group == GatewayRules.group, isNew {
+      if !GatewayRules.kinds.contains(kind) {
+        gaps.append("\(kind.kind) has no effect in this simulation")
+      }
+      if kind == .gateway, object.spec["addresses"] != nil {
+        gaps.append("spec.addresses has no effect in this simulation")
+      }
+      if kind == .httpRoute, object.spec.items("rules").contains(where: { $0["timeouts"] != nil }) {
+        gaps.append("timeouts have no effect in this simulation")
+      }
+    }
     // An operator is recognised by its project's name, as in cert-manager.io or postgresql.cnpg.io.
     let labels = kind.group.split(separator: ".").dropLast().suffix(1)
     guard isNew, let project = labels.first, !["k8s", "x-k8s", "example"].contains(project),

@@ -97,6 +97,11 @@ enum NodeImage {
   /// The programs that act on the cluster, which the world runs.
   static let tools: [String] = profile.entry.words("tools")
   static let programs: [String] = (profile.allPrograms(isAlpine: false) ?? []) + tools
+  /// The package that each of these programs needs, on a machine that has a package list.
+  static let packages: StringMap = [
+    "crictl": "kubeadm", "k": "kubectl", "kubeadm": "kubeadm", "kubectl": "kubectl",
+    "kubelet": "kubelet",
+  ]
   private static let listed: [String] = profile.entry.words("listed")
 
   /// Whether every file at this path is known, though the operating system has files nearby.

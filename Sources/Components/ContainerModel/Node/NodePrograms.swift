@@ -49,6 +49,11 @@ extension Shell {
     guard process.isOnNode else { return container.lacks(program, files, in: process.directory) }
     let folders = program.contains("/") ? [""] : ["/usr/local/bin/", "/usr/bin/"]
     if folders.contains(where: { files[resolve($0 + program)].file != nil }) { return false }
+    if let package = NodeImage.packages[program.baseName],
+      files["/var/lib/dpkg/status"].file?.text?.contains("Package: \(package)\n") == false
+    {
+      return true
+    }
     let folder = String(program.dropLast(program.baseName.count))
     return !["", "/bin/", "/sbin/", "/usr/bin/", "/usr/sbin/"].contains(folder)
       || !NodeImage.programs.contains(program.baseName)

@@ -42,7 +42,7 @@ public struct CloudControllerManager: Sendable, Digestible {
       ]
       if !config.hasLoadBalancers { controllers.removeAll { $0 is ServiceLBController } }
       if config.configureRoutes { controllers.append(NodeRouteController()) }
-      controllers.append(IngressController())
+      controllers += [IngressController(), GatewayController()]
       return controllers
     }
   }

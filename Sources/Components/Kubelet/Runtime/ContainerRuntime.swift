@@ -10,6 +10,8 @@ import PersistentCollections
 /// of the kubelet. A power loss ends them; what is on disk (images, network configuration and the
 /// records of dead containers) stays.
 public struct ContainerRuntime: Sendable {
+  /// The error with which the CNI plugin fails.
+  public var networkProblem: String?
   public struct Config: Sendable {
     public var nodeName: String
     public var seed: UInt64

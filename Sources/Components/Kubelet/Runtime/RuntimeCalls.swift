@@ -126,6 +126,9 @@ extension ContainerRuntime {
       guard addresses != nil else {
         return .failure(CRIError("failed to setup network for sandbox: cni plugin not initialized"))
       }
+      if let networkProblem {
+        return .failure(CRIError("failed to setup network for sandbox: " + networkProblem))
+      }
       guard let taken = addresses?.take() else {
         let problem = addresses?.exhausted ?? ""
         return .failure(

@@ -22,6 +22,7 @@ extension World {
       ? record(Note(.lifecycle, nil, .poweredOn(host: hosts[host].name)), by: nil, cause: cause)
       : cause
     cloud.setState(hosts[host].name, .running)
+    if spec.isBare, isNode { open(host) }
     loadServices(on: host)
     var at = now
     for (order, id) in hosts[host].processes.enumerated() {

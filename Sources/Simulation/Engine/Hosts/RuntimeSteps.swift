@@ -21,6 +21,10 @@ extension World {
           return surroundings(of: $0)
         }
         if mountsHostPath { open(processes[id].host) }
+        if spec.isBare {
+          runtimes[processes[id].index].networkProblem =
+            self[systemOf: processes[id].host].networkProblem
+        }
         stepRuntime(id, .request(request), cause: cause)
       }
     case .diskDone, .control: break

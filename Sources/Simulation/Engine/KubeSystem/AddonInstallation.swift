@@ -20,7 +20,9 @@ struct AddonInstallation: Sendable {
 extension World {
   /// Also runs after a restore, because a snapshot may predate the add-ons.
   mutating func beginAddonInstallation() {
-    guard spec.hasKubeSystem, !processes.apiServers.isEmpty, !addons.isActive else { return }
+    guard spec.hasKubeSystem, !spec.isBare, !processes.apiServers.isEmpty, !addons.isActive else {
+      return
+    }
     addons = AddonInstallation(attempts: 0, isActive: true)
     schedule(.control(.installAddons), to: processes.user, at: now + .seconds(10), cause: .none)
   }
@@ -38,7 +40,7 @@ extension World {
       objects.filter { object($0.kind, $0.key) == nil }
     }
     let configuration: [APIObject] = absent(
-      KubeadmManifests.configuration.map {
+      KubeadmManifests.configuration.filter { spec.hasCloud || $0.kind != .storageClass }.map {
         $0.kind == .storageClass ? spec.like?.storageClass(from: $0) ?? $0 : $0
       })
     let workloads: [APIObject] = absent(KubeadmManifests.addons)

@@ -28,7 +28,7 @@ extension World {
   func makeContainer(for role: Process.Role, on host: HostID) -> ComponentContainer? {
     guard spec.hasKubeSystem, hosts[host].role != .etcd else { return nil }
     return role == .kubeProxy || role.isControlPlane
-      ? ComponentContainer(isWanted: role.isControlPlane) : nil
+      ? ComponentContainer(isWanted: role.isControlPlane && !spec.isBare) : nil
   }
 
   /// The process behind a mirror pod or a kube-proxy pod.

@@ -47,10 +47,8 @@ extension World {
       configuredIn: object(.configMap, ObjectKey(namespace: "kube-system", name: "kubeadm-config")))
     machineChanges.noteChange(of: hosts[host])
     if isMaster, spec.etcd == .stacked {
-      // It learns its own ID and the cluster's from its peers when it starts.
-      etcd.launches.append(
-        EtcdLaunch(memberID: .max, clusterID: 0, initialCluster: [], joinsExisting: true))
-      beginKubeadm(.addingLearner, on: host, cause: cause)
+      etcd.launches.append(.joining)
+      if !spec.isBare { beginKubeadm(.addingLearner, on: host, cause: cause) }
     }
     addProcesses(of: host)
     for id in hosts[host].processes { register(id) }

@@ -123,8 +123,7 @@ extension World {
   package mutating func rejoinEtcd(_ host: HostID, cause: TraceID) {
     guard let own: Process = process(.etcd, on: host) else { return }
     eraseEtcdData(own.index)
-    etcd.launches[own.index] = EtcdLaunch(
-      memberID: .max, clusterID: 0, initialCluster: [], joinsExisting: true)
+    etcd.launches[own.index] = .joining
     beginKubeadm(.addingLearner, on: host, cause: cause)
   }
 

@@ -18,6 +18,7 @@ package struct MachineChanges: Sendable {
   /// The cluster's version when each was added.
   var versions: LookupTable<HostID, KubernetesVersion> = LookupTable()
   package var phases: LookupTable<HostID, Phase> = LookupTable()
+  var founding: Founding?
   /// A cache key that differs between worlds with different machines.
   package private(set) var version: UInt64 = 0
 
@@ -43,8 +44,8 @@ extension World {
     }
   }
 
-  /// All processes except those of removed machines.
+  /// All processes except those of removed machines, and those that bare machines lack.
   package var installedProcesses: [Process] {
-    processes.filter { !hosts[$0.host].isRemoved }
+    processes.filter { !hosts[$0.host].isRemoved && !isAbsent($0) }
   }
 }

@@ -66,8 +66,10 @@ extension World {
         "/etc/kubernetes/" + name, to: folder + "/" + name,
         orWrite: self[systemOf: host].defaultManifest(of: process.role))
     case .removeNetwork:
+      let disabled = files.files(in: NodePath.network).first { $0.hasSuffix(".disabled") }
       move(
-        Self.networkFile + ".disabled", to: Self.networkFile,
+        disabled ?? Self.networkFile + ".disabled",
+        to: disabled.map { String($0.dropLast(9)) } ?? Self.networkFile,
         orWrite: self[systemOf: host].defaultFile(Self.networkFile)
       )
     case .pressure:
@@ -119,16 +121,19 @@ extension World {
       set(Fault(.disk(name), .full), false)
     }
     guard hosts[host].role != .etcd else { return activeFaults != before }
-    set(Fault(.host(name), .removeNetwork), !isNetworkConfigured(on: host))
+    // What a bare machine has not been given yet is no fault.
+    let hadNetwork = !spec.isBare || !files.files(in: NodePath.network).isEmpty
+    set(Fault(.host(name), .removeNetwork), hadNetwork && !isNetworkConfigured(on: host))
     set(Fault(.host(name), .pressure(.disk)), files.bytes >= Self.fullDiskBytes)
     let manifests = currentManifests(on: host).0
+    let hadPods = !spec.isBare || hasJoined(host) && object(.node, ObjectKey(name: name)) != nil
     for id in hosts[host].processes where processes[id].isStaticPod {
       let component = processes[id].role.name
       // A file that is there but invalid is no fault that `heal` could undo.
       let isThere = manifests.contains {
         $0.component == component || $0.path.baseName == component + ".yaml"
       }
-      set(Fault(.process(host: name, name: component), .removeManifest), !isThere)
+      set(Fault(.process(host: name, name: component), .removeManifest), !isThere && hadPods)
     }
     let isExpired = hosts[host].processes.contains {
       processes[$0].role.hasManagedCertificate && certificateExpiry(of: $0) < wallClock(of: host)

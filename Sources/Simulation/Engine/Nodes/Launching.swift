@@ -187,11 +187,17 @@ extension World {
     return url.hasPrefix("http://") ? "Client sent an HTTP request to an HTTPS server." : nil
   }
 
-  private func endpoint(at url: String, from host: HostID) -> HostID? {
+  /// The load balancer or the master that a URL names.
+  package func endpoint(at url: String, from host: HostID) -> HostID? {
     let place = EtcdURL(url)
+    let listed = (self[filesOf: host]["/etc/hosts"] ?? "").lines.map {
+      $0.split(whereSeparator: \.isWhitespace)
+    }
+    let address = listed.first { $0.dropFirst().contains(place.host[...]) }?.first
     return ([0] + masterHosts).first {
       place.port == "6443"
-        && (hosts[$0].ip == place.host || hosts[$0].name == place.host
+        && (hosts[$0].ip == place.host || hosts[$0].ip[...] == address
+          || hosts[$0].name == place.host
           || place.isLoopback && $0 == host)
     }
   }

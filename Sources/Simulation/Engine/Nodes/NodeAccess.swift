@@ -24,8 +24,10 @@ extension World {
           processes[$0].role
         }, spec: spec,
         setup: NodeSystem.Setup(
-          version: initialVersion(of: host), podNetwork: podNetwork.text, etcdServers: servers,
-          endpoint: ControlPlaneEndpoint.ip + ":6443"),
+          version: founding?.version ?? initialVersion(of: host),
+          podNetwork: (spec.isBare ? founding?.podNetwork : podNetwork)?.text, etcdServers: servers,
+          endpoint: founding?.endpoint ?? ControlPlaneEndpoint.ip + ":6443",
+          isEndpointStable: founding?.isEndpointStable ?? true),
         time: wallClock(of: host), format: software, files: self[filesOf: host])
     }
     set { self[filesOf: host] = newValue.files }

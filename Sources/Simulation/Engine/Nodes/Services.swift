@@ -13,6 +13,12 @@ extension World {
     terminate(id, cause: cause)
   }
 
+  /// On a bare machine, a service that `kubeadm reset` has stopped is no fault.
+  package mutating func retireService(_ id: ProcessID) {
+    let target = target(of: id)
+    if spec.isBare { faultState.active.removeAll { $0.target == target } }
+  }
+
   /// Starts it without delay if it is stopped or waiting for its restart.
   package mutating func startService(_ id: ProcessID, cause: TraceID) {
     let target = target(of: id)
@@ -53,6 +59,7 @@ extension World {
   /// At boot, systemd reads its units and leaves the disabled services stopped.
   mutating func loadServices(on host: HostID) {
     guard nodes.contains(host) else { return }
+    if spec.isBare, host != workstation { self[systemOf: host].applyBootSettings() }
     reloadUnits(on: host)
     for id in hosts[host].processes
     where [.kubelet, .containerRuntime].contains(processes[id].role) || hosts[host].role == .etcd {
@@ -60,7 +67,7 @@ extension World {
         continue
       }
       processes[id].isHeldDown = true
-      list(Fault(target(of: id), .terminate))
+      if hasJoined(host) { list(Fault(target(of: id), .terminate)) }
     }
   }
 

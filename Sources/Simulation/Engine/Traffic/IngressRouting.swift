@@ -26,6 +26,12 @@ extension World {
     guard object(.ingress, route.ingress).map(Ingress.init)?.addresses.isEmpty == false else {
       return .failure(.noAddress)
     }
+    return endpoints(of: route, as: rules)
+  }
+
+  package func endpoints(of route: IngressRoute, as rules: RuleTable?) -> Result<
+    [Backend], ConnectionFailure
+  > {
     guard let service: Service = route.service.flatMap({ object(.service, $0)?.service }),
       let port: ServicePort = route.port(of: service)
     else { return .failure(.noBackend) }
@@ -40,8 +46,14 @@ extension World {
   /// Sends one request to the proxy at `Ingress.proxyAddress`.
   public func requestThroughIngress(_ url: String) -> Result<Backend, ConnectionFailure> {
     guard let route: IngressRoute = ingresses.route(for: url) else { return .failure(.noRoute) }
+    return connectProxy(to: backends(of: route, as: ingressProxyRules))
+  }
+
+  func connectProxy(to choices: Result<[Backend], ConnectionFailure>) -> Result<
+    Backend, ConnectionFailure
+  > {
     var draw: PRNG = PRNG(seed: spec.seed, stream: now.microseconds)
-    return backends(of: route, as: ingressProxyRules).flatMap { endpoints in
+    return choices.flatMap { endpoints in
       let backend: Backend = endpoints[draw.index(below: endpoints.count)]
       return connect(from: ingressProxy, to: Frontend(ip: backend.ip, port: backend.port))
     }

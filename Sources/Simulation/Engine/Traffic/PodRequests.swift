@@ -10,6 +10,12 @@ extension World {
   mutating func answer(
     _ request: NetworkRequest, from source: TrafficSource, ip client: String, cause: TraceID
   ) -> NetworkResponse {
+    if request.isSecure, source.pod == nil,
+      let text = Downloads.text(at: "https://" + request.host + (request.path ?? ""))
+    {
+      return NetworkResponse(
+        .connected(Page(body: text)), name: request.host, addresses: ["192.0.2.1"])
+    }
     var response = lookUp(request.host, with: request.resolver, from: source)
     logQueries(response.queryLog, from: source, ip: client, cause: cause)
     guard let port = request.port, let ip = response.addresses.first else { return response }
@@ -21,7 +27,9 @@ extension World {
       response.outcome = outcome(ofBalanced: request, from: source, cause: cause)
       return response
     }
-    if let outcome = outcome(ofLocal: request, at: ip, from: source, cause: cause) {
+    if let outcome = outcome(ofLocal: request, at: ip, from: source, cause: cause)
+      ?? outcome(ofGateway: request, at: ip, from: source, client: client, cause: cause)
+    {
       response.outcome = outcome
       return response
     }

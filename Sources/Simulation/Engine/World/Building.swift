@@ -30,7 +30,8 @@ extension World {
     // Scenarios may also call it `laptop`, and may have a node with either name.
     let names = [NodeLogin.workstation, "laptop"].filter { hostNumbers[$0] == nil }
     for name in names { hostNumbers[name] = hosts.count }
-    addHost(names.first ?? "client", .laptop, zone: "", ip: "192.168.1.2")
+    addHost(
+      names.first ?? "client", .laptop, zone: "", ip: spec.isBare ? "192.0.2.2" : "192.168.1.2")
     addHost("cloud", .cloud, zone: "", ip: "169.254.169.254")
 
     etcd.launches = EtcdLaunch.founding(spec)
@@ -83,7 +84,8 @@ extension World {
       case .master:
         let own: [Process.Role] = spec.etcd == .stacked ? [.etcd] : []
         return [.containerRuntime, .kubelet] + own
-          + [.apiServer, .controllerManager, .scheduler, .cloudControllerManager, .kubeProxy]
+          + [.apiServer, .controllerManager, .scheduler]
+          + (spec.hasCloud ? [.cloudControllerManager, .kubeProxy] : [.kubeProxy])
       case .worker: return [.containerRuntime, .kubelet, .kubeProxy]
       case .etcd: return [.etcd]
       case .loadBalancer: return [.loadBalancer]

@@ -37,6 +37,7 @@ extension World {
   /// Why nothing can be written. The objects then show only their last known state, and the absence
   /// of writes means nothing.
   private var outages: [String] {
+    guard !awaitsInit else { return ["kubeadm init has not run"] }
     guard etcdHealth.hasQuorum else { return ["etcd has no quorum"] }
     if let alarm: Alarm = newestEtcdState?.alarms.first {
       return ["etcd has raised alarm \(alarm.kind.name)"]
@@ -61,7 +62,9 @@ extension World {
       for kv in StoredObject.unreadable(in: store) { miss("\(kv.key.text) cannot be decoded") }
     }
     for change in unfinishedMachineChanges { miss(change) }
-    let machines = hosts.filter { ($0.role == .master || $0.role == .worker) && $0.isPowered }
+    let machines = hosts.filter {
+      ($0.role == .master || $0.role == .worker) && $0.isPowered && hasJoined($0.id)
+    }
     var nodes = LookupTable<String, Node>()
     for node in objects(.node).compactMap(\.node) { nodes[node.metadata.name] = node }
     for machine in machines {

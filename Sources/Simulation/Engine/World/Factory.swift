@@ -130,7 +130,9 @@ extension World {
     if let span = spec.duration(component, "node-monitor-grace-period") {
       config.nodeLifecycle.gracePeriod = span
     }
-    config.clusterCIDR = podNetwork
+    config.clusterCIDR = founding?.podNetwork ?? podNetwork
+    config.allocateNodeCIDRs = !spec.isBare || founding?.podNetwork != nil
+    config.runsProxyControllers = !spec.hasCloud
     if let span = spec.duration(component, "node-monitor-period") {
       config.nodeLifecycle.monitorPeriod = span
     }
@@ -157,7 +159,9 @@ extension World {
   func kubeletConfig(host: HostID, seed: UInt64) -> KubeletConfig {
     var config = KubeletConfig(nodeName: hosts[host].name, seed: seed)
     config.nodeIP = hosts[host].ip
-    config.isCloudProviderExternal = true
+    config.isCloudProviderExternal = spec.hasCloud
+    // The network add-on chooses the addresses.
+    if let founding, founding.podNetwork == nil { config.podCIDR = "172.16.\(host % 256).0/24" }
     config.version =
       (process(.kubelet, on: host).map { version(of: $0.id) } ?? spec.version).description
     let machine = machineChanges.added[host] ?? spec.machines.first { $0.name == hosts[host].name }

@@ -10,6 +10,8 @@ extension World {
     guard let target: APIObject = object(probe.target.kind, probe.target.key) else {
       return chain.notFound(probe.target.kind.singular)
     }
+    if target.kind == .gateway { return whyNotListening(target, chain) }
+    if target.kind == .httpRoute { return whyNotRouted(target, url: probe.url, chain) }
     guard let service: Service = target.service else { return whyNotRouted(probe, chain) }
     guard let client: ObjectKey = probe.client else { return whyNotReachable(service.key) }
     guard let source: TrafficSource = source(in: client) else {
@@ -119,7 +121,9 @@ extension World {
     }
     for route in routes {
       let rule: String = "\(route.text) of Ingress \(route.ingress.name)"
-      if let answer: WhyNot = obstacle(of: route, "the requests for \(rule) fail", chain) {
+      let endpoints = backends(of: route, as: ingressProxyRules)
+      if let answer: WhyNot = obstacle(of: route, endpoints, "the requests for \(rule) fail", chain)
+      {
         return answer
       }
       chain.pass("the requests for \(rule) reach \(route.backendText)")
@@ -127,7 +131,10 @@ extension World {
     return chain.answer(nil)
   }
 
-  private func obstacle(of route: IngressRoute, _ problem: String, _ start: RequirementChain)
+  func obstacle(
+    of route: IngressRoute, _ endpoints: Result<[Backend], ConnectionFailure>, _ problem: String,
+    _ start: RequirementChain
+  )
     -> WhyNot?
   {
     var chain: RequirementChain = start
@@ -141,14 +148,14 @@ extension World {
       return chain.answer(.user())
     }
     let underlying: WhyNot
-    switch backends(of: route, as: ingressProxyRules) {
+    switch endpoints {
     case .failure(.noBackend):
       let ports: String = service.spec.ports.map { String($0.port) }.joined(separator: ", ")
       chain.fail(
         problem, cause: "service \(service.key.name) has no port \(route.port.text), only \(ports)")
       return chain.answer(.user())
     case .failure(.noAddress):
-      let election: WhyNot = whyNoLeader("cloud-controller-manager")
+      let election: WhyNot = whyNoLeader(proxyManager)
       chain.fail("the Ingress has no address yet", because: election)
       return chain.answer(election.waiter ?? WhyNot.Waiter("ingress-controller", "publishes it"))
     case .failure: underlying = whyNoEndpoints(service.key)

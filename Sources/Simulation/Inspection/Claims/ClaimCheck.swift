@@ -124,7 +124,9 @@ extension World {
   /// "none" can be refuted that way. Any other share is computed again.
   private func checkRequests(to target: ObjectReference, percent: Int) -> Bool? {
     guard let found = object(target.kind, target.key) else { return nil }
-    guard percent == 0 || percent == 100 else { return reach(of: found)?.percent == percent }
+    guard percent == 0 || percent == 100, found.kind != .httpRoute else {
+      return reach(of: found)?.percent == percent
+    }
     guard let service = found.service else {
       let urls = Ingress(found).routes.filter { route in
         ingresses.route(for: route.text)?.text == route.text

@@ -27,6 +27,10 @@ package enum Trouble: Sendable, Hashable {
   case unsettled(ObjectReference, String, Example?)
   case pods(Int, Example)
   case noDNS
+  /// Bare machines, on which `kubeadm init` has not run.
+  case noCluster
+  case controlPlaneStarting
+  case noPodNetwork
   /// In the words of `World.convergence`.
   case other(String)
 
@@ -54,6 +58,9 @@ package enum Trouble: Sendable, Hashable {
     case .unsettled(let workload, let state, _): "\(workload.key.name) \(state)"
     case .pods(let count, let example): "\(counted(count, "pod")) \(example.status)"
     case .noDNS: "CoreDNS unavailable"
+    case .noCluster: "no cluster yet"
+    case .controlPlaneStarting: "no control plane yet"
+    case .noPodNetwork: "no pod network"
     case .other(let text): text
     case .requests: "requests fail"
     case .membersDown(let names): counted(names.count, "etcd member") + " down"
@@ -93,6 +100,10 @@ package enum Trouble: Sendable, Hashable {
       return "\(workload.key.name) is \(state)\(example?.clause ?? "")."
     case .pods(_, let example): return "The pod \(example.pod.name) \(example.predicate)."
     case .noDNS: return "CoreDNS has no available pod."
+    case .noCluster: return "There is no cluster until kubeadm init has run on a master."
+    case .controlPlaneStarting:
+      return "The control plane is not up yet: the kubelet has to start its pods."
+    case .noPodNetwork: return "Nodes stay NotReady until a network add-on has configured them."
     case .other(let text): return "The cluster has not converged: \(text)."
     case .requests(let reach): return reach.sentence
     case .membersDown(let names):
@@ -105,7 +116,7 @@ package enum Trouble: Sendable, Hashable {
 
   private var claims: [Claim] {
     switch self {
-    case .noQuorum, .alarm: [.not(.writable)]
+    case .noQuorum, .alarm, .noCluster: [.not(.writable)]
     case .noAPIServer: [.any([.not(.writable), .not(.serverReady)])]
     case .noLeader(let role): [.not(.leads(role, on: nil))]
     case .nodes(let names, let state):
@@ -127,7 +138,7 @@ package enum Trouble: Sendable, Hashable {
     case .other: [.not(.converged)]
     case .requests(let reach): [.requests(reach.target, percent: reach.percent)]
     case .machinesOff(let names): names.prefix(3).map { .not(.powered($0)) }
-    case .staleCaches, .noDNS, .membersDown: []
+    case .staleCaches, .noDNS, .membersDown, .controlPlaneStarting, .noPodNetwork: []
     }
   }
 }

@@ -89,6 +89,17 @@ package struct NetworkStatus: Sendable {
           reference: ingress.reference, type: "Ingress", address: ingress.addresses.first ?? "",
           ports: ingress.spec["tls"] == nil ? "80" : "80,443"))
     }
+    let routes = world.httpRoutes.filter { filter.admits($0.key.text, "HTTPRoute") }
+    guard !routes.isEmpty else { return }
+    let rules = world.gatewayRules
+    for route in routes {
+      let listeners = world.listeners(reaching: route, rules)
+      services.append(
+        Service(
+          reference: route.reference, type: "HTTPRoute",
+          address: listeners.first.flatMap { GatewayRules.address(of: $0.gateway) } ?? "",
+          ports: Set(listeners.map(\.port)).sorted().map(String.init).joined(separator: ",")))
+    }
   }
 
   private mutating func readSlices(_ world: World) {

@@ -30,14 +30,21 @@ package struct ClusterHealth: Sendable {
   package mutating func update(_ world: World, _ observation: Observation) {
     let isEtcdOnly = observation.control.isEmpty && observation.nodes.isEmpty
     let hasServer = isEtcdOnly || world.hasReachableAPIServer
+    let isUnbuilt = world.spec.isBare && !observation.nodes.contains { $0.age != nil }
     let outage: Trouble? =
-      !observation.hasQuorum
-      ? .noQuorum(healthy: observation.healthyMembers, of: observation.voters)
-      : hasServer ? nil : .noAPIServer
+      world.awaitsInit
+      ? .noCluster
+      : isUnbuilt
+        ? .controlPlaneStarting
+        : !observation.hasQuorum
+          ? .noQuorum(healthy: observation.healthyMembers, of: observation.voters)
+          : hasServer ? nil : .noAPIServer
     // Behind a dead load balancer, the masters' own components go on writing.
     let isFrozen = !observation.hasQuorum || !hasServer && !world.hasServingAPIServer
     // Before the first node registers, there is no state that could be frozen.
-    frozenBy = isFrozen && observation.nodes.contains { $0.age != nil } ? outage?.brief : nil
+    frozenBy =
+      isFrozen && !world.awaitsInit && observation.nodes.contains { $0.age != nil }
+      ? outage?.brief : nil
     if cachesCheckedAt != world.trace.total {
       cachesCheckedAt = world.trace.total
       staleCaches = world.staleCaches()
@@ -144,7 +151,12 @@ extension World {
       if !names.isEmpty { found.append(.nodes(names, state)) }
     }
     addNodes(.off) { !$0.isPowered && $0.ready == "True" }
-    addNodes(.unregistered) { $0.isPowered && $0.age == nil }
+    addNodes(.unregistered) { $0.isPowered && $0.age == nil && hasJoined($0.host) }
+    if spec.isBare,
+      observation.nodes.contains(where: { $0.age != nil && !isNetworkConfigured(on: $0.host) })
+    {
+      found.append(.noPodNetwork)
+    }
     addNodes(.notReady) { node in
       guard node.age != nil, node.ready != "True" else { return false }
       // A node that is off is outstanding only until the controllers have reacted with a taint.

@@ -248,7 +248,7 @@ extension World {
       name: host.name, process: process.id, state: process.state,
       isBackingOff: process.state == .starting && process.backoff > .zero,
       isReachable: isUp && host.isPowered && !network.isIsolated(host.id),
-      isRemoved: newestEtcdState.map { $0.member(member.id) == nil } ?? false,
+      isRemoved: newestEtcdState.map { $0.member(member.id) == nil } ?? isAbsent(process),
       role: member.role ?? .follower, term: member.term,
       leader: leader.map { hosts[processes[processes.etcd[$0]].host].name } ?? "",
       commit: member.committedIndex, applied: member.appliedIndex, lastIndex: member.lastIndex,
@@ -260,6 +260,7 @@ extension World {
     for host in masterHosts {
       for id in hosts[host].processes {
         let process = processes[id]
+        guard !isAbsent(process) else { continue }
         switch process.role {
         case .apiServer, .scheduler, .controllerManager, .cloudControllerManager:
           rows.append(

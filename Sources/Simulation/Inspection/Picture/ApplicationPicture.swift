@@ -12,7 +12,10 @@ package struct ApplicationPicture: Sendable {
   /// A Service, and who calls it.
   package struct Route: Sendable {
     package let service: ObjectReference
+    /// An Ingress or an HTTPRoute.
     package let ingress: ObjectReference?
+    /// The Service's percentage of a rule that splits its requests.
+    package let share: Int?
     package let path: Reach.Path
     /// Whether users call it, and not only other pods.
     package let isEntrance: Bool
@@ -235,8 +238,8 @@ private struct RouteFinder {
     }
     entrances = Set(world.entrances.map(\.reference))
     client = isDetailed ? world.clientNodes.first : nil
-    for ingress in world.ingresses.reversed() {
-      for key in ingress.routes.compactMap(\.service) { ingresses[key] = ingress.object }
+    for route in world.proxyRoutes.reversed() {
+      for key in route.routedServices { ingresses[key] = route }
     }
     for slice in isDetailed ? world.objects(.endpointSlice).compactMap(\.endpointSlice) : [] {
       guard let name = slice.metadata.labels["kubernetes.io/service-name"] else { continue }
@@ -267,13 +270,24 @@ private struct RouteFinder {
     }
     let selector = service.spec.selector.entries.map { "\($0.key)=\($0.value)" }
     // An Ingress with several backends has one figure, which is not this Service's.
-    let isOnlyBackend = ingress.map { Set(Ingress($0).routes.map(\.service)).count == 1 } ?? false
+    let isOnlyBackend = ingress.map { Set($0.routedServices).count == 1 } ?? false
     return ApplicationPicture.Route(
-      service: service.reference, ingress: ingress?.reference, path: path,
+      service: service.reference, ingress: ingress?.reference,
+      share: ingress.flatMap { Self.share(of: service.key, in: $0) }, path: path,
       isEntrance: ingress != nil || entrances.contains(service.reference),
       reach: isDetailed
         ? world.reach(of: isOnlyBackend ? ingress ?? service.boxed : service.boxed) : nil,
       links: links, strayLabels: isStray ? selector.joined(separator: ",") : nil)
+  }
+
+  private static func share(of service: ObjectKey, in route: APIObject) -> Int? {
+    guard route.kind == .httpRoute else { return nil }
+    return HTTPRule.all(of: route).lazy.compactMap { rule in
+      let own = rule.backends.first { GatewayRules.key($0.reference, from: route) == service }
+      return own.flatMap {
+        rule.backends.count > 1 ? $0.weight * 100 / rule.backends.map(\.weight).reduce(0, +) : nil
+      }
+    }.first
   }
 
   private mutating func failure(_ backend: Backend, _ name: String, _ path: Reach.Path)

@@ -41,7 +41,7 @@ extension World {
       $0.key.namespace != "kube-system"
         && $0.key != ObjectKey(namespace: "default", name: "kubernetes")
     }
-    let outer = ingresses.map(\.object) + services.filter { $0.service?.isExposed == true }
+    let outer = proxyRoutes + services.filter { $0.service?.isExposed == true }
     return Array((outer.isEmpty ? services : outer).prefix(Reach.entranceLimit))
   }
 
@@ -65,9 +65,14 @@ extension World {
   {
     if let service = object.service { return reach(of: service, from: nodes, &check) }
     let rules = ingressProxyRules
-    let routes = Ingress(object).routes.spread(Reach.sampled.nodes).compactMap {
-      Reach(object.reference, .ingress, [outcomes(of: $0, as: rules, check.policies)])
-    }
+    let routes =
+      object.kind == .httpRoute
+      ? outcomes(ofRoute: object, url: nil, check.policies).compactMap {
+        Reach(object.reference, .ingress, $0)
+      }
+      : Ingress(object).routes.spread(Reach.sampled.nodes).compactMap {
+        Reach(object.reference, .ingress, [outcomes(of: $0, as: rules, check.policies)])
+      }
     return routes.min { $0.percent < $1.percent }
   }
 
@@ -75,7 +80,46 @@ extension World {
   func outcomes(of route: IngressRoute, as rules: RuleTable?, _ policies: [NetworkPolicy])
     -> [ConnectionFailure?]
   {
-    switch backends(of: route, as: rules) {
+    outcomes(at: backends(of: route, as: rules), policies)
+  }
+
+  /// For each rule of an HTTPRoute, or for the one that a URL matches: a hundred or so equal shares of
+  /// its requests, each with the results at one backend.
+  func outcomes(ofRoute route: APIObject, url: String?, _ policies: [NetworkPolicy])
+    -> [[[ConnectionFailure?]]]
+  {
+    let (rules, table) = (gatewayRules, ingressProxyRules)
+    let listeners = self.listeners(reaching: route, rules)
+    guard !listeners.isEmpty else { return [[[.noRoute]]] }
+    let chosen =
+      url.map { rule(for: $0, among: listeners, rules).map { [$0] } } ?? HTTPRule.all(of: route)
+    return chosen?.map { rule in
+      let total = rule.backends.map(\.weight).reduce(0, +)
+      guard !rule.redirects, total > 0 else { return [[rule.redirects ? nil : .noBackend]] }
+      return rule.backends.flatMap { backend, weight in
+        Array(
+          repeating: outcomes(at: endpoints(of: backend, in: rule, rules, as: table), policies),
+          count: max(weight * 100 / total, 1))
+      }
+    } ?? [[[.noRoute]]]
+  }
+
+  /// The rule for a URL such as `shop.example/api`.
+  package func rule(
+    for url: String, among listeners: [GatewayRules.Listener], _ rules: GatewayRules
+  ) -> HTTPRule? {
+    let rest = url.trimmingPrefix("http://").trimmingPrefix("https://")
+    let host = rest.prefix { $0 != "/" }
+    let request = HTTPRule.Request(host: String(host), path: String(rest[host.endIndex...]))
+    return rules.rule(for: request, among: listeners)?.rule
+  }
+
+  private func outcomes(
+    at endpoints: Result<[Backend], ConnectionFailure>, _ policies: [NetworkPolicy]
+  )
+    -> [ConnectionFailure?]
+  {
+    switch endpoints {
     case .failure(let failure): [failure]
     case .success(let endpoints):
       endpoints.spread(Reach.sampled.endpoints).map {

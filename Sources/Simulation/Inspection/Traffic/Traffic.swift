@@ -80,7 +80,16 @@ extension World {
     -> TrafficSample
   {
     var sample: TrafficSample = TrafficSample()
-    guard object(.ingress, probe.target.key) != nil else { return sample }
+    guard let target = object(probe.target.kind, probe.target.key) else { return sample }
+    if target.kind == .httpRoute {
+      let rules = outcomes(ofRoute: target, url: probe.url, policies)
+      for request in 0..<count where !rules.isEmpty {
+        let shares = rules[request % rules.count]
+        let share = shares[request * shares.count / count]
+        sample.add(share[request / rules.count % share.count])
+      }
+      return sample
+    }
     let rules = ingressProxyRules
     var outcomes = routes(of: probe).prefix(count).map {
       self.outcomes(of: $0, as: rules, policies)

@@ -135,7 +135,10 @@ extension ScenarioParser {
 
   private func kind(_ tree: YAMLTree) throws(ManifestProblem) -> ResourceKind {
     let name = try text(tree)
-    guard let kind = tables.registry.kind(commandLineName: name) else {
+    let gatewayKind = GatewayRules.kinds.first {
+      [$0.singular, $0.plural].contains(name.lowercased())
+    }
+    guard let kind = tables.registry.kind(commandLineName: name) ?? gatewayKind else {
       throw problem(tree, "unknown kind \"\(name)\"")
     }
     return kind
@@ -167,12 +170,12 @@ extension ScenarioParser {
     _ service: YAMLTree, _ tree: YAMLTree
   ) throws(ManifestProblem) -> TrafficPredicate {
     var target: ObjectKey = try key(service, tree)
-    let isIngress: Bool = target.name.hasPrefix("ingress/")
-    target.name.trimPrefix("ingress/")
+    let kind = [ResourceKind.ingress, .httpRoute].first { target.name.hasPrefix($0.singular + "/") }
+    if let kind { target.name.trimPrefix(kind.singular + "/") }
     try check(
       tree,
-      ["traffic", "namespace", "atLeast", "atMost", isIngress ? "url" : "from"] + Self.timeWords)
-    var probe: TrafficProbe = TrafficProbe(ObjectReference(isIngress ? .ingress : .service, target))
+      ["traffic", "namespace", "atLeast", "atMost", kind == nil ? "from" : "url"] + Self.timeWords)
+    var probe: TrafficProbe = TrafficProbe(ObjectReference(kind ?? .service, target))
     probe.url = try optional(tree["url"], text)
     if let pod: String = try optional(tree["from"], text) {
       let parts: [String] = pod.split(separator: "/", maxSplits: 1).map(String.init)

@@ -23,7 +23,9 @@ extension TrafficPredicate {
   func evaluate(_ world: World) -> Finding {
     guard let sample = world.traffic(of: [probe], requests: Self.requests).first, sample.total > 0
     else {
-      guard probe.target.kind == .service else { return Finding(false, "there is no such ingress") }
+      guard probe.target.kind == .service else {
+        return Finding(false, "there is no such \(probe.target.kind.singular)")
+      }
       if let client: ObjectKey = probe.client, world.source(in: client) == nil {
         return Finding(false, "there is no running pod \(client.text)")
       }

@@ -12,7 +12,7 @@ extension ScenarioParser {
       tree,
       [
         "masters", "workers", "zones", "etcd", "etcdMembers", "seed", "machines", "flags",
-        "kubeSystem", "like", "images", "startTime", "version",
+        "kubeSystem", "like", "bare", "images", "startTime", "version",
       ])
     var topology = ClusterSpec.EtcdTopology.stacked
     if let etcd = tree["etcd"] {
@@ -36,7 +36,7 @@ extension ScenarioParser {
     spec.hasKubeSystem = try optional(tree["kubeSystem"], bool) ?? spec.hasKubeSystem
     if let like = tree["like"] {
       spec.like = LocalCluster(rawValue: try text(like))
-      guard let tool = spec.like else { throw problem(like, "expected kind or minikube") }
+      guard let tool = spec.like else { throw problem(like, "expected kind, minikube or kubeadm") }
       tool.rename(&spec.machines)
     }
     if let version = tree["version"] {
@@ -58,6 +58,8 @@ extension ScenarioParser {
     if let machines = tree["machines"] {
       spec.machines = try self.machines(machines, topology)
     }
+    spec.isBare = try optional(tree["bare"], bool) ?? false
+    if let words = spec.problem { throw problem(tree["bare"] ?? tree, words) }
     if let flags = tree["flags"] {
       for component in flags.fields {
         for flag in component.tree.fields {

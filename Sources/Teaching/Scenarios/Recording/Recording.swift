@@ -65,6 +65,7 @@ public struct Recording: Sendable {
     if !spec.hasKubeSystem { cluster["kubeSystem"] = .bool(false) }
     if spec.startTime != .powerOn { cluster["startTime"] = spec.startTime.json }
     if spec.version != .latest { cluster["version"] = .string(spec.version.series) }
+    if spec.isBare { cluster["bare"] = .bool(true) }
     cluster["like"] = spec.like.map { .string($0.rawValue) }
     if !spec.images.isEmpty { cluster["images"] = .array(spec.images) }
     var flags = JSONObject()

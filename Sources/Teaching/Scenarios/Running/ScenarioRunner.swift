@@ -29,7 +29,9 @@ public struct ScenarioRunner: Sendable {
     self.init(scenario, world: World(scenario.cluster))
     world.powerOn()
     if scenario.startsAtPowerOn { return }
-    if scenario.cluster.masters.isEmpty {
+    if scenario.cluster.isBare {
+      world.advance(to: .zero + World.bareBootTime)
+    } else if scenario.cluster.masters.isEmpty {
       // Convergence does not apply to a standalone etcd cluster, so wait a fixed time.
       world.advance(to: .zero + EtcdWorkload.bootTime)
     } else {

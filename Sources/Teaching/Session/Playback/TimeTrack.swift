@@ -142,7 +142,7 @@ extension ClusterSession {
     let limit = NetworkStatus.trafficLimit
     let first =
       world.objects(.service).prefix(limit).map(\.reference)
-      + world.ingresses.prefix(limit).map(\.reference)
+      + world.proxyRoutes.prefix(limit).map(\.reference)
     return first + watched.filter { !first.contains($0) }
   }
 }

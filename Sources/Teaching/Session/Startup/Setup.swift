@@ -32,7 +32,12 @@ package struct Setup: Sendable {
   /// Moves to the next stage if the current one is complete.
   package mutating func poll(_ timeline: inout Timeline) {
     if command != nil { command?.pump(&timeline) }
-    if timeline.now >= Self.deadline { stage = .done }
+    if timeline.now >= (timeline.world.spec.isBare ? .zero + World.bareBootTime : Self.deadline) {
+      if stage == .booting, timeline.world.spec.isBare, !manifests.isEmpty {
+        problem = "bare machines have no cluster to apply the manifests to"
+      }
+      stage = .done
+    }
     if let quota = timeline.world.spec.flag("etcd", "quota-backend-bytes"), stage != .done,
       timeline.now >= nextLook,
       timeline.world.observe().alarms.contains(where: { $0.kind == .noSpace })

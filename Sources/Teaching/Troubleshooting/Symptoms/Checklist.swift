@@ -21,7 +21,7 @@ extension World {
     found += masterHosts.filter { nodes.contains($0) && hosts[$0].isPowered }.map {
       .kubectl(onNode: hosts[$0].name)
     }
-    found += (objects(.ingress) + userObjects(.service)).filter { $0.key != Self.apiService }.map {
+    found += (proxyRoutes + userObjects(.service)).filter { $0.key != Self.apiService }.map {
       .requests($0.reference)
     }
     for object in (Workload.kinds + [.pod]).flatMap(objects)
@@ -105,7 +105,7 @@ extension World {
     var pods = pods(behind: reference)
     switch reference.kind {
     case .node: return own + symptoms(aboutMachine: reference.key.name)
-    case .service, .ingress: own.append(.requests(reference))
+    case .service, .ingress, .httpRoute: own.append(.requests(reference))
     case .pod, .replicaSet:
       if let process = found.pod.flatMap(process(runBy:)) { return symptoms(about: process) }
       own += symptoms(ofWorkload: workload(of: found))
@@ -131,8 +131,8 @@ extension World {
     let services = objects(.service, in: namespace).compactMap(\.service).filter {
       pods.contains(where: $0.selects)
     }
-    let routed = ingresses.filter {
-      $0.routes.contains { services.map(\.key).contains($0.service ?? ObjectKey(name: "")) }
+    let routed = proxyRoutes.filter {
+      $0.routedServices.contains(where: services.map(\.key).contains)
     }
     return pods.flatMap { symptoms(ofWorkload: workload(of: $0.boxed)) }
       + (services.map(\.reference) + routed.map(\.reference)).map { .requests($0) }

@@ -161,8 +161,7 @@ extension World {
   func services(behind reference: ObjectReference) -> [Service] {
     guard let found = object(reference.kind, reference.key) else { return [] }
     if let service = found.service { return [service] }
-    guard reference.kind == .ingress else { return [] }
-    return Ingress(found).routes.compactMap { $0.service.flatMap { object(.service, $0)?.service } }
+    return found.routedServices.compactMap { object(.service, $0)?.service }
   }
 
   /// The pods that an object is, runs or sends requests to; those that are not ready come first.

@@ -157,7 +157,7 @@ struct Header {
       // The evidence is too long for this line, and would push everything else out of it.
       segments.append(StatusLine.Segment([Span("INVARIANT VIOLATED", theme[.error])], priority: 9))
     }
-    if !observation.hasQuorum, !state.isBooting {
+    if !observation.hasQuorum, !state.isBooting, !observation.hasNoEtcd {
       let quorum =
         state.observation.isEtcdStarting
         ? Span("\(theme.glyphs.pending) etcd starting, no quorum yet", theme[.pending])

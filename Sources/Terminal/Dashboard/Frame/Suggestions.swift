@@ -13,6 +13,14 @@ extension AppState {
     if let advice = staleCacheAdvice { return Statement(advice) }
     if let name = unseenDeployment { return Statement("press N to follow deployment \(name)") }
     let health = snapshot.health
+    if health.outstanding.first == .noCluster, let master = observation.nodes.first {
+      return Statement(":ssh \(master.name) to install the packages, or :lesson L23 to see how")
+    }
+    if health.outstanding.contains(.noPodNetwork),
+      !timeline.world.objects(.daemonSet).contains(where: { $0.key.name != "kube-proxy" })
+    {
+      return Statement("apply the network add-on that kubeadm init named")
+    }
     if observation.hasQuorum, let dark = observation.nodes.firstPoweredOff,
       let hint = hint(about: dark)
     {

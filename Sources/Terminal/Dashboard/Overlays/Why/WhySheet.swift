@@ -149,7 +149,8 @@ extension AppState {
       return timeline.world.whyNot(.rolledOut(key)).unmet == nil ? [] : [.rolledOut(key)]
     case .object(.service, let key):
       return serviceGoals(of: key)
-    case .object(.ingress, let key): return [.served(TrafficProbe(ObjectReference(.ingress, key)))]
+    case .object(let kind, let key) where [.ingress, .httpRoute, .gateway].contains(kind):
+      return [.served(TrafficProbe(ObjectReference(kind, key)))]
     case .object(.horizontalPodAutoscaler, let key): return [.autoscaled(key)]
     case .object(let kind, let key) where timeline.world.object(kind, key) == nil:
       return timeline.world.restores.last?.loss(of: ObjectReference(kind, key)) == nil

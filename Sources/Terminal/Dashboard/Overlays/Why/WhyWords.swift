@@ -26,7 +26,8 @@ extension AppState {
     ("lb", "why does the load balancer skip a server?"),
     ("ready HOST", "why is its API server not ready?"), ("restore", "what was lost?"),
     ("traffic POD SERVICE", "which NetworkPolicy decides?"),
-    ("route HOST/PATH", "which Ingress rule applies?"), ("hpa/NAME", "why does it not scale?"),
+    ("route HOST/PATH", "which Ingress or HTTPRoute rule applies?"),
+    ("hpa/NAME", "why does it not scale?"),
     ("revision N", "who wrote it?"), ("nothing", "why does nothing happen?"),
   ]
 
@@ -72,7 +73,7 @@ extension AppState {
       return [.whyNot(.served(probe))]
     case ("route", 2):
       var probe: TrafficProbe = TrafficProbe(
-        ObjectReference(.ingress, world.ingresses.first?.key ?? ObjectKey(name: rest)))
+        world.proxyRoute(for: rest) ?? ObjectReference(.ingress, ObjectKey(name: rest)))
       probe.url = rest
       return [.whyNot(.served(probe))]
     case ("rollout", 2) where [.statefulSet, .daemonSet].contains(self.kind(in: rest)):

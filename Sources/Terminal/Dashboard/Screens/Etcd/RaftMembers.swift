@@ -110,7 +110,7 @@ struct RaftMembers {
       if !context.cluster.hosts[member.host].isPowered {
         "OFF"
       } else if observed.isRemoved {
-        "REMOVED"
+        canvas.context.cluster.isBare ? "NO MEMBER" : "REMOVED"
       } else if observed.state != .running {
         observed.state.word.uppercased()
       } else {

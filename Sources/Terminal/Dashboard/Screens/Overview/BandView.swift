@@ -43,8 +43,11 @@ struct BandView {
   /// What stands before the Service, from the longest form to the shortest.
   var callerForms: [String] {
     guard let route else { return [] }
+    let (kind, share) = (route.ingress?.kind.kind ?? "", route.share.map { " \($0)%" } ?? "")
     return switch route.path {
-    case .ingress: ["Ingress " + (route.ingress?.key.name ?? ""), "Ingress"]
+    case .ingress:
+      ["\(kind) \(route.ingress?.key.name ?? "")" + share, kind + share]
+        + (share.isEmpty ? [] : ["route" + share])
     case .loadBalancer: ["load balancer", "balancer"]
     case .nodePort: ["node port"]
     case .clusterIP: route.isEntrance ? ["users"] : ["other pods", "pods"]

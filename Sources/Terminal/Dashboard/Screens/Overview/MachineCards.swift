@@ -112,6 +112,7 @@ struct MachineCards {
     _ node: Observation.Node, capacity: Int, _ canvas: inout Canvas, in rect: Rect
   ) {
     var inner = canvas.machineCard(node, in: rect)
+    if canvas.installation(of: node, in: inner) { return }
     if inner.width >= 20 { inner = inner.inset(horizontal: 1) }
     if let wait = picture.waits.first(where: { $0.host == node.name }) {
       // In a rollout these bars come and go, and a small card has no row to spare for them.
@@ -207,5 +208,27 @@ extension Wait.Kind {
     case .backOff, .retry: ["back-off ends in", "retry in", "retry"]
     case .termination: ["pod must stop in", "stop in", "stop"]
     }
+  }
+}
+
+extension Canvas {
+  /// Lists what a bare machine has so far. Returns false once it is a node.
+  mutating func installation(of node: Observation.Node, in rect: Rect) -> Bool {
+    guard context.cluster.isBare, node.age == nil, node.isPowered else { return false }
+    let (done, obstacles) = context.cluster.installation(on: node.host)
+    let list = done.isEmpty ? "operating system only" : done.joined(separator: ", ")
+    let short = done.isEmpty ? "OS only" : "+ " + done[done.count - 1]
+    let own = TextWidth.wrapped(list, columns: rect.width)
+    let trouble = obstacles.joined(separator: ", ")
+    let warnings = trouble.count <= rect.width ? (obstacles.isEmpty ? [] : [trouble]) : obstacles
+    let rows = (own.count + warnings.count <= rect.height ? own : [short]).map {
+      ($0, done.isEmpty ? Role.dim : .text)
+    }
+    for (index, (text, role)) in (rows + warnings.map { ($0, .warn) }).prefix(rect.height)
+      .enumerated()
+    {
+      line(text, role, in: rect.row(index))
+    }
+    return true
   }
 }

@@ -9,6 +9,13 @@ struct MasterCard {
   func render(_ canvas: inout Canvas, in rect: Rect) {
     var inner = canvas.machineCard(node, in: rect)
     if inner.width >= 30 { inner = inner.inset(horizontal: 1) }
+    if !canvas.context.observation.control.contains(where: {
+      $0.host == node.name && $0.state == .running
+    }),
+      canvas.installation(of: node, in: inner)
+    {
+      return
+    }
     let hasMember = canvas.context.observation.members.contains { $0.name == node.name }
     var roles: [Process.Role] = [
       .apiServer, .scheduler, hasMember ? .etcd : .cloudControllerManager, .controllerManager,
@@ -39,6 +46,10 @@ struct MasterCard {
         labels.insert("\(role == .scheduler ? "scheduler" : "controller") Lease", at: 0)
       }
       canvas.waitBar(wait, labels: labels, in: place)
+    } else if node.isPowered, node.ready == "False" {
+      canvas.line(
+        "NotReady", node.isJoining ? .pending : .error,
+        in: rect.row(rect.height - 1).inset(horizontal: 1))
     } else {
       Tiles(picture: picture).draw(
         picture.tiles(on: node.name), capacity: 0, &canvas,
@@ -48,7 +59,9 @@ struct MasterCard {
 
   private func render(_ role: Process.Role, _ canvas: inout Canvas, in rect: Rect) {
     let (context, glyphs) = (canvas.context, canvas.glyphs)
-    guard let process = context.cluster.process(role, on: node.host) else { return }
+    guard let process = context.cluster.process(role, on: node.host),
+      !context.cluster.isAbsent(process)
+    else { return }
     var (sign, colour): (String, Role) = (glyphs.ok, .ok)
     if let member = context.observation.members.first(where: { $0.process == process.id }) {
       (sign, colour) = EtcdPane.mark(member, glyphs)

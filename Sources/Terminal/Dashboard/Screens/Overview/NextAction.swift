@@ -90,7 +90,10 @@ struct NextAction {
         [.not(.ready(ObjectReference(.pod, probed.key)))])
     }
     if health.isStuck, context.observation.faults.isEmpty, let present = health.present.last {
-      var row = Row("you", "have to act: it will not mend itself", present.claims)
+      var row = Row(
+        "you",
+        context.cluster.isBare
+          ? "have to take the next step" : "have to act: it will not mend itself", present.claims)
       row.action.promise = .stays
       return row
     }

@@ -115,6 +115,9 @@ struct PictureView {
     let isUp = member.state == .running
     var word = !isUp ? member.state.word : member.isReachable ? EtcdPane.word(member) : "cut off"
     if member.isRemoved { word = "removed" }
+    if canvas.context.cluster.isAbsent(canvas.context.cluster.processes[member.process]) {
+      return canvas.line("  \(member.name) has no member", .dim, in: rect)
+    }
     var name = Span(member.name, canvas.theme[.text])
     if canvas.context.isActing(.etcd, on: member.name) { name.style = canvas.litStyle }
     if isSelected { name.style = canvas.theme.selected(canvas.theme[.text], active: true) }

@@ -9,8 +9,15 @@ extension Observation {
     alarms.first.map { "alarm " + $0.kind.name }
   }
 
+  /// The machines are bare, and none has an etcd member.
+  var hasNoEtcd: Bool {
+    !members.isEmpty && members.allSatisfy { $0.isRemoved && $0.state == .stopped }
+  }
+
   /// The text to show when there is no quorum.
-  private var missingQuorum: String { isEtcdStarting ? "no quorum yet" : "QUORUM LOST" }
+  private var missingQuorum: String {
+    hasNoEtcd ? "not set up yet" : isEtcdStarting ? "no quorum yet" : "QUORUM LOST"
+  }
 
   /// `3 members, 3 healthy, quorum 2, can lose 1 more`.
   var quorumText: String {
@@ -26,6 +33,7 @@ extension Observation {
   }
 
   var quorumRole: Role {
+    if hasNoEtcd { return .dim }
     if isEtcdStarting { return .pending }
     if spareMembers < 0 || !alarms.isEmpty { return .error }
     let isWhole = healthyMembers == voters
@@ -34,6 +42,7 @@ extension Observation {
 
   /// The longest form of the quorum line that fits.
   func quorumLine(columns: Int) -> String {
+    guard !hasNoEtcd else { return missingQuorum }
     let healthy = "\(healthyMembers)/\(voters) healthy"
     let rest =
       alarmText
