@@ -25,8 +25,12 @@ struct DrillCommand: ParsableCommand {
   @Option(help: "Picks the drill, the names and the victim. Default: random, or 1 with --check.")
   var seed: UInt64?
   @Flag(help: "List the drills, with your progress.") var list: Bool = false
-  @Option(help: ArgumentHelp("Take this many drills against the clock.", valueName: "count"))
-  var exam: Int?
+  @Option(
+    name: .customLong("exam"),
+    help: ArgumentHelp(
+      "Against the clock: a number of drills, or a mock exam, cka or ckad.", valueName: "exam"))
+  var examName: String?
+  @Flag(help: "Tasks in which you build something, in place of repairs.") var tasks: Bool = false
   @Option(help: "The exam's time limit. Default: 6 for each drill.") var minutes: Int?
   @Flag(help: "Play the model repair without a screen.") var check: Bool = false
   @Flag(help: "With --check: check every drill that matches.") var all: Bool = false
@@ -36,6 +40,9 @@ struct DrillCommand: ParsableCommand {
   @OptionGroup var display: DisplayOptions
   @Flag(help: "Serve the Kubernetes and etcd APIs, for the real kubectl.") var serve: Bool = false
   @OptionGroup var gateway: GatewayOptions
+
+  private var curriculum: Curriculum? { Curriculum.all.first { $0.name == examName?.lowercased() } }
+  private var exam: Int? { examName.map { Int($0) ?? 1 } }
 
   func validate() throws {
     func require(_ holds: Bool, _ message: String) throws {
@@ -48,6 +55,12 @@ struct DrillCommand: ParsableCommand {
     try require(
       (1...600).contains(minutes ?? 1), "--minutes \(minutes ?? 0): expected a number from 1 to 600"
     )
+    try require(
+      examName.map { Int($0) != nil || curriculum != nil } ?? true,
+      "--exam \(examName ?? ""): expected a number, cka or ckad")
+    try require(
+      curriculum == nil || drill == nil && topic == nil && level == nil && !tasks,
+      "a mock exam chooses its own questions")
     try require(minutes == nil || exam != nil, "--minutes needs --exam")
     try require(!all || check && exam == nil, "--all needs --check, and cannot go with --exam")
     try require(
@@ -87,6 +100,9 @@ struct DrillCommand: ParsableCommand {
         Failure.badInput("\(drill): no such drill or file; `orrery drill --list` lists the drills")
       }
     }
+    if drill == nil, curriculum == nil, tasks || !list && !all {
+      pool.removeAll { $0.isTask != tasks }
+    }
     pool = pool.filter { (topic ?? $0.topic.rawValue) == $0.topic.rawValue }
       .filter { (level ?? $0.level) == $0.level }
     if pool.isEmpty { Failure.badInput("no drill has that topic and level; see --list") }
@@ -105,10 +121,14 @@ struct DrillCommand: ParsableCommand {
     }
   }
 
+  private func questions(from pool: [DrillSource], seed: UInt64) -> [DrillSource] {
+    curriculum?.draw(from: pool, seed: seed) ?? Array(pool.shuffled(seed: seed).prefix(exam ?? 1))
+  }
+
   private func check(_ pool: [DrillSource]) throws {
     let first: UInt64 = seed ?? 1
     var code: Int32 = 0
-    for (index, source) in (all ? pool : Array(pool.shuffled(seed: first).prefix(exam ?? 1)))
+    for (index, source) in (all ? pool : questions(from: pool, seed: first))
       .enumerated()
     {
       let result = try DrillCheck(Drill(source, seed: all ? first : first &+ UInt64(index)))
@@ -121,8 +141,8 @@ struct DrillCommand: ParsableCommand {
   private func play(_ pool: [DrillSource], _ file: DrillResultsFile) throws {
     let first: UInt64 = seed ?? .random(in: 1...99_999)
     var drills: [DrillSource] = pool.shuffled(seed: first)
-    if let exam {
-      drills = Array(drills.prefix(exam))
+    if exam != nil {
+      drills = questions(from: pool, seed: first)
     } else if seed == nil {
       let results: [DrillResult] = try file.read()
       // New drills come first, then those that were tried, then the solved ones.
@@ -137,9 +157,11 @@ struct DrillCommand: ParsableCommand {
     var dashboard: DashboardCommand = try DashboardCommand.parse([])
     (dashboard.plain, dashboard.display) = (plain, display)
     (dashboard.serve, dashboard.gateway) = (serve, gateway)
-    let player: DrillPlayer = try DrillPlayer(
-      drills, seed: first, examSeconds: exam.map { (minutes ?? $0 * 6) * 60 },
+    var player: DrillPlayer = try DrillPlayer(
+      drills, seed: first,
+      examSeconds: exam.map { (minutes ?? (curriculum == nil ? $0 * 6 : Curriculum.minutes)) * 60 },
       opensAt: serve ? ClusterSession.present : nil)
+    player.curriculum = curriculum
     dashboard.run(lesson: nil, answers: nil, drill: (player, file))
   }
 }

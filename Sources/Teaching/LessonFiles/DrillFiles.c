@@ -10,7 +10,8 @@
   X(access_drills, "access") \
   X(nodes_drills, "nodes") \
   X(control_plane_drills, "control-plane") \
-  X(etcd_drills, "etcd")
+  X(etcd_drills, "etcd") \
+  X(tasks_drills, "tasks")
 
 #if defined(__has_embed)
 #pragma clang diagnostic ignored "-Wc23-extensions"
@@ -38,6 +39,9 @@ static const unsigned char nodes_drills[] = {
 };
 static const unsigned char control_plane_drills[] = {
 #embed "drills/control-plane.yaml" suffix(, 0)
+};
+static const unsigned char tasks_drills[] = {
+#embed "drills/tasks.yaml" suffix(, 0)
 };
 static const unsigned char etcd_drills[] = {
 #embed "drills/etcd.yaml" suffix(, 0)

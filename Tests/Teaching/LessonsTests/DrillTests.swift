@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Kubectl
 import Lessons
 import Manifests
 import TestSupport
@@ -37,14 +38,15 @@ import Testing
   func isBrokenStaysBrokenAndIsCured(id: String, seed: UInt64) throws {
     let check = try DrillCheck(Drill(#require(Self.builtIn.first { $0.id == id }), seed: seed))
     #expect(check.passed, "\(check.lines)")
-    #expect(check.lines.contains { $0.contains("Evidence:") })
+    #expect(id.hasPrefix("task-") || check.lines.contains { $0.contains("Evidence:") })
+    #expect(check.lines.contains("   PASS  No shortcut passes"))
   }
 
   @Test func everyDrillIsReadableAndNamedAfterItsTopic() throws {
     let drills: [DrillSource] = try DrillLibrary().drills
     #expect(drills.count >= 40)
     for source in drills {
-      #expect(source.id.hasPrefix(source.topic.rawValue + "-"))
+      #expect(source.id.hasPrefix(source.isTask ? "task-" : source.topic.rawValue + "-"))
       _ = try Drill(source, seed: 1)
     }
   }
@@ -66,6 +68,40 @@ import Testing
     var incident = try Incident(drill("set selector service $(app) app=$(app)", repair))
     _ = try incident.repair()
     #expect(incident.judge.isCured == counts)
+  }
+
+  @Test(arguments: Curriculum.all.map(\.name))
+  func aMockExamHasEveryDomain(name: String) throws {
+    let curriculum = try #require(Curriculum.all.first { $0.name == name })
+    let exams = [1, 2].map { curriculum.draw(from: Self.builtIn, seed: $0).map(\.id) }
+    #expect(
+      exams[0] != exams[1]
+        && exams.allSatisfy { (15...17).contains($0.count) && Set($0).count == $0.count })
+  }
+
+  @Test func aSkippedTaskKeepsItsWorkAndEarnsPartialCredit() throws {
+    let tasks = Self.builtIn.filter { ["task-cluster-role", "task-storage-class"].contains($0.id) }
+    var player = try DrillPlayer(tasks, seed: 1, examSeconds: 600)
+    player.curriculum = Curriculum.all[0]
+    var timeline = player.incident.timeline
+    var command = KubectlDriver(
+      KubectlInvocation(line: "create clusterrole r --verb=list --resource=nodes"))
+    for line in ["", "create clusterrolebinding r --clusterrole=r --group=system:authenticated"] {
+      if !line.isEmpty { command = KubectlDriver(KubectlInvocation(line: line)) }
+      for _ in 0..<10 {
+        command.pump(&timeline)
+        timeline.advance(to: timeline.now + .milliseconds(100))
+      }
+    }
+    player.look(at: timeline.world)
+    let second = try player.openNext(leaving: timeline, at: nil)
+    player.end(.gaveUp, on: second, changes: [])
+    let again = try player.openNext(leaving: second, at: nil)
+    #expect(player.index == 0 && again.world.digest() == timeline.world.digest() && !player.hasNext)
+    #expect(player.finalResults.map(\.credit) == [0, 50])
+    #expect(
+      player.score[0].hasPrefix("CKA mock exam: 12%")
+        && player.score[1].contains("50%  Cluster architecture"))
   }
 
   @Test func aServedDrillOpensAtTheGivenTime() throws {

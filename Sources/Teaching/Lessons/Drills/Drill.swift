@@ -36,6 +36,8 @@ public struct Drill: Sendable {
   private(set) var explanations: [String] = []
   /// How long all checkpoints must hold, so that a pod between two crashes does not pass.
   public private(set) var steady: Span = .seconds(10)
+  /// Those that are ruled out. A teacher's drill says that itself, under `keep`.
+  private(set) var shortcuts: [Shortcut] = []
   private var figures: Figures = Figures()
 
   public var seed: UInt64 { cluster.seed }
@@ -72,17 +74,30 @@ public struct Drill: Sendable {
       }
     }
     let own: DrillPart = parts[parts.count - 1]
-    complaint = try reader(own).prose(own.syntax.required("complaint", in: own.tree))
+    complaint = try reader(own).prose(
+      own.syntax.required(source.isTask ? "task" : "complaint", in: own.tree))
     let list: YAMLTree = try own.syntax.required("hints", in: own.tree)
     hints = try reader(own).texts(list, of: "hints")
-    guard hints.count == 3 else { throw own.syntax.problem(list, "expected three hints") }
+    if own.isBuiltIn || source.isTask || own.tree["allow"] != nil { shortcuts = Shortcut.allCases }
+    for part in parts {
+      guard let allowed = part.tree["allow"] else { continue }
+      for item in try part.syntax.list(allowed, of: "shortcuts", 0...7) {
+        let shortcut: Shortcut = try part.syntax.choice(item)
+        shortcuts.removeAll { $0 == shortcut }
+      }
+    }
+    guard hints.count == 3 || source.isTask else {
+      throw own.syntax.problem(list, "expected three hints")
+    }
     // The figures of the evidence and the repair do not exist when a learner is at work.
     let shared: Figures = figures
     evidence = try scripts("evidence", of: parts)
     figures = shared
-    repair = try scripts("repair", of: parts)
+    let cure = source.isTask ? "solution" : "repair"
+    repair = try scripts(cure, of: parts)
     let present: [(String, Bool)] = [
-      ("break", !breakage.isEmpty), ("repair", !repair.isEmpty), ("explain", !explanations.isEmpty),
+      ("break", !breakage.isEmpty || source.isTask), (cure, !repair.isEmpty),
+      ("explain", !explanations.isEmpty),
       ("check", checkpoints.contains { !$0.isGuard }),
     ]
     for (field, isPresent) in present where !isPresent {

@@ -15,9 +15,15 @@ public struct DrillCheck: Sendable {
     let opening: Incident = try Incident(drill)
     let source: DrillSource = drill.source
     lines = ["\(source.id): \(source.title) (\(source.topic.rawValue), level \(source.level))"]
-    lines += opening.causes.map { "   Cause: " + $0.text } + ["   Complaint: " + opening.complaint]
+    lines +=
+      opening.causes.map { "   Cause: " + $0.text } + [
+        "   \(source.isTask ? "Task" : "Complaint"): " + opening.complaint
+      ]
     let failing: [DrillJudge.Verdict] = opening.judge.verdicts.filter { !$0.holds }
-    note("It is broken at first", failing.contains { !$0.isGuard }, failing)
+    if source.isTask { note("It earns no credit at first", opening.judge.credit == 0) }
+    note(
+      "It is \(source.isTask ? "undone" : "broken") at first", failing.contains { !$0.isGuard },
+      failing)
     let guards: [DrillJudge.Verdict] = failing.filter(\.isGuard)
     if !guards.isEmpty { note("What must be kept holds at first", false, guards) }
     do throws(ManifestProblem) {
@@ -28,8 +34,10 @@ public struct DrillCheck: Sendable {
       note("The evidence is there: \(error.description.prefix(400))", false)
     }
     var idle: Incident = opening
-    idle.pass(.minutes(10), stride: .seconds(5)) { $0.isCured }
-    note("It stays broken for ten minutes if nobody acts", !idle.judge.isCured)
+    if !source.isTask {
+      idle.pass(.minutes(10), stride: .seconds(5)) { $0.isCured }
+      note("It stays broken for ten minutes if nobody acts", !idle.judge.isCured)
+    }
     var repaired: Incident = opening
     do throws(ManifestProblem) {
       lines += try repaired.repair().map { "   Repair: " + $0.text }
@@ -39,6 +47,13 @@ public struct DrillCheck: Sendable {
         repaired.judge.verdicts.filter { !$0.holds })
     } catch {
       note("The model repair runs: \(error)", false)
+    }
+    let passing = drill.shortcuts.filter {
+      let requests = $0.requests(in: opening.timeline.world, repaired: repaired.timeline.world)
+      return !requests.isEmpty && opening.isCured(by: requests)
+    }
+    if !drill.shortcuts.isEmpty {
+      note("No shortcut passes" + passing.map { "; \($0.rawValue) does" }.joined(), passing.isEmpty)
     }
     if let violation = [idle, repaired].flatMap(\.timeline.world.monitor.violations).first {
       note("No invariant breaks: \(violation)", false)

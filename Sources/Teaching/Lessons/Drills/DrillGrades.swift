@@ -32,17 +32,17 @@ public struct DrillGrades: Sendable {
         DrillResult.clock(total(\.seconds)), String(total(\.hints)), String(total(\.lostRequests)),
       ])
     }
-    return lines + [""] + GradeTable.aligned(rows)
+    return lines + [""] + TextTable.lines(rows, gap: 2)
   }
 
   /// One line for each attempt.
   public var csv: [String] {
     guard !isEmpty else { return [] }
-    return ["learner,drill,seed,exam,outcome,seconds,hints,lost"]
+    return ["learner,drill,seed,exam,outcome,seconds,hints,lost,credit"]
       + learners.flatMap { name, results in
         results.map {
           "\(GradeTable.text(name)),\(GradeTable.text($0.drill)),\($0.seed),\($0.isExam),"
-            + "\($0.outcome.rawValue),\($0.seconds),\($0.hints),\($0.lostRequests)"
+            + "\($0.outcome.rawValue),\($0.seconds),\($0.hints),\($0.lostRequests),\($0.credit)"
         }
       }
   }

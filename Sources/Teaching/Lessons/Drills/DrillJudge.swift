@@ -25,6 +25,7 @@ public struct DrillJudge: Sendable {
   public private(set) var isCured: Bool = false
   /// The least time between two runs of the trials.
   var trialInterval: Span = .seconds(5)
+  var shortcuts: ShortcutWatch?
   private let checkpoints: [Drill.Checkpoint]
   private let steady: Span
   private var lastLook: Tick?
@@ -35,6 +36,13 @@ public struct DrillJudge: Sendable {
   init(_ drill: Drill) { (checkpoints, steady) = (drill.checkpoints, drill.steady) }
 
   public var lostRequests: Int { loss * Self.rate / 100_000 }
+
+  /// The percentage of the checkpoints that hold. A shortcut forfeits it.
+  var credit: Int {
+    let own = verdicts.filter { !$0.isGuard }
+    return verdicts.contains { $0.isGuard && !$0.holds }
+      ? 0 : own.count(where: \.holds) * 100 / max(own.count, 1)
+  }
 
   func isDue(at now: Tick) -> Bool { lastLook.map { now >= $0 + .seconds(1) } ?? true }
 
@@ -50,6 +58,9 @@ public struct DrillJudge: Sendable {
     verdicts = checkpoints.enumerated().map { index, checkpoint in
       guard checkpoint.isTrial else { return Self.evaluate(checkpoint, world, state) }
       return runsTrials ? Self.attempt(checkpoint, world, state, &spent) : verdicts[index]
+    }
+    verdicts += (shortcuts?.violations(in: world) ?? []).prefix(2).map {
+      Verdict(name: $0, isGuard: true, detail: "that is a shortcut")
     }
     // The trials never simulate more time than the cluster itself does.
     if runsTrials { nextTrial = now + max(trialInterval, spent) }

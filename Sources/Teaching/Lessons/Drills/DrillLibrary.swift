@@ -17,6 +17,10 @@ public struct DrillSource: Sendable {
   public let title: String
   public let topic: Topic
   public let level: Int
+  /// It asks for something to be built, and has no breakage.
+  public let isTask: Bool
+  /// The domain that it counts for, by exam.
+  let domains: [String: String]
   /// The documents that it uses, each once, and then its own.
   let parts: [DrillPart]
 }
@@ -39,7 +43,10 @@ public struct DrillLibrary: Sendable {
     "apiVersion", "kind", "metadata", "uses", "cluster", "names", "setup", "check", "keep",
   ]
   private static let drillFields: [String] = [
-    "break", "complaint", "hints", "evidence", "repair", "explain", "steady",
+    "break", "complaint", "hints", "evidence", "repair", "explain", "steady", "allow",
+  ]
+  private static let taskFields: [String] = [
+    "task", "hints", "solution", "explain", "steady", "allow",
   ]
 
   /// The built-in drills.
@@ -71,11 +78,12 @@ public struct DrillLibrary: Sendable {
       guard tree["apiVersion"]?.json == .string("orrery/v1") else {
         throw syntax.problem(tree, "expected apiVersion: orrery/v1, kind: Drill")
       }
-      let isDrill: Bool =
-        try syntax.index(syntax.required("kind", in: tree), in: ["Drill", "Sample"]) == 0
-      try syntax.check(tree, Self.sharedFields + (isDrill ? Self.drillFields : []))
+      let kind = try syntax.index(
+        syntax.required("kind", in: tree), in: ["Drill", "Sample", "Task"])
+      let (isDrill, isTask) = (kind != 1, kind == 2)
+      try syntax.check(tree, Self.sharedFields + [Self.drillFields, [], Self.taskFields][kind])
       let metadata: YAMLTree = try syntax.required("metadata", in: tree)
-      try syntax.check(metadata, ["name"] + (isDrill ? ["title", "topic", "level"] : []))
+      try syntax.check(metadata, ["name"] + (isDrill ? ["title", "topic", "level", "exams"] : []))
       let name: String = try syntax.text(syntax.required("name", in: metadata))
       guard documents[name]?.last?.isBuiltIn != isBuiltIn else {
         throw syntax.problem(metadata, "expected each name once; there is another \"\(name)\"")
@@ -86,11 +94,19 @@ public struct DrillLibrary: Sendable {
         ]
       documents[name] = parts
       guard isDrill else { continue }
+      let topic: DrillSource.Topic = try syntax.choice(syntax.required("topic", in: metadata))
+      let level = try syntax.integer(syntax.required("level", in: metadata), 1...3)
+      var domains = isTask || level == 3 ? [:] : ["cka": "troubleshooting"]
+      if !isTask, topic == .applications { domains["ckad"] = "observability" }
+      if let exams = metadata["exams"] { try syntax.check(exams, Curriculum.all.map(\.name)) }
+      for exam in Curriculum.all {
+        guard let domain = metadata["exams"]?[exam.name] else { continue }
+        domains[exam.name] = exam.domains[try syntax.index(domain, in: exam.domains.map(\.id))].id
+      }
       drills.append(
         DrillSource(
-          id: name, title: try syntax.text(syntax.required("title", in: metadata)),
-          topic: try syntax.choice(syntax.required("topic", in: metadata)),
-          level: try syntax.integer(syntax.required("level", in: metadata), 1...3), parts: parts))
+          id: name, title: try syntax.text(syntax.required("title", in: metadata)), topic: topic,
+          level: level, isTask: isTask, domains: domains, parts: parts))
     }
   }
 

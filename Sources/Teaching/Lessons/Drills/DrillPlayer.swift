@@ -18,7 +18,18 @@ public struct DrillPlayer: Sendable {
     public let problem: String?
   }
 
+  /// A question of an exam that the learner has left for later.
+  private struct Skipped: Sendable {
+    let incident: Incident
+    let judge: DrillJudge
+    let timeline: Timeline
+    let spent: UInt64
+    let result: DrillResult
+  }
+
   public let drills: [DrillSource]
+  /// Set for a mock exam.
+  public var curriculum: Curriculum?
   /// The real seconds for all the drills; nil outside an exam.
   public let examSeconds: Int?
   public private(set) var index: Int = 0
@@ -29,6 +40,7 @@ public struct DrillPlayer: Sendable {
   public private(set) var debrief: Debrief?
   /// One for each drill that has ended.
   public private(set) var results: [DrillResult] = []
+  private var skipped: [Int: Skipped] = [:]
   private let seed: UInt64
   /// Real microseconds spent on this drill, and the reading of the clock that they were counted to.
   private var spent: UInt64 = 0
@@ -58,28 +70,41 @@ public struct DrillPlayer: Sendable {
   public var isExam: Bool { examSeconds != nil }
   public var seconds: Int { Int(spent / 1_000_000) }
   public var hints: [String] { Array(incident.hints.prefix(hintsShown)) }
-  public var hasNext: Bool { index + 1 < drills.count && secondsLeft != 0 }
+  public var hasNext: Bool { nextIndex != nil && secondsLeft != 0 }
+
+  /// The next drill that has not ended. After the last one come those that were skipped.
+  private var nextIndex: Int? {
+    (1..<drills.count).map { (index + $0) % drills.count }.first { place in
+      !results.contains { $0.drill == drills[place].id }
+    }
+  }
 
   public var secondsLeft: Int? {
-    examSeconds.map { max($0 - results.prefix(index).map(\.seconds).reduce(seconds, +), 0) }
+    let spent = (results + skipped.values.map(\.result)).map(\.seconds).reduce(
+      debrief == nil ? seconds : 0, +)
+    return examSeconds.map { max($0 - spent, 0) }
   }
 
   /// The results if the learner leaves now. An exam counts all its drills.
   public var finalResults: [DrillResult] {
     guard isExam else { return results }
     return results
-      + drills.indices.dropFirst(results.count).map {
+      + drills.indices.filter { place in !results.contains { $0.drill == drills[place].id } }.map {
         $0 == index
           ? result(.unfinished)
-          : DrillResult(
-            drill: drills[$0].id, seed: seed &+ UInt64($0), isExam: true, outcome: .unfinished)
+          : skipped[$0]?.result
+            ?? DrillResult(
+              drill: drills[$0].id, seed: seed &+ UInt64($0), isExam: true, outcome: .unfinished)
       }
   }
 
-  /// `Exam: 3 of 5 solved (60%).`
-  public var score: String {
+  /// `Exam: 3 of 5 solved (60%).` A mock exam has a line for each domain after its score.
+  public var score: [String] {
     let solved: Int = results.count { $0.outcome == .solved }
-    return "Exam: \(solved) of \(drills.count) solved (\(solved * 100 / drills.count)%)."
+    let credit = finalResults.map(\.credit).reduce(0, +) / drills.count
+    return curriculum?.report(finalResults, of: drills) ?? [
+      "Exam: \(solved) of \(drills.count) solved (\(credit)%)."
+    ]
   }
 
   /// - Parameter now: the real time in microseconds.
@@ -116,12 +141,24 @@ public struct DrillPlayer: Sendable {
       changes: changes, evidence: evidence, repair: repair, problem: problem)
   }
 
-  /// Opens the next drill, if `hasNext`.
-  public mutating func openNext(at time: Timestamp?) throws(ManifestProblem) {
-    guard hasNext, debrief != nil else { return }
-    incident = try Self.open(drills[index + 1], seed: seed &+ UInt64(index + 1), at: time)
-    index += 1
-    (judge, hintsShown, debrief, spent, countedTo) = (incident.judge, 0, nil, 0, nil)
+  /// Opens the next drill, if `hasNext`, and returns its timeline. One that has not ended is kept for
+  /// later, with `current` as its timeline.
+  public mutating func openNext(leaving current: Timeline, at time: Timestamp?)
+    throws(ManifestProblem) -> Timeline
+  {
+    guard hasNext, let next = nextIndex else { return current }
+    let opened =
+      try skipped[next] == nil ? Self.open(drills[next], seed: seed &+ UInt64(next), at: time) : nil
+    if debrief == nil {
+      skipped[index] = Skipped(
+        incident: incident, judge: judge, timeline: current, spent: spent,
+        result: result(.unfinished))
+    }
+    let earlier = skipped.removeValue(forKey: next)
+    (index, incident) = (next, earlier?.incident ?? opened ?? incident)
+    (judge, hintsShown, debrief) = (earlier?.judge ?? incident.judge, 0, nil)
+    (spent, countedTo) = (earlier?.spent ?? 0, nil)
+    return earlier?.timeline ?? incident.timeline
   }
 
   /// The causes, and then the changes that the replay shows, each with who made it.
@@ -136,6 +173,8 @@ public struct DrillPlayer: Sendable {
   private func result(_ outcome: DrillResult.Outcome) -> DrillResult {
     DrillResult(
       drill: drills[index].id, seed: incident.drill.seed, isExam: isExam, outcome: outcome,
-      seconds: seconds, hints: hintsShown, lostRequests: judge.lostRequests)
+      seconds: seconds, hints: hintsShown,
+      lostRequests: drills[index].isTask ? 0 : judge.lostRequests,
+      partialCredit: drills[index].isTask && outcome != .solved ? judge.credit : 0)
   }
 }

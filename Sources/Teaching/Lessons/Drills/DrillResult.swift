@@ -22,11 +22,17 @@ public struct DrillResult: Sendable, Equatable {
   public var seconds: Int = 0
   public var hints: Int = 0
   public var lostRequests: Int = 0
+  /// The percentage of an unsolved task's checkpoints that held at its end.
+  public var partialCredit: Int = 0
+
+  /// In percent.
+  public var credit: Int { outcome == .solved ? 100 : partialCredit }
 
   /// `solved in 2:05, 1 hint, 340 requests lost`
   public var summary: String {
     "\(outcome.rawValue) \(outcome == .solved ? "in" : "after") \(Self.clock(seconds)), "
       + "\(counted(hints, "hint")), \(counted(lostRequests, "request")) lost"
+      + (partialCredit > 0 ? ", \(partialCredit)% credit" : "")
   }
 
   /// `12:05`
@@ -47,7 +53,8 @@ extension DrillResult {
     results.reduce(header + "results:\(results.isEmpty ? " []" : "")\n") { text, result in
       text + "- {drill: \(JSONValue.string(result.drill).text()), seed: \(result.seed), "
         + "exam: \(result.isExam), outcome: \(result.outcome.rawValue), "
-        + "seconds: \(result.seconds), hints: \(result.hints), lost: \(result.lostRequests)}\n"
+        + "seconds: \(result.seconds), hints: \(result.hints), lost: \(result.lostRequests)"
+        + (result.partialCredit > 0 ? ", credit: \(result.partialCredit)}\n" : "}\n")
     }
   }
 
@@ -57,7 +64,8 @@ extension DrillResult {
     try syntax.check(tree, ["apiVersion", "kind", "results"])
     var results: [DrillResult] = []
     for item in try syntax.list(syntax.required("results", in: tree), of: "results", 0...100_000) {
-      try syntax.check(item, ["drill", "seed", "exam", "outcome", "seconds", "hints", "lost"])
+      try syntax.check(
+        item, ["drill", "seed", "exam", "outcome", "seconds", "hints", "lost", "credit"])
       func number(_ field: String) throws(ManifestProblem) -> Int {
         try syntax.integer(syntax.required(field, in: item), 0...1_000_000_000_000)
       }
@@ -68,7 +76,8 @@ extension DrillResult {
           isExam: try syntax.bool(syntax.required("exam", in: item)),
           outcome: try syntax.choice(syntax.required("outcome", in: item)),
           seconds: try number("seconds"), hints: try number("hints"),
-          lostRequests: try number("lost")))
+          lostRequests: try number("lost"),
+          partialCredit: item["credit"] == nil ? 0 : min(try number("credit"), 100)))
     }
     return results
   }

@@ -43,7 +43,18 @@ public struct Incident: Sendable {
     timeline = Timeline(world)
     pass(.seconds(2))
     causes = try play(drill.breakage)
-    pass(.seconds(30))
+    judge.shortcuts = ShortcutWatch(drill.shortcuts, healthy: world, broken: timeline.world)
+    pass(.seconds(drill.source.isTask ? 1 : 30))
+  }
+
+  /// Whether these requests cure the drill within two minutes.
+  func isCured(by requests: [APIRequest]) -> Bool {
+    var copy = self
+    for request in requests { _ = try? copy.timeline.apply(.request(request)) }
+    copy.pass(.minutes(2), stride: .seconds(2)) {
+      $0.isCured || $0.verdicts.count > drill.checkpoints.count
+    }
+    return copy.judge.isCured
   }
 
   public var complaint: String { state.figures.fill(drill.complaint) }

@@ -12,6 +12,8 @@ package enum DrillAction: Sendable { case showHint, giveUp, replay, next }
 /// A drill in progress, and the replay of its debrief.
 struct DrillPlayback: Sendable {
   var player: DrillPlayer
+  /// Nil outside a class.
+  var plan: DrillPlan?
   /// The times of the replay's chapters; nil unless it is playing.
   var chapters: [Tick]?
   /// How many chapters have begun.
@@ -33,9 +35,12 @@ extension ClusterSession {
     show(player.incident.timeline, DrillPlayback(player: player))
   }
 
-  private mutating func show(_ timeline: Timeline, _ playback: DrillPlayback) {
+  mutating func show(_ timeline: Timeline, _ playback: DrillPlayback) {
+    let plan: DrillPlan? = playback.plan ?? drillPlayback?.plan
     load(timeline)
     drillPlayback = playback
+    drillPlayback?.plan = plan
+    origins[0] = plan.map { .drill($0, index: playback.player.index) }
     isRunning = true
   }
 
@@ -48,7 +53,9 @@ extension ClusterSession {
       say("That was the last hint. Giving up shows the cause and the repair", .warn)
     case .showHint: drillPlayback?.player.showHint()
     case .giveUp: endDrill(.gaveUp)
-    case .replay where isOnCall, .next where isOnCall:
+    case .next where isOnCall && player.isExam && !player.hasNext:
+      say("No other question is open. Ctrl-X hands this one in", .warn)
+    case .replay where isOnCall, .next where isOnCall && !player.isExam:
       say("Solve this drill or give up first", .warn)
     case .replay where isReplayingDrill:
       pause()
@@ -64,8 +71,10 @@ extension ClusterSession {
       say(player.isExam ? "The exam is over" : "That was the last drill", .warn)
     case .next:
       do throws(ManifestProblem) {
-        try player.openNext(at: gateway == nil ? nil : Self.present)
-        play(player)
+        closeShell()
+        let next = try player.openNext(leaving: timeline, at: gateway == nil ? nil : Self.present)
+        speed = .real
+        show(next, DrillPlayback(player: player))
       } catch {
         emit(.refused(error.description))
       }
@@ -90,7 +99,7 @@ extension ClusterSession {
     pause()
   }
 
-  private mutating func endDrill(_ outcome: DrillResult.Outcome) {
+  mutating func endDrill(_ outcome: DrillResult.Outcome) {
     if !isAway { pause() }
     let changes: [Incident.Change] = changesOnCall
     drillPlayback?.player.end(outcome, on: timeline, changes: changes)

@@ -71,7 +71,7 @@ public struct SessionFiles {
     let own = session.outsideLesson
     var notes: [String] = []
     if let drill: DrillPlayer = own.drill {
-      if drill.isExam { notes.append(drill.score) }
+      if drill.isExam { notes += drill.score }
       if let problem: String = drillResults?.update(drill.finalResults, isFinal: true) {
         return (notes, problem)
       }

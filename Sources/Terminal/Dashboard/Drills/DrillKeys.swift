@@ -50,7 +50,10 @@ extension AppState {
     case (.ctrl("g"), _): drillCommand([isOnCall ? "hint" : "report"])
     case (.ctrl("n"), _): drillCommand(["next"])
     case (.ctrl("x"), _) where isOnCall:
-      let text: String = "The drill counts as not solved, and you see the cause and the repair."
+      let text: String =
+        session.drill?.incident.drill.source.isTask == true
+        ? "The checks that hold now earn their credit, and you see the solution."
+        : "The drill counts as not solved, and you see the cause and the repair."
       overlays.append(.question(Question(title: "Give up?", text: text, command: .drill(.giveUp))))
     case (.pageDown, _) where !isOnCall && overlays.isEmpty: drillCommand(["replay"])
     case _ where !isOnCall: return false
@@ -106,7 +109,7 @@ extension AppState {
     return true
   }
 
-  static let drillWords: [String] = ["hint", "wait", "give-up", "replay", "report", "next"]
+  static let drillWords: [String] = ["hint", "wait", "give-up", "replay", "report", "next", "skip"]
 
   private mutating func drillCommand(_ words: [String]) {
     guard let player: DrillPlayer = session.drill else { return }
@@ -119,7 +122,7 @@ extension AppState {
     case ["hint"]: send(.drill(.showHint))
     case ["give-up"]: send(.drill(.giveUp))
     case ["replay"]: send(.drill(.replay))
-    case ["next"]: send(.drill(.next))
+    case ["next"], ["skip"]: send(.drill(.next))
     default:
       guard words.count == 2, words[0] == "wait", let span = TimeSpan(goDuration: words[1]),
         span > .zero, span <= .hours(1)
@@ -146,6 +149,7 @@ extension AppState {
       ("L", "read earlier output (:log)"),
       ("Space + - >", "pause, change the speed, skip 10 s (:drill wait 1m)"),
       ("Ctrl-G", "show a hint (:hint)"), ("Ctrl-X", "give up (:drill give-up)"),
+      ("Ctrl-N", "in an exam: skip this question, and come back to it (:drill skip)"),
       (":drill", "show the complaint, the hints so far and the check"),
     ]
     let goal: String =

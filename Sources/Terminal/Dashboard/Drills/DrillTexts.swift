@@ -10,7 +10,9 @@ extension DrillPlayer {
     let exam: String = isExam ? "Exam \(index + 1)/\(drills.count)  " : ""
     // The ID and the title would narrow the search.
     return exam
-      + (debrief == nil ? "On call, level \(source.level)" : "\(source.id)  \(source.title)")
+      + (debrief == nil
+        ? "\(source.isTask ? "Task" : "On call"), level \(source.level)"
+        : "\(source.id)  \(source.title)")
   }
 
   var hintLines: [SheetLine] {
@@ -28,10 +30,12 @@ extension DrillPlayer {
     guard let result: DrillResult = debrief?.result else { return nil }
     return SheetLine(
       result.summary.prefix(1).uppercased() + result.summary.dropFirst() + "."
-        + (isExam && !hasNext ? " " + score : ""), result.outcome == .solved ? .ok : .warn)
+        + (isExam && !hasNext ? " " + score[0] : ""), result.outcome == .solved ? .ok : .warn)
   }
 
-  var causeLines: [SheetLine] { incident.explanations.map { SheetLine("Cause: " + $0) } }
+  var causeLines: [SheetLine] {
+    incident.explanations.map { SheetLine((incident.drill.source.isTask ? "" : "Cause: ") + $0) }
+  }
 
   /// The latest change that the replay has reached.
   func chapter(at now: Tick) -> SheetLine {
@@ -64,11 +68,13 @@ extension DrillPlayer {
     lines += section("What broke it", incident.causes, isTimed: true)
     lines += section("How to find it", debrief.evidence, isTimed: false)
     lines += section("What you did", debrief.changes, isTimed: true)
-    lines += section("The model repair", debrief.repair, isTimed: false)
+    lines += section(
+      incident.drill.source.isTask ? "The model solution" : "The model repair", debrief.repair,
+      isTimed: false)
     if let problem: String = debrief.problem { lines.append(SheetLine(problem, .error)) }
     if isExam, !hasNext {
-      lines += [SheetLine(""), .heading(score)]
-      lines += results.map { SheetLine("  \($0.drill): \($0.summary)") }
+      lines += [SheetLine(""), .heading(score[0])] + score.dropFirst().map { SheetLine($0) }
+      lines += finalResults.map { SheetLine("  \($0.drill): \($0.summary)") }
     }
     return lines
   }
