@@ -17,6 +17,7 @@ struct Orrery: ParsableCommand {
     version: "orrery 0.4.0 (engine revision \(Recording.engineRevision))",
     subcommands: [
       DashboardCommand.self, RunCommand.self, RunsCommand.self, ServeCommand.self,
+      ServiceCommand.self,
       ImportCommand.self,
       WhatIfCommand.self, FuzzCommand.self,
       BenchCommand.self, LessonsCommand.self, LessonCommand.self, DrillCommand.self,
@@ -55,8 +56,11 @@ struct ClusterOptions: ParsableArguments {
       "A flag of a component, as etcd.quota-backend-bytes=67108864; may be given again.",
       valueName: "component.name=value"))
   var flags: [String] = []
-  @Option(help: "One node, no demo, and the names and StorageClass of this tool: kind or minikube.")
+  @Option(
+    help: "No demo, and the nodes and storage of kind, minikube, or an exam's kubeadm cluster.")
   var like: String?
+  @Flag(help: "Machines with only an operating system: 1 master and 2 workers by default.")
+  var bare: Bool = false
   @Option(help: "The version that the cluster starts at: 1.35 or 1.36. Default: 1.36.")
   var kubernetesVersion: String?
   @Option(help: "A file of image profiles, for the images of a course.") var images: String?
@@ -75,7 +79,7 @@ struct ClusterOptions: ParsableArguments {
       throw ValidationError("--etcd \(etcd): expected stacked or external")
     }
     if let like, LocalCluster(rawValue: like) == nil {
-      throw ValidationError("--like \(like): expected kind or minikube")
+      throw ValidationError("--like \(like): expected kind, minikube or kubeadm")
     }
     if let kubernetesVersion, KubernetesVersion(series: kubernetesVersion) == nil {
       throw ValidationError("--kubernetes-version \(kubernetesVersion): expected 1.35 or 1.36")
@@ -94,7 +98,8 @@ struct ClusterOptions: ParsableArguments {
     var result = spec
     let topology = etcd.flatMap(ClusterSpec.EtcdTopology.init(rawValue:)) ?? spec.etcd
     let tool = like.flatMap(LocalCluster.init)
-    let isNewTool = tool != nil && tool != spec.like
+    let isNewTool = tool != nil && tool != spec.like || bare && !spec.isBare
+    result.isBare = bare || spec.isBare
     result.like = tool ?? spec.like
     if isNewTool || masters != nil || workers != nil || zones != nil || etcd != nil
       || etcdMembers != nil
@@ -107,7 +112,8 @@ struct ClusterOptions: ParsableArguments {
       let zoneCount = Set(spec.machines.map(\.zone)).count
       let made = ClusterSpec(
         masters: masters ?? (isNewTool ? 1 : spec.masters.count),
-        workers: workers ?? (isNewTool ? 0 : spec.workers.count),
+        workers: workers
+          ?? (isNewTool ? (tool == .kubeadm ? 1 : bare ? 2 : 0) : spec.workers.count),
         zones: zones ?? max(1, zoneCount), etcd: topology,
         etcdMembers: etcdMembers ?? (spec.etcd == .external ? spec.etcdMachines.count : 3),
         seed: spec.seed)
@@ -123,6 +129,7 @@ struct ClusterOptions: ParsableArguments {
     result.version = kubernetesVersion.flatMap(KubernetesVersion.init(series:)) ?? spec.version
     if let seed { result.seed = seed }
     result.flags += flags.compactMap { ClusterSpec.ComponentFlag($0) }
+    if let problem = result.problem { Failure.badInput(problem) }
     if let problem = RaftTiming(result).problem { Failure.badInput("etcd: \(problem)") }
     return result
   }

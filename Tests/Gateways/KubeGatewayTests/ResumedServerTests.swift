@@ -33,6 +33,30 @@ import Testing
     return outcome.output + outcome.errors
   }
 
+  @Test(.enabled(if: Tool.find("kubectl") != nil, "needs kubectl"))
+  func aServiceGetsALoopbackAddress() async throws {
+    let (server, path) = try await serve(small + anyPorts + ["--speed", "10"])
+    defer { server.send(SIGKILL) }
+    _ = try await shell(
+      "kubectl create deployment web --image=nginx --port=80; kubectl expose deployment web --type=NodePort; "
+        + "kubectl create ingress web --rule=shop.example/*=web:80; kubectl rollout status deployment/web; sleep 0.5",
+      kubeconfig: path)
+    let folder = String(try #require(server.output.firstMatch(of: /ORRERY_SHELL='?([^' ]+)/)).1)
+    for name in ["web", "ingress/web"] {
+      let tunnel = try ChildProcess(
+        Repository.binary, ["service", name], environment: ["ORRERY_SHELL": folder])
+      defer { tunnel.send(SIGKILL) }
+      while !tunnel.output.hasSuffix("\n") {
+        try #require(tunnel.isRunning, "\(tunnel.errors)")
+        try await Task.sleep(for: .milliseconds(20))
+      }
+      let curl = "curl -s --noproxy '*' -w ' %{http_code}' " + tunnel.output.dropLast()
+      #expect(try await shell(curl).contains(/Welcome to nginx(.|\n)* 200$/))
+      #expect(try await shell(curl + "/missing").hasSuffix(" 404"))
+      #expect(try await shell(curl + " -H 'Host: other.example'") == " 403")
+    }
+  }
+
   @Test(.enabled(if: Tool.find("kubectl") != nil, "needs kubectl"), arguments: [SIGHUP, SIGKILL])
   func yesterdaysKubeconfigWorksAgain(signal: Int32) async throws {
     let (first, path) = try await serve(small + anyPorts)
