@@ -1,50 +1,51 @@
 #include "ManualFiles.h"
 
-// In reading order. A new page also needs its #embed below.
+// In reading order; ManualCommand names the first page of each group. A new page also needs its
+// #embed below.
 #define PAGES(X) \
+  X(install_page, "install") \
   X(keys_page, "keys") \
-  X(workstation_page, "workstation") \
   X(overview_page, "overview") \
   X(views_page, "views") \
-  X(architecture_page, "architecture") \
-  X(faults_page, "faults") \
   X(why_page, "why") \
-  X(history_page, "history") \
   X(lessons_page, "lessons") \
+  X(class_page, "class") \
+  X(architecture_page, "architecture") \
+  X(writing_lessons_page, "writing-lessons") \
+  X(writing_drills_page, "writing-drills") \
   X(drills_page, "drills") \
-  X(scenarios_page, "scenarios") \
+  X(workstation_page, "workstation") \
+  X(node_shell_page, "node-shell") \
+  X(kubeadm_page, "kubeadm") \
+  X(etcd_page, "etcd") \
+  X(clients_page, "clients") \
   X(import_page, "import") \
   X(what_if_page, "what-if") \
+  X(faults_page, "faults") \
+  X(scenarios_page, "scenarios") \
   X(recordings_page, "recordings") \
-  X(files_page, "files") \
-  X(clients_page, "clients") \
   X(model_page, "model") \
-  X(resources_page, "resources") \
+  X(limits_page, "limits") \
   X(workloads_page, "workloads") \
   X(containers_page, "containers") \
   X(images_page, "images") \
   X(kube_system_page, "kube-system") \
+  X(nodes_page, "nodes") \
   X(storage_page, "storage") \
   X(network_page, "network") \
-  X(scaling_page, "scaling") \
   X(access_page, "access") \
-  X(nodes_page, "nodes") \
-  X(node_shell_page, "node-shell") \
-  X(kubeadm_page, "kubeadm") \
-  X(etcd_page, "etcd") \
+  X(files_page, "files") \
   X(configuration_page, "configuration") \
-  X(limits_page, "limits") \
-  X(performance_page, "performance") \
-  X(install_page, "install")
+  X(performance_page, "performance")
 
 #if defined(__has_embed)
 #pragma clang diagnostic ignored "-Wc23-extensions"
 
+static const unsigned char install_page[] = {
+#embed "../../Manual/install.md" suffix(, 0)
+};
 static const unsigned char keys_page[] = {
 #embed "../../Manual/keys.md" suffix(, 0)
-};
-static const unsigned char workstation_page[] = {
-#embed "../../Manual/workstation.md" suffix(, 0)
 };
 static const unsigned char overview_page[] = {
 #embed "../../Manual/overview.md" suffix(, 0)
@@ -52,74 +53,29 @@ static const unsigned char overview_page[] = {
 static const unsigned char views_page[] = {
 #embed "../../Manual/views.md" suffix(, 0)
 };
-static const unsigned char architecture_page[] = {
-#embed "../../Manual/architecture.md" suffix(, 0)
-};
-static const unsigned char faults_page[] = {
-#embed "../../Manual/faults.md" suffix(, 0)
-};
 static const unsigned char why_page[] = {
 #embed "../../Manual/why.md" suffix(, 0)
-};
-static const unsigned char history_page[] = {
-#embed "../../Manual/history.md" suffix(, 0)
 };
 static const unsigned char lessons_page[] = {
 #embed "../../Manual/lessons.md" suffix(, 0)
 };
+static const unsigned char class_page[] = {
+#embed "../../Manual/class.md" suffix(, 0)
+};
+static const unsigned char architecture_page[] = {
+#embed "../../Manual/architecture.md" suffix(, 0)
+};
+static const unsigned char writing_lessons_page[] = {
+#embed "../../Manual/writing-lessons.md" suffix(, 0)
+};
+static const unsigned char writing_drills_page[] = {
+#embed "../../Manual/writing-drills.md" suffix(, 0)
+};
 static const unsigned char drills_page[] = {
 #embed "../../Manual/drills.md" suffix(, 0)
 };
-static const unsigned char scenarios_page[] = {
-#embed "../../Manual/scenarios.md" suffix(, 0)
-};
-static const unsigned char what_if_page[] = {
-#embed "../../Manual/what-if.md" suffix(, 0)
-};
-static const unsigned char import_page[] = {
-#embed "../../Manual/import.md" suffix(, 0)
-};
-static const unsigned char recordings_page[] = {
-#embed "../../Manual/recordings.md" suffix(, 0)
-};
-static const unsigned char files_page[] = {
-#embed "../../Manual/files.md" suffix(, 0)
-};
-static const unsigned char clients_page[] = {
-#embed "../../Manual/clients.md" suffix(, 0)
-};
-static const unsigned char model_page[] = {
-#embed "../../Manual/model.md" suffix(, 0)
-};
-static const unsigned char resources_page[] = {
-#embed "../../Manual/resources.md" suffix(, 0)
-};
-static const unsigned char workloads_page[] = {
-#embed "../../Manual/workloads.md" suffix(, 0)
-};
-static const unsigned char images_page[] = {
-#embed "../../Manual/images.md" suffix(, 0)
-};
-static const unsigned char containers_page[] = {
-#embed "../../Manual/containers.md" suffix(, 0)
-};
-static const unsigned char kube_system_page[] = {
-#embed "../../Manual/kube-system.md" suffix(, 0)
-};
-static const unsigned char storage_page[] = {
-#embed "../../Manual/storage.md" suffix(, 0)
-};
-static const unsigned char network_page[] = {
-#embed "../../Manual/network.md" suffix(, 0)
-};
-static const unsigned char scaling_page[] = {
-#embed "../../Manual/scaling.md" suffix(, 0)
-};
-static const unsigned char access_page[] = {
-#embed "../../Manual/access.md" suffix(, 0)
-};
-static const unsigned char nodes_page[] = {
-#embed "../../Manual/nodes.md" suffix(, 0)
+static const unsigned char workstation_page[] = {
+#embed "../../Manual/workstation.md" suffix(, 0)
 };
 static const unsigned char node_shell_page[] = {
 #embed "../../Manual/node-shell.md" suffix(, 0)
@@ -130,17 +86,62 @@ static const unsigned char kubeadm_page[] = {
 static const unsigned char etcd_page[] = {
 #embed "../../Manual/etcd.md" suffix(, 0)
 };
-static const unsigned char configuration_page[] = {
-#embed "../../Manual/configuration.md" suffix(, 0)
+static const unsigned char clients_page[] = {
+#embed "../../Manual/clients.md" suffix(, 0)
+};
+static const unsigned char import_page[] = {
+#embed "../../Manual/import.md" suffix(, 0)
+};
+static const unsigned char what_if_page[] = {
+#embed "../../Manual/what-if.md" suffix(, 0)
+};
+static const unsigned char faults_page[] = {
+#embed "../../Manual/faults.md" suffix(, 0)
+};
+static const unsigned char scenarios_page[] = {
+#embed "../../Manual/scenarios.md" suffix(, 0)
+};
+static const unsigned char recordings_page[] = {
+#embed "../../Manual/recordings.md" suffix(, 0)
+};
+static const unsigned char model_page[] = {
+#embed "../../Manual/model.md" suffix(, 0)
 };
 static const unsigned char limits_page[] = {
 #embed "../../Manual/limits.md" suffix(, 0)
 };
+static const unsigned char workloads_page[] = {
+#embed "../../Manual/workloads.md" suffix(, 0)
+};
+static const unsigned char containers_page[] = {
+#embed "../../Manual/containers.md" suffix(, 0)
+};
+static const unsigned char images_page[] = {
+#embed "../../Manual/images.md" suffix(, 0)
+};
+static const unsigned char kube_system_page[] = {
+#embed "../../Manual/kube-system.md" suffix(, 0)
+};
+static const unsigned char nodes_page[] = {
+#embed "../../Manual/nodes.md" suffix(, 0)
+};
+static const unsigned char storage_page[] = {
+#embed "../../Manual/storage.md" suffix(, 0)
+};
+static const unsigned char network_page[] = {
+#embed "../../Manual/network.md" suffix(, 0)
+};
+static const unsigned char access_page[] = {
+#embed "../../Manual/access.md" suffix(, 0)
+};
+static const unsigned char files_page[] = {
+#embed "../../Manual/files.md" suffix(, 0)
+};
+static const unsigned char configuration_page[] = {
+#embed "../../Manual/configuration.md" suffix(, 0)
+};
 static const unsigned char performance_page[] = {
 #embed "../../Manual/performance.md" suffix(, 0)
-};
-static const unsigned char install_page[] = {
-#embed "../../Manual/install.md" suffix(, 0)
 };
 
 #else

@@ -10,6 +10,17 @@ struct ManualCommand: ParsableCommand {
     String(cString: orrery_page_topic($0))
   }
 
+  /// Each group, by the topic that it starts with.
+  private static let groups: [String: String] = [
+    "install": "Start", "lessons": "Teach", "drills": "Practise", "import": "Rehearse",
+    "model": "Reference",
+  ]
+
+  /// Former topics, and the pages that now cover them.
+  private static let aliases: KeyValuePairs<String, String> = [
+    "history": "views", "resources": "model", "scaling": "workloads",
+  ]
+
   @Argument(help: "A topic, or a word of its title.", completion: .list(topics)) var topic: String?
 
   func run() {
@@ -17,10 +28,13 @@ struct ManualCommand: ParsableCommand {
       ManualPage(markdown: String(cString: orrery_page_text($0)))
     }
     guard let word: String = topic?.lowercased() else {
-      return print(ManualPage.table(zip(Self.topics, pages).map { [$0, $1.title] }))
+      let rows = zip(Self.topics, pages).map { [Self.groups[$0] ?? "", $0, $1.title] }
+      return print(ManualPage.table(rows))
     }
+    let alias = Self.aliases.first { $0.key.hasPrefix(word) }?.value
     guard
       let index: Int = Self.topics.firstIndex(where: { $0.hasPrefix(word) })
+        ?? alias.flatMap(Self.topics.firstIndex)
         ?? pages.firstIndex(where: { $0.title.lowercased().contains(word) })
     else {
       Failure.badInput(

@@ -67,7 +67,7 @@ struct ManualTests {
     let text = example.text
     if text.contains("kind: Lesson") {
       _ = try run("orrery lesson a.yaml --check", files: ["a.yaml": text])
-    } else if text.contains("kind: Drill") {
+    } else if text.contains("kind: Drill") || text.contains("kind: Task") {
       _ = try run("orrery drill a.yaml --check", files: ["a.yaml": text])
     } else if text.contains("kind: Scenario") {
       _ = try run("orrery run a.yaml", files: ["a.yaml": text])
@@ -142,5 +142,35 @@ struct ManualTests {
     let title = Self.text("Sources/Manual/\(topic).md").dropFirst(2).prefix { $0 != "\n" }
     #expect(try run("orrery manual \(topic)").output.hasPrefix(title + "\n="))
     #expect(Self.text("README.md").contains("(Sources/Manual/\(topic).md)"))
+  }
+
+  /// Handouts and bookmarks may name any topic that a release has had.
+  @Test func everyFormerTopicOpensAPage() throws {
+    let former = """
+      access architecture clients configuration containers drills etcd faults files history images \
+      import install keys kube-system kubeadm lessons limits model network node-shell nodes overview \
+      performance recordings resources scaling scenarios storage views what-if why workloads workstation
+      """
+    let merged = [
+      "history": "History", "resources": "Custom resources", "scaling": "Autoscaling",
+    ]
+    for topic in former.split(separator: " ").map(String.init) where !Self.topics.contains(topic) {
+      let heading = try #require(merged[topic], "\(topic)")
+      #expect(try run("orrery manual \(topic)").output.contains("\n\(heading)\n-"), "\(topic)")
+    }
+  }
+
+  @Test func theListHasTheReadmesGroups() throws {
+    let listed = try run("orrery manual").output.matches(of: /(?m)^(\w*) +([a-z-]+) {2}/)
+      .flatMap { [$0.1, $0.2] }.filter { !$0.isEmpty }
+    let rows = Self.text("README.md").matches(of: /\n\| (\w+) \|.*\| (\[.*)/)
+    #expect(rows.map(\.1) == ["Start", "Teach", "Practise", "Rehearse", "Reference"])
+    #expect(listed == rows.flatMap { [$0.1] + $0.2.matches(of: /\[([a-z-]+)\]/).map(\.1) })
+  }
+
+  @Test(arguments: topics) func linksLeadToPages(topic: String) {
+    for link in Self.text("Sources/Manual/\(topic).md").matches(of: /\]\(([a-z-]+)\.md/) {
+      #expect(Self.topics.contains(String(link.1)))
+    }
   }
 }
