@@ -154,6 +154,15 @@ let gatewayTargets: [Target] = [
     exclude: ["Data"]),
 ]
 
+/// A seat is confined with seccomp, which only Linux has.
+let classTargets: [Target] = [
+  data("Gateways/CClass", exclude: ["page"]),
+  module(
+    "Gateways/ClassGateway",
+    ["CClass", "Dashboard", "GatewayCore", "Platform", "Session"] + nio + https),
+  tests("Gateways/ClassGateway", ["Benchmarks"]),
+]
+
 // MARK: The package
 
 let package: Package = Package(
@@ -429,6 +438,10 @@ if hasGateways {
       target.dependencies += ["EtcdGateway", "GatewayCore", "KubeGateway"]
     }
   }
+  #if os(Linux)
+    package.targets += classTargets
+    package.targets.first { $0.name == "orrery" }?.dependencies.append("ClassGateway")
+  #endif
 }
 
 /// The targets with these names, and all that they depend on.

@@ -64,7 +64,7 @@ struct DashboardCommand: ParsableCommand {
     }
     if !plain, !files.isEmpty { Console.attachKeyboard() }
     let options = options(user, start.scenario)
-    let (span, frameTime) = (plainSpan, 1_000_000 / UInt64(fps(user)))
+    let (span, frameTime) = (plainSpan, frameTime(user))
     var session =
       before.map { self.session(before: $0, start, options.session) }
       ?? start.continuedSession(options.session) ?? ClusterSession(options.session)
@@ -86,10 +86,7 @@ struct DashboardCommand: ParsableCommand {
       narration.narrator.files.end(narration.narrator.session, served, resumeCommand: resumeCommand)
       return Terminal.reraisePendingSignal()
     }
-    var configuration = Terminal.Configuration(
-      depth: depth(user), ascii: display.ascii || user.configuration.ascii ?? false)
-    configuration.mouse = mouse ?? user.configuration.mouse ?? true
-    let terminal = Terminal(configuration)
+    let terminal = terminal(user)
     let sessionFiles = start.sessionFiles(served)
     do throws(TerminalError) { try terminal.open() } catch {
       served?.close()
@@ -153,12 +150,19 @@ struct DashboardCommand: ParsableCommand {
     return .trap(at: Tick.zero + span)
   }
 
-  private func fps(_ user: UserFiles) -> Int {
+  func terminal(_ user: UserFiles) -> Terminal {
+    var configuration = Terminal.Configuration(
+      depth: depth(user), ascii: display.ascii || user.configuration.ascii ?? false)
+    configuration.mouse = mouse ?? user.configuration.mouse ?? true
+    return Terminal(configuration)
+  }
+
+  func frameTime(_ user: UserFiles) -> UInt64 {
     let wanted = display.fps ?? user.configuration.fps ?? 30
     guard (1...60).contains(wanted) else {
       Failure.badInput("--fps \(wanted): expected a number from 1 to 60")
     }
-    return wanted
+    return 1_000_000 / UInt64(wanted)
   }
 
   private var plainSpan: Basics.Span? {
@@ -173,7 +177,7 @@ struct DashboardCommand: ParsableCommand {
     return depth
   }
 
-  private func options(_ user: UserFiles, _ scenario: Scenario) -> AppState.Options {
+  func options(_ user: UserFiles, _ scenario: Scenario?) -> AppState.Options {
     var options = AppState.Options()
     options.themeNames = user.themeNames
     options.themeName = display.theme ?? user.configuration.theme ?? ThemeLibrary.standard.name
@@ -193,7 +197,7 @@ struct DashboardCommand: ParsableCommand {
     options.history = UserFiles.history
     options.plantedBug = Self.trap
     options.session.namespace = manifests.namespace ?? ""
-    options.session.take(scenario)
+    if let scenario { options.session.take(scenario) }
     return options
   }
 }

@@ -15,7 +15,7 @@ struct GradeCommand: ParsableCommand {
       """)
 
   @Argument(
-    help: "Files saved with --answers, in lessons or drills. Default: your own results in drills.")
+    help: "Files saved with --answers, or a class's folder. Default: your own results in drills.")
   var files: [String] = []
   @Option(help: "Your copy of the lesson file. Default: the lesson that each file names.")
   var lesson: String?
@@ -48,6 +48,25 @@ struct GradeCommand: ParsableCommand {
         "expected the learners' files; you have no results of your own in drills yet")
     }
     for file in files.isEmpty ? [DrillResultsFile.ownPath] : files {
+      guard !ClassFolder(file).exists else {
+        let learners: [ClassFolder.Marks]
+        do { learners = try ClassFolder(file).marks() } catch { Failure.badInput("\(error)") }
+        for learner in learners {
+          do throws(ManifestProblem) {
+            let results: [DrillResult] = try learner.results()
+            if !results.isEmpty { drills.add(results, of: learner.name) }
+            for name in try learner.lessons() {
+              // --lesson stands for the class's lesson file, which may have moved.
+              let book = try place(LessonLibrary.id(matching: name) ?? lesson ?? name)
+              let sheet = try learner.sheet(for: books[book].book.lesson, named: name)
+              jobs.append((learner.name, .success((book, sheet))))
+            }
+          } catch {
+            jobs.append((learner.name, .failure(error)))
+          }
+        }
+        continue
+      }
       do throws(ManifestProblem) {
         let bytes: [UInt8] = try ManifestReader.bytes(path: file)
         if DrillResult.isFile(bytes) {

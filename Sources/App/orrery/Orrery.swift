@@ -21,7 +21,7 @@ struct Orrery: ParsableCommand {
       ImportCommand.self,
       WhatIfCommand.self, FuzzCommand.self,
       BenchCommand.self, LessonsCommand.self, LessonCommand.self, DrillCommand.self,
-      GradeCommand.self, ManualCommand.self,
+      ClassCommand.self, GradeCommand.self, ManualCommand.self,
     ],
     defaultSubcommand: DashboardCommand.self)
 
@@ -30,6 +30,7 @@ struct Orrery: ParsableCommand {
     // Make exceeding the file size limit a write error instead of a fatal signal.
     signal(SIGXFSZ, SIG_IGN)
     SSHClient.runIfNamed()
+    ClassCommand.runSeatIfNamed()
     HugePages.enable()
     do {
       var command = try parseAsRoot()

@@ -10,8 +10,7 @@ import Session
 struct PlainSession {
   var narrator: Narrator
   private let span: Span?
-  private var pending: [UInt8] = []
-  private var isInputOpen = true
+  private var input: InputLines = InputLines()
   /// False once a write to standard output has failed.
   private var isOutputOpen = true
 
@@ -31,13 +30,13 @@ struct PlainSession {
       }
       for sentence in narrator.takeSentences() { say(sentence) }
       // Poll standard input between simulation slices.
-      for line in lines(
+      for line in input.take(
         waiting: narrator.needsFullSpeed ? 0 : narrator.session.gateway == nil ? 50 : 5)
       {
         narrator.submit(line)
       }
       // Exit if the clock is paused and no more input can arrive to resume it.
-      if !isInputOpen, narrator.isStill { break }
+      if !input.isOpen, narrator.isStill { break }
     }
     for sentence in narrator.takeSentences() { say(sentence) }
     narrator.shutGateway()
@@ -47,28 +46,5 @@ struct PlainSession {
     if !StandardStream.output.print(line.escapingControls + "\n") {
       isOutputOpen = false
     }
-  }
-
-  /// Waits up to `milliseconds` for standard input, and returns the complete lines.
-  private mutating func lines(waiting milliseconds: Int32) -> [String] {
-    guard isInputOpen else {
-      if milliseconds > 0 { usleep(UInt32(milliseconds) * 1000) }
-      return []
-    }
-    var entry = pollfd(fd: 0, events: Int16(POLLIN), revents: 0)
-    guard poll(&entry, 1, milliseconds) > 0 else { return [] }
-    var buffer = [UInt8](repeating: 0, count: 4096)
-    let count = read(0, &buffer, buffer.count)
-    if count <= 0 {
-      isInputOpen = false
-      return []
-    }
-    pending += buffer.prefix(count)
-    var lines: [String] = []
-    while let end = pending.firstIndex(of: 10) {
-      lines.append(String(decoding: pending[..<end], as: UTF8.self))
-      pending.removeSubrange(...end)
-    }
-    return lines
   }
 }

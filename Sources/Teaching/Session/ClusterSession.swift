@@ -99,14 +99,19 @@ public struct ClusterSession: Sendable {
   var commandCount: Int = 0
   var kubectlContext: KubectlContext = KubectlContext()
   /// Nil in a class, where a learner reaches nothing outside the simulation.
-  package var user: UserMachine? = UserMachine()
-  /// Where etcdctl keeps its snapshots if there is no `user`.
-  package var snapshotFiles: FileScope = FileScope()
+  package var user: UserMachine? = HostFiles.isSealed ? nil : UserMachine()
   var seenKubeconfig: String?
   /// The lines of a here-document that has not ended yet.
   package internal(set) var openDocument: String?
   /// The user is in their own shell, so the end of a drill must not stop the cluster.
   package var isAway: Bool = false
+  /// The last line that was given to kubectl or to a shell.
+  package internal(set) var lastLine: String = ""
+  /// Where the branches start that do not start at power-on, and the inputs between there and the
+  /// timeline's own start.
+  var origins: [BranchID: Origin] = [:]
+  var earlierInputs: [Timeline.Recorded] = []
+  var branchTexts: [BranchID: BranchText] = [:]
   private var events: [SessionEvent] = []
 
   public init(_ options: Options) {
@@ -116,7 +121,7 @@ public struct ClusterSession: Sendable {
     if options.world == nil { world.powerOn() }
     timeline = Timeline(world)
     kubectlContext = KubectlContext(namespace: options.namespace)
-    if let step: ScenarioStep = options.steps.first {
+    if let step: ScenarioStep = options.steps.first, user != nil {
       user = UserMachine(files: FileScope(folder: step.files.folder))
     }
     speed = options.speed

@@ -96,12 +96,14 @@ extension ClusterSession {
     case .compareBranches(let first, let second): compareBranches(first, second)
     case .lesson(let action): perform(lesson: action)
     case .drill(let action): perform(drill: action)
-    case .changeTopology where isLessonCluster:
+    case .changeTopology where isLessonCluster || origin(of: timeline.branchID) != nil:
       say("The topology of a lesson's cluster is fixed", .warn)
     case .changeTopology(let name): changeTopology(name)
     case .apply(let input, let notice): give(input, said: notice)
     case .doScenarioStep: doStep()
-    case .run(let line): start(line)
+    case .run(let line):
+      lastLine = line
+      start(line)
     case .restore(let line, let notice):
       start(line, isConfirmed: true)
       say(notice, .changed)

@@ -16,22 +16,31 @@ package struct Benchmark: Sendable {
     package var text: String { JSONValue.object(fields).text() }
   }
 
-  package static let all =
+  package static let all: [Benchmark] = simulation + gateway + classes.prefix(1)
+
+  private static let simulation: [Benchmark] =
     [kernel] + raftFamily + mvccFamily + [etcdElection]
     + [cluster, firstFrame, pausedDashboard, frame8, frame1000, views10, viewsLate, views1000]
     + [converge100, convergeServices, converge1000]
     + [whatIf10, why, why1000]
     + [timelineSmall, timeline, sceneOpening]
-    + gateway
   /// Run only when named.
-  package static let onRequest = [
-    converge1000Defaults, converge5000, views5000, link10, link1000, history, whatIf100, whatIf300,
-  ]
+  package static let onRequest: [Benchmark] =
+    classes.dropFirst() + [
+      converge1000Defaults, converge5000, views5000, link10, link1000, history, whatIf100,
+      whatIf300,
+    ]
 
   #if Gateways
     private static let gateway = [etcdGatewayPuts, etcdGatewayPuts3]
   #else
     private static let gateway: [Benchmark] = []
+  #endif
+
+  #if Gateways && os(Linux)
+    private static let classes: [Benchmark] = [class30, class100]
+  #else
+    private static let classes: [Benchmark] = []
   #endif
 
   /// Measures the timing wheel with 150,000 pending timers. Each one that fires schedules another.

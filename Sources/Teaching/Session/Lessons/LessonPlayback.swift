@@ -22,6 +22,7 @@ struct LessonPlayback: Sendable {
 
   var player: LessonPlayer
   var suspended: Suspended?
+  var attempt: SavedScene.Attempt?
   var pacing: ScenePacing = ScenePacing()
 }
 
@@ -58,7 +59,12 @@ extension ClusterSession {
         lessonPlayback?.pacing.skipsAhead = true
         isRunning = true
         return
-      case .forward: replacement = try lessonPlayback?.player.forward(from: current)
+      case .forward:
+        if lesson?.phase == .intro {
+          lessonPlayback?.attempt = SavedScene.Attempt(
+            inputs: current.seen, at: current.now.microseconds, events: current.world.events)
+        }
+        replacement = try lessonPlayback?.player.forward(from: current)
       case .back: replacement = try lessonPlayback?.player.back()
       case .reset: return perform(lesson: .openScene(lesson?.index ?? 0))
       case .openScene(let index):
@@ -68,6 +74,9 @@ extension ClusterSession {
         replacement = try lessonPlayback?.player.open(index)
       }
       if let replacement { load(replacement) }
+      if case .forward = command, replacement != nil, isPlayingScene {
+        earlierInputs = Array(current.inputs[..<current.seen])
+      }
       pause()
       isRunning = isPlayingScene
       lessonPlayback?.pacing = ScenePacing()
@@ -102,7 +111,7 @@ extension ClusterSession {
   }
 
   /// Switches to another session's cluster. The open ports and the user's progress stay.
-  private mutating func become(_ other: ClusterSession) {
+  mutating func become(_ other: ClusterSession) {
     var next: ClusterSession = other
     next.gateway = gateway
     next.lessonProgress = lessonProgress
@@ -126,6 +135,7 @@ extension ClusterSession {
     fresh.timeline = replacement
     fresh.isLessonCluster = true
     fresh.lessonPlayback = lessonPlayback
+    fresh.origins[0] = lesson.map { .scene(lesson: $0.lesson.nameInClass, index: $0.index) }
     become(fresh)
     noteSecond()
     emit(.timelineReplaced)

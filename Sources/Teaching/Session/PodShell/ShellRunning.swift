@@ -26,7 +26,10 @@ extension ClusterSession {
   }
 
   mutating func typeInShell(_ bytes: [UInt8]) {
-    if let text = podShell?.command(endedBy: bytes) { prepare(forTyped: text) }
+    if let text = podShell?.command(endedBy: bytes) {
+      lastLine = text
+      prepare(forTyped: text)
+    }
     guard podShell?.type(bytes) == false else { return }
     say("the paste was cut: at most \(PodShell.queueLimit >> 10) KiB can wait for the shell", .warn)
   }

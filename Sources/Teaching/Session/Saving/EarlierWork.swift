@@ -168,7 +168,7 @@ extension World {
 
 extension ClusterSession {
   /// Plays the current branch to its end, and samples its history on the way.
-  fileprivate mutating func replay(to end: Tick, events: UInt64?, progress: (Tick) -> Void) {
+  mutating func replay(to end: Tick, events: UInt64?, progress: (Tick) -> Void) {
     var seen = TraceID(timeline.world.trace.total)
     while timeline.now + .seconds(1) < end {
       timeline.advance(to: timeline.now + .seconds(1))
@@ -179,6 +179,7 @@ extension ClusterSession {
         track.add(turns: timeline.world.trace.after(seen).filter(\.record.note.isTurn).map(\.at))
         seen = TraceID(timeline.world.trace.total)
       }
+      judgeDrill()
       progress(timeline.now)
     }
     timeline.reach(end, events: events)

@@ -83,7 +83,9 @@ public struct AppState: Sendable {
   /// The key context in which the help was opened.
   var helpContext = KeyMap.Context.main
   var helpFilter = ""
-  var history: [String] = []
+  package internal(set) var history: [String] = []
+  /// The commands for the class that have been typed. Nil outside a class.
+  var classCommands: [[String]]?
   var notice: Notice?
   /// The last attempt to save the run failed.
   var isUnsaved: Bool = false

@@ -51,7 +51,11 @@ public struct DashboardLoop {
   public var saveClipboard: (@Sendable (String) -> Void)?
   /// What the user saved in the editor, until the command is done with it.
   var editedText: String?
+  /// In a seat of a class, the effects that need a host wait here. Nil anywhere else.
+  package var hostEffects: [Effect]?
   private var lastDraw: UInt64 = 0
+  /// Whether the state has changed since the last frame was drawn.
+  private var isStale: Bool = false
   /// The previous frame's buffer, reused for the next frame. Freed memory is taken by the growing
   /// world, and faulting in new pages for each frame would take as long as drawing it.
   private var spare: CellBuffer?
@@ -80,7 +84,7 @@ public struct DashboardLoop {
     theme = Self.theme(state.themeName, themes, depth, isAscii)
   }
 
-  private static func theme(
+  static func theme(
     _ name: String, _ own: [ThemeDefinition], _ depth: ColorDepth, _ isAscii: Bool
   ) -> Theme {
     let found = own.first { $0.name == name } ?? ThemeLibrary.theme(named: name)
@@ -101,8 +105,8 @@ public struct DashboardLoop {
 
   public mutating func take(_ key: Key) { state.handle(key) }
 
-  /// Lets tests modify the state, then runs any commands that the change queued.
-  mutating func edit(_ change: (inout AppState) -> Void) {
+  /// Modifies the state, then runs any commands that the change queued.
+  package mutating func edit(_ change: (inout AppState) -> Void) {
     change(&state)
     state.run(state.takeCommands())
   }
@@ -158,35 +162,31 @@ public struct DashboardLoop {
       state.whyInProgress?.investigation.cancel()
     }
     present(on: terminal, clock)
-    // Whether the state has changed since the last frame was drawn.
-    var isStale = false
-    while true {
-      let keys = Self.keys(
-        from: terminal,
-        within: state.command?.draft == nil && state.session.nodeDraft == nil
-          ? keyTimeout(at: clock(), isStale: isStale) : 0)
-      guard handle(keys) else {
-        state.run([.closeShell])
-        updateOutputFiles(nil, now: clock())
-        return
-      }
-      if state.effects.contains(.shell) { openShell(on: terminal, clock) }
-      perform(on: terminal, clock)
-      pollWhatIf()
-      state.pollWhy()
-      let wasBooting: Bool = state.isBooting
-      let hasClientWaiting: Bool = advance(clock)
-      let mayWait = state.isBusy || hasClientWaiting || isStale
-      let interval: UInt64 = state.isBooting ? max(frameTime, Self.bootFrameTime) : frameTime
-      if !keys.isEmpty || !mayWait || wasBooting != state.isBooting
-        || clock() >= lastDraw + interval
-      {
-        present(on: terminal, clock)
-        isStale = false
-      } else {
-        isStale = true
-      }
+    while turn(on: terminal, clock: clock) {}
+  }
+
+  /// Waits for keys or the next frame, and handles them. Returns false once the user quits.
+  package mutating func turn(on terminal: some DashboardTerminal, clock: () -> UInt64) -> Bool {
+    let opensEditor = hostEffects == nil && state.draft != nil
+    let keys = Self.keys(
+      from: terminal, within: opensEditor ? 0 : keyTimeout(at: clock(), isStale: isStale))
+    guard handle(keys) else {
+      state.run([.closeShell])
+      updateOutputFiles(nil, now: clock())
+      return false
     }
+    if hostEffects == nil, state.effects.contains(.shell) { openShell(on: terminal, clock) }
+    perform(on: terminal, clock)
+    pollWhatIf()
+    state.pollWhy()
+    let wasBooting: Bool = state.isBooting
+    let hasClientWaiting: Bool = advance(clock)
+    let mayWait = state.isBusy || hasClientWaiting || isStale
+    let interval: UInt64 = state.isBooting ? max(frameTime, Self.bootFrameTime) : frameTime
+    isStale =
+      keys.isEmpty && mayWait && wasBooting == state.isBooting && clock() < lastDraw + interval
+    if !isStale { present(on: terminal, clock) }
+    return true
   }
 
   /// Gives the world and its external clients one turn. Returns whether a client is active.
@@ -264,7 +264,7 @@ public struct DashboardLoop {
   private mutating func handle(_ keys: [Key]) -> Bool {
     for index in keys.indices {
       state.handle(state.isPastedLineBreak(keys[index...]) ? Key.paste("\n") : keys[index])
-      if state.effects.contains(.quit) { return false }
+      if hostEffects == nil, state.effects.contains(.quit) { return false }
     }
     return true
   }

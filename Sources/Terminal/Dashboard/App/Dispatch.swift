@@ -12,7 +12,7 @@ extension AppState {
     run(takeCommands())
   }
 
-  mutating func run(_ commands: [SessionCommand]) {
+  package mutating func run(_ commands: [SessionCommand]) {
     for command in commands { updateSession { $0.perform(command) } }
   }
 
@@ -37,7 +37,7 @@ extension AppState {
     return isActive
   }
 
-  mutating func updateSession(_ change: (inout ClusterSession) -> Void) {
+  package mutating func updateSession(_ change: (inout ClusterSession) -> Void) {
     let before: Tick = timeline.now
     let shown = (guidedPace?.step?.id, guidedPace?.firstUnshown, guidedPace?.lit?.id)
     change(&session)

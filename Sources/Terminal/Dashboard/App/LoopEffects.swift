@@ -7,9 +7,15 @@ extension DashboardLoop {
   /// Performs all pending side effects, and opens the editor if a command is waiting for it.
   mutating func perform(on terminal: some DashboardTerminal, _ clock: () -> UInt64) {
     settleDraft()
-    if let draft = state.command?.draft { edit(draft, on: terminal, clock) }
-    editNodeFile(on: terminal, clock)
+    if hostEffects == nil {
+      if let draft = state.command?.draft { edit(draft, on: terminal, clock) }
+      editNodeFile(on: terminal, clock)
+    }
     for effect in state.takeEffects() {
+      guard hostEffects == nil || effect == .whatIf || effect == .investigate else {
+        hostEffects?.append(effect)
+        continue
+      }
       switch effect {
       case .quit, .shell: break
       case .whatIf: startWhatIf()
@@ -29,9 +35,9 @@ extension DashboardLoop {
     }
   }
 
-  private mutating func export(
-    _ path: String, _ format: ExportFormat, force: Bool, size: (width: Int, height: Int)
-  ) {
+  package mutating func screenshot(as format: ExportFormat, size: (width: Int, height: Int))
+    -> String
+  {
     // Draw a new frame, so that the screenshot does not show the `:export` prompt.
     let buffer = draw(width: size.width, height: size.height).buffer
     let text: String
@@ -44,6 +50,13 @@ extension DashboardLoop {
         + buffer.svg(
           foreground: svgColours.foreground, background: svgColours.background)
     }
+    return text
+  }
+
+  private mutating func export(
+    _ path: String, _ format: ExportFormat, force: Bool, size: (width: Int, height: Int)
+  ) {
+    let text = screenshot(as: format, size: size)
     do throws(FileProblem) {
       try OutputFile(path, as: format.outputType, force: force, inputs: files.inputPaths).write(
         text)

@@ -6,7 +6,7 @@ import Session
 
 /// The dashboard's plain-text mode: it prints events as sentences, for a pipe or a screen reader.
 public struct Narrator {
-  private var state: AppState
+  package private(set) var state: AppState
   public var files: SessionFiles
   private var seen = TraceID.none
   private var sentences: [String] = []
@@ -136,6 +136,19 @@ public struct Narrator {
   }
 
   public var session: ClusterSession { state.session }
+
+  package mutating func edit(_ change: (inout AppState) -> Void) {
+    let start = (state.timeline.start, state.timeline.branchID)
+    change(&state)
+    // The past of another cluster is not news.
+    guard start != (state.timeline.start, state.timeline.branchID) else { return }
+    seen = TraceID(state.timeline.world.trace.total)
+  }
+
+  /// Whether every input line has been carried out.
+  package var isReady: Bool {
+    begun != nil && lines.isEmpty && state.command == nil && state.seek == nil
+  }
 
   public mutating func shutGateway() { state.session.gateway?.shut() }
 

@@ -57,7 +57,7 @@ extension AppState {
       overlays.append(.question(Question(title: "Give up?", text: text, command: .drill(.giveUp))))
     case (.pageDown, _) where !isOnCall && overlays.isEmpty: drillCommand(["replay"])
     case _ where !isOnCall: return false
-    case (_, .quit) where !wasLeaving:
+    case (_, .quit) where !wasLeaving && classCommands == nil:
       narration.isLeaving = true
       say("A drill cannot be resumed. Press the key again to leave it", .warn)
     case (.character(let letter, []), let intent)

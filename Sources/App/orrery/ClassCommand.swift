@@ -1,0 +1,181 @@
+import ArgumentParser
+import Basics
+import Dashboard
+import FileAccess
+import Lessons
+import Manifests
+import Ncurses
+import Platform
+import Session
+
+#if Gateways && os(Linux)
+  import ClassGateway
+#endif
+
+/// `orrery class [LESSON | FILE…]`
+struct ClassCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "class", abstract: "Teach a room: every learner gets a cluster in the browser.",
+    discussion: "F2 switches between your dashboard and the board. See `orrery manual class`.")
+
+  @Argument(help: "A lesson to start everyone in, or the manifests or scenario of their clusters.")
+  var files: [String] = []
+  @Option(
+    help: ArgumentHelp(
+      "The address to listen on; 0.0.0.0:8080 opens it to the network. Default: 127.0.0.1:8080.",
+      valueName: "address"))
+  var listen: String?
+  @Option(help: "The address that learners open, behind a proxy or a container's port.")
+  var url: String?
+  @Option(help: "The most learners, 1 to 500.") var seats: Int = 100
+  @Option(help: "Where the class is kept. Default: a new folder in Orrery's state folder.")
+  var folder: String?
+  @Flag(help: "Continue the latest class, or the one in --folder, if there is one.")
+  var resume: Bool = false
+  @Flag(help: "No screen: print the join link, and take commands from standard input.")
+  var plain: Bool = false
+  @Flag(help: "Use the layout for projectors.") var big: Bool = false
+  @OptionGroup var display: DisplayOptions
+
+  func validate() throws {
+    guard (1...500).contains(seats) else {
+      throw ValidationError("--seats \(seats): expected a number from 1 to 500")
+    }
+    guard display.cast == nil else { throw ValidationError("a class cannot be cast with --cast") }
+    guard !files.contains("-") else {
+      throw ValidationError("a class needs files that it can read again, not standard input")
+    }
+  }
+
+  #if Gateways && os(Linux)
+    /// Becomes a learner's seat, if a class has started this process as one.
+    static func runSeatIfNamed() { Seat.runIfNamed { start(from: $0).options } }
+
+    /// A cluster that starts from these files, and all the files that it uses.
+    private static func start(from paths: [String], asksFirst: Bool = false) -> (
+      options: ClusterSession.Options, paths: [String]
+    ) {
+      guard let cluster = try? ClusterOptions.parse([]) else { return (.init(), []) }
+      let input = InputFiles(
+        paths, cluster: cluster, fallback: DemoApplication.manifests, asksFirst: asksFirst)
+      guard !input.scenario.isRecording else {
+        Failure.badInput(
+          "\(paths[0]): a class starts from a lesson, manifests or a scenario, not a recording")
+      }
+      var options = ClusterSession.Options()
+      options.take(input.scenario)
+      options.isGuided = true
+      return (options, input.paths)
+    }
+
+    func run() throws {
+      var dashboard = try DashboardCommand.parse([])
+      (dashboard.big, dashboard.display) = (big, display)
+      let user = UserFiles(configurationPath: display.config)
+      let options = dashboard.options(user, nil)
+      let (terminal, frameTime) = (dashboard.terminal(user), dashboard.frameTime(user))
+      guard plain || isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 else {
+        Failure.badInput("the board needs a terminal; --plain needs none")
+      }
+      let teacher: Teacher
+      do { teacher = try open() } catch { Failure.badInput("\(error)") }
+      var state = teacher.state(options)
+      if plain {
+        state = runPlain(teacher, state)
+      } else {
+        do throws(TerminalError) { try terminal.open() } catch {
+          Failure.badInput("\(error); --plain needs none")
+        }
+        var loop = DashboardLoop(
+          state, depth: terminal.depth, isAscii: terminal.ascii, themes: user.themes)
+        loop.frameTime = frameTime
+        Terminal.noteForCrash("`orrery class --resume` continues this class")
+        Desk(teacher, on: terminal).run(&loop) { DispatchTime.now().uptimeNanoseconds / 1000 }
+        terminal.close()
+        for problem in [loop.finishCast(), loop.finish()] { problem.map(Failure.warn) }
+        state = loop.state
+      }
+      if let problem = teacher.close(state) { Failure.badInput(problem) }
+      Failure.warn("the class is saved in \(teacher.path)")
+      Failure.warn(
+        "`orrery class --resume` continues it, and `orrery grade` on that folder marks it")
+      Terminal.reraisePendingSignal()
+    }
+
+    /// The lesson that the arguments name, if they do.
+    private func lesson() throws -> String? {
+      guard let name = files.first else { return nil }
+      if LessonLibrary.id(matching: name) == nil {
+        guard let status = FileStatus(name) else {
+          throw ClassProblem("\(name): no such lesson or file; `orrery lessons` lists the lessons")
+        }
+        let trees = status.isRegular ? try YAMLTree.documents(InputFile.read(name), file: name) : []
+        guard trees.first?["kind"]?.json == .string("Lesson") else { return nil }
+      }
+      guard files.count == 1 else { throw ClassProblem("\(name): a lesson takes no other files") }
+      let lesson = try LessonLibrary.load(name) { Console.disclose($0, asksFirst: !plain) }
+      _ = try LessonPlayer(lesson)
+      return lesson.nameInClass
+    }
+
+    private func open() throws -> Teacher {
+      let lesson = try lesson()
+      let paths = lesson == nil ? files.map(Paths.canonical) : []
+      var given = folder.map(ClassFolder.init) ?? (resume ? .latest : nil)
+      guard given != nil || !resume else { throw ClassProblem("--resume: no class is saved") }
+      let earlier = given?.exists == true ? given : nil
+      if let folder, earlier == nil, Paths.names(in: folder).contains(where: { $0 != "lost+found" })
+      {
+        throw ClassProblem("--folder \(folder): expected a class's folder, or an empty one")
+      }
+      guard resume || earlier == nil else {
+        throw ClassProblem("--folder \(folder ?? ""): it holds a class; --resume continues it")
+      }
+      var course = try earlier?.course() ?? Course()
+      guard earlier == nil || paths.isEmpty || paths == course.paths else {
+        throw ClassProblem(
+          "--resume: the class started from other files; apply these, and hand out your cluster")
+      }
+      if earlier == nil { course.paths = paths }
+      let (options, used) = Self.start(from: course.paths, asksFirst: !plain)
+      if earlier == nil { course.files = try Course.files(at: used) }
+      let address = try ClassAddress(
+        listen: listen ?? ":\(earlier?.register().port ?? 8080)", url: url)
+      let isNew = given.map { FileStatus($0.root.path) == nil } ?? true
+      if isNew { try given?.root.create() }
+      let home = try given.take() ?? .new()
+      let lock = try FileLock(home.root.path)
+      do {
+        return try Teacher(
+          home, lock: lock, course: course, lesson: lesson, options: options, address: address,
+          seats: seats)
+      } catch {
+        if isNew { rmdir(home.root.path) }
+        throw error
+      }
+    }
+
+    /// The class goes on when standard input ends, as it does in a container.
+    private func runPlain(_ teacher: Teacher, _ state: AppState) -> AppState {
+      signal(SIGPIPE, SIG_IGN)
+      Terminal.listenForEnd()
+      var (desk, input) = (PlainDesk(teacher, state), InputLines())
+      while !desk.narrator.isOver(after: nil), !Terminal.isAskedToEnd {
+        let now = DispatchTime.now().uptimeNanoseconds / 1000
+        let lines = desk.advance(now: now) {
+          DispatchTime.now().uptimeNanoseconds / 1000 < now + 30_000
+        }
+        for line in lines { StandardStream.output.print(line.escapingControls + "\n") }
+        for line in input.take(waiting: desk.narrator.needsFullSpeed ? 0 : 50) { desk.submit(line) }
+      }
+      return desk.narrator.state
+    }
+  #else
+    static func runSeatIfNamed() {}
+
+    func run() {
+      Failure.badInput(
+        "a class needs Linux and a build with the gateways; see `orrery manual class`")
+    }
+  #endif
+}

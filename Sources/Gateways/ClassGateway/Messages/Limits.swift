@@ -1,0 +1,18 @@
+/// What one learner, or one stranger, may use. The manual's page on classes lists these.
+enum Limits {
+  static let seatMemory: Int = 512 << 20
+  /// The CPU seconds that a seat may use without reading its socket, and to open saved work.
+  static let turnSeconds: Int32 = 20
+  static let openingSeconds: Int32 = 120
+  /// Each of a seat's files on disk.
+  static let savedFile: Int = 8 << 20
+  /// An upload, a paste or an edit.
+  static let text: Int = 256 << 10
+  static let nodeFile: Int = 64 << 10
+  static let message: Int = 1 << 20
+  static let messagesPerSecond: Int = 500
+  static let nameLength: Int = 40
+  static let guessesPerMinute: (address: Int, all: Int) = (20, 200)
+  static let connections: Int = 2_000
+  static let screen: (width: Int, height: Int) = (400, 150)
+}

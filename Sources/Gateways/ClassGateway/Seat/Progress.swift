@@ -1,0 +1,65 @@
+import Dashboard
+import Lessons
+import Session
+
+extension ClusterSession {
+  /// The scene's question, if it has one.
+  var question: QuestionID? {
+    guard let lesson, lesson.scene.prediction != nil, lesson.phase != .summary else { return nil }
+    return QuestionID(lesson: lesson.lesson.nameInClass, scene: lesson.index)
+  }
+
+  /// Changes with everything that must be saved at once: a scene, a vote or a result.
+  var shape: [Int] {
+    let scene = lesson.map { [$0.index, $0.phase.hashValue, $0.choice ?? -1, $0.hintsShown] }
+    let drill = drill.map { [$0.index, $0.results.count, $0.hintsShown] }
+    return (scene ?? drill ?? []) + [timeline.branchCount, setup == nil ? 0 : 1]
+  }
+}
+
+extension SeatStatus {
+  init(_ session: ClusterSession) {
+    self.init(place: "own cluster")
+    if let player = session.lesson {
+      describe(player, in: session)
+    } else if let player = session.drill {
+      let id = player.drills[player.index].id
+      place = player.isExam ? "exam \(player.index + 1)/\(player.drills.count)" : "drill \(id)"
+      (isWorking, hints) = (session.isOnCall, player.hintsShown)
+      checkpoints = player.judge.verdicts.filter { !$0.isGuard || !$0.holds }.map(\.holds)
+      let solved = player.results.count { $0.outcome == .solved }
+      if player.isExam, let left = player.secondsLeft {
+        let isOver = !session.isOnCall && !player.hasNext
+        activity = "\(solved) solved, " + (isOver ? "finished" : "\((left + 59) / 60)m left")
+      } else if let result = player.debrief?.result {
+        activity = result.outcome.rawValue + ", " + DrillResult.clock(result.seconds)
+      }
+    }
+  }
+
+  private mutating func describe(_ player: LessonPlayer, in session: ClusterSession) {
+    place = "\(player.lesson.id) \(player.index + 1)/\(player.lesson.scenes.count)"
+    (isWorking, hints) = (
+      player.isSolving && !player.solved.contains(player.index), player.hintsShown
+    )
+    if player.isSolving {
+      checkpoints = player.checkpoints(on: session.timeline).map { $0?.holds }
+    } else if player.scene.task != nil, player.phase == .result {
+      checkpoints = player.run?.checkpoints.map(\.holds) ?? []
+    }
+    activity =
+      switch player.phase {
+      case .summary: "finished"
+      case .running: "playing"
+      case _ where player.solved.contains(player.index): "solved"
+      case .result: player.showsSolution ? "saw the solution" : "played"
+      case .intro: isWorking ? "" : "reading"
+      }
+    if let question = session.question { votes[question] = player.choice }
+    for (scene, option) in player.answers.predictions {
+      let question = QuestionID(lesson: player.lesson.nameInClass, scene: scene)
+      votes[question] = option
+      played.insert(question)
+    }
+  }
+}

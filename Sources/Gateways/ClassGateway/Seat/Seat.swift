@@ -1,0 +1,191 @@
+import CClass
+import Dashboard
+import FileAccess
+import Platform
+import Session
+import TerminalCore
+import Themes
+
+/// The process that runs one learner's dashboard. All it has is a socket to the server.
+public struct Seat {
+  let page: PageTerminal
+  var loop: DashboardLoop
+  private var work: Coursework
+  private var saved: Coursework.Files
+  private var sealed: [String: Data]
+  private var status: SeatStatus = SeatStatus()
+  private var lastLines: (typed: String?, run: String) = (nil, "")
+  private var viewer: Viewer?
+  private var picture: (buffer: CellBuffer?, at: UInt64) = (nil, 0)
+  /// When the work was saved last, and whether the learner has done something since.
+  private var savedAt: UInt64 = 0
+  private var isChanged: Bool = true
+  private var savedShape: [Int] = []
+  private var lastActivity: (inputs: Int, isBusy: Bool) = (0, false)
+  /// Since when the simulation has wanted all the CPU time that it can get.
+  private var hurriesSince: UInt64?
+  /// The number of the edit that the page shows, and what it saved last.
+  var editor: Int?
+  var editedText: String?
+
+  /// Runs the seat, if the server started this process as one.
+  ///
+  /// - Parameter options: reads the files that the class was started with.
+  public static func runIfNamed(options: ([String]) -> ClusterSession.Options) {
+    guard CommandLine.arguments == ["orrery", "class-seat"] else { return }
+    let page = PageTerminal()
+    guard orrery_seat_confine(Limits.seatMemory) else {
+      page.send(.closed(reason: "The server's kernel cannot confine a seat, so none is started."))
+      _exit(1)
+    }
+    orrery_seat_allow(Limits.openingSeconds)
+    page.receive(within: -1)
+    guard case .order(.start(let course, let files))? = page.takeRequests().first else { _exit(1) }
+    HostFiles.seal(keeping: course.files.mapValues(Array.init))
+    var seat = Seat(page, course, files, options(course.paths))
+    while true { seat.turn() }
+  }
+
+  private init(
+    _ page: PageTerminal, _ course: Course, _ files: Coursework.Files,
+    _ given: ClusterSession.Options
+  ) {
+    (self.page, saved, sealed) = (page, files, course.files)
+    work = Coursework(files, options: given)
+    let (session, problem) = work.resume()
+    var options = AppState.Options()
+    (options.themeNames, options.history) = (ThemeLibrary.names, work.history)
+    loop = DashboardLoop(AppState(options, session: session), depth: .trueColor, isAscii: false)
+    (loop.hostEffects, loop.frameTime) = ([], 100_000)
+    loop.edit { $0.enterClass() }
+    take(course)
+    if let problem { say(problem, isProblem: true) }
+  }
+
+  static func now() -> UInt64 { DispatchTime.now().uptimeNanoseconds / 1000 }
+
+  private mutating func turn() {
+    orrery_seat_allow(Limits.turnSeconds)
+    let isInExam = loop.state.session.isOnCall && loop.state.session.drill?.isExam == true
+    if page.isVisible || viewer != nil || isInExam {
+      pace()
+      page.base = loop.currentTheme.base
+      _ = loop.turn(on: page, clock: Self.now)
+    } else {
+      save()
+      page.receive(within: -1)
+    }
+    for request in page.takeRequests() {
+      switch request {
+      case .input(let input): handle(input)
+      case .order(let order): obey(order)
+      }
+      isChanged = true
+    }
+    followDashboard()
+    let activity = (loop.state.timeline.inputs.count, loop.state.isBusy)
+    if page.wasUsed || activity != lastActivity { isChanged = true }
+    (page.wasUsed, lastActivity) = (false, activity)
+    let shape = loop.state.session.shape
+    let interval: UInt64 = isChanged ? 500_000 : loop.state.isBusy || isInExam ? 3_000_000 : .max
+    if shape != savedShape || Self.now() - savedAt >= interval { save() }
+    sendPicture()
+  }
+
+  /// A seat that runs flat out for long gets half a core. One that nobody sees only keeps time.
+  private mutating func pace() {
+    hurriesSince = loop.state.needsFullSpeed ? hurriesSince ?? Self.now() : nil
+    if let hurriesSince, Self.now() - hurriesSince > 3_000_000 { page.rest = 12 }
+    if !page.isVisible, viewer == nil { page.rest = 2_000 }
+    page.patience = isChanged || viewer != nil ? 250 : nil
+  }
+
+  mutating func say(_ text: String, isProblem: Bool = false) {
+    loop.edit { $0.announce(text, isProblem: isProblem) }
+    page.redraw()
+  }
+
+  private mutating func obey(_ order: SeatOrder) {
+    switch order {
+    case .start: break
+    case .take(let course): take(course)
+    case .watch(let new): (viewer, picture) = (new, (nil, 0))
+    case .choose(let question, let option):
+      guard loop.state.session.question == question else { return }
+      loop.edit { $0.run([.lesson(.choose(option))]) }
+    }
+    page.redraw()
+  }
+
+  private mutating func take(_ course: Course) {
+    guard let assignment = course.assignment, course.number != work.assignment else { return }
+    if course.files != sealed { HostFiles.seal(keeping: course.files.mapValues(Array.init)) }
+    (sealed, work.assignment) = (course.files, course.number)
+    change { try $0.take(assignment, in: &$1) }
+    if case .cluster = assignment {
+      say("This is the teacher's cluster, paused. B lists your earlier work")
+    }
+  }
+
+  private mutating func change(_ body: (inout Coursework, inout ClusterSession) throws -> Void) {
+    orrery_seat_allow(Limits.openingSeconds)
+    loop.edit { $0.change(&work, body) }
+    isChanged = true
+    page.redraw()
+  }
+
+  private mutating func followDashboard() {
+    var commands: [[String]] = []
+    loop.edit { commands = $0.takeClassCommands() }
+    for words in commands {
+      if words[0] == "drill" {
+        change { try $0.drill(Array(words.dropFirst()), in: &$1) }
+      } else {
+        say("Only the teacher runs the class", isProblem: true)
+      }
+    }
+    if work.hasLeftLesson(loop.state.session) { change { try $0.returnFromLesson(in: &$1) } }
+    performEffects()
+    followEditor()
+  }
+
+  private mutating func save() {
+    var files = saved
+    loop.edit { files = $0.save(&work) }
+    (savedAt, isChanged, savedShape) = (Self.now(), false, loop.state.session.shape)
+    for (index, (_, part)) in Coursework.Files.names.enumerated()
+    where files[keyPath: part] != saved[keyPath: part] {
+      if files[keyPath: part].utf8.count < Limits.savedFile {
+        page.send(Packet(.file, [UInt8(index)] + files[keyPath: part].utf8))
+      } else if saved[keyPath: part].utf8.count < Limits.savedFile {
+        let limit = Limits.savedFile >> 20
+        page.send(.notice(text: "Your work is larger than \(limit) MiB, and is no longer saved."))
+      }
+    }
+    saved = files
+    report()
+  }
+
+  private mutating func report() {
+    var new = SeatStatus(loop.state.session)
+    let lines = (typed: loop.state.history.last, run: loop.state.session.lastLine)
+    let latest =
+      lines.run != lastLines.run && !lines.run.isEmpty
+      ? lines.run : lines.typed != lastLines.typed ? lines.typed ?? "" : status.lastCommand
+    (new.lastCommand, lastLines) = (String(latest.unicodeScalars.prefix(200)), lines)
+    guard new != status else { return }
+    status = new
+    page.send(Packet(.status, new.json))
+  }
+
+  private mutating func sendPicture() {
+    guard let viewer, Self.now() >= picture.at + 100_000 else { return }
+    let buffer = loop.picture(
+      width: min(viewer.width, Limits.screen.width),
+      height: min(viewer.height, Limits.screen.height), theme: viewer.theme,
+      depth: ColorDepth(rawValue: viewer.depth) ?? .mono, isAscii: viewer.isAscii,
+      isBig: viewer.isProjector)
+    if buffer != picture.buffer { page.send(Packet(.picture, buffer.pictureBytes)) }
+    picture = (buffer, Self.now())
+  }
+}

@@ -1,0 +1,66 @@
+import GatewayCore
+import NIOCore
+import Platform
+import Session
+
+/// Where a class listens, and the names by which browsers may reach it.
+public struct ClassAddress: Sendable {
+  public internal(set) var listen: ListenAddress
+  /// The address that learners open, if it is not the one that is listened on.
+  private let url: (origin: String, host: String, path: String)?
+
+  public init(listen: String, url: String?) throws {
+    do {
+      self.listen = try ListenAddress(parsing: listen, example: "0.0.0.0:8080")
+    } catch {
+      throw ClassProblem("--listen \(error)")
+    }
+    self.url = try url.map { text in
+      let form = /(https?:\/\/([A-Za-z0-9.-]+|\[[0-9A-Fa-f:]+\]))(:[0-9]{1,5})?(\/[\w.~\/-]*)?/
+      guard text.utf8.count <= 200, let match = text.wholeMatch(of: form) else {
+        throw ClassProblem("--url \(text): expected an address such as https://class.example.org")
+      }
+      let usual = text.hasPrefix("https") ? ":443" : ":80"
+      let port = match.3.flatMap { $0 == usual ? nil : $0 } ?? ""
+      let path = String(match.4 ?? "")
+      return (
+        match.1.lowercased() + port, match.2.lowercased(), path.hasSuffix("/") ? path : path + "/"
+      )
+    }
+  }
+
+  var isSecure: Bool { url?.origin.hasPrefix("https") ?? false }
+
+  /// Whether only this machine can join.
+  var isLocal: Bool { listen.isLoopback && url == nil }
+
+  /// The join page.
+  var page: String {
+    if let url { return url.origin + url.path }
+    let isEverywhere = ["0.0.0.0", "::"].contains(listen.host)
+    return "http://\(isEverywhere ? Self.ownAddress : listen.hostText):\(listen.port)/"
+  }
+
+  /// This machine's address on the network; those of containers' and VMs' bridges come last.
+  private static var ownAddress: String {
+    let devices = ((try? System.enumerateDevices()) ?? []).filter {
+      $0.address?.protocol == .inet && $0.address?.ipAddress?.hasPrefix("127.") == false
+    }
+    let real = devices.first { $0.name.hasPrefix("e") || $0.name.hasPrefix("w") }
+    return (real ?? devices.first)?.address?.ipAddress ?? "127.0.0.1"
+  }
+
+  /// Any other name could be one that an attacker has pointed at this machine.
+  func admits(host header: String) -> Bool {
+    guard let match = header.lowercased().wholeMatch(of: /(\[[0-9a-f:.]+\]|[^:]+)(:[0-9]+)?/) else {
+      return false
+    }
+    let (name, own) = (String(match.1), ProcessInfo.processInfo.hostName.lowercased())
+    return [url?.host, "localhost", own, own + ".local"].contains(name) || name.hasPrefix("[")
+      || (try? SocketAddress(ipAddress: name, port: 0)) != nil
+  }
+
+  func admits(origin: String?, host: String) -> Bool {
+    origin != nil && (origin == url?.origin || origin == "http://" + host.lowercased())
+  }
+}

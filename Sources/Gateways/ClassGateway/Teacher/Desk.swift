@@ -1,0 +1,184 @@
+import Basics
+import Dashboard
+import Session
+import TerminalCore
+import Widgets
+
+/// The teacher's terminal. It shows the dashboard, or in its place one of the class's screens.
+public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
+  private enum Mode: Equatable {
+    case dashboard, board, join, help
+    case watching(seat: Int, isProjector: Bool)
+  }
+
+  private let teacher: Teacher
+  private let terminal: Terminal
+  private let join: JoinView
+  private var mode: Mode = .join
+  private var board: BoardView = BoardView()
+  private var theme: Theme = .plain
+  private var viewer: (seat: Int, Viewer)?
+  private var commands: [[String]] = []
+  private var lastKeys: [Key] = []
+
+  public init(_ teacher: Teacher, on terminal: Terminal) {
+    (self.teacher, self.terminal) = (teacher, terminal)
+    join = JoinView(teacher.server.address, code: teacher.server.code, link: teacher.server.link)
+  }
+
+  /// Runs until the teacher quits.
+  public func run(_ loop: inout DashboardLoop, clock: () -> UInt64) {
+    repeat {
+      loop.edit { state in
+        for words in state.takeClassCommands() {
+          guard words[0] == "drill" else {
+            commands.append(words.count == 1 ? ["board"] : Array(words.dropFirst()))
+            continue
+          }
+          teacher.drillAlone(Array(words.dropFirst()), &state)
+          lastKeys = [.focus(true)]
+        }
+        while !commands.isEmpty { perform(commands.removeFirst(), &state) }
+        teacher.follow(&state)
+      }
+      theme = loop.currentTheme
+      updateViewer()
+      board.roster = teacher.roster
+    } while loop.turn(on: self, clock: clock)
+  }
+
+  private func perform(_ words: [String], _ state: inout AppState) {
+    lastKeys = [.focus(true)]
+    do {
+      switch words {
+      case ["board"]: mode = .board
+      case ["join"]: mode = .join
+      case ["help"]: mode = .help
+      case ["quit"]: lastKeys = [.hangup]
+      case _ where ["watch", "show"].contains(words[0]):
+        let row = try teacher.seat(in: words)
+        guard row.status != nil else { throw ClassProblem("seat \(row.seat) has no screen open") }
+        mode = .watching(seat: row.seat, isProjector: words[0] == "show")
+      default:
+        let text = try teacher.perform(words, &state)
+        if mode == .dashboard { state.announce(text) } else { board.notice = (text, .changed) }
+      }
+    } catch  where mode == .dashboard {
+      state.announce("\(error)", isProblem: true)
+    } catch {
+      board.notice = ("\(error)", .warn)
+    }
+  }
+
+  private func updateViewer() {
+    var new = Viewer(
+      width: terminal.size.width, height: max(terminal.size.height - 1, 1), theme: theme.name,
+      depth: theme.depth.rawValue, isAscii: theme.glyphs.alphabet == .ascii, isProjector: false)
+    var seat: Int?
+    if case .watching(let number, let isProjector) = mode {
+      (seat, new.isProjector) = (number, isProjector)
+    }
+    guard seat != viewer?.seat || seat != nil && new != viewer?.1 else { return }
+    viewer = seat.map { ($0, new) }
+    teacher.server.inRoom { [seat, new] in $0.watch(seat, on: new) }
+  }
+
+  /// Lessons need all the rows of a small terminal.
+  private var hasStrip: Bool { terminal.size.height > 24 }
+
+  public var size: (width: Int, height: Int) {
+    (terminal.size.width, terminal.size.height - (hasStrip ? 1 : 0))
+  }
+
+  public func nextEvent(timeoutMilliseconds timeout: Int) -> Key? {
+    if !lastKeys.isEmpty { return lastKeys.removeFirst() }
+    guard commands.isEmpty else { return nil }
+    let longest = viewer == nil ? 250 : 100
+    let wait = timeout < 0 ? longest : min(timeout, longest)
+    guard let key = terminal.nextEvent(timeoutMilliseconds: wait) else { return nil }
+    switch key {
+    case .hangup, .resize, .focus: return key
+    case .function(2): mode = mode == .dashboard ? .board : .dashboard
+    case _ where mode == .dashboard || key == .ctrl("z"): return key
+    default: take(key)
+    }
+    // The dashboard ignores this key, but draws at once.
+    return .focus(true)
+  }
+
+  private func take(_ key: Key) {
+    if case .mouse(let mouse) = key { return mode == .board ? board.take(mouse) : () }
+    board.notice = nil
+    if var prompt = board.prompt {
+      let outcome = prompt.handle(key)
+      board.prompt = outcome == .edited || outcome == .ignored ? prompt : nil
+      if case .submitted(let line) = outcome {
+        commands += [ShellWords.split(line)].filter { !$0.isEmpty }
+      }
+      return
+    }
+    switch (mode, key) {
+    case (.watching(let seat, let isProjector), .char("p")):
+      mode = .watching(seat: seat, isProjector: !isProjector)
+    case (.board, .escape), (.join, .escape), (.join, .enter): mode = .dashboard
+    case (.board, .tab): mode = .join
+    case (.board, _): takeOnBoard(key)
+    case (.join, .char(":")), (.join, .char("q")), (.join, .char("?")), (_, .ctrl("c")):
+      mode = .board
+      takeOnBoard(key)
+    case (.join, .tab), (.help, _), (.watching, .escape), (.watching, .enter),
+      (.watching, .char("q")):
+      mode = .board
+    default: break
+    }
+  }
+
+  /// A key that affects everyone only fills in its command, so that Enter confirms it.
+  private func takeOnBoard(_ key: Key) {
+    let seat = board.selected.map { String($0.seat) } ?? ""
+    let drafts: [Key: String] = [
+      .char(":"): "", .char("g"): "bring", .char("c"): "handout", .char("d"): "drill ",
+      .char("e"): "exam ", .char("x"): "release " + seat, .char("q"): "quit", .ctrl("c"): "quit",
+    ]
+    switch key {
+    case .up, .char("k"): board.move(by: -1)
+    case .down, .char("j"): board.move(by: 1)
+    case .pageUp: board.move(by: -10)
+    case .pageDown: board.move(by: 10)
+    case .enter: commands.append(["watch", seat])
+    case .char("p"): commands.append(["show", seat])
+    case .char("h"): commands.append(["lower", seat])
+    case .char("r"): commands.append(["reveal"])
+    case .char("l"): commands.append([board.roster.isLocked ? "unlock" : "lock"])
+    case .char("n"): board.hidesNames.toggle()
+    case .char("?"): mode = .help
+    default: board.prompt = drafts[key].map { TextInput($0) }
+    }
+  }
+
+  public func present(_ dashboard: CellBuffer, cursor: Point?) {
+    let (width, height) = terminal.size
+    var buffer = CellBuffer(width: width, height: height, style: theme.base)
+    var shownCursor: Point?
+    switch mode {
+    case .dashboard:
+      buffer.copy(rows: 0..<dashboard.height, of: dashboard, x: 0, y: 0)
+      if hasStrip { board.renderStrip(into: &buffer, theme: theme) }
+      shownCursor = cursor
+    case .board: shownCursor = board.render(into: &buffer, invitation: join.summary, theme: theme)
+    case .join: join.render(into: &buffer, roster: board.roster, theme: theme)
+    case .help: BoardView.renderHelp(into: &buffer, theme: theme)
+    case .watching(let seat, let isProjector):
+      board.render(seat: seat, isProjector: isProjector, into: &buffer, theme: theme)
+    }
+    terminal.present(buffer, cursor: shownCursor)
+  }
+
+  public func copy(_ text: String) { terminal.copy(text) }
+
+  public func suspend() { terminal.suspend() }
+
+  public func run(_ words: [String], meanwhile: () -> Int) -> Int32? {
+    terminal.run(words, meanwhile: meanwhile)
+  }
+}

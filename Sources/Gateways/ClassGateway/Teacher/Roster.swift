@@ -1,0 +1,90 @@
+import Basics
+import Inspection
+
+/// What the board shows, at one moment.
+struct Roster: Sendable, Equatable {
+  struct Row: Sendable, Equatable {
+    let seat: Int
+    let name: String
+    let isHere: Bool
+    let isReleased: Bool
+    let hasVoted: Bool
+    /// In seconds.
+    let handUpFor: Int?
+    /// Nil without a cluster, as on a phone.
+    let status: SeatStatus?
+    let stalledFor: Int
+
+    /// After this many seconds without progress, a learner is marked as stuck.
+    private static let patience: Int = 180
+
+    private var isWorking: Bool { isHere && status?.isWorking == true }
+
+    var isStuck: Bool { isWorking && stalledFor >= Self.patience }
+
+    /// Raised hands come first, then those at work by the time without progress.
+    var rank: [Int] {
+      [-(handUpFor ?? -1), isWorking ? -stalledFor / 60 : isHere ? 1 : 2, seat]
+    }
+
+    var checkpoints: String {
+      (status?.checkpoints ?? []).map { $0 == nil ? "[?]" : $0 == true ? "[x]" : "[ ]" }.joined()
+    }
+
+    var place: String { status?.place.escapingControls ?? (isHere ? "no cluster" : "") }
+
+    var lastCommand: String {
+      status?.lastCommand.escapingControls.replacing("\n", with: " ") ?? ""
+    }
+
+    var activity: String {
+      if let handUpFor { return "hand up " + Self.duration(handUpFor) }
+      guard isHere else { return isReleased ? "released" : "away" }
+      let own = status?.activity.escapingControls ?? ""
+      if isStuck || isWorking && own.isEmpty { return "no progress " + Self.duration(stalledFor) }
+      return hasVoted && ["", "reading"].contains(own) ? "voted" : own
+    }
+
+    private static func duration(_ seconds: Int) -> String {
+      seconds < 60 ? "\(seconds)s" : "\(seconds / 60)m"
+    }
+  }
+
+  var rows: [Row] = []
+  var stage: Stage = Stage()
+  /// The votes for each option.
+  var counts: [Int] = []
+  var isRevealed: Bool = false
+  var isLocked: Bool = false
+  var problem: String?
+  /// The screen of the seat that is watched.
+  var picture: [UInt8]?
+
+  var attendance: String {
+    let (here, hands) = (rows.count(where: \.isHere), rows.count { $0.handUpFor != nil })
+    return "\(here) here" + (here < rows.count ? ", \(rows.count - here) away" : "")
+      + (hands > 0 ? ", \(counted(hands, "hand")) up" : "") + (isLocked ? ", locked" : "")
+  }
+
+  var voters: Int { rows.count { $0.isHere || $0.hasVoted } }
+
+  var turnout: String { "\(counts.reduce(0, +)) of \(voters) voted" }
+
+  var voteLines: [String] {
+    guard !counts.isEmpty else { return [] }
+    return ["\(stage.question) \(turnout)."]
+      + (isRevealed ? zip(stage.options, counts).map { "  \($0): \($1)" } : [])
+  }
+
+  /// The board in plain mode.
+  var lines: [String] {
+    let table = rows.map { row in
+      [
+        String(row.seat), row.name, row.place, row.checkpoints, row.activity,
+        row.status.map { counted($0.hints, "hint") } ?? "",
+        row.lastCommand,
+      ]
+    }
+    return ["Class: \(attendance)."] + voteLines + TextTable.lines(table, gap: 2)
+  }
+}

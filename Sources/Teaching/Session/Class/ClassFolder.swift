@@ -1,0 +1,148 @@
+import FileAccess
+import Lessons
+import Platform
+
+/// A question of a lesson.
+package struct QuestionID: Codable, Hashable, Sendable {
+  package var lesson: String
+  package var scene: Int
+
+  package init(lesson: String, scene: Int) { (self.lesson, self.scene) = (lesson, scene) }
+}
+
+/// Who is in a class, and how they voted: the file `class.json`.
+package struct Register: Codable, Sendable {
+  package struct Learner: Codable, Sendable {
+    package let seat: Int
+    package let name: String
+    /// The digest of the cookie; nil once the teacher has released the seat.
+    package var key: String?
+    package var votes: [QuestionID: Int] = [:]
+    /// The questions whose answer this learner has seen.
+    package var played: Set<QuestionID> = []
+
+    package init(seat: Int, name: String) { (self.seat, self.name) = (seat, name) }
+  }
+
+  package var id: UInt32 = .random(in: 0...(.max))
+  package var code: String
+  package var port: Int = 0
+  package var isLocked: Bool = false
+  /// The lesson that the class was last started with.
+  package var lesson: String?
+  package var learners: [Learner] = []
+  package var lastSeat: Int = 0
+  package var revealed: Set<QuestionID> = []
+
+  package init(code: String) { self.code = code }
+}
+
+/// What every seat is given: the file `course.json`.
+package struct Course: Codable, Sendable {
+  /// The manifests or the scenario that a learner's own cluster starts from.
+  package var paths: [String] = []
+  /// The only files of the teacher's that a seat has, by path.
+  package var files: [String: Data] = [:]
+  package var assignment: Assignment?
+  /// Counts the assignments, so that a seat takes each once.
+  package var number: Int = 0
+
+  package init() {}
+}
+
+/// A class on disk. Each file is replaced as a whole, so a crash leaves the old or the new one.
+package struct ClassFolder: Sendable {
+  package static let registerFile: String = "class.json"
+  package static let courseFile: String = "course.json"
+  /// The teacher's work is kept as that of this seat.
+  package static let teacher: Int = 0
+
+  package let root: PrivateFolder
+
+  package init(_ path: String) { root = PrivateFolder(path) }
+
+  private static var parent: PrivateFolder {
+    PrivateFolder(Paths.join(PrivateFolder.state.path, "classes"))
+  }
+
+  package static func new() throws(FileProblem) -> ClassFolder {
+    try parent.create()
+    let name = SavedRun.localTime(Date().timeIntervalSince1970, "%Y-%m-%d-%H%M")
+    return ClassFolder(try parent.newFolder(named: name).path)
+  }
+
+  /// The class in the state folder that was used last.
+  package static var latest: ClassFolder? {
+    Paths.names(in: parent.path).map { ClassFolder(Paths.join(parent.path, $0)) }
+      .filter(\.exists).max { $0.status?.modifiedAt ?? 0 < $1.status?.modifiedAt ?? 0 }
+  }
+
+  private var status: FileStatus? { FileStatus(Paths.join(root.path, Self.registerFile)) }
+
+  package var exists: Bool { status != nil }
+
+  package func register() throws -> Register { try decode(Self.registerFile) }
+
+  package func course() throws -> Course { try decode(Self.courseFile) }
+
+  private func decode<Value: Decodable>(_ name: String) throws -> Value {
+    let path = Paths.join(root.path, name)
+    let bytes = try InputFile.read(path, limit: 64 << 20)
+    guard let value = try? JSONDecoder().decode(Value.self, from: Data(bytes)) else {
+      throw FileProblem(path, "the file is damaged, or is not from this version of Orrery")
+    }
+    return value
+  }
+
+  package func folder(ofSeat seat: Int) -> PrivateFolder {
+    PrivateFolder(Paths.join(root.path, seat == Self.teacher ? "teacher" : "seat-\(seat)"))
+  }
+
+  package func files(ofSeat seat: Int) -> Coursework.Files {
+    var files = Coursework.Files()
+    for (name, part) in Coursework.Files.names {
+      files[keyPath: part] = folder(ofSeat: seat).read(name) ?? ""
+    }
+    return files
+  }
+}
+
+extension Coursework.Files {
+  package static var names: [(name: String, part: WritableKeyPath<Self, String>)] {
+    [("answers.yaml", \.answers), ("drills.yaml", \.results), ("work.json", \.work)]
+  }
+}
+
+extension Course {
+  private static let limit: Int = 16 << 20
+
+  /// Reads the files that the seats need a copy of.
+  package static func files(at paths: [String]) throws -> [String: Data] {
+    var files: [String: Data] = [:]
+    for path in paths where FileStatus(path)?.isRegular == true {
+      files[Paths.canonical(path)] = Data(try InputFile.read(path))
+    }
+    guard files.values.map(\.count).reduce(0, +) <= limit else {
+      throw ClassProblem("the files for the seats are larger than \(limit >> 20) MiB")
+    }
+    return files
+  }
+
+  package static func files(for assignment: Assignment) throws -> [String: Data] {
+    var (lesson, paths): (String?, [String]) = (nil, [])
+    switch assignment {
+    case .scene(let name, _): lesson = name
+    case .drills(let plan): paths = plan.file.map { [$0] } ?? []
+    case .cluster(let branch):
+      if case .scene(let name, _) = branch.origin { lesson = name }
+      if case .drill(let plan, _) = branch.origin { paths = plan.file.map { [$0] } ?? [] }
+    }
+    if let lesson, LessonLibrary.id(matching: lesson) == nil {
+      paths = [lesson]
+      _ = try LessonLibrary.load(lesson) { uses in
+        paths += uses.filter { !$0.isWritten }.map(\.path)
+      }
+    }
+    return try files(at: paths)
+  }
+}

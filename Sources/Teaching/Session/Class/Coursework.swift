@@ -1,0 +1,237 @@
+import Basics
+import Branching
+import Engine
+import KubeAPI
+import Lessons
+import Platform
+
+/// What the teacher has told every seat to do.
+package enum Assignment: Codable, Sendable {
+  case scene(lesson: String, index: Int)
+  case drills(DrillPlan)
+  case cluster(SavedCluster.Branch)
+}
+
+/// One person's work in a class: a cluster of their own, and their place in a lesson or a drill.
+/// It moves a session between these, and turns them into files and back.
+package struct Coursework: Sendable {
+  /// The texts of a seat's files.
+  package struct Files: Codable, Equatable, Sendable {
+    package var work: String = ""
+    package var answers: String = ""
+    package var results: String = ""
+
+    package init() {}
+  }
+
+  private struct Work: Codable, Equatable, Sendable {
+    var own: SavedCluster?
+    var scene: SavedScene?
+    var drills: SavedDrills?
+    var progress: String = ""
+    var history: [String] = []
+    var assignment: Int = 0
+  }
+
+  private var work: Work = Work()
+  private var sheets: [AnswerSheet]
+  private var results: String
+  /// What a new cluster of one's own starts from.
+  private let options: ClusterSession.Options
+  /// Why the earlier work could not be read.
+  private var damage: String?
+
+  package init(_ files: Files, options: ClusterSession.Options) {
+    sheets = (try? AnswerSheet.all(bytes: Array(files.answers.utf8), file: "answers")) ?? []
+    (results, self.options) = (files.results, options)
+    guard !files.work.isEmpty else { return }
+    do { work = try JSONDecoder().decode(Work.self, from: Data(files.work.utf8)) } catch {
+      damage = "the file is damaged"
+    }
+  }
+
+  package var history: [String] { work.history }
+
+  /// The number of the last assignment that was taken.
+  package var assignment: Int {
+    get { work.assignment }
+    set { work.assignment = newValue }
+  }
+
+  /// The session as it was saved. If that fails, it is a new one, with the reason.
+  package mutating func resume() -> (session: ClusterSession, problem: String?) {
+    var session = ClusterSession(options)
+    do {
+      if let damage { throw ClassProblem(damage) }
+      if let scene = work.scene {
+        session.lessonProgress = LessonProgress(text: work.progress)
+        try session.resume(scene, with: player(of: scene.lesson, at: scene.index, in: session))
+      } else if let drills = work.drills {
+        try session.resume(drills)
+      } else {
+        session = try ownSession()
+      }
+      session.lessonProgress = LessonProgress(text: work.progress)
+      return (session, nil)
+    } catch {
+      work = Work(progress: work.progress, history: work.history)
+      return (ClusterSession(options), "The saved cluster could not be opened: \(error)")
+    }
+  }
+
+  private func ownSession() throws -> ClusterSession {
+    guard let own = work.own else { return ClusterSession(options) }
+    var options = options
+    options.world = World(options.spec)
+    options.isGuided = false
+    var session = ClusterSession(options)
+    try session.reopen(own)
+    session.guide = own.nextStep.map { Guide(steps: options.steps, next: max($0, 0)) }
+    return session
+  }
+
+  private func player(of name: String, at index: Int, in session: ClusterSession) throws
+    -> LessonPlayer
+  {
+    let lesson = try Lesson.inClass(name, having: index)
+    if var player = session.lesson, player.lesson.nameInClass == name {
+      _ = try player.open(index)
+      return player
+    }
+    return try LessonPlayer(
+      lesson, scene: index, answers: sheets.first(where: AnswerSheet(lesson).isSameLesson),
+      progress: session.lessonProgress[lesson])
+  }
+
+  /// Notes the session's state, and returns the files that hold it.
+  package mutating func save(_ session: inout ClusterSession, history: [String]) -> Files {
+    note(&session)
+    work.history = history.suffix(100)
+    let encoder = JSONEncoder()
+    encoder.outputFormatting = .sortedKeys
+    var files = Files()
+    files.work = String(decoding: (try? encoder.encode(work)) ?? Data(), as: UTF8.self)
+    files.answers = sheets.map(\.text).joined(separator: "---\n")
+    files.results = results
+    return files
+  }
+
+  private mutating func note(_ session: inout ClusterSession) {
+    if session.lesson != nil, work.scene == nil {
+      var suspended = session.outsideLesson
+      if suspended.lesson == nil { note(&suspended) }
+    }
+    work.progress = session.lessonProgress.text
+    work.scene = session.savedScene()
+    if let latest = session.lesson?.answers, !latest.isEmpty {
+      if let index = sheets.firstIndex(where: latest.isSameLesson) {
+        _ = sheets[index].merge(latest)
+      } else {
+        sheets.append(latest)
+      }
+    }
+    if let player = session.drill, var drills = work.drills {
+      session.update(&drills)
+      let ended = [DrillResult](text: drills.ended)
+      let open = player.finalResults.filter { new in !ended.contains { $0.drill == new.drill } }
+      results = DrillResult.text(of: [DrillResult](text: drills.earlier) + ended + open)
+      work.drills = drills
+    } else if !session.isLessonCluster, session.setup == nil {
+      work.own = session.savedCluster()
+    }
+  }
+
+  /// Switches the session to an assignment. What was done until now is kept as a branch.
+  package mutating func take(_ assignment: Assignment, in session: inout ClusterSession) throws {
+    switch assignment {
+    case .scene(let name, let index):
+      if let own = session.lesson, own.lesson.nameInClass == name, own.index == index { return }
+      let player = try player(of: name, at: index, in: session)
+      leave(&session)
+      session.play(player)
+      session.lessonProgress.note(player)
+    case .drills(let plan):
+      let player = try plan.player()
+      leave(&session)
+      work.drills = SavedDrills(plan: plan, earlier: results)
+      session.play(player, of: plan)
+    case .cluster(var branch):
+      leave(&session)
+      var own = work.own ?? SavedCluster()
+      own.add(branch)
+      (own.isRunning, own.openedAt, branch.id) = (false, nil, own.current)
+      if session.isLessonCluster || session.setup != nil {
+        work.own = own
+        return try openOwn(in: &session)
+      }
+      session.prepareForJump()
+      (session.guidedPace, session.isRunning, session.openedAt) = (nil, false, nil)
+      try session.reopen(branch)
+      session.emit(.timelineReplaced)
+    }
+  }
+
+  private mutating func leave(_ session: inout ClusterSession) {
+    session.closeShell()
+    session.dropCommand()
+    session.dropStream()
+    note(&session)
+    var name: String?
+    if let player = session.lesson, player.phase == .intro, player.hasActed(on: session.timeline) {
+      name = "my \(player.lesson.id) scene \(player.index + 1)"
+    } else if let player = session.drill, session.isOnCall,
+      session.timeline.inputs.dropFirst(player.incident.timeline.inputs.count)
+        .contains(where: \.input.isChange)
+    {
+      name = "my drill"
+    }
+    if let name {
+      var own = work.own ?? SavedCluster()
+      own.add(session.present(named: name))
+      work.own = own
+    }
+    (work.scene, work.drills) = (nil, nil)
+  }
+
+  private func openOwn(in session: inout ClusterSession) throws {
+    session.become(try ownSession())
+    session.emit(.timelineReplaced)
+  }
+
+  /// Whether `:lesson off` has left the session on a cluster that is nobody's.
+  package func hasLeftLesson(_ session: ClusterSession) -> Bool {
+    session.isLessonCluster && session.lesson == nil && session.drill == nil
+  }
+
+  package mutating func returnFromLesson(in session: inout ClusterSession) throws {
+    work.scene = nil
+    do {
+      guard let drills = work.drills else { return try openOwn(in: &session) }
+      try session.resume(drills)
+    } catch {
+      session.become(ClusterSession(options))
+      session.emit(.timelineReplaced)
+      throw error
+    }
+  }
+
+  /// `:drill`, `:drill ID` and `:drill off`.
+  package mutating func drill(_ words: [String], in session: inout ClusterSession) throws {
+    let own = session.outsideLesson
+    guard words.count <= 1 else { throw ClassProblem("expected drill, drill ID or drill off") }
+    guard
+      work.drills?.plan.examSeconds == nil
+        || own.drill.map({ !own.isOnCall && !$0.hasNext }) == true
+    else { throw ClassProblem("Finish the exam first") }
+    guard words != ["off"] else {
+      guard session.drill != nil else { throw ClassProblem("No drill is open") }
+      leave(&session)
+      return try openOwn(in: &session)
+    }
+    let seed = UInt64.random(in: 1...99_999)
+    let plan =
+      try words.first.map { try DrillPlan(drill: $0, seed: seed) }
+      ?? DrillPlan(after: [DrillResult](text: results), seed: seed)
+    try take(.drills(plan), in: &session)
+  }
+}

@@ -1,0 +1,178 @@
+import Basics
+import Branching
+import Engine
+import FileAccess
+import Lessons
+import Manifests
+import Scenarios
+
+/// Where a branch starts, if not at power-on.
+package enum Origin: Codable, Equatable, Sendable {
+  case scene(lesson: String, index: Int)
+  case drill(DrillPlan, index: Int)
+
+  func world() throws -> World {
+    switch self {
+    case .scene(let name, let index):
+      var loader = SceneLoader(try Lesson.inClass(name, having: index))
+      return try loader.open(index).world
+    case .drill(let plan, let index):
+      guard let source = try plan.sources().dropFirst(index).first else {
+        throw ClassProblem("the drill no longer exists")
+      }
+      return try Incident(Drill(source, seed: plan.seed &+ UInt64(index))).timeline.startWorld
+    }
+  }
+}
+
+/// A cluster with its branches, as a class saves it or hands it out.
+package struct SavedCluster: Codable, Equatable, Sendable {
+  /// Times are virtual microseconds since power-on.
+  package struct Branch: Codable, Equatable, Sendable {
+    var id: BranchID = 0
+    package var name: String
+    var parent: BranchID?
+    var forkedAt: UInt64 = 0
+    var end: UInt64
+    var events: UInt64?
+    package var origin: Origin?
+    var recording: String
+  }
+
+  var branches: [Branch] = []
+  var current: BranchID = 0
+  var now: UInt64 = 0
+  var isRunning: Bool = false
+  var bookmarks: [RunIndex.Mark] = []
+  var namespace: String = ""
+  var openedAt: UInt64?
+  var nextStep: Int?
+
+  /// Adds a branch that has no parent here, and makes it the current one.
+  mutating func add(_ branch: Branch) {
+    var branch = branch
+    branch.id = branches.map { $0.id + 1 }.max() ?? 0
+    branches.append(branch)
+    (current, now) = (branch.id, branch.end)
+  }
+}
+
+/// The recording of a branch, which grows with its inputs.
+struct BranchText: Sendable {
+  private(set) var text: String
+  private var recording: Recording
+  private var count: Int = 0
+
+  init(_ spec: ClusterSpec) {
+    recording = Recording(spec)
+    text = recording.header(name: "class")
+  }
+
+  mutating func catchUp(with inputs: [Timeline.Recorded]) {
+    for input in inputs.dropFirst(count) { text += recording.step(input) }
+    count = inputs.count
+  }
+}
+
+extension Timeline {
+  var startWorld: World { branchLog.keyframes[0].world }
+}
+
+extension ClusterSession {
+  /// The origin of a branch, or of the one that it forked from.
+  func origin(of id: BranchID) -> Origin? {
+    origins[id] ?? timeline.branchLogs.first { $0.id == id }?.parent.flatMap(origin)
+  }
+
+  mutating func savedCluster() -> SavedCluster {
+    let index = RunIndex(self)
+    var saved = SavedCluster(
+      current: index.current, now: timeline.now.microseconds, isRunning: isRunning,
+      bookmarks: index.bookmarks, namespace: index.namespace, openedAt: index.openedAt,
+      nextStep: guide?.next)
+    for (log, branch) in zip(timeline.branchLogs, index.branches) {
+      var text = branchTexts.removeValue(forKey: log.id) ?? BranchText(log.keyframes[0].world.spec)
+      text.catchUp(with: earlierInputs + log.inputs)
+      branchTexts[log.id] = text
+      let isPresent = log.id == timeline.branchID && !timeline.isInPast
+      saved.branches.append(
+        SavedCluster.Branch(
+          id: log.id, name: branch.name, parent: branch.parent, forkedAt: branch.forkedAt,
+          end: branch.end, events: isPresent ? timeline.world.events : nil,
+          origin: origin(of: log.id), recording: text.text))
+    }
+    return saved
+  }
+
+  /// The cluster that is shown now, without its future.
+  package func present(named name: String) -> SavedCluster.Branch {
+    var text = BranchText(timeline.initialSpec)
+    text.catchUp(with: earlierInputs + timeline.inputs[..<timeline.seen])
+    return SavedCluster.Branch(
+      name: name, end: timeline.now.microseconds, events: timeline.world.events,
+      origin: origin(of: timeline.branchID), recording: text.text)
+  }
+
+  /// Replays every branch, in place of those with the same IDs.
+  ///
+  /// - Parameter start: the world that all of them start from, if it is known.
+  mutating func reopen(_ saved: SavedCluster, from start: World? = nil) throws {
+    for branch in saved.branches { try reopen(branch, from: start) }
+    let now = Tick(microseconds: saved.now)
+    if timeline.branchID != saved.current || timeline.now > now {
+      _ = timeline.switch(to: saved.current, at: now)
+    }
+    noteSecond()
+    isRunning = saved.isRunning
+    openedAt = saved.openedAt.map { Tick(microseconds: $0) }
+    kubectlContext.namespace = saved.namespace
+    seenKubeconfig = workstationFiles[NodePath.kubeconfig]
+    bookmarks = saved.bookmarks.map {
+      Bookmark(at: Tick(microseconds: $0.at), name: $0.name, branch: $0.branch)
+    }
+  }
+
+  /// - Parameter count: how many of its inputs to replay.
+  mutating func reopen(_ branch: SavedCluster.Branch, from start: World? = nil, count: Int = .max)
+    throws
+  {
+    let scenario = try ScenarioReader.read(bytes: Array(branch.recording.utf8), file: branch.name)
+    guard branch.origin == nil || scenario.replayNotice == nil, let run = try RecordedRun(scenario)
+    else { throw ClassProblem("\(branch.name) was saved by another version of Orrery") }
+    let parent = timeline.branchLogs.first { $0.id == branch.parent }
+    let world =
+      try branch.origin.map { try start ?? parent?.keyframes[0].world ?? $0.world() }
+      ?? .poweredOn(run.spec)
+    if let parent { _ = timeline.switch(to: parent.id, at: .zero) }
+    followBranch()
+    timeline.reopen(
+      branch.id, name: branch.name, parent: parent?.id,
+      forkedAt: max(Tick(microseconds: branch.forkedAt), world.now), from: world,
+      inputs: Array(run.inputs.prefix(count)))
+    (origins[branch.id], branchTexts[branch.id]) = (branch.origin, nil)
+    replay(
+      to: max(Tick(microseconds: branch.end), world.now),
+      events: run.notice == nil ? branch.events : nil
+    ) { _ in }
+  }
+}
+
+/// Why something in a class could not be done, in one line.
+package struct ClassProblem: Error, CustomStringConvertible {
+  package let description: String
+
+  package init(_ description: String) { self.description = description }
+}
+
+extension Lesson {
+  /// The name by which the teacher and every seat can load it.
+  package var nameInClass: String { file == id ? id : Paths.canonical(file) }
+
+  package static func inClass(_ name: String, having scene: Int = 0) throws -> Lesson {
+    let lesson = try LessonLibrary.load(name) { _ in }
+    guard lesson.scenes.indices.contains(scene) else {
+      throw ClassProblem("\(lesson.id) has scenes 1 to \(lesson.scenes.count)")
+    }
+    return lesson
+  }
+}

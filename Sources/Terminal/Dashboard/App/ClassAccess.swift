@@ -1,0 +1,92 @@
+import Lessons
+import Session
+import TerminalCore
+
+/// What the teacher's desk and a learner's seat need of a dashboard.
+extension AppState {
+  /// Returns false for a line that the class leaves to the dashboard.
+  mutating func submitInClass(_ words: [String]) -> Bool {
+    guard classCommands != nil else { return false }
+    guard words[0] != "save" else {
+      say("In a class, your work is saved as you go")
+      return true
+    }
+    let choosesDrill =
+      words[0] == "drill"
+      && (words.count == 1 ? session.drill == nil : !Self.drillWords.contains(words[1]))
+    guard words[0] == "class" || choosesDrill else { return false }
+    classCommands?.append(words)
+    return true
+  }
+
+  /// Call this once the session is the one that the class has saved.
+  package mutating func enterClass() {
+    classCommands = []
+    updateSession { _ = $0.takeEvents() }
+    guard session.isLessonCluster || session.setup == nil else { return }
+    adoptTimeline()
+    if lesson?.phase == .result { showSceneResult() }
+  }
+
+  package mutating func takeClassCommands() -> [[String]] {
+    defer { classCommands = [] }
+    return classCommands ?? []
+  }
+
+  /// Moves the session on to other work, and shows why if that fails.
+  @discardableResult
+  package mutating func change(
+    _ work: inout Coursework, _ body: (inout Coursework, inout ClusterSession) throws -> Void
+  ) -> Bool {
+    var problem: String?
+    (prompt, pastedLines, isShellFocused) = (nil, [], false)
+    updateSession { session in
+      do { try body(&work, &session) } catch { problem = "\(error)" }
+    }
+    if let problem { announce(problem, isProblem: true) }
+    return problem == nil
+  }
+
+  package mutating func save(_ work: inout Coursework) -> Coursework.Files {
+    work.save(&session, history: history)
+  }
+
+  /// The text that a command wants edited. A node's file has a name.
+  package var draft: (name: String?, text: String)? {
+    command?.draft.map { (nil, $0) } ?? session.nodeDraft.map { ($0.name, $0.text) }
+  }
+
+  package mutating func openWorkstation() { handle(Intent.workstation) }
+
+  /// Shows a notice, in a popup if it is too long for its line.
+  package mutating func announce(_ text: String, isProblem: Bool = false) {
+    say(text, isProblem ? .warn : .changed)
+    openLongNotice()
+  }
+
+  /// The lesson's text as paragraphs, without the question that is open.
+  package var paragraphs: [String] {
+    guard let lesson else { return [] }
+    guard lesson.phase != .intro else {
+      return [lesson.scene.narration, lesson.scene.task.map { "Task: " + $0 } ?? ""]
+        .filter { !$0.isEmpty }.map(lesson.start.state.figures.fill)
+    }
+    return Narration(lesson, choice: nil, on: timeline, columns: 10_000, rows: 8).blocks.joined()
+      .flatMap { $0.map(\.text) }.filter { !$0.allSatisfy(\.isWhitespace) }
+  }
+}
+
+extension DashboardLoop {
+  package var currentTheme: Theme { theme }
+
+  /// The screen as it would look on another terminal.
+  package func picture(
+    width: Int, height: Int, theme name: String, depth: ColorDepth, isAscii: Bool, isBig: Bool
+  ) -> CellBuffer {
+    var shown = state
+    (shown.isBig, shown.screenSize) = (isBig, (width, height))
+    return MainScreen.render(
+      shown, width: width, height: height, theme: Self.theme(name, [], depth, isAscii)
+    ).buffer
+  }
+}

@@ -1,0 +1,143 @@
+#if Gateways && os(Linux)
+  import Basics
+  import KubeAPI
+  import Platform
+  import Synchronization
+
+  extension Benchmark {
+    static let class30: Benchmark = classroom(of: 30)
+    static let class100: Benchmark = classroom(of: 100)
+
+    /// Learners play L01, and type a command in each scene at five keys a second.
+    private static func classroom(of count: Int) -> Benchmark {
+      Benchmark(name: "class-\(count)") {
+        let stopwatch = Stopwatch()
+        let folder = FileManager.default.temporaryDirectory.path + "/orrery-class-\(UUID())"
+        defer { try? FileManager.default.removeItem(atPath: folder) }
+        do {
+          let served = try ServedClass(["/proc/\(getpid())/exe"], ["L01", "--folder", folder])
+          return figures("class-\(count)", stopwatch, try measure(served, learners: count))
+        } catch {
+          return figures("class-\(count)", stopwatch, [("problem", .string("\(error)"))])
+        }
+      }
+    }
+
+    private static func measure(_ served: ServedClass, learners: Int) throws -> [(
+      String, JSONValue
+    )] {
+      let results = Mutex<[Result<[Double], any Error>]>([])
+      let (seated, finished) = (DispatchGroup(), DispatchGroup())
+      for number in 0..<learners {
+        seated.enter()
+        finished.enter()
+        Parallel.detach { [door = served.door] in
+          let result = Result { try Typist.play(as: number, at: door, with: seated) }
+          results.withLock { $0.append(result) }
+          finished.leave()
+        }
+      }
+      let start = DispatchTime.now()
+      seated.wait()
+      let joining = Double(DispatchTime.now().uptimeNanoseconds - start.uptimeNanoseconds) / 1e9
+      finished.wait()
+      let delays = try results.withLock { $0 }.flatMap { try $0.get() }.sorted()
+      let seats = served.seats
+      let memory = seats.map { seat in
+        ServedClass.text("smaps_rollup", of: seat).matches(of: /Private_(?:Clean|Dirty): +(\d+)/)
+          .compactMap { Double($0.1) }.reduce(0, +) / 1024
+      }
+      func ticks() -> Int {
+        seats.map { ServedClass.statistic(14, of: $0) + ServedClass.statistic(15, of: $0) }.reduce(
+          0, +)
+      }
+      sleep(1)
+      let before = ticks()
+      sleep(2)
+      let hidden = Double(ticks() - before) / Double(sysconf(Int32(_SC_CLK_TCK)))
+      func number(_ value: Double) -> JSONValue { .number(decimal(value)) }
+      return [
+        ("learners", .integer(Int64(learners))), ("keys", .integer(Int64(delays.count))),
+        ("secondsUntilAllSeated", number(joining)),
+        ("medianKeyMilliseconds", number(delays[delays.count / 2])),
+        ("p95KeyMilliseconds", number(delays[delays.count * 95 / 100])),
+        ("slowestKeyMilliseconds", number(delays[delays.count - 1])),
+        ("largestSeatMiB", number(memory.max() ?? 0)), ("hiddenSeatsCPUSeconds", number(hidden)),
+      ]
+    }
+  }
+
+  /// One learner. A key counts as drawn once a frame has the cursor behind it.
+  private struct Typist {
+    let socket: LoopbackSocket
+    var prng: PRNG
+    var delays: [Double] = []
+
+    /// Returns the milliseconds that each key took.
+    static func play(as number: Int, at door: ServedClass.Door, with others: DispatchGroup) throws
+      -> [Double]
+    {
+      let seated = Result {
+        let cookie = try door.apply(name: "Learner \(number)", code: door.code).cookie
+        let typist = Typist(socket: try door.sit(with: cookie), prng: PRNG(seed: UInt64(number)))
+        try typist.expect("\"frame\"")
+        return typist
+      }
+      others.leave()
+      var typist = try seated.get()
+      while others.wait(timeout: .now()) == .timedOut { try typist.rest(100) }
+      try typist.rest(Int(typist.prng.below(5_000)))
+      for _ in 0..<3 {
+        try typist.press("b", "page-down")
+        try typist.type(":get pods -o wide")
+        try typist.press("enter", "esc", "page-down")
+        try typist.rest(1_000)
+        try typist.press("page-down")
+      }
+      try typist.type(":expose deployment web --port=80")
+      try typist.press("enter", "page-down", "page-down")
+      try typist.rest(2_000)
+      typist.socket.send(#"{"type":"view"}"#.utf8)
+      return typist.delays
+    }
+
+    private func send(_ key: String) { socket.send(#"{"type":"key","name":"\#(key)"}"#.utf8) }
+
+    private mutating func press(_ keys: String...) throws {
+      for key in keys {
+        send(key)
+        try rest(300 + Int(prng.below(400)))
+      }
+    }
+
+    private mutating func type(_ line: String) throws {
+      var column: Int?
+      for key in line {
+        let start = DispatchTime.now().uptimeNanoseconds
+        send(String(key))
+        let frame = try expect("\"cursor\":[" + (column.map { "\($0 + 1)," } ?? ""))
+        delays.append(Double(DispatchTime.now().uptimeNanoseconds - start) / 1e6)
+        column = frame.split(separator: "[").dropFirst().first.flatMap {
+          Int($0.prefix { $0 != "," })
+        }
+        try rest(100 + Int(prng.below(200)))
+      }
+    }
+
+    /// Returns the start of the first message that has the text there.
+    @discardableResult
+    private func expect(_ text: String) throws -> String {
+      let deadline = DispatchTime.now() + 120
+      while let message = try socket.receive(until: deadline) {
+        let head = String(decoding: message.prefix(80), as: UTF8.self)
+        if head.contains(text) { return head }
+      }
+      throw LoopbackSocket.Failure("no frame has \(text)")
+    }
+
+    private func rest(_ milliseconds: Int) throws {
+      let deadline = DispatchTime.now() + .milliseconds(milliseconds)
+      while try socket.receive(until: deadline) != nil {}
+    }
+  }
+#endif
