@@ -20,7 +20,7 @@ struct ServiceCommand: ParsableCommand {
   @Argument(help: "A NodePort or LoadBalancer Service, ingress/NAME or gateway/NAME.") var name:
     String
   @Option(name: [.short, .long], help: "Its namespace.") var namespace: String = "default"
-  @Option(help: "The local port. Default: a free one.") var port: UInt16 = 0
+  @Option(help: "The local port; 0 takes a free one.") var port: UInt16 = 0
   @Option(help: "The Host header. Default: the first host that is routed.") var host: String?
 
   func run() throws {

@@ -15,6 +15,8 @@ public struct APIServer: Sendable {
     public var name: String
     /// `--advertise-address`.
     public var address: String
+    /// Whether anything in the cluster creates volumes.
+    public var hasProvisioner: Bool = true
     /// `--secure-port`.
     public var port: Int32 = 6443
     /// `--max-requests-inflight`.

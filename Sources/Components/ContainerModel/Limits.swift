@@ -1,6 +1,6 @@
 import Basics
 
-/// The bounds that keep any script cheap to run. The manual page `containers.md` lists them.
+/// The bounds that keep any script cheap to run. The manual page `limits.md` lists them.
 enum Limits {
   /// The maximum size of a script, a variable, a pipe or a file.
   static let textBytes: Int = 64 << 10

@@ -11,6 +11,12 @@ package struct NodeCertificate: Sendable, Equatable {
   package var notBefore: Timestamp
   package var notAfter: Timestamp
 
+  package init(subject: String, issuer: String, notBefore: Timestamp, notAfter: Timestamp) {
+    (self.subject, self.issuer, self.notBefore, self.notAfter) = (
+      subject, issuer, notBefore, notAfter
+    )
+  }
+
   package static let year: Span = .hours(8760)
 
   package var text: String {

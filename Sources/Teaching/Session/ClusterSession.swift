@@ -94,7 +94,7 @@ public struct ClusterSession: Sendable {
   package internal(set) var podShell: PodShell?
   /// The logins of `ssh` in the user's own shell, by connection.
   var relayedShells: [Int: PodShell] = [:]
-  /// False in plain mode, which has no shell pane and no editor.
+  /// False in plain mode, which has no editor.
   package var hasScreen: Bool = true
   var commandCount: Int = 0
   var kubectlContext: KubectlContext = KubectlContext()

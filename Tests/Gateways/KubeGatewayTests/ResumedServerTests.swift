@@ -35,7 +35,7 @@ import Testing
 
   @Test(.enabled(if: Tool.find("kubectl") != nil, "needs kubectl"))
   func aServiceGetsALoopbackAddress() async throws {
-    let (server, path) = try await serve(small + anyPorts + ["--speed", "10"])
+    let (server, path) = try await serve(small + anyPorts + ["--speed", "10", "--empty"])
     defer { server.send(SIGKILL) }
     _ = try await shell(
       "kubectl create deployment web --image=nginx --port=80; kubectl expose deployment web --type=NodePort; "

@@ -10,8 +10,9 @@ import Testing
 struct ActingSettingsTests {
   private static let values = [
     "heartbeat-interval": "150", "pre-vote": "false", "election-timeout": "2000",
-    "snapshot-count": "20",
-    "snapshot-catchup-entries": "1", "experimental-initial-corrupt-check": "true",
+    "snapshot-count": "50", "kube-api-qps": "1", "event-qps": "1",
+    "leader-elect-retry-period": "3s",
+    "snapshot-catchup-entries": "1000", "experimental-initial-corrupt-check": "true",
     "strict-reconfig-check": "false",
     "feature-gates": "InitialCorruptCheck=true", "quota-backend-bytes": "200000",
     "leader-elect-lease-duration": "40s",
@@ -37,7 +38,8 @@ struct ActingSettingsTests {
       seen.append("\(world.events) \(world.store?.revision ?? 0)")
     }
     change(.fail(Fault(.host("master-1"))), then: 30)
-    var addition = EtcdctlInvocation(line: "member add extra --peer-urls=https://extra:2380")
+    var addition = EtcdctlInvocation(
+      line: "etcdctl --endpoints=master-2:2379 member add extra --peer-urls=https://extra:2380")
     world.run(&addition, for: .seconds(10))
     seen.append(addition.errorOutput)
     change(.healAll, then: 20)
@@ -51,7 +53,11 @@ struct ActingSettingsTests {
   }
 
   /// The settings that others need in order to show.
-  private static let base = ["etcd.snapshot-count=100", "kubelet.event-qps=1"].compactMap(
+  private static let base = [
+    "etcd.snapshot-count=20", "etcd.snapshot-catchup-entries=1", "kubelet.event-burst=1",
+    "kubelet.kube-api-burst=1",
+    "kube-scheduler.kube-api-burst=1", "cloud-controller-manager.kube-api-burst=1",
+  ].compactMap(
     ClusterSpec.ComponentFlag.init)
   private static let usual = outcome(base)
 
@@ -77,6 +83,51 @@ struct ActingSettingsTests {
     #expect(!isSame)
   }
 
+  private static let failsToStart =
+    "; systemctl daemon-reload; systemctl restart kubelet; ! systemctl is-active kubelet"
+
+  /// For each path, a change and a check that succeeds only if the change has acted.
+  private static let changes: [String: String] = [
+    "/etc/apt/keyrings": "rm $P/*; ! apt-get update",
+    "/etc/apt/sources.list.d": "sed -i s/v1.36/v9/ $P/*; ! apt-get update",
+    "/etc/cni/net.d": "rm $P/*; crictl info | grep NetworkPluginNotReady",
+    "/etc/default/kubelet": "echo KUBELET_EXTRA_ARGS=--nonsense > $P" + failsToStart,
+    "/etc/etcd":
+      "echo ETCD_INITIAL_CLUSTER_STATE=x >> $P/etcd.env; systemctl stop etcd; rm -r /var/lib/etcd; "
+      + "systemctl start etcd; ! systemctl is-active etcd",
+    "/etc/fstab": "echo /swap.img none swap >> $P; swapon -a" + failsToStart,
+    "/etc/hosts": "echo 10.9.9.9 extra >> $P; getent hosts extra",
+    "/etc/kubernetes": "rm $P/kubelet.conf" + failsToStart,
+    "/etc/resolv.conf": "echo nameserver 10.9.9.9 > $P; ! nslookup example.com",
+    "/etc/sysctl.conf":
+      "echo net.ipv4.ip_forward=2 > $P; sysctl --system; grep 2 /proc/sys/net/ipv4/ip_forward",
+    "/etc/sysctl.d":
+      "echo net.ipv4.ip_forward=2 > $P/z.conf; sysctl --system; grep 2 /proc/sys/net/ipv4/ip_forward",
+    "/etc/systemd/system/kubelet.service":
+      "echo ExecStart=/x > $P; rm -r /usr/lib/systemd/system/kubelet.service.d"
+      + failsToStart,
+    "/etc/systemd/system/kubelet.service.d": "mkdir $P; echo ExecStart=/x > $P/20.conf"
+      + failsToStart,
+    "/etc/systemd/system/multi-user.target.wants":
+      "rm $P/kubelet.service; ! systemctl is-enabled kubelet",
+    "/usr/lib/systemd/system/kubelet.service": "echo ExecStart=/x > $P; rm -r $P.d" + failsToStart,
+    "/usr/lib/systemd/system/kubelet.service.d": "echo ExecStart=/x > $P/20.conf" + failsToStart,
+    "/var/lib/kubelet/config.yaml": "echo 'maxPods: x' >> $P" + failsToStart,
+    "/var/lib/kubelet/kubeadm-flags.env": "echo KUBELET_KUBEADM_ARGS=--nonsense > $P"
+      + failsToStart,
+    "/var/lib/kubelet/pki": "rm -r $P" + failsToStart,
+  ]
+
+  /// The two modules that `/etc/modules-load.d` may name are loaded already.
+  @Test(arguments: NodeSystem.readPaths.filter { $0 != "/etc/modules-load.d" })
+  func aFileChangesTheNode(path: String) throws {
+    let script = JSONValue.string("P=\(path); " + (try #require(Self.changes[path]))).text()
+    let isEtcd = path == "/etc/etcd"
+    try expectPasses(
+      "- {ssh: \(isEtcd ? "etcd-1" : "worker-1"), run: \(script)}",
+      cluster: "masters: 1, workers: 1" + (isEtcd ? ", etcd: external" : ""))
+  }
+
   @Test func anOptionThatNoCommandHandlesIsRefused() throws {
     let commands = [
       "ls", "cat /etc/hosts", "grep x /etc/hosts", "find /etc", "sort /etc/hosts", "curl localhost",
@@ -86,7 +137,9 @@ struct ActingSettingsTests {
       "scp a b", "ssh worker-1", "iptables-save", "openssl x509", "sysctl", "swapon",
     ]
     try expectPasses(
-      commands.map { "- {ssh: master-1, run: \($0) --nonsense || true, output: not simulated}" }
-        .joined(separator: "\n"))
+      commands.map {
+        "- {ssh: master-1, run: \($0) --nonsense, exitCode: 126, output: not simulated}"
+      }
+      .joined(separator: "\n"))
   }
 }

@@ -113,7 +113,7 @@ struct BareMachineTests {
         ),
         ssh("master-1", Self.kubeconfig + "\n" + Self.flannel + "; sleep 90"),
         "- {kubectl: -n kube-flannel logs ds/kube-flannel-ds, output: \"doesn't contain\"}",
-        "- {kubectl: -n kube-system describe pods -l k8s-app=kube-dns, output: subnet.env}",
+        "- {kubectl: -n kube-system get events, output: subnet.env}",
         ssh(
           "master-1", "ssh master-2 $(kubeadm token create --print-join-command) --control-plane",
           code: 1,

@@ -115,3 +115,42 @@ struct NodeKubectlTests {
     #expect(screen.contains("during") && !screen.contains("after") && screen.contains("130"))
   }
 }
+
+extension NodeKubectlTests {
+  @Test func anAdministratorsHabitsWork() throws {
+    let pki = "/etc/kubernetes/pki/etcd"
+    let etcdctl =
+      "kubectl -n kube-system exec etcd-master-1 -- etcdctl --cacert \(pki)/ca.crt --cert \(pki)/server.crt --key \(pki)/server.key"
+    let lines = [
+      (etcdctl + " endpoint health", "is healthy"),
+      (etcdctl + " snapshot save /opt/lost.db; ls /opt/lost.db || true", "not simulated"),
+      (
+        #"kubectl get nodes | awk 'NR>1 && $3 !~ /control/ && $2 == "Ready" {print "<" $1 ">"}'"#,
+        "<worker-1>"
+      ),
+      ("printf '1G\\n9K\\n20M\\n' | sort -rh | tr '\\n' ' '", "1G 20M 9K"),
+      (
+        "mkdir -p a/b; fallocate -l 2G a/b/big; touch a/small; echo $(find a -size +1G -mmin -5)!",
+        "a/b/big!"
+      ),
+      ("ssh worker-1 -q -- hostname", "worker-1"),
+      ("ls -R a", "a/b:\nbig"), ("du -h -d 1 a | wc -l", "2"),
+      ("truncate -s 0 a/b/big; wc -c a/b/big", "0"),
+      ("journalctl -u kubelet -o cat -g Started --since today", "Started kubelet.service"),
+      (
+        "openssl req -x509 -nodes -keyout k -out c -subj /CN=shop; openssl x509 -in c -noout -subject",
+        "CN=shop"
+      ),
+      ("curl -s -m 2 https://example.com; echo code $?", "code 0"),
+    ]
+    var world = try expectPasses("- wait: 1s").world
+    for (index, (line, expected)) in lines.enumerated() {
+      let terminal = UInt64(900 + index)
+      try world.apply(.ssh(NodeLogin(host: "master-1", terminal: terminal, command: line)))
+      world.advance(to: world.now + .seconds(3))
+      let text = String(
+        decoding: world.terminal(terminal, after: 0).chunks.flatMap(\.bytes), as: UTF8.self)
+      #expect(text.contains(expected), "\(line): \(text)")
+    }
+  }
+}

@@ -11,8 +11,8 @@ import Testing
   /// Every frame of a scene at 80x24, without its narration, caption and keys.
   private func pictures(of title: String) throws -> [String] {
     let tour = try LessonLibrary.load("tour")
-    let player = try LessonPlayer(
-      tour, scene: #require(tour.scenes.firstIndex { $0.title == title }))
+    let scene: Int = try #require(tour.scenes.firstIndex { $0.title == title })
+    let player = try LessonPlayer(tour, scene: scene)
     var desk = Desk(cold: Desk.options, overview: .picture)
     desk.loop.edit { $0.play(player) }
     desk.reading = 0

@@ -79,6 +79,7 @@ extension KubectlInvocation {
     let attaches = own.contains { ["-i", "-it", "-ti", "--stdin", "--attach"].contains($0) }
     return ["attach", "config", "cp", "port-forward"].contains(verb)
       || attaches && (verb == "run" || verb == "debug")
+      || verb == "exec" && own.contains { $0.hasPrefix("etcd-") }
       || own.contains { $0.hasPrefix("--kubeconfig") || $0.hasPrefix("--context") }
   }
 

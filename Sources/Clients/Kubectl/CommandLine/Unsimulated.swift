@@ -17,7 +17,7 @@ enum Unsimulated {
       "apply", ["edit-last-applied", "set-last-applied", "view-last-applied"], "kubectl get -o yaml"
     ),
     ("config", ["set"], "kubectl config set-context"),
-    ("set", ["serviceaccount", "sa", "subject"], "kubectl patch"),
+    ("set", ["subject"], "kubectl patch"),
   ]
 
   /// The error for an unsimulated subcommand, whatever its arguments are.

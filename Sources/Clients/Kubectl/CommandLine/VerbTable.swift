@@ -38,7 +38,8 @@ extension KubectlInvocation {
     Entry(
       "set",
       "image deployment/NAME CONTAINER=IMAGE, env deployment/NAME KEY=VALUE, resources "
-        + "deployment/NAME --limits=cpu=1, selector service/NAME KEY=VALUE", SetVerb.parse),
+        + "deployment/NAME --limits=cpu=1, selector service/NAME KEY=VALUE, serviceaccount "
+        + "deployment/NAME ACCOUNT", SetVerb.parse),
     Entry(
       "explain", "the fields of a resource: pod.spec.containers, --recursive", ExplainVerb.init),
     Entry(

@@ -82,7 +82,8 @@ struct DebugVerb: KubectlVerb {
     var fields = container.json.objectValue ?? JSONObject()
     fields["targetContainerName"] = arguments["target"].map(JSONValue.string)
     var patch = JSONObject()
-    patch[path: "spec.ephemeralContainers"] = .array([.object(fields)])
+    let earlier = pod.spec.carried["ephemeralContainers"]?.arrayValue ?? []
+    patch[path: "spec.ephemeralContainers"] = .array(earlier + [.object(fields)])
     var request = APIRequest(.patch, .pod, namespace: pod.key.namespace, name: pod.key.name)
     request.subresource = .ephemeralcontainers
     request.body = .patch(Patch(.strategicMerge, .object(patch)))

@@ -40,7 +40,10 @@ struct DiscoveryVerb: KubectlVerb {
   }
 
   mutating func begin(_ io: inout KubectlIO) {
-    io.send(APIRequest(.get, .namespace, name: "kube-system"))
+    io.send(
+      topic == .clusterInfo
+        ? APIRequest(.list, .service, namespace: "kube-system")
+        : APIRequest(.get, .namespace, name: "kube-system"))
   }
 
   mutating func receive(
@@ -50,6 +53,17 @@ struct DiscoveryVerb: KubectlVerb {
     switch topic {
     case .clusterInfo:
       io.print("Kubernetes control plane is running at \(ControlPlaneEndpoint.url)")
+      if case .list(let items, _, _) = response {
+        for service in items.compactMap(\.service)
+        where service.metadata.labels["kubernetes.io/cluster-service"] == "true" {
+          let name = service.key.name
+          let port = service.spec.ports.first.flatMap { $0.name.isEmpty ? nil : ":" + $0.name }
+          io.print(
+            "\(service.metadata.labels["kubernetes.io/name"] ?? name) is running at "
+              + "\(ControlPlaneEndpoint.url)/api/v1/namespaces/kube-system/services/"
+              + "\(name)\(port ?? "")/proxy")
+        }
+      }
       io.print(
         "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.")
     case .resources: printResources(&io)

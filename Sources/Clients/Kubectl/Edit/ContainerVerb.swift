@@ -7,7 +7,9 @@ enum SetVerb {
     switch arguments.words.first {
     case nil:
       return HelpVerb(
-        below: "set", "Configure application resources", ["env", "image", "resources", "selector"])
+        below: "set", "Configure application resources",
+        ["env", "image", "resources", "selector", "serviceaccount"])
+    case "serviceaccount", "sa": return try SetServiceAccountVerb(arguments)
     case "env": return try SetEnvVerb(arguments)
     case "resources": return try SetResourcesVerb(arguments)
     case "selector": return try SetSelectorVerb(arguments)
@@ -145,7 +147,7 @@ extension APIObject {
   /// The spec of a pod or pod template; nil for other objects.
   var podSpec: PodSpec? { pod?.spec ?? workload?.template.spec }
 
-  fileprivate func with(podSpec: PodSpec) -> APIObject {
+  func with(podSpec: PodSpec) -> APIObject {
     if var pod {
       pod.spec = podSpec
       return pod.boxed

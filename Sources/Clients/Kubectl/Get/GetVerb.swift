@@ -215,7 +215,9 @@ struct GetVerb: KubectlVerb {
     }
     for (row, object) in zip(table.rows, objects) {
       var cells = shown.map { Self.firstLine(of: row[$0]) }
-      if showsKind, table.columns[shown[0]].name == "Name" { cells[0] = object.printedName }
+      if showsKind, table.columns[shown[0]].name == "Name" {
+        cells[0] = kind.printed(cells[0])
+      }
       if showsNamespace { cells.insert(object.metadata.namespace, at: 0) }
       let labels = object.metadata.labels
       cells += labelColumns.map { labels[$0] ?? "" }

@@ -7,8 +7,8 @@ import Kubelet
 /// `df`, `free`, `uptime`, `ps`, `ss`, `netstat` and `ip`.
 struct MachineStatus: NodeProgram {
   private static let options: [String: String] = [
-    "df": "-hkP", "free": "-hmgk", "uptime": "", "ps": "-auxefAw", "ss": "-ltnpua4",
-    "netstat": "-ltnpua4", "ip": "4",
+    "df": "-hkPT x=", "free": "-hmgk", "uptime": "", "ps": "-auxefAw", "ss": "-ltnpua4",
+    "netstat": "-ltnpua4", "ip": "4 br|brief",
   ]
 
   /// What Debian and the Kubernetes packages take, roughly.
@@ -18,7 +18,9 @@ struct MachineStatus: NodeProgram {
     guard let arguments = io.options(Self.options[io.call.words[0]] ?? "") else { return }
     let (host, words) = (world.hosts[io.host], arguments.operands)
     switch arguments.program {
-    case "df" where words.count <= 1: printDisk(of: host, arguments, &io, world)
+    case "ip" where arguments.has("br") && words.first.map("address".hasPrefix) == true:
+      io.print(columns: [["lo", "UNKNOWN", "127.0.0.1/8"], ["eth0", "UP", host.ip + "/8"]])
+    case "df": printDisk(of: host, arguments, &io, world)
     case "free" where words.isEmpty: printMemory(of: host, arguments, &io, world)
     case "uptime" where words.isEmpty:
       let minutes = (world.now - host.poweredAt).microseconds / 60_000_000
@@ -68,8 +70,10 @@ struct MachineStatus: NodeProgram {
     let sizes = [total, used, total - used].map { arguments.size($0) }
     io.print(
       columns: [
-        ["Filesystem"] + head + ["Use%", "Mounted on"],
-        ["/dev/sda1"] + sizes + ["\(used / max(total / 100, 1))%", "/"],
+        ["Filesystem"] + (arguments.has("T") ? ["Type"] : []) + head + ["Use%", "Mounted on"],
+        ["/dev/sda1"] + (arguments.has("T") ? ["ext4"] : []) + sizes + [
+          "\(used / max(total / 100, 1))%", "/",
+        ],
       ], gap: 2, rightAligned: 1..<5)
   }
 

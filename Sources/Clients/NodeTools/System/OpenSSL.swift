@@ -3,9 +3,10 @@ import ContainerModel
 import Engine
 import KubeAPI
 
-/// `openssl x509`, for a certificate's names and dates.
+/// `openssl`, for a certificate's names and dates, and for making a self-signed one.
 struct OpenSSL: NodeProgram {
   mutating func step(_ io: inout ProgramIO, in world: inout World) {
+    if ["req", "genrsa"].contains(io.arguments.first) { return generate(&io, &world) }
     var words = io.arguments.dropFirst().map { String($0.drop { $0 == "-" }) }
     var (path, text): (String, String?) = ("<stdin>", io.call.input)
     if let index = words.firstIndex(of: "in"), index + 1 < words.count {
@@ -65,6 +66,40 @@ struct OpenSSL: NodeProgram {
         """)
     }
     if !words.contains("noout") { io.write(certificate.text) }
+    io.exit()
+  }
+
+  /// A key, or a self-signed certificate, in the form of the nodes' own.
+  private func generate(_ io: inout ProgramIO, _ world: inout World) {
+    guard
+      let options = io.options(
+        "x509 new nodes noenc sha256 newkey= key= keyout= out= subj= days= addext=")
+    else { return }
+    let (key, time) = (
+      NodeCertificate.armour("PRIVATE KEY", "simulated"), world.wallClock(of: io.host)
+    )
+    var files = [(options["out"], key)]
+    if io.arguments[0] == "req" {
+      guard options.has("x509"), let days = UInt16(options["days"] ?? "30"),
+        let name = options["subj"]?.split(separator: "/").first(where: { $0.hasPrefix("CN=") })?
+          .dropFirst(3)
+      else { return io.refuse("openssl req without -x509 and -subj /CN=NAME") }
+      let start = time.truncatedToSeconds
+      let certificate = NodeCertificate(
+        subject: String(name), issuer: String(name), notBefore: start,
+        notAfter: start + .hours(24 * Int(days)))
+      files = (options["keyout"].map { [($0, key)] } ?? []) + [(options["out"], certificate.text)]
+    }
+    for (path, text) in files {
+      guard let path, path != "-" else {
+        io.write(text)
+        continue
+      }
+      guard !world[filesOf: io.host].isDirectory(io.resolve(path)) else {
+        return io.fail("\(path): Is a directory")
+      }
+      world.write(text, toFile: io.resolve(path), on: io.host, mode: 0o600)
+    }
     io.exit()
   }
 }

@@ -12,6 +12,17 @@ extension APIServer {
           + "`kubectl create token`"
       ]
     }
+    if old == nil, let name = object.pod?.spec.schedulerName,
+      !["", "default-scheduler"].contains(name)
+    {
+      return ["only default-scheduler runs in this simulation, so \(name) will not place this pod"]
+    }
+    if old == nil, let name = (object.view() as StorageClass?)?.provisioner,
+      name != "kubernetes.io/no-provisioner",
+      !configuration.hasProvisioner || !CloudDriver.serves(name)
+    {
+      return ["the provisioner \(name) is not simulated in this cluster; create volumes by hand"]
+    }
     guard case .builtIn = object.kind.definition.schema else {
       return gaps(inCustom: object, isNew: old == nil)
     }
@@ -42,6 +53,11 @@ extension APIServer {
     if kind.group == GatewayRules.group, isNew {
       if !GatewayRules.kinds.contains(kind) {
         gaps.append("\(kind.kind) has no effect in this simulation")
+      }
+      if kind == .gatewayClass {
+        gaps.append(
+          "Orrery's built-in proxy serves this class; a real cluster needs its controller installed"
+        )
       }
       if kind == .gateway, object.spec["addresses"] != nil {
         gaps.append("spec.addresses has no effect in this simulation")

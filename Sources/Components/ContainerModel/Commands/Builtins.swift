@@ -280,9 +280,9 @@ extension Shell {
       return 0
     }
     for word in rest {
-      guard let id = Int(word), container.processes.contains(id) else {
+      guard let id = Int(word), container.processes.contains(id), owns(process: id) else {
         // `ps` also lists programs that have no process of their own here.
-        if Int(word) ?? 0 >= Self.firstBorrowedID {
+        if word == "1" || Int(word) ?? 0 >= Self.firstBorrowedID {
           assume("a signal to process \(word)")
           continue
         }

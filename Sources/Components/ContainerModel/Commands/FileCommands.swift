@@ -5,13 +5,14 @@ extension Shell {
   private static let fileOptions: [String: String] = [
     "touch": "", "mkdir": "p|parents m|mode=", "rm": "r|R|recursive f|force", "rmdir": "",
     "cp": "r|R|recursive f|force -aipL", "mv": "f|force", "dd": "", "fallocate": "l=",
+    "truncate": "s|size=",
     "chmod": "R", "chown": "R", "stat": "c=",
   ]
 
   mutating func fileCommand(_ name: String, _ words: [String]) -> Int32? {
     switch name {
     case "ls": return Arguments(words, "-aAdl1nhLtrRS color").map { list($0) }
-    case "du": return Arguments(words, "-shkm").map { diskUsage($0) }
+    case "du": return Arguments(words, "-shkmxa d|max-depth=").map { diskUsage($0) }
     case "chgrp" where words.count > 2:
       return fileCommand("chown", ["chown", ":" + words[1]] + words.dropFirst(2))
     case "find": return find(words)
@@ -54,6 +55,10 @@ extension Shell {
         case "rm", "rmdir": remove(operand, arguments)
         case "chmod", "chown": change(operand, to: target ?? "", arguments)
         case "stat": describe(file: operand)
+        case "truncate" where arguments["s"] == "0":
+          open(operand, appends: false, context: "truncate: cannot open '\(operand)'") == nil
+            ? 1 : 0
+        case "truncate": nil
         case "fallocate": fill(operand, bytes: Arguments.bytes(arguments["l"] ?? ""), for: name)
         default: copy(operand, to: target ?? "", arguments)
         }

@@ -131,9 +131,21 @@ extension Shell {
     return found
   }
 
+  /// find's `+N` or `-N`.
+  private static func bound(_ text: String?, _ number: (String) -> Int64?) -> Range<Int64>? {
+    guard let text else { return .min ..< .max }
+    guard let limit = number(String(text.dropFirst())) else { return nil }
+    return text.first == "+" ? limit + 1 ..< .max : text.first == "-" ? .min..<limit : nil
+  }
+
   /// With tests that all have to hold, and no actions.
   mutating func find(_ words: [String]) -> Int32? {
-    guard let arguments = Arguments(words, "name= iname= path= type= maxdepth= mindepth= print"),
+    guard
+      let arguments = Arguments(
+        words, "name= iname= path= type= maxdepth= mindepth= size= mmin= print xdev"),
+      let size = Self.bound(
+        arguments["size"], { $0.last?.isLetter == true ? Arguments.bytes($0) : nil }),
+      let age = Self.bound(arguments["mmin"], { Int32($0).map { Int64($0) * 60_000_000 } }),
       !arguments.operands.contains(where: ["!", "("].contains),
       ["f", "d", nil].contains(arguments["type"]),
       let name = Pattern(glob: arguments["name"] ?? "*"),
@@ -148,6 +160,8 @@ extension Shell {
       let found = (paths ?? []).filter {
         let depth = $0.split(separator: "/").count - root.split(separator: "/").count
         return name.matches($0.baseName) && anyCase.matches($0.baseName.lowercased())
+          && size.contains(files[resolve($0)].file?.size ?? 4096)
+          && age.contains((time.wall - files.attributes(of: resolve($0)).modified).microseconds)
           && whole.matches($0) && depth >= least && depth <= most
           && arguments["type"] != (files[resolve($0)] == .directory ? "f" : "d")
       }
@@ -165,7 +179,9 @@ extension Shell {
       }
       let sizes = paths.map { files.diskUsage(of: resolve($0)) }
       for path in arguments.has("s") ? [name] : paths.reversed()
-      where path == name || files[resolve(path)] == .directory {
+      where path == name || files[resolve(path)] == .directory || arguments.has("a") {
+        let depth = path.split(separator: "/").count - name.split(separator: "/").count
+        guard depth <= arguments["d"].flatMap({ Int($0) }) ?? .max else { continue }
         let sum = zip(paths, sizes).filter { path == name || $0.0.isWithin(path) }.reduce(0) {
           $0 + $1.1
         }

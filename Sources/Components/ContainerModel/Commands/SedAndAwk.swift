@@ -155,49 +155,83 @@ extension TextFilter {
     }
   }
 
-  /// `{print $1, "text" $NF}`, after an optional `/pattern/` or comparison of NR with a number.
+  /// `/pattern/`, or a variable with `~`, `!~` or a comparison. `!` and `&&` combine them.
+  private static func takeCondition(_ rest: inout Substring) -> (((String) -> String) -> Bool)? {
+    func skip(_ word: String) -> Bool {
+      rest = rest.drop(while: \.isWhitespace)
+      defer { rest = rest.trimmingPrefix(word).drop(while: \.isWhitespace) }
+      return rest.hasPrefix(word)
+    }
+    var tests: [((String) -> String) -> Bool] = []
+    repeat {
+      var isNegated = skip("!")
+      guard rest.first ?? "{" != "{" else { break }
+      let name = rest.first == "/" ? "$0" : String(rest.prefix { $0 == "$" || $0.isNameCharacter })
+      if rest.first != "/" { rest = rest.dropFirst(name.count).drop(while: \.isWhitespace) }
+      let symbol = rest.first == "/" ? "~" : String(rest.prefix { "<>=!~".contains($0) })
+      _ = skip(symbol)
+      guard isVariable(name) else { return nil }
+      if symbol.last == "~" {
+        guard rest.first == "/", let search = takeSearch(&rest, isExtended: true) else {
+          return nil
+        }
+        isNegated = isNegated != (symbol == "!~")
+        tests.append { [isNegated] in search($0(name), 0, false) != isNegated }
+      } else if rest.first == "\"", symbol == "==" || symbol == "!=" {
+        rest.removeFirst()
+        guard let text = take(until: "\"", &rest), !isNegated else { return nil }
+        tests.append { ($0(name) == text) == (symbol == "==") }
+      } else {
+        guard let limit = Int(rest.prefix(while: \.isDigit)), symbol != "=", !isNegated,
+          (try? Arithmetic.apply(symbol, 0, 0)) != nil
+        else { return nil }
+        rest = rest.drop(while: \.isDigit)
+        // A field that is no number is compared as text.
+        tests.append { value in
+          let text = value(name)
+          let left = Int(text) ?? (text < String(limit) ? limit - 1 : limit + 1)
+          return (try? Arithmetic.apply(symbol, left, limit)) == 1
+        }
+      }
+    } while tests.count < 10 && skip("&&")
+    return { value in tests.allSatisfy { $0(value) } }
+  }
+
+  private static func isVariable(_ name: String) -> Bool {
+    ["NR", "NF", "$NF"].contains(name) || name.first == "$" && UInt16(name.dropFirst()) != nil
+  }
+
+  /// `{print $1, "text" $NF}`, after an optional condition.
   static func awk(_ arguments: Arguments) -> TextFilter? {
     var rest = (arguments.operands.first ?? "").drop(while: \.isWhitespace)
-    var address: Address? = { _, _, _ in true }
     let usesNumbers = rest.contains("NR")
-    if rest.first == "/" {
-      address = takeSearch(&rest, isExtended: true)
-    } else if rest.hasPrefix("NR") {
-      let test = rest.prefix { $0 != "{" }
-      rest = rest[test.endIndex...]
-      let written = test.dropFirst(2).filter { !$0.isWhitespace }
-      let symbol = String(written.prefix { "<>=!".contains($0) })
-      address = Int(written.dropFirst(symbol.count)).flatMap { limit in
-        guard symbol != "=", (try? Arithmetic.apply(symbol, 0, 0)) != nil else { return nil }
-        return { _, number, _ in (try? Arithmetic.apply(symbol, number, limit)) == 1 }
-      }
-    }
+    let condition = takeCondition(&rest)
     let separator = arguments["F"]?.unescaped ?? " "
     // A longer separator is a regular expression.
     let isPlain = separator.count == 1 || !separator.contains(where: "\\^$.[]|()*+?{".contains)
-    guard let address, !separator.isEmpty, isPlain, let items = printedItems(rest) else {
+    guard let condition, !separator.isEmpty, isPlain, let items = printedItems(rest) else {
       return nil
     }
     return TextFilter(isLineByLine: !usesNumbers, ownOperands: 1) { text in
       var output = ""
       for (index, line) in text.lines.enumerated()
-      where output.utf8.count <= Limits.fileBytes && address(line, index + 1, false) {
+      where output.utf8.count <= Limits.fileBytes {
         let fields =
           separator == " " || line.isEmpty
           ? line.split(whereSeparator: \.isWhitespace)
           : line.split(separator: separator, omittingEmptySubsequences: false)
-        for item in items {
+        func value(_ item: String) -> String {
           switch item {
-          case "NR": output += String(index + 1)
-          case "NF": output += String(fields.count)
-          case "$NF": output += fields.last ?? ""
-          case "$0": output += line
+          case "NR": String(index + 1)
+          case "NF": String(fields.count)
+          case "$NF": String(fields.last ?? "")
+          case "$0": line
           case _ where item.first == "$":
-            output += fields.dropFirst((Int(item.dropFirst()) ?? 1) - 1).first ?? ""
-          default: output += item.dropFirst()
+            String(fields.dropFirst(max(Int(item.dropFirst()) ?? 1, 1) - 1).first ?? "")
+          default: String(item.dropFirst())
           }
         }
-        output += "\n"
+        if condition(value) { output += items.map(value).joined() + "\n" }
       }
       return output
     }

@@ -22,9 +22,6 @@ extension Shell {
       if container.setup.podSpec.carried["hostPID"] == .bool(true) {
         assume("the node's processes")
       }
-      if container.setup.sharesProcesses {
-        assume("the numbers of shared processes; in a real pod, /pause is 1")
-      }
       let rows = processRows.map {
         String($0.id).padded(to: 5) + " \($0.user.padded(to: -8))  0:00 \($0.command)"
       }
@@ -124,11 +121,17 @@ extension Shell {
         }
         for (index, command) in commands.enumerated() {
           borrowed += 1
-          rows.append(
-            (index == 0 && owner.id == container.id ? current.id : borrowed, user, command))
+          let isOwn = index == 0 && owner.id == container.id && owns(process: current.id)
+          rows.append((isOwn ? current.id : borrowed, user, command))
         }
       }
     }
+    if !owns(process: 1), !rows.isEmpty { rows[0].id = 1 }
     return rows
+  }
+
+  /// In a shared namespace, process 1 is the pause container's or the target's.
+  func owns(process id: Int) -> Bool {
+    id != 1 || neighbors.isEmpty && !container.setup.sharesProcesses
   }
 }

@@ -12,7 +12,8 @@ struct TextFilter {
   static let options: [String: String] = [
     "cat": "", "tee": "a|append", "head": "n|lines= c=", "tail": "n|lines= c= -fFq", "wc": "-lwc",
     "grep": "-qcsFnwxohHrRl v|invert-match i|ignore-case E|extended-regexp e= A= B= C= m= color",
-    "cut": "d= f= c=", "sort": "-rnu k= t=", "base64": "d|decode w|wrap=", "tr": "-ds", "uniq": "c",
+    "cut": "d= f= c=", "sort": "-rnuh k= t=", "base64": "d|decode w|wrap=", "tr": "-ds",
+    "uniq": "c",
     "sed": "-niEr e=", "awk": "F=", "rev": "", "xargs": "r n= I=", "sha256sum": "",
   ]
 
@@ -95,8 +96,10 @@ struct TextFilter {
       return parts.prefix(fields.upperBound).dropFirst(fields.lowerBound - 1).joined(separator: " ")
     }
     func number(_ line: String) -> Double {
-      arguments.has("n")
-        ? Double(line.drop { $0 == " " }.prefix { $0.isDigit || "-.".contains($0) }) ?? 0 : 0
+      arguments.has("h")
+        ? Double(Arguments.bytes(String(line.drop { $0 == " " }.prefix { !$0.isWhitespace })) ?? 0)
+        : arguments.has("n")
+          ? Double(line.drop { $0 == " " }.prefix { $0.isDigit || "-.".contains($0) }) ?? 0 : 0
     }
     var sorted = lines.map { (number(key($0)), key($0), $0) }.sorted { $0 < $1 }.map(\.2)
     if arguments.has("u") { sorted = runs(sorted).map(\.line) }

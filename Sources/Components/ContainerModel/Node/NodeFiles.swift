@@ -109,6 +109,11 @@ enum NodeImage {
 }
 
 extension ContainerSetup {
+  /// Whether the pod sees all of its node's files, as one from `kubectl debug` does.
+  public var mountsHostRoot: Bool {
+    podSpec.volumes.contains { $0.carried["hostPath"]?.string("path") == "/" }
+  }
+
   /// Whether the pod can see any of its node's files.
   public var mountsHostPath: Bool { podSpec.volumes.contains { $0.carried["hostPath"] != nil } }
 }

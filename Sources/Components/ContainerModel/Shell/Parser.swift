@@ -25,6 +25,17 @@ struct Parser {
     return lines.count == 1 ? lines[0] : .list(lines)
   }
 
+  /// Where the parser gives up, for a message.
+  static func placeOfProblem(in script: String) -> String {
+    guard script.utf8.count <= Limits.textBytes else { return "" }
+    var parser = Parser(text: Array(script))
+    var lines: [Command] = []
+    try? parser.read(into: &lines)
+    let near = parser.text.dropFirst(parser.position).prefix(20).prefix { $0 != "\n" }
+    let line = parser.text.prefix(parser.position).count { $0 == "\n" } + 1
+    return ", line \(line)" + (near.isEmpty ? "" : ", at `\(String(near))`")
+  }
+
   static func hasOpenDocument(_ script: String) -> Bool {
     var parser = Parser(text: Array(script))
     var lines: [Command] = []

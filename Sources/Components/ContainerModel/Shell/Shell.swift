@@ -90,7 +90,7 @@ struct Shell {
   mutating func push(script: String) {
     charge(for: script)
     guard let command: Command = try? Parser.parse(script) else {
-      return runUnknown("the syntax of this script")
+      return runUnknown("the syntax of this script" + Parser.placeOfProblem(in: script))
     }
     push(.run(command))
   }

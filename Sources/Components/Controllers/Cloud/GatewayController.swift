@@ -52,7 +52,7 @@ struct GatewayController: Controller {
     }
     let taken = all.compactMap(GatewayRules.address) + assigned.map(\.address)
     guard
-      let free = (2...254).lazy.map({ "198.51.100.\($0)" }).first(where: { !taken.contains($0) })
+      let free = (2...79).lazy.map({ "198.51.100.\($0)" }).first(where: { !taken.contains($0) })
     else { return nil }
     assigned.append((gateway.key, free))
     return free

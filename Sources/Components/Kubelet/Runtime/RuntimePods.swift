@@ -94,7 +94,8 @@ extension ContainerRuntime {
   ) {
     switch action {
     case .exited(let number, let code):
-      scheduleExit(number, code: code, at: moment + .milliseconds(10), time, &effects)
+      // A command that ends at once is over before the kubelet's first look, and so is never Ready.
+      scheduleExit(number, code: code, at: moment + .milliseconds(2), time, &effects)
     case .outOfMemory(let number):
       containers.modify(number) { $0.isOutOfMemory = true }
       // Filling the memory takes long enough for the container to be seen running.

@@ -15,12 +15,14 @@ extension World {
     case .timer(let raw): stepRuntime(id, .timer(timerID(raw)), cause: cause)
     case .message(let message):
       if case .cri(var request) = message.content {
-        var mountsHostPath = false
+        var (mountsHostPath, readsLogs) = (false, false)
         request.supply {
           mountsHostPath = $0.mountsHostPath
+          readsLogs = $0.mountsHostRoot && $0.metadata.ownerReferences.isEmpty
           return surroundings(of: $0)
         }
         if mountsHostPath { open(processes[id].host) }
+        if readsLogs { software.writeLogs(on: processes[id].host, in: &self) }
         if spec.isBare {
           runtimes[processes[id].index].networkProblem =
             self[systemOf: processes[id].host].networkProblem

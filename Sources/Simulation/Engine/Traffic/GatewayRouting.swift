@@ -37,7 +37,9 @@ extension World {
     ofGateway request: NetworkRequest, at ip: String, from source: TrafficSource, client: String,
     cause: TraceID
   ) -> NetworkResponse.Outcome? {
-    guard ip.hasPrefix("198.51.100."), ip != Ingress.proxyAddress, let port = request.port else {
+    guard ip.hasPrefix("198.51.100."), let port = request.port,
+      objects(.gateway).contains(where: { GatewayRules.address(of: $0) == ip })
+    else {
       return nil
     }
     guard isAllowed(from: source, to: Backend(ip: ip, port: port), "TCP", by: networkPolicies)

@@ -57,6 +57,7 @@ extension World {
     let index: Int = processes.count { $0.role == .apiServer && $0.host < host }
     var configuration = APIServer.Configuration(name: hosts[host].name, address: hosts[host].ip)
     configuration.serviceAccountKey = spec.seed
+    configuration.hasProvisioner = spec.hasCloud
     configuration.encryption = process(.apiServer, on: host).flatMap {
       nodes[host]?.launches[$0.id]?.encryption
     }

@@ -6,6 +6,7 @@ extension ClusterView {
   package func isAbsent(_ process: Process) -> Bool { world.isAbsent(process) }
 
   package var isBare: Bool { world.spec.isBare }
+  package var hasCloud: Bool { world.spec.hasCloud }
 
   /// What a bare machine has been given so far, and what would stop kubeadm.
   package func installation(on host: Int) -> (done: [String], obstacles: [String]) {

@@ -1,4 +1,4 @@
-# Drills of the topic "access". The manual's page "drills" describes the format.
+# Drills of the topic "access". The manual's page "writing-drills" describes the format.
 apiVersion: orrery/v1
 kind: Drill
 metadata: {name: access-1, title: A blind monitor, topic: access, level: 1}

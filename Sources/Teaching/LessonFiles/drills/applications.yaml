@@ -1,4 +1,4 @@
-# Drills of the topic "applications". The manual's page "drills" describes the format.
+# Drills of the topic "applications". The manual's page "writing-drills" describes the format.
 apiVersion: orrery/v1
 kind: Drill
 metadata: {name: applications-1, title: A release that never arrives, topic: applications, level: 1}

@@ -1,4 +1,4 @@
-# Drills of the topic "control-plane". The manual's page "drills" describes the format.
+# Drills of the topic "control-plane". The manual's page "writing-drills" describes the format.
 apiVersion: orrery/v1
 kind: Drill
 metadata: {name: control-plane-1, title: Pending everywhere, topic: control-plane, level: 1}

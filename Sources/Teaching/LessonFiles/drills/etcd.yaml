@@ -1,4 +1,4 @@
-# Drills of the topic "etcd". The manual's page "drills" describes the format.
+# Drills of the topic "etcd". The manual's page "writing-drills" describes the format.
 apiVersion: orrery/v1
 kind: Drill
 metadata: {name: etcd-1, title: Deleted by mistake, topic: etcd, level: 1}

@@ -1,4 +1,4 @@
-# Drills of the topic "network". The manual's page "drills" describes the format.
+# Drills of the topic "network". The manual's page "writing-drills" describes the format.
 apiVersion: orrery/v1
 kind: Drill
 metadata: {name: network-1, title: Healthy pods and no answer, topic: network, level: 1}

@@ -1,4 +1,4 @@
-# Drills of the topic "nodes". The manual's page "drills" describes the format.
+# Drills of the topic "nodes". The manual's page "writing-drills" describes the format.
 apiVersion: orrery/v1
 kind: Drill
 metadata: {name: nodes-1, title: NotReady since a reboot, topic: nodes, level: 1}

@@ -1,4 +1,4 @@
-# Drills of the topic "scheduling". The manual's page "drills" describes the format.
+# Drills of the topic "scheduling". The manual's page "writing-drills" describes the format.
 apiVersion: orrery/v1
 kind: Drill
 metadata: {name: scheduling-1, title: Down since the maintenance, topic: scheduling, level: 1}

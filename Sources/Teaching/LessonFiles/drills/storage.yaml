@@ -1,4 +1,4 @@
-# Drills of the topic "storage". The manual's page "drills" describes the format.
+# Drills of the topic "storage". The manual's page "writing-drills" describes the format.
 apiVersion: orrery/v1
 kind: Drill
 metadata: {name: storage-1, title: Waiting for a disk, topic: storage, level: 1}

@@ -1,4 +1,4 @@
-# Tasks: something is to be built. The manual's page "drills" describes the format.
+# Tasks: something is to be built. The manual's page "writing-drills" describes the format.
 apiVersion: orrery/v1
 kind: Sample
 metadata: {name: exam}

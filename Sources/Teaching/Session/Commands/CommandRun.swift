@@ -23,6 +23,7 @@ package struct CommandRun: Sendable {
   package internal(set) var number: Int = 0
   /// What became of the files that it wrote for the user's machine.
   var notes: [(text: String, isError: Bool)]?
+  var isWithoutEditor: Bool = false
   package private(set) var isRedirected: Bool = false
   package private(set) var isInterrupted: Bool = false
   package let startedAt: Tick
@@ -222,6 +223,9 @@ package struct CommandRun: Sendable {
     switch program {
     case .kubectl(var driver):
       driver.pump(&timeline)
+      if isWithoutEditor, driver.invocation.draft != nil {
+        driver.invocation.dropDraft("plain mode has no editor; use `kubectl patch`")
+      }
       lastResponseAt = driver.lastResponseAt ?? lastResponseAt
       ending = driver.watchEnd
       program = .kubectl(driver)

@@ -10,7 +10,9 @@ extension ClusterSession {
   mutating func start(_ typed: String, isConfirmed: Bool = false) {
     guard !isBooting else { return sayBooting() }
     let line = (openDocument.take().map { $0 + "\n" } ?? "") + typed
-    guard !ShellLine.hasOpenDocument(line), !ShellLine.hasOpenBlock(line) else {
+    // A script's quote may span lines. On the dashboard, an open one is more likely a mistake.
+    let hasOpenQuote = !hasScreen && line.first != "#" && ShellLine.isIncomplete(line)
+    guard !ShellLine.hasOpenDocument(line), !ShellLine.hasOpenBlock(line), !hasOpenQuote else {
       openDocument = line
       return
     }
@@ -25,6 +27,9 @@ extension ClusterSession {
     if let problem = command.line.problem {
       return emit(.commandRefused(line: line, reason: "syntax error: " + problem))
     }
+    if let problem = command.missingTool {
+      return emit(.commandRefused(line: line, reason: problem))
+    }
     switch command.route {
     case .etcdctl(let words, let input):
       let invocation = EtcdctlInvocation(words, input: input, files: user?.files ?? FileScope())
@@ -32,7 +37,7 @@ extension ClusterSession {
         return emit(.needsConfirmation(question))
       }
       start(invocation)
-    case .kubectl(let words) where hasUsualKubeconfig:
+    case .kubectl(let words) where runsKubectlDirectly:
       adoptNamespace()
       var context = kubectlContext.discovering(timeline.world.registry)
       context.hasTerminal = true
@@ -43,6 +48,14 @@ extension ClusterSession {
     case _ where command.line.calls.isEmpty && command.line.isPlain: break
     default: start(onWorkstation: command)
     }
+  }
+
+  /// Whether a kubectl command can do without the workstation's shell.
+  private var runsKubectlDirectly: Bool {
+    hasUsualKubeconfig
+      && !workstationFiles.files(in: "/usr/local/bin").contains {
+        $0.baseName.hasPrefix("kubectl-")
+      }
   }
 
   mutating func interrupt() {
@@ -106,8 +119,10 @@ extension ClusterSession {
       timeline.advance(to: timeline.now + .milliseconds(5))
       run.pump(&timeline)
     }
+    if !hasScreen { run.isWithoutEditor = true }
     command = run
     emit(.commandStarted)
+    followWorkstation()
     openRequestedShell()
   }
 

@@ -14,13 +14,11 @@ extension ClusterSession {
   }
 
   mutating func openPane(_ ssh: SSHCommand, line: String) {
-    guard hasScreen || ssh.command.isEmpty else {
+    let isTypedAt = ssh.host == NodeLogin.workstation && !ssh.command.hasPrefix("watch")
+    guard hasScreen || ssh.command.isEmpty || isTypedAt else {
       return launch(CommandRun(ssh, hasEditor: false, at: timeline.now))
     }
-    guard hasScreen else {
-      return say("ssh needs a command in plain mode, as in: ssh \(ssh.host) crictl ps", .warn)
-    }
-    let shell = PodShell(ssh, isTTY: true, hasEditor: true, on: &timeline)
+    let shell = PodShell(ssh, isTTY: true, hasEditor: hasScreen, on: &timeline)
     if let ending = shell.ending { return emit(.commandRefused(line: line, reason: ending.text)) }
     closeShell()
     dropStream()

@@ -22,20 +22,32 @@ package struct SSHCommand: Sendable {
 
   init(host: String, command: String) { (self.host, self.command) = (host, command) }
 
+  /// Whether an `-o` setting changes nothing here: no login asks a question or hangs.
+  private static func isHarmless(_ setting: String) -> Bool {
+    ["BatchMode=", "ConnectTimeout=", "StrictHostKeyChecking="].contains(where: setting.hasPrefix)
+  }
+
   /// From words that a shell has split. As in ssh, the command's are joined with spaces.
   package init(arguments: [String]) throws(Problem) {
     self.init(host: "", command: "")
     var rest = arguments[...]
-    while let option = rest.first, option.hasPrefix("-") {
-      switch rest.removeFirst() {
+    var target: String?
+    // Options may stand before and after the machine's name.
+    while let option = rest.first, option.hasPrefix("-") || target == nil {
+      rest.removeFirst()
+      if option == "--", target != nil { break }
+      switch option {
+      case _ where !option.hasPrefix("-"): target = option
+      case "-q", "--": break
+      case "-o" where Self.isHarmless(rest.first ?? ""): rest.removeFirst()
       case "-t", "-tt": wantsTTY = true
       case "-T": wantsTTY = false
       case "-n": readsInput = false
       default:
-        throw Problem(message: "ssh: \(option) is not simulated; the options are -t, -T and -n")
+        throw Problem(message: "ssh: \(option) is not simulated; the options are -t, -T, -n and -q")
       }
     }
-    guard let target = rest.popFirst() else {
+    guard let target else {
       throw Problem(message: "usage: ssh [root@]NODE [COMMAND]")
     }
     let sign = target.lastIndex(of: "@")
@@ -55,7 +67,14 @@ package struct SSHCommand: Sendable {
     }
     guard takeWord() == "ssh" else { return nil }
     var arguments: [String] = []
-    while arguments.last?.hasPrefix("-") ?? true, let word = takeWord() { arguments.append(word) }
+    while arguments.last.map({ $0.hasPrefix("-") || $0.contains("=") }) ?? true,
+      let word = takeWord()
+    {
+      arguments.append(word)
+    }
+    while rest.hasPrefix("-"), arguments.last != "--", let word = takeWord() {
+      arguments.append(word)
+    }
     try self.init(arguments: arguments)
     let words = ShellWords.split(String(rest))
     let isQuoted = ["'", "\""].contains(rest.first) && rest.last { !$0.isWhitespace } == rest.first
@@ -73,7 +92,7 @@ package struct SSHCommand: Sendable {
   static func needsShell(_ line: String, _ settings: LoginSettings) -> Bool {
     let words = line.drop { $0.isWhitespace || $0 == "$" }
       .split(omittingEmptySubsequences: false, whereSeparator: \.isWhitespace).dropFirst()
-      .drop { $0.isEmpty || $0.first == "-" }
+      .drop { $0.isEmpty || $0.first == "-" || $0.contains("=") }
     let rest = words.dropFirst().joined(separator: " ").drop(while: \.isWhitespace)
     let usesVariable = settings.variables.entries.contains {
       LoginSettings.initial.variables[$0.key] == nil
@@ -82,7 +101,7 @@ package struct SSHCommand: Sendable {
     let parsed = ShellLine(line)
     return usesVariable || rest.hasPrefix("<")
       || ["'", "\""].contains(rest.first) && !rest.contains("$(")
-        && (parsed.calls.count > 1 || !parsed.outputs.isEmpty)
+        && (parsed.calls.count > 1 || !parsed.outputs.isEmpty || parsed.calls.first?.input != nil)
       || rest.first == "'" && parsed.calls.count > 1
   }
 }

@@ -32,7 +32,9 @@ struct SSHRun: Sendable {
     shell.pump(&timeline)
     for chunk in shell.rawOutput ?? [] where byteCount <= Self.outputLimit {
       byteCount += chunk.bytes.count
-      add(String(decoding: chunk.bytes, as: UTF8.self), isError: chunk.isError)
+      add(
+        String(decoding: chunk.bytes, as: UTF8.self).replacing("\r\n", with: "\n"),
+        isError: chunk.isError)
     }
     shell.rawOutput = []
     self.shell = shell

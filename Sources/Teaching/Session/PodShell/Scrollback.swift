@@ -4,6 +4,8 @@ import TerminalCore
 /// sends, and keeps no control character but the tab.
 package struct Scrollback: Sendable {
   private var lines: [[Unicode.Scalar]] = []
+  /// The number of lines that have ever ended.
+  package private(set) var lineCount: Int = 0
   private var size: Int = 0
   private var current: [Unicode.Scalar] = []
   private var cursor: Int = 0
@@ -14,7 +16,12 @@ package struct Scrollback: Sendable {
 
   private static let limit: (lines: Int, lineLength: Int, size: Int) = (2000, 8192, 200_000)
 
-  var currentLine: String { String(String.UnicodeScalarView(current)) }
+  package var currentLine: String { String(String.UnicodeScalarView(current)) }
+
+  /// The lines that have ended since `lineCount` was `count`.
+  package func lines(after count: Int) -> [String] {
+    lines.suffix(max(lineCount - count, 0)).map { String(String.UnicodeScalarView($0)) }
+  }
 
   mutating func write(_ new: [UInt8]) {
     let bytes = partial + new
@@ -58,6 +65,7 @@ package struct Scrollback: Sendable {
 
   private mutating func endLine() {
     lines.append(current)
+    lineCount += 1
     (size, current, cursor) = (size + current.count, [], 0)
     while lines.count > Self.limit.lines || size > Self.limit.size {
       size -= lines.removeFirst().count

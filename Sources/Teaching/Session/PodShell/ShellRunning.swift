@@ -4,7 +4,7 @@ import KubeAPI
 
 /// Opens and closes the session's pod shell, and gives it virtual time.
 extension ClusterSession {
-  var isShellWaiting: Bool {
+  package var isShellWaiting: Bool {
     podShell?.isWaiting(at: timeline.now) == true
       || relayedShells.values.contains { $0.isWaiting(at: timeline.now) }
   }
@@ -53,7 +53,7 @@ extension ClusterSession {
       pumpShells()
       if sendResponses() || !hasTime() { break }
     }
-    if podShell?.ending?.isLogout == true { podShell = nil }
+    if hasScreen, podShell?.ending?.isLogout == true { podShell = nil }
   }
 
   private mutating func pumpShells() {

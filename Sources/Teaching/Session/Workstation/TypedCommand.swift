@@ -75,6 +75,20 @@ struct TypedCommand {
     }
   }
 
+  /// The notice for a well-known program that would otherwise be taken for a verb of kubectl.
+  var missingTool: String? {
+    guard let words = line.calls.first?.words, words.count > 1, words[0] == "kubectl",
+      let name = words[1]
+    else { return nil }
+    if ["helm", "k9s", "kubectx", "kubens", "stern"].contains(name) {
+      return "not simulated: \(name); the real one works with `orrery serve`"
+    }
+    let others = [
+      "buildah", "docker", "git", "jq", "kind", "minikube", "nerdctl", "podman", "python", "yq",
+    ]
+    return others.contains(name) ? "not simulated: " + name : nil
+  }
+
   /// Whether it only looks at the cluster, and filters what it sees.
   var isReading: Bool {
     let calls = line.calls.map { $0.words.map { $0 ?? "" } }

@@ -20,6 +20,10 @@ public struct Narrator {
   /// The start of a line that ended in a backslash.
   private var continued: String = ""
   private var isQuit = false
+  /// How many lines of the open shell have been printed.
+  private var shellLines: Int = 0
+  /// The shell has a line that it has had no time to read.
+  private var hasTyped: Bool = false
   /// The state of the whole cluster, as last announced.
   private var condition: String?
   /// What has been printed about the drill.
@@ -31,7 +35,7 @@ public struct Narrator {
     self.state.session.hasScreen = false
     guard state.session.drill == nil else {
       sentences.append(
-        "Type a kubectl command, ssh NODE COMMAND, hint, drill wait 1m, drill give-up or help.")
+        "Type a kubectl command, ssh NODE, hint, drill wait 1m, drill give-up or help.")
       return
     }
     let spec = state.timeline.world.spec
@@ -45,8 +49,11 @@ public struct Narrator {
   public var isStill: Bool {
     // Without input or clients, nobody can repair a drill.
     let isStuck: Bool = state.isOnCall && session.gateway == nil
-    return begun != nil && (!state.isRunning || isStuck) && lines.isEmpty && state.command == nil
-      && state.seek == nil
+    return begun != nil && (!state.isRunning || isStuck) && lines.isEmpty && !isBusy
+  }
+
+  private var isBusy: Bool {
+    state.command != nil || state.seek != nil || hasTyped || session.isShellWaiting
   }
 
   /// Whether the simulation should run without waiting, as during a boot or a seek.
@@ -63,6 +70,7 @@ public struct Narrator {
   public mutating func advance(now: UInt64, hasTime: () -> Bool) {
     let wasBooting = state.isBooting
     state.advance(now: now, hasTime: hasTime)
+    hasTyped = false
     defer { if let problem = files.update(state.session) { say(Self.sentence(problem)) } }
     if state.isBooting { return }
     if begun == nil {
@@ -90,7 +98,11 @@ public struct Narrator {
   }
 
   private mutating func beginLines() {
-    while begun != nil, state.command == nil, state.seek == nil, !isQuit, !lines.isEmpty {
+    while begun != nil, !isBusy, !isQuit, !lines.isEmpty {
+      guard !state.isShellOpen else {
+        hasTyped = true
+        return state.run([.typeInShell(Array(lines.removeFirst().utf8) + [13])])
+      }
       begin(lines.removeFirst())
       for effect in state.takeEffects() { perform(effect) }
       read()
@@ -147,7 +159,7 @@ public struct Narrator {
 
   /// Whether every input line has been carried out.
   package var isReady: Bool {
-    begun != nil && lines.isEmpty && state.command == nil && state.seek == nil
+    begun != nil && lines.isEmpty && !isBusy
   }
 
   public mutating func shutGateway() { state.session.gateway?.shut() }
@@ -172,6 +184,7 @@ public struct Narrator {
     seen = TraceID(world.trace.total)
     if let last, state.timeline.now > last.action.at + .seconds(1) { flush() }
     answer()
+    relayShell()
     if !state.isOnCall { announceCondition() }
     if let new = state.notice, new != notice {
       notice = new
@@ -236,6 +249,18 @@ public struct Narrator {
     state.overlays = []
   }
 
+  /// Prints what the open shell has written, and closes it once it has ended.
+  private mutating func relayShell() {
+    guard let shell = state.podShell else { return }
+    sentences += shell.scrollback.lines(after: shellLines).map { "  " + $0 }
+    shellLines = shell.scrollback.lineCount
+    guard let ending = shell.ending else { return }
+    let last = [shell.scrollback.currentLine, ending.isFailure ? "(\(ending.text))" : ""]
+    sentences += last.filter { !$0.isEmpty }.map { "  " + $0 }
+    shellLines = 0
+    state.run([.closeShell])
+  }
+
   /// Prints the popups and menus that a line opened. A confirmation stays open for the next line.
   private mutating func narrateOverlays() {
     // A command's output is printed by `answer()` once the command has finished.
@@ -254,7 +279,7 @@ public struct Narrator {
   private static func sentence(_ text: String) -> String {
     guard let first = text.first else { return text }
     // Don't capitalize a component's name.
-    let isName = text.prefix { $0 != " " }.contains("-") || text.prefix { $0 != " " }.contains("/")
+    let isName = text.prefix { $0 != " " }.dropLast().contains(where: "-/.".contains)
     let head =
       isName || text.hasPrefix("ssh") || first == "k" || first == "e"
       ? String(first) : first.uppercased()

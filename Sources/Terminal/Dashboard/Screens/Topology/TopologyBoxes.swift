@@ -219,7 +219,7 @@ extension TopologyMap {
         isShort ? "\(ready)/\(all) ready" : "\(ready) of \(all) API servers ready",
         ready == all ? .ok : ready > 0 ? .warn : .error)
     case .cloud:
-      if !cluster.world.spec.hasCloud { return TextRun("none", .dim) }
+      if !cluster.hasCloud { return TextRun("none", .dim) }
       if cluster.isCloudDown { return TextRun("outage", .error) }
       let (balancers, disks): (Int, Int) = (cluster.cloudBalancers.count, cluster.cloudDiskCount)
       return TextRun(

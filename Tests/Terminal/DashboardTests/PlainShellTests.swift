@@ -1,0 +1,72 @@
+import Engine
+import Session
+import Testing
+
+@testable import Dashboard
+
+/// Plain mode types its lines into whichever shell is open.
+struct PlainShellTests {
+  private func transcript(_ script: String) -> String {
+    var options = AppState.Options()
+    options.spec = ClusterSpec(masters: 1, workers: 1)
+    options.isPaused = true
+    var narrator = Narrator(AppState(options))
+    for line in script.split(separator: "\n") { narrator.submit(String(line)) }
+    var said: [String] = []
+    for turn in UInt64(1)...20_000 where !narrator.isStill {
+      narrator.advance(now: turn * 50_000) { false }
+      said += narrator.takeSentences()
+    }
+    #expect(narrator.isStill)
+    return said.joined(separator: "\n")
+  }
+
+  @Test func linesGoToTheShellUntilItExits() {
+    let text = transcript(
+      """
+      ssh -o ConnectTimeout=5 worker-1
+      echo first $(hostname)
+      exit
+      kubectl run -it --rm --restart=Never box --image=busybox -- sh
+      echo second $(hostname)
+      exit
+      echo third $(hostname)
+      ssh master-1 -q -- echo fourth $(hostname)
+      """)
+    for line in [
+      "first worker-1", "second box", "third workstation", "fourth master-1", "pod \"box\" deleted",
+    ] {
+      #expect(text.contains(line), "\(text)")
+    }
+  }
+
+  @Test func eachDebugContainerRunsItsOwnCommand() {
+    let text = transcript(
+      """
+      kubectl run web --image=nginx
+      kubectl wait --for=condition=Ready pod/web
+      kubectl debug web -it --image=busybox -- echo one
+      kubectl debug web -it --image=busybox --target=web -- ps
+      """)
+    #expect(text.contains("\n  one"), "\(text)")
+    #expect(text.contains("    1 root      0:00 nginx"), "\(text)")
+  }
+
+  @Test func kubectlSaysWhatARealOneWould() {
+    let text = transcript(
+      """
+      kubectl create deployment web --image=nginx
+      kubectl set sa deployment/web shop
+      kubectl get deployment web -o 'jsonpath=<{.spec.template.spec.serviceAccountName}>'
+      kubectl cluster-info
+      kubectl get sc,nodes
+      kubectl get csr
+      echo '{kind: StorageClass, apiVersion: storage.k8s.io/v1, metadata: {name: x}, provisioner: nfs}' | kubectl create -f -
+      diff <(echo a) b
+      """)
+    for line in [
+      "<shop>", "CoreDNS is running at", "/cloud-disk (default)", "requests that kubelets make",
+      "the provisioner nfs is not simulated", "line 1, at `(echo a) b`",
+    ] { #expect(text.contains(line), "\(line): \(text)") }
+  }
+}
