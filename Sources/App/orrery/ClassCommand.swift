@@ -120,7 +120,12 @@ struct ClassCommand: ParsableCommand {
 
     private func open() throws -> Teacher {
       let lesson = try lesson()
-      let paths = lesson == nil ? files.map(Paths.canonical) : []
+      if lesson == nil { _ = Self.start(from: files, asksFirst: !plain) }
+      // A seat is given files, and has no folders to look in.
+      let paths = (lesson == nil ? files : []).flatMap {
+        ManifestReader.paths($0, isRecursive: false)
+      }
+      .map(Paths.canonical)
       var given = folder.map(ClassFolder.init) ?? (resume ? .latest : nil)
       guard given != nil || !resume else { throw ClassProblem("--resume: no class is saved") }
       let earlier = given?.exists == true ? given : nil
@@ -137,7 +142,7 @@ struct ClassCommand: ParsableCommand {
           "--resume: the class started from other files; apply these, and hand out your cluster")
       }
       if earlier == nil { course.paths = paths }
-      let (options, used) = Self.start(from: course.paths, asksFirst: !plain)
+      let (options, used) = Self.start(from: course.paths)
       if earlier == nil { course.files = try Course.files(at: used) }
       let address = try ClassAddress(
         listen: listen ?? ":\(earlier?.register().port ?? 8080)", url: url)

@@ -55,7 +55,8 @@ struct BrowserTests {
     try bo.evaluate(
       #"{ const at = draft.value.indexOf("replicas: 3"); draft.setSelectionRange(at, at + 11) }"#)
     try bo.call("Input.insertText", ["text": "replicas: 4"])
-    try bo.evaluate("document.body.replaceChildren(); location.reload()")
+    try bo.evaluate("window.isOld = true; location.reload()")
+    try eventually("no reload") { (try? bo.evaluate("'isOld' in window") as? Bool) == false }
     try bo.see("Ctrl+S saves")
     try bo.picture("5-edit")
     try bo.press("s", modifiers: 2)

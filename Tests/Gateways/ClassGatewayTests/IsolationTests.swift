@@ -176,7 +176,8 @@ struct IsolationTests {
       "apply: given.yaml", "etcdctl: snapshot save OUT", "kubectl: apply -f DIR/late.yaml",
       "kubectl: create configmap a --from-file=DIR/late.yaml",
       "etcdutl: snapshot status DIR/late.yaml",
-      "kubectl: 'get pods --server=URL'", "ssh: worker-1, run: 'cat IN; RUN; curl -m 1 URL; echo > OUT'",
+      "kubectl: 'get pods --server=URL'",
+      "ssh: worker-1, run: 'cat IN; RUN; curl -m 1 URL; echo > OUT'",
     ]
     _ = try folder.write(
       "given.yaml", Data("{apiVersion: v1, kind: Namespace, metadata: {name: given}}".utf8))
@@ -190,7 +191,7 @@ struct IsolationTests {
       try learner.type("lesson \(number)")
       try learner.see("\(number)/\(steps.count)")
       try learner.see("Play")
-      try learner.press("page-down", "page-down")
+      try learner.press("page-down")
       try served.board(showing: Regex("own \(number)/\\d +played"))
       try learner.type("get namespaces,configmaps -o yaml | grep -E 'name: (given|planted)'")
       if number == 1 { try learner.see("name: given") }
@@ -198,6 +199,34 @@ struct IsolationTests {
     }
     try FileManager.default.removeItem(at: late)
     try expectUntouched(folder, mock, learner)
+  }
+
+  @Test func aProxyAndManifestsAreNamedAtTheStart() throws {
+    let folder = try TemporaryFolder()
+    try FileManager.default.createDirectory(
+      atPath: folder.url.path + "/app", withIntermediateDirectories: true)
+    _ = try folder.write(
+      "app/a.yaml", Data("{apiVersion: v1, kind: Namespace, metadata: {name: given}}".utf8))
+    let port = try Tool.freePort()
+    let server = try ChildProcess(
+      Repository.binary,
+      [
+        "class", "--plain", folder.url.path + "/app", "--listen", ":\(port)", "--url",
+        "https://class.example/a",
+      ])
+    try eventually(server.errors) { server.output.contains("Type help") }
+    let code = try #require(
+      server.output.firstMatch(of: /Join: https:\/\/class.example\/a\/#(\S+)/)
+    ).1
+    let door = ServedClass.Door(port: port, code: String(code))
+    let headers = ["Host": "class.example", "Origin": "https://class.example"]
+    let learner = try Learner(
+      cookie: door.apply(name: "Ada", code: door.code, headers: headers).cookie, at: door)
+    try learner.see("converged")
+    try learner.type("get namespaces -o name")
+    try learner.see("namespace/given")
+    server.send(SIGTERM)
+    #expect(server.wait() == 128 + SIGTERM && server.errors.contains("the class is saved"))
   }
 
   @Test func strangersGetNothing() throws {

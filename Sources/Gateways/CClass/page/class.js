@@ -354,7 +354,7 @@ function showRoom(state) {
     button.onclick = () => send({ type: "vote", name: stage.key, number });
     return button;
   }));
-  const status = vote === undefined ? "Choose an answer." : "You can change your vote until the teacher reveals them.";
+  const status = vote === undefined ? "Choose an answer." : "You can still change your answer.";
   part("voting").textContent = !stage.question ? "" : canVote ? status : "Voting is closed.";
 }
 

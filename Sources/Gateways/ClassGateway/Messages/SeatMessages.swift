@@ -38,6 +38,8 @@ enum SeatOrder: Codable {
   case start(Course, Coursework.Files)
   case take(Course)
   case watch(Viewer?)
+  /// After a crash, running on could repeat it.
+  case pause
   /// A vote that was cast with the page's buttons.
   case choose(QuestionID, option: Int)
 }

@@ -16,6 +16,9 @@ final class PageTerminal: DashboardTerminal {
   /// The longest wait for a key, in milliseconds, and the shortest.
   var patience: Int?
   var rest: Int = 0
+  /// The real microseconds from waking to a frame, on average. It grows when seats wait for a core.
+  private(set) var turnTime: UInt64 = 0
+  private var wokeAt: UInt64 = Seat.now()
   var ignoresKeys: Bool = false
   /// Whether a key has come since this was last cleared.
   var wasUsed: Bool = false
@@ -30,7 +33,7 @@ final class PageTerminal: DashboardTerminal {
     if keys.isEmpty, requests.isEmpty {
       let wait = timeout < 0 ? patience ?? -1 : min(timeout, patience ?? timeout)
       receive(within: wait < 0 ? wait : max(wait, rest))
-      rest = 0
+      (rest, wokeAt) = (0, Seat.now())
     }
     return keys.isEmpty ? nil : keys.removeFirst()
   }
@@ -89,6 +92,7 @@ final class PageTerminal: DashboardTerminal {
   func redraw() { keys.append(.resize(width: size.width, height: size.height)) }
 
   func present(_ buffer: CellBuffer, cursor: Point?) {
+    turnTime = (turnTime * 3 + min(Seat.now() - wokeAt, 50_000)) / 4
     guard isVisible, let frame = encoder.encode(buffer, cursor: cursor, base: base) else { return }
     send(Packet(.page, frame))
   }

@@ -56,8 +56,8 @@ public struct Seat {
     var options = AppState.Options()
     (options.themeNames, options.history) = (ThemeLibrary.names, work.history)
     loop = DashboardLoop(AppState(options, session: session), depth: .trueColor, isAscii: false)
-    (loop.hostEffects, loop.frameTime) = ([], 100_000)
-    loop.edit { $0.enterClass() }
+    loop.hostEffects = []
+    loop.edit { $0.enterClass(inBrowser: true) }
     take(course)
     if let problem { say(problem, isProblem: true) }
   }
@@ -97,6 +97,9 @@ public struct Seat {
     hurriesSince = loop.state.needsFullSpeed ? hurriesSince ?? Self.now() : nil
     if let hurriesSince, Self.now() - hurriesSince > 3_000_000 { page.rest = 12 }
     if !page.isVisible, viewer == nil { page.rest = 2_000 }
+    // Keys are drawn at once. Only what moves by itself gets fewer frames on a busy machine.
+    loop.frameTime = min(max(page.turnTime * 20, 100_000), 1_000_000)
+    if loop.frameTime > 200_000, !loop.state.needsFullSpeed { page.rest = max(page.rest, 200) }
     page.patience = isChanged || viewer != nil ? 250 : nil
   }
 
@@ -108,6 +111,7 @@ public struct Seat {
   private mutating func obey(_ order: SeatOrder) {
     switch order {
     case .start: break
+    case .pause: loop.edit { $0.run([.pause]) }
     case .take(let course): take(course)
     case .watch(let new): (viewer, picture) = (new, (nil, 0))
     case .choose(let question, let option):
@@ -123,7 +127,8 @@ public struct Seat {
     (sealed, work.assignment) = (course.files, course.number)
     change { try $0.take(assignment, in: &$1) }
     if case .cluster = assignment {
-      say("This is the teacher's cluster, paused. B lists your earlier work")
+      let earlier = loop.state.timeline.branchCount > 1 ? ". B lists your earlier work" : ""
+      say("This is the teacher's cluster, paused" + earlier)
     }
   }
 

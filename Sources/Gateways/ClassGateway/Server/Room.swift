@@ -178,11 +178,12 @@ final class Room {
       desk.process = nil
       desk.exits.append(Seat.now())
       guard desk.page != nil, desk.view.x != nil else { return }
-      desk.page?.send(.notice(text: "Your cluster stopped, and continues from its saved work."))
+      desk.page?.send(.notice(text: "Your cluster stopped. This is your saved work, paused."))
       self.start(seat, desk)
       self.updateView(of: desk)
     }
     process.send(.start(course, files))
+    if !desk.exits.isEmpty { process.send(.pause) }
     if let watch, watch.seat == seat { process.send(.watch(watch.viewer)) }
   }
 

@@ -16,13 +16,10 @@ final class SeatProcess: ChannelInboundHandler {
   private var unsent: Int = 0
   private var isStopped: Bool = false
 
-  private static let program: String =
-    access("/proc/self/exe", X_OK) == 0 ? "/proc/self/exe" : CommandLine.arguments[0]
-
   /// Nil if the system refuses another process.
   init?(on loop: any EventLoop) {
     var socket: Int32 = -1
-    process = orrery_seat_spawn(Self.program, &socket)
+    process = orrery_seat_spawn("/proc/self/exe", &socket)
     guard process > 0 else { return nil }
     let handler = NIOLoopBound(self, eventLoop: loop)
     ClientBootstrap(group: loop).channelInitializer { channel in

@@ -86,13 +86,15 @@ struct BoardView {
     for (row, line) in question.enumerated() {
       buffer.line(line, in: inner, row: row, style: theme[.title])
     }
+    let (most, block) = (
+      max(roster.counts.max() ?? 0, 1), theme.glyphs.alphabet == .ascii ? "#" : "▇"
+    )
     for (option, (label, count)) in zip(stage.options, roster.counts).enumerated() {
       var row = inner.row(question.count + option)
       if roster.isRevealed {
         let (bar, after) = row.cut(left: min(inner.width / 5, 40))
-        buffer.bar(
-          bar, value: count, of: max(roster.counts.max() ?? 0, 1), glyphs: theme.glyphs,
-          style: theme[.bar])
+        let length = (count * bar.width + most - 1) / most
+        buffer.line(String(repeating: block, count: length), in: bar, style: theme[.bar])
         buffer.line("\(count)", in: after.cut(left: 4).left, style: theme[.title], align: .right)
         row = after.cut(left: 6).rest
       }
@@ -113,9 +115,10 @@ struct BoardView {
     }
     func column(_ index: Int, _ title: String, most: Int, priority: Int) -> Column {
       let needed = (rows.map { TextWidth.of($0[index]) } + [title.count, 1]).max() ?? 1
-      let isNumber = index == 1 || index == 5
+      let isNumber = index == 1
       return Column(
-        title, width: min(needed, max(most, most * area.width / 100)),
+        title,
+        width: min(needed, max(most, most * area.width / 80)) + (index > 1 ? area.width / 70 : 0),
         alignment: isNumber ? .right : .left, priority: priority)
     }
     let columns = [

@@ -19,7 +19,9 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
   private var theme: Theme = .plain
   private var viewer: (seat: Int, Viewer)?
   private var commands: [[String]] = []
+  /// What the dashboard gets before the terminal's next key.
   private var lastKeys: [Key] = []
+  private var isEnding: Bool = false
 
   public init(_ teacher: Teacher, on terminal: Terminal) {
     (self.teacher, self.terminal) = (teacher, terminal)
@@ -44,7 +46,14 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
       theme = loop.currentTheme
       updateViewer()
       board.roster = teacher.roster
-    } while loop.turn(on: self, clock: clock)
+    } while loop.turn(on: self, clock: clock) || askToQuit(&loop)
+  }
+
+  /// The dashboard's `q` would end the class for everyone, so it needs Enter too.
+  private func askToQuit(_ loop: inout DashboardLoop) -> Bool {
+    loop.edit { _ = $0.takeEffects() }
+    (mode, board.prompt, lastKeys) = (.board, TextInput("quit"), [.focus(true)])
+    return !isEnding
   }
 
   private func perform(_ words: [String], _ state: inout AppState) {
@@ -54,7 +63,7 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
       case ["board"]: mode = .board
       case ["join"]: mode = .join
       case ["help"]: mode = .help
-      case ["quit"]: lastKeys = [.hangup]
+      case ["quit"]: (lastKeys, isEnding) = ([.hangup], true)
       case _ where ["watch", "show"].contains(words[0]):
         let row = try teacher.seat(in: words)
         guard row.status != nil else { throw ClassProblem("seat \(row.seat) has no screen open") }
@@ -97,7 +106,10 @@ public final class Desk<Terminal: DashboardTerminal>: DashboardTerminal {
     let wait = timeout < 0 ? longest : min(timeout, longest)
     guard let key = terminal.nextEvent(timeoutMilliseconds: wait) else { return nil }
     switch key {
-    case .hangup, .resize, .focus: return key
+    case .hangup:
+      isEnding = true
+      return key
+    case .resize, .focus: return key
     case .function(2): mode = mode == .dashboard ? .board : .dashboard
     case _ where mode == .dashboard || key == .ctrl("z"): return key
     default: take(key)

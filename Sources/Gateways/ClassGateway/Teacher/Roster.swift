@@ -41,7 +41,9 @@ struct Roster: Sendable, Equatable {
       if let handUpFor { return "hand up " + Self.duration(handUpFor) }
       guard isHere else { return isReleased ? "released" : "away" }
       let own = status?.activity.escapingControls ?? ""
-      if isStuck || isWorking && own.isEmpty { return "no progress " + Self.duration(stalledFor) }
+      if isStuck || isWorking && own.isEmpty {
+        return stalledFor < 60 ? "working" : "no progress " + Self.duration(stalledFor)
+      }
       return hasVoted && ["", "reading"].contains(own) ? "voted" : own
     }
 

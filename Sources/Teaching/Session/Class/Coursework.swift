@@ -156,7 +156,7 @@ package struct Coursework: Sendable {
       work.drills = SavedDrills(plan: plan, earlier: results)
       session.play(player, of: plan)
     case .cluster(var branch):
-      leave(&session)
+      leave(&session, keepsFinished: true)
       var own = work.own ?? SavedCluster()
       own.add(branch)
       (own.isRunning, own.openedAt, branch.id) = (false, nil, own.current)
@@ -171,15 +171,17 @@ package struct Coursework: Sendable {
     }
   }
 
-  private mutating func leave(_ session: inout ClusterSession) {
+  private mutating func leave(_ session: inout ClusterSession, keepsFinished: Bool = false) {
     session.closeShell()
     session.dropCommand()
     session.dropStream()
     note(&session)
     var name: String?
-    if let player = session.lesson, player.phase == .intro, player.hasActed(on: session.timeline) {
+    if let player = session.lesson, player.phase == .intro || keepsFinished,
+      player.hasActed(on: session.timeline)
+    {
       name = "my \(player.lesson.id) scene \(player.index + 1)"
-    } else if let player = session.drill, session.isOnCall,
+    } else if let player = session.drill, session.isOnCall || keepsFinished,
       session.timeline.inputs.dropFirst(player.incident.timeline.inputs.count)
         .contains(where: \.input.isChange)
     {

@@ -20,13 +20,16 @@ extension AppState {
   }
 
   /// Call this once the session is the one that the class has saved.
-  package mutating func enterClass() {
-    classCommands = []
+  package mutating func enterClass(inBrowser: Bool = false) {
+    (classCommands, isInBrowser) = ([], inBrowser)
     updateSession { _ = $0.takeEvents() }
     guard session.isLessonCluster || session.setup == nil else { return }
     adoptTimeline()
     if lesson?.phase == .result { showSceneResult() }
   }
+
+  /// The label of a Ctrl key that browsers keep for themselves. The page takes Alt for it.
+  func label(ofReserved letter: String) -> String { (isInBrowser ? "Alt-" : "^") + letter }
 
   package mutating func takeClassCommands() -> [[String]] {
     defer { classCommands = [] }
@@ -39,7 +42,6 @@ extension AppState {
     _ work: inout Coursework, _ body: (inout Coursework, inout ClusterSession) throws -> Void
   ) -> Bool {
     var problem: String?
-    (prompt, pastedLines, isShellFocused) = (nil, [], false)
     updateSession { session in
       do { try body(&work, &session) } catch { problem = "\(error)" }
     }

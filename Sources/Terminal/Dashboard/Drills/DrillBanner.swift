@@ -122,7 +122,7 @@ struct DrillBanner {
     return [
       ("PgDn", state.session.isReplayingDrill ? "Skip ahead" : "Replay", .pageDown),
       ("^G", "Report", .ctrl("g")),
-    ] + (player.hasNext ? [("^N", "Next drill", .ctrl("n"))] : [])
+    ] + (player.hasNext ? [(state.label(ofReserved: "N"), "Next drill", .ctrl("n"))] : [])
   }
 
   /// Replaces the dashboard's hints with the drill's, followed by as many of its own as fit.

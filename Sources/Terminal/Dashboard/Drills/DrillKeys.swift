@@ -149,7 +149,10 @@ extension AppState {
       ("L", "read earlier output (:log)"),
       ("Space + - >", "pause, change the speed, skip 10 s (:drill wait 1m)"),
       ("Ctrl-G", "show a hint (:hint)"), ("Ctrl-X", "give up (:drill give-up)"),
-      ("Ctrl-N", "in an exam: skip this question, and come back to it (:drill skip)"),
+      (
+        isInBrowser ? "Alt-N" : "Ctrl-N",
+        "in an exam: skip this question, and come back to it (:drill skip)"
+      ),
       (":drill", "show the complaint, the hints so far and the check"),
     ]
     let goal: String =

@@ -151,7 +151,7 @@ struct LessonBanner {
 
   /// Replaces the dashboard's hints with the lesson's, followed by as many of its own as fit.
   private func renderKeys(into frame: inout MainScreen.Frame, theme: Theme) {
-    let own: [Hint] = keys + [Hint("^T", "Hide", .ctrl("t"), priority: 6)]
+    let own: [Hint] = keys + [Hint(state.label(ofReserved: "T"), "Hide", .ctrl("t"), priority: 6)]
     var hints: [HintLine.Hint] = own.enumerated().map {
       HintLine.Hint($1.label, $1.title, priority: $1.priority, number: -1 - $0)
     }

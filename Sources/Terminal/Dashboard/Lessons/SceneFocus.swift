@@ -32,7 +32,8 @@ struct SceneFocus {
       return []
     }
     var found: [Rect] = []
-    for y in area.y..<area.bottom {
+    let word: [UInt32] = Array(wanted.prefix { $0 != 0x20 })
+    for y in area.y..<area.bottom where Self.row(y, of: buffer, mayHave: word) {
       // Any run of spaces counts as one, so that a text can span a table's columns.
       var cells: [(x: Int, scalar: UInt32)] = []
       for x in area.x..<area.right where buffer[x, y].width > 0 {
@@ -58,8 +59,30 @@ struct SceneFocus {
     return found
   }
 
+  /// A quick test, because every frame searches every row.
+  private static func row(_ y: Int, of buffer: CellBuffer, mayHave word: [UInt32]) -> Bool {
+    guard y >= 0, y < buffer.height, !word.isEmpty else { return true }
+    return buffer.withCells { cells in
+      var (start, end) = (y * buffer.width, (y + 1) * buffer.width)
+      let first: UInt32 = word[0]
+      while start < end {
+        defer { start += 1 }
+        guard folded(cells[start].scalar) == first else { continue }
+        var (next, matched) = (start + 1, 1)
+        while matched < word.count, next < end,
+          cells[next].width == 0 || folded(cells[next].scalar) == word[matched]
+        {
+          if cells[next].width > 0 { matched += 1 }
+          next += 1
+        }
+        if matched == word.count { return true }
+      }
+      return false
+    }
+  }
+
   private static func folded(_ scalar: UInt32) -> UInt32 {
-    (0x41...0x5A).contains(scalar) ? scalar + 0x20 : scalar
+    scalar >= 0x41 && scalar <= 0x5A ? scalar + 0x20 : scalar
   }
   private static func isDigit(_ scalar: UInt32) -> Bool { (0x30...0x39).contains(scalar) }
   private static func isWord(_ scalar: UInt32) -> Bool {
@@ -103,7 +126,8 @@ extension AppState {
     }
     // Until the scene has run, a text may well not exist.
     guard lesson?.phase == .result || lesson?.scene.steps.isEmpty == true else { return }
-    for (count, target) in targets.enumerated() where !shows([target]) {
+    // No scrolling brings it out from under a popup.
+    for (count, target) in targets.enumerated() where overlays.isEmpty && !shows([target]) {
       scroll(to: targets.prefix(count).filter { shows([$0]) } + [target])
     }
   }

@@ -14,6 +14,8 @@
       package let port: Int
       package let code: String
 
+      package init(port: Int, code: String) { (self.port, self.code) = (port, code) }
+
       package var origin: String { "http://127.0.0.1:\(port)" }
 
       package func apply(name: String, code: String, headers: [String: String] = [:]) throws -> (
