@@ -98,6 +98,7 @@ import Testing
     desk.press("ctrl-g")
     #expect(desk.text.contains("no hints in an exam") && desk.text.contains("1:00 left"))
     desk.sleep(microseconds: 60_000_000)
+    desk.frame()
     desk.press("ctrl-n")
     #expect(desk.text.contains("Out of time after 1:00") && desk.text.contains("0 of 2 solved"))
     #expect(desk.state.session.drill?.finalResults.map(\.outcome) == [.outOfTime, .unfinished])

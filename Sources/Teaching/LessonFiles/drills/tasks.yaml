@@ -637,6 +637,12 @@ check:
 keep:
   - check: It may not create pods
     that: {user: "system:serviceaccount:$(ns):$(app)", cannot: create pods, namespace: $(ns)}
+  - check: It may not delete pods
+    that: {user: "system:serviceaccount:$(ns):$(app)", cannot: delete pods, namespace: $(ns)}
+  - check: It may not delete Deployments
+    that: {user: "system:serviceaccount:$(ns):$(app)", cannot: delete deployments, namespace: $(ns)}
+  - check: It may not read Secrets
+    that: {user: "system:serviceaccount:$(ns):$(app)", cannot: get secrets, namespace: $(ns)}
   - check: It has no rights elsewhere
     that: {user: "system:serviceaccount:$(ns):$(app)", cannot: list pods, namespace: default}
 hints: ["One `create role` combines every verb with every resource. Check with `auth can-i --as`."]
@@ -663,6 +669,16 @@ check:
 keep:
   - check: $(other) may not delete nodes
     that: {user: "$(other)", cannot: delete nodes}
+  - check: $(other) may not patch nodes
+    that: {user: "$(other)", cannot: patch nodes}
+  - check: $(other) may not update nodes
+    that: {user: "$(other)", cannot: update nodes}
+  - check: $(other) may not delete volumes
+    that: {user: "$(other)", cannot: delete persistentvolumes}
+  - check: $(other) may not patch volumes
+    that: {user: "$(other)", cannot: patch persistentvolumes}
+  - check: $(other) may not update volumes
+    that: {user: "$(other)", cannot: update persistentvolumes}
 hints: ["These resources are in no namespace."]
 solution:
   - kubectl: create clusterrole inventory --verb=get,list --resource=nodes,persistentvolumes
@@ -680,7 +696,12 @@ task: >
 check:
   - check: The kind is defined
     that: {object: {kind: crd, name: backups.example.com}}
-  - check: The Backup exists
+  - check: spec.keep is an integer
+    run:
+      - kubectl: get crd backups.example.com -o "jsonpath={..properties.spec.properties.keep.type}"
+        output: integer
+        timeout: 3s
+  - check: The Backup keeps $(count)
     run: [{kubectl: "-n $(ns) get backup $(app) -o yaml", output: "keep: $(count)", timeout: 3s}]
 hints: ["The definition's name is PLURAL.GROUP."]
 solution:
@@ -982,13 +1003,17 @@ uses: [exam-callers]
 setup:
   - kubectl: -n $(ns) run extra --image=nginx:1.27 --port=80
   - kubectl: -n $(ns) expose pod extra
+  - kubectl: -n $(ns) run spare --image=nginx:1.27 --port=80 --expose
   - until: {traffic: extra, namespace: $(ns), atLeast: 100}
+  - until: {traffic: spare, namespace: $(ns), atLeast: 100}
 task: >
   In namespace $(ns), the pod $(other) may call the pods of $(app) by their Service name, and
   nothing else. The pod extra must become unreachable for it.
 check:
   - check: extra is out of reach
     that: {traffic: extra, namespace: $(ns), from: $(other), atMost: 0}
+  - check: Other pods are out of reach
+    that: {traffic: spare, namespace: $(ns), from: $(other), atMost: 0}
 keep:
   - check: $(other) reaches $(app) by name
     run: [{kubectl: "-n $(ns) exec $(other) -- wget -q -T 1 -O- http://$(app)", output: nginx, timeout: 3s}]

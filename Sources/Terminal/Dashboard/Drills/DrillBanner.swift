@@ -30,7 +30,8 @@ struct DrillBanner {
       lines = Array((wrap(player.chapter(at: state.timeline.now)) + [[]]).prefix(2))
       return
     } else if let verdict: SheetLine = player.verdict {
-      text = ([verdict] + player.causeLines).flatMap(wrap)
+      let isOver = player.isExam && !player.hasNext
+      text = (isOver ? player.scoreLines + [verdict] : [verdict] + player.causeLines).flatMap(wrap)
     } else if !isTall, state.isInShell, state.podShell?.isOnNode == true {
       // The shell needs the rows.
       let marks: [TextRun] = player.checkRuns
@@ -115,7 +116,9 @@ struct DrillBanner {
   private var keys: [(label: String, title: String, key: Key)] {
     if state.isOnCall {
       let hasHint: Bool = !player.isExam && player.hintsShown < player.incident.hints.count
-      return (hasHint ? [("^G", "Hint", .ctrl("g"))] : []) + [("^X", "Give up", .ctrl("x"))]
+      let skip = (label: state.label(ofReserved: "N"), title: "Skip", key: Key.ctrl("n"))
+      return (hasHint ? [("^G", "Hint", .ctrl("g"))] : [])
+        + (player.isExam && player.hasNext ? [skip] : []) + [("^X", "Give up", .ctrl("x"))]
         + [("$", "Terminal", .char("$"))]
         + (state.isRefusedOnCall(.podShell) ? [("i", "ssh", .char("i"))] : [])
     }

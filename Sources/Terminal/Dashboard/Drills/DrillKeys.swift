@@ -156,7 +156,9 @@ extension AppState {
       (":drill", "show the complaint, the hints so far and the check"),
     ]
     let goal: String =
-      "Find the cause and repair it, in any way. The drill ends when the check holds. Until then "
+      (session.drill?.incident.drill.source.isTask == true
+        ? "Build what the task asks for" : "Find the cause and repair it")
+      + ", in any way. The drill ends when the check holds. Until then "
       + "the pictures, Why, rewinding and :heal are off."
     openSheet(
       .commands, "On call",

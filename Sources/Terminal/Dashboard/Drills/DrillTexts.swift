@@ -25,12 +25,14 @@ extension DrillPlayer {
     }
   }
 
-  /// The result, and an exam's score once it is over.
+  var scoreLines: [SheetLine] {
+    [.heading(score[0])] + score.dropFirst().map { SheetLine($0) }
+  }
   var verdict: SheetLine? {
     guard let result: DrillResult = debrief?.result else { return nil }
     return SheetLine(
-      result.summary.prefix(1).uppercased() + result.summary.dropFirst() + "."
-        + (isExam && !hasNext ? " " + score[0] : ""), result.outcome == .solved ? .ok : .warn)
+      result.summary.prefix(1).uppercased() + result.summary.dropFirst() + ".",
+      result.outcome == .solved ? .ok : .warn)
   }
 
   var causeLines: [SheetLine] {
@@ -73,8 +75,11 @@ extension DrillPlayer {
       isTimed: false)
     if let problem: String = debrief.problem { lines.append(SheetLine(problem, .error)) }
     if isExam, !hasNext {
-      lines += [SheetLine(""), .heading(score[0])] + score.dropFirst().map { SheetLine($0) }
-      lines += finalResults.map { SheetLine("  \($0.drill): \($0.summary)") }
+      lines += [SheetLine("")] + scoreLines + [SheetLine(""), .heading("The questions")]
+      for (place, drill) in drills.enumerated() {
+        guard let result = finalResults.first(where: { $0.drill == drill.id }) else { continue }
+        lines.append(SheetLine("  \(place + 1). \(drill.title) (\(drill.id)): \(result.summary)"))
+      }
     }
     return lines
   }

@@ -89,6 +89,10 @@ extension AppState {
     case (.pageDown, _): scrollShell(by: -page)
     case (.mouse, .scroll(.lines(let count))): scrollShell(by: -count)
     case (.mouse, _): break
+    case (.ctrl("n"), _) where session.drill?.isExam == true,
+      (.ctrl("g"), _) where session.drill != nil && !isOnCall:
+      isShellFocused = false
+      return false
     case _ where !isShellOpen:
       // The rest of what was being typed must not act as the dashboard's keys.
       let closes = [.enter, .escape, .ctrl("c"), .ctrl("d")].contains(key)

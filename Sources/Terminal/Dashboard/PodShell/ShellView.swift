@@ -24,7 +24,14 @@ struct ShellView {
       state.isShellOpen
       ? [(label(.leaveShell, glyphs), "Dashboard"), ("^D", "Exit"), ("^C", "Interrupt")]
       : [(Key.enter.label(glyphs), "Close")]
-    return (own + [("PgUp PgDn", "Scroll")]).map { HintLine.Hint($0, $1, number: -1) }
+    var drill: [(String, String)] = []
+    if let player = state.session.drill {
+      if player.isExam, player.hasNext {
+        drill.append((state.label(ofReserved: "N"), state.isOnCall ? "Skip" : "Next question"))
+      }
+      if !state.isOnCall { drill.append(("^G", "Report")) }
+    }
+    return (drill + own + [("PgUp PgDn", "Scroll")]).map { HintLine.Hint($0, $1, number: -1) }
   }
 
   private func label(_ intent: Intent, _ glyphs: Glyphs) -> String {
