@@ -26,11 +26,11 @@ struct BoardTests {
       }
     }
     try type("", toSee: "--listen 0.0.0.0:8080")
-    let door = ServedClass.Door(
+    let link = ServedClass.Link(
       port: try #require(text.firstMatch(of: /127.0.0.1:(\d+)/).flatMap { Int($0.1) }),
       code: try #require(text.firstMatch(of: /\d{4}-\d{4}/).map { String($0.0) }))
     let learners = try ["Ada", "Bo"].map {
-      try Learner(cookie: door.apply(name: $0, code: door.code).cookie, at: door)
+      try Learner(cookie: link.apply(name: $0, code: link.code).cookie, at: link)
     }
     try learners[1].press("b")
     try learners[1].type("get nodes")

@@ -9,10 +9,10 @@ struct BrowserTests {
     let folder = try TemporaryFolder()
     let browser = try Browser(try #require(Tool.find("chromium")))
     var teacher: ServedClass? = try ServedClass("L01", in: folder)
-    let door = try #require(teacher?.door)
+    let link = try #require(teacher?.link)
     func join(_ name: String, isPhone: Bool = false) throws -> Window {
       let window = try Window(in: browser, isPhone: isPhone, downloads: folder.url)
-      try window.call("Page.navigate", ["url": "\(door.origin)/#\(door.code)"])
+      try window.call("Page.navigate", ["url": "\(link.origin)/#\(link.code)"])
       try window.see("Your name")
       try window.call("Input.insertText", ["text": name])
       try window.picture(isPhone ? "1-join-phone" : "1-join")

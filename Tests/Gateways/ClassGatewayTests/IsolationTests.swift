@@ -159,7 +159,7 @@ struct IsolationTests {
     try learner.hear("\"editor\"")
     try expectUntouched(folder, mock, learner)
     #expect(
-      !learner.heard.contains("kustomization.yaml") && !learner.heard.contains(served.door.code))
+      !learner.heard.contains("kustomization.yaml") && !learner.heard.contains(served.link.code))
 
     // Behind all that, the kernel refuses.
     let seat = try #require(served.seats.first)
@@ -218,10 +218,10 @@ struct IsolationTests {
     let code = try #require(
       server.output.firstMatch(of: /Join: https:\/\/class.example\/a\/#(\S+)/)
     ).1
-    let door = ServedClass.Door(port: port, code: String(code))
+    let link = ServedClass.Link(port: port, code: String(code))
     let headers = ["Host": "class.example", "Origin": "https://class.example"]
     let learner = try Learner(
-      cookie: door.apply(name: "Ada", code: door.code, headers: headers).cookie, at: door)
+      cookie: link.apply(name: "Ada", code: link.code, headers: headers).cookie, at: link)
     try learner.see("converged")
     try learner.type("get namespaces -o name")
     try learner.see("namespace/given")
@@ -232,16 +232,16 @@ struct IsolationTests {
   @Test func strangersGetNothing() throws {
     let folder = try TemporaryFolder()
     let served = try ServedClass("--seats", "2", in: folder)
-    let door = served.door
+    let link = served.link
     func status(_ name: String, _ headers: [String: String] = [:]) throws -> Int {
-      try door.apply(name: name, code: door.code, headers: headers).status
+      try link.apply(name: name, code: link.code, headers: headers).status
     }
-    func upgrade(_ cookie: String, origin: String? = door.origin) throws -> Int {
+    func upgrade(_ cookie: String, origin: String? = link.origin) throws -> Int {
       var headers = ["Cookie": cookie]
       headers["Origin"] = origin
-      return try LoopbackSocket(port: door.port).upgrade("/socket", headers: headers)
+      return try LoopbackSocket(port: link.port).upgrade("/socket", headers: headers)
     }
-    let cookie = try #require(try door.apply(name: "Ada", code: door.code).cookie)
+    let cookie = try #require(try link.apply(name: "Ada", code: link.code).cookie)
     #expect(try upgrade(cookie) == 101)
     #expect(
       try [upgrade(""), upgrade(cookie + "x"), upgrade(String(cookie.dropLast()))] == [
@@ -263,7 +263,7 @@ struct IsolationTests {
     try served.command("release 1", expecting: "whoever joins")
     #expect(try [upgrade(cookie), status("Ada")] == [401, 200])
     try served.command("remove 2", expecting: "is removed")
-    let guesses = try (0..<21).map { try door.apply(name: "Cy", code: "\($0)") }
+    let guesses = try (0..<21).map { try link.apply(name: "Cy", code: "\($0)") }
     #expect(guesses.map(\.status) == Array(repeating: 403, count: 20) + [429])
     #expect(guesses.allSatisfy { $0.cookie == nil } && served.seats == [])
     #expect(!folder.read("class/class.json").contains(cookie.suffix(20)))

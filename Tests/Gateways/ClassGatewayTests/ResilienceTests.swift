@@ -77,7 +77,7 @@ struct ResilienceTests {
     try served.command("quit", expecting: "marks it")
     try FileManager.default.removeItem(at: file)
     served = try ServedClass("--resume", in: folder)
-    ada = try Learner(cookie: ada.cookie, at: served.door)
+    ada = try Learner(cookie: ada.cookie, at: served.link)
     try served.board(showing: /exam 2\/2 .* 1 solved, 30m left/)
     try ada.press("ctrl-n")
     try ada.see("Create the ConfigMap first")

@@ -47,13 +47,13 @@ final class Learner {
   private var rows: [String] = []
   private var marks: Int = 0
 
-  init(cookie: String?, at door: ServedClass.Door) throws {
-    (self.cookie, socket) = (cookie, try door.sit(with: cookie))
+  init(cookie: String?, at link: ServedClass.Link) throws {
+    (self.cookie, socket) = (cookie, try link.sit(with: cookie))
   }
 
   convenience init(_ name: String, at served: ServedClass) throws {
     try self.init(
-      cookie: served.door.apply(name: name, code: served.door.code).cookie, at: served.door)
+      cookie: served.link.apply(name: name, code: served.link.code).cookie, at: served.link)
   }
 
   var screen: String { rows.joined(separator: "\n") }

@@ -31,8 +31,8 @@
       for number in 0..<learners {
         seated.enter()
         finished.enter()
-        Parallel.detach { [door = served.door] in
-          let result = Result { try Typist.play(as: number, at: door, with: seated) }
+        Parallel.detach { [link = served.link] in
+          let result = Result { try Typist.play(as: number, at: link, with: seated) }
           results.withLock { $0.append(result) }
           finished.leave()
         }
@@ -74,12 +74,12 @@
     var delays: [Double] = []
 
     /// Returns the milliseconds that each key took.
-    static func play(as number: Int, at door: ServedClass.Door, with others: DispatchGroup) throws
+    static func play(as number: Int, at link: ServedClass.Link, with others: DispatchGroup) throws
       -> [Double]
     {
       let seated = Result {
-        let cookie = try door.apply(name: "Learner \(number)", code: door.code).cookie
-        let typist = Typist(socket: try door.sit(with: cookie), prng: PRNG(seed: UInt64(number)))
+        let cookie = try link.apply(name: "Learner \(number)", code: link.code).cookie
+        let typist = Typist(socket: try link.sit(with: cookie), prng: PRNG(seed: UInt64(number)))
         try typist.expect("\"frame\"")
         return typist
       }

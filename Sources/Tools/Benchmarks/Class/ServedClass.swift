@@ -5,12 +5,12 @@
 
   /// `orrery class --plain` on a free port of this machine. It is killed when the value is released.
   package final class ServedClass {
-    package private(set) var door: Door = Door(port: 0, code: "")
+    package private(set) var link: Link = Link(port: 0, code: "")
     private let terminal: PseudoTerminal
     private var unread: String = ""
 
     /// What a learner needs to join.
-    package struct Door: Sendable {
+    package struct Link: Sendable {
       package let port: Int
       package let code: String
 
@@ -47,8 +47,8 @@
         throw LoopbackSocket.Failure("\(program) cannot be started")
       }
       self.terminal = terminal
-      let link = try output(until: "Type help").firstMatch(of: /:(\d+)\/#([\d-]+)/)
-      door = Door(port: link.flatMap { Int($0.1) } ?? 0, code: String(link?.2 ?? ""))
+      let found = try output(until: "Type help").firstMatch(of: /:(\d+)\/#([\d-]+)/)
+      link = Link(port: found.flatMap { Int($0.1) } ?? 0, code: String(found?.2 ?? ""))
     }
 
     deinit {
