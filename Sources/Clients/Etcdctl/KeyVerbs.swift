@@ -27,7 +27,12 @@ struct GetVerb: EtcdctlVerb {
       printer.isValueOnly = true
     }
     try printer.require([.simple, .json, .fields])
-    for line in printer.get(found, header) { io.print(line) }
+    let lines = printer.get(found, header)
+    for line in lines { io.print(line) }
+    if lines.contains(where: { $0.hasPrefix("{") && $0.contains(#""kind":"Secret""#) }) {
+      io.warn(
+        "[orrery] shown as JSON; real etcd holds protobuf, with a Secret's data in clear text")
+    }
   }
 
   static func request(_ arguments: EtcdctlArguments) throws(EtcdctlProblem) -> RangeRequest {

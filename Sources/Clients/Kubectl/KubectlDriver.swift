@@ -9,19 +9,23 @@ package struct KubectlDriver: Sendable {
   /// Why the command's watch ended, once it has.
   package private(set) var watchEnd: String?
   private var delayed: [(at: Tick, outgoing: KubectlInvocation.Outgoing)] = []
-  private var open: [(id: UInt64, token: Int)] = []
+  private var open: [(id: UInt64, token: Int, deadline: Tick?)] = []
 
   package init(_ invocation: KubectlInvocation) { self.invocation = invocation }
 
-  /// When the next delayed request is due.
-  package var nextWake: Tick? { delayed.map(\.at).min() }
+  /// When the next delayed request is due, or an open one times out.
+  package var nextWake: Tick? { (delayed.map(\.at) + open.compactMap(\.deadline)).min() }
   /// Whether it is between two polls, as `kubectl wait` often is.
   package var isSleeping: Bool { open.isEmpty && !delayed.isEmpty }
 
   /// Delivers the responses that have arrived, and sends the requests that are due.
   package mutating func pump(_ cluster: inout some KubectlTransport) {
     for request in open {
-      guard let response = cluster.takeAnswer(request.id) else { continue }
+      let isLate = request.deadline.map { cluster.now >= $0 } == true
+      let timeout = APIResponse.status(.transport("context deadline exceeded"))
+      guard let response = cluster.takeAnswer(request.id) ?? (isLate ? timeout : nil) else {
+        continue
+      }
       open.removeAll { $0.id == request.id }
       lastResponseAt = cluster.now
       invocation.versions.server = cluster.serverGitVersion
@@ -41,10 +45,19 @@ package struct KubectlDriver: Sendable {
       if outgoing.request.verb == .watch {
         invocation.watchNumber = id
       } else {
-        open.append((id, outgoing.token))
+        open.append((id, outgoing.token, requestTimeout.map { now + $0 }))
       }
     }
     delayed.removeAll { $0.at <= now }
+  }
+
+  /// `--request-timeout`. A bare number is seconds, and zero is no limit.
+  private var requestTimeout: Span? {
+    let words = invocation.arguments.prefix { $0 != "--" }.flatMap { $0.split(separator: "=") }
+    guard let text = words.drop(while: { $0 != "--request-timeout" }).dropFirst().first,
+      let span = Span(goDuration: String(text)) ?? Span(goDuration: text + "s"), span > .zero
+    else { return nil }
+    return min(span, .longestInput)
   }
 }
 

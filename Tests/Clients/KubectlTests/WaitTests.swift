@@ -148,6 +148,6 @@ struct WaitTests {
         == "componentstatuses\nnamespaces\nnodes\npersistentvolumes\n")
     #expect(
       shell.ok("cluster-info").hasPrefix(
-        "Kubernetes control plane is running at https://10.0.0.10:6443\n\nTo further debug"))
+        "Kubernetes control plane is running at https://10.0.0.10:6443\nCoreDNS is running at "))
   }
 }

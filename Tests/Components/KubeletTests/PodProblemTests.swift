@@ -208,6 +208,7 @@ import Testing
     let lab = Lab()
     lab.run(.seconds(3))
     lab.add("numbered") {
+      $0.spec.containers[0].image = "nginxinc/nginx-unprivileged"
       $0.spec.carried["securityContext"] = self.object(
         ("runAsNonRoot", .bool(true)), ("runAsUser", .integer(1000)))
     }

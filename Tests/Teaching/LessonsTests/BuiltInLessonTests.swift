@@ -30,7 +30,8 @@ private let isThorough =
     let faulty = whole.scenes.indices.filter {
       (whole.scenes[$0].setup + whole.scenes[$0].steps).contains(where: \.isFault)
     }
-    #expect(!faulty.isEmpty)
+    // These two build something, and break nothing.
+    #expect(faulty.isEmpty == ["L23", "L24"].contains(id))
     for index in faulty {
       var lesson = whole
       lesson.scenes[index].setup.removeAll(where: \.isFault)

@@ -93,7 +93,7 @@ struct CauseTests {
   }
 
   /// Each drill has a known cause.
-  @Test(arguments: try DrillLibrary().drills.map(\.id))
+  @Test(arguments: try DrillLibrary().drills.filter { !$0.isTask }.map(\.id))
   func everyDrillsBreakageIsNamed(id: String) throws {
     let source = try #require(try DrillLibrary().drills.first { $0.id == id })
     // The drills take turns at three seeds. `ORRERY_DRILL_SEEDS=1` gives each all three.

@@ -23,7 +23,7 @@ struct NodeCommandTests {
 
   @Test(arguments: [
     ("node add --cpu many", "expected a quantity"), ("node remove", "expected node remove NAME"),
-    ("node remove nobody", "no host"), ("kubeadm init", "expected kubeadm join"),
+    ("node remove nobody", "no host"), ("kubeadm init", "kubeadm runs on the nodes"),
   ])
   func mistakesAreExplained(line: String, message: String) {
     var desk = Desk()

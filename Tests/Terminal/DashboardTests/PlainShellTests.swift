@@ -40,6 +40,37 @@ struct PlainShellTests {
     }
   }
 
+  @Test func aWatchGoesOnBesideTheNextCommand() {
+    let text = transcript(
+      """
+      kubectl get configmaps --watch
+      kubectl create configmap later
+      sleep 1
+      timeout 5 kubectl get nodes -w
+      fail process/master-1/etcd
+      y
+      kubectl get secrets --request-timeout=3s
+      """)
+    for line in ["\n  kube-root-ca.crt ", "\n  later ", "\n  worker-1 ", "deadline exceeded"] {
+      #expect(text.contains(line), "\(line): \(text)")
+    }
+  }
+
+  @Test func aKeyCanBeMadeAndAValueInspected() {
+    let text = transcript(
+      """
+      head -c 32 /dev/urandom | base64 | wc -c
+      openssl rand -base64 32 | base64 -d | wc -c
+      echo k8s:enc | hexdump -C
+      touch found; find . -name found -exec echo '<{}>' ';'
+      telepresence connect
+      """)
+    for line in [
+      "\n  45\n  32\n", "<./found>", "elepresence: no such command",
+      "00000000  6b 38 73 3a 65 6e 63 0a                           |k8s:enc.|",
+    ] { #expect(text.contains(line), "\(line): \(text)") }
+  }
+
   @Test func eachDebugContainerRunsItsOwnCommand() {
     let text = transcript(
       """
@@ -50,6 +81,42 @@ struct PlainShellTests {
       """)
     #expect(text.contains("\n  one"), "\(text)")
     #expect(text.contains("    1 root      0:00 nginx"), "\(text)")
+  }
+
+  @Test func whatAManifestSuppliesIsKept() {
+    let text = transcript(
+      """
+      kubectl apply -f - <<END
+      apiVersion: apiextensions.k8s.io/v1
+      kind: CustomResourceDefinition
+      metadata: {name: ws.x.io}
+      spec:
+        group: x.io
+        scope: Namespaced
+        names: {plural: ws, kind: W}
+        versions:
+        - name: v1
+          served: true
+          storage: true
+          schema:
+            openAPIV3Schema:
+              type: object
+              properties:
+                spec: {type: object, description: Its spec, properties: {size: {type: integer, description: Its size}}}
+      ---
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: t, annotations: {kubernetes.io/service-account.name: default}}
+      type: kubernetes.io/service-account-token
+      stringData: {token: my-token}
+      END
+      sleep 2
+      kubectl explain ws.spec
+      kubectl get secret t -o 'jsonpath={.data.token}' | base64 -d
+      """)
+    for line in ["  Its spec", "  Its size", "\n  my-token"] {
+      #expect(text.contains(line), "\(line): \(text)")
+    }
   }
 
   @Test func kubectlSaysWhatARealOneWould() {

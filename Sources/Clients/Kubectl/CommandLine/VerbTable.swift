@@ -165,6 +165,12 @@ extension KubectlInvocation {
       message: "error: unknown command \"\(verb)\" for \"kubectl\"" + suggestions(for: verb))
   }
 
+  /// Whether kubectl has something to say about the word, other than that it is unknown.
+  package static func mayBeVerb(_ word: String) -> Bool {
+    word.hasPrefix("-") || Unsimulated.refusal(ofVerb: word) != nil
+      || !suggestions(for: word).isEmpty
+  }
+
   /// Suggests verbs that resemble an unknown one (`cobra.Command.SuggestionsFor`).
   private static func suggestions(for word: String) -> String {
     let typed = word.lowercased()

@@ -26,7 +26,9 @@ struct AttachVerb: KubectlVerb {
       throw KubectlProblem(message: "error: at least 1 argument is required for attach")
     }
     try arguments.requireShell()
-    let finder = try PodFinder(target, arguments)
+    // Two words are a type and a name.
+    let name = arguments.words.dropFirst().first.map { "/" + $0 } ?? ""
+    let finder = try PodFinder(target + name, arguments)
     var verb = AttachVerb(arguments, after: finder.request, container: arguments["container"] ?? "")
     verb.finder = finder
     return verb

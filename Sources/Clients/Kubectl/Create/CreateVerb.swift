@@ -230,7 +230,7 @@ extension APIStatus {
   func about(_ doing: String, _ source: String) -> APIStatus {
     guard code != 0, !source.isEmpty else { return self }
     var copy = self
-    copy.message = "error when \(doing) \"\(source)\": \(message)"
+    copy.message = "error when \(doing) \"\(source == "-" ? "STDIN" : source)\": \(message)"
     return copy
   }
 }

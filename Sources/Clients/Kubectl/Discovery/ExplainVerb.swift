@@ -10,6 +10,9 @@ struct ExplainVerb: KubectlVerb {
   private var field: FieldOutline?
   private var fieldDescription: String?
   private let isRecursive: Bool
+  private var path: [String] = []
+  /// The schema of what is explained, if a CustomResourceDefinition has it.
+  private var customSchema: JSONValue?
 
   init(_ arguments: KubectlArguments) throws(KubectlProblem) {
     guard let word = arguments.words.first else {
@@ -34,6 +37,7 @@ struct ExplainVerb: KubectlVerb {
       }
       fieldDescription = description(of: found)
       field = found
+      self.path.append(name)
     }
   }
 
@@ -41,18 +45,35 @@ struct ExplainVerb: KubectlVerb {
   private var structName: String? { (field ?? kind.root).structName }
 
   private func description(of member: FieldOutline) -> String? {
-    structName.flatMap { Schema.description(of: member.name, in: $0) }
+    Self.schema(of: member.name, in: customSchema)?["description"]?.stringValue
+      ?? structName.flatMap { Schema.description(of: member.name, in: $0) }
   }
 
-  /// Sends a read only to check that a server is reachable.
+  private static func schema(of name: String, in outer: JSONValue?) -> JSONValue? {
+    (outer?["items"] ?? outer?["additionalProperties"] ?? outer)?["properties"]?[name]
+  }
+
+  /// For a built-in kind, the read only checks that a server is reachable.
   mutating func begin(_ io: inout KubectlIO) {
-    io.send(APIRequest(.get, .namespace, name: "kube-system"))
+    io.send(
+      kind.isCustom
+        ? APIRequest(.get, .customResourceDefinition, name: kind.groupResource)
+        : APIRequest(.get, .namespace, name: "kube-system"))
   }
 
   mutating func receive(
     _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
   ) {
     if case .status(let status) = response, status.isTransport { return io.fail(status) }
+    if kind.isCustom, case .object(let definition) = response {
+      let version = definition.fields["spec"]?.items("versions").first {
+        $0.string("name") == kind.version
+      }
+      customSchema = path.reduce(version?["schema"]?["openAPIV3Schema"]) {
+        Self.schema(of: $1, in: $0)
+      }
+      fieldDescription = customSchema?["description"]?.stringValue ?? fieldDescription
+    }
     if !kind.group.isEmpty { io.print("GROUP:      \(kind.group)") }
     io.print("KIND:       \(kind.kind)\nVERSION:    \(kind.version)\n")
     if let field {

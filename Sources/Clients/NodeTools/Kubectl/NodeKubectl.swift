@@ -127,6 +127,9 @@ struct NodeKubectl: NodeProgram {
     let (given, contextName) = (
       try Self.take("--kubeconfig", from: &words), try Self.take("--context", from: &words)
     )
+    if ["HTTPS_PROXY", "https_proxy"].contains(where: { io.call.variables[$0]?.isEmpty == false }) {
+      throw FaultProblem(message: "[orrery] not simulated: a proxy; unset HTTPS_PROXY")
+    }
     let listed = (io.call.variables["KUBECONFIG"] ?? "").split(separator: ":").map(String.init)
     let usual = (io.call.variables["HOME"] ?? "/root") + "/.kube/config"
     let paths = (given.map { [$0] } ?? (listed.isEmpty ? [usual] : listed)).map(io.resolve)

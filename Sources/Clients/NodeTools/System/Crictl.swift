@@ -22,6 +22,8 @@ struct Crictl: NodeProgram {
     let verb = Arguments(io.call.words, common, stopsAtOperand: true)?.operands.first ?? ""
     guard let own = Self.options[verb] else { return io.refuse() }
     guard let arguments = io.options(own + " " + common) else { return }
+    let listings = ["info", "version", "ps", "pods", "images", "image"]
+    if listings.contains(verb), arguments.operands.count > 1 { return io.refuse() }
     for pattern in [arguments["name"], arguments["namespace"]]
     where pattern.map({ "".contains(regex: $0) }) == .some(nil) {
       return io.refuse("the pattern \(pattern ?? "")")

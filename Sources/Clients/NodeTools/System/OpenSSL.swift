@@ -7,6 +7,13 @@ import KubeAPI
 struct OpenSSL: NodeProgram {
   mutating func step(_ io: inout ProgramIO, in world: inout World) {
     if ["req", "genrsa"].contains(io.arguments.first) { return generate(&io, &world) }
+    if io.arguments.count == 3, io.arguments.starts(with: ["rand", "-base64"]),
+      let count = UInt8(io.arguments[2]), count <= 48
+    {
+      var generator = PRNG(seed: world.spec.seed, stream: world.now.microseconds)
+      io.print(Base64.encode((0..<count).map { _ in UInt8(generator.next() & 255) }))
+      return io.exit()
+    }
     var words = io.arguments.dropFirst().map { String($0.drop { $0 == "-" }) }
     var (path, text): (String, String?) = ("<stdin>", io.call.input)
     if let index = words.firstIndex(of: "in"), index + 1 < words.count {

@@ -6,6 +6,9 @@ extension APIServer {
     if let map = object.configMap, map.key.namespace == "kube-system", let old = old?.configMap {
       return Self.gaps(inAddonSettings: map, old: old)
     }
+    if call.request.user.hasPrefix("system:node:") {
+      return ["NodeRestriction is not simulated; a real cluster may refuse this from a kubelet"]
+    }
     if old == nil, object.secret?.type == "kubernetes.io/service-account-token" {
       return [
         "this Secret's token works inside the simulation only; for a client outside it, use "
@@ -58,6 +61,13 @@ extension APIServer {
         gaps.append(
           "Orrery's built-in proxy serves this class; a real cluster needs its controller installed"
         )
+      }
+      if kind == .gateway, let name = object.spec["gatewayClassName"]?.stringValue,
+        cached(.gatewayClass, ObjectKey(name: name)) == nil
+      {
+        gaps.append(
+          "there is no GatewayClass \(name); Orrery's built-in proxy serves this Gateway, "
+            + "but a real cluster would not")
       }
       if kind == .gateway, object.spec["addresses"] != nil {
         gaps.append("spec.addresses has no effect in this simulation")

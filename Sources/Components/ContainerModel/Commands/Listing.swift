@@ -138,8 +138,13 @@ extension Shell {
     return text.first == "+" ? limit + 1 ..< .max : text.first == "-" ? .min..<limit : nil
   }
 
-  /// With tests that all have to hold, and no actions.
-  mutating func find(_ words: [String]) -> Int32? {
+  /// With tests that all have to hold, and at most one `-exec` at the end.
+  mutating func find(_ all: [String]) -> Int32? {
+    let words = Array(all.prefix { $0 != "-exec" })
+    let action = all.dropFirst(words.count + 1).dropLast()
+    guard words == all || !action.isEmpty && [";", "+"].contains(all.last), !action.contains(";")
+    else { return nil }
+    var matches: [String] = []
     guard
       let arguments = Arguments(
         words, "name= iname= path= type= maxdepth= mindepth= size= mmin= print xdev"),
@@ -165,7 +170,14 @@ extension Shell {
           && whole.matches($0) && depth >= least && depth <= most
           && arguments["type"] != (files[resolve($0)] == .directory ? "f" : "d")
       }
-      print(String(lines: found))
+      if action.isEmpty { print(String(lines: found)) } else { matches += found }
+    }
+    if all.last == "+", !matches.isEmpty {
+      push(.invoke(action.flatMap { $0 == "{}" ? matches : [$0] }))
+    } else {
+      for path in matches.reversed() {
+        push(.invoke(action.map { $0.replacing("{}", with: path) }))
+      }
     }
     return status
   }

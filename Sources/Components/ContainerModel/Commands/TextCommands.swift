@@ -5,6 +5,14 @@ import KubeAPI
 extension Shell {
   mutating func textCommand(_ name: String, _ words: [String]) -> Int32? {
     if name == "egrep" { return textCommand("grep", ["grep", "-E"] + words.dropFirst()) }
+    if name == "head", let arguments = Arguments(words, "c="),
+      ["/dev/urandom", "/dev/random"].contains(arguments.operands.joined()),
+      let count = UInt16(arguments["c"] ?? "")
+    {
+      // The seed alone would give every login the same key.
+      var generator = PRNG(seed: container.random(below: .max), stream: now.microseconds)
+      return print(String(lossless: (0..<count).map { _ in UInt8(generator.next() & 255) }))
+    }
     if name == "less" || name == "more", process.isOnNode {
       // The terminal scrolls.
       return textCommand("cat", ["cat"] + words.dropFirst().filter { !["-S", "-R"].contains($0) })

@@ -13,7 +13,7 @@ struct TextFilter {
     "cat": "", "tee": "a|append", "head": "n|lines= c=", "tail": "n|lines= c= -fFq", "wc": "-lwc",
     "grep": "-qcsFnwxohHrRl v|invert-match i|ignore-case E|extended-regexp e= A= B= C= m= color",
     "cut": "d= f= c=", "sort": "-rnuh k= t=", "base64": "d|decode w|wrap=", "tr": "-ds",
-    "uniq": "c",
+    "uniq": "c", "hexdump": "C", "strings": "",
     "sed": "-niEr e=", "awk": "F=", "rev": "", "xargs": "r n= I=", "sha256sum": "",
   ]
 
@@ -27,6 +27,12 @@ struct TextFilter {
     case "sed": return sed(arguments)
     case "awk": return awk(arguments)
     case "rev": return eachLine { String($0.reversed()) }
+    case "hexdump": return arguments.has("C") ? whole { hexdump($0.losslessBytes) } : nil
+    case "strings":
+      return whole { text in
+        let runs = text.losslessBytes.split { !(32..<127).contains($0) }.filter { $0.count >= 4 }
+        return String(lines: runs.map { String(decoding: $0, as: UTF8.self) })
+      }
     case "sort":
       let bounds = (arguments["k"] ?? "1").split(separator: ",").map { Int($0) ?? 0 }
       guard let first = bounds.first, bounds.allSatisfy({ $0 >= max(first, 1) }) else { return nil }
@@ -53,6 +59,28 @@ struct TextFilter {
     case "cat", "tee": return TextFilter { $0 }
     default: return whole { $0 }
     }
+  }
+
+  /// As `hexdump -C` prints it, with a star for repeated rows.
+  private static func hexdump(_ bytes: [UInt8]) -> String {
+    func hex(_ number: Int, _ width: Int) -> String {
+      let digits = String(number, radix: 16)
+      return String(repeating: "0", count: max(width - digits.count, 0)) + digits
+    }
+    var lines: [String] = []
+    for start in stride(from: 0, to: bytes.count, by: 16) {
+      let row = bytes[start...].prefix(16)
+      guard start == 0 || row != bytes[start - 16..<start] else {
+        if lines.last != "*" { lines.append("*") }
+        continue
+      }
+      let halves = [row.prefix(8), row.dropFirst(8)].map {
+        $0.map { hex(Int($0), 2) + " " }.joined().padded(to: -25)
+      }
+      let text = String(decoding: row.map { (32..<127).contains($0) ? $0 : 46 }, as: UTF8.self)
+      lines.append("\(hex(start, 8))  \(halves.joined())|\(text)|")
+    }
+    return String(lines: bytes.isEmpty ? [] : lines + [hex(bytes.count, 8)])
   }
 
   static func whole(_ apply: @escaping (String) -> String?) -> TextFilter {

@@ -78,7 +78,7 @@ public struct TokensController: Controller {
     else { return .usual(response) }
     var copy = secret
     copy.metadata.annotations[Self.accountUID] = account.metadata.uid.text
-    copy.data["token"] = Base64.encode(token.utf8)
+    copy.data["token"] = secret.data["token"] ?? Base64.encode(token.utf8)
     copy.data["namespace"] = Base64.encode(key.key.namespace.utf8)
     copy.data["ca.crt"] = Base64.encode(certificate.utf8)
     context.decide(key, .issuesToken(account: call.target.name))

@@ -115,7 +115,11 @@ extension ClusterSession {
       run.pump(&timeline)
     }
     // Find the pod at once, or what is typed ahead would act as the dashboard's keys.
-    while run.opensTerminal, run.isAwaited, timeline.now < run.startedAt + .seconds(1) {
+    // Plain mode goes on to its next line, so a stream gets time for its first output.
+    let isStreaming = !hasScreen && run.isOnNode && !timeline.isInPast
+    while run.opensTerminal && run.isAwaited || isStreaming && run.isEndless && run.text.isEmpty,
+      timeline.now < run.startedAt + .seconds(1)
+    {
       timeline.advance(to: timeline.now + .milliseconds(5))
       run.pump(&timeline)
     }

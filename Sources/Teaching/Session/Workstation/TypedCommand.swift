@@ -21,6 +21,7 @@ struct TypedCommand {
   let text: String
   let line: ShellLine
   private(set) var route: Route = .shell
+  private let isBare: Bool
 
   private static let filters: Set<String> = [
     "awk", "base64", "cat", "cut", "egrep", "grep", "head", "less", "more", "sed", "sort", "tail",
@@ -29,7 +30,8 @@ struct TypedCommand {
 
   init(_ typed: String, _ settings: LoginSettings) {
     let bare = typed.drop(while: \.isWhitespace).trimmingPrefix("$ ").drop(while: \.isWhitespace)
-    text = (Self.isBareVerb(String(bare), settings) ? "kubectl " : "") + bare
+    isBare = Self.isBareVerb(String(bare), settings)
+    text = (isBare ? "kubectl " : "") + bare
     line = ShellLine(text)
     guard let call = line.calls.first else { return }
     var (words, variables) = (call.words.map { $0 ?? "" }[...], settings.variables)
@@ -49,7 +51,8 @@ struct TypedCommand {
       route = .etcdctl(
         [program] + (program == "etcdctl" ? flags : []) + words.dropFirst(),
         input: call.input)
-    } else if isKubectl, line.isSimple, call.input == nil, variables["KUBECONFIG"] == nil,
+    } else if isKubectl, line.isSimple, call.input == nil,
+      ["KUBECONFIG", "HTTPS_PROXY", "https_proxy"].allSatisfy({ variables[$0] == nil }),
       !KubectlInvocation.needsShell(Array(words))
     {
       route = .kubectl(Array(words))
@@ -75,18 +78,14 @@ struct TypedCommand {
     }
   }
 
-  /// The notice for a well-known program that would otherwise be taken for a verb of kubectl.
+  /// The notice for a first word that is neither a program here nor close to a verb of kubectl.
   var missingTool: String? {
-    guard let words = line.calls.first?.words, words.count > 1, words[0] == "kubectl",
-      let name = words[1]
-    else { return nil }
+    guard isBare, let name = line.calls.first?.words.dropFirst().first ?? nil else { return nil }
     if ["helm", "k9s", "kubectx", "kubens", "stern"].contains(name) {
       return "not simulated: \(name); the real one works with `orrery serve`"
     }
-    let others = [
-      "buildah", "docker", "git", "jq", "kind", "minikube", "nerdctl", "podman", "python", "yq",
-    ]
-    return others.contains(name) ? "not simulated: " + name : nil
+    let isTool = ["git", "jq", "kind", "yq"].contains(name) || !KubectlInvocation.mayBeVerb(name)
+    return isTool ? "\(name): no such command here, or not simulated" : nil
   }
 
   /// Whether it only looks at the cluster, and filters what it sees.
@@ -107,7 +106,8 @@ struct TypedCommand {
   /// Whether it runs until it is interrupted.
   var isEndless: Bool {
     line.calls.map(\.words).contains { words in
-      words.contains { ["-w", "--watch", "--watch-only", "--follow"].contains($0) }
+      if words.first == "timeout" { return false }
+      return words.contains { ["-w", "--watch", "--watch-only", "--follow"].contains($0) }
         && words.contains("get")
         || words.contains("-f") && (words.contains("logs") || words.first == "tail")
         || words.contains("port-forward") && text.last != "&"

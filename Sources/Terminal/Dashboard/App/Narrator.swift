@@ -24,6 +24,8 @@ public struct Narrator {
   private var shellLines: Int = 0
   /// The shell has a line that it has had no time to read.
   private var hasTyped: Bool = false
+  /// How many lines of each endless command have been printed, by its number.
+  private var printed: [Int: Int] = [:]
   /// The state of the whole cluster, as last announced.
   private var condition: String?
   /// What has been printed about the drill.
@@ -53,7 +55,9 @@ public struct Narrator {
   }
 
   private var isBusy: Bool {
-    state.command != nil || state.seek != nil || hasTyped || session.isShellWaiting
+    // A watch goes on beside the next command.
+    let isStreaming = state.command.map { $0.isEndless && printed[$0.number] != nil }
+    return isStreaming == false || state.seek != nil || hasTyped || session.isShellWaiting
   }
 
   /// Whether the simulation should run without waiting, as during a boot or a seek.
@@ -239,11 +243,13 @@ public struct Narrator {
 
   /// Prints a finished command's output unchanged, apart from indentation and empty lines.
   private mutating func answer() {
-    guard let run = state.command, run.isFinished else { return }
-    for line in run.text.split(separator: "\n", omittingEmptySubsequences: false)
-    where !line.isEmpty {
-      sentences.append("  " + line)
+    for run in [state.stream, state.command].compactMap(\.self)
+    where run.isFinished || run.isEndless {
+      let lines = run.text.split(separator: "\n")
+      sentences += lines.dropFirst(printed[run.number] ?? 0).map { "  " + $0 }
+      if run.isEndless || run.number == state.stream?.number { printed[run.number] = lines.count }
     }
+    guard let run = state.command, run.isFinished else { return }
     if run.isOnNode, let ending = run.ending { sentences.append("  (\(ending))") }
     state.run([.closeCommand])
     state.overlays = []
