@@ -20,6 +20,8 @@ HERE = Path(__file__).resolve().parent
 RANDOM = "[bcdfghjklmnpqrstvwxz2456789]"
 # Long values come first, since a random part of one may look like a port or a hash.
 MASKS = [
+    # pod.yaml names a scheduler that does not exist, to stay Pending. Orrery warns about that.
+    (r"(?m)^! Warning: only default-scheduler runs in this simulation.*\n", ""),
     (r"eyJ[\w.-]+", "TOKEN"),
     (r"/\S*(LIVE|MERGED|kubectl-edit)-\d+", r"\1"),
     (r"127\.0\.0\.1:\d+", "SERVER"),
@@ -73,6 +75,8 @@ def compare(results):
         expected = reference[label].pop(0)
         verdict = "identical" if text == expected else "listed" if label in listed else "unexpected"
         counts[verdict] += 1
+        if verdict == "identical" and label in listed:
+            print(label, "is listed in differences.txt, but was identical", flush=True)
         if verdict == "unexpected":
             rows = list(difflib.unified_diff(expected.split("\n"), text.split("\n"), n=0))[2:]
             print(label, *(row for row in rows if row[0] != "@"), sep="\n", flush=True)
