@@ -28,7 +28,8 @@ struct ManualCommand: ParsableCommand {
       ManualPage(markdown: String(cString: orrery_page_text($0)))
     }
     guard let word: String = topic?.lowercased() else {
-      let rows = zip(Self.topics, pages).map { [Self.groups[$0] ?? "", $0, $1.title] }
+      // Scripts read the topic from the first column.
+      let rows = zip(Self.topics, pages).map { [$0, Self.groups[$0] ?? "", $1.title] }
       return print(ManualPage.table(rows))
     }
     let alias = Self.aliases.first { $0.key.hasPrefix(word) }?.value

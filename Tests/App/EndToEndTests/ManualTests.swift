@@ -161,8 +161,8 @@ struct ManualTests {
   }
 
   @Test func theListHasTheReadmesGroups() throws {
-    let listed = try run("orrery manual").output.matches(of: /(?m)^(\w*) +([a-z-]+) {2}/)
-      .flatMap { [$0.1, $0.2] }.filter { !$0.isEmpty }
+    let listed = try run("orrery manual").output.matches(of: /(?m)^([a-z-]+) +(?:(\w+) {2})?/)
+      .flatMap { [$0.2, $0.1] }.compactMap { $0 }
     let rows = Self.text("README.md").matches(of: /\n\| (\w+) \|.*\| (\[.*)/)
     #expect(rows.map(\.1) == ["Start", "Teach", "Practise", "Rehearse", "Reference"])
     #expect(listed == rows.flatMap { [$0.1] + $0.2.matches(of: /\[([a-z-]+)\]/).map(\.1) })
