@@ -46,6 +46,8 @@ public struct ManifestProblem: Error, Sendable, Equatable, CustomStringConvertib
   /// The syntax error as kubectl's go-yaml reports it, with its own line numbering: `line 5: did
   /// not find expected key`.
   public var yamlMessage = ""
+  /// What to do about the likely cause of a syntax error. `message` ends with it.
+  public var remedy: String?
 
   public init(
     _ location: SourceLocation, _ message: String, decoding: DecodingProblem? = nil,

@@ -37,8 +37,9 @@ struct YAMLSyntaxErrors {
       let start: Int = parser.context_mark.place.line
       message += " \(context)" + (start < place.line ? " that began in line \(start)" : "")
     }
-    if let hint: String = Self.hint(lines.prefix(place.line).suffix(2)) { message += "; " + hint }
-    var found: ManifestProblem = problem(place, message)
+    let remedy = Self.hint(lines.prefix(place.line).suffix(2))
+    var found: ManifestProblem = problem(place, message + (remedy.map { "; " + $0 } ?? ""))
+    found.remedy = remedy
     // go-yaml counts lines from 0, except in the scanner's errors.
     let line: Int = min(parser.problem_mark.line, lines.count - 1)
     found.yamlMessage =

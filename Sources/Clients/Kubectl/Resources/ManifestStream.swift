@@ -35,7 +35,8 @@ struct ManifestStream {
         let why =
           Self.jsonMessage(index == 0 ? document : [])
           ?? "error converting YAML to JSON: " + parser + Self.goYAMLMessage(error)
-        return problems.add(.words("error parsing \(file): \(why)"))
+        let remedy = error.remedy.map { "\n[orrery] " + $0 } ?? ""
+        return problems.add(.words("error parsing \(file): \(why)\(remedy)"))
       }
     }
     if let refusal { problems.add(.words("error parsing \(file): \(refusal)")) }

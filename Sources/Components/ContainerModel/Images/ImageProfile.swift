@@ -211,9 +211,9 @@ final class ImageProgram: Sendable {
 }
 
 extension JSONValue {
-  /// A list that is written as words separated by spaces, in one string or several.
+  /// A list that is written as words separated by spaces or commas, in one string or several.
   package func words(_ key: String) -> [String] {
-    ([string(key)] + strings(key)).flatMap { $0.utf8.split(separator: UInt8(ascii: " ")) }
+    ([string(key)] + strings(key)).flatMap { $0.utf8.split { $0 <= 32 || $0 == UInt8(ascii: ",") } }
       .map { String(Substring($0)) }
   }
 }
