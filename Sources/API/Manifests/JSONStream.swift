@@ -15,6 +15,14 @@ public enum JSONStream {
     return nil
   }
 
+  /// The first syntax error of a file, for its user.
+  public static func problem(in bytes: [UInt8], file: String) -> ManifestProblem? {
+    guard let error = error(in: bytes) else { return nil }
+    let remedy = bytes.starts(with: "```".utf8) ? "; remove the Markdown code fence" : ""
+    return ManifestProblem(
+      SourceLocation(file: file, line: error.line, column: error.column), error.message + remedy)
+  }
+
   /// Splits the text before each top-level object but the first.
   static func parts(of bytes: [UInt8]) -> [ArraySlice<UInt8>] {
     var starts: [Int] = []

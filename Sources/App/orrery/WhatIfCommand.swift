@@ -109,6 +109,7 @@ struct WhatIfCommand: ParsableCommand {
     do throws(ManifestProblem) {
       let bytes = try ManifestReader.bytes(path: baseline)
       if let json = try? JSONParser.parse(bytes), check.allow(json) { return check }
+      if let problem = JSONStream.problem(in: bytes, file: baseline) { throw problem }
     } catch {
       Failure.badInput(error.description)
     }
