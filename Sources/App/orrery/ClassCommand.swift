@@ -119,6 +119,8 @@ struct ClassCommand: ParsableCommand {
     }
 
     private func open() throws -> Teacher {
+      var given = folder.map(ClassFolder.init) ?? (resume ? .latest : nil)
+      if resume, given?.exists == true { try given?.useCopiesOfFiles() }
       let lesson = try lesson()
       if lesson == nil { _ = Self.start(from: files, asksFirst: !plain) }
       // A seat is given files, and has no folders to look in.
@@ -126,7 +128,6 @@ struct ClassCommand: ParsableCommand {
         ManifestReader.paths($0, isRecursive: false)
       }
       .map(Paths.canonical)
-      var given = folder.map(ClassFolder.init) ?? (resume ? .latest : nil)
       guard given != nil || !resume else { throw ClassProblem("--resume: no class is saved") }
       let earlier = given?.exists == true ? given : nil
       if let folder, earlier == nil, Paths.names(in: folder).contains(where: { $0 != "lost+found" })

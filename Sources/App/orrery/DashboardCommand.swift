@@ -48,10 +48,7 @@ struct DashboardCommand: ParsableCommand {
 
   func run() { run(lesson: nil, answers: nil) }
 
-  func run(
-    lesson: LessonPlayer?, answers: AnswersFile?,
-    drill: (player: DrillPlayer, results: DrillResultsFile)? = nil
-  ) {
+  func run(lesson: LessonPlayer?, answers: AnswersFile?, drill: DrillStart? = nil) {
     // Everything is checked before the terminal is touched.
     let (user, cast) = (UserFiles(configurationPath: display.config), display.cast)
     if plain, cast != nil { Failure.badInput("--cast records the screen, and --plain has none") }
@@ -70,8 +67,9 @@ struct DashboardCommand: ParsableCommand {
       ?? start.continuedSession(options.session) ?? ClusterSession(options.session)
     // With --answers, progress comes from that file, because learners may share an account.
     if answers == nil { session.lessonProgress = .saved }
-    if let drill { session.play(drill.player) }
-    start.drillResults = drill?.results
+    start.drill = drill
+    let drillNotices = start.drill?.open(in: &session)
+    start.notices += drillNotices ?? []
     // The ports are those of the cluster that is shown first.
     var shown = session
     if serve, let lesson { shown.play(lesson) }
@@ -108,7 +106,7 @@ struct DashboardCommand: ParsableCommand {
     loop.saveProgress = { LessonProgress.save(from: $0, to: $1) }
     loop.run(on: terminal) { DispatchTime.now().uptimeNanoseconds / 1000 }
     terminal.close()
-    let problem = [loop.finishCast(), loop.answers?.update(nil)].compactMap { $0 }.first
+    let problem = [loop.finishCast(), loop.answers?.update([])].compactMap { $0 }.first
     loop.files.end(loop.state.session, served, resumeCommand: resumeCommand)
     if let problem { Failure.badInput(problem) }
     Terminal.reraisePendingSignal()

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Basics
+import FileAccess
 import Lessons
 import Manifests
 import Session
@@ -24,6 +25,8 @@ struct DrillCommand: ParsableCommand {
   @Option(help: "1 to 3. Level 3 has two causes.") var level: Int?
   @Option(help: "Picks the drill, the names and the victim. Default: random, or 1 with --check.")
   var seed: UInt64?
+  @Flag(help: "Continue the drill or exam that you left, with the time that it had left.")
+  var resume: Bool = false
   @Flag(help: "List the drills, with your progress.") var list: Bool = false
   @Option(
     name: .customLong("exam"),
@@ -61,6 +64,11 @@ struct DrillCommand: ParsableCommand {
     try require(
       curriculum == nil || drill == nil && topic == nil && level == nil && !tasks,
       "a mock exam chooses its own questions")
+    try require(
+      !resume
+        || drill == nil && topic == nil && level == nil && seed == nil && exam == nil
+          && answers == nil && !(list || check || tasks),
+      "--resume continues the saved drill as it was; it takes --plain, --serve and display options")
     try require(minutes == nil || exam != nil, "--minutes needs --exam")
     try require(!all || check && exam == nil, "--all needs --check, and cannot go with --exam")
     try require(
@@ -73,6 +81,10 @@ struct DrillCommand: ParsableCommand {
 
   func run() throws {
     do {
+      if resume {
+        let saver = try DrillSaver(resumingIn: .state)
+        return try open(DrillStart(results: DrillResultsFile(saver.resultsPath), saver: saver))
+      }
       let pool: [DrillSource] = try matchingDrills()
       guard (1...pool.count).contains(exam ?? 1) else {
         Failure.badInput("--exam \(exam ?? 0): expected 1 to \(pool.count), the drills that match")
@@ -153,15 +165,30 @@ struct DrillCommand: ParsableCommand {
     }
     // A mistake in a later drill of a teacher's file must not surface in the middle of an exam.
     for source in drills where drill != nil { _ = try Drill(source, seed: first) }
-    if !plain { Console.attachKeyboard() }
-    var dashboard: DashboardCommand = try DashboardCommand.parse([])
-    (dashboard.plain, dashboard.display) = (plain, display)
-    (dashboard.serve, dashboard.gateway) = (serve, gateway)
-    var player: DrillPlayer = try DrillPlayer(
-      drills, seed: first,
-      examSeconds: exam.map { (minutes ?? (curriculum == nil ? $0 * 6 : Curriculum.minutes)) * 60 },
-      opensAt: serve ? ClusterSession.present : nil)
+    var plan = DrillPlan(drills, seed: first)
+    let isBuiltIn = try drill.map { name in
+      try DrillLibrary().drills.contains { $0.id == name.lowercased() }
+    }
+    if isBuiltIn == false { plan.file = drill.map(Paths.canonical) }
+    plan.examSeconds = exam.map {
+      (minutes ?? (curriculum == nil ? $0 * 6 : Curriculum.minutes)) * 60
+    }
+    plan.curriculum = curriculum?.name
+    var player = try DrillPlayer(
+      drills, seed: first, examSeconds: plan.examSeconds,
+      clock: serve ? .opening(at: ClusterSession.present) : .usual)
     player.curriculum = curriculum
-    dashboard.run(lesson: nil, answers: nil, drill: (player, file))
+    let saver = DrillSaver(in: .state, resultsPath: answers)
+    try open(DrillStart(new: (player, plan), results: file, saver: saver))
+  }
+
+  private func open(_ start: DrillStart) throws {
+    if !plain { Console.attachKeyboard() }
+    var dashboard = try DashboardCommand.parse([])
+    dashboard.plain = plain
+    dashboard.display = display
+    dashboard.serve = serve
+    dashboard.gateway = gateway
+    dashboard.run(lesson: nil, answers: nil, drill: start)
   }
 }

@@ -51,6 +51,8 @@ struct GradeCommand: ParsableCommand {
       guard !ClassFolder(file).exists else {
         let learners: [ClassFolder.Marks]
         do { learners = try ClassFolder(file).marks() } catch { Failure.badInput("\(error)") }
+        // Without the copies, the originals may still do.
+        do { try ClassFolder(file).useCopiesOfFiles() } catch { Failure.warn("\(error)") }
         for learner in learners {
           do throws(ManifestProblem) {
             let results: [DrillResult] = try learner.results()

@@ -28,12 +28,12 @@ struct SessionStart {
   let manifestSteps: Int
   private(set) var savedRun: SavedRun?
   var outputs: OutputPaths
-  var drillResults: DrillResultsFile?
+  var drill: DrillStart?
   private var earlier: EarlierWork?
   private let source: ScenarioSource?
   private var recordFile: OutputFile?
   /// What the user should be told once the session is open.
-  private(set) var notices: [String] = []
+  var notices: [String] = []
 
   var continues: Bool { earlier != nil }
 
@@ -158,7 +158,8 @@ struct SessionStart {
   func sessionFiles(_ served: OpenGateways?) -> SessionFiles {
     var files = SessionFiles()
     files.inputPaths = inputPaths
-    files.drillResults = drillResults
+    files.drillResults = drill?.results
+    files.drillSaver = drill?.saver
     files.saver = RunSaver(
       in: .state, continuing: savedRun,
       keepsOriginals: savedRun != nil && earlier?.isIntact == false)

@@ -15,6 +15,9 @@ public struct NodeLogin: Sendable, Equatable {
   public var hasEditor: Bool
   /// The files that the client brings along, by path.
   public var files: StringMap = StringMap()
+  /// The paths that stand for the user's own files. The client delivers what a command asks about
+  /// them, and looks after everything that the command writes.
+  public var sharedPaths: [String] = []
   /// The command is known only to look at the cluster.
   public var isReading: Bool = false
 

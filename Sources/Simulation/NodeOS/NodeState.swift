@@ -12,6 +12,7 @@ package struct NodeState: Sendable {
     case typed(TerminalInput, terminal: UInt64)
     case programOutput(ProgramOutput, PodMachine.ProgramCaller)
     case response(NetworkResponse, PodMachine.Caller)
+    case files(FileDelivery)
     case timer
   }
 
@@ -49,7 +50,7 @@ package struct NodeState: Sendable {
       }
       let hasStarted = shells?.logIn(
         running: login.command, terminal: login.terminal, isTTY: login.isTTY,
-        continues: name == NodeLogin.workstation)
+        continues: name == NodeLogin.workstation, sharing: login.sharedPaths)
       guard hasStarted == true else {
         let text = "ssh: \(name) has too many processes\n"
         return [
@@ -61,6 +62,7 @@ package struct NodeState: Sendable {
     case .programOutput(let output, let caller): shells?.deliver(output, to: caller)
     case .response(let response, let caller):
       shells?.deliver(response, to: caller, at: time.monotonic)
+    case .files(let delivery): disks[node: name].receive(delivery, at: time.wall)
     case .timer: break
     }
     let actions = shells?.run(disks: &disks, at: time) ?? []

@@ -6,9 +6,10 @@ public struct FileStatus {
 
   /// Nil if nothing is there; `errno` then says why.
   public init?(_ path: String) {
-    guard !HostFiles.isSealed else {
+    let copy = HostFiles.isSealed ? HostFiles.bytes(at: path) : HostFiles.copy(ofMissing: path)
+    guard !HostFiles.isSealed, copy == nil else {
       errno = ENOENT
-      guard let bytes = HostFiles.bytes(at: path) else { return nil }
+      guard let bytes = copy else { return nil }
       (info.st_mode, info.st_size) = (S_IFREG, off_t(bytes.count))
       return
     }

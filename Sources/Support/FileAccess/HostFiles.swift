@@ -7,6 +7,7 @@ import Synchronization
 /// snapshots that it has saved since. They are in memory.
 public enum HostFiles {
   private static let kept: Mutex<[String: [UInt8]]?> = Mutex(nil)
+  private static let copies: Mutex<[String: [UInt8]]> = Mutex([:])
   private static let limit: Int = 16 << 20
 
   /// There is no way back.
@@ -16,7 +17,18 @@ public enum HostFiles {
 
   public static var isSealed: Bool { kept.withLock { $0 != nil } }
 
+  /// Lets these copies be read in place of the originals that this machine lacks.
+  public static func fallBack(on files: [String: [UInt8]]) {
+    copies.withLock { $0.merge(files.map { (key($0.key), $0.value) }) { $1 } }
+  }
+
   static func bytes(at path: String) -> [UInt8]? { kept.withLock { $0?[key(path)] } }
+
+  static func copy(ofMissing path: String) -> [UInt8]? {
+    guard path.hasPrefix("/"), let bytes = copies.withLock({ $0.isEmpty ? nil : $0[key(path)] })
+    else { return nil }
+    return access(path, R_OK) == 0 ? nil : bytes
+  }
 
   static func store(_ bytes: [UInt8], at path: String) throws(FileProblem) {
     let fits = kept.withLock { files in

@@ -11,6 +11,7 @@ public enum InputFile {
       guard let bytes = HostFiles.bytes(at: path) else { throw FileProblem(path, code: ENOENT) }
       return bytes
     }
+    if let copy = HostFiles.copy(ofMissing: path) { return copy }
     let status = FileStatus(path)
     guard path == "-" || status != nil else { throw FileProblem(path) }
     let file: Descriptor = try Descriptor(

@@ -30,6 +30,15 @@ public struct OutputFile: Sendable {
     if case .new = try destination() { _ = try stage(beside: path) }
   }
 
+  /// Creates a folder for outputs, with its parents.
+  public static func createFolder(_ path: String) throws(FileProblem) {
+    guard FileStatus(path)?.isFolder != true else { return }
+    try HostFiles.requireHost(for: path)
+    let parent = Paths.folder(of: path)
+    if parent != path { try createFolder(parent) }
+    guard mkdir(path, 0o777) == 0 else { throw FileProblem(path) }
+  }
+
   public func write(_ text: String) throws(FileProblem) { try write(Array(text.utf8)) }
 
   /// Writes the whole file, or leaves the old one untouched. A replaced file keeps its mode,

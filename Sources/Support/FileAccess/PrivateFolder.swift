@@ -4,6 +4,8 @@ import Platform
 public struct PrivateFolder: Sendable {
   public let path: String
 
+  private static let largestFile: Int = 64 << 20
+
   public init(_ path: String) { self.path = path }
 
   /// `$XDG_STATE_HOME/orrery`, which holds the command history and the saved runs.
@@ -11,15 +13,52 @@ public struct PrivateFolder: Sendable {
     PrivateFolder(Paths.userFolder("XDG_STATE_HOME", fallback: ".local/state"))
   }
 
-  /// The text of a file; nil if it is missing or unreadable.
-  public func read(_ name: String) -> String? { try? InputFile.text(Paths.join(path, name)) }
+  public func has(_ name: String) -> Bool { FileStatus(Paths.join(path, name)) != nil }
 
-  /// Replaces a file as a whole. A symbolic link in its place is replaced, not followed.
+  /// The text of a file; nil if it is missing, or cannot be read whole.
+  public func read(_ name: String) -> String? {
+    let bytes = try? InputFile.read(Paths.join(path, name), limit: Self.largestFile)
+    return bytes.flatMap { String(validating: $0, as: UTF8.self) }
+  }
+
+  /// Replaces a file as a whole. One that `read` cannot read is set aside first. A symbolic link in
+  /// its place is replaced, not followed.
   public func write(_ text: String, as name: String) throws(FileProblem) {
+    if FileStatus(Paths.join(path, name))?.isRegular == true, read(name) == nil {
+      try setAside(name)
+    }
+    try write(Array(text.utf8), to: Paths.join(path, name))
+  }
+
+  /// Writes a file that replaces no other: `name`, or else `name-2` and so on. Returns its path.
+  @discardableResult
+  public func keep(_ bytes: [UInt8], as name: String) throws(FileProblem) -> String {
+    let target = unusedPath(name)
+    try write(bytes, to: target)
+    return target
+  }
+
+  /// Renames a file that could not be opened, so that nothing overwrites it. Returns its new path.
+  @discardableResult
+  public func setAside(_ name: String) throws(FileProblem) -> String {
+    let (old, new) = (Paths.join(path, name), unusedPath(name + ".damaged"))
+    try HostFiles.requireHost(for: old)
+    guard rename(old, new) == 0 else { throw FileProblem(old) }
+    return new
+  }
+
+  private func unusedPath(_ name: String) -> String {
+    var (unused, number) = (name, 1)
+    while has(unused) {
+      number += 1
+      unused = "\(name)-\(number)"
+    }
+    return Paths.join(path, unused)
+  }
+
+  private func write(_ bytes: [UInt8], to target: String) throws(FileProblem) {
     try create()
-    let target: String = Paths.join(path, name)
-    try TemporaryFile(in: path, mode: 0o600, for: target)
-      .commit(Array(text.utf8), to: target, shown: target)
+    try TemporaryFile(in: path, mode: 0o600, for: target).commit(bytes, to: target, shown: target)
   }
 
   public func create() throws(FileProblem) {

@@ -67,6 +67,10 @@ public struct ClusterSession: Sendable {
   var givenInputs: Int = 0
   package internal(set) var guide: Guide?
   var lessonPlayback: LessonPlayback?
+  /// The answers of the lesson that was left last.
+  var concludedAnswers: AnswerSheet?
+  /// What could not be opened of the saved work, until someone has taken note.
+  var losses: [WorkLoss] = []
   var drillPlayback: DrillPlayback?
   public var lessonProgress: LessonProgress = LessonProgress()
   /// Whether the timeline starts at a lesson scene, and so lacks the inputs since power-on.
@@ -100,6 +104,10 @@ public struct ClusterSession: Sendable {
   var kubectlContext: KubectlContext = KubectlContext()
   /// Nil in a class, where a learner reaches nothing outside the simulation.
   package var user: UserMachine? = HostFiles.isSealed ? nil : UserMachine()
+  /// When the user's writes were last saved, in real time, and what was said then. Nil until their
+  /// first command, so that opening a recording writes nothing.
+  var lastSave: (at: UInt64, notes: [FileNote])?
+  var home: HomeFolder = HomeFolder()
   var seenKubeconfig: String?
   /// The lines of a here-document that has not ended yet.
   package internal(set) var openDocument: String?
@@ -158,6 +166,7 @@ public struct ClusterSession: Sendable {
   /// next key.
   public var isBusy: Bool {
     isRunning || isBooting || seek != nil || (command?.isAwaited ?? false) || isShellWaiting
+      || lesson?.isJudging == true
   }
 
   /// Whether time is paused or slower than real time, so that millisecond-scale events are visible.

@@ -118,7 +118,7 @@ extension ClusterSession {
     case .listFiles(let prefix):
       let own = workstationFiles.files(in: loginSettings.directory).map(\.baseName)
         .filter { $0.hasPrefix(prefix) && $0.first != "." }
-      let others = user == nil ? [] : PathCompletion.manifests(beginning: prefix)
+      let others = user?.manifests(beginning: prefix, in: loginSettings.directory) ?? []
       emit(.listedFiles(Set(own + others).sorted()))
     }
   }

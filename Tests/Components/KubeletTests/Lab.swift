@@ -142,7 +142,7 @@ final class Lab {
             ? NetworkResponse(.connected(Page()), name: service.name, addresses: ["10.96.0.9"])
             : NetworkResponse(.unknownName, name: service.name)
           post(.runtime(.response(outbound.caller, response), epoch: runtimeEpoch), after: .zero)
-        case .served, .output, .closed, .call: break
+        case .served, .output, .closed, .call, .lineEffect: break
         case .note(let note): notes.append(note.message)
         case .because: break
         }

@@ -94,9 +94,9 @@ import Testing
       }
     }
     player.look(at: timeline.world)
-    let second = try player.openNext(leaving: timeline, at: nil)
+    let second = try player.openNext(leaving: timeline)
     player.end(.gaveUp, on: second, changes: [])
-    let again = try player.openNext(leaving: second, at: nil)
+    let again = try player.openNext(leaving: second)
     #expect(player.index == 0 && again.world.digest() == timeline.world.digest() && !player.hasNext)
     #expect(player.finalResults.map(\.credit) == [0, 50])
     #expect(
@@ -106,7 +106,8 @@ import Testing
 
   @Test func aServedDrillOpensAtTheGivenTime() throws {
     let present = try #require(Timestamp(rfc3339: "2031-05-01T12:00:00Z"))
-    let player = try DrillPlayer([drill().source], seed: 1, examSeconds: nil, opensAt: present)
+    let player = try DrillPlayer(
+      [drill().source], seed: 1, examSeconds: nil, clock: .opening(at: present))
     #expect(abs((player.incident.timeline.world.wallClock - present).microseconds) < 5_000_000)
   }
 

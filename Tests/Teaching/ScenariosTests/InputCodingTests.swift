@@ -1,4 +1,5 @@
 import Basics
+import ContainerModel
 import Engine
 import Etcd
 import KubeAPI
@@ -107,8 +108,20 @@ struct InputCodingTests {
         {
           var login = NodeLogin(host: "b", terminal: 1 << 40)
           (login.files["/root/a.yaml"], login.isReading) = ("a: b\n", true)
+          login.sharedPaths = ["/root", "/tmp/a"]
           return login
         }()),
+      .files(
+        {
+          var twin = Twin(.file, size: 3)
+          (twin.digest, twin.owner) = (.max, .backedUp)
+          var delivery = FileDelivery([
+            .init("/root/a", twin, .text("\0\u{10FEFF}\n"), mode: 0o755),
+            .init("/root/b", Twin(.listed), .unchanged), .init("/root/c", nil, .twin),
+          ])
+          (delivery.settlesWrites, delivery.home) = (true, 7)
+          return delivery
+        }()), .files(FileDelivery()),
       .terminal(7, .edited("a: b\n")), .terminal(7, .edited(nil)),
       .load(Load(ObjectReference(.service, ObjectKey(namespace: "c", name: "d")), rate: 0)),
       .request(

@@ -136,8 +136,7 @@ struct CommandLineTests {
     defer { try? FileManager.default.removeItem(atPath: path) }
     var desk = Desk()
     try "deployment.apps/web\n".write(toFile: path, atomically: false, encoding: .utf8)
-    desk.enter("delete deploy web > \(path)")
-    #expect(desk.state.notice?.text.hasSuffix("use >| to replace it") == true)
+    #expect(desk.enter("delete deploy web > \(path)").contains("use >| to replace it"))
     #expect(desk.deployments.count == 2)
     desk.enter("get deploy absent >| \(path)")
     #expect(try String(contentsOfFile: path, encoding: .utf8) == "deployment.apps/web\n")

@@ -1,4 +1,5 @@
 import Engine
+import FileAccess
 import Foundation
 import TerminalCore
 import Testing
@@ -37,6 +38,11 @@ struct Desk {
     width = 80
     height = 24
     loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
+    // What a test writes at the workstation must not land in the repository.
+    let start = NSTemporaryDirectory() + "/orrery-desk-\(getpid())"
+    loop.edit {
+      $0.session.user = UserMachine(folder: start, state: PrivateFolder(start + "-state"))
+    }
     frame()
   }
 

@@ -10,7 +10,9 @@ struct PlainShellTests {
     var options = AppState.Options()
     options.spec = ClusterSpec(masters: 1, workers: 1)
     options.isPaused = true
-    var narrator = Narrator(AppState(options))
+    var state = AppState(options)
+    state.session.user = nil
+    var narrator = Narrator(state)
     for line in script.split(separator: "\n") { narrator.submit(String(line)) }
     var said: [String] = []
     for turn in UInt64(1)...20_000 where !narrator.isStill {

@@ -28,11 +28,11 @@ struct Editor: NodeProgram {
       }
       guard !files.isUnknown(path) else { return io.refuse("the contents of \(name)") }
     }
-    guard let terminal = io.call.terminal,
+    guard let terminal = io.call.client,
       original != nil || world.edit(files[path] ?? "", named: path.baseName, onTerminal: terminal)
     else {
       return io.fail(
-        "\(program): this terminal has no editor; use the dashboard's node shell, `sed -i` or redirection"
+        "\(program): this terminal has no editor; use `sed -i` or redirection"
       )
     }
     original = original ?? files[path] ?? ""

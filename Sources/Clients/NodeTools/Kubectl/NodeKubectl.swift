@@ -187,11 +187,11 @@ struct NodeKubectl: NodeProgram {
   ) {
     guard let draft = invocation.draft else { return }
     let path = edited?.path ?? "/tmp/kubectl-edit-\(world.now.microseconds / 1000).yaml"
-    guard let terminal = io.call.terminal,
+    guard let terminal = io.call.client,
       isEditing || world.edit(draft, named: path.baseName, onTerminal: terminal)
     else {
       return invocation.dropDraft(
-        "this terminal has no editor; use the dashboard's node shell, or `kubectl patch`")
+        "this terminal has no editor; use `kubectl patch`")
     }
     let answer = world.takeEdited(onTerminal: terminal)
     isEditing = answer == nil

@@ -17,8 +17,11 @@ struct ShellFiles: KubectlFiles {
 
   func bytes(at path: String) throws(ManifestProblem) -> [UInt8] {
     if path == "-" || path == "/dev/stdin" { return Array(call.input.utf8) }
-    if let text = files[absolute(path)] { return Array(text.utf8) }
     let location = SourceLocation(file: path)
+    if let text = files[absolute(path)] {
+      guard text.isEmpty, files.isUnknown(absolute(path)) else { return text.losslessBytes }
+      throw ManifestProblem(location, "the contents of this file are not simulated")
+    }
     guard !exists(path) else { throw ManifestProblem(location, "is a directory; expected a file") }
     throw ManifestProblem(location, "the path \"\(path)\" does not exist", kind: .missingFile)
   }

@@ -15,6 +15,7 @@ struct Diff: NodeProgram {
       guard let text = files[path] else {
         return io.fail("diff: \(name): No such file or directory", code: 2)
       }
+      if files.isUnknown(path) { return io.refuse("the contents of \(name)") }
       texts.append(text.lines)
     }
     if arguments.has("q"), texts[0] != texts[1] {

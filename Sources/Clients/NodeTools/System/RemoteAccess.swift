@@ -48,12 +48,9 @@ struct SecureCopy: NodeProgram {
         return io.fail("scp: \(path): not a regular file")
       }
       let time = world.wallClock(of: target.host)
-      let files = source.files(below: NodeFiles.resolve("..", in: path)).filter {
-        $0.path.isWithin(path)
-      }
-      // The operating system's own files are not listed.
-      let single = source[path].map { [(path: path, size: Int64($0.utf8.count))] } ?? []
-      for file in files.isEmpty ? single : files {
+      for file in source.size(of: path).map({ [(path: path, size: $0)] })
+        ?? source.files(below: path)
+      {
         let copy = destination + file.path.dropFirst(path.count)
         if let problem = world[filesOf: target.host].spaceProblem(copy) {
           return io.fail("scp: \(copy): \(problem)")
@@ -109,7 +106,7 @@ struct RemoteCommand: NodeProgram {
     }
     let login = NodeLogin(
       host: world.hosts[host].name, terminal: world.unusedTerminal, command: command, isTTY: isTTY,
-      hasEditor: io.call.terminal.map(world.hasEditor) == true)
+      hasEditor: io.call.client.map(world.hasEditor) == true)
     do { try world.carryOut(.ssh(login)) } catch { return io.fail(error.message, code: 255) }
     relay = TerminalRelay(
       login.terminal, typedAt: isTTY ? io.call.inputTerminal : nil, input: input, &world)

@@ -49,7 +49,7 @@ extension Shell {
   /// The path of a file that was mounted or written, if the command names one.
   private func script(at name: String) -> String? {
     let folders = name.contains("/") ? [""] : ["/usr/local/bin/", "/usr/bin/", "/bin/"]
-    return folders.map { resolve($0 + name) }.first { files[$0].file?.text != nil }
+    return folders.map { resolve($0 + name) }.first { files.loaded($0).file?.text != nil }
   }
 
   /// Nil if the program, or this use of it, is not simulated.
@@ -292,6 +292,7 @@ extension Shell {
       // The target may be this very process.
       container.processes[process.id] = process
       container.signal(id, signal, at: now)
+      effect = .changedProcesses
       guard let survivor = container.processes[process.id] else {
         process.traps = StringMap()
         exit(128 + (Signal.number(of: signal) ?? 0))

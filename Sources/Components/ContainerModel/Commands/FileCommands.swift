@@ -203,7 +203,7 @@ extension Shell {
       if !isRename, let problem = files.spaceProblem(to + suffix) {
         return cannot(arguments.program, "create", to + suffix, problem)
       }
-      let copied: FileEntry = files[from + suffix]
+      let copied: FileEntry = files.loaded(from + suffix)
       let (attributes, isNew) = (
         files.attributes(of: from + suffix), files[to + suffix] != .directory
       )

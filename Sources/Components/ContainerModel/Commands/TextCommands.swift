@@ -71,7 +71,7 @@ extension Shell {
     let program = arguments.program
     var (texts, failure): ([(name: String, text: String)], Int32) = ([], 0)
     for name in names {
-      let entry = files[resolve(name)]
+      let entry = files.loaded(resolve(name))
       if program == "cat",
         let file = entry.file ?? (entry == .unknown ? read(name, for: program) : nil),
         file.text == nil
@@ -259,7 +259,7 @@ extension Shell {
   {
     var followers: [Frame] = []
     for name in names {
-      let file = files[resolve(name)].file ?? read(name, for: "tail")
+      let file = files.loaded(resolve(name)).file ?? read(name, for: "tail")
       print(filter.apply(file?.text ?? "") ?? "")
       guard file != nil || arguments.has("F") else { continue }
       followers.append(.follow(path: resolve(name), offset: file?.size ?? 0, poll: now))
@@ -272,7 +272,7 @@ extension Shell {
 
   /// A write in this pod wakes the follower. Only volumes that other pods can write are polled.
   mutating func follow(_ path: String, from offset: Int64, poll: Tick?) -> Bool {
-    let file: File = files[path].file ?? File("")
+    let file: File = files.loaded(path).file ?? File("")
     guard file.size != offset || hasPassed(poll) else { return false }
     let isShared: Bool = files.mount(of: path)?.isPersistent == true
     push(.follow(path: path, offset: file.size, poll: isShared ? now + .seconds(1) : nil))

@@ -62,7 +62,7 @@ extension Shell {
     if flags.contains("c") {
       startShell(
         name, .invoke(["eval", first]), rest.count > 1 ? Array(rest.dropFirst()) : [name], flags)
-    } else if let script: String = files[resolve(first)].file?.text {
+    } else if let script: String = files.loaded(resolve(first)).file?.text {
       startShell(name, .invoke(["eval", script]), Array(rest), flags)
     } else if files[resolve(first)] == .missing {
       return fail("\(name): can't open '\(first)': \(FileSystem.notFound)", status: 2)

@@ -18,13 +18,18 @@ public struct NodeFiles: Sendable {
   }
 
   /// A file's text; nil if there is no such file. It is empty if only the size is known.
-  public subscript(path: String) -> String? { entry(at: path)?.file.map { $0.text ?? "" } }
+  public subscript(path: String) -> String? { loaded(path)?.file.map { $0.text ?? "" } }
+
+  /// Nil if there is no such file.
+  public func size(of path: String) -> Int64? { entry(at: path)?.file?.size }
+
+  public func mode(of path: String) -> UInt16 { tree.attributes[path]?.mode ?? 0o644 }
 
   public func isDirectory(_ path: String) -> Bool { entry(at: path) == .directory }
 
   /// Whether a real node may have something at this path that the text does not show.
   public func isUnknown(_ path: String) -> Bool {
-    guard let entry = entry(at: path) else {
+    guard let entry = loaded(path) else {
       return NodeImage.profile.unlisted.contains(where: path.hasPrefix)
         || !NodeImage.isListed(path) && ImageLibrary.shared.unlisted.contains(where: path.isWithin)
     }
@@ -38,16 +43,27 @@ public struct NodeFiles: Sendable {
     tree.entry(at: path) ?? NodeImage.profile.files.entry(at: path)
   }
 
-  public func exists(_ path: String) -> Bool { self[path] != nil || isDirectory(path) }
+  private func loaded(_ path: String) -> FileEntry? {
+    tree.loadedEntry(at: path) ?? entry(at: path)
+  }
+
+  public func exists(_ path: String) -> Bool { entry(at: path) ?? .missing != .missing }
 
   /// The files at any depth below a folder, in order.
   public func files(below folder: String) -> [(path: String, size: Int64)] {
-    tree.descendants(of: folder).compactMap { path, entry in entry.file.map { (path, $0.size) } }
+    tree.shared.need(.names, of: folder)
+    return tree.descendants(of: folder).compactMap { path, entry in
+      if entry == .directory { tree.shared.need(.names, of: path) }
+      return entry.file.map { (path, $0.size) }
+    }
   }
 
   /// The files directly in a folder, in order.
   public func files(in folder: String) -> [String] {
-    files(below: folder).map(\.path).filter { Self.resolve("..", in: $0) == folder }
+    tree.shared.need(.names, of: folder)
+    return tree.descendants(of: folder).filter { path, entry in
+      entry.file != nil && Self.resolve("..", in: path) == folder
+    }.map(\.key)
   }
 
   /// The manifests in a folder; nil if it is none.

@@ -15,6 +15,10 @@ public struct ProgramCall: Sendable {
   public let terminal: UInt64?
   /// The terminal that standard input comes from, if any.
   public var inputTerminal: UInt64?
+  /// The terminal of the login, wherever the streams go. Its client may have an editor.
+  public var client: UInt64?
+  /// See `NodeLogin.sharedPaths`.
+  public var sharedPaths: [String] = []
   /// Set if the caller is a container: its pod, and the files that the program may need.
   public var pod: (key: ObjectKey, ip: String, files: NodeFiles)?
 }
@@ -105,6 +109,8 @@ extension Shell {
       words: words, variables: variables, directory: process.directory, input: text,
       terminal: isShown && console?.isTTY == true ? console?.terminals.first : nil)
     if process.streams[0] == .terminal { call.inputTerminal = console?.terminals.first }
+    call.client = console?.terminals.first
+    call.sharedPaths = process.sharedPaths
     if !process.isOnNode {
       guard let copy = podFiles(for: words) else { return true }
       let metadata = container.setup.metadata
@@ -216,7 +222,8 @@ extension PodMachine {
   ///
   /// - Parameter continues: it starts with the settings of the last such shell.
   public mutating func logIn(
-    running command: String, terminal: UInt64, isTTY: Bool, continues: Bool = false
+    running command: String, terminal: UInt64, isTTY: Bool, continues: Bool = false,
+    sharing paths: [String] = []
   ) -> Bool {
     guard let sshd = containers.first, sshd.processes.count < Limits.processes else { return false }
     let own: Frame = command.isEmpty ? .showPrompt(pending: "") : .invoke(["eval", command])
@@ -225,6 +232,7 @@ extension PodMachine {
       console: Console(isTTY: isTTY, terminals: [terminal], isClosed: !isTTY && !command.isEmpty))
     containers[0].processes.modify(id) {
       ($0.isOnNode, $0.directory, $0.isLogin, $0.isBash) = (true, "/root", continues, true)
+      $0.sharedPaths = paths
       $0.variables = [
         "HOME": "/root", "HOSTNAME": sshd.setup.hostname, "PATH": ContainerSetup.defaultPath,
         "SHELL": "/bin/bash", "TERM": "xterm", "TMPDIR": "/tmp", "USER": "root",
@@ -242,7 +250,7 @@ extension PodMachine {
     containers.first?.lastLogin.map {
       LoginSettings(
         directory: $0.directory, variables: $0.variables,
-        names: $0.aliases.entries.map(\.key) + $0.functions.sortedKeys)
+        names: $0.aliases.entries.map(\.key) + $0.functions.sortedKeys, status: $0.status)
     } ?? LoginSettings()
   }
 }
@@ -253,6 +261,8 @@ public struct LoginSettings: Sendable {
   public var variables: StringMap = StringMap()
   /// Its aliases and functions.
   public var names: [String] = []
+  /// The exit code of its last command.
+  public var status: Int32 = 0
 
   /// Whether the shell knows a command of this name.
   public func knows(_ name: String) -> Bool {

@@ -34,6 +34,7 @@ struct FileTree: Sendable {
   var version: Int = 0
   /// The entries that do not just mark a deleted path.
   private(set) var count: Int = 0
+  var shared: SharedFiles = SharedFiles()
 
   init(isComplete: Bool = true) { self.isComplete = isComplete }
 
@@ -46,7 +47,8 @@ struct FileTree: Sendable {
   }
 
   func entry(at path: String) -> FileEntry? {
-    descendants(of: path).contains { $0.value != .missing } ? .directory : entries[path]
+    shared.need(.status, of: path)
+    return descendants(of: path).contains { $0.value != .missing } ? .directory : entries[path]
   }
 
   /// Never refuses: a command asks `spaceProblem` first.
@@ -54,11 +56,13 @@ struct FileTree: Sendable {
   /// - Parameter image: the files beneath this tree, which a deleted path must go on hiding.
   mutating func set(_ entry: FileEntry, at path: String, over image: FileTree? = nil) {
     version += 1
+    shared.need(entry.file == nil ? .status : .digest, of: path)
     let below = entry == .missing ? descendants(of: path).map(\.key) : []
     for changed in below + [path] {
       if entries[changed] ?? .missing != .missing { count -= 1 }
       entries[changed] = entry
       if entry == .missing { attributes[changed] = nil } else { count += 1 }
+      if shared.watch != nil, shared.writes[changed] == nil { shared.writes[changed] = .other }
     }
     guard entries.count > count + Limits.files else { return }
     for (deleted, entry) in entries
@@ -70,7 +74,7 @@ struct FileTree: Sendable {
   /// Why nothing can be created at this path.
   func spaceProblem(_ path: String) -> String? {
     guard path.utf8.count <= Limits.pathBytes else { return "File name too long" }
-    return count >= Limits.files && entries[path] ?? .missing == .missing
+    return count >= Limits.files + shared.count && entries[path] ?? .missing == .missing
       ? "No space left on device" : nil
   }
 }
@@ -153,6 +157,11 @@ struct FileSystem {
     }
   }
 
+  /// The entry, for a caller that uses a file's text.
+  func loaded(_ path: String) -> FileEntry {
+    (isOnNode ? layer.loadedEntry(at: path) : nil) ?? self[path]
+  }
+
   private var imageFiles: FileTree { image?.files ?? ImageLibrary.shared.commonFiles }
 
   func locate(_ path: String) -> (tree: FileTree, path: String) {
@@ -189,6 +198,7 @@ struct FileSystem {
       descendant.dropFirst(folder.count).split(separator: "/").first.map(String.init)
     }
     let (tree, inner) = locate(path)
+    tree.shared.need(.names, of: inner)
     let others: [String] =
       mounts.map(\.path).filter { $0.isWithin(path) } + imageFiles.descendants(of: path).map(\.key)
     let names: [String] =
@@ -226,7 +236,7 @@ struct FileSystem {
   }
 
   mutating func append(_ text: String, to path: String) {
-    guard let file: File = self[path].file else { return }
+    guard let file: File = loaded(path).file else { return }
     // Dropping half at a time keeps appending cheap.
     let limit =
       isOnNode

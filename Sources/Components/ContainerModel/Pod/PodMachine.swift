@@ -21,6 +21,7 @@ public struct PodMachine: Sendable {
     case finished(token: UInt64, ContainerOutput)
     case request(Caller, NetworkRequest)
     case call(ProgramCaller, ProgramCall)
+    case effect(LineEffect)
     case output(terminal: UInt64, [UInt8], isError: Bool)
     case closed(terminal: UInt64, code: Int32)
   }

@@ -75,7 +75,9 @@ extension PodMachine {
     var shell: Shell = Shell(
       container: consume container, volumes: volumes, process: process, time: time,
       takenPorts: taken, neighbors: neighbors)
+    let version = shell.container.version
     let hasProgressed: Bool = shell.run()
+    if hasProgressed, let effect = shell.effect(since: version) { actions.append(.effect(effect)) }
     if shell.process.frames.isEmpty {
       shell.rememberSettings()
       shell.container.reap(id, status: shell.process.status)
@@ -194,6 +196,6 @@ extension PodMachine {
     }
     guard let wakeTime, containers.allSatisfy({ $0.pausedUntil == nil }) else { return nil }
     copy.advance(to: HostTime(monotonic: wakeTime, wall: .powerOn + (wakeTime - Tick.zero)))
-    return copy.actions.first
+    return copy.actions.first { if case .effect = $0 { false } else { true } }
   }
 }

@@ -50,6 +50,14 @@ extension PodMachine {
     )
   }
 
+  /// Whether a shell on this terminal waits for its next line.
+  public func isAtPrompt(terminal: UInt64) -> Bool {
+    guard let (index, id) = session(of: terminal) else { return false }
+    return containers[index].processes.values.contains {
+      $0.session == id && $0.frames.last?.isPrompt == true
+    }
+  }
+
   public mutating func receive(_ input: TerminalInput, from terminal: UInt64, at time: HostTime) {
     guard let (index, id) = session(of: terminal),
       var console = containers[index].sessions[id]?.console

@@ -14,6 +14,7 @@ struct Shell {
   let neighbors: [ContainerInstance]
   var requests: [NetworkRequest] = []
   var calls: [(number: Int, call: ProgramCall)] = []
+  var effect: LineEffect?
   /// The process ends after this step. After an error, an interactive shell goes on.
   var ending: (status: Int32, isError: Bool)?
 
@@ -43,7 +44,7 @@ struct Shell {
     while container.steps < end {
       runTraps()
       guard let frame: Frame = process.frames.popLast() else { break }
-      guard step(frame) || ending != nil else {
+      guard attempt(frame) || ending != nil else {
         process.frames.append(frame)
         break
       }
@@ -54,6 +55,19 @@ struct Shell {
     }
     if hasProgressed { runTraps() }
     return hasProgressed
+  }
+
+  /// Takes a step, unless it has to wait. It also waits for the user's files that it lacks.
+  private mutating func attempt(_ frame: Frame) -> Bool {
+    guard !process.sharedPaths.isEmpty else { return step(frame) }
+    let (before, node) = (self, container.setup.podSpec.nodeName)
+    volumes[node: node].beginStep(sharing: process.sharedPaths)
+    let hasProgressed = step(frame)
+    let lacking = volumes[node: node].endStep()
+    guard !lacking.isEmpty else { return hasProgressed }
+    self = before
+    volumes[node: node].request(lacking)
+    return false
   }
 
   private mutating func endIfDue() {

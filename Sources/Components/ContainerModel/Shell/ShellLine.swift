@@ -10,14 +10,9 @@ package struct ShellLine: Sendable {
     package var input: String?
   }
 
-  package struct Output: Sendable {
-    package let path: String
-    /// Written as `>`, and not as `>|` or `>>`.
-    package let isGuarded: Bool
-  }
-
   package private(set) var calls: [Call] = []
-  package private(set) var outputs: [Output] = []
+  /// It sends some output to a file.
+  package private(set) var isRedirected: Bool = false
   /// Every word that could name a file.
   package private(set) var names: [String] = []
   /// It is one call, with nothing to expand or redirect.
@@ -92,7 +87,8 @@ package struct ShellLine: Sendable {
       case .hereDocument, .hereString: input = text
       case .read: names += text.map { [$0] } ?? []
       case .write, .overwrite, .append:
-        outputs += text.map { [Output(path: $0, isGuarded: redirect.kind == .write)] } ?? []
+        names += text.map { [$0] } ?? []
+        isRedirected = true
       case .duplicate: break
       }
       if input == nil || redirects.count > 1 { isSimple = false }

@@ -20,6 +20,8 @@ struct ShellProcess: Sendable {
   var isScripted: Bool = false
   /// It is a shell on the workstation, which hands its settings on to the next.
   var isLogin: Bool = false
+  /// See `NodeLogin.sharedPaths`.
+  var sharedPaths: [String] = []
   /// `$0`, `$1` and so on.
   var arguments: [String] = ["sh"]
   /// The output of the current command's substitutions.

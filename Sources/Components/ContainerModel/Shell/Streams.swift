@@ -27,6 +27,7 @@ extension Shell {
         container.layer = newValue.layer
       }
       container.version += 1
+      effect = .changedFiles
     }
   }
 
@@ -113,6 +114,23 @@ extension Shell {
     return .file(path, isOnNode: process.isOnNode)
   }
 
+  /// Opens the target of `>`, `>|` or `>>`. For the user's own files, `noclobber` is always on.
+  private mutating func open(_ name: String, by kind: Redirect.Kind) -> Stream? {
+    let path = resolve(name)
+    let exists = files[path].file != nil
+    let isGuarded = kind == .write && files.layer.isGuarded(path)
+    guard !exists || !isGuarded else {
+      fail("bash: \(name): cannot overwrite a file of yours; use >| to replace it")
+      return nil
+    }
+    let context = "sh: \(isBusyBox ? "can't" : "cannot") create \(name)"
+    let stream = open(name, appends: kind == .append, context: context)
+    if case .file? = stream, kind != .append, !isGuarded, !process.sharedPaths.isEmpty {
+      files.layer.shared.writes[path] = .replaced
+    }
+    return stream
+  }
+
   /// Sets a file's time, and the owner of a new one.
   mutating func touch(_ path: String, isNew: Bool = false) {
     var attributes = files.attributes(of: path)
@@ -128,7 +146,7 @@ extension Shell {
 
   /// A file that `program` reads; nil after reporting that there is none.
   mutating func read(_ name: String, for program: String) -> File? {
-    switch files[resolve(name)] {
+    switch files.loaded(resolve(name)) {
     case .file(let file):
       guard files.allows(4, resolve(name)) else {
         fail("\(program): \(isBusyBox ? "can't open '\(name)'" : name): Permission denied")
@@ -171,10 +189,7 @@ extension Shell {
         } else {
           stream = Int(target).map { process.streams[$0] } ?? .null
         }
-      case .write, .overwrite, .append:
-        stream = open(
-          target, appends: redirect.kind == .append,
-          context: "sh: \(isBusyBox ? "can't" : "cannot") create \(target)")
+      case .write, .overwrite, .append: stream = open(target, by: redirect.kind)
       case .read, .hereDocument, .hereString:
         if isPermanent { assume("exec with redirected input") }
         guard let text: String = redirect.kind == .read ? contents(of: target, for: "sh") : target

@@ -70,6 +70,7 @@ public enum RuntimeEffect: ComponentEffect {
   indirect case outbound(OutboundRequest)
   /// A shell that has changed its root to the node's starts one of the node's programs.
   indirect case call(PodMachine.ProgramCaller, ProgramCall)
+  case lineEffect(LineEffect)
   /// The answer to an `InboundRequest`.
   case served(Page)
   case output(terminal: UInt64, [UInt8], isError: Bool)

@@ -106,6 +106,7 @@ extension ContainerRuntime {
     case .output(let terminal, let bytes, let isError):
       effects.append(.output(terminal: terminal, bytes, isError: isError))
     case .closed(let terminal, let code): effects.append(.closed(terminal: terminal, code: code))
+    case .effect(let effect): effects.append(.lineEffect(effect))
     case .call(let caller, let call): effects.append(.call(caller, call))
     case .request(let caller, let request):
       let ip: String = containers[caller.container]?.config.setup.podIP ?? ""

@@ -6,6 +6,8 @@ enum Limits {
   static let openingSeconds: Int32 = 120
   /// Each of a seat's files on disk.
   static let savedFile: Int = 8 << 20
+  /// The files that a seat may have set aside while the server runs.
+  static let copies: Int = 10
   /// An upload, a paste or an edit.
   static let text: Int = 256 << 10
   static let nodeFile: Int = 64 << 10

@@ -10,6 +10,8 @@ struct Packet {
     /// From the seat: JSON for its page, a `SeatStatus`, a picture for the teacher, and a file whose
     /// first byte is its index in `Coursework.Files.names`.
     case page, status, picture, file
+    /// From the seat: a `Coursework.Copy`.
+    case copy
   }
 
   let kind: Kind

@@ -11,7 +11,9 @@ extension ClusterSession {
 
   /// Changes with everything that must be saved at once: a scene, a vote or a result.
   var shape: [Int] {
-    let scene = lesson.map { [$0.index, $0.phase.hashValue, $0.choice ?? -1, $0.hintsShown] }
+    let scene = lesson.map {
+      [$0.index, $0.phase.hashValue, $0.choice ?? -1, $0.hintsShown, $0.solved.count]
+    }
     let drill = drill.map { [$0.index, $0.results.count, $0.hintsShown] }
     return (scene ?? drill ?? []) + [timeline.branchCount, setup == nil ? 0 : 1]
   }

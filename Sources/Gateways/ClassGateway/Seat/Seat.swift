@@ -72,6 +72,7 @@ public struct Seat {
       page.base = loop.currentTheme.base
       _ = loop.turn(on: page, clock: Self.now)
     } else {
+      loop.edit { $0.updateSession { $0.concludeTask() } }
       save()
       page.receive(within: -1)
     }
@@ -149,7 +150,7 @@ public struct Seat {
         say("Only the teacher runs the class", isProblem: true)
       }
     }
-    if work.hasLeftLesson(loop.state.session) { change { try $0.returnFromLesson(in: &$1) } }
+    if work.hasLeftLesson(loop.state.session) { change { $0.returnFromLesson(in: &$1) } }
     performEffects()
     followEditor()
   }
@@ -158,6 +159,7 @@ public struct Seat {
     var files = saved
     loop.edit { files = $0.save(&work) }
     (savedAt, isChanged, savedShape) = (Self.now(), false, loop.state.session.shape)
+    for copy in work.takeCopies() { page.send(Packet(.copy, copy.json)) }
     for (index, (_, part)) in Coursework.Files.names.enumerated()
     where files[keyPath: part] != saved[keyPath: part] {
       if files[keyPath: part].utf8.count < Limits.savedFile {

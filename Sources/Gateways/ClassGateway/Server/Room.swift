@@ -19,6 +19,9 @@ final class Room {
     /// How often in a row the seat has ended before it had opened its work.
     var failedStarts: Int = 0
     var exits: [UInt64] = []
+    var copies: Int = 0
+    /// Its files must stay as they are, because a copy of one could not be made.
+    var isReadOnly: Bool = false
   }
 
   let writer: ClassWriter = ClassWriter()
@@ -167,10 +170,11 @@ final class Room {
     }
     // Work that stops the seat each time it is opened is set aside. The marks are in other files.
     if desk.failedStarts >= 3, !files.work.isEmpty {
-      writer.write(files.work, as: "work-damaged.json", in: folder.folder(ofSeat: seat))
+      make(Coursework.Copy(name: Coursework.Files.workName), forSeat: seat, desk)
       files.work = ""
       desk.page?.send(.notice(text: "Your saved cluster cannot be opened, so this is a new one."))
     }
+    if let problem = folder.problem(ofSeat: seat) { desk.page?.send(.notice(text: problem + ".")) }
     desk.failedStarts += 1
     (desk.process, desk.isDrawing) = (process, false)
     process.onPacket = { self.receive($0, fromSeat: seat, desk) }
@@ -192,12 +196,26 @@ final class Room {
     case .page: desk.page?.send(packet.body)
     case .picture where watch?.seat == seat: picture = packet.body
     case .status: SeatStatus(json: packet.body).map { note($0, of: seat, desk) }
-    case .file:
+    case .copy: Coursework.Copy(json: packet.body).map { make($0, forSeat: seat, desk) }
+    case .file where !desk.isReadOnly:
       guard let index = packet.body.first, index < Coursework.Files.names.count else { return }
       writer.write(
         String(decoding: packet.body.dropFirst(), as: UTF8.self),
         as: Coursework.Files.names[Int(index)].name, in: folder.folder(ofSeat: seat))
     default: break
+    }
+  }
+
+  private func make(_ copy: Coursework.Copy, forSeat seat: Int, _ desk: Desk) {
+    guard Coursework.Files.names.contains(where: { $0.name == copy.name }) else { return }
+    desk.copies += 1
+    do {
+      guard desk.copies <= Limits.copies else { throw ClassProblem("too many files are damaged") }
+      let text = writer.read(copy.name, in: folder.folder(ofSeat: seat))
+      try folder.make(copy, of: text, forSeat: seat)
+    } catch {
+      desk.isReadOnly = true
+      desk.page?.send(.notice(text: "Your work is no longer saved: \(error)."))
     }
   }
 

@@ -36,6 +36,8 @@ public final class Teacher {
   private var saved: Coursework.Files
   private var savedAt: UInt64 = 0
   private var shape: [Int] = []
+  /// Why the teacher's files must stay as they are.
+  private var unsaved: String?
   private var stage: Stage = Stage()
   /// The scene that a new lesson starts the class at.
   private var opening: Assignment?
@@ -65,7 +67,9 @@ public final class Teacher {
     let (session, problem) = work.resume()
     var state = AppState(options, session: session)
     state.enterClass()
-    if let problem { state.announce(problem, isProblem: true) }
+    if let problem = folder.problem(ofSeat: ClassFolder.teacher) ?? problem {
+      state.announce(problem, isProblem: true)
+    }
     if let opening, state.change(&work, { try $0.take(opening, in: &$1) }) {
       do { try assign(opening) } catch { state.announce("\(error)", isProblem: true) }
     }
@@ -77,7 +81,7 @@ public final class Teacher {
   public func close(_ state: AppState) -> String? {
     var state = state
     save(&state)
-    return server.close()
+    return server.close() ?? unsaved
   }
 
   var roster: Roster { server.inRoom { $0.roster() } ?? Roster() }
@@ -85,7 +89,7 @@ public final class Teacher {
   /// Keeps the phones and the class's folder in step with the teacher's dashboard.
   func follow(_ state: inout AppState) {
     if work.hasLeftLesson(state.session) {
-      state.change(&work) { try $0.returnFromLesson(in: &$1) }
+      state.change(&work) { $0.returnFromLesson(in: &$1) }
     }
     guard state.session.shape != shape || Seat.now() - savedAt > 1_000_000 else { return }
     save(&state)
@@ -101,7 +105,15 @@ public final class Teacher {
 
   private func save(_ state: inout AppState) {
     let files = state.save(&work)
-    for (name, part) in Coursework.Files.names where files[keyPath: part] != saved[keyPath: part] {
+    for copy in work.takeCopies() {
+      let text = server.writer.read(copy.name, in: folder.folder(ofSeat: ClassFolder.teacher))
+      do { try folder.make(copy, of: text, forSeat: ClassFolder.teacher) } catch {
+        unsaved = "your own work is not being saved: \(error)"
+        state.announce(unsaved ?? "", isProblem: true)
+      }
+    }
+    for (name, part) in Coursework.Files.names
+    where unsaved == nil && files[keyPath: part] != saved[keyPath: part] {
       server.writer.write(
         files[keyPath: part], as: name, in: folder.folder(ofSeat: ClassFolder.teacher))
     }

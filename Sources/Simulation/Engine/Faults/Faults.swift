@@ -19,6 +19,9 @@ extension World {
     case .load(let load): try setLoad(load)
     case .terminal(let id, let input): send(input, toTerminal: id)
     case .ssh(let login): try logIn(login)
+    case .files(let delivery):
+      open(workstation)
+      step(node: workstation, .files(delivery))
     case .kill(let host, let name):
       let process = try process(name, on: host)
       let note = Note(.input, nil, .process(name, host: host, .killed))

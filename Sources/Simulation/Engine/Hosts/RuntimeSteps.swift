@@ -51,6 +51,7 @@ extension World {
       case .outbound(let request): requests.append(request)
       case .call(let caller, let call):
         startProgram(call, for: caller, on: processes[id].host, isInPod: true)
+      case .lineEffect(let effect): report(effect, on: nil)
       case .served(let page): served = page
       case .output(let terminal, let bytes, let isError):
         terminals.modify(terminal) { $0.append(TerminalChunk(bytes: bytes, isError: isError)) }

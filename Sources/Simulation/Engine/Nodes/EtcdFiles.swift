@@ -74,7 +74,7 @@ extension World {
   /// The bytes that a file stands for; nil if there is no such file.
   package func etcdDatabase(at path: String, on host: HostID) -> [UInt8]? {
     guard let text = self[filesOf: host][path] else { return nil }
-    guard let number = EtcdFiles.number(in: text) else { return Array(text.utf8) }
+    guard let number = EtcdFiles.number(in: text) else { return text.losslessBytes }
     var state: AppliedState?
     switch etcd.files.contents[number] {
     case .snapshot(let bytes)?: return bytes
@@ -127,7 +127,7 @@ extension World {
   }
 
   private func databases(on host: HostID) -> [(path: String, number: UInt64)] {
-    let files = self[filesOf: host]
+    let files = self[filesOf: host].withoutRequests
     return files.files(below: "/").compactMap { file in
       EtcdFiles.number(in: files[file.path]).map { (file.path, $0) }
     }

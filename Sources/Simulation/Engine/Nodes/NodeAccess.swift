@@ -104,7 +104,9 @@ extension World {
   /// `systemctl daemon-reload`.
   package mutating func reloadUnits(on host: HostID) {
     let unit = self[systemOf: host].kubeletUnit()
+    if let old = nodes[host]?.loadedUnit, !old.isEmpty, old != unit {
+      report(.changedCluster, on: host)
+    }
     nodes.modify(host) { $0.loadedUnit = unit }
   }
-
 }

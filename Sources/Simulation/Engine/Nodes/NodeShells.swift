@@ -85,6 +85,7 @@ extension World {
         terminals.modify(terminal) { $0.append(TerminalChunk(bytes: bytes, isError: isError)) }
       case .closed(let terminal, let code): terminals.modify(terminal) { $0.exitCode = code }
       case .call(let caller, let call): startProgram(call, for: caller, on: host, isInPod: false)
+      case .effect(let effect): report(effect, on: host)
       case .request(let caller, let request): requests.append((caller, request))
       case .exited, .outOfMemory, .changed, .finished: break
       }
@@ -156,7 +157,10 @@ extension World {
       programs.modify(host) { io.answer = $0.answers.remove(at: index).line }
     }
     if run.program == nil { io.refuse() }
-    if io.output.exitCode == nil { run.program?.step(&io, in: &self) }
+    guard io.output.exitCode != nil || attempt(&run, &io) else {
+      run.due = now + .milliseconds(10)
+      return true
+    }
     for other in nodes.sortedKeys { noticeFiles(on: other) }
     (run.due, run.output) = (now + max(io.pause, .milliseconds(1)), ProgramOutput())
     guard !io.output.isEmpty else { return true }
@@ -169,5 +173,19 @@ extension World {
       return true
     }
     return io.output.exitCode == nil
+  }
+
+  /// Takes a step of a program. False if it lacked some of the user's files, and was undone.
+  private mutating func attempt(_ run: inout RunningProgram, _ io: inout ProgramIO) -> Bool {
+    let (host, paths) = (io.host, run.call.sharedPaths)
+    let before = paths.isEmpty ? nil : (self, run)
+    if before != nil { self[filesOf: host].beginStep(sharing: paths) }
+    reportingEffects(on: run.isInPod ? nil : host) { run.program?.step(&io, in: &$0) }
+    guard let before else { return true }
+    let lacking = self[filesOf: host].endStep()
+    guard !lacking.isEmpty else { return true }
+    (self, run) = before
+    self[filesOf: host].request(lacking)
+    return false
   }
 }

@@ -86,6 +86,12 @@ extension World {
     return id
   }
 
+  /// Whether a shell on a machine waits for its next line.
+  package func isAtPrompt(_ id: UInt64) -> Bool {
+    guard case .login(let host, _)? = terminals[id]?.path else { return false }
+    return nodes[host]?.shells?.isAtPrompt(terminal: id) == true
+  }
+
   package func hasEditor(_ id: UInt64) -> Bool { terminals[id]?.hasEditor == true }
 
   /// Passes a terminal's input on, with what was typed ahead, until `inner` is nil again.

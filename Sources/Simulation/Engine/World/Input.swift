@@ -1,4 +1,5 @@
 import Basics
+import ContainerModel
 import Etcd
 import KubeAPI
 import SimulationKernel
@@ -18,6 +19,8 @@ public enum Input: Sendable {
   indirect case terminal(UInt64, TerminalInput)
   /// Opens a shell on a machine. `terminal` inputs type into it.
   indirect case ssh(NodeLogin)
+  /// What the workstation is told about the user's files.
+  indirect case files(FileDelivery)
   /// A process is killed once; its supervisor starts it again.
   case kill(host: String, process: String)
   /// Connects an external client to the etcd member on a host. `apply` returns the client's ID.
@@ -64,6 +67,7 @@ extension World {
   public mutating func apply(_ input: Input) throws(FaultProblem) -> UInt64? {
     let input = input.canonical
     let before = trace.total
+    inputCount += 1
     let answer = try carryOut(input)
     // An input without a trace record, such as a read, cannot be a cause and is not kept.
     for entry in trace.after(TraceID(before)) where entry.record.note.kind == .input {

@@ -41,6 +41,11 @@ public struct World: Sendable {
   /// All inputs in order, each with its trace record.
   public internal(set) var recordedInputs = PersistentLog<RecordedInput>()
 
+  /// How many inputs have been applied, with or without a record.
+  package internal(set) var inputCount: Int = 0
+  /// What the lines that the user typed in shells have done. Nothing in the simulation reads them.
+  package internal(set) var lineEffects: PersistentLog<ReportedEffect> = PersistentLog()
+
   package var wheel = TimingWheel<Delivery>()
   package var etcd: EtcdCluster = EtcdCluster()
   package var api: APIConnections = APIConnections()

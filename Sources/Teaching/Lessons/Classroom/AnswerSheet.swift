@@ -36,6 +36,8 @@ public struct AnswerSheet: Sendable {
     var prediction: Int?
     var attempt: Attempt?
     var sawSolution: Bool = false
+    /// The task was judged before the scene was played, so a prediction may still follow.
+    var isUnplayed: Bool = false
     /// The scene as the learner saw it, and the text of the chosen option. Nil in older files.
     var title: String?
     var digest: String?
@@ -68,26 +70,28 @@ public struct AnswerSheet: Sendable {
     }
   }
 
-  /// Keeps the first prediction, made before the answer was seen, and the latest attempt.
-  mutating func record(
-    _ scene: Scene, at index: Int, prediction: Int?, work: Timeline?, from start: World
-  ) {
-    let option = prediction.flatMap { scene.prediction?.options[$0] }
-    var entry: Entry =
-      scenes[index]
-      ?? Entry(prediction: prediction, title: scene.title, digest: scene.digest, option: option)
-    if let work {
-      let end: Tick = min(work.now, start.now + Self.longestAttempt)
-      // A branch with another etcd topology has unrelated event counts, so avoid an underflow.
-      let actions: [(input: Input, at: Span, events: UInt64)] = work.inputs
-        .filter { $0.at >= start.now && $0.at <= end && $0.events <= work.world.events }
-        .map { ($0.input, $0.at - start.now, $0.events - min($0.events, start.events)) }
-      entry.attempt = Attempt(
-        actions: actions, duration: max(end - start.now, .zero),
-        engineRevision: Recording.engineRevision)
-    }
+  /// Keeps the first prediction, made before the answer was seen.
+  mutating func record(prediction: Int?, on scene: Scene, at index: Int) {
+    var entry = scenes[index] ?? Entry(isUnplayed: true, title: scene.title, digest: scene.digest)
+    guard entry.isUnplayed else { return }
+    entry.isUnplayed = false
+    entry.prediction = prediction
+    entry.option = prediction.flatMap { scene.prediction?.options[$0] }
     scenes[index] = entry
+  }
 
+  /// Keeps the latest attempt.
+  mutating func record(_ work: Timeline, on scene: Scene, at index: Int, from start: World) {
+    var entry = scenes[index] ?? Entry(isUnplayed: true, title: scene.title, digest: scene.digest)
+    let end = min(work.now, start.now + Self.longestAttempt)
+    // A branch with another etcd topology has unrelated event counts, so avoid an underflow.
+    let actions: [(input: Input, at: Span, events: UInt64)] = work.inputs
+      .filter { $0.at >= start.now && $0.at <= end && $0.events <= work.world.events }
+      .map { ($0.input, $0.at - start.now, $0.events - min($0.events, start.events)) }
+    entry.attempt = Attempt(
+      actions: actions, duration: max(end - start.now, .zero),
+      engineRevision: Recording.engineRevision)
+    scenes[index] = entry
   }
 
   /// Merges in a later sheet of the same lesson and seed. Returns whether this sheet changed.
@@ -96,10 +100,12 @@ public struct AnswerSheet: Sendable {
     var isChanged: Bool = false
     for (index, new) in later.scenes {
       let old: Entry? = scenes[index]
-      var entry: Entry = old ?? new
-      entry.attempt = new.attempt ?? entry.attempt
+      var entry: Entry = old?.isUnplayed == false ? old ?? new : new
+      entry.attempt = new.attempt ?? old?.attempt
       entry.sawSolution = entry.sawSolution || new.sawSolution
-      if entry.attempt !== old?.attempt || entry.sawSolution != old?.sawSolution {
+      if entry.attempt !== old?.attempt || entry.sawSolution != old?.sawSolution
+        || entry.prediction != old?.prediction
+      {
         isChanged = true
       }
       scenes[index] = entry

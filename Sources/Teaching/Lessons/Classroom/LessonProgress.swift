@@ -13,11 +13,17 @@ public struct LessonProgress: Sendable, Equatable {
 
   private var places: [String: Place] = [:]
 
-  /// Reads lines such as `4 started 2,3 L10`, and skips any others.
+  /// Lines that could not be read, which are written back as they are.
+  private var otherLines: String = ""
+
+  /// Reads lines such as `4 started 2,3 L10`.
   public init(text: String = "") {
     for line in text.split(separator: "\n") {
       let fields: [Substring] = line.split(separator: " ", maxSplits: 3)
-      guard fields.count == 4, let scene: Int = Self.index(fields[0]) else { continue }
+      guard fields.count == 4, let scene: Int = Self.index(fields[0]) else {
+        otherLines += line + "\n"
+        continue
+      }
       places[String(fields[3])] = Place(
         scene: scene, solved: Set(fields[2].split(separator: ",").compactMap(Self.index)),
         isFinished: fields[1] == "finished")
@@ -29,7 +35,7 @@ public struct LessonProgress: Sendable, Equatable {
       let solved: String = place.solved.sorted().map { String($0 + 1) }.joined(separator: ",")
       let stage: String = place.isFinished ? "finished" : "started"
       return "\(place.scene + 1) \(stage) \(solved.isEmpty ? "-" : solved) \(key)\n"
-    }.joined()
+    }.joined() + otherLines
   }
 
   public subscript(lesson: Lesson) -> Place? { places[Self.key(lesson)] }

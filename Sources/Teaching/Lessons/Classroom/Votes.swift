@@ -1,7 +1,9 @@
 /// In a class, the vote that the server accepted is the prediction.
 extension AnswerSheet {
   /// The scenes that were played, with the option that had been chosen.
-  package var predictions: [Int: Int?] { scenes.mapValues(\.prediction) }
+  package var predictions: [Int: Int?] {
+    scenes.filter { !$0.value.isUnplayed }.mapValues(\.prediction)
+  }
 
   /// - Parameter votes: the options by scene.
   package mutating func replacePredictions(by votes: [Int: Int], in lesson: Lesson) {

@@ -44,6 +44,8 @@ public struct DrillJudge: Sendable {
       ? 0 : own.count(where: \.holds) * 100 / max(own.count, 1)
   }
 
+  mutating func takeVerdicts(of later: DrillJudge) { verdicts = later.verdicts }
+
   func isDue(at now: Tick) -> Bool { lastLook.map { now >= $0 + .seconds(1) } ?? true }
 
   mutating func look(at world: World, _ state: ScriptState) {

@@ -46,25 +46,44 @@ public struct DrillPlayer: Sendable {
   private var spent: UInt64 = 0
   private var countedTo: UInt64?
 
+  /// How long a cluster may take to act on the changes that are handed in.
+  private static let settlingLimit: Span = .seconds(60)
+
+  /// How a drill's cluster sets its clock.
+  public enum Clock: Sendable {
+    case usual
+    /// It says this when the drill opens.
+    case opening(at: Timestamp)
+    case poweredOn(at: Timestamp)
+  }
+
   /// - Parameters:
   ///   - drills: not empty.
-  ///   - opensAt: what the cluster's clock should say when the drill opens.
-  public init(_ drills: [DrillSource], seed: UInt64, examSeconds: Int?, opensAt: Timestamp? = nil)
-    throws(ManifestProblem)
-  {
-    (self.drills, self.seed, self.examSeconds) = (drills, seed, examSeconds)
-    incident = try Self.open(drills[0], seed: seed, at: opensAt)
+  ///   - results: of the drills that have ended, if the series is continued.
+  public init(
+    _ drills: [DrillSource], seed: UInt64, examSeconds: Int?, at index: Int = 0,
+    after results: [DrillResult] = [], clock: Clock = .usual
+  ) throws(ManifestProblem) {
+    self.drills = drills
+    self.seed = seed
+    self.examSeconds = examSeconds
+    self.index = index
+    self.results = results
+    incident = try Self.open(drills[index], seed: seed &+ UInt64(index), clock)
     judge = incident.judge
   }
 
-  private static func open(_ source: DrillSource, seed: UInt64, at time: Timestamp?)
+  private static func open(_ source: DrillSource, seed: UInt64, _ clock: Clock)
     throws(ManifestProblem) -> Incident
   {
-    let incident: Incident = try Incident(Drill(source, seed: seed))
-    guard let time else { return incident }
-    // Only a first run tells how long the setup and the breakage take.
-    let start: Timestamp = time + (Tick.zero - incident.timeline.now)
-    return try Incident(Drill(source, seed: seed, startTime: start.truncatedToSeconds))
+    switch clock {
+    case .usual: return try Incident(Drill(source, seed: seed))
+    case .poweredOn(let time): return try Incident(Drill(source, seed: seed, startTime: time))
+    case .opening(let time):
+      // Only a first run tells how long the setup and the breakage take.
+      let start = try time + (Tick.zero - open(source, seed: seed, .usual).timeline.now)
+      return try open(source, seed: seed, .poweredOn(at: start.truncatedToSeconds))
+    }
   }
 
   public var isExam: Bool { examSeconds != nil }
@@ -122,10 +141,33 @@ public struct DrillPlayer: Sendable {
 
   public mutating func showHint() { hintsShown = min(hintsShown + 1, incident.hints.count) }
 
+  /// Sets the time and the hints that a saved drill had used.
+  public mutating func restore(seconds: Int, hints: Int) {
+    spent = UInt64(min(max(seconds, 0), 1 << 30)) * 1_000_000
+    hintsShown = min(max(hints, 0), incident.hints.count)
+  }
+
+  /// Gives the learner's changes time to take effect. If they cure the drill, `timeline` goes on to
+  /// that moment. Otherwise only the checks are brought up to date.
+  public mutating func settle(_ timeline: inout Timeline) {
+    var (later, judge) = (timeline, judge)
+    let limit = timeline.now + Self.settlingLimit
+    while !judge.isCured, later.now < limit || judge.holdsSince != nil {
+      later.advance(to: later.now + .seconds(1))
+      judge.look(at: later.world, incident.state)
+    }
+    guard judge.isCured else { return self.judge.takeVerdicts(of: judge) }
+    (timeline, self.judge) = (later, judge)
+  }
+
+  /// Ends the drill, unless it has a result already, and opens its debrief.
+  ///
   /// - Parameter changes: what the learner did on `timeline`.
   public mutating func end(
     _ outcome: DrillResult.Outcome, on timeline: Timeline, changes: [Incident.Change]
   ) {
+    let earlier = results.first { $0.drill == drills[index].id }
+    let result = earlier ?? result(outcome)
     var model: Incident = incident
     var (evidence, repair): ([Incident.Change], [Incident.Change]) = ([], [])
     var problem: String?
@@ -135,20 +177,26 @@ public struct DrillPlayer: Sendable {
     } catch {
       problem = error.description
     }
-    results.append(result(outcome))
+    if earlier == nil { results.append(result) }
     debrief = Debrief(
-      result: result(outcome), timeline: outcome == .solved ? timeline : model.timeline,
+      result: result, timeline: result.outcome == .solved ? timeline : model.timeline,
       changes: changes, evidence: evidence, repair: repair, problem: problem)
   }
 
   /// Opens the next drill, if `hasNext`, and returns its timeline. One that has not ended is kept for
   /// later, with `current` as its timeline.
-  public mutating func openNext(leaving current: Timeline, at time: Timestamp?)
+  public mutating func openNext(leaving current: Timeline, clock: Clock = .usual)
     throws(ManifestProblem) -> Timeline
   {
     guard hasNext, let next = nextIndex else { return current }
+    return try open(next, leaving: current, clock: clock)
+  }
+
+  public mutating func open(_ next: Int, leaving current: Timeline, clock: Clock)
+    throws(ManifestProblem) -> Timeline
+  {
     let opened =
-      try skipped[next] == nil ? Self.open(drills[next], seed: seed &+ UInt64(next), at: time) : nil
+      try skipped[next] == nil ? Self.open(drills[next], seed: seed &+ UInt64(next), clock) : nil
     if debrief == nil {
       skipped[index] = Skipped(
         incident: incident, judge: judge, timeline: current, spent: spent,

@@ -30,6 +30,13 @@ public struct LessonPlayer: Sendable {
   /// changed the timeline.
   private var undisturbed: Mark?
 
+  private var judge: TaskJudge = TaskJudge()
+  /// The timeline's position when the checkpoints were last looked at.
+  private var lastLook: Mark?
+
+  /// How long a cluster may take to act on a change that is handed in.
+  private static let settlingLimit: Span = .seconds(30)
+
   private struct Mark: Equatable {
     let now: Tick
     let events: UInt64
@@ -96,9 +103,85 @@ public struct LessonPlayer: Sendable {
   @_optimize(none)  // The optimiser of Swift 6.3.1 crashes on this function.
   public func checkpoints(on timeline: Timeline) -> [ScriptRun.Checkpoint?] {
     if let failedRun, submitted.map(Mark.init) == Mark(timeline) { return failedRun.checkpoints }
-    return loader.script(index, from: start, on: timeline, withSolution: false).preview(
-      in: timeline.world)
+    let preview = script(on: timeline).preview(in: timeline.world)
+    guard let failure = judge.failure, failure.inputs == timeline.seen,
+      preview.allSatisfy({ $0?.holds == true })
+    else { return preview }
+    return failure.run.checkpoints
   }
+
+  private func script(on target: some ScriptTarget) -> ScriptRun {
+    loader.script(index, from: start, on: target, withSolution: false)
+  }
+
+  // MARK: Judging a task
+
+  /// A copy of the learner's work is being checked, which needs real time.
+  public var isJudging: Bool { judge.trial != nil }
+
+  private func isOpen(on timeline: Timeline) -> Bool {
+    isSolving && !solved.contains(index) && hasActed(on: timeline)
+  }
+
+  @_optimize(none)  // See `checkpoints`.
+  private func maySucceed(in world: World) -> Bool {
+    !script(on: world).preview(in: world).contains { $0?.holds == false }
+  }
+
+  /// Call it once a frame. It records the task as solved once the checks hold.
+  ///
+  /// - Parameter isSteady: the learner's command has ended, and the clock stands still.
+  public mutating func judge(_ timeline: Timeline, isSteady: Bool, hasTime: () -> Bool) {
+    let mayLook = lastLook.map {
+      isSteady
+        ? $0 != Mark(timeline) : timeline.now >= $0.now + .seconds(1) || timeline.now < $0.now
+    }
+    if mayLook ?? true, judge.isDue(on: timeline), isOpen(on: timeline) {
+      lastLook = Mark(timeline)
+      if maySucceed(in: timeline.world) { judge.begin(script(on: timeline), on: timeline) }
+    }
+    if let trial = judge.proceed(while: hasTime), trial.run.passed { record(trial) }
+  }
+
+  /// When the checks will hold without a further change; nil if they hold now, or not soon. A scene
+  /// that waits or watches by itself needs no such time.
+  public func settlingTime(on timeline: Timeline) -> Tick? {
+    guard isOpen(on: timeline), !timeline.isInPast, !maySucceed(in: timeline.world),
+      scene.steps.allSatisfy({ $0.isInstantCheck || $0.verb == "measure" })
+    else { return nil }
+    var world = timeline.world
+    while world.now < timeline.now + Self.settlingLimit {
+      world.advance(to: world.now + .seconds(1))
+      if maySucceed(in: world) { return world.now }
+    }
+    return nil
+  }
+
+  /// Finishes judging, because the learner is leaving the scene.
+  ///
+  /// - Parameter isHandedIn: the work counts as an attempt, even if it fails.
+  public mutating func conclude(_ timeline: Timeline, isHandedIn: Bool = false) {
+    if phase == .running, submitted != nil, var rest = run {
+      var world = timeline.world
+      rest.finish(on: &world)
+      if rest.passed { solved.insert(index) }
+    }
+    if let trial = judge.proceed(while: { true }), trial.run.passed { record(trial) }
+    guard isOpen(on: timeline),
+      isHandedIn || judge.isDue(on: timeline) && maySucceed(in: timeline.world)
+    else { return }
+    var work = timeline
+    if let time = settlingTime(on: timeline) { work.advance(to: time) }
+    judge.begin(script(on: work), on: work)
+    if let trial = judge.proceed(while: { true }), trial.run.passed || isHandedIn { record(trial) }
+  }
+
+  private mutating func record(_ trial: TaskJudge.Trial) {
+    answers.record(trial.work, on: scene, at: index, from: start.world)
+    if trial.run.passed { solved.insert(index) }
+  }
+
+  // MARK: Moving on
 
   public mutating func showHint() {
     if isSolving { hintsShown = min(hintsShown + 1, scene.hints.count) }
@@ -128,6 +211,8 @@ public struct LessonPlayer: Sendable {
     start = try loader.open(scene)
     (index, phase, choice, run, submitted) = (scene, .intro, nil, nil, nil)
     (hintsShown, failedRun, showsSolution) = (0, nil, false)
+    judge = TaskJudge()
+    lastLook = nil
     let timeline: Timeline = Timeline(start.world)
     undisturbed = Mark(timeline)
     return timeline
@@ -193,12 +278,15 @@ public struct LessonPlayer: Sendable {
   private mutating func begin(on timeline: Timeline, withSolution: Bool) {
     showsSolution = withSolution
     submitted = scene.task != nil && !withSolution ? timeline : nil
+    judge = TaskJudge()
+    if !solved.contains(index) || answers.scenes[index] != nil {
+      answers.record(prediction: choice, on: scene, at: index)
+    }
     // Nothing that follows a correct attempt counts against it.
-    if !solved.contains(index) {
-      answers.record(
-        scene, at: index, prediction: choice, work: withSolution ? nil : timeline, from: start.world
-      )
-      if withSolution { answers.scenes[index]?.sawSolution = true }
+    if withSolution, !solved.contains(index) {
+      answers.scenes[index]?.sawSolution = true
+    } else if !solved.contains(index) {
+      answers.record(timeline, on: scene, at: index, from: start.world)
     }
     run = loader.script(index, from: start, on: timeline, withSolution: withSolution)
     phase = .running

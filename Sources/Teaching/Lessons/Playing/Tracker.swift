@@ -68,7 +68,7 @@ extension Lesson {
 
 extension LessonStep {
   /// A checkpoint that neither waits nor stops the scene.
-  fileprivate var isInstantCheck: Bool {
+  var isInstantCheck: Bool {
     verb == "check"
       && ["within", "timeout"].allSatisfy { tree[$0] == nil && tree["that"]?[$0] == nil }
   }

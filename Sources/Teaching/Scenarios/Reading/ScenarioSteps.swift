@@ -1,5 +1,6 @@
 import FileAccess
 import Basics
+import ContainerModel
 import Engine
 import KubeAPI
 import Kubectl
@@ -11,7 +12,7 @@ extension ScenarioParser {
   private enum Verb: String, CaseIterable {
     case apply, kubectl, ssh, fail, heal, kill, wait, until, expect
     /// These verbs are used by recordings.
-    case reach, fault, request, message, client, terminal, login
+    case reach, fault, request, message, client, terminal, login, files
     case etcdClients, etcdctl, etcdutl, etcd
     case addNode, removeNode, load
 
@@ -29,7 +30,7 @@ extension ScenarioParser {
       case .reach: ["digest"]
       case .load: ["rate"]
       case .etcdClients: ["seed"]
-      case .heal, .kill, .fault, .request, .client, .terminal, .login: ["command"]
+      case .heal, .kill, .fault, .request, .client, .terminal, .login, .files: ["command"]
       case .wait, .message, .addNode, .removeNode: []
       }
     }
@@ -90,8 +91,12 @@ extension ScenarioParser {
       }
       return .ssh(host: try text(value), command: command, exitCode: try exitCode(step))
     case .login:
-      try check(value, ["host", "terminal", "command", "tty", "editor", "reads", "files"])
+      try check(
+        value, ["host", "terminal", "command", "tty", "editor", "reads", "files", "shares"])
       return .input(.ssh(NodeLogin(recorded: value.json)))
+    case .files:
+      try check(value, ["updates", "settles", "home"])
+      return .input(.files(FileDelivery(recorded: value.json)))
     case .fail: return .fail(try fault(value, beside: step))
     case .heal: return try text(value) == "all" ? .healAll : .heal(try target(value))
     case .kill:

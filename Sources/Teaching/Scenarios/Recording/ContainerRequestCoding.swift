@@ -62,6 +62,7 @@ extension NodeLogin {
       "host": host, "terminal": JSONValue.unsigned(terminal), "command": command, "tty": isTTY,
       "editor": hasEditor, "reads": isReading ? JSONValue.bool(true) : .null,
       "files": files.isEmpty ? JSONValue.null : files.json,
+      "shares": sharedPaths.isEmpty ? JSONValue.null : .array(sharedPaths.map { .string($0) }),
     ])
   }
 
@@ -70,6 +71,7 @@ extension NodeLogin {
       host: json.string("host"), terminal: UInt64(clamping: json["terminal"]?.integerValue ?? 0),
       command: json.string("command"), isTTY: json.isTrue("tty"), hasEditor: json.isTrue("editor"))
     (files, isReading) = (StringMap(json: json["files"] ?? .null), json.isTrue("reads"))
+    sharedPaths = json.strings("shares")
   }
 }
 

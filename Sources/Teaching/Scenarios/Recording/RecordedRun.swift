@@ -20,7 +20,9 @@ public struct RecordedRun: Sendable {
   public let engineRevision: Int?
 
   /// Nil if the scenario is not a recording. One of another engine revision is run once here.
-  public init?(_ scenario: Scenario) throws(ScenarioProblem) {
+  ///
+  /// - Parameter start: the world that the inputs continue, if it is not one at power-on.
+  public init?(_ scenario: Scenario, from start: World? = nil) throws(ScenarioProblem) {
     guard scenario.isRecording else { return nil }
     spec = scenario.cluster
     (notice, engineRevision) = (scenario.replayNotice, scenario.engineRevision)
@@ -37,7 +39,7 @@ public struct RecordedRun: Sendable {
         end.at = last.at.map { $0 + .milliseconds(100) }
         recorded.steps.append(end)
       }
-      var runner = ScenarioRunner(recorded)
+      var runner = start.map { ScenarioRunner(recorded, world: $0) } ?? ScenarioRunner(recorded)
       while !runner.isFinished { try runner.runNext() }
       (inputs, end, endEvents) = (runner.inputs, runner.world.now, runner.world.events)
       for case .act(let act) in runner.entries where act.isSkipped { skipped.append(act.text) }

@@ -9,7 +9,7 @@ import KubeAPI
 /// it, which orders the input among the events of the same tick.
 public struct Recording: Sendable {
   /// Identifies the engine's behaviour. Raise it in any release that changes a digest.
-  public static let engineRevision: Int = 4
+  public static let engineRevision: Int = 5
 
   private let spec: ClusterSpec
   private var commands: CommandTable = CommandTable()
@@ -29,6 +29,11 @@ public struct Recording: Sendable {
   public static func text(of timeline: Timeline, name: String) -> String {
     Recording(timeline.initialSpec).text(
       of: timeline.inputs, endingIn: timeline.latestWorld, name: name)
+  }
+
+  /// The revision that a recording's header names.
+  package static func engineRevision(of text: String) -> Int? {
+    text.prefix(1024).firstMatch(of: /\nengineRevision: ([0-9]{1,6})\n/).flatMap { Int($0.1) }
   }
 
   /// The file up to its first step.
@@ -144,6 +149,7 @@ public struct Recording: Sendable {
     case .terminal(let id, let input):
       "terminal: \(Self.yaml(.array([.unsigned(id)] + input.recorded)))"
     case .ssh(let login): "login: \(Self.yaml(login.recorded))"
+    case .files(let delivery): "files: \(Self.yaml(delivery.recorded))"
     case .load(let load): "load: \(Self.quoted(load.target.text))\n    rate: \(load.rate)"
     case .kill(let host, let process): "kill: \(Self.quoted("process/\(host)/\(process)"))"
     case .deliver(let id): "message: [deliver, \(Self.place(id))]"

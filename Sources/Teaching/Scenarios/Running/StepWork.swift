@@ -122,6 +122,7 @@ extension Input {
     case .hold: "hold a message"
     case .drop: "drop a message"
     case .terminal: "type into a shell"
+    case .files: "bring files to the workstation"
     case .ssh(let login):
       "ssh \(login.host)" + (login.command.isEmpty ? "" : " " + login.command.prefix { $0 != "\n" })
     case .load(let load): "set the load on \(load.target.text) to \(load.rate) requests/s"

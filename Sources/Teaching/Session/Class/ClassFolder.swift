@@ -1,5 +1,6 @@
 import FileAccess
 import Lessons
+import Manifests
 import Platform
 
 /// A question of a lesson.
@@ -88,10 +89,21 @@ package struct ClassFolder: Sendable {
   private func decode<Value: Decodable>(_ name: String) throws -> Value {
     let path = Paths.join(root.path, name)
     let bytes = try InputFile.read(path, limit: 64 << 20)
-    guard let value = try? JSONDecoder().decode(Value.self, from: Data(bytes)) else {
-      throw FileProblem(path, "the file is damaged, or is not from this version of Orrery")
+    do { return try JSONDecoder().decode(Value.self, from: Data(bytes)) } catch {
+      if let problem = JSONStream.problem(in: bytes, file: path) { throw problem }
+      let keys: [any CodingKey] =
+        switch error as? DecodingError {
+        case .keyNotFound(let key, let context)?: context.codingPath + [key]
+        case .typeMismatch(_, let context)?, .valueNotFound(_, let context)?: context.codingPath
+        default: []
+        }
+      let field = keys.map { $0.intValue.map(String.init) ?? $0.stringValue }.joined(separator: ".")
+      throw FileProblem(
+        path,
+        keys.isEmpty
+          ? "the file is damaged, or is from a later version of Orrery"
+          : "the field \(field) is missing, or has the wrong type")
     }
-    return value
   }
 
   package func folder(ofSeat seat: Int) -> PrivateFolder {
@@ -107,9 +119,37 @@ package struct ClassFolder: Sendable {
   }
 }
 
+extension ClassFolder {
+  /// Lets the class's copies of the teacher's files stand in for originals that are gone.
+  package func useCopiesOfFiles() throws {
+    HostFiles.fallBack(on: try course().files.mapValues(Array.init))
+  }
+
+  /// - Parameter text: what the file holds now.
+  package func make(_ copy: Coursework.Copy, of text: String, forSeat seat: Int) throws(FileProblem)
+  {
+    let (folder, name) = (
+      folder(ofSeat: seat), copy.name + (copy.revision.map { ".revision-\($0)" } ?? ".damaged")
+    )
+    guard !text.isEmpty, copy.revision == nil || !folder.has(name) else { return }
+    try folder.keep(Array(text.utf8), as: name)
+  }
+
+  /// What to say about a seat's files that are there but cannot be read. The next write renames them.
+  package func problem(ofSeat seat: Int) -> String? {
+    let folder = folder(ofSeat: seat)
+    return Coursework.Files.names.map(\.name).first { folder.has($0) && folder.read($0) == nil }
+      .map { "The saved \($0) cannot be read. It is set aside in the class's folder" }
+  }
+}
+
 extension Coursework.Files {
+  static let answersName: String = "answers.yaml"
+  static let resultsName: String = "drills.yaml"
+  package static let workName: String = "work.json"
+
   package static var names: [(name: String, part: WritableKeyPath<Self, String>)] {
-    [("answers.yaml", \.answers), ("drills.yaml", \.results), ("work.json", \.work)]
+    [(answersName, \.answers), (resultsName, \.results), (workName, \.work)]
   }
 }
 

@@ -28,26 +28,76 @@ package struct Coursework: Sendable {
     var own: SavedCluster?
     var scene: SavedScene?
     var drills: SavedDrills?
+    var home: [String: HomeFolder.File]?
     var progress: String = ""
     var history: [String] = []
     var assignment: Int = 0
   }
 
+  /// A request to copy one of the files before it is written again.
+  package struct Copy: Codable, Equatable, Sendable {
+    package let name: String
+    /// The engine revision that wrote it; nil if it could not be opened whole.
+    package var revision: Int?
+
+    package init(name: String, revision: Int? = nil) {
+      self.name = name
+      self.revision = revision
+    }
+  }
+
   private var work: Work = Work()
-  private var sheets: [AnswerSheet]
-  private var results: String
+  private var sheets: [AnswerSheet] = []
+  private var results: [DrillResult] = []
   /// What a new cluster of one's own starts from.
   private let options: ClusterSession.Options
-  /// Why the earlier work could not be read.
-  private var damage: String?
+  private var copies: [Copy] = []
+  /// What the learner has not been told yet.
+  private var problems: [String] = []
 
   package init(_ files: Files, options: ClusterSession.Options) {
-    sheets = (try? AnswerSheet.all(bytes: Array(files.answers.utf8), file: "answers")) ?? []
-    (results, self.options) = (files.results, options)
+    self.options = options
+    do {
+      let bytes = Array(files.answers.utf8)
+      sheets = bytes.isEmpty ? [] : try AnswerSheet.all(bytes: bytes, file: Files.answersName)
+    } catch { setAside(Files.answersName, "The saved answers could not be read: \(error)") }
+    do { results = try [DrillResult](text: files.results) } catch {
+      setAside(Files.resultsName, "The saved results could not be read: \(error)")
+    }
     guard !files.work.isEmpty else { return }
     do { work = try JSONDecoder().decode(Work.self, from: Data(files.work.utf8)) } catch {
-      damage = "the file is damaged"
+      setAside(Files.workName, "The saved cluster could not be opened: the file is damaged")
     }
+    let questions = work.drills?.questions.values.map(\.cluster) ?? []
+    if let revision = ([work.own, work.scene?.cluster].compactMap(\.self) + questions).otherRevision
+    {
+      copies.append(Copy(name: Files.workName, revision: revision))
+    }
+  }
+
+  private mutating func setAside(_ name: String, _ problem: String) {
+    if !copies.contains(Copy(name: name)) { copies.append(Copy(name: name)) }
+    problems.append(problem + ". A copy of \(name) is kept in the class's folder")
+  }
+
+  /// The copies that must be made before the files of the next `save` are written.
+  package mutating func takeCopies() -> [Copy] {
+    defer { copies = [] }
+    return copies
+  }
+
+  /// What could not be opened since the last call, as one notice.
+  package mutating func takeProblem(of session: inout ClusterSession) -> String? {
+    for loss in session.losses {
+      if case .branch = loss {
+        setAside(Files.workName, loss.text)
+      } else {
+        problems.append(loss.text)
+      }
+    }
+    session.losses = []
+    defer { problems = [] }
+    return problems.isEmpty ? nil : problems.joined(separator: "\n")
   }
 
   package var history: [String] { work.history }
@@ -58,25 +108,30 @@ package struct Coursework: Sendable {
     set { work.assignment = newValue }
   }
 
-  /// The session as it was saved. If that fails, it is a new one, with the reason.
+  /// The session as it was saved. A part that cannot be opened is set aside, and the rest opens.
   package mutating func resume() -> (session: ClusterSession, problem: String?) {
     var session = ClusterSession(options)
+    session.lessonProgress = LessonProgress(text: work.progress)
     do {
-      if let damage { throw ClassProblem(damage) }
       if let scene = work.scene {
-        session.lessonProgress = LessonProgress(text: work.progress)
         try session.resume(scene, with: player(of: scene.lesson, at: scene.index, in: session))
       } else if let drills = work.drills {
         try session.resume(drills)
       } else {
         session = try ownSession()
       }
-      session.lessonProgress = LessonProgress(text: work.progress)
-      return (session, nil)
     } catch {
-      work = Work(progress: work.progress, history: work.history)
-      return (ClusterSession(options), "The saved cluster could not be opened: \(error)")
+      setAside(Files.workName, "The saved cluster could not be opened: \(error)")
+      if work.scene == nil, work.drills == nil { work.own = nil }
+      if work.scene == nil { work.drills = nil }
+      work.scene = nil
+      work.assignment = 0
+      return resume()
     }
+    session.lessonProgress = LessonProgress(text: work.progress)
+    session.home.restore(work.home ?? [:])
+    let problem = takeProblem(of: &session)
+    return (session, problem)
   }
 
   private func ownSession() throws -> ClusterSession {
@@ -112,7 +167,7 @@ package struct Coursework: Sendable {
     var files = Files()
     files.work = String(decoding: (try? encoder.encode(work)) ?? Data(), as: UTF8.self)
     files.answers = sheets.map(\.text).joined(separator: "---\n")
-    files.results = results
+    files.results = results.isEmpty ? "" : DrillResult.text(of: results)
     return files
   }
 
@@ -123,18 +178,17 @@ package struct Coursework: Sendable {
     }
     work.progress = session.lessonProgress.text
     work.scene = session.savedScene()
-    if let latest = session.lesson?.answers, !latest.isEmpty {
+    if !session.timeline.isInPast { session.collectHome() }
+    work.home = session.home.files
+    for latest in session.answers where !latest.isEmpty {
       if let index = sheets.firstIndex(where: latest.isSameLesson) {
         _ = sheets[index].merge(latest)
       } else {
         sheets.append(latest)
       }
     }
-    if let player = session.drill, var drills = work.drills {
-      session.update(&drills)
-      let ended = [DrillResult](text: drills.ended)
-      let open = player.finalResults.filter { new in !ended.contains { $0.drill == new.drill } }
-      results = DrillResult.text(of: [DrillResult](text: drills.earlier) + ended + open)
+    if let player = session.drill, let drills = session.noteDrills() {
+      results = ((try? [DrillResult](text: drills.earlier)) ?? results) + player.finalResults
       work.drills = drills
     } else if !session.isLessonCluster, session.setup == nil {
       work.own = session.savedCluster()
@@ -146,24 +200,26 @@ package struct Coursework: Sendable {
     switch assignment {
     case .scene(let name, let index):
       if let own = session.lesson, own.lesson.nameInClass == name, own.index == index { return }
-      let player = try player(of: name, at: index, in: session)
+      _ = try Lesson.inClass(name, having: index)
       leave(&session)
+      let player = try player(of: name, at: index, in: session)
       session.play(player)
       session.lessonProgress.note(player)
     case .drills(let plan):
       let player = try plan.player()
       leave(&session)
-      work.drills = SavedDrills(plan: plan, earlier: results)
-      session.play(player, of: plan)
+      session.play(player, of: plan, after: DrillResult.text(of: results))
     case .cluster(var branch):
       leave(&session, keepsFinished: true)
       var own = work.own ?? SavedCluster()
       own.add(branch)
       (own.isRunning, own.openedAt, branch.id) = (false, nil, own.current)
+      defer { session.moveHome(to: session.timeline.world, keepsItsFiles: true) }
       if session.isLessonCluster || session.setup != nil {
         work.own = own
-        return try openOwn(in: &session)
+        return returnFromLesson(in: &session)
       }
+      session.collectHome()
       session.prepareForJump()
       (session.guidedPace, session.isRunning, session.openedAt) = (nil, false, nil)
       try session.reopen(branch)
@@ -175,6 +231,8 @@ package struct Coursework: Sendable {
     session.closeShell()
     session.dropCommand()
     session.dropStream()
+    session.concludeTask(isHandedIn: true)
+    session.settleDrill()
     note(&session)
     var name: String?
     if let player = session.lesson, player.phase == .intro || keepsFinished,
@@ -205,15 +263,16 @@ package struct Coursework: Sendable {
     session.isLessonCluster && session.lesson == nil && session.drill == nil
   }
 
-  package mutating func returnFromLesson(in session: inout ClusterSession) throws {
+  package mutating func returnFromLesson(in session: inout ClusterSession) {
     work.scene = nil
     do {
       guard let drills = work.drills else { return try openOwn(in: &session) }
       try session.resume(drills)
     } catch {
+      setAside(Files.workName, "The saved cluster could not be opened: \(error)")
+      work.drills = nil
       session.become(ClusterSession(options))
       session.emit(.timelineReplaced)
-      throw error
     }
   }
 
@@ -228,12 +287,12 @@ package struct Coursework: Sendable {
     guard words != ["off"] else {
       guard session.drill != nil else { throw ClassProblem("No drill is open") }
       leave(&session)
-      return try openOwn(in: &session)
+      return returnFromLesson(in: &session)
     }
     let seed = UInt64.random(in: 1...99_999)
     let plan =
       try words.first.map { try DrillPlan(drill: $0, seed: seed) }
-      ?? DrillPlan(after: [DrillResult](text: results), seed: seed)
+      ?? DrillPlan(after: results, seed: seed)
     try take(.drills(plan), in: &session)
   }
 }

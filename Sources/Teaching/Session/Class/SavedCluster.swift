@@ -57,6 +57,27 @@ package struct SavedCluster: Codable, Equatable, Sendable {
   }
 }
 
+extension [SavedCluster] {
+  /// The engine revision of the first branch that this engine did not record.
+  var otherRevision: Int? {
+    flatMap(\.branches).lazy.compactMap { Recording.engineRevision(of: $0.recording) }
+      .first { $0 != Recording.engineRevision }
+  }
+}
+
+/// A part of saved work that could not be opened, and why.
+enum WorkLoss: Equatable, Sendable {
+  case branch(String)
+  /// An input of another engine revision that fails on this one.
+  case input(String)
+
+  var text: String {
+    switch self {
+    case .branch(let text), .input(let text): text
+    }
+  }
+}
+
 /// The recording of a branch, which grows with its inputs.
 struct BranchText: Sendable {
   private(set) var text: String
@@ -117,8 +138,15 @@ extension ClusterSession {
   ///
   /// - Parameter start: the world that all of them start from, if it is known.
   mutating func reopen(_ saved: SavedCluster, from start: World? = nil) throws {
-    for branch in saved.branches { try reopen(branch, from: start) }
-    let now = Tick(microseconds: saved.now)
+    var problems: [(name: String, error: any Error)] = []
+    for branch in saved.branches {
+      do { try reopen(branch, from: start) } catch { problems.append((branch.name, error)) }
+    }
+    if problems.count == saved.branches.count, let first = problems.first { throw first.error }
+    losses += problems.map { .branch("\($0.name) could not be opened: \($0.error)") }
+    // On another engine revision, a branch may end later than it did.
+    let isAtEnd = saved.branches.contains { $0.id == saved.current && $0.end <= saved.now }
+    let now = isAtEnd ? .distantFuture : Tick(microseconds: saved.now)
     if timeline.branchID != saved.current || timeline.now > now {
       _ = timeline.switch(to: saved.current, at: now)
     }
@@ -126,7 +154,7 @@ extension ClusterSession {
     isRunning = saved.isRunning
     openedAt = saved.openedAt.map { Tick(microseconds: $0) }
     kubectlContext.namespace = saved.namespace
-    seenKubeconfig = workstationFiles[NodePath.kubeconfig]
+    seenKubeconfig = timeline.workstationFiles[NodePath.kubeconfig]
     bookmarks = saved.bookmarks.map {
       Bookmark(at: Tick(microseconds: $0.at), name: $0.name, branch: $0.branch)
     }
@@ -136,22 +164,24 @@ extension ClusterSession {
   mutating func reopen(_ branch: SavedCluster.Branch, from start: World? = nil, count: Int = .max)
     throws
   {
-    let scenario = try ScenarioReader.read(bytes: Array(branch.recording.utf8), file: branch.name)
-    guard branch.origin == nil || scenario.replayNotice == nil, let run = try RecordedRun(scenario)
-    else { throw ClassProblem("\(branch.name) was saved by another version of Orrery") }
+    var scenario = try ScenarioReader.read(bytes: Array(branch.recording.utf8), file: branch.name)
+    scenario.steps = Array(scenario.steps.prefix(count))
     let parent = timeline.branchLogs.first { $0.id == branch.parent }
-    let world =
-      try branch.origin.map { try start ?? parent?.keyframes[0].world ?? $0.world() }
-      ?? .poweredOn(run.spec)
+    let origin = try branch.origin.map { try start ?? parent?.keyframes[0].world ?? $0.world() }
+    guard let run = try RecordedRun(scenario, from: origin) else {
+      throw ClassProblem("\(branch.name) is not a recording")
+    }
+    losses += run.skipped.map(WorkLoss.input).filter { !losses.contains($0) }
+    let world = origin ?? .poweredOn(run.spec)
     if let parent { _ = timeline.switch(to: parent.id, at: .zero) }
     followBranch()
     timeline.reopen(
       branch.id, name: branch.name, parent: parent?.id,
       forkedAt: max(Tick(microseconds: branch.forkedAt), world.now), from: world,
-      inputs: Array(run.inputs.prefix(count)))
+      inputs: run.inputs)
     (origins[branch.id], branchTexts[branch.id]) = (branch.origin, nil)
     replay(
-      to: max(Tick(microseconds: branch.end), world.now),
+      to: max(Tick(microseconds: branch.end), run.end, world.now),
       events: run.notice == nil ? branch.events : nil
     ) { _ in }
   }

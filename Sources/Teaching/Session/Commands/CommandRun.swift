@@ -22,7 +22,7 @@ package struct CommandRun: Sendable {
   /// The command's sequence number in the session.
   package internal(set) var number: Int = 0
   /// What became of the files that it wrote for the user's machine.
-  var notes: [(text: String, isError: Bool)]?
+  var notes: [FileNote]?
   var isWithoutEditor: Bool = false
   package private(set) var isRedirected: Bool = false
   package private(set) var isInterrupted: Bool = false
@@ -65,7 +65,7 @@ package struct CommandRun: Sendable {
     self.init(ssh, hasEditor: hasEditor, at: now)
     program = .ssh(SSHRun(ssh, hasEditor: hasEditor, isEndless: typed.isEndless))
     line = String(line.dropFirst(ssh.host.count + 1))
-    isRedirected = !typed.line.outputs.isEmpty
+    isRedirected = typed.line.isRedirected
   }
 
   /// The program's name, for a title.
@@ -114,7 +114,8 @@ package struct CommandRun: Sendable {
     return switch program {
     case .kubectl(let driver): driver.invocation.pieces.map { ($0.text, $0.isError) }
     case .etcd(let invocation): [(invocation.output, false), (invocation.errorOutput, true)]
-    case .ssh(let run): run.pieces + (notes ?? []).map { ($0.text + "\n", $0.isError) }
+    case .ssh(let run):
+      run.pieces + (run.notes + (notes ?? [])).map { ($0.text + "\n", $0.isError) }
     }
   }
 

@@ -32,6 +32,7 @@ extension ClusterSession {
     }
     switch command.route {
     case .etcdctl(let words, let input):
+      guard let words = withRealSnapshot(words) else { return start(onWorkstation: command) }
       let invocation = EtcdctlInvocation(words, input: input, files: user?.files ?? FileScope())
       if !isConfirmed, let question = question(before: invocation, line) {
         return emit(.needsConfirmation(question))
@@ -108,8 +109,8 @@ extension ClusterSession {
       // Run a read in the past on a temporary copy, so that it does not start a branch.
       var aside = timeline
       run.answer(&aside)
-      let files = aside.world[filesOf: aside.world.workstation]
-      run.notes = saveOutputs(from: files, hasFailed: run.exitCode != 0)
+      let machine = run.isOnWorkstation ? user : nil
+      run.notes = machine?.save(from: &aside, hasFailed: run.exitCode != 0) ?? []
       say("read from the past; no branch was started")
     } else {
       run.pump(&timeline)

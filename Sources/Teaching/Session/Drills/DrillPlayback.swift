@@ -12,8 +12,8 @@ package enum DrillAction: Sendable { case showHint, giveUp, replay, next }
 /// A drill in progress, and the replay of its debrief.
 struct DrillPlayback: Sendable {
   var player: DrillPlayer
-  /// Nil outside a class.
-  var plan: DrillPlan?
+  /// The series as it was when it was last noted. Nil for one that cannot be saved.
+  var saved: SavedDrills?
   /// The times of the replay's chapters; nil unless it is playing.
   var chapters: [Tick]?
   /// How many chapters have begun.
@@ -36,11 +36,11 @@ extension ClusterSession {
   }
 
   mutating func show(_ timeline: Timeline, _ playback: DrillPlayback) {
-    let plan: DrillPlan? = playback.plan ?? drillPlayback?.plan
-    load(timeline)
+    let saved = playback.saved ?? drillPlayback?.saved
+    load(timeline, given: playback.player.incident.timeline.world)
     drillPlayback = playback
-    drillPlayback?.plan = plan
-    origins[0] = plan.map { .drill($0, index: playback.player.index) }
+    drillPlayback?.saved = saved
+    origins[0] = saved.map { .drill($0.plan, index: playback.player.index) }
     isRunning = true
   }
 
@@ -52,7 +52,7 @@ extension ClusterSession {
     case .showHint where player.hintsShown == player.incident.hints.count:
       say("That was the last hint. Giving up shows the cause and the repair", .warn)
     case .showHint: drillPlayback?.player.showHint()
-    case .giveUp: endDrill(.gaveUp)
+    case .giveUp: handIn(else: .gaveUp)
     case .next where isOnCall && player.isExam && !player.hasNext:
       say("No other question is open. Ctrl-X hands this one in", .warn)
     case .replay where isOnCall, .next where isOnCall && !player.isExam:
@@ -72,7 +72,9 @@ extension ClusterSession {
     case .next:
       do throws(ManifestProblem) {
         closeShell()
-        let next = try player.openNext(leaving: timeline, at: gateway == nil ? nil : Self.present)
+        noteDrills()
+        let clock: DrillPlayer.Clock = gateway == nil ? .usual : .opening(at: Self.present)
+        let next = try player.openNext(leaving: timeline, clock: clock)
         speed = .real
         show(next, DrillPlayback(player: player))
       } catch {
@@ -91,7 +93,7 @@ extension ClusterSession {
   mutating func followDrill(now: UInt64) {
     drillPlayback?.player.countTime(to: now)
     if isOnCall, drillPlayback?.player.judge.isCured == true { endDrill(.solved) }
-    if isOnCall, drillPlayback?.player.secondsLeft == 0 { endDrill(.outOfTime) }
+    if isOnCall, drillPlayback?.player.secondsLeft == 0 { handIn(else: .outOfTime) }
     // A change in the past starts a branch, which has no future to replay.
     guard isReplayingDrill, !timeline.isInPast else { return }
     drillPlayback?.chapters = nil
@@ -99,8 +101,22 @@ extension ClusterSession {
     pause()
   }
 
+  /// Gives the cluster time to act on the learner's changes, and ends the drill if they cure it.
+  mutating func settleDrill() {
+    guard isOnCall, !changesOnCall.isEmpty else { return }
+    drillPlayback?.player.settle(&timeline)
+    noteSecond()
+    if drill?.judge.isCured == true { endDrill(.solved) }
+  }
+
+  private mutating func handIn(else outcome: DrillResult.Outcome) {
+    settleDrill()
+    if isOnCall { endDrill(outcome) }
+  }
+
   mutating func endDrill(_ outcome: DrillResult.Outcome) {
     if !isAway { pause() }
+    noteDrills()
     let changes: [Incident.Change] = changesOnCall
     drillPlayback?.player.end(outcome, on: timeline, changes: changes)
     emit(.worldChanged)

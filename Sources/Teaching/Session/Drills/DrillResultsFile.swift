@@ -1,7 +1,6 @@
 import FileAccess
 import Lessons
 import Manifests
-import Manifests
 
 /// Adds a learner's results to a file, as drills end.
 public struct DrillResultsFile: Sendable {
@@ -9,6 +8,9 @@ public struct DrillResultsFile: Sendable {
   private let output: OutputFile?
   private var savedCount: Int = 0
   private var triedCount: Int = 0
+
+  /// The questions of a continued exam that the file may list as unfinished.
+  private var open: [DrillResult] = []
 
   private static let name: String = "drills.yaml"
   public static var ownPath: String { Paths.join(PrivateFolder.state.path, name) }
@@ -31,12 +33,23 @@ public struct DrillResultsFile: Sendable {
     do { return try DrillResult.all(bytes: bytes, file: path) } catch {
       guard output == nil else { throw error }
       // Orrery's own file must not block the drills. Each result is one line.
-      try PrivateFolder.state.write(TextDecoding.text(bytes), as: Self.name + ".damaged")
+      let state = PrivateFolder.state
+      let copies = Paths.names(in: state.path).filter { $0.hasPrefix(Self.name + ".damaged") }
+      if !copies.contains(where: { (try? InputFile.read(Paths.join(state.path, $0))) == bytes }) {
+        try state.keep(bytes, as: Self.name + ".damaged")
+      }
       let header = DrillResult.text(of: []).replacing(" []", with: "")
       return bytes.split(separator: 10).flatMap {
         (try? DrillResult.all(bytes: Array(header.utf8) + $0, file: path)) ?? []
       }
     }
+  }
+
+  /// Goes on with a series whose results so far are in the file.
+  public mutating func resume(_ player: DrillPlayer) {
+    savedCount = player.results.count
+    triedCount = savedCount
+    open = Array(player.finalResults.dropFirst(savedCount))
   }
 
   /// Saves those of the session's results that are new. Returns the error, if any. A failed save is
@@ -46,7 +59,11 @@ public struct DrillResultsFile: Sendable {
     triedCount = results.count
     do {
       // Read the file again, because another Orrery may have added to it.
-      let text: String = DrillResult.text(of: try read() + results.dropFirst(savedCount))
+      let kept = try read().filter { old in
+        old.outcome != .unfinished
+          || !open.contains { ($0.drill, $0.seed) == (old.drill, old.seed) }
+      }
+      let text: String = DrillResult.text(of: kept + results.dropFirst(savedCount))
       try output?.write(text) ?? PrivateFolder.state.write(text, as: Self.name)
     } catch {
       return "your result is not saved: \(error)"

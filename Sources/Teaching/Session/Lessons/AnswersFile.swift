@@ -35,8 +35,8 @@ public struct AnswersFile: Sendable {
   private var text: String { sheets.map(\.text).joined(separator: "---\n") }
 
   /// Saves what is new in `latest`, and retries a save that failed. Returns the error, if any.
-  public mutating func update(_ latest: AnswerSheet?) -> String? {
-    if let latest, !latest.isEmpty {
+  public mutating func update(_ latest: [AnswerSheet]) -> String? {
+    for latest in latest where !latest.isEmpty {
       if let index: Int = sheets.firstIndex(where: latest.isSameLesson) {
         if sheets[index].merge(latest) { isSaved = false }
       } else {

@@ -39,9 +39,40 @@ extension ClusterSession {
     load(Timeline(player.start.world))
   }
 
+  /// Called once a frame.
+  mutating func judgeTask(_ hasTime: () -> Bool) {
+    guard let before = lesson?.solved.count, lesson?.isSolving == true, !isSearching else { return }
+    let isSteady = !isRunning && command?.isAwaited != true && !isShellWaiting
+    lessonPlayback?.player.judge(timeline, isSteady: isSteady, hasTime: hasTime)
+    guard let lesson, lesson.solved.count != before else { return }
+    lessonProgress.note(lesson)
+    emit(.worldChanged)
+  }
+
+  /// Finishes judging the scene's task, because the learner is leaving it.
+  package mutating func concludeTask(isHandedIn: Bool = false) {
+    lessonPlayback?.player.conclude(timeline, isHandedIn: isHandedIn)
+    guard let lesson else { return }
+    lessonProgress.note(lesson)
+    concludedAnswers = lesson.answers
+  }
+
+  /// The answers that may not have been saved yet, the latest last.
+  package var answers: [AnswerSheet] {
+    let earlier = concludedAnswers.flatMap {
+      lesson?.answers.isSameLesson(as: $0) == true ? nil : $0
+    }
+    return [earlier, lesson?.answers].compactMap(\.self)
+  }
+
   mutating func perform(lesson command: LessonAction) {
     defer { if let lesson { lessonProgress.note(lesson) } }
     do throws(ManifestProblem) {
+      switch command {
+      case .choose, .showHint: break
+      case .forward: if let time = lesson?.settlingTime(on: timeline) { timeline.advance(to: time) }
+      case .start, .leave, .back, .reset, .openScene, .showSolution: concludeTask()
+      }
       var replacement: Timeline?
       let current: Timeline = timeline
       switch command {
@@ -110,9 +141,18 @@ extension ClusterSession {
     emit(.timelineReplaced)
   }
 
-  /// Switches to another session's cluster. The open ports and the user's progress stay.
+  /// Switches to another session's cluster. The open ports, the user's files and progress stay.
   mutating func become(_ other: ClusterSession) {
+    let notes = takeWrites(hasFailed: true)
+    collectHome()
     var next: ClusterSession = other
+    next.user = user
+    next.hasScreen = hasScreen
+    next.home = home
+    _ = next.home.move(to: nil)
+    next.concludedAnswers = concludedAnswers
+    next.losses = losses + other.losses.filter { !losses.contains($0) }
+    for note in notes { next.say(note.text, .warn) }
     next.gateway = gateway
     next.lessonProgress = lessonProgress
     self = next
@@ -126,7 +166,8 @@ extension ClusterSession {
     (guidedPace, isRunning) = (GuidedPace(timeline), true)
   }
 
-  mutating func load(_ replacement: Timeline) {
+  /// - Parameter given: the cluster as the learner first finds it, if it is not the lesson's.
+  mutating func load(_ replacement: Timeline, given: World? = nil) {
     var options: Options = Options()
     options.world = replacement.world
     options.speed = speed
@@ -139,5 +180,6 @@ extension ClusterSession {
     become(fresh)
     noteSecond()
     emit(.timelineReplaced)
+    moveHome(to: given ?? lesson?.start.world ?? replacement.world)
   }
 }

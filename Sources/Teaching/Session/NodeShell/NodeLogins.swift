@@ -4,12 +4,12 @@ import Engine
 /// Logs in to nodes, in the shell pane or for one command.
 extension ClusterSession {
   mutating func start(_ ssh: SSHCommand, line: String) {
+    var ssh = ssh
+    shareFiles(with: &ssh)
     let needsPane = ssh.command.isEmpty || ssh.wantsTTY == true
     guard needsPane else {
       return launch(CommandRun(ssh, hasEditor: hasScreen, at: timeline.now))
     }
-    var ssh = ssh
-    if ssh.host == NodeLogin.workstation { ssh.files = (try? files(for: ShellLine(""))) ?? [:] }
     openPane(ssh, line: line)
   }
 

@@ -17,7 +17,10 @@ package struct SSHCommand: Sendable {
   /// False with `-n`.
   package private(set) var readsInput: Bool = true
 
-  var files: StringMap = StringMap()
+  /// For the user's own login on the workstation: their files, and what precedes the command.
+  var machine: UserMachine?
+  var delivery: FileDelivery?
+  var notes: [FileNote] = []
   var isReading: Bool = false
 
   init(host: String, command: String) { (self.host, self.command) = (host, command) }
@@ -101,7 +104,7 @@ package struct SSHCommand: Sendable {
     let parsed = ShellLine(line)
     return usesVariable || rest.hasPrefix("<")
       || ["'", "\""].contains(rest.first) && !rest.contains("$(")
-        && (parsed.calls.count > 1 || !parsed.outputs.isEmpty || parsed.calls.first?.input != nil)
+        && (parsed.calls.count > 1 || parsed.isRedirected || parsed.calls.first?.input != nil)
       || rest.first == "'" && parsed.calls.count > 1
   }
 }

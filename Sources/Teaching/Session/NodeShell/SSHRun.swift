@@ -11,6 +11,8 @@ struct SSHRun: Sendable {
   var shell: PodShell?
   private(set) var pieces: [(text: String, isError: Bool)] = []
   private(set) var exitCode: Int32?
+  /// About the user's files that it has asked for.
+  private(set) var notes: [FileNote] = []
   private var byteCount: Int = 0
   private var deadline: Tick = .distantFuture
 
@@ -37,6 +39,7 @@ struct SSHRun: Sendable {
         isError: chunk.isError)
     }
     shell.rawOutput = []
+    notes += shell.takeNotes()
     self.shell = shell
     if let ending = shell.ending {
       if ending.isDropped { add(ending.text + "\n", isError: true) }

@@ -38,6 +38,7 @@ extension ClusterSession {
     if timeline.now != before || timeline.world.events != deliveries { pump() }
     if seek == nil { guidedPace?.follow(timeline) }
     followWorkstation()
+    judgeTask(hasTime)
     followDrill(now: now)
     return receiveRequests()
   }

@@ -35,6 +35,8 @@ package struct PodShell: Sendable {
   private var sentSize: TerminalInput?
   private let id: UInt64
   private let isShell: Bool
+  private var machine: UserMachine?
+  private var notes: [FileNote] = []
   private var continuity: Continuity = Continuity()
   private var cursor: Int = 0
   private var queue: ArraySlice<UInt8> = []
@@ -70,12 +72,16 @@ package struct PodShell: Sendable {
     (sentAt, quietAt) = (timeline.now, timeline.now + Self.settleTime)
     var login = NodeLogin(
       host: ssh.host, terminal: id, command: ssh.command, isTTY: isTTY, hasEditor: hasEditor)
-    (login.files, login.isReading) = (ssh.files, ssh.isReading)
+    login.isReading = ssh.isReading
+    login.sharedPaths = ssh.machine?.sharedPaths ?? []
+    machine = ssh.machine
+    notes = ssh.notes
     do throws(FaultProblem) {
       try timeline.world.checkLogin(to: ssh.host)
       guard ssh.user == "root" else {
         throw FaultProblem(message: "\(ssh.user)@\(ssh.host): Permission denied (publickey).")
       }
+      if let delivery = ssh.delivery { try timeline.apply(.files(delivery)) }
       try timeline.apply(.ssh(login))
     } catch {
       ending = Ending(text: error.message)
@@ -86,9 +92,20 @@ package struct PodShell: Sendable {
   package var isOnNode: Bool { container == nil }
   package var isOnWorkstation: Bool { isOnNode && pod == NodeLogin.workstation }
 
-  /// Whether everything that was typed has run.
+  /// Whether no command is running in it.
   func isAtPrompt(in timeline: Timeline) -> Bool {
-    ending != nil || queue.isEmpty && draft == nil && timeline.now >= quietAt
+    ending != nil || timeline.world.isAtPrompt(id)
+  }
+
+  mutating func takeNotes() -> [FileNote] {
+    defer { notes = [] }
+    return notes
+  }
+
+  /// Writes lines above the one that is being typed.
+  mutating func show(_ notes: [FileNote]) {
+    let lines = notes.map { $0.text.escapingControls + "\r\n" }.joined()
+    scrollback.write(Array(("\r\u{1B}[K" + lines + scrollback.currentLine).utf8))
   }
 
   /// The command that these keys complete, as far as the client can tell; nil without Enter.
@@ -133,6 +150,7 @@ package struct PodShell: Sendable {
 
   mutating func pump(_ timeline: inout Timeline) {
     guard endIfRewound(timeline), hasStarted(&timeline) else { return }
+    notes += machine?.answerRequests(on: &timeline) ?? []
     let update = timeline.terminal(id, after: cursor)
     cursor = update.cursor
     draft = update.end == nil ? update.draft : nil

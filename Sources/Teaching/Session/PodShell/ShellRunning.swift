@@ -26,9 +26,11 @@ extension ClusterSession {
   }
 
   mutating func typeInShell(_ bytes: [UInt8]) {
-    if let text = podShell?.command(endedBy: bytes) {
-      lastLine = text
-      prepare(forTyped: text)
+    lastLine = podShell?.command(endedBy: bytes) ?? lastLine
+    if podShell?.isOnWorkstation == true, podShell?.endIfRewound(timeline) == true,
+      bytes.contains(13) || bytes.contains(10)
+    {
+      prepareForEnter()
     }
     guard podShell?.type(bytes) == false else { return }
     say("the paste was cut: at most \(PodShell.queueLimit >> 10) KiB can wait for the shell", .warn)

@@ -8,6 +8,7 @@ public struct SessionFiles {
   /// The files that the session was opened with, which no output may replace.
   public var inputPaths: [String] = []
   public var drillResults: DrillResultsFile?
+  public var drillSaver: DrillSaver?
   private var recorder: SessionRecorder?
 
   public init() {}
@@ -63,18 +64,26 @@ public struct SessionFiles {
   public mutating func update(_ session: ClusterSession) -> String? {
     let own = session.outsideLesson
     let problem = recorder?.update(own.timeline.branchLog)
-    return drillResults?.update(own.drill?.results ?? []) ?? saver?.update(own) ?? problem
+    return drillResults?.update(own.drill?.results ?? []) ?? drillSaver?.update(own)
+      ?? saver?.update(own) ?? problem
   }
 
   /// Completes the files. Returns what to tell the user, and an error if work is lost.
   public mutating func finish(_ session: ClusterSession) -> (notes: [String], error: String?) {
+    var session = session
+    var notes = session.takeWrites(hasFailed: true).map(\.text)
     let own = session.outsideLesson
-    var notes: [String] = []
     if let drill: DrillPlayer = own.drill {
       if drill.isExam { notes += drill.score }
-      if let problem: String = drillResults?.update(drill.finalResults, isFinal: true) {
-        return (notes, problem)
+      let problems = [
+        drillResults?.update(drill.finalResults, isFinal: true),
+        drillSaver?.update(own, isFinal: true),
+      ]
+      if drillSaver?.isSaved == true {
+        let what = drill.isExam ? "exam" : "drill"
+        notes.append("this \(what) is saved; continue it with: orrery drill --resume")
       }
+      if case let problem?? = problems.first(where: { $0 != nil }) { return (notes, problem) }
     }
     var unsaved: String?
     do throws(FileProblem) { try saver?.save(own, isFinal: true) } catch {

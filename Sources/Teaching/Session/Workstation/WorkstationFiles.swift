@@ -3,7 +3,7 @@ import FileAccess
 import Kubectl
 import Manifests
 
-/// The files that a kubectl command at `:` can name: the workstation's, and the user's own.
+/// The files that a kubectl command at `:` can name: the user's own, and else the workstation's.
 struct WorkstationFiles: KubectlFiles {
   let own: NodeFiles
   let directory: String
@@ -11,41 +11,60 @@ struct WorkstationFiles: KubectlFiles {
 
   var hasInput: Bool { false }
 
-  private func inside(_ path: String) -> String {
-    NodeFiles.resolve(path.hasPrefix("~/") ? "/root" + path.dropFirst() : path, in: directory)
-  }
+  private func inside(_ name: String) -> String { UserMachine.path(of: name, in: directory) }
 
-  /// Nil if the path means a file of the workstation.
-  private func scope(of path: String) -> FileScope? {
+  /// Nil if the name means no file of the user's machine.
+  private func real(_ name: String) -> String? {
     guard let user else { return nil }
-    guard own.exists(inside(path)) else { return user.files }
-    return user.paths(of: path, in: directory).map(user.isCurrent) == false ? user.files : nil
+    let path =
+      user.naming([name], in: directory).realPath(of: inside(name))
+      ?? (own.exists(inside(name)) ? nil : user.outsidePath(of: name, in: directory))
+    return path.flatMap { FileStatus($0) == nil ? nil : $0 }
   }
 
-  func resolve(_ name: String) -> String { scope(of: name)?.resolve(name) ?? name }
+  /// Whether the workstation has it, and not just as a copy of a file that has gone.
+  private func isOwn(_ name: String) -> Bool {
+    own.exists(inside(name)) && (user == nil || own.twins[inside(name)]?.kind ?? .absent == .absent)
+  }
 
-  func exists(_ path: String) -> Bool { scope(of: path)?.exists(path) ?? own.exists(inside(path)) }
+  /// Errors name a file as it was typed.
+  func resolve(_ name: String) -> String { name }
+
+  func exists(_ path: String) -> Bool {
+    real(path) != nil || isOwn(path) || user?.whyHidden(inside(path)) != nil
+  }
 
   func bytes(at path: String) throws(ManifestProblem) -> [UInt8] {
-    if let scope = scope(of: path) { return try scope.bytes(at: path) }
-    guard let text = own[inside(path)] else {
-      throw ManifestProblem(
-        SourceLocation(file: path), "the path \"\(path)\" does not exist", kind: .missingFile)
-    }
-    return text.losslessBytes
+    if let real = real(path) { return try ManifestReader.bytes(path: real) }
+    if isOwn(path), let text = own[inside(path)] { return text.losslessBytes }
+    let location = SourceLocation(file: path)
+    if let reason = user?.whyHidden(inside(path)) { throw ManifestProblem(location, reason) }
+    throw ManifestProblem(location, "the path \"\(path)\" does not exist", kind: .missingFile)
   }
 
   func names(inFolder path: String) -> [String]? {
-    if let scope = scope(of: path) { return scope.names(inFolder: path) }
+    if let real = real(path) {
+      return ManifestReader.files(inFolder: real)?.filter { exists(visible: path + "/" + $0) }
+    }
     return own.isDirectory(inside(path)) ? own.files(in: inside(path)).map(\.baseName) : nil
   }
 
   func manifests(at path: String, isRecursive: Bool) -> [String] {
-    if let scope = scope(of: path) { return scope.manifests(at: path, isRecursive: isRecursive) }
-    return own.manifests(at: inside(path), isRecursive: isRecursive) ?? [path]
+    guard let real = real(path) else {
+      return own.manifests(at: inside(path), isRecursive: isRecursive) ?? [path]
+    }
+    guard ManifestReader.isFolder(real) else { return [path] }
+    return ManifestReader.paths(real, isRecursive: isRecursive).map {
+      Paths.join(path, String($0.trimmingPrefix(Paths.join(real, ""))))
+    }.filter(exists(visible:))
+  }
+
+  /// A folder's dot files are left out, but a link that leads away is an error.
+  private func exists(visible path: String) -> Bool {
+    real(path) != nil || !inside(path).contains("/.")
   }
 
   func refuseKustomization(at path: String) throws(ManifestProblem) {
-    try scope(of: path)?.refuseKustomization(at: path)
+    if let real = real(path) { try Kustomization.check(path: real) }
   }
 }

@@ -1,13 +1,19 @@
 import Basics
+import Branching
 import ContainerModel
 import Engine
-import FileAccess
+import Etcdctl
 import KubeAPI
 import Kubectl
 
 // Runs lines on the workstation, and keeps its files and namespace in step with the session's.
 extension ClusterSession {
-  var workstationFiles: NodeFiles { timeline.world[filesOf: timeline.world.workstation] }
+  /// The workstation's files, with the home folder that it is still to receive.
+  var workstationFiles: NodeFiles {
+    var files = timeline.workstationFiles
+    if let delivery = home.delivery(to: files) { files.receive(delivery, at: timeline.wallClock) }
+    return files
+  }
 
   var loginSettings: LoginSettings {
     timeline.world.nodes[timeline.world.workstation]?.shells?.loginSettings ?? .initial
@@ -22,22 +28,43 @@ extension ClusterSession {
       && config?.certificate?.subject == "kubernetes-admin"
   }
 
-  /// The files that a login must bring along for a line.
-  mutating func files(for line: ShellLine) throws(FileProblem) -> StringMap {
-    let (directory, present) = (loginSettings.directory, workstationFiles)
-    try user?.expectOutputs(of: line, in: directory)
-    var files = user?.bring(for: line, in: directory, present) ?? StringMap()
+  /// What the workstation must be told before a command: the home folder, the user's changes to
+  /// their own files, and the session's namespace. Nil if it knows all that.
+  ///
+  /// - Parameter names: the words of a `:` line, which may name files outside the home folder.
+  private mutating func prepareFiles(naming names: [String]) -> (FileDelivery?, [FileNote]) {
+    saveWrites()
+    user = user?.naming(names, in: loginSettings.directory)
+    let restoration = home.delivery(to: timeline.workstationFiles)
+    var (delivery, notes) = (restoration ?? FileDelivery(), [FileNote]())
+    if let user {
+      var exchange = FileExchange(user, workstationFiles)
+      if lastSave == nil, !exchange.files.writes.isEmpty { exchange.leaveUnsaved() }
+      exchange.refresh()
+      delivery.updates += exchange.delivery.updates
+      delivery.settlesWrites = exchange.delivery.settlesWrites
+      notes = exchange.notes
+      lastSave = (realNow, [])
+    }
     adoptNamespace()
     if hasUsualKubeconfig, kubectlContext.namespace != workstationNamespace ?? "" {
       var system = timeline.world[systemOf: timeline.world.workstation]
       system.installKubeconfig(namespace: kubectlContext.namespace)
-      files[NodePath.kubeconfig] = system.files[NodePath.kubeconfig]
+      let text = system.files[NodePath.kubeconfig] ?? ""
+      delivery.updates.append(FileDelivery.Update(NodePath.kubeconfig, nil, .text(text)))
     }
-    return files
+    return (delivery == FileDelivery() ? nil : delivery, notes)
+  }
+
+  /// Makes a login the user's own, which shares their files.
+  mutating func shareFiles(with ssh: inout SSHCommand, naming names: [String] = []) {
+    guard ssh.host == NodeLogin.workstation else { return }
+    (ssh.delivery, ssh.notes) = prepareFiles(naming: names)
+    ssh.machine = user
   }
 
   private var workstationNamespace: String? {
-    guard let text = workstationFiles[NodePath.kubeconfig],
+    guard let text = timeline.workstationFiles[NodePath.kubeconfig],
       let file = try? timeline.world.software.parse(text)
     else { return nil }
     return file.items("contexts").first { $0["name"] == file["current-context"] }?["context"]?
@@ -46,7 +73,7 @@ extension ClusterSession {
 
   /// Follows `kubectl config` on the workstation.
   mutating func adoptNamespace() {
-    let text = workstationFiles[NodePath.kubeconfig]
+    let text = timeline.workstationFiles[NodePath.kubeconfig]
     guard text != seenKubeconfig else { return }
     seenKubeconfig = text
     if let namespace = workstationNamespace { kubectlContext.namespace = namespace }
@@ -54,9 +81,7 @@ extension ClusterSession {
 
   mutating func start(onWorkstation typed: TypedCommand) {
     var ssh = SSHCommand(host: NodeLogin.workstation, command: typed.text)
-    do { ssh.files = try files(for: typed.line) } catch {
-      return emit(.commandRefused(line: typed.text, reason: error.advice))
-    }
+    shareFiles(with: &ssh, naming: typed.line.names)
     if case .terminal = typed.route {
       if ["bash", "sh"].contains(typed.text) { ssh.command = "" }
       return openPane(ssh, line: typed.text)
@@ -64,54 +89,71 @@ extension ClusterSession {
     // A background job gets a moment to print its first lines, or its refusal.
     if typed.text.hasSuffix(" &") { ssh.command += " sleep 0.2" }
     // Without the user's machine, a file that is written in the past would be lost.
-    ssh.isReading = typed.isReading && (user != nil || typed.line.outputs.isEmpty)
+    ssh.isReading = typed.isReading && (user != nil || !typed.line.isRedirected)
     launch(CommandRun(typed, ssh, hasEditor: hasScreen, at: timeline.now))
   }
 
-  /// Copies files to the workstation, outside any command.
-  package mutating func put(_ files: StringMap) {
-    guard !files.isEmpty else { return }
-    var login = NodeLogin(
-      host: NodeLogin.workstation, terminal: timeline.nextTerminal, command: ":")
-    login.files = files
-    _ = try? timeline.apply(.ssh(login))
-    _ = try? timeline.apply(.terminal(login.terminal, .close))
+  /// An etcdctl command with the real path of its snapshot; nil if that can only be the workstation's.
+  func withRealSnapshot(_ words: [String]) -> [String]? {
+    guard let user, let name = SnapshotFiles.file(of: words)?.name else { return words }
+    let real = user.realPath(named: name, in: loginSettings.directory)
+    return real.map { real in words.map { $0 == name ? real : $0 } }
   }
 
   /// Called before Enter reaches the workstation's terminal.
-  mutating func prepare(forTyped text: String) {
-    do { put(try files(for: ShellLine(text))) } catch {
-      say("kept on the workstation only: " + error.advice, .warn)
-    }
+  mutating func prepareForEnter() {
+    guard command?.isAwaited != true, podShell?.isAtPrompt(in: timeline) == true else { return }
+    let (delivery, notes) = prepareFiles(naming: [])
+    if let delivery { _ = try? timeline.apply(.files(delivery)) }
+    tell(notes)
   }
 
-  /// Saves what a finished command has written for the user's machine.
-  mutating func saveOutputs(from files: NodeFiles, hasFailed: Bool) -> [(
-    text: String, isError: Bool
-  )] {
-    user?.save(from: files, hasFailed: hasFailed) ?? []
+  /// Saves what the user's commands have written, and says so.
+  private mutating func saveWrites() {
+    tell(takeWrites(hasFailed: loginSettings.status != 0))
+  }
+
+  /// Saves what the user's commands have written, and returns what has not been said yet.
+  mutating func takeWrites(hasFailed: Bool) -> [FileNote] {
+    guard let told = lastSave?.notes, let user else { return [] }
+    let notes = user.save(from: &timeline, hasFailed: hasFailed)
+    guard !notes.isEmpty else { return [] }
+    lastSave = (realNow, notes)
+    // A background job may write on and on.
+    return notes.filter { !told.contains($0) }
+  }
+
+  private mutating func tell(_ notes: [FileNote]) {
+    guard !notes.isEmpty else { return }
+    if podShell?.isOnWorkstation == true, podShell?.ending == nil {
+      // The command's own output comes first.
+      podShell?.pump(&timeline)
+      podShell?.show(notes)
+    } else {
+      say(
+        notes.map(\.text).joined(separator: "; "), notes.contains(where: \.isError) ? .error : .warn
+      )
+    }
   }
 
   /// Called once a frame.
   mutating func followWorkstation() {
     guard timeline.world.nodes.contains(timeline.world.workstation) else { return }
     adoptNamespace()
-    guard user?.hasTargets == true else { return }
-    if let run = command, run.isOnWorkstation, run.notes == nil {
+    guard let last = lastSave, !isSearching else { return }
+    tell((podShell?.takeNotes() ?? []) + (user?.answerRequests(on: &timeline) ?? []))
+    if let run = command, run.isOnWorkstation, run.notes == nil, !run.isEndless {
       guard run.isFinished else { return }
-      let notes = saveOutputs(from: workstationFiles, hasFailed: run.exitCode != 0)
+      let notes = takeWrites(hasFailed: run.exitCode != 0)
       command?.notes = notes
-      emit(.commandUpdated)
-    } else if podShell?.isAtPrompt(in: timeline) ?? true {
-      for (text, isError) in saveOutputs(from: workstationFiles, hasFailed: true) {
-        say(text, isError ? .error : .changed)
-      }
+      return emit(.commandUpdated)
     }
+    guard podShell?.isOnWorkstation != true || podShell?.isAtPrompt(in: timeline) == true,
+      last.notes.isEmpty || realNow >= last.at + Self.backgroundSaveInterval
+    else { return }
+    saveWrites()
   }
-}
 
-extension FileProblem {
-  fileprivate var advice: String {
-    description + (kind == .occupied ? "; use >| to replace it" : "")
-  }
+  /// The real microseconds between two saves of what watches and background jobs write.
+  private static let backgroundSaveInterval: UInt64 = 5_000_000
 }

@@ -41,11 +41,12 @@ extension AppState {
   package mutating func change(
     _ work: inout Coursework, _ body: (inout Coursework, inout ClusterSession) throws -> Void
   ) -> Bool {
-    var problem: String?
+    var (problem, loss): (String?, String?)
     updateSession { session in
       do { try body(&work, &session) } catch { problem = "\(error)" }
+      loss = work.takeProblem(of: &session)
     }
-    if let problem { announce(problem, isProblem: true) }
+    if let text = problem ?? loss { announce(text, isProblem: true) }
     return problem == nil
   }
 

@@ -123,7 +123,7 @@ public struct DashboardLoop {
 
   /// Finishes the recording and the answers file. Returns an error message if that fails.
   public mutating func finish() -> String? {
-    files.finish(state.session).error ?? answers?.update(nil)
+    files.finish(state.session).error ?? answers?.update([])
   }
 
   /// Runs one iteration: handles the keys, advances the world and returns the frame.
@@ -172,6 +172,7 @@ public struct DashboardLoop {
       from: terminal, within: opensEditor ? 0 : keyTimeout(at: clock(), isStale: isStale))
     guard handle(keys) else {
       state.run([.closeShell])
+      state.session.concludeTask()
       updateOutputFiles(nil, now: clock())
       return false
     }

@@ -151,7 +151,8 @@ extension DashboardLoop {
       saveProgress?(savedProgress, state.session.lessonProgress)
       savedProgress = state.session.lessonProgress
     }
-    if let other: String = answers?.update(state.lesson?.answers) { problem = other }
+    let sheets = state.session.answers
+    if let other: String = answers?.update(sheets) { problem = other }
     if let buffer, let other = cast?.add(buffer, now: now) { problem = other }
     if let problem { state.report(problem, isProblem: true) }
     return problem != nil

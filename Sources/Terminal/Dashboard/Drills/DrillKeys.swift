@@ -52,14 +52,15 @@ extension AppState {
     case (.ctrl("x"), _) where isOnCall:
       let text: String =
         session.drill?.incident.drill.source.isTask == true
-        ? "The checks that hold now earn their credit, and you see the solution."
-        : "The drill counts as not solved, and you see the cause and the repair."
+        ? "The cluster settles, the checks that hold earn their credit, and you see the solution."
+        : "Unless your changes so far cure it, the drill counts as not solved. "
+          + "You see the cause and the repair."
       overlays.append(.question(Question(title: "Give up?", text: text, command: .drill(.giveUp))))
     case (.pageDown, _) where !isOnCall && overlays.isEmpty: drillCommand(["replay"])
     case _ where !isOnCall: return false
     case (_, .quit) where !wasLeaving && classCommands == nil:
       narration.isLeaving = true
-      say("A drill cannot be resumed. Press the key again to leave it", .warn)
+      say("Press the key again to leave; `orrery drill --resume` continues", .warn)
     case (.character(let letter, []), let intent)
     where letter.properties.isLowercase && topSheet?.isOutput == true && intent != .back:
       // Long output opens in a sheet, which the next command replaces.

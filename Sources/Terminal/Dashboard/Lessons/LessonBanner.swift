@@ -126,8 +126,10 @@ struct LessonBanner {
   }
 
   private var status: String {
+    if player.isSolving, player.solved.contains(player.index) {
+      return player.hasActed(on: state.timeline) ? "Solved" : "Solved earlier"
+    }
     if player.isSolving, player.failedRun != nil { return "Not solved yet" }
-    if player.isSolving, player.solved.contains(player.index) { return "Solved earlier" }
     let tab = state.screen == .trace ? state[TraceScreen.self].tab : state.screen
     return isTall || state.isBlind ? "" : "\(tab.key) \(tab.title)"
   }

@@ -52,8 +52,9 @@ package struct DrillPlan: Codable, Equatable, Sendable {
     self.init(Array(pool.sorted { rank($0) < rank($1) }.prefix(1)), seed: seed)
   }
 
-  private init(_ drills: [DrillSource], seed: UInt64) {
-    (ids, self.seed) = (drills.map(\.id), seed)
+  package init(_ drills: [DrillSource], seed: UInt64) {
+    ids = drills.map(\.id)
+    self.seed = seed
   }
 
   private func library() throws -> [DrillSource] {
@@ -71,8 +72,11 @@ package struct DrillPlan: Codable, Equatable, Sendable {
     return found
   }
 
-  func player() throws -> DrillPlayer {
-    var player = try DrillPlayer(sources(), seed: seed, examSeconds: examSeconds)
+  package func player(
+    at index: Int = 0, after results: [DrillResult] = [], clock: DrillPlayer.Clock = .usual
+  ) throws -> DrillPlayer {
+    var player = try DrillPlayer(
+      sources(), seed: seed, examSeconds: examSeconds, at: index, after: results, clock: clock)
     player.curriculum = Curriculum.all.first { $0.name == curriculum }
     return player
   }

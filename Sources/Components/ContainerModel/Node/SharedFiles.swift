@@ -1,0 +1,126 @@
+import Basics
+import KubeAPI
+import PersistentCollections
+
+/// The part of a file tree that follows the user's machine.
+///
+/// The world does no I/O, and a recording must hold only what was used. So a step of the user's
+/// command that meets an unknown path is undone, and runs again after a `FileDelivery`.
+struct SharedFiles: Sendable {
+  var twins: PersistentMap<String, Twin> = PersistentMap()
+  var writes: PersistentMap<String, WriteKind> = PersistentMap()
+  var requests: [FileRequest] = []
+  /// How many of the tree's entries stand for the user's files. They do not use up its space.
+  var count: Int = 0
+  var home: UInt64 = 0
+  /// Set for the length of one step of the user's command.
+  var watch: FileWatch?
+
+  func need(_ need: FileRequest.Need, of path: String) {
+    guard let watch, watch.isOpen, watch.paths.contains(where: path.isWithin) else { return }
+    let twin = twins[path]
+    let isMissing =
+      switch need {
+      case .status: twin == nil
+      case .names: twin == nil || twin?.kind == .folder
+      case .contents: twin?.kind == .file && writes[path] == nil
+      case .digest: twin.map { $0.kind == .file && $0.digest == nil } ?? true
+      }
+    let request = FileRequest(path: path, need: need)
+    if isMissing, watch.seen.insert(request).inserted { watch.requests.append(request) }
+  }
+}
+
+/// Collects what one step lacked. Reading a file does not mutate the tree, so this is a class. It
+/// changes only during that step, before anything can copy the world.
+package final class FileWatch: @unchecked Sendable {
+  fileprivate let paths: [String]
+  fileprivate let outer: FileWatch?
+  fileprivate var requests: [FileRequest] = []
+  fileprivate var seen: Set<FileRequest> = []
+  fileprivate var isOpen: Bool = true
+
+  fileprivate init(paths: [String], outer: FileWatch?) {
+    self.paths = paths
+    self.outer = outer
+  }
+}
+
+extension FileTree {
+  /// The entry, for a caller that uses a file's text.
+  func loadedEntry(at path: String) -> FileEntry? {
+    let entry = entry(at: path)
+    if let file = entry?.file, file.text == nil { shared.need(.contents, of: path) }
+    return entry
+  }
+
+  /// Whether `>` would destroy something that the user has written.
+  func isGuarded(_ path: String) -> Bool {
+    guard shared.watch?.paths.contains(where: path.isWithin) == true, let twin = shared.twins[path]
+    else { return false }
+    return twin.size > 0 && twin.owner != .orrery && shared.writes[path] != .replaced
+  }
+}
+
+extension NodeFiles {
+  /// What commands are waiting to be told.
+  package var requests: [FileRequest] { tree.shared.requests }
+  package var twins: PersistentMap<String, Twin> { tree.shared.twins }
+  /// What the user's commands have changed since the writes were last settled.
+  package var writes: PersistentMap<String, WriteKind> { tree.shared.writes }
+  /// The `home` of the last delivery that had one.
+  package var home: UInt64 { tree.shared.home }
+
+  /// For a search through everything that the machine has, which must not bring the user's files.
+  package var withoutRequests: NodeFiles {
+    var files = self
+    files.tree.shared.watch = nil
+    return files
+  }
+
+  /// Begins a step of the user's command, for which these paths are shared with the user's machine.
+  package mutating func beginStep(sharing paths: [String]) {
+    tree.shared.watch = FileWatch(paths: paths, outer: tree.shared.watch)
+  }
+
+  /// Returns what the step lacked. Unless that is nothing, the step must be undone.
+  package mutating func endStep() -> [FileRequest] {
+    guard let watch = tree.shared.watch else { return [] }
+    watch.isOpen = false
+    tree.shared.watch = watch.outer
+    return watch.requests
+  }
+
+  package mutating func request(_ lacking: [FileRequest]) {
+    let known = Set(requests)
+    tree.shared.requests += lacking.filter { !known.contains($0) }
+  }
+
+  package mutating func receive(_ delivery: FileDelivery, at time: Timestamp) {
+    for update in delivery.updates {
+      let (path, before) = (Self.resolve(update.path), tree.count)
+      guard path != "/" else { continue }
+      switch (update.contents, update.twin) {
+      case (.unchanged, _): break
+      case (.text(let text), _): replace(path, by: File(text), mode: update.mode, at: time)
+      case (.twin, let twin?) where twin.isFolder: makeDirectory(path)
+      case (.twin, let twin?) where twin.isFile:
+        let file = File(twin.size == 0 ? "" : nil, size: twin.size)
+        replace(path, by: file, mode: update.mode, at: time)
+      case (.twin, _): remove(path)
+      }
+      guard let twin = update.twin else { continue }
+      tree.shared.twins[path] = twin
+      tree.shared.count = max(0, tree.shared.count + tree.count - before)
+    }
+    tree.shared.requests = []
+    if delivery.settlesWrites { tree.shared.writes = PersistentMap() }
+    tree.shared.home = delivery.home ?? tree.shared.home
+  }
+
+  private mutating func replace(_ path: String, by file: File, mode: UInt16, at time: Timestamp) {
+    if isDirectory(path) { remove(path) }
+    write("", to: path, at: time, mode: mode)
+    tree.set(.file(file), at: path)
+  }
+}

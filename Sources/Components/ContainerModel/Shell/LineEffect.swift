@@ -1,0 +1,26 @@
+/// What a line that the user typed has done, besides reading and printing.
+public enum LineEffect: Sendable, Equatable {
+  case changedFiles
+  /// It sent a signal, or started or stopped a server.
+  case changedProcesses
+  /// It waits or runs on, so that it may still act later.
+  case keptRunning
+  /// A tool changed a service, the machine or the cluster, or connected to another shell.
+  case changedCluster
+}
+
+extension Shell {
+  /// What the turn that has just ended did, if it belongs to the user's command.
+  ///
+  /// - Parameter version: the container's, before the turn.
+  func effect(since version: Int) -> LineEffect? {
+    guard isUserCommand else { return nil }
+    if let effect { return effect }
+    if container.version != version, !process.isOnNode { return .changedProcesses }
+    switch (process.frames.dropLast().last, process.frames.last) {
+    case (.response?, _): return nil
+    case (_, .sleep?), (_, .serve?): return .keptRunning
+    default: return process.isBackground ? .keptRunning : nil
+    }
+  }
+}

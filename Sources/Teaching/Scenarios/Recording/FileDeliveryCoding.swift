@@ -1,0 +1,55 @@
+import ContainerModel
+import KubeAPI
+
+extension FileDelivery {
+  var recorded: JSONValue {
+    .fields([
+      "updates": JSONValue.array(updates.map(\.recorded)),
+      "settles": settlesWrites ? JSONValue.bool(true) : .null, "home": JSONValue(hexadecimal: home),
+    ])
+  }
+
+  init(recorded json: JSONValue) {
+    self.init(json.items("updates").map(Update.init(recorded:)))
+    settlesWrites = json.isTrue("settles")
+    home = UInt64(json.string("home"), radix: 16)
+  }
+}
+
+extension FileDelivery.Update {
+  fileprivate var recorded: JSONValue {
+    var fields = JSONObject([("path", .string(path))])
+    fields["twin"] = twin.map { .string($0.kind.rawValue) }
+    if let twin, twin.isFile {
+      fields["size"] = .integer(twin.size)
+      if twin.digest != nil { fields["digest"] = JSONValue(hexadecimal: twin.digest) }
+      if twin.owner != .user { fields["owner"] = .string(twin.owner.rawValue) }
+    }
+    if mode != 0o644 { fields["mode"] = .integer(Int64(mode)) }
+    switch contents {
+    case .unchanged: fields["unchanged"] = .bool(true)
+    case .twin: break
+    case .text(let text): fields["text"] = .string(text)
+    }
+    return .object(fields)
+  }
+
+  fileprivate init(recorded json: JSONValue) {
+    var twin = Twin.Kind(rawValue: json.string("twin")).map {
+      Twin($0, size: min(max(json["size"]?.integerValue ?? 0, 0), 1 << 40))
+    }
+    twin?.digest = UInt64(json.string("digest"), radix: 16)
+    twin?.owner = Twin.Owner(rawValue: json.string("owner")) ?? .user
+    let text = json["text"]?.stringValue
+    self.init(
+      json.string("path"), twin,
+      text.map { .text($0) } ?? (json.isTrue("unchanged") ? .unchanged : .twin),
+      mode: UInt16(clamping: json["mode"]?.integerValue ?? 0o644))
+  }
+}
+
+extension JSONValue {
+  fileprivate init(hexadecimal number: UInt64?) {
+    self = number.map { .string(String($0, radix: 16)) } ?? .null
+  }
+}

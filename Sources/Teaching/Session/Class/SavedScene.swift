@@ -1,0 +1,63 @@
+import Basics
+import Branching
+import Lessons
+
+/// Where someone is in a lesson.
+struct SavedScene: Codable, Equatable, Sendable {
+  enum Phase: String, Codable, Sendable { case intro, running, result, summary }
+
+  /// The timeline's position when the scene began to play.
+  struct Attempt: Codable, Equatable, Sendable {
+    var inputs: Int
+    var at: UInt64
+    var events: UInt64
+  }
+
+  var lesson: String
+  var index: Int
+  var phase: Phase
+  var choice: Int?
+  var hints: Int
+  var showsSolution: Bool
+  var attempt: Attempt?
+  var cluster: SavedCluster
+}
+
+extension ClusterSession {
+  mutating func savedScene() -> SavedScene? {
+    guard let player = lesson else { return nil }
+    let phase: SavedScene.Phase =
+      switch player.phase {
+      case .intro: .intro
+      case .running: .running
+      case .result: .result
+      case .summary: .summary
+      }
+    return SavedScene(
+      lesson: player.lesson.nameInClass, index: player.index, phase: phase, choice: player.choice,
+      hints: player.hintsShown, showsSolution: player.showsSolution,
+      attempt: phase == .intro ? nil : lessonPlayback?.attempt, cluster: savedCluster())
+  }
+
+  /// Repeats what the learner did, with a player that has just opened the scene.
+  mutating func resume(_ saved: SavedScene, with player: LessonPlayer) throws {
+    play(player)
+    if let choice = saved.choice { perform(lesson: .choose(choice)) }
+    for _ in 0..<min(max(saved.hints, 0), 100) { perform(lesson: .showHint) }
+    if saved.phase != .intro {
+      let current = saved.cluster.branches.first { $0.id == saved.cluster.current }
+      if var work = current, let attempt = saved.attempt, !saved.showsSolution {
+        (work.id, work.parent, work.end, work.events) = (0, nil, attempt.at, attempt.events)
+        try reopen(work, from: player.start.world, count: max(attempt.inputs, 0))
+      }
+      perform(lesson: saved.showsSolution ? .showSolution : .forward)
+      guard saved.phase != .running else { return }
+      lessonPlayback?.pacing.skipsAhead = true
+      while isPlayingScene { playScene(0) { true } }
+      if saved.phase == .summary, lesson?.phase == .result { perform(lesson: .forward) }
+    }
+    guard lesson?.index == saved.index else { return }
+    load(Timeline(player.start.world))
+    try reopen(saved.cluster, from: player.start.world)
+  }
+}

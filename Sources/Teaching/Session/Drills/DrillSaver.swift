@@ -1,0 +1,118 @@
+import FileAccess
+import Lessons
+import Platform
+
+/// Saves a drill or an exam as it goes, so that `orrery drill --resume` can continue it. Each has a
+/// folder in the state folder until it is finished.
+public struct DrillSaver {
+  private struct Contents: Codable {
+    var drills: SavedDrills
+    var home: [String: HomeFolder.File]
+    var results: String?
+  }
+
+  private static let file: String = "drill.json"
+  /// Real seconds between two writes while only time passes.
+  private static let interval: Double = 2
+
+  /// The file that `--answers` named, if any.
+  public private(set) var resultsPath: String?
+  private let parent: PrivateFolder
+  private var place: (folder: PrivateFolder, lock: FileLock)?
+  private var earlier: Contents?
+  private var shape: [Int] = []
+  private var savedAt: Double = 0
+  private var cost: Double = 0
+  private var hasFailed: Bool = false
+
+  public init(in state: PrivateFolder, resultsPath: String?) {
+    parent = PrivateFolder(Paths.join(state.path, "drills"))
+    self.resultsPath = resultsPath.map(Paths.canonical)
+  }
+
+  /// Opens the latest drill that no other Orrery has open.
+  public init(resumingIn state: PrivateFolder) throws {
+    self.init(in: state, resultsPath: nil)
+    place =
+      folders.lazy.compactMap { found in
+        (try? FileLock(found.folder.path)).map { (found.folder, $0) }
+      }.first
+    guard let folder = place?.folder else { throw ClassProblem("no unfinished drill is saved") }
+    let text = folder.read(Self.file) ?? ""
+    guard let contents = try? JSONDecoder().decode(Contents.self, from: Data(text.utf8)) else {
+      throw ClassProblem(
+        "the latest drill is damaged; it is now in \(try folder.setAside(Self.file))")
+    }
+    if let revision = contents.drills.questions.values.map(\.cluster).otherRevision,
+      !folder.has(Self.file + ".revision-\(revision)")
+    {
+      try folder.keep(Array(text.utf8), as: Self.file + ".revision-\(revision)")
+    }
+    earlier = contents
+    resultsPath = contents.results
+  }
+
+  /// The newest first.
+  private var folders: [(folder: PrivateFolder, savedAt: Double)] {
+    Paths.names(in: parent.path).compactMap { name in
+      let folder = PrivateFolder(Paths.join(parent.path, name))
+      return FileStatus(Paths.join(folder.path, Self.file)).map { (folder, $0.modifiedAt) }
+    }.sorted { $0.1 > $1.1 }
+  }
+
+  public var isSaved: Bool { place != nil && !hasFailed }
+
+  /// Brings the session to where the saved drill was left. Returns what to tell the user.
+  public func resume(in session: inout ClusterSession) throws -> [String] {
+    guard let earlier else { return [] }
+    try session.resume(earlier.drills)
+    session.home.restore(earlier.home)
+    defer { session.losses = [] }
+    return session.losses.map(\.text)
+  }
+
+  /// Returns a problem only the first time, and at the end.
+  mutating func update(_ session: ClusterSession, isFinal: Bool = false) -> String? {
+    guard let player = session.drill else { return nil }
+    let now = Date().timeIntervalSince1970
+    let new = [
+      player.index, player.results.count, player.hintsShown, session.timeline.inputs.count,
+    ]
+    // Saving takes at most a tenth of the time.
+    let wait = new == shape ? Self.interval : cost * 10
+    guard isFinal || abs(now - savedAt) >= wait else { return nil }
+    if !session.isOnCall, !player.isExam || !player.hasNext {
+      place.take()?.folder.remove()
+      return nil
+    }
+    defer {
+      (shape, savedAt) = (new, Date().timeIntervalSince1970)
+      cost = min(abs(savedAt - now), 1)
+    }
+    do throws(FileProblem) { try save(session) } catch {
+      defer { hasFailed = true }
+      return hasFailed && !isFinal ? nil : "this drill is not being saved: " + error.reasonFirst
+    }
+    hasFailed = false
+    return nil
+  }
+
+  private mutating func save(_ session: ClusterSession) throws(FileProblem) {
+    var session = session
+    guard let drills = session.noteDrills() else { return }
+    session.collectHome()
+    if place == nil {
+      try parent.create()
+      let now = Date().timeIntervalSince1970
+      for old in folders.dropFirst(SavedRun.retention.count)
+      where old.savedAt < now - SavedRun.retention.days * 86_400 {
+        old.folder.remove()
+      }
+      let folder = try parent.newFolder(named: SavedRun.localTime(now, "%Y-%m-%d-%H%M"))
+      place = (folder, try FileLock(folder.path))
+    }
+    let contents = Contents(drills: drills, home: session.home.files, results: resultsPath)
+    let json = (try? JSONEncoder().encode(contents)) ?? Data()
+    try place?.folder.write(String(decoding: json, as: UTF8.self), as: Self.file)
+  }
+}

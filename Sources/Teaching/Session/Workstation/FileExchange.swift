@@ -1,0 +1,210 @@
+import Basics
+import Branching
+import ContainerModel
+import Engine
+import FileAccess
+import KubeAPI
+
+/// A line about the user's files.
+struct FileNote: Sendable, Equatable {
+  let text: String
+  var isError: Bool = false
+}
+
+/// One pass over the workstation's files and their twins: what to deliver, and what to tell the user.
+///
+/// Where both sides have a file, the real one counts. A different text on the workstation is renamed.
+struct FileExchange: Sendable {
+  /// The largest file that is brought to the workstation, and the most names of one folder.
+  static let largestFile: Int = 1 << 20
+  private static let mostNames: Int = 2000
+
+  let user: UserMachine
+  let files: NodeFiles
+  var delivery: FileDelivery = FileDelivery()
+  var notes: [FileNote] = []
+
+  init(_ user: UserMachine, _ files: NodeFiles) {
+    self.user = user
+    self.files = files
+  }
+
+  static func digest(_ bytes: [UInt8]) -> UInt64 {
+    var digest = Digest()
+    digest.combine(bytes: bytes)
+    return digest.value
+  }
+
+  /// A path as the user would type it in the home folder.
+  func name(_ path: String) -> String {
+    user.realPath(of: path) ?? String(path.trimmingPrefix(UserMachine.home + "/"))
+  }
+
+  func status(of path: String) -> Twin {
+    guard let status = user.realPath(of: path).flatMap(FileStatus.init) else {
+      return Twin(.absent)
+    }
+    if status.isFolder { return Twin(.folder) }
+    return Twin(status.isRegular ? .file : .unreadable, size: Int64(status.size))
+  }
+
+  /// A real file's bytes, if it is the one that the workstation knows.
+  func unchangedBytes(at path: String) -> [UInt8]? {
+    guard let known = files.twins[path], let digest = known.digest,
+      status(of: path) == Twin(.file, size: known.size), let real = user.realPath(of: path),
+      let bytes = try? InputFile.read(real, limit: Int(known.size))
+    else { return nil }
+    return Self.digest(bytes) == digest ? bytes : nil
+  }
+
+  /// The workstation's text, unless it is only a copy of the twin.
+  func ownText(at path: String) -> String? {
+    guard let text = files[path], !text.isEmpty, !files.isUnknown(path) else { return nil }
+    return Self.digest(text.losslessBytes) == files.twins[path]?.digest ? nil : text
+  }
+
+  mutating func update(_ path: String, _ twin: Twin?, _ contents: FileDelivery.Update.Contents) {
+    let mode = twin?.isFile == true ? user.realPath(of: path).flatMap(FileStatus.init)?.mode : nil
+    delivery.updates.append(
+      FileDelivery.Update(path, twin, contents, mode: mode.map(UInt16.init(clamping:)) ?? 0o644))
+  }
+
+  // MARK: Reading
+
+  /// Forgets what has changed on the user's machine since the workstation learnt it.
+  mutating func refresh() {
+    for (path, known) in files.twins where user.sharedPaths.contains(where: path.isWithin) {
+      let now = status(of: path)
+      let isCurrent =
+        switch known.kind {
+        case .listed: now.isFolder && names(in: path).allSatisfy { files.twins[$0] != nil }
+        case .file where known.digest != nil: unchangedBytes(at: path) != nil
+        default: now == known
+        }
+      if !isCurrent || now.isFile && ownText(at: path) != nil { follow(path) }
+    }
+  }
+
+  /// Makes a path show what is really there.
+  mutating func follow(_ path: String) {
+    var twin = status(of: path)
+    guard twin.kind != .absent else {
+      let below = files.files(below: path).map(\.path)
+      let isCopy =
+        files.twins[path].map { $0.kind != .absent } == true
+        && ([path] + below).allSatisfy { ownText(at: $0) == nil }
+      return update(path, twin, isCopy ? .twin : .unchanged)
+    }
+    if let own = ownText(at: path)?.losslessBytes {
+      if twin == Twin(.file, size: Int64(own.count)), let real = user.realPath(of: path),
+        (try? InputFile.read(real)) == own
+      {
+        twin.digest = Self.digest(own)
+        return update(path, twin, .unchanged)
+      }
+      let kept = keep(path)
+      notes.append(
+        FileNote(text: "\(name(path)) is your own file; the workstation's is now \(kept)"))
+    }
+    update(path, twin, .twin)
+  }
+
+  /// Copies the workstation's text to a new name beside it, and returns that.
+  mutating func keep(_ path: String) -> String {
+    var (kept, number) = (path + ".kept", 1)
+    while files.exists(kept) && files[kept] != files[path] || status(of: kept).kind != .absent {
+      number += 1
+      kept = path + ".kept-\(number)"
+    }
+    update(kept, nil, .text(files[path] ?? ""))
+    return kept.baseName
+  }
+
+  private func names(in folder: String) -> [String] {
+    (user.realPath(of: folder).map(Paths.names(in:)) ?? []).lazy.map { folder + "/" + $0 }
+      .filter { status(of: $0).kind != .absent }.prefix(Self.mostNames).map(\.self)
+  }
+
+  mutating func answer(_ request: FileRequest) {
+    let path = request.path
+    // A command that still lacks something asks again.
+    guard request.need == .names || !delivery.updates.contains(where: { $0.path == path }) else {
+      return
+    }
+    guard let known = files.twins[path] else { return introduce(path) }
+    switch request.need {
+    case .status: break
+    case .names:
+      let names = names(in: path)
+      for child in names where files.twins[child] == nil { follow(child) }
+      update(path, Twin(.listed), .unchanged)
+      guard names.count == Self.mostNames else { return }
+      notes.append(
+        FileNote(text: "only the first \(names.count) names in \(name(path)) are listed"))
+    case .contents, .digest: read(path, known, withText: request.need == .contents)
+    }
+  }
+
+  private mutating func introduce(_ path: String) {
+    let parent = NodeFiles.resolve("..", in: path)
+    if !files.isDirectory(parent), let real = user.realPath(of: path),
+      FileStatus(Paths.folder(of: real))?.isFolder == true
+    {
+      update(parent, Twin(.folder), .twin)
+    }
+    follow(path)
+    guard !files.exists(path), let reason = user.whyHidden(path) else { return }
+    notes.append(FileNote(text: "\(name(path)): \(reason)"))
+  }
+
+  private mutating func read(_ path: String, _ known: Twin, withText: Bool) {
+    guard let real = user.realPath(of: path), status(of: path).kind == .file else {
+      return follow(path)
+    }
+    do throws(FileProblem) {
+      let size = FileStatus(real)?.size ?? 0
+      guard size <= Self.largestFile else {
+        throw InputFile.tooLarge(real, "\(size)", limit: Self.largestFile)
+      }
+      let bytes = try InputFile.read(real, limit: Self.largestFile)
+      var twin = Twin(.file, size: Int64(bytes.count))
+      twin.digest = Self.digest(bytes)
+      if twin.digest == known.digest { twin.owner = known.owner }
+      update(path, twin, withText ? .text(String(lossless: bytes)) : .twin)
+    } catch {
+      update(path, Twin(.unreadable, size: known.size), .unchanged)
+      notes.append(FileNote(text: "not read: \(error)", isError: true))
+    }
+  }
+}
+
+extension UserMachine {
+  /// Why a file that is really there is not on the workstation.
+  func whyHidden(_ path: String) -> String? {
+    guard realPath(of: path) == nil, let real = hiddenPath(of: path), FileStatus(real) != nil else {
+      return nil
+    }
+    return "dot files, and links that lead out of the folder, stay on your machine. "
+      + "To read one, give its full path on the command line"
+  }
+
+  /// Tells the workstation what its commands are waiting to learn about the shared paths.
+  func answerRequests(on timeline: inout Timeline) -> [FileNote] {
+    var notes: [FileNote] = []
+    for _ in 0..<1000 where !timeline.isInPast {
+      var exchange = FileExchange(self, timeline.workstationFiles)
+      let requests = exchange.files.requests.filter {
+        sharedPaths.contains(where: $0.path.isWithin)
+      }
+      guard !requests.isEmpty else { break }
+      for request in requests { exchange.answer(request) }
+      notes += exchange.notes
+      _ = try? timeline.apply(.files(exchange.delivery))
+    }
+    return notes
+  }
+}
+
+extension Timeline {
+  var workstationFiles: NodeFiles { world[filesOf: world.workstation] }
+}

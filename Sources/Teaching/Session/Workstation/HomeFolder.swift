@@ -1,0 +1,103 @@
+import Branching
+import ContainerModel
+import Engine
+import KubeAPI
+
+/// The learner's files that exist only on the workstation. They follow the learner from one cluster
+/// to the next, and reach each just before its first command, so that a scene opens undisturbed.
+struct HomeFolder: Sendable {
+  struct File: Codable, Equatable, Sendable {
+    var text: String
+    var mode: UInt16
+  }
+
+  /// By path.
+  private(set) var files: [String: File] = [:]
+  /// A workstation that has received the files has this number. Nil if there are none to receive.
+  private var stamp: UInt64?
+  /// What the scene or the drill has put there.
+  private var given: NodeFiles?
+
+  /// Makes these the files that the workstation is to receive.
+  mutating func restore(_ files: [String: File]) {
+    self.files = files
+    stamp = files.isEmpty ? nil : .random(in: 1...(.max))
+  }
+
+  /// Nil if the workstation has received the files.
+  func delivery(to workstation: NodeFiles) -> FileDelivery? {
+    guard let stamp, workstation.home != stamp else { return nil }
+    var delivery = FileDelivery(
+      files.sorted { $0.key < $1.key }.filter { workstation[$0.key] != $0.value.text }.map {
+        FileDelivery.Update($0.key, nil, .text($0.value.text), mode: $0.value.mode)
+      })
+    delivery.home = stamp
+    return delivery
+  }
+
+  /// Takes the files as the learner has left them.
+  mutating func collect(from workstation: NodeFiles) {
+    guard stamp == nil || workstation.home == stamp else { return }
+    var found: [String: File] = [:]
+    for (path, _) in workstation.files(below: UserMachine.home) {
+      guard let text = workstation[path], !workstation.isUnknown(path), path != NodePath.kubeconfig,
+        workstation.twins[path]?.isFile != true, text != given?[path] || files[path] != nil
+      else { continue }
+      found[path] = File(text: text, mode: workstation.mode(of: path))
+    }
+    files = found
+  }
+
+  /// Moves on to a cluster that comes with files of its own, if any. Where names collide, the
+  /// learner's file keeps its name. Returns the new names of the others.
+  ///
+  /// - Parameter keepsItsFiles: those files become the learner's too.
+  mutating func move(to given: NodeFiles?, keepsItsFiles: Bool = false) -> [String] {
+    var (all, renamed) = (files, [String]())
+    for (path, own) in files {
+      guard let given, let text = given[path], text != own.text, all[path + ".given"]?.text != text
+      else { continue }
+      all[path + ".given"] = File(text: text, mode: given.mode(of: path))
+      renamed.append(path.baseName + ".given")
+    }
+    restore(all)
+    self.given = keepsItsFiles ? nil : given
+    return renamed.sorted()
+  }
+}
+
+extension ClusterSession {
+  mutating func collectHome() {
+    let world = timeline.latestWorld
+    home.collect(from: world[filesOf: world.workstation])
+  }
+
+  /// Call it once the session shows a cluster that started as `given`.
+  mutating func moveHome(to given: World, keepsItsFiles: Bool = false) {
+    let renamed = home.move(to: given[filesOf: given.workstation], keepsItsFiles: keepsItsFiles)
+    guard !renamed.isEmpty else { return }
+    say("Your files keep their names; this cluster's own are " + renamed.joined(separator: ", "))
+  }
+
+  /// The files that a learner can download.
+  package var homeFileNames: [String] {
+    workstationFiles.files(in: UserMachine.home).map(\.baseName).filter { $0.first != "." }
+  }
+
+  package func homeFile(named name: String) -> String? {
+    name.contains("/") ? nil : workstationFiles[UserMachine.home + "/" + name]
+  }
+
+  package mutating func putHomeFile(_ text: String, named name: String) throws(ClassProblem) {
+    guard !isBooting else { throw ClassProblem(Self.bootingNotice) }
+    let path = UserMachine.home + "/" + name
+    if let problem = workstationFiles.isDirectory(path)
+      ? "Is a directory" : workstationFiles.spaceProblem(path)
+    {
+      throw ClassProblem("the workstation did not accept \(name): \(problem)")
+    }
+    var delivery = home.delivery(to: timeline.workstationFiles) ?? FileDelivery()
+    delivery.updates.append(FileDelivery.Update(path, nil, .text(text)))
+    _ = try? timeline.apply(.files(delivery))
+  }
+}
