@@ -31,6 +31,28 @@ struct CauseTests {
       ))
   }
 
+  @Test(arguments: [
+    ("env A=1 systemctl stop kubelet", true), ("echo kubelet | xargs systemctl stop", true),
+    ("cat /etc/hosts | tee /tmp/copy", true), ("sleep 1", true),
+    ("cat /etc/hosts > /dev/null", false),
+    ("sudo systemctl is-active kubelet", false), ("find /etc/kubernetes | sort", false),
+  ])
+  func aLineIsAnActIfItHadAnEffect(line: String, isAct: Bool) throws {
+    var timeline = try Clusters.shop()
+    try timeline.perform("ssh worker-1 " + line)
+    try timeline.perform("ssh worker-1 ls")
+    #expect(timeline.acts.filter { $0.host != nil }.map(\.line) == (isAct ? [line] : []))
+  }
+
+  @Test func soIsACommandInAPod() throws {
+    var timeline = try Clusters.shop()
+    let before = timeline.acts.count
+    try timeline.perform("exec deploy/web -- wc -l /etc/hosts")
+    #expect(timeline.acts.count == before)
+    try timeline.perform("exec deploy/web -- env rm /usr/share/nginx/html/index.html")
+    #expect(timeline.acts.count == before + 1)
+  }
+
   @Test func aTriggerAndItsGroundAreBothNamed() throws {
     let text = try answer(
       "label namespace default pod-security.kubernetes.io/enforce=restricted",

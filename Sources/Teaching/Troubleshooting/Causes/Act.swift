@@ -1,5 +1,6 @@
 import Basics
 import Branching
+import ContainerModel
 import Engine
 import Explain
 import KubeAPI
@@ -14,6 +15,8 @@ struct Act: Sendable {
   var line: String?
   /// The node whose shell ran it.
   var host: String?
+  /// What a line in a shell has done.
+  fileprivate var effects: [LineEffect] = []
   fileprivate var terminal: UInt64?
   fileprivate let first: Input
 
@@ -40,26 +43,14 @@ struct Act: Sendable {
     } ?? true
   }
 
-  private static let readers: [String] = """
-    cat,cd,clear,curl,df,du,echo,env,exit,grep,nslookup,head,journalctl,less,ls,ps,pwd,tail,which,crictl ps,crictl logs,\
-    crictl pods,crictl inspect,kubectl get,kubectl describe,kubectl logs,systemctl status,systemctl cat
-    """.split(separator: ",").map { $0 + " " }
-
-  /// A line in a shell that only looks around.
-  fileprivate var isReadOnly: Bool {
-    let isExec = line?.hasPrefix("kubectl exec ") == true
-    guard terminal != nil || isExec,
-      let line = isExec ? line?.split(separator: " -- ").last.map(String.init) : line,
-      !line.contains(">")
-    else { return false }
-    return line.split { ";|&\n".contains($0) }.allSatisfy { part in
-      Self.readers.contains { (part.clipped + " ").hasPrefix($0) } || part.clipped.isEmpty
+  /// Whether a shell ran it, so that only its effects tell whether it changed anything.
+  fileprivate var isInShell: Bool {
+    if case .request(let request) = first, case .exec? = request.body {
+      true
+    } else {
+      terminal != nil
     }
   }
-}
-
-extension Substring {
-  fileprivate var clipped: String { String(self).clipped(to: 80) }
 }
 
 extension Timeline {
@@ -113,6 +104,15 @@ extension Timeline {
       }
       acts.append(act)
     }
-    return acts.filter { !$0.isReadOnly }
+    for reported in world.lineEffects {
+      // An effect belongs to the last line that had been given in that place.
+      let given = seen - (world.inputCount - reported.inputCount)
+      let owner = acts.lastIndex {
+        $0.isInShell && $0.host == reported.host && $0.inputs[0] < given
+      }
+      if let owner { acts[owner].effects.append(reported.effect) }
+    }
+    assert(acts.allSatisfy { !$0.inputs.isEmpty && $0.inputs == $0.inputs.sorted() })
+    return acts.filter { !$0.isInShell || !$0.effects.isEmpty }
   }
 }
