@@ -14,7 +14,7 @@ struct Orrery: ParsableCommand {
       Without a subcommand it opens the dashboard: on manifests, on a scenario, or on a small demo \
       application.
       """,
-    version: "orrery 0.4.0 (engine revision \(Recording.engineRevision))",
+    version: "orrery 0.5.0 (engine revision \(Recording.engineRevision))",
     subcommands: [
       DashboardCommand.self, RunCommand.self, RunsCommand.self, ServeCommand.self,
       ServiceCommand.self,
