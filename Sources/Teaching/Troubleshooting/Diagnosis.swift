@@ -23,7 +23,7 @@ package struct Finding: Sendable {
 
   package let symptom: Symptom
   let problem: String
-  let severity: Int
+  let severity: Severity
   /// The bottom of its chain of requirements, and that chain's facts and untried advice.
   var reason: String?
   var details: [String] = []

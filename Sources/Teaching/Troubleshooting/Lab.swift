@@ -55,7 +55,9 @@ struct Lab {
         $0.run("kubectl get namespace default", on: node, for: .seconds(3))
       }
       guard result.exitCode != 0 else { return (.works, nil) }
-      return (.fails("kubectl does not work on \(node)", severity: 42), result.output.lastLine)
+      return (
+        .fails("kubectl does not work on \(node)", severity: .kubectlOnNode), result.output.lastLine
+      )
     case .newPods: return startPod(on: &world)
     default: return write(on: &world)
     }
@@ -78,16 +80,16 @@ struct Lab {
       let isTotal = errors.count == count
       let problem =
         isTotal ? "kubectl cannot write" : "\(errors.count) of \(count) kubectl writes fail"
-      return (.fails(problem, severity: isTotal ? 100 : 90), error)
+      return (.fails(problem, severity: isTotal ? .allWrites : .someWrites), error)
     }
     guard slowest >= .milliseconds(500) else { return (.works, nil) }
-    return (.fails("writes are slow: one took \(slowest.brief)", severity: 86), nil)
+    return (.fails("writes are slow: one took \(slowest.brief)", severity: .slowWrites), nil)
   }
 
   private mutating func startPod(on world: inout World) -> (Reading, String?) {
     let key = ObjectKey(namespace: "orrery-probe", name: "probe")
     let failure = Reading.fails(
-      "new pods do not start (tried with a Deployment named probe)", severity: 80)
+      "new pods do not start (tried with a Deployment named probe)", severity: .newPods)
     for line in [
       "create namespace \(key.namespace)",
       "create deployment \(key.name) -n \(key.namespace) --image=registry.k8s.io/pause:3.10",

@@ -64,8 +64,10 @@ struct Troubleshooter {
   private mutating func sort() {
     let asked = diagnosis.question
     let rank = { (finding: Finding) in
-      finding.symptom == asked
-        ? 1_000 : finding.severity + (finding.outlook?.isLasting == true ? 100 : 0)
+      (
+        finding.symptom == asked ? 1 : 0, finding.outlook?.isLasting == true ? 1 : 0,
+        finding.severity
+      )
     }
     diagnosis.findings.sort { rank($0) > rank($1) }
   }
@@ -74,7 +76,7 @@ struct Troubleshooter {
 
   private mutating func test(_ symptoms: [Symptom]) {
     for symptom in symptoms.filter({ $0 == .writes }) + symptoms.filter({ $0 != .writes }) {
-      let cannotWrite = diagnosis.findings.first?.severity == 100
+      let cannotWrite = diagnosis.findings.first?.severity == .allWrites
       if cannotWrite, symptom.isCostly || world.isOnlyUnheard(symptom) { continue }
       var (reading, detail): (Reading, String?) = (.unknown, nil)
       if symptom.isCostly, !lab.isSpent {

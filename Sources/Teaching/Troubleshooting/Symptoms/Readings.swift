@@ -14,7 +14,9 @@ extension World {
       guard let host = host(named: name), let process = process(role, on: host.id) else {
         return .absent
       }
-      return trouble(with: process).map { .fails($0, severity: role == .kubeProxy ? 62 : 72) }
+      return trouble(with: process).map {
+        .fails($0, severity: role == .kubeProxy ? .kubeProxy : .component)
+      }
         ?? .works
     case .node(let name): return reading(ofNode: name)
     case .names(let client): return reading(ofLookupBy: client)
@@ -22,21 +24,25 @@ extension World {
       guard let reach = object(target.kind, target.key).flatMap(reach(of:)) else { return .absent }
       guard let failure = reach.failure else { return .works }
       let share = reach.percent == 0 ? "all" : "\(100 - reach.percent)% of"
+      let partial: Severity = reach.path == .clusterIP ? .someRequests : .manyRequests
+      let total: Severity = reach.path == .clusterIP ? .manyRequests : .allOutsideRequests
+      let severity = reach.percent == 0 ? total : partial
       return .fails(
-        "\(share) requests to \(target.phrase) fail (\(failure.words))",
-        severity: (reach.path == .clusterIP ? 50 : 58) + (reach.percent == 0 ? 8 : 0))
+        "\(share) requests to \(target.phrase) fail (\(failure.words))", severity: severity)
     case .request(let client, let service):
       guard object(.service, service) != nil, let answer = chain(for: symptom) else {
         return .absent
       }
       let target = ObjectReference(.service, service).phrase
       return answer.isFailing
-        ? .fails("requests from \(client.phrase) to \(target) fail", severity: 55) : .works
+        ? .fails("requests from \(client.phrase) to \(target) fail", severity: .requestsOfClient)
+        : .works
     case .ownCalls(let client):
       guard runningPod(of: client) != nil else { return .absent }
       return failingCalls(of: client).map {
         let target = isAPIServer($0.destination) ? "the API server" : $0.destination
-        return .fails("calls from \(client.phrase) to \(target) fail (\($0.error))", severity: 54)
+        return .fails(
+          "calls from \(client.phrase) to \(target) fail (\($0.error))", severity: .ownCalls)
       } ?? .works
     case .workload(let reference):
       return object(reference.kind, reference.key).map(reading(ofWorkload:)) ?? .absent
@@ -46,23 +52,25 @@ extension World {
       else { return .absent }
       let what = access.path ?? access.fullResource
       return decision.isAllowed
-        ? .works : .fails("the user \(user) may not \(access.verb) \(what)", severity: 35)
+        ? .works : .fails("the user \(user) may not \(access.verb) \(what)", severity: .forbidden)
     case .deletion(let reference, let uid):
       guard let found = object(reference.kind, reference.key), found.metadata.uid == uid else {
         return .works
       }
       return found.metadata.deletionTimestamp == nil
-        ? .absent : .fails("\(reference.phrase) is still terminating", severity: 30)
+        ? .absent : .fails("\(reference.phrase) is still terminating", severity: .stillTerminating)
     case .staleCaches:
       let stale = staleCaches().map(\.name).joined(separator: ", ")
       return stale.isEmpty
         ? .works
-        : .fails("the caches of \(stale) hold the state from before the etcd restore", severity: 88)
+        : .fails(
+          "the caches of \(stale) hold the state from before the etcd restore",
+          severity: .staleCaches)
     case .goal(let goal, let reference):
       guard object(reference.kind, reference.key) != nil else { return .absent }
       let answer = whyNot(goal)
       return answer.isFailing
-        ? .fails("\(reference.phrase): \(answer.unmet?.words ?? "")", severity: 40) : .works
+        ? .fails("\(reference.phrase): \(answer.unmet?.words ?? "")", severity: .unmetGoal) : .works
     }
   }
 
@@ -81,7 +89,7 @@ extension World {
 
   private func reading(ofNode name: String) -> Reading {
     guard let host = host(named: name), !host.isRemoved else { return .absent }
-    func fails(_ text: String) -> Reading { .fails(text, severity: 75) }
+    func fails(_ text: String) -> Reading { .fails(text, severity: .node) }
     guard host.isPowered else { return fails("\(name) is off") }
     let node = object(.node, ObjectKey(name: name))?.node
     let isReady = node?.status.conditions.isTrue("Ready") == true
@@ -146,7 +154,7 @@ extension World {
     guard failedLookup(by: client) != nil else { return .works }
     return .fails(
       "\(client?.phrase ?? "pods") cannot look up Services in DNS",
-      severity: client == nil ? 85 : 45)
+      severity: client == nil ? .clusterDNS : .workloadDNS)
   }
 
   /// The latest calls of a workload that have failed repeatedly, and are still being made.
@@ -172,19 +180,21 @@ extension World {
     let name = object.reference.phrase
     if object.kind == .cronJob {
       if object.json()["spec"]?.isTrue("suspend") == true {
-        return .fails("\(name) starts no jobs", severity: 10)
+        return .fails("\(name) starts no jobs", severity: .suspended)
       }
       guard latestJob(of: object).map(reading(ofWorkload:))?.isFailure == true else {
         return .works
       }
-      return .fails("the latest job of \(name) has not completed", severity: 44)
+      return .fails("the latest job of \(name) has not completed", severity: .unfinishedJob)
     }
     if let job: Job = object.view() {
       if job.conditions.isTrue("Complete") { return .works }
-      return .fails("\(name) has \(job.outcome == nil ? "not completed" : "failed")", severity: 44)
+      return .fails(
+        "\(name) has \(job.outcome == nil ? "not completed" : "failed")", severity: .unfinishedJob)
     }
     if let pod = object.pod, !pod.isLive {
-      return pod.status.phase == "Failed" ? .fails("\(name) has failed", severity: 44) : .works
+      return pod.status.phase == "Failed"
+        ? .fails("\(name) has failed", severity: .unfinishedJob) : .works
     }
     let all = pods(of: object.reference)
     let pods = all.filter(\.isLive)
@@ -193,7 +203,8 @@ extension World {
       old.wasEvictedForItsLimit && pods.contains { $0.metadata.labels == old.metadata.labels }
         && old.metadata.creationTimestamp.map { wallClock - $0 < .minutes(10) } == true
     }) {
-      return .fails("pods of \(name) are being evicted: \(evicted.status.message)", severity: 60)
+      return .fails(
+        "pods of \(name) are being evicted: \(evicted.status.message)", severity: .unstablePods)
     }
     let progress = object.workload?.progress
     let (ready, desired) = (
@@ -202,14 +213,15 @@ extension World {
     if desired == 0, object.kind != .daemonSet { return .absent }
     if ready < desired {
       let state = progress == nil ? "is not ready" : "has \(ready) of \(desired) pods ready"
-      return .fails("\(name) \(state)", severity: ready == 0 ? 68 : 56)
+      let isDown = ready == 0
+      return .fails("\(name) \(state)", severity: isDown ? .noPodReady : .somePodsUnready)
     }
     if progress?.isComplete == false {
-      return .fails("the rollout of \(name) is not complete", severity: 48)
+      return .fails("the rollout of \(name) is not complete", severity: .unfinishedRollout)
     }
-    if desired == 0 { return .fails("\(name) has no pods", severity: 48) }
+    if desired == 0 { return .fails("\(name) has no pods", severity: .unfinishedRollout) }
     guard pods.contains(where: isRestarting) else { return .works }
-    return .fails("the containers of \(name) keep restarting", severity: 60)
+    return .fails("the containers of \(name) keep restarting", severity: .unstablePods)
   }
 
   /// Whether a container has restarted repeatedly, and has yet to outlive its last run.

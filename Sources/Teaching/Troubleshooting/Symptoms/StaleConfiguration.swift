@@ -14,7 +14,7 @@ extension World {
       guard old != object(source.kind, source.key)?.json()["data"] else { continue }
       return .fails(
         "\(source.phrase) was changed after the pods of \(workload.phrase) started, and \(way) never updated",
-        severity: 20)
+        severity: .staleConfiguration)
     }
     return .works
   }

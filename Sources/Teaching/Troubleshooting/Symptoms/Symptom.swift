@@ -77,8 +77,8 @@ enum Reading: Sendable, Equatable {
   case works
   /// There is nothing to test.
   case absent
-  /// What a user would find, as a clause, and how bad that is, from 0 to 100.
-  case fails(String, severity: Int)
+  /// What a user would find, as a clause, and how bad that is.
+  case fails(String, severity: Severity)
   /// The budget ran out.
   case unknown
 

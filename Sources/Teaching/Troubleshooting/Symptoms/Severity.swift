@@ -1,0 +1,10 @@
+/// How bad a failing symptom is, from least to worst. Findings are told in the reverse order.
+enum Severity: Sendable, Comparable {
+  case suspended, staleConfiguration, stillTerminating, forbidden, unmetGoal, kubectlOnNode
+  case unfinishedJob, workloadDNS, unfinishedRollout
+  case someRequests, ownCalls, requestsOfClient, somePodsUnready
+  /// All requests from inside the cluster fail, or some from outside.
+  case manyRequests
+  case unstablePods, kubeProxy, allOutsideRequests, noPodReady
+  case component, node, newPods, clusterDNS, slowWrites, staleCaches, someWrites, allWrites
+}
