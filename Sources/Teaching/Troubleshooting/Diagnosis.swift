@@ -27,7 +27,7 @@ package struct Finding: Sendable {
   /// The bottom of its chain of requirements, and that chain's facts and untried advice.
   var reason: String?
   var details: [String] = []
-  var advice: String?
+  var advice: Advice?
   package internal(set) var evidence: String?
   var oddities: [String] = []
   var outlook: Outlook?
@@ -79,7 +79,8 @@ package struct Finding: Sendable {
       rewindTo.map { " `:goto \(($0 - .milliseconds(1)).position)` rewinds to before the cause." }
       ?? ""
     // Advice with a command has been tried, and has failed.
-    let untried = advice.flatMap { $0.contains("`") ? nil : " Not tested: " + $0 } ?? ""
+    let untried =
+      advice.flatMap { $0.commands.isEmpty ? " Not tested: " + $0.text.asSentence : nil } ?? ""
     switch repair {
     case nil, .needless: return nil
     case .cure(let repair, let span):

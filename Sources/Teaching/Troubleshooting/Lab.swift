@@ -69,8 +69,10 @@ struct Lab {
     let count = max(world.masterHosts.count, 1)
     for attempt in 0..<count {
       let start = world.now
-      let line = "annotate namespace kube-system --overwrite probe=\(world.events)-\(attempt)"
-      let result = charging(&world) { $0.kubectl(line, for: .seconds(3)) }
+      let mark = "probe=\(world.events)-\(attempt)"
+      let result = charging(&world) {
+        $0.kubectl(["annotate", "namespace", "kube-system", "--overwrite", mark])
+      }
       slowest = max(slowest, world.now - start)
       if result.exitCode != 0 {
         errors.append(result.errorOutput.lastLine ?? "no answer within 3s")
@@ -90,11 +92,11 @@ struct Lab {
     let key = ObjectKey(namespace: "orrery-probe", name: "probe")
     let failure = Reading.fails(
       "new pods do not start (tried with a Deployment named probe)", severity: .newPods)
-    for line in [
-      "create namespace \(key.namespace)",
-      "create deployment \(key.name) -n \(key.namespace) --image=registry.k8s.io/pause:3.10",
+    for arguments in [
+      ["namespace", key.namespace],
+      ["deployment", key.name, "-n", key.namespace, "--image=registry.k8s.io/pause:3.10"],
     ] {
-      let result = charging(&world) { $0.kubectl(line, for: .seconds(3)) }
+      let result = charging(&world) { $0.kubectl(["create"] + arguments) }
       guard result.exitCode == 0 else { return (failure, result.errorOutput.lastLine) }
     }
     for _ in 0..<12 {
@@ -145,8 +147,8 @@ struct Lab {
 }
 
 extension World {
-  mutating func kubectl(_ line: String, for span: Span) -> KubectlInvocation {
-    var invocation = KubectlInvocation(line: line, context: KubectlContext().discovering(registry))
+  mutating func kubectl(_ arguments: [String], for span: Span = .seconds(3)) -> KubectlInvocation {
+    var invocation = KubectlInvocation(arguments, context: KubectlContext().discovering(registry))
     run(&invocation, for: span)
     return invocation
   }

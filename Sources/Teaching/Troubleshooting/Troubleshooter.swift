@@ -109,7 +109,7 @@ struct Troubleshooter {
     let chain = world.chain(for: finding.symptom).flatMap { $0.isFailing ? $0 : nil }
     finding.reason = chain?.rootProblem ?? finding.reason
     finding.details = chain?.unmet?.details ?? []
-    finding.advice = chain?.advice
+    finding.advice = chain?.suggestion
     switch finding.symptom {
     case .ownCalls(let client):
       finding.reason =
@@ -132,7 +132,9 @@ struct Troubleshooter {
       var (copy, scratch) = (world, lab)
       _ = scratch.probe(.writes, on: &copy)
       let later = copy.whyNot(.committed)
-      if later.isFailing { (finding.reason, finding.advice) = (later.rootProblem, later.advice) }
+      if later.isFailing {
+        (finding.reason, finding.advice) = (later.rootProblem, later.suggestion)
+      }
     case .access(let user, let access):
       let miss = world.nearMiss(of: access, by: user)
       (finding.reason, finding.advice) = (
@@ -140,10 +142,10 @@ struct Troubleshooter {
       )
     case .process(let role, let name):
       let process = world.host(named: name).flatMap { world.process(role, on: $0.id) }
-      finding.advice = process.flatMap(world.misconfiguration)?.advice.asSentence ?? finding.advice
+      finding.advice = process.flatMap(world.misconfiguration)?.advice ?? finding.advice
     case .node(let name):
       let kubelet = world.host(named: name).flatMap { world.process(.kubelet, on: $0.id) }
-      finding.advice = kubelet.flatMap(world.misconfiguration)?.advice.asSentence
+      finding.advice = kubelet.flatMap(world.misconfiguration)?.advice
     default: break
     }
   }
@@ -248,7 +250,7 @@ struct Troubleshooter {
       limit = min(limit, end / 2)
     }
     let symptom = finding.symptom
-    let advised = [finding.advice.flatMap(Repair.init(advice:))].compactMap { $0 }
+    let advised = [Repair(finding.advice?.commands ?? [])].filter { !$0.steps.isEmpty }
     // Taking the change back would end the difference too, but nobody wants that.
     let undoing = if case .configuration = symptom { [Repair]() } else { undoing }
     let likely =

@@ -1,4 +1,5 @@
 import Basics
+import Explain
 import Inspection
 
 /// How badly a failure hits, from least to worst. The JSON has these names.
@@ -15,10 +16,13 @@ package enum Severity: String, Sendable, Comparable, CaseIterable {
 
 /// A change that was applied to a copy before the failure was played again.
 package struct Remedy: Sendable, Equatable {
-  package let commands: [String]
+  let steps: [Command]
   /// Whether the commands are for after the failure, instead of before it.
   let isResponse: Bool
+  let addsReplicas: Bool
   package let result: String
+
+  package var commands: [String] { steps.map(\.line) }
 }
 
 /// What a failure does to one workload, one Service or the control plane.

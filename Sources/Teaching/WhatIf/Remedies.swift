@@ -18,10 +18,12 @@ struct RemedySearch {
       return nil
     }
     var best: (remedy: Remedy?, impact: Impact) = (nil, finding)
-    func consider(_ commands: [String], _ result: Impact?, isResponse: Bool = false) -> Bool {
+    func consider(
+      _ commands: [Command], _ result: Impact?, isResponse: Bool = false, addsReplicas: Bool = false
+    ) -> Bool {
       guard result.map(best.impact.isWorse) ?? true else { return false }
       let remedy = Remedy(
-        commands: commands, isResponse: isResponse,
+        steps: commands, isResponse: isResponse, addsReplicas: addsReplicas,
         result: result?.verdict ?? "the failure does not affect it")
       best = (remedy, result ?? finding)
       return result.map { $0.outage == .zero && !$0.blocksDrain } ?? true
@@ -29,6 +31,9 @@ struct RemedySearch {
     for commands in candidates(for: workload) {
       var world = baseline.world
       guard !isCancelled(), Repair(commands).apply(to: &world) else { continue }
+      let addsReplicas = workload.controller.map {
+        world.desiredReplicas(of: $0) != baseline.world.desiredReplicas(of: $0)
+      }
       world.advance(to: world.now + .seconds(2))
       world.comeToRest(isCancelled: isCancelled)
       let changed = Baseline(world)
@@ -39,12 +44,11 @@ struct RemedySearch {
       let results = failures(hitting: patched, in: world).compactMap {
         replay($0, from: changed, isCancelled)
       }
-      if consider(commands, results.max { $1.isWorse(than: $0) }) { return best.remedy }
+      let worst = results.max { $1.isWorse(than: $0) }
+      if consider(commands, worst, addsReplicas: addsReplicas == true) { return best.remedy }
     }
     guard best.remedy == nil, failure.kind == "node", finding.isLasting else { return best.remedy }
-    let taint = [
-      "kubectl taint node \(failure.name) node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
-    ]
+    let taint = [Command.markOutOfService(failure.name)]
     _ = consider(
       taint, replay(failure, from: baseline, response: Repair(taint), isCancelled), isResponse: true
     )
@@ -76,7 +80,7 @@ struct RemedySearch {
 
   // MARK: Candidates
 
-  private func candidates(for workload: Baseline.Workload) -> [[String]] {
+  private func candidates(for workload: Baseline.Workload) -> [[Command]] {
     guard let controller = workload.controller, !workload.isDaemonSet,
       let pod = workload.replicas.first?.pod,
       let selector = baseline.world.object(controller.kind, controller.key)?.json()["spec"]?[
@@ -88,10 +92,10 @@ struct RemedySearch {
     { $0.covers(pod) }
     func patch(
       _ fields: [(path: String, value: JSONValue)], of object: ObjectReference = controller
-    ) -> String {
+    ) -> Command {
       var body = JSONObject()
       for (path, value) in fields { body[path: "spec." + path] = value }
-      return object.command("patch", "-p " + ShellWords.quoted(JSONValue.object(body).text()))
+      return object.kubectl("patch", with: ["-p", JSONValue.object(body).text()])
     }
     if finding.severity == .losesRequests {
       let hook = JSONValue.fields([
@@ -128,9 +132,9 @@ struct RemedySearch {
     let freed =
       spread
       + ["nodeSelector", "affinity"].map { (path: "template.spec." + $0, value: JSONValue.null) }
-    var budget: [String] = []
+    var budget: [Command] = []
     if isEviction, let old = budgets.first {
-      budget = budgets.dropFirst().map { $0.object.reference.command("delete") }
+      budget = budgets.dropFirst().map { $0.object.reference.kubectl("delete") }
       if finding.severity == .blocksDrain {
         budget.append(
           patch(
@@ -143,16 +147,17 @@ struct RemedySearch {
       let labels = (selector["matchLabels"]?.objectValue?.fields ?? []).map {
         "\($0.key)=\($0.value.stringValue ?? "")"
       }
-      budget = [
-        "kubectl create pdb \(controller.key.name)\(baseline.idleBudgets.contains(controller.key) ? "-pods" : "") --selector=\(labels.joined(separator: ",")) --max-unavailable=1\(controller.key.namespaceFlag)"
-      ]
+      let name =
+        controller.key.name + (baseline.idleBudgets.contains(controller.key) ? "-pods" : "")
+      let flags = ["--selector=" + labels.joined(separator: ","), "--max-unavailable=1"]
+      budget = [.kubectl(["create", "pdb", name] + flags, in: controller.key.namespace)]
     }
     var lists = [[patch(spread)] + budget]
     if isEviction, !budget.isEmpty {
       lists.insert((count.isEmpty ? [] : [patch(count)]) + budget, at: 0)
     }
     if finding.severity == .staysShort || !finding.recovers {
-      lists += [[":node add", patch(spread)] + budget, [":node add"]]
+      lists += [[Command.addWorker, patch(spread)] + budget, [.addWorker]]
     }
     if !pod.spec.nodeSelector.isEmpty || pod.boxed.json()["spec"]?["affinity"] != nil {
       lists.append([patch(freed)] + budget)

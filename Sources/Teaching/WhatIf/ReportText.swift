@@ -1,4 +1,5 @@
 import Basics
+import Explain
 import Inspection
 
 /// The report in words, for the command line and the dashboard.
@@ -196,15 +197,12 @@ extension Impact {
     var lines = cause.enumerated().map { (label: $0 == 0 ? "cause" : "", text: $1) }
     if let accepted { return lines + [("accepted", accepted)] }
     if let remedy {
-      let caveat =
-        workload.kind == "StatefulSet" && remedy.commands.contains { $0.contains("\"replicas\"") }
+      let caveat = workload.kind == "StatefulSet" && remedy.addsReplicas
       let steps =
         (caveat
           ? ["Only if the application replicates its data, and works with one member lost:"] : [])
         + (remedy.isResponse ? ["A minute after the failure:"] : [])
-        + remedy.commands.map {
-          $0 == ":node add" ? "Add a worker." : $0
-        }
+        + remedy.steps.map { $0 == .addWorker ? "Add a worker." : $0.line }
       lines +=
         steps.enumerated().map { ($0 == 0 ? "remedy" : "", $1) } + [
           ("result", "With that, on a copy: " + remedy.result)

@@ -1,5 +1,6 @@
 import Basics
 import Engine
+import Explain
 import Troubleshooting
 
 /// The progress of an upgrade, which drains, restarts and uncordons each node in turn, masters first.
@@ -48,7 +49,8 @@ extension Trial {
       upgrade?.stage = .starting(until: world.now + .seconds(node.role == .master ? 60 : 15))
     case .starting(let end) where world.now >= end:
       guard
-        Repair(["kubectl uncordon " + node.name]).apply(to: &world) || world.now - end > .minutes(5)
+        Repair([.kubectl(["uncordon", node.name])]).apply(to: &world)
+          || world.now - end > .minutes(5)
       else { return }
       upgrade?.nodes.removeFirst()
       upgrade?.stage = .next

@@ -10,6 +10,16 @@ import Testing
 struct AdviceTests {
   private let web = ObjectKey(namespace: "default", name: "web")
 
+  @Test func adviceKeepsTheCommandsThatItShows() {
+    let pod = ObjectReference(.pod, ObjectKey(namespace: "shop", name: "a"))
+    let commands = [pod.kubectl("label", with: ["note=it's"]), .restart(includesNodes: true)]
+    let advice: Advice = "Ask \("`someone`"), or run \(commands)"
+    #expect(advice.commands == commands)
+    #expect(
+      advice.text
+        == #"Ask `someone`, or run `kubectl label pod/a 'note=it'\''s' -n shop`, `:restart all`"#)
+  }
+
   @Test(arguments: [false, true])
   func restartsReviveAServiceAfterARestore(isBumped: Bool) throws {
     var world = try Booted.shop()

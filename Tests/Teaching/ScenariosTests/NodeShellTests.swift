@@ -31,7 +31,7 @@ struct NodeShellTests {
       """
     let world = try expectPasses(breakage, cluster: "masters: 1, workers: 0").world
     let process = try #require(world.process(named: name + "@master-1"))
-    #expect(world.misconfiguration(of: process)?.advice.contains("Log in to master-1") == true)
+    #expect(world.misconfiguration(of: process)?.advice.text.contains("Log in to master-1") == true)
     let runner = try expectPasses(
       """
       \(breakage)

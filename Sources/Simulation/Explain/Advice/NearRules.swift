@@ -14,7 +14,7 @@ extension World {
 
   /// The nearest miss as a clause, and advice if a Role can be corrected.
   package func nearMiss(of access: AccessAttributes, by user: String) -> (
-    words: String, advice: String?
+    words: String, advice: Advice?
   )? {
     let groups =
       UserInfo(name: user, groups: []).serviceAccount.map { UserInfo(serviceAccount: $0).groups }
@@ -24,12 +24,8 @@ extension World {
     }
     guard let miss: Miss = misses.min(by: { $0.rank < $1.rank }) else { return nil }
     var rule: PolicyRule = PolicyRule(allowing: access)
-    if miss.rank == Self.nameRank {
-      rule.resourceNames = [access.name]
-    } else {
-      rule.resourceNames = []
-    }
-    let command: String? = miss.role?.patch(adding: rule.json.text(), at: "/rules/-")
+    rule.resourceNames = miss.rank == Self.nameRank ? [access.name] : []
+    let command = miss.role?.patch(adding: rule.json.text(), at: "/rules/-")
     return (miss.words, command.map { "Add the rule with \($0)." })
   }
 

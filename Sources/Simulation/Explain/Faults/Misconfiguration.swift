@@ -6,7 +6,7 @@ import KubeAPI
 package struct Misconfiguration {
   /// A clause, with the process's own error.
   package let problem: String
-  package let advice: String
+  package let advice: Advice
 }
 
 extension World {
@@ -24,17 +24,17 @@ extension World {
     }
     if process.isHeldDown {
       guard suppressor(of: process) == nil else { return nil }
-      return Misconfiguration(
-        problem: "\(subject) is stopped",
-        advice: "Start it with `ssh \(host.name) systemctl enable --now \(role)`")
+      let start = Command.onNode(host.name, script: "systemctl enable --now \(role)")
+      return Misconfiguration(problem: "\(subject) is stopped", advice: "Start it with \(start)")
     }
     let files = node.manifests.filter { $0.component == role }
     let file = files.last?.path
     if let file, let hidden = files.first(where: { $0.pod != files.last?.pod }) {
+      let move = Command.onNode(host.name, script: ShellWords.line(["mv", file, "/root/"]))
       return Misconfiguration(
         problem: "the kubelet on \(host.name) runs \(role) from \(file), and ignores "
           + "\(hidden.path.baseName), which names the same pod",
-        advice: "Move it out of the folder with `ssh \(host.name) mv \(file) /root/`")
+        advice: "Move it out of the folder with \(move)")
     }
     if process.isStaticPod, file == nil {
       guard let broken = node.manifests.first(where: { $0.pod == nil && $0.path.contains(role) })
@@ -47,7 +47,7 @@ extension World {
       return Misconfiguration(
         problem:
           "\(subject) fails: \(launch?.remarks.last { $0.hasPrefix("grpc") } ?? failure.message)",
-        advice: "\(logIn) and correct " + (file ?? "the files that systemctl cat kubelet names"))
+        advice: "\(logIn) and correct \(file ?? "the files that systemctl cat kubelet names")")
     }
     return launch?.dialError.map {
       Misconfiguration(

@@ -58,8 +58,8 @@ extension World {
 
   /// The scheduled restart of a process, or else what the user must do.
   func recovery(of process: Process) -> WhyNot.Waiter {
-    (misconfiguration(of: process) == nil ? restart(of: process) : nil)
-      ?? WhyNot.Waiter(
-        nil, misconfiguration(of: process)?.advice ?? "", suppressor: suppressor(of: process))
+    let advice = misconfiguration(of: process)?.advice
+    return (advice == nil ? restart(of: process) : nil)
+      ?? .user(advice, after: suppressor(of: process))
   }
 }

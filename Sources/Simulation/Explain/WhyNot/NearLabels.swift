@@ -58,5 +58,5 @@ struct NearLabels {
 
 extension StringMap {
   /// As `kubectl` writes labels: `app=web,tier=front`.
-  var text: String { entries.map { "\($0.key)=\($0.value)" }.joined(separator: ",") }
+  package var text: String { entries.map { "\($0.key)=\($0.value)" }.joined(separator: ",") }
 }

@@ -14,7 +14,7 @@ struct RequirementChain {
 
   /// - Parameter problem: must read well alone, because it opens the answer.
   mutating func fail(
-    _ problem: String, _ details: [String] = [], cause: String? = nil, advice: String? = nil
+    _ problem: String, _ details: [String] = [], cause: String? = nil, advice: Advice? = nil
   ) {
     requirements.append(
       WhyNot.Requirement(
@@ -60,10 +60,10 @@ struct RequirementChain {
   }
 
   /// Ends the chain with a problem that only the user can fix.
-  func blocked(_ problem: String, _ details: [String] = [], advice: String = "") -> WhyNot {
+  func blocked(_ problem: String, _ details: [String] = [], advice: Advice? = nil) -> WhyNot {
     var chain: RequirementChain = self
     chain.fail(problem, details)
-    return chain.answer(WhyNot.Waiter(nil, advice))
+    return chain.answer(.user(advice))
   }
 
   func notFound(_ noun: String) -> WhyNot {

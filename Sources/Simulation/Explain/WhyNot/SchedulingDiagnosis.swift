@@ -10,7 +10,7 @@ extension World {
 
   /// Names the filter that stopped the node that came closest to fitting. Only the nodes that the
   /// pod's selector, affinity and volumes leave are considered.
-  func diagnosis(of pod: Pod, _ verdicts: [Decision.NodeVerdict]) -> (String, String) {
+  func diagnosis(of pod: Pod, _ verdicts: [Decision.NodeVerdict]) -> (String, Advice) {
     let selector: StringMap = pod.spec.nodeSelector
     var nodes: [APIObject] = objects(.node).filter { selector.isSubset(of: $0.metadata.labels) }
     if nodes.isEmpty, !selector.isEmpty {
@@ -48,7 +48,7 @@ extension World {
       return ("no node is available", "Add a node")
     }
     let reasons: String = closest.reasons.joined(separator: ", ")
-    let advice: String = self.advice(for: pod, rejectedBy: closest, isConfined: limit != nil)
+    let advice = self.advice(for: pod, rejectedBy: closest, isConfined: limit != nil)
     guard let limit else {
       let noNode: String = selector.isEmpty ? "no node" : "no node with \(selector.text)"
       return ("\(noNode) fits the pod: \(reasons)", advice)
@@ -84,7 +84,7 @@ extension World {
     return TaintToleration.firstUntolerated(pod.spec.tolerations, others) == nil
   }
 
-  private func advice(for pod: Pod, rejectedBy verdict: Verdict, isConfined: Bool) -> String {
+  private func advice(for pod: Pod, rejectedBy verdict: Verdict, isConfined: Bool) -> Advice {
     let node: String = verdict.name
     let isExclusive: Bool =
       [.nodePorts, .volumeRestrictions].contains(verdict.plugin)
@@ -95,7 +95,7 @@ extension World {
       }).first?.reference
     {
       let limits: String = #""strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}"#
-      return "An old pod is in the way; let it go first with " + rollout.patchSpec(limits)
+      return "An old pod is in the way; let it go first with \(rollout.patchSpec(limits))"
     }
     switch verdict.plugin {
     case .nodeResourcesFit? where isConfined:
@@ -106,7 +106,7 @@ extension World {
         ? "Add a toleration, or remove a taint" : "Bring \(node) back"
     case .nodeUnschedulable?:
       return isOnlyCordoned(node, for: pod)
-        ? "Uncordon \(node) with `kubectl uncordon \(node)`"
+        ? "Uncordon \(node) with \(Command.kubectl(["uncordon", node]))"
         : "Uncordon \(node) and check its taints"
     case .volumeBinding?, .volumeZone?:
       return "Provide a node that can reach its volumes, or a volume that matches its claim"

@@ -15,7 +15,7 @@ public struct WhyNot: Sendable {
     /// The underlying problem, if this one follows from another.
     var cause: String?
     /// What the user must do, if waiting will not help.
-    var advice: String?
+    var advice: Advice?
     /// Whether it is normal for the requirement to be unmet.
     var isHarmless: Bool = false
   }
@@ -31,7 +31,9 @@ public struct WhyNot: Sendable {
     /// The timer or message that triggers the action.
     public let item: PendingItem?
     /// The fault that is in the way.
-    public let suppressor: RecordedInput?
+    public internal(set) var suppressor: RecordedInput?
+    /// The commands that `evidence` suggests.
+    var commands: [Command] = []
   }
 
   public struct Line: Sendable {
@@ -61,11 +63,15 @@ public struct WhyNot: Sendable {
     return fact.words + (fact.cause.map { " because " + $0 } ?? "")
   }
 
-  /// What may help, in one sentence; nobody has tried it. Commands in it are in backticks.
-  public var advice: String? {
-    let text = unmet?.advice ?? (waiter?.who == nil ? waiter?.evidence : nil)
-    return text?.isEmpty == false ? text?.asSentence : nil
+  /// What may help; nobody has tried it.
+  package var suggestion: Advice? {
+    guard unmet?.advice == nil, let waiter, waiter.who == nil, !waiter.evidence.isEmpty else {
+      return unmet?.advice
+    }
+    return Advice(text: waiter.evidence, commands: waiter.commands)
   }
+
+  public var advice: String? { suggestion?.text.asSentence }
 
   /// The unmet requirement and its details, for use in another answer.
   var obstacle: [String] { unmet.map { [$0.words] + $0.details } ?? [] }
@@ -100,8 +106,10 @@ extension WhyNot.Waiter {
   }
 
   /// Nothing happens until the user acts.
-  static func user(after suppressor: RecordedInput? = nil) -> WhyNot.Waiter {
-    WhyNot.Waiter(nil, "", suppressor: suppressor)
+  static func user(_ advice: Advice? = nil, after suppressor: RecordedInput? = nil) -> Self {
+    var waiter = Self(nil, advice?.text ?? "", suppressor: suppressor)
+    waiter.commands = advice?.commands ?? []
+    return waiter
   }
 
   fileprivate var lines: [WhyNot.Line] {

@@ -152,8 +152,8 @@ extension World {
     if let (retry, problem) = failedReconcile(of: object) {
       if let change: String = change(since: problem, in: object.key.namespace) {
         // Any write to a ReplicaSet makes its controller look at it again.
-        let nudge: String = object.kubectl(
-          "annotate", "retried=\(now.microseconds / 1_000_000)s --overwrite")
+        let nudge = object.kubectl(
+          "annotate", with: ["retried=\(now.microseconds / 1_000_000)s", "--overwrite"])
         chain.fail(
           "\(change), but \(retry.controller ?? retry.owner) is still backing off", [problem],
           advice: object.kind == .replicaSet ? "Trigger a retry with \(nudge)" : nil)

@@ -68,7 +68,7 @@ extension World {
   /// Explains the first flow that is dropped; nil if none is.
   func blockedByPolicy(
     _ flows: [NetworkFlow], _ start: RequirementChain, problem: String = "the connection times out",
-    advice: String? = nil
+    advice: Advice? = nil
   ) -> WhyNot? {
     let policies: [NetworkPolicy] = networkPolicies
     for flow in flows {
@@ -83,9 +83,7 @@ extension World {
         problem, deciding.flatMap { $0.ruleLines(direction) },
         cause: "\(own.name) is isolated by NetworkPolicy \(names), and no rule allows "
           + "\(port) \(direction.peersField) \(other.name)")
-      return chain.answer(
-        WhyNot.Waiter(nil, advice ?? "Allow it in the policy's \(direction.rawValue) rules")
-      )
+      return chain.answer(.user(advice ?? "Allow it in the policy's \(direction.rawValue) rules"))
     }
     return nil
   }

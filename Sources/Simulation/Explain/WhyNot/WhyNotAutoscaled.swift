@@ -43,7 +43,7 @@ extension World {
     return chain.answer(waiter(.poll))
   }
 
-  private static func advice(for reason: String) -> String? {
+  private static func advice(for reason: String) -> Advice? {
     switch reason {
     case "FailedGetPodsMetric", "FailedGetObjectMetric", "FailedGetExternalMetric":
       "Scale on cpu or memory; no other metrics are simulated"

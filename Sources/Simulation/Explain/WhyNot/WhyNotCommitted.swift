@@ -58,14 +58,15 @@ extension World {
       return nil
     }
     let revision: Int64 = newestEtcdState?.store.revision ?? 0
-    let advice: String =
+    let shrink: [Command] = [
+      .etcdctl(["compaction", "\(revision)"]), .etcdctl(["defrag", "--cluster"]),
+    ]
+    let advice: Advice =
       alarms.contains { $0.kind == .noSpace }
-      ? "Delete any large keys, then run `etcdctl compaction \(revision)`, `etcdctl defrag --cluster` "
-        + "and `etcdctl alarm disarm`"
+      ? "Delete any large keys, then run \(shrink) and \(Command.etcdctl(["alarm", "disarm"]))"
       : "Replace the corrupt member, then run etcdctl alarm disarm"
     let isCorrupt: Bool = alarms.contains { $0.kind == .corrupt }
-    return WhyNot.Waiter(
-      nil, advice, suppressor: faultOfDisk { isCorrupt && $0.effect == .corruptValue })
+    return .user(advice, after: faultOfDisk { isCorrupt && $0.effect == .corruptValue })
   }
 
   private func checkServers(_ chain: inout RequirementChain, isLocal: Bool) -> WhyNot.Waiter? {
@@ -127,13 +128,11 @@ extension World {
       overloads.count == running.count
       ? "every API server is"
       : "\(overloads.count) of \(running.count) API servers \(overloads.count == 1 ? "is" : "are")"
-    let advice: String =
-      "End the overload with "
-      + overloads.map { "`:heal \($0.fault.target.text)`" }.joined(separator: ", ")
+    let advice: Advice = "End the overload with \(overloads.map { Command.heal($0.fault.target) })"
     chain.fail(
       "\(which) overloaded, so requests are queued, and rejected with 429 if they wait too long",
       overloads.map(\.fault.text), advice: advice)
-    return WhyNot.Waiter(nil, advice, suppressor: first.recordedInput)
+    return .user(advice, after: first.recordedInput)
   }
 
   /// A bad disk delays writes only if the other members are not a majority.
@@ -198,7 +197,7 @@ extension World {
   private func recovery(of group: [Process], needing needed: Int) -> WhyNot.Waiter {
     let fault: RecordedInput? = decisiveFault(against: group, needing: needed)
     if let found = group.lazy.compactMap(misconfiguration).first {
-      return WhyNot.Waiter(nil, found.advice, suppressor: fault)
+      return .user(found.advice, after: fault)
     }
     return next(.start, among: group).map { WhyNot.Waiter($0, suppressor: fault) }
       ?? .user(after: fault)

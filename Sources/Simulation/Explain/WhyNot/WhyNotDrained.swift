@@ -19,11 +19,10 @@ extension World {
     let wanted = plan.leaving + plan.errors.flatMap(\.pods)
     let staying = wanted.filter { $0.metadata.deletionTimestamp == nil }
     func refuses(_ filters: DrainFilters) -> Bool { !filters.plan(for: staying).errors.isEmpty }
-    let flags: String =
-      (refuses(DrainFilters(ignoresDaemonSets: true, deletesEmptyDirData: true)) ? " --force" : "")
-      + (refuses(DrainFilters(ignoresDaemonSets: true, isForced: true))
-        ? " --delete-emptydir-data" : "")
-    let drain: String = "`kubectl drain \(name) --ignore-daemonsets\(flags)`"
+    let needsForce = refuses(DrainFilters(ignoresDaemonSets: true, deletesEmptyDirData: true))
+    let losesData = refuses(DrainFilters(ignoresDaemonSets: true, isForced: true))
+    let flags = (needsForce ? ["--force"] : []) + (losesData ? ["--delete-emptydir-data"] : [])
+    let drain = Command.kubectl(["drain", name, "--ignore-daemonsets"] + flags)
     guard node.spec.unschedulable else {
       return chain.blocked(
         "the node is not cordoned, so no drain is in progress", advice: "Run \(drain)")
@@ -62,10 +61,7 @@ extension World {
       }
       return chain.answer(
         writes.unmet != nil
-          ? writes.waiter
-          : asked.map { WhyNot.Waiter($0) }
-            ?? WhyNot.Waiter(
-              nil, "Run \(drain)"))
+          ? writes.waiter : asked.map { WhyNot.Waiter($0) } ?? .user("Run \(drain)"))
     }
     let leaving = wanted.filter { $0.metadata.deletionTimestamp != nil }
     chain.require(
@@ -90,7 +86,7 @@ extension World {
     }
     guard let unready else {
       chain.fail(problem, cause: reason)
-      return chain.answer(WhyNot.Waiter(nil, "Add a replica, or relax the budget"))
+      return chain.answer(.user("Add a replica, or relax the budget"))
     }
     let pod: WhyNot = whyNotRunning(unready.key)
     chain.fail(

@@ -17,7 +17,7 @@ extension World {
     let isDeleted = found.metadata.deletionTimestamp != nil
     guard isDeleted else {
       return chain.blocked(
-        "it has not been deleted", advice: "Delete it with " + object.kubectl("delete"))
+        "it has not been deleted", advice: "Delete it with \(object.kubectl("delete"))")
     }
     chain.pass("deletion was requested")
     if found.kind == .namespace {
@@ -72,7 +72,7 @@ extension World {
       let (controller, condition) = controllerHosts.compactMap({ $0.owner(ofFinalizer: finalizer) })
         .first
     else {
-      return WhyNot.Waiter(nil, "Remove finalizer \(finalizer); no controller here handles it")
+      return .user("Remove finalizer \(finalizer); no controller here handles it")
     }
     let idle = whyNotActing(controller)
     // A controller first needs a leading process to run in.
@@ -148,9 +148,9 @@ extension World {
       let subject: String = host.isPowered && !kubelet.isRunning ? "it" : "its kubelet"
       chain.fail("\(problem(with: kubelet)), so \(subject) cannot confirm the deletion")
       return chain.answer(
-        WhyNot.Waiter(
-          nil, "Bring \(host.name) back, delete the node, or force-delete the pod",
-          suppressor: suppressor(of: kubelet)))
+        .user(
+          "Bring \(host.name) back, delete the node, or force-delete the pod",
+          after: suppressor(of: kubelet)))
     }
     if let runtime = process(.containerRuntime, on: host.id), !runtime.isRunning {
       chain.fail("\(problem(with: runtime)), so the kubelet cannot stop the containers")

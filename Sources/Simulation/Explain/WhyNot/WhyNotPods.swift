@@ -45,13 +45,11 @@ extension World {
     chain.fail(
       "\(problem(with: missing)), so the pod cannot be started or checked", [state(of: missing)],
       advice: misconfiguration(of: missing)?.advice)
-    guard restart(of: missing) == nil, let eviction: WhyNot.Waiter = whyNotEvicted(pod.key).waiter,
+    guard restart(of: missing) == nil, var eviction = whyNotEvicted(pod.key).waiter,
       eviction.who != nil
     else { return chain.answer(recovery(of: missing)) }
-    return chain.answer(
-      WhyNot.Waiter(
-        who: eviction.who, evidence: eviction.evidence, earliest: eviction.earliest,
-        item: eviction.item, suppressor: suppressor(of: missing)))
+    eviction.suppressor = suppressor(of: missing)
+    return chain.answer(eviction)
   }
 
   private func whyNotStarted(_ pod: Pod, by kubelet: Process, _ chain: RequirementChain) -> WhyNot {
@@ -121,8 +119,9 @@ extension World {
       if let running: KubeletView.Container = regular.first(where: \.state.isRunning) {
         return chain.blocked(
           "the container \(running.name) is still running, although \(done.name) has finished",
-          advice: "If \(running.name) never exits, make it a sidecar: move it to initContainers "
-            + "with restartPolicy: Always")
+          advice:
+            "If \(running.name) never exits, make it a sidecar: move it to initContainers with restartPolicy: Always"
+        )
       }
       chain.fail("the containers have finished, but the pod's status does not say so yet")
     } else if chain.require(

@@ -41,17 +41,16 @@ extension World {
     if wasRolledBack, stale.contains(where: { $0.holder != .etcd }) {
       chain.fail(
         problem, staleLines, cause: "caches still hold the state from before the etcd restore")
+      let restart = Command.restart(includesNodes: true)
       return chain.answer(
-        WhyNot.Waiter(
-          nil,
-          "Restart the control plane, the kubelets and kube-proxy with `:restart all`"
-        ))
+        .user("Restart the control plane, the kubelets and kube-proxy with \(restart)"))
     }
     if let (retry, error) = failedReconcile(of: service.reference) {
+      let restart = Command.restart(includesNodes: false)
       chain.fail(
         problem, cause: error,
         advice: wasRolledBack
-          ? "Restart \(retry.owner) to clear its state from before the restore: `:restart control-plane`"
+          ? "Restart \(retry.owner) to clear its state from before the restore: \(restart)"
           : nil)
       return chain.answer(WhyNot.Waiter(retry))
     }
@@ -90,13 +89,12 @@ extension World {
         flows(to: service, from: TrafficSource(host: node)), chain, problem: problem)
     }
     let isLocal = service.spec.externalTrafficPolicy == "Local"
+    let patch = service.reference.patchSpec(#""externalTrafficPolicy":"Cluster""#)
     chain.fail(
       problem,
       cause: isLocal
         ? "its externalTrafficPolicy is Local, so only the nodes that run its pods answer" : nil,
-      advice: isLocal
-        ? "Let every node forward them with "
-          + service.reference.patchSpec(#""externalTrafficPolicy":"Cluster""#) : nil)
+      advice: isLocal ? "Let every node forward them with \(patch)" : nil)
     return chain.answer(nil)
   }
 
@@ -109,7 +107,7 @@ extension World {
   }
 
   /// Why a backend no longer listens, and what to do; nil if its pod is up.
-  private func departure(of backend: Backend) -> (cause: String, advice: String?)? {
+  private func departure(of backend: Backend) -> (cause: String, advice: Advice?)? {
     guard let key: ObjectKey = backend.target else { return nil }
     guard let pod: Pod = object(.pod, key)?.pod, pod.metadata.deletionTimestamp == nil else {
       return (

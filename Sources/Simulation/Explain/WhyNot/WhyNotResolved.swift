@@ -22,7 +22,7 @@ extension World {
         problem,
         cause: "with dnsPolicy \(policy)\(pod.spec.hostNetwork ? " and hostNetwork" : ""), "
           + "it does not use the cluster's DNS as other pods do",
-        advice: "Set dnsPolicy to ClusterFirst" + (pod.spec.hostNetwork ? "WithHostNet" : ""))
+        advice: "Set dnsPolicy to ClusterFirst\(pod.spec.hostNetwork ? "WithHostNet" : "")")
       return chain.answer(.user())
     }
     if let answer = dnsBlocked(from: source, chain, problem: problem) { return answer }
@@ -52,7 +52,7 @@ extension World {
     let query: NetworkFlow = dnsQuery(from: source)
     let policies: [NetworkPolicy] = networkPolicies
     let rule: String = #"{"ports":[{"port":53,"protocol":"UDP"},{"port":53,"protocol":"TCP"}]}"#
-    let command: String? = policies.isolating(query, .egress).first.map {
+    let command = policies.isolating(query, .egress).first.map {
       $0.rules(.egress).isEmpty
         ? $0.reference.patchSpec("\"egress\":[\(rule)]")
         : $0.reference.patch(adding: rule, at: "/spec/egress/-")
@@ -94,12 +94,13 @@ extension World {
     }
   }
 
-  func advice(toPublish service: Service, for pod: Pod) -> String {
+  func advice(toPublish service: Service, for pod: Pod) -> Advice {
     let set: StatefulSet? = pod.metadata.controller.flatMap {
       object(.statefulSet, ObjectKey(namespace: pod.key.namespace, name: $0.name))?.view()
     }
-    return "Publish them with " + service.reference.patchSpec("\"publishNotReadyAddresses\":true")
-      + (set?.isOrdered == true
-        ? ". To wait for later pods, the StatefulSet also needs podManagementPolicy: Parallel" : "")
+    let patch = service.reference.patchSpec(#""publishNotReadyAddresses":true"#)
+    let caveat =
+      ". To wait for later pods, the StatefulSet also needs podManagementPolicy: Parallel"
+    return "Publish them with \(patch)\(set?.isOrdered == true ? caveat : "")"
   }
 }

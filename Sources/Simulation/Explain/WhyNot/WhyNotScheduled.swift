@@ -48,7 +48,7 @@ extension World {
       }
       return chain.answer((retry ?? cycle).map { WhyNot.Waiter($0) })
     }
-    let (problem, advice): (String, String) = diagnosis(of: pod, nodes)
+    let (problem, advice) = diagnosis(of: pod, nodes)
     if !pod.status.nominatedNodeName.isEmpty {
       chain.fail(
         "the pod is waiting for the lower-priority pods that it preempted on "

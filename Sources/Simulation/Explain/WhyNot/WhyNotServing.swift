@@ -129,7 +129,8 @@ extension World {
         evidence: (writes.unmet == nil ? "answers the API server" : writes.waiter?.evidence ?? "")
           + "; \(limit), at \((now + left).clock)",
         earliest: writes.unmet == nil ? fsync?.due : writes.waiter?.earliest,
-        item: writes.unmet == nil ? fsync : writes.waiter?.item, suppressor: struck))
+        item: writes.unmet == nil ? fsync : writes.waiter?.item, suppressor: struck,
+        commands: writes.waiter?.commands ?? []))
   }
 
   // MARK: Endpoints

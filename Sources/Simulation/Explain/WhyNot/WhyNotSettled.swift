@@ -35,7 +35,7 @@ extension World {
       return chain.blocked(
         "pod \(stuck.key.name) has an old template, and is not replaced until it is ready",
         [whatIsMissing(to: stuck)],
-        advice: "If it cannot become ready, delete it with " + stuck.reference.kubectl("delete"))
+        advice: "If it cannot become ready, delete it with \(stuck.reference.kubectl("delete"))")
     }
     return workload.progress?.isComplete == true ? nil : lackOfLeader(chain)
   }
@@ -64,7 +64,7 @@ extension World {
         "it has failed: \(target.message)" + (lastExit(in: job).map { "; " + $0 } ?? ""), failed,
         advice: isDeleting
           ? "With restartPolicy OnFailure, the job deletes its pod and the logs; Never keeps them. \(again)"
-          : again)
+          : "\(again)")
     }
     guard job.outcome == nil else { return nil }
     if job.isSuspended {
@@ -142,7 +142,7 @@ extension World {
     return chain.answer(plannedStep(for: cron.reference))
   }
 
-  private static func resume(_ object: ObjectReference) -> String {
-    "Set spec.suspend to false with " + object.patchSpec("\"suspend\":false")
+  private static func resume(_ object: ObjectReference) -> Advice {
+    "Set spec.suspend to false with \(object.patchSpec(#""suspend":false"#))"
   }
 }

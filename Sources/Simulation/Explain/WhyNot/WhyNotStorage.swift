@@ -120,8 +120,8 @@ extension World {
       {
         return chain.blocked(
           "\(name) is \(volume.phase), and its claimRef still names the deleted claim \(holder.text)",
-          advice: "To reuse it with its data, run "
-            + volume.reference.patchSpec("\"claimRef\":null"))
+          advice:
+            "To reuse it with its data, run \(volume.reference.patchSpec(#""claimRef":null"#))")
       }
       if !claim.volumeName.isEmpty {
         return chain.blocked(
@@ -142,8 +142,8 @@ extension World {
     if classes.contains(where: \.isDefault) {
       return awaiting(Self.binder, "\(name) has no class yet", about: claim.reference, chain)
     }
-    let command: String? = classes.first { CloudDriver.serves($0.provisioner) }?.reference
-      .kubectl("annotate", "\(StorageAnnotation.defaultClass)=true --overwrite")
+    let command = classes.first { CloudDriver.serves($0.provisioner) }?.reference
+      .kubectl("annotate", with: ["\(StorageAnnotation.defaultClass)=true", "--overwrite"])
     return chain.blocked(
       "\(name) names no StorageClass, and the cluster has no default",
       advice: command.map { "Mark one as the default with \($0)" }
@@ -206,12 +206,11 @@ extension World {
     }
     let details: [String] = user.map { ["pod \($0.metadata.name) on \(holder) uses it"] } ?? []
     if object(.node, ObjectKey(name: holder))?.node?.status.conditions.isTrue("Ready") == false {
-      let advice: String =
-        "Repair \(holder) or, if it is powered off, run `kubectl taint node \(holder) "
-        + "\(Taint.outOfService)=nodeshutdown:NoExecute`"
+      let advice: Advice =
+        "Repair \(holder) or, if it is powered off, run \(Command.markOutOfService(holder))"
       chain.fail(problem + ", which is not Ready", details, advice: advice)
       let forced: PendingItem? = next { $0.subject == volume && $0.controller == Self.attachDetach }
-      return chain.answer(forced.map { WhyNot.Waiter($0) } ?? WhyNot.Waiter(nil, advice))
+      return chain.answer(forced.map { WhyNot.Waiter($0) } ?? .user(advice))
     }
     guard let user else { return awaiting(Self.attachDetach, problem, about: volume, chain) }
     guard user.metadata.deletionTimestamp != nil else {
@@ -221,7 +220,7 @@ extension World {
     return chain.answer(whyNotGone(user.reference).waiter)
   }
 
-  private func advice(toMoveVolumeFrom user: Pod, to pod: Pod) -> String {
+  private func advice(toMoveVolumeFrom user: Pod, to pod: Pod) -> Advice {
     if user.metadata.controller == nil {
       return
         "Delete pod \(user.key.name) with \(user.reference.kubectl("delete")), or give each pod its own claim"
@@ -230,8 +229,10 @@ extension World {
     guard let rollout: Deployment = deployment(replacing: user, with: pod),
       rollout.spec.replicas ?? 1 == 1
     else { return "Give each pod its own claim, as a StatefulSet does, or run them on one node" }
-    return "The rollout keeps the old pod until the new one is ready. Switch to Recreate with "
-      + rollout.reference.patchSpec(#""strategy":{"type":"Recreate","rollingUpdate":null}"#)
+    let recreate = rollout.reference.patchSpec(
+      #""strategy":{"type":"Recreate","rollingUpdate":null}"#)
+    return
+      "The rollout keeps the old pod until the new one is ready. Switch to Recreate with \(recreate)"
   }
 
   // MARK: Deleting
@@ -249,12 +250,10 @@ extension World {
     else { return nil }
     var chain: RequirementChain = chain
     chain.fail("the claim is still used by pod \(pod.metadata.name)")
+    let advice: Advice =
+      pod.metadata.controller == nil
+      ? "Delete that pod with \(pod.reference.kubectl("delete"))" : "Delete that pod or its owner"
     return chain.answer(
-      pod.metadata.deletionTimestamp == nil
-        ? WhyNot.Waiter(
-          nil,
-          pod.metadata.controller == nil
-            ? "Delete that pod with " + pod.reference.kubectl("delete")
-            : "Delete that pod or its owner") : whyNotGone(pod.reference).waiter)
+      pod.metadata.deletionTimestamp == nil ? .user(advice) : whyNotGone(pod.reference).waiter)
   }
 }

@@ -14,7 +14,7 @@ extension World {
     if deployment.spec.paused {
       return chain.blocked(
         "the deployment is paused",
-        advice: "Resume it with " + deployment.reference.kubectl("rollout resume"))
+        advice: "Resume it with \(deployment.reference.kubectl("rollout", "resume"))")
     }
     let election = whyNoLeader("kube-controller-manager")
     guard

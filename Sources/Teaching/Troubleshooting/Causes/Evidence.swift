@@ -35,10 +35,9 @@ extension Lab {
         ?? statuses.first(where: { $0.state.isRunning && (isCalling || !$0.ready) })
     else { return nil }
     var copy = world
-    let previous = crashed?.state.isRunning == true ? " --previous" : ""
-    let line =
-      "logs \(pod.key.name) -n \(pod.key.namespace) -c \(container.name) --tail=15" + previous
-    let result = charging(&copy) { $0.kubectl(line, for: .seconds(3)) }
+    let previous = crashed?.state.isRunning == true ? ["--previous"] : []
+    let logs = ["logs", pod.key.name, "-n", pod.key.namespace, "-c", container.name, "--tail=15"]
+    let result = charging(&copy) { $0.kubectl(logs + previous) }
     let lines = result.output.split(whereSeparator: \.isNewline).filter {
       !$0.allSatisfy(\.isWhitespace)
     }

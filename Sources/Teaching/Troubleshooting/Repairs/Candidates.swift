@@ -8,14 +8,15 @@ import KubeAPI
 extension World {
   /// The usual repairs for a symptom, likeliest first.
   func usualRepairs(for symptom: Symptom) -> [Repair] {
-    var lines: [[String]] = []
+    var lists: [[Command]] = []
     switch symptom {
-    case .staleCaches: lines = [[":restart control-plane"], [":restart all"]]
-    case .configuration(let workload): lines = [[workload.command("rollout restart")]]
-    case .access(let user, let access) where access.path == nil: lines = [grant(access, to: user)]
+    case .staleCaches: lists = [[.restart(includesNodes: false)], [.restart(includesNodes: true)]]
+    case .configuration(let workload): lists = [[workload.kubectl("rollout", "restart")]]
+    case .access(let user, let access) where access.path == nil: lists = [grant(access, to: user)]
+    case .deletion(let pod, _) where pod.kind == .pod:
+      lists = [[pod.kubectl("delete", with: ["--force"])]]
     case .deletion(let object, _):
-      lines = [[object.command("patch", #"--type=merge -p '{"metadata":{"finalizers":null}}'"#)]]
-      if object.kind == .pod { lines = [[object.command("delete", "--force")]] }
+      lists = [[object.patch("merge", #"{"metadata":{"finalizers":null}}"#)]]
     default: break
     }
     if let subject = symptom.subject {
@@ -23,47 +24,45 @@ extension World {
         if case .request(_, let service) = symptom { ObjectReference(.service, service) } else {
           subject
         }
-      lines += services(behind: called).prefix(2).flatMap(corrections(of:)).map { [$0] }
+      lists += services(behind: called).prefix(2).flatMap(corrections(of:)).map { [$0] }
     }
     if let workload = suspect(of: symptom) {
       if workload.kind == .deployment, workload.metadata.deploymentRevision ?? 1 > 1 {
-        lines.append([workload.reference.command("rollout undo")])
+        lists.append([workload.reference.kubectl("rollout", "undo")])
       }
       if pods(behind: workload.reference).first?.spec.nodeName == "" {
         let cordoned = objects(.node).filter { $0.node?.spec.unschedulable == true }
-        lines += cordoned.prefix(2).map { ["kubectl uncordon " + $0.key.name] } + [[":node add"]]
+        lists += cordoned.prefix(2).map { [.kubectl(["uncordon", $0.key.name])] }
+        lists.append([.addWorker])
       }
     }
-    let heals = activeFaults.reversed().map(\.healCommand)
-    lines += heals.prefix(3).map { [$0] } + ((2...6).contains(heals.count) ? [heals] : [])
-    return lines.map(Repair.init)
+    let heals = activeFaults.reversed().map { Command.heal($0.target) }
+    lists += heals.prefix(3).map { [$0] } + ((2...6).contains(heals.count) ? [heals] : [])
+    return lists.map { Repair($0) }
   }
 
   /// What an administrator does about expired certificates. `:heal` would do too.
   var certificateRenewal: [Repair] {
-    let lines = activeFaults.filter { $0.effect == .expireCertificates }.map {
-      "ssh \($0.target.place) kubeadm certs renew all; cp /etc/kubernetes/admin.conf ~/.kube/config; crictl stop $(crictl ps -q)"
-    }
-    return lines.isEmpty ? [] : [Repair(lines)]
+    let script =
+      "kubeadm certs renew all; cp /etc/kubernetes/admin.conf ~/.kube/config; crictl stop $(crictl ps -q)"
+    let hosts = activeFaults.filter { $0.effect == .expireCertificates }.map(\.target.place)
+    return hosts.isEmpty ? [] : [Repair(hosts.map { .onNode($0, script: script) })]
   }
 
-  private func grant(_ access: AccessAttributes, to user: String) -> [String] {
-    let (kind, place) =
-      access.namespace.isEmpty
-      ? ("clusterrole", "")
-      : ("role", ObjectKey(namespace: access.namespace, name: "").namespaceFlag)
+  private func grant(_ access: AccessAttributes, to user: String) -> [Command] {
+    let kind = access.namespace.isEmpty ? "clusterrole" : "role"
     let name = "\(access.verb)-\(access.resource)"
     let resource =
       access.resource + (access.group.isEmpty ? "" : "." + access.group)
       + (access.subresource.isEmpty ? "" : "/" + access.subresource)
     return [
-      "kubectl create \(kind) \(name) --verb=\(access.verb) --resource=\(resource)\(place)",
-      "kubectl create \(kind)binding \(name) --\(kind)=\(name) --user=\(ShellWords.quoted(user))\(place)",
-    ]
+      ["create", kind, name, "--verb=\(access.verb)", "--resource=\(resource)"],
+      ["create", kind + "binding", name, "--\(kind)=\(name)", "--user=\(user)"],
+    ].map { .kubectl($0, in: access.namespace) }
   }
 
   /// The selectors and target ports that a Service may have been meant to have.
-  private func corrections(of service: Service) -> [String] {
+  private func corrections(of service: Service) -> [Command] {
     guard !service.spec.selector.isEmpty else { return [] }
     let pods = livePods(in: service.key.namespace)
     guard let selected = pods.first(where: service.selects) else {
@@ -74,20 +73,14 @@ extension World {
             pod.metadata.labels.entries.contains { $0.value.editDistance(to: wanted.value) <= 1 }
           }
       }.flatMap { object(workload(of: $0.boxed).kind, workload(of: $0.boxed).key) }
-      guard let labels = meant?.workload?.selector?.matchLabels ?? meant?.metadata.labels else {
-        return []
-      }
-      let pairs = labels.entries.map { "\($0.key)=\($0.value)" }.joined(separator: ",")
-      return [
-        "kubectl set selector service \(service.key.name) \(pairs)\(service.key.namespaceFlag)"
-      ]
+      let labels = meant?.workload?.selector?.matchLabels ?? meant?.metadata.labels
+      return labels.map { [service.selecting($0)] } ?? []
     }
     guard selected.status.conditions.isTrue("Ready") else { return [] }
     let declared = selected.spec.containers.flatMap(\.ports).map(\.containerPort)
     return (declared + [80, 8080].filter { !declared.contains($0) }).prefix(3).map {
-      service.reference.command(
-        "patch",
-        #"--type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":\#($0)}]'"#)
+      service.reference.patch(
+        "json", #"[{"op":"replace","path":"/spec/ports/0/targetPort","value":\#($0)}]"#)
     }
   }
 
@@ -96,11 +89,17 @@ extension World {
     guard let workload = suspect(of: symptom), reading(of: .workload(workload.reference)).isFailure
     else { return nil }
     if workload.kind == .deployment {
-      return Repair([workload.reference.command("rollout restart")])
+      return Repair([workload.reference.kubectl("rollout", "restart")])
     }
     guard let pod = pods(behind: workload.reference).first, workload.kind != .pod else {
       return nil
     }
-    return Repair([pod.reference.command("delete")])
+    return Repair([pod.reference.kubectl("delete")])
+  }
+}
+
+extension Service {
+  func selecting(_ labels: StringMap) -> Command {
+    .kubectl(["set", "selector", "service", key.name, labels.text], in: key.namespace)
   }
 }

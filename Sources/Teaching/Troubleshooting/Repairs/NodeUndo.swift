@@ -1,6 +1,7 @@
 import Basics
 import ContainerModel
 import Engine
+import Explain
 
 /// The commands that take back what was done in a node's shell.
 struct NodeUndo {
@@ -22,7 +23,7 @@ struct NodeUndo {
   }
 
   /// Nil if something was lost that no short command brings back.
-  var command: String? {
+  var command: Command? {
     let paths = { (files: NodeFiles) in
       files.files(below: "/").map(\.path).filter {
         !$0.hasPrefix("/var/lib/etcd") && !$0.hasSuffix("_history")
@@ -30,10 +31,14 @@ struct NodeUndo {
     }
     let (old, new) = (paths(before), paths(after))
     var created = new.filter { !old.contains($0) }
-    var (lines, touched) = ([String](), [String]())
+    var lines: [String] = []
+    var touched: [String] = []
+    var started: [String] = []
     for path in old where before[path] != after[path] {
       if path.hasPrefix(NodePath.link(enabling: "").dropLast(".service".count)) {
-        lines.append("systemctl enable --now \(path.baseName.dropLast(".service".count))")
+        let service = String(path.baseName.dropLast(".service".count))
+        lines.append("systemctl enable --now " + service)
+        started.append(service)
       } else if let text = after[path] {
         guard let edit = Self.edit(text, into: before[path] ?? "") else { return nil }
         lines.append("sed -i \(ShellWords.quoted(edit)) \(ShellWords.quoted(path))")
@@ -54,11 +59,13 @@ struct NodeUndo {
     if kubeletFiles.contains(where: { $0.contains("/systemd/") }) {
       lines.append("systemctl daemon-reload")
     }
-    if !kubeletFiles.isEmpty { lines.append("systemctl restart kubelet") }
-    lines += stopped.filter { name in !lines.contains { $0.hasSuffix(" " + name) } }.map {
-      "systemctl start " + $0
+    if !kubeletFiles.isEmpty {
+      lines.append("systemctl restart kubelet")
+      started.append("kubelet")
     }
-    return lines.isEmpty || lines.count > 5 ? nil : "ssh \(host) " + lines.joined(separator: "; ")
+    lines += stopped.filter { !started.contains($0) }.map { "systemctl start " + $0 }
+    return (1...5).contains(lines.count)
+      ? .onNode(host, script: lines.joined(separator: "; ")) : nil
   }
 
   /// A sed script that turns one text into the other; nil unless they differ in a few lines.

@@ -57,7 +57,7 @@ struct ObjectChange {
       // Deleting these would lose data.
       let isPrecious = [.namespace, .persistentVolume, .persistentVolumeClaim].contains(
         reference.kind)
-      return current == nil || isPrecious ? [] : [.command(reference.command("delete"))]
+      return current == nil || isPrecious ? [] : [.command(reference.kubectl("delete"))]
     }
     guard after?.metadata.uid == before.metadata.uid, after?.metadata.deletionTimestamp == nil
     else {
@@ -70,9 +70,9 @@ struct ObjectChange {
     let fields = fields
     guard let first = fields.first, current != nil else { return [] }
     if fields.count == 1 || reference.kind == .node,
-      let line = ownCommand(first.path, first.old, first.new)
+      let command = ownCommand(first.path, first.old, first.new)
     {
-      return [.command(line)]
+      return [.command(command)]
     }
     let operations = fields.map { field -> JSONValue in
       let pointer = field.path.map {
@@ -87,38 +87,33 @@ struct ObjectChange {
       current?.workload?.template == after?.workload?.template,
       current?.deployment?.spec.paused == false
     {
-      return [.command(reference.command("rollout undo"))]
+      return [.command(reference.kubectl("rollout", "undo"))]
     }
     guard patch.count < 400 else {
       return [.recreate(before, words: "putting \(reference.phrase) back as it was")]
     }
-    return [.command(reference.command("patch", "--type=json -p " + ShellWords.quoted(patch)))]
+    return [.command(reference.patch("json", patch))]
   }
 
   /// The verb that kubectl has for this field, if any.
-  private func ownCommand(_ path: [String], _ old: JSONValue?, _ new: JSONValue?) -> String? {
+  private func ownCommand(_ path: [String], _ old: JSONValue?, _ new: JSONValue?) -> Command? {
     switch path {
-    case ["spec", "replicas"]: return reference.command("scale", "--replicas=\(old?.text() ?? "1")")
-    case ["spec", "paused"] where old == nil: return reference.command("rollout resume")
+    case ["spec", "replicas"]:
+      return reference.kubectl("scale", with: ["--replicas=\(old?.text() ?? "1")"])
+    case ["spec", "paused"] where old == nil: return reference.kubectl("rollout", "resume")
     case _
     where reference.kind == .node && after?.node?.spec.unschedulable == true
       && before?.node?.spec.unschedulable == false:
-      return "kubectl uncordon \(reference.key.name)"
+      return .kubectl(["uncordon", reference.key.name])
     case ["spec", "taints"]:
       let added = (after?.node?.spec.taints ?? []).filter {
         before?.node?.spec.taints.contains($0) != true
       }
-      return added.first.map { "kubectl taint node \(reference.key.name) \($0.key)-" }
+      return added.first.map { .kubectl(["taint", "node", reference.key.name, $0.key + "-"]) }
     case _ where path.count == 3 && path.starts(with: ["metadata", "labels"]):
-      return reference.command(
-        "label", old?.stringValue.map { "\(path[2])=\($0) --overwrite" } ?? path[2] + "-")
+      let restored = old?.stringValue.map { ["\(path[2])=\($0)", "--overwrite"] }
+      return reference.kubectl("label", with: restored ?? [path[2] + "-"])
     default: return nil
     }
-  }
-}
-
-extension ObjectReference {
-  package func command(_ verb: String, _ arguments: String = "") -> String {
-    String(kubectl(verb, arguments).dropFirst().dropLast())
   }
 }

@@ -44,7 +44,7 @@ extension World {
     let all =
       obstacles.map {
         Removal(
-          what: "\($0.kind.kind) \($0.key.name)", repair: Repair([$0.reference.command("delete")]),
+          what: "\($0.kind.kind) \($0.key.name)", repair: Repair([$0.reference.kubectl("delete")]),
           marks: [
             $0.key.name, $0.kind.singular, String($0.key.name.drop { $0 != "." }.dropFirst()),
           ].filter { !$0.isEmpty })
@@ -66,9 +66,8 @@ extension World {
     }
     func removal(_ what: String, _ path: [String], _ marks: String) -> Removal? {
       var repair = Repair([
-        owner.reference.command(
-          "patch",
-          #"--type=json -p '[{"op":"remove","path":"/\#((base + path).joined(separator: "/"))"}]'"#)
+        owner.reference.patch(
+          "json", #"[{"op":"remove","path":"/\#((base + path).joined(separator: "/"))"}]"#)
       ])
       // The spec of these cannot be changed.
       if owner.kind == .pod || owner.kind == .job {

@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import Etcdctl
+import Explain
 import KubeAPI
 import Kubectl
 import Scenarios
@@ -8,8 +9,7 @@ import Scenarios
 /// Something to try on a copy.
 package struct Repair: Sendable {
   enum Step: Sendable {
-    /// As typed on the dashboard's command line.
-    case command(String)
+    case command(Command)
     /// Creates an object, in place of one with its name. No command could hold a whole manifest.
     case recreate(APIObject, words: String)
   }
@@ -17,25 +17,20 @@ package struct Repair: Sendable {
   var steps: [Step]
 
   init(steps: [Step]) { self.steps = steps }
-  package init(_ commands: [String]) { steps = commands.map(Step.command) }
-
-  /// The commands in backticks in a piece of advice; nil if there are none.
-  package init?(advice: String) {
-    let parts = advice.split(separator: "`", omittingEmptySubsequences: false)
-    guard parts.count > 2 else { return nil }
-    self.init(stride(from: 1, to: parts.count, by: 2).map { String(parts[$0]) })
-  }
+  package init(_ commands: [Command]) { steps = commands.map(Step.command) }
 
   /// Nil unless every step can be typed.
   package var commands: [String]? {
-    let lines = steps.compactMap { if case .command(let line) = $0 { line } else { nil } }
+    let lines = steps.compactMap {
+      if case .command(let command) = $0 { command.line } else { nil }
+    }
     return lines.count == steps.count ? lines : nil
   }
 
   package var text: String {
     steps.map {
       switch $0 {
-      case .command(let line): "`\(line)`"
+      case .command(let command): "`\(command.line)`"
       case .recreate(_, let words): words
       }
     }.joined(separator: ", then ")
@@ -45,7 +40,7 @@ package struct Repair: Sendable {
   package func apply(to world: inout World) -> Bool {
     steps.allSatisfy { step in
       switch step {
-      case .command(let line): world.perform(line)
+      case .command(let command): world.perform(command)
       case .recreate(let object, _): world.recreate(object)
       }
     }
@@ -55,32 +50,28 @@ package struct Repair: Sendable {
 extension World {
   private static let commandLimit: Span = .seconds(45)
 
-  fileprivate mutating func perform(_ line: String) -> Bool {
-    let words = ShellWords.split(line)
-    let argument = words.dropFirst().first ?? ""
+  fileprivate mutating func perform(_ command: Command) -> Bool {
     func give(_ inputs: [Input]) -> Bool {
       !inputs.isEmpty
         && inputs.allSatisfy { input in (try? { _ = try applyAtomically(input) }()) != nil }
     }
-    switch words.first {
-    case ":heal": return give(Fault.Target(argument).map { [.heal($0)] } ?? [])
-    case ":restart": return give(restartInputs(includesNodes: argument == "all"))
-    case ":node":
+    switch command {
+    case .heal(let target): return give([.heal(target)])
+    case .restart(let includesNodes): return give(restartInputs(includesNodes: includesNodes))
+    case .addWorker:
       return give([.addMachine(withDefaults(ClusterSpec.Machine(name: "", role: .worker)))])
-    case "ssh":
-      let command = line.split(separator: " ", maxSplits: 2).last ?? ""
-      return run(String(command), on: argument, for: Self.commandLimit).exitCode == 0
-    case "etcdctl":
-      var invocation = EtcdctlInvocation(words)
+    case .onNode(let host, let script):
+      return run(script, on: host, for: Self.commandLimit).exitCode == 0
+    case .etcdctl(let arguments):
+      var invocation = EtcdctlInvocation(["etcdctl"] + arguments)
       run(&invocation, for: Self.commandLimit)
       return invocation.exitCode == 0
-    default: return kubectl(line, for: Self.commandLimit).exitCode == 0
+    case .kubectl(let arguments): return kubectl(arguments, for: Self.commandLimit).exitCode == 0
     }
   }
 
   fileprivate mutating func recreate(_ object: APIObject) -> Bool {
-    let name = "\(object.kind.singular)/\(object.key.name)\(object.key.namespaceFlag)"
-    _ = kubectl("delete \(name) --ignore-not-found --now", for: Self.commandLimit)
+    _ = perform(object.reference.kubectl("delete", with: ["--ignore-not-found", "--now"]))
     var json = object.json().objectValue ?? JSONObject()
     let generated = ["controller-uid", "batch.kubernetes.io/controller-uid"]
     json["status"] = nil

@@ -34,12 +34,8 @@ extension CauseSearch {
       steps += after.activeFaults.filter {
         !before.activeFaults.contains($0) && present.activeFaults.contains($0)
       }
-      .map { .command($0.healCommand) }
+      .map { .command(.heal($0.target)) }
     }
     return Undo(changes: changes, steps: steps.count > 4 ? [] : steps)
   }
-}
-
-extension Fault {
-  var healCommand: String { ":heal " + target.text }
 }

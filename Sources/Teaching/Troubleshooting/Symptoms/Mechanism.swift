@@ -93,7 +93,7 @@ extension World {
   }
 
   /// If the API server refuses a workload's calls: as whom they are made, and an account that has a role.
-  func accountProblem(of client: ObjectReference) -> (reason: String, advice: String?)? {
+  func accountProblem(of client: ObjectReference) -> (reason: String, advice: Advice?)? {
     guard let calls = failingCalls(of: client), calls.error.contains("403"),
       isAPIServer(calls.destination), let own = runningPod(of: client)?.spec.serviceAccountName
     else { return nil }
@@ -117,7 +117,7 @@ extension World {
       guard let other else { continue }
       return (
         reason + "; \(binding.reference.phrase) is for ServiceAccount \(other)",
-        "`\(client.command("set serviceaccount", other))`"
+        "\(client.kubectl("set", "serviceaccount", with: [other]))"
       )
     }
     return (reason, nil)
@@ -125,16 +125,13 @@ extension World {
 
   /// If a Service selects the pods of several workloads and not all of them listen: those workloads,
   /// and a narrower selector.
-  func selectorProblem(of target: ObjectReference) -> (reason: String, advice: String?)? {
+  func selectorProblem(of target: ObjectReference) -> (reason: String, advice: Advice?)? {
     for service in services(behind: target) where reach(of: service.boxed)?.failure == .refused {
       let pods = livePods(in: service.key.namespace).filter(service.selects)
       let owners = pods.map { workload(of: $0.boxed) }.reduce(into: [ObjectReference]()) {
         $0.appendNew($1)
       }
       guard owners.count > 1 else { continue }
-      func text(_ labels: StringMap) -> String {
-        labels.entries.map { "\($0.key)=\($0.value)" }.joined(separator: ",")
-      }
       let listening = owners.first { owner in
         self.pods(of: owner).contains { pod in
           guard let port = service.spec.ports.first, case .integer(let number) = port.targetPort,
@@ -147,11 +144,9 @@ extension World {
       }
       let labels = listening.flatMap { object($0.kind, $0.key)?.workload?.template.metadata.labels }
       return (
-        "the selector \(text(service.spec.selector)) matches the pods of "
+        "the selector \(service.spec.selector.text) matches the pods of "
           + owners.prefix(3).map(\.phrase).joined(separator: " and "),
-        labels.map {
-          "`kubectl set selector service \(service.key.name) \(text($0))\(service.key.namespaceFlag)`"
-        }
+        labels.map { "\(service.selecting($0))" }
       )
     }
     return nil
