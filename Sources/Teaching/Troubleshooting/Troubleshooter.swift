@@ -112,9 +112,11 @@ struct Troubleshooter {
     finding.advice = chain?.suggestion
     switch finding.symptom {
     case .ownCalls(let client):
-      finding.reason =
-        world.addressProblem(of: client)
-        ?? finding.reason?.replacing(#/^its\s/#, with: "the Service's ")
+      if case .noLocalEndpoint(let node)? = chain?.rootObstacle {
+        finding.reason =
+          "the Service's internalTrafficPolicy is Local, and \(node) runs none of its pods"
+      }
+      finding.reason = world.addressProblem(of: client) ?? finding.reason
       if let problem = world.accountProblem(of: client) {
         (finding.reason, finding.advice) = problem
       }

@@ -82,9 +82,13 @@ extension Report {
     if let worst = failing.first,
       let finding = worst.findings.first(where: { fails($0, in: worst.failure) })
     {
+      // A Service "has no working pod" instead.
+      let isDown =
+        [.down, .staysDown, .controlPlaneDown].contains(finding.severity)
+        && finding.workload.kind != "Service"
       reasons.append(
         "exceeded by \(failing.count) of \(counted(total, "failure")); if \(worst.failure.text), "
-          + "\(finding.workload.text) \(finding.effect.hasPrefix("down") ? "is " : "")\(finding.verdict)"
+          + "\(finding.workload.text) \(isDown ? "is " : "")\(finding.verdict)"
       )
     }
     let missed = unjudged.filter(check.fails).map(\.workload.text)

@@ -74,17 +74,16 @@ extension Trial {
       )
     } else {
       judge(&finding, entry, workload)
-      finding.cause = cause(of: finding, entry, workload)
+      let deadWebhook =
+        finding.isLasting ? webhook(servedBy: Array(outages.filter(\.value.holds).keys)) : nil
+      finding.cause = cause(of: finding, entry, workload, canEvict: deadWebhook == nil)
       if !finding.isLasting, finding.outage > .zero,
         let webhook = webhook(servedBy: workload.services)
       {
         finding.cause.append(
           "Meanwhile its webhook \(webhook) fails closed, and refuses the pods that it covers.")
       }
-      if finding.isLasting,
-        let webhook = webhook(servedBy: Array(outages.filter(\.value.holds).keys))
-      {
-        finding.cause.removeAll { $0.contains("for now") }
+      if let webhook = deadWebhook {
         finding.cause.append(
           "The webhook \(webhook) fails closed and has no backend, so it refuses the writes that a recovery needs."
         )
@@ -206,13 +205,17 @@ extension Trial {
     return finding
   }
 
-  private func cause(of finding: Impact, _ entry: Watched, _ workload: Baseline.Workload)
-    -> [String]
-  {
+  /// - Parameter canEvict: whether the end of a pod's toleration would change anything.
+  private func cause(
+    of finding: Impact, _ entry: Watched, _ workload: Baseline.Workload, canEvict: Bool
+  ) -> [String] {
+    func summary(_ answer: WhyNot) -> String? {
+      canEvict || answer.rootObstacle != .tolerationPeriod ? answer.summary : nil
+    }
     let placement = finding.severity >= .belowBudget ? [placement(of: workload)] : []
     if finding.recovers {
       guard finding.severity > .harmless else { return [] }
-      if finding.severity > .losesRequests { return placement + entry.delays }
+      if finding.severity > .losesRequests { return placement + entry.delays.compactMap(summary) }
       return failure.kind == "node" || failure.kind == "zone"
         ? ["Services keep sending requests to the dead pods."] + (routingCause.map { [$0] } ?? [])
         : ["A pod stops before the Service's rules have dropped it."]
@@ -226,7 +229,7 @@ extension Trial {
     if workload.isDaemonSet, entry.missing == 0 { return placement }
     let limits = [confinement(of: workload), strandedVolume(of: workload)].compactMap { $0 }
     return (workload.strength == 1 && !limits.isEmpty ? [] : placement) + limits
-      + (obstacle(entry).map { [$0.summary] } ?? [])
+      + (obstacle(entry).flatMap(summary).map { [$0] } ?? [])
   }
 
   private func placement(of workload: Baseline.Workload) -> String {

@@ -43,7 +43,7 @@ struct Trial {
     var lossy: Span = .zero
     var lostRequests: Double = 0
     /// What Why said about each long wait while the workload was down.
-    var delays: [String] = []
+    var delays: [WhyNot] = []
     var explainedAt: Tick = .zero
   }
 
@@ -254,12 +254,10 @@ struct Trial {
 
   private mutating func explainRouting() {
     guard let dead = watched.lazy.flatMap(\.replicas).first(where: isStranded) else { return }
-    let summary = world.whyNot(.markedNotReady(dead.pod.spec.nodeName)).summary
+    let answer = world.whyNot(.markedNotReady(dead.pod.spec.nodeName))
     routingCause =
-      failure.kind == "zone"
-      ? summary.replacing(
-        dead.pod.spec.nodeName + " is off, but the node stays Ready until its",
-        with: "The zone's nodes are off, but stay Ready until their") : summary
+      failure.kind == "zone" && answer.rootObstacle == .nodeGracePeriod
+      ? "The zone's nodes are off, but stay Ready until their grace period ends." : answer.summary
   }
 
   // MARK: Ending early
@@ -346,7 +344,8 @@ struct Trial {
       && entry.changedAt > entry.explainedAt && entry.delays.count < 3
     {
       watched[position].explainedAt = world.now
-      guard let delay = obstacle(entry)?.summary, !entry.delays.contains(delay) else { continue }
+      guard let delay = obstacle(entry), !entry.delays.map(\.summary).contains(delay.summary)
+      else { continue }
       watched[position].delays.append(delay)
     }
   }

@@ -14,11 +14,13 @@ struct RequirementChain {
 
   /// - Parameter problem: must read well alone, because it opens the answer.
   mutating func fail(
-    _ problem: String, _ details: [String] = [], cause: String? = nil, advice: Advice? = nil
+    _ problem: String, _ details: [String] = [], cause: String? = nil, advice: Advice? = nil,
+    obstacle: WhyNot.Obstacle? = nil
   ) {
     requirements.append(
       WhyNot.Requirement(
-        words: problem, isMet: false, details: details, cause: cause, advice: advice))
+        words: problem, isMet: false, details: details, cause: cause, advice: advice,
+        obstacle: obstacle))
   }
 
   /// Records why the goal is not reached, where that is as it should be.
@@ -37,7 +39,7 @@ struct RequirementChain {
   mutating func fail(_ problem: String, because other: WhyNot, _ details: [String]? = nil) {
     fail(
       problem, details ?? other.obstacle, cause: other.rootProblem,
-      advice: other.unmet?.advice)
+      advice: other.unmet?.advice, obstacle: other.rootObstacle)
   }
 
   @discardableResult

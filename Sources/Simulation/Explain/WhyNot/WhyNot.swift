@@ -6,6 +6,16 @@ import KubeAPI
 /// An answer to "why not?": the goal's requirements in order, the first that is unmet, and who acts
 /// next.
 public struct WhyNot: Sendable {
+  /// The obstacles that other answers treat specially.
+  package enum Obstacle: Sendable, Equatable {
+    /// A silent node counts as Ready until its grace period ends.
+    case nodeGracePeriod
+    /// A pod tolerates its node's taint for a limited time.
+    case tolerationPeriod
+    /// A Service's internalTrafficPolicy is Local, and the node has none of its pods.
+    case noLocalEndpoint(node: String)
+  }
+
   public struct Requirement: Sendable {
     /// What is true now, whether or not that meets the requirement.
     public let words: String
@@ -18,6 +28,7 @@ public struct WhyNot: Sendable {
     var advice: Advice?
     /// Whether it is normal for the requirement to be unmet.
     var isHarmless: Bool = false
+    var obstacle: Obstacle?
   }
 
   /// Who acts next.
@@ -57,6 +68,8 @@ public struct WhyNot: Sendable {
 
   /// The problem at the bottom of the chain.
   package var rootProblem: String? { unmet.map { $0.cause ?? $0.words } }
+
+  package var rootObstacle: Obstacle? { unmet?.obstacle }
 
   package var clause: String {
     guard let fact: Requirement = unmet ?? requirements.last else { return "" }

@@ -76,7 +76,8 @@ extension World {
     }
     let silence: String = silent.isRunning ? "\(name) is missing heartbeats" : problem(with: silent)
     chain.fail(
-      "\(silence), but the node stays Ready until its grace period ends")
+      "\(silence), but the node stays Ready until its grace period ends", obstacle: .nodeGracePeriod
+    )
     let grace = next { $0.topic == .grace && $0.subject == reference }
     return chain.answer(
       grace.map { WhyNot.Waiter($0) }
@@ -155,7 +156,7 @@ extension World {
       let interval = leadingControllerManager?.config.nodeLifecycle.evictionInterval
     else {
       return chain.answer(
-        WhyNot.Waiter(nil, "Bring more nodes in the zone back, or delete the pod"))
+        .user("Bring more nodes in the zone back, or delete the pod"))
     }
     return chain.answer(
       WhyNot.Waiter(
@@ -193,12 +194,13 @@ extension World {
     chain.fail(
       isTolerated
         ? "the pod tolerates the taint on \(pod.spec.nodeName) \(limit)"
-        : "the pod's eviction has not gone through yet")
+        : "the pod's eviction has not gone through yet",
+      obstacle: isTolerated && seconds != nil ? .tolerationPeriod : nil)
     let due = next { $0.topic == .toleration && $0.subject == pod.reference && !$0.isRoutine }
     if let due { return chain.answer(WhyNot.Waiter(due)) }
     return chain.answer(
       seconds == nil && isTolerated
-        ? WhyNot.Waiter(nil, "Bring the node back, or delete the pod")
+        ? .user("Bring the node back, or delete the pod")
         : WhyNot.Waiter(
           "taint-eviction-controller",
           "deletes it; after 5 failed attempts it waits until the node's taints change"))

@@ -133,11 +133,10 @@ extension World {
       let backends: [Backend] = proxies[proxy.index].rules.backends(of: frontend) ?? []
       let broken: Backend? = backends.first { outcome(from: proxy.host, to: $0) == failure }
       if backends.isEmpty, service.spec.internalTrafficPolicy == "Local" {
+        let node = hosts[proxy.host].name
         chain.fail(
-          problem,
-          cause:
-            "its internalTrafficPolicy is Local, and \(hosts[proxy.host].name) runs none of its pods"
-        )
+          problem, cause: "its internalTrafficPolicy is Local, and \(node) runs none of its pods",
+          obstacle: .noLocalEndpoint(node: node))
         return chain.answer(.user())
       }
       if backends.isEmpty || broken != nil && !proxy.isRunning {
