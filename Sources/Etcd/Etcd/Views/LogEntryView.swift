@@ -7,7 +7,7 @@ extension EtcdMember {
   public struct LogEntry: Sendable {
     private let entry: Entry
 
-    fileprivate init(_ entry: Entry) { self.entry = entry }
+    public init(_ entry: Entry) { self.entry = entry }
 
     public var index: UInt64 { entry.index }
     public var term: UInt64 { entry.term }
@@ -16,8 +16,22 @@ extension EtcdMember {
       guard case .boxed(let content) = entry.data else { return nil }
       return (content as? InternalRequest)?.operation
     }
+    /// The first key that it puts or deletes.
+    public var write: (key: Key, isDeletion: Bool)? {
+      guard case .boxed(let content) = entry.data else { return nil }
+      return (content as? KeyValue).map { ($0.key, false) } ?? operation?.write
+    }
+    /// Whether it is the entry with which a leader opens its term.
+    public var isEmpty: Bool { entry.type == .normal && entry.data.count == 0 }
     /// `put /registry/leases/…`, `txn put …`, `compact 1200`, `(empty)`.
-    public var text: String { EtcdMember.text(of: entry) }
+    public var text: String {
+      guard entry.type == .normal else { return "change of membership" }
+      guard case .boxed(let content) = entry.data else {
+        return isEmpty ? "(empty)" : "\(entry.data.count) bytes"
+      }
+      if let written = content as? KeyValue { return InternalRequest.text(ofPut: written.key) }
+      return (content as? InternalRequest)?.text ?? ""
+    }
   }
 
   public struct LeaseView: Sendable {
@@ -37,18 +51,6 @@ extension EtcdMember {
     // Copy the node once; otherwise each call below would copy it.
     let node = running?.wrappedValue.node
     return range.map { node?.entry(at: $0).map(LogEntry.init) }
-  }
-
-  fileprivate static func text(of entry: Entry) -> String {
-    switch entry.type {
-    case .confChange, .confChangeV2: return "change of membership"
-    case .normal: break
-    }
-    guard case .boxed(let content) = entry.data else {
-      return entry.data.count == 0 ? "(empty)" : "\(entry.data.count) bytes"
-    }
-    if let written = content as? KeyValue { return InternalRequest.text(ofPut: written.key) }
-    return (content as? InternalRequest)?.text ?? ""
   }
 
   /// The leases, soonest to expire first. Sorted by ID if this member does not track expiry.
@@ -79,20 +81,27 @@ extension InternalRequest {
 }
 
 extension InternalRequest.Operation {
+  fileprivate var write: (key: Key, isDeletion: Bool)? {
+    switch self {
+    case .put(let put): return (put.key, false)
+    case .deleteRange(let delete): return (delete.key, true)
+    case .txn(let txn):
+      for op in txn.success {
+        if case .put(let put) = op { return (put.key, false) }
+        if case .deleteRange(let delete) = op { return (delete.key, true) }
+      }
+      return nil
+    default: return nil
+    }
+  }
+
   /// The operation in a few words.
   public var text: String {
     switch self {
     case .put(let put): return "put \(put.key.text)"
     case .deleteRange(let delete): return "delete \(delete.key.text)"
-    case .txn(let txn):
-      for op in txn.success {
-        switch op {
-        case .put(let put): return "txn put \(put.key.text)"
-        case .deleteRange(let delete): return "txn delete \(delete.key.text)"
-        case .range, .txn: continue
-        }
-      }
-      return "txn"
+    case .txn:
+      return write.map { "txn \($0.isDeletion ? "delete" : "put") \($0.key.text)" } ?? "txn"
     case .compact(let revision): return "compact \(revision)"
     case .leaseGrant(let id, let ttl): return "grant lease \(String(id, radix: 16)) for \(ttl) s"
     case .leaseRevoke(let id): return "revoke lease \(String(id, radix: 16))"

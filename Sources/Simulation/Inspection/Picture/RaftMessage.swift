@@ -1,6 +1,8 @@
 import Basics
 import Engine
+import Etcd
 import Raft
+import SimulationKernel
 
 /// A Raft message on its way from one etcd member to another.
 package struct RaftMessage: Sendable {
@@ -21,50 +23,53 @@ package struct RaftMessage: Sendable {
     return min(Int((now - sentAt).microseconds * 1000 / (due - sentAt).microseconds), 1000)
   }
 
-  /// Rewords the engine's summary of a message, such as `MsgApp term 2, entries 5..6`.
-  fileprivate static func words(_ summary: String) -> (kind: Kind, forms: [String])? {
-    let name = summary.prefix { $0 != " " }
-    guard let type = MessageType.allCases.first(where: { $0.description == name }) else {
-      return nil
-    }
-    let numbers = summary.split { !$0.isNumber }
-    guard let term = numbers.first, let last = numbers.last else { return nil }
-    let isRefusal = summary.hasSuffix("refused") || summary.hasSuffix("rejected")
-    return switch type {
+  fileprivate static func words(_ message: Raft.Message) -> (kind: Kind, forms: [String]) {
+    let last = message.index + UInt64(message.entries.count)
+    return switch message.type {
     case .preVote: (.election, ["would you vote for me?", "would you vote?", "pre-vote?"])
-    case .preVoteResp where isRefusal: (.election, ["no, I would not", "no"])
+    case .preVoteResp where message.reject: (.election, ["no, I would not", "no"])
     case .preVoteResp: (.election, ["yes, I would", "yes"])
-    case .vote: (.election, ["vote for me in term \(term)?", "vote for me?", "vote?"])
-    case .voteResp where isRefusal: (.election, ["not my vote", "no"])
+    case .vote: (.election, ["vote for me in term \(message.term)?", "vote for me?", "vote?"])
+    case .voteResp where message.reject: (.election, ["not my vote", "no"])
     case .voteResp: (.election, ["you have my vote", "my vote", "yes"])
     case .timeoutNow, .transferLeader: (.election, ["hand over the leadership", "hand over"])
     case .prop: (.replication, ["please add this write", "a write"])
-    case .app where numbers.count < 3:
-      (.replication, ["\(last) is committed", "commit \(last)"])
-    case .app where numbers[1] == last: (.replication, ["store entry \(last)", "store \(last)"])
-    case .app: (.replication, ["store entries \(numbers[1]) to \(last)", "store to \(last)"])
-    case .appResp where isRefusal: (.replication, ["my log does not match", "no match"])
+    case .app where message.entries.isEmpty:
+      (.replication, ["\(message.commit) is committed", "commit \(message.commit)"])
+    case .app where message.entries.count == 1:
+      (.replication, ["store entry \(last)", "store \(last)"])
+    case .app:
+      (.replication, ["store entries \(message.index + 1) to \(last)", "store to \(last)"])
+    case .appResp where message.reject: (.replication, ["my log does not match", "no match"])
     case .appResp: (.replication, ["I have up to \(last)", "have \(last)"])
     case .snap: (.replication, ["take this snapshot", "snapshot"])
     case .heartbeat: (.routine, ["heartbeat"])
     case .heartbeatResp: (.routine, ["still here"])
     case .readIndex: (.routine, ["what is committed?", "read?"])
     case .readIndexResp: (.routine, ["you may read"])
-    default: (.routine, [type.description])
+    default: (.routine, [message.type.description])
     }
   }
 }
 
 extension World {
   func raftMessages(through horizon: Tick) -> [RaftMessage] {
-    messagesInFlight(limit: 2000, through: horizon).compactMap { item in
-      guard let from = item.from, processes[from].role == .etcd,
-        processes[item.process].role == .etcd, let (kind, forms) = RaftMessage.words(item.words)
-      else { return nil }
-      return RaftMessage(
-        kind: kind, from: processes[from].index, to: processes[item.process].index, forms: forms,
-        sentAt: item.sentAt ?? now, due: item.due)
+    var found: [RaftMessage] = []
+    wheel.walk { due, _, delivery in
+      guard due <= horizon else { return false }
+      guard case .message(let message) = delivery.payload, case .peer(let peer) = message.content,
+        case .raft(let raft) = peer.content, let from = memberIndex(peer.from)
+      else { return true }
+      let recipient = processes[ProcessID(delivery.target)]
+      guard delivery.isFor(recipient.incarnation) else { return true }
+      let (kind, forms) = RaftMessage.words(raft)
+      found.append(
+        RaftMessage(
+          kind: kind, from: from, to: recipient.index, forms: forms,
+          sentAt: message.sentAt == .zero ? now : message.sentAt, due: due))
+      return found.count < 2000
     }
+    return found
   }
 }
 

@@ -8,10 +8,10 @@ import Raft
 /// What the etcd view draws: each member with the end of its log, and the messages between them.
 package struct RaftPicture: Sendable {
   package struct Entry: Sendable {
-    package let term: UInt64
+    let content: EtcdMember.LogEntry
     /// Whether this member knows that the entry is committed. For a stopped one, whether any does.
     package fileprivate(set) var isCommitted: Bool
-    let text: String
+    package var term: UInt64 { content.term }
   }
 
   package struct Member: Sendable {
@@ -54,7 +54,7 @@ package struct RaftPicture: Sendable {
       guard !indices.isEmpty else { continue }
       for case let entry? in world.etcdEntries(member: index, ClosedRange(indices)) {
         members[index].log[entry.index] = Entry(
-          term: entry.term, isCommitted: entry.index <= view.committed, text: entry.text)
+          content: entry, isCommitted: entry.index <= view.committed)
       }
     }
     // The commit index on a disk lags behind what its member knew when it stopped.
@@ -103,15 +103,17 @@ package struct RaftPicture: Sendable {
       } else {
         "On \(holders.count) of \(members.count), not committed yet."
       }
-    return (Self.action(of: entry, in: registry), fate, isCommitted)
+    return (Self.action(of: entry.content, in: registry), fate, isCommitted)
   }
 
-  private static func action(of entry: Entry, in registry: ResourceRegistry) -> String {
-    if entry.text == "(empty)" { return "the leader's empty entry that opens term \(entry.term)" }
-    let words = entry.text.split(separator: " ").drop { $0 == "txn" }
-    guard words.count == 2, let verb = words.first, let key = words.last else { return entry.text }
-    guard let object = registry.reference(storedAs: String(key)) else { return "\(verb) \(key)" }
-    return "\(verb == "put" ? "write" : verb) the \(object.kind.kind) \(object.key.name)"
+  private static func action(of entry: EtcdMember.LogEntry, in registry: ResourceRegistry) -> String
+  {
+    if entry.isEmpty { return "the leader's empty entry that opens term \(entry.term)" }
+    guard let (key, isDeletion) = entry.write else { return entry.text }
+    guard let object = registry.reference(storedAs: key.text) else {
+      return "\(isDeletion ? "delete" : "put") \(key.text)"
+    }
+    return "\(isDeletion ? "delete" : "write") the \(object.kind.kind) \(object.key.name)"
   }
 }
 
@@ -141,18 +143,10 @@ extension RaftPicture.Member {
       lowest = entry.index
       lastIndex = max(lastIndex, entry.index)
       log[entry.index] = RaftPicture.Entry(
-        term: entry.term, isCommitted: entry.index <= commit, text: Self.text(of: entry))
+        content: EtcdMember.LogEntry(entry), isCommitted: entry.index <= commit)
     }
   }
 
-  private static func text(of entry: Raft.Entry) -> String {
-    guard entry.type == .normal else { return "change of membership" }
-    guard case .boxed(let content) = entry.data else {
-      return entry.data.count == 0 ? "(empty)" : "a write"
-    }
-    if let written = content as? KeyValue { return "put " + written.key.text }
-    return (content as? InternalRequest)?.operation.text ?? "a write"
-  }
 }
 
 extension ClusterView {
