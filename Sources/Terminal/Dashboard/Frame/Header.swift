@@ -36,33 +36,35 @@ struct Header {
     let health = state.snapshot.health
     let items = health.outstanding
     let verdict = health.isConverged ? "converged" : "settling"
-    var forms: [(text: String, troubles: [Trouble])] = [(verdict, [])]
+    let claims: [Claim] = health.isConverged ? [.converged] : []
+    var forms: [(own: Statement, troubles: [Trouble])] = [(Statement(verdict, claims), [])]
     var role: Role = health.isConverged ? .ok : .pending
     if let first = items.first {
       forms = (1...min(items.count, 3)).reversed().map { count in
         let more = count < items.count ? " +\(items.count - count)" : ""
-        return (
-          "not converged: " + items.prefix(count).map(\.brief).joined(separator: ", ") + more,
-          Array(items.prefix(count))
-        )
+        let shown = Array(items.prefix(count))
+        let list = shown.map(\.brief).joined(separator: ", ")
+        return (Statement("not converged: " + list + more), shown)
       }
       forms += [
-        ("not converged: " + first.brief, [first]), (first.brief, [first]), ("not converged", []),
+        (Statement("not converged: " + first.brief), [first]), (Statement(first.brief), [first]),
+        (Statement("not converged"), []),
       ]
       // A lost quorum has its own segment.
-      if !state.observation.hasQuorum { forms = [("not converged", [first])] }
+      if !state.observation.hasQuorum { forms = [(Statement("not converged"), [first])] }
       role = .warn
     } else if let trouble = health.lasting.first {
-      (forms, role) = (
-        [(verdict + ", but " + trouble.brief, [trouble]), (trouble.brief, [trouble])], .warn
-      )
+      forms = [
+        (Statement(verdict + ", but " + trouble.brief, claims), [trouble]),
+        (Statement(trouble.brief), [trouble]),
+      ]
+      role = .warn
     }
-    guard let (text, troubles) = forms.first(where: { TextWidth.of($0.text) <= columns }) else {
+    guard let (own, troubles) = forms.first(where: { TextWidth.of($0.own.text) <= columns }) else {
       return ([], [])
     }
-    let own = Statement(text, text.hasPrefix("converged") ? [.converged] : [])
     return (
-      [StatusLine.Segment([Span(text, theme[role])], priority: 6)],
+      [StatusLine.Segment([Span(own.text, theme[role])], priority: 6)],
       [own] + troubles.map(\.statement)
     )
   }
