@@ -182,22 +182,22 @@ package struct Diagnosis: Sendable {
 extension Cause {
   /// - Parameter changes: what each act changed, where that is known.
   func sentence(by actor: String, changes: [[ObjectChange]]) -> String? {
-    let told = acts.enumerated().map { index, act -> String in
-      "at \(act.at.clock) \(act.clause(by: actor, changes: index < changes.count ? changes[index] : []))"
+    let told = acts.enumerated().map { index, act in
+      (
+        time: act.at.clock,
+        deed: act.clause(by: actor, changes: index < changes.count ? changes[index] : [])
+      )
     }
-    let list = told.joined(separator: "; ")
+    let list = told.map { "at \($0.time) \($0.deed)" }.joined(separator: "; ")
     switch kind {
     case .eachNeeded where acts.count == 1:
-      guard hasWorked else { return "\("A" + list.dropFirst()). A replay without that works." }
-      return
-        "It worked until \(list.dropFirst(3).replacing(" \(actor) ", with: ", when \(actor) ", maxReplacements: 1)). A replay without that works."
+      let opening = hasWorked ? "It worked until \(told[0].time), when" : "At \(told[0].time)"
+      return "\(opening) \(told[0].deed). A replay without that works."
     case .eachNeeded:
       return "It took \(acts.count) steps: \(list). A replay without any one of them works."
     case .eachEnough:
       return "It has \(acts.count) causes: \(list). Only a replay without all of them works."
-    case .creation:
-      return
-        "It goes back to \(list.dropFirst(3).replacing(" \(actor) ", with: ", when \(actor) ", maxReplacements: 1))."
+    case .creation: return "It goes back to \(told[0].time), when \(told[0].deed)."
     case .unexplained(let time):
       return "It still worked at \(time.clock). No replay has found what broke it."
     case .always: return "No time was found at which it worked."

@@ -83,14 +83,13 @@ extension Step.Words {
       .instanceLookupFailed, .awaitsEmptyNamespace, .awaitsDependents, .ensuresLoadBalancer:
       return nil
     default:
-      var summary = note.summary.replacing(" default/", with: " ")
-      if let scaler: HorizontalPodAutoscaler = object?.view() {
-        summary = summary.replacing("scale \(name):", with: "scale \(scaler.targetName):")
-      }
+      // An autoscaler's own decisions are about its target.
+      let scaler: HorizontalPodAutoscaler? = if case .other = action { object?.view() } else { nil }
+      let summary = note.summary(calling: scaler?.targetName ?? name)
       let isPod = note.subject?.kind == .pod && !name.isEmpty
       self.init(
         summary, "\(who) \(summary).",
-        like: isPod ? summary.replacing(name, with: workload()).filter { !$0.isNumber } : nil,
+        like: isPod ? note.summary(calling: workload()).filter { !$0.isNumber } : nil,
         isTrouble: note.kind == .failure)
     }
   }
@@ -104,5 +103,22 @@ extension Step.Words {
     ]
     return (kinds.first { $0.lowercased() == name } ?? name.replacing("-", with: " "))
       + " controller"
+  }
+}
+
+extension Note {
+  /// The summary, with this name for its subject and without the default namespace.
+  func summary(calling name: String) -> String {
+    guard var subject else { return summary }
+    // It gives the subject's whole path.
+    if case .controller(_, .givesUp) = reason { return summary }
+    subject.key.name = name
+    if subject.key.namespace == "default" { subject.key.namespace = "" }
+    guard case .write(let change, let user) = reason else {
+      return Note(kind, subject, reason).summary
+    }
+    return Note(
+      wrote: subject, change: change, revision: revision, subresource: subresource, user: user
+    ).summary
   }
 }

@@ -43,13 +43,11 @@ extension Step {
     else { return nil }
     let process = entry.record.process.map { world.processes[$0] }
     var host = process.map { world.hosts[$0.host].name } ?? ""
-    guard var words = Words(note, by: process, on: host, at: entry.at, in: world) else {
+    let user = isSetup ? "The setup" : "You"
+    guard var words = Words(note, by: process, on: host, at: entry.at, user: user, in: world) else {
       return nil
     }
-    if isUser, isSetup {
-      words.caption = words.caption.replacing("You ", with: "The setup ", maxReplacements: 1)
-      words.actor = "setup"
-    }
+    if isUser, isSetup { words.actor = "setup" }
     let role = isUser ? nil : ActionText.author(of: note) ?? process?.role
     if role == .kubelet, note.kind == .write { host = ActionText.place(of: world.action(entry)) }
     (id, at, lastAt, self.role, self.host) = (entry.id, entry.at, entry.at, role, host)
@@ -86,14 +84,16 @@ extension Step {
 }
 
 extension Step.Words {
+  /// - Parameter user: the subject of a sentence about an input or the administrator's write.
   fileprivate init?(
-    _ note: Note, by process: Process?, on host: String, at time: Tick, in world: World
+    _ note: Note, by process: Process?, on host: String, at time: Tick, user: String,
+    in world: World
   ) {
     let name = note.subject?.key.name ?? ""
     let role = process?.role
     func workload() -> String { note.subject.map(world.workloadName(ofPod:)) ?? name }
     switch note.reason {
-    case .write: self.init(write: note, in: world)
+    case .write: self.init(write: note, user: user, in: world)
     case .controller(let controller, let action): self.init(action, of: controller, note, in: world)
     case .member(let member, let event):
       // A member that starts goes through its log again.
@@ -105,7 +105,7 @@ extension Step.Words {
       let machine = target.flatMap { [.host, .process].contains($0.kind) ? $0.place : nil }
       if case .faultHealed = note.reason {
         let action = target.map { "heal " + $0.noun } ?? "heal all faults"
-        self.init(action, "You \(action).", machine: machine)
+        self.init(action, "\(user) \(action).", machine: machine)
       } else {
         self.init(note.summary, note.summary + ".", machine: machine)
       }

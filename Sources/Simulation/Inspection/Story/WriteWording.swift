@@ -4,21 +4,21 @@ import MVCC
 
 // The writes that are steps: the user's, and the changes of state that matter.
 extension Step.Words {
-  init?(write note: Note, in world: World) {
+  init?(write note: Note, user: String, in world: World) {
     guard let subject = note.subject, case .write(let change, _) = note.reason else { return nil }
     let author = ActionText.author(of: note)
     if author == .user, note.subresource == .eviction {
       self.init(
         "evicted pod \(subject.key.name)",
-        "You evicted \(subject.key.name), so it is marked for deletion.",
+        "\(user) evicted \(subject.key.name), so it is marked for deletion.",
         plural: "evicted # pods")
       return
     }
     if author == .user {
-      let action = note.summary.replacing(" default/", with: " ")
-      let verb = note.summary.prefix { $0 != " " }
+      let action = note.summary(calling: subject.key.name)
+      let verb = action.prefix { $0 != " " }
       self.init(
-        action, "You \(action), and etcd stores that.", like: String(verb),
+        action, "\(user) \(action), and etcd stores that.", like: String(verb),
         plural: "\(verb) # objects")
       return
     }
