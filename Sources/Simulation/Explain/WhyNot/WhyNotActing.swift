@@ -119,21 +119,24 @@ extension World {
   }
 
   /// The pending retry of a failed reconcile, and the error if the trace still has it.
-  func failedReconcile(of object: ObjectReference) -> (retry: PendingItem, problem: String)? {
+  func failedReconcile(of object: ObjectReference) -> (
+    retry: PendingItem, problem: String, error: String?
+  )? {
     guard
       let retry: PendingItem = next({
         $0.topic == .backoff && $0.subject == object && $0.controller != nil
       }), let controller: String = retry.controller
     else { return nil }
-    var problem: String = "\(controller) fails to reconcile \(object.text)"
+    var last: String?
     _ = trace.newest(1, scanning: .max) { entry in
       guard entry.record.note.subject == object,
         case .controller(controller, .retries(let error)) = entry.record.note.reason
       else { return false }
-      problem += ": " + error
+      last = error
       return true
     }
-    return (retry, problem)
+    let problem = "\(controller) fails to reconcile \(object.text)"
+    return (retry, problem + (last.map { ": " + $0 } ?? ""), last)
   }
 
   func whyNotReconciled(_ object: ObjectReference) -> WhyNot {
@@ -149,8 +152,8 @@ extension World {
     {
       return whyNoDisruption(budget, chain)
     }
-    if let (retry, problem) = failedReconcile(of: object) {
-      if let change: String = change(since: problem, in: object.key.namespace) {
+    if let (retry, problem, error) = failedReconcile(of: object) {
+      if let error, let change = change(since: error, in: object.key.namespace) {
         // Any write to a ReplicaSet makes its controller look at it again.
         let nudge = object.kubectl(
           "annotate", with: ["retried=\(now.microseconds / 1_000_000)s", "--overwrite"])

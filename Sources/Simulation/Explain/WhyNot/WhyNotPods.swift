@@ -200,7 +200,6 @@ extension World {
 extension Pod {
   /// As opposed to a shortage on its node.
   package var wasEvictedForItsLimit: Bool {
-    status.reason == "Evicted" && status.message.contains("exceed")
-      && status.message.contains("limit")
+    status.reason == "Evicted" && Complaint(status.message) == .limitExceeded
   }
 }

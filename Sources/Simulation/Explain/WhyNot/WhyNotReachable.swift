@@ -45,7 +45,7 @@ extension World {
       return chain.answer(
         .user("Restart the control plane, the kubelets and kube-proxy with \(restart)"))
     }
-    if let (retry, error) = failedReconcile(of: service.reference) {
+    if let (retry, error, _) = failedReconcile(of: service.reference) {
       let restart = Command.restart(includesNodes: false)
       chain.fail(
         problem, cause: error,

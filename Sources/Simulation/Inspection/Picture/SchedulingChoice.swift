@@ -33,16 +33,16 @@ extension Decision.NodeVerdict {
     case .nodeAffinity?, .nodeName?: return ["its labels do not match", "wrong labels", "labels"]
     case .nodePorts?: return ["the host port is in use", "port in use", "port"]
     case .podTopologySpread?: return ["breaks the spread rule", "spread rule", "spread"]
-    case .interPodAffinity? where reasons.contains { $0.contains("anti-affinity") }:
+    case .interPodAffinity? where reasons.contains { Complaint($0) == .antiAffinity }:
       return ["breaks an anti-affinity", "anti-affinity", "anti-aff."]
     case .interPodAffinity?: return ["breaks a pod affinity", "pod affinity", "affinity"]
     case .volumeBinding?, .volumeZone?, .volumeRestrictions?, .nodeVolumeLimits?:
       return ["cannot use the volume", "volume"]
     case .nodeResourcesFit?:
-      guard let reason = reasons.first, reason.hasPrefix("Insufficient ") else {
+      guard case .insufficient(let name)? = reasons.first.flatMap(Complaint.init) else {
         return ["too many pods", "full"]
       }
-      let resource = reason.trimmingPrefix("Insufficient ").replacing("cpu", with: "CPU")
+      let resource = name == "cpu" ? "CPU" : name
       return ["too little \(resource)", "no \(resource)", "no room"]
     default: return ["ruled out"]
     }

@@ -68,9 +68,7 @@ extension Step.Words {
         "spares \(name)", "The taint is gone from \(node), so its pods stay.",
         plural: "spares # pods of \(node)")
     case .retries(let error):
-      guard !error.contains("has been modified"),
-        !error.contains("not found") || error.contains("forbidden")
-      else { return nil }
+      guard ![.conflict, .notFound].contains(Complaint(error)) else { return nil }
       self.init(
         note.summary, "\(who) \(note.summary)" + (note.summary.hasSuffix(".") ? "" : "."),
         like: "retries " + error.split(separator: " ").suffix(2).joined(), of: name, isTrouble: true

@@ -115,7 +115,7 @@ extension Step.Words {
         "The scheduler picks \(choice.node) for a pod of \(workload()): \(choice.feasible) of \(counted(choice.total, "node")) \(choice.feasible == 1 ? "fits" : "fit").",
         plural: "places # pods of @", of: workload())
     case .unschedulable(let message):
-      let reasons = message.split(separator: /\s(no new claims to|preemption:)/).first ?? ""
+      let reasons = Complaint.withoutPreemption(message)
       self.init(
         "finds no node for \(name)",
         "The scheduler finds no node for a pod of \(workload()). \(reasons)",

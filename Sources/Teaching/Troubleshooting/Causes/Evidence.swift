@@ -41,14 +41,8 @@ extension Lab {
     let lines = result.output.split(whereSeparator: \.isNewline).filter {
       !$0.allSatisfy(\.isWhitespace)
     }
-    let marks = [
-      "error", "fatal", "panic", "emerg", "denied", "refused", "not found", "forbidden", "can't",
-      "cannot", "bad ", "timed out", "failed", "no such",
-    ]
     // A program that goes on failing has said the present reason last.
-    let telling = (crashed == nil ? lines.reversed() : lines).first { line in
-      marks.contains { line.lowercased().contains($0) }
-    }
+    let telling = (crashed == nil ? lines.reversed() : lines).first(where: Complaint.isFailure)
     // A container that was killed has not said why.
     let exit = [container.state, container.lastState].compactMap { state -> Int32? in
       if case .terminated(let end) = state { end.exitCode } else { nil }
@@ -63,14 +57,9 @@ extension World {
   fileprivate func warning(about object: ObjectReference) -> String? {
     let warnings = allEvents(about: object.kind, object.key).filter { $0.type == "Warning" }
     // A back-off only repeats that something else has failed.
-    let telling = warnings.filter {
-      $0.reason != "BackOff" && !$0.message.hasPrefix("Error: Err")
-        && !$0.message.hasPrefix("Error: Image")
+    let telling = warnings.filter { $0.reason != "BackOff" && Complaint($0.message) != .imageState }
+    return telling.max { $0.resourceVersion < $1.resourceVersion }.map {
+      "Its \($0.reason) event says: " + Complaint.withoutPreemption($0.message).clipped(to: 240)
     }
-    if let event = telling.max(by: { $0.resourceVersion < $1.resourceVersion }) {
-      let message = event.message.split(separator: /\s(no new claims to|preemption:)/).first ?? ""
-      return "Its \(event.reason) event says: \(String(message).clipped(to: 240))"
-    }
-    return nil
   }
 }

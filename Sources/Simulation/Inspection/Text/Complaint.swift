@@ -1,0 +1,59 @@
+/// What an API error, an Event or a status message says. Kubernetes gives these and the logs only as
+/// text, so this is the one file that matches their words.
+package enum Complaint: Equatable {
+  case conflict
+  case notFound
+  /// With the amounts that exceeded it, if the message has them: `pods=1,requests.cpu=2`.
+  case quota(String, requested: String?)
+  case noServiceAccount(String)
+  case noPriorityClass(String)
+  /// Only repeats the state of a container whose image cannot be pulled.
+  case imageState
+  case insufficient(resource: String)
+  case antiAffinity
+  /// A pod has used more than its own limit.
+  case limitExceeded
+
+  package init?(_ text: String) {
+    func word(after marker: String) -> String? {
+      guard let start = text.firstRange(of: marker)?.upperBound else { return nil }
+      let word = text[start...].prefix { $0 != " " }.filter { $0 != "\"" }
+      return [",", ":"].contains(word.last) ? String(word.dropLast()) : word
+    }
+    if text.hasPrefix("Error: Err") || text.hasPrefix("Error: Image") {
+      self = .imageState
+    } else if let resource = word(after: "Insufficient ") {
+      self = .insufficient(resource: resource)
+    } else if text.contains("has been modified") {
+      self = .conflict
+    } else if text.contains("not found"), !text.contains("forbidden") {
+      self = .notFound
+    } else if let name = word(after: " quota: ") {
+      self = .quota(name, requested: word(after: " requested: "))
+    } else if let name = word(after: " serviceaccount ") {
+      self = .noServiceAccount(name)
+    } else if let name = word(after: "PriorityClass with name ") {
+      self = .noPriorityClass(name)
+    } else if text.contains("anti-affinity") {
+      self = .antiAffinity
+    } else if text.contains("exceed"), text.contains("limit") {
+      self = .limitExceeded
+    } else {
+      return nil
+    }
+  }
+
+  /// Whether a line of a container's log tells of a failure.
+  package static func isFailure(logLine: Substring) -> Bool {
+    let line = logLine.lowercased()
+    return [
+      "error", "fatal", "panic", "emerg", "denied", "refused", "not found", "forbidden", "can't",
+      "cannot", "bad ", "timed out", "failed", "no such",
+    ].contains { line.contains($0) }
+  }
+
+  /// The message without the scheduler's remarks on preemption.
+  package static func withoutPreemption(_ message: String) -> String {
+    String(message.split(separator: /\s(no new claims to|preemption:)/).first ?? "")
+  }
+}
