@@ -62,10 +62,26 @@ struct RequirementChain {
   }
 
   /// Ends the chain with a problem that only the user can fix.
-  func blocked(_ problem: String, _ details: [String] = [], advice: Advice? = nil) -> WhyNot {
-    var chain: RequirementChain = self
-    chain.fail(problem, details)
+  func blocked(
+    _ problem: String, _ details: [String] = [], cause: String? = nil, advice: Advice? = nil
+  ) -> WhyNot {
+    var chain = self
+    chain.fail(problem, details, cause: cause)
     return chain.answer(.user(advice))
+  }
+
+  /// Ends the chain with a problem that lasts until another goal is reached.
+  func blocked(_ problem: String, because other: WhyNot, _ details: [String]? = nil) -> WhyNot {
+    var chain = self
+    chain.fail(problem, because: other, details)
+    return chain.answer(other.waiter)
+  }
+
+  /// Ends the chain with its last requirement, which is met.
+  func reached(_ fact: String) -> WhyNot {
+    var chain = self
+    chain.pass(fact)
+    return chain.answer(nil)
   }
 
   func notFound(_ noun: String) -> WhyNot {

@@ -36,7 +36,7 @@ public struct WhyNot: Sendable {
     /// Nil if no component will act and it is up to the user.
     public let who: String?
     /// What `who` will do, or what the user might do; that may be empty.
-    public let evidence: String
+    public internal(set) var evidence: String
     /// Nil when waiting for an event rather than a time.
     public let earliest: Tick?
     /// The timer or message that triggers the action.
@@ -109,13 +109,26 @@ public struct WhyNot: Sendable {
 
 extension WhyNot.Waiter {
   init(_ item: PendingItem, suppressor: RecordedInput? = nil) {
-    self.init(
-      who: item.owner, evidence: item.words, earliest: item.due, item: item, suppressor: suppressor)
+    self.init(item.owner, item.words, earliest: item.due, item: item, suppressor: suppressor)
   }
 
-  init(_ who: String?, _ evidence: String, earliest: Tick? = nil, suppressor: RecordedInput? = nil)
-  {
-    self.init(who: who, evidence: evidence, earliest: earliest, item: nil, suppressor: suppressor)
+  init(
+    _ who: String?, _ evidence: String, earliest: Tick? = nil, item: PendingItem? = nil,
+    suppressor: RecordedInput? = nil
+  ) {
+    self.init(who: who, evidence: evidence, earliest: earliest, item: item, suppressor: suppressor)
+  }
+
+  /// The pending item or, if there is none, the user.
+  static func next(_ item: PendingItem?, after suppressor: RecordedInput?) -> Self {
+    item.map { Self($0, suppressor: suppressor) } ?? .user(after: suppressor)
+  }
+
+  /// The pending item or, if there is none, what a component will do in time.
+  static func next(
+    _ item: PendingItem?, else who: String, _ evidence: String = "acts on the next watch event"
+  ) -> Self {
+    item.map { Self($0) } ?? Self(who, evidence)
   }
 
   /// Nothing happens until the user acts.

@@ -34,8 +34,7 @@ extension World {
         ? controllerManagerView(on: host.id) : cloudControllerManagerView(on: host.id),
       let lane = view.controllers.first(where: { $0.name == controller })
     else {
-      chain.fail("the controller is not running", because: election)
-      return chain.answer(election.waiter)
+      return chain.blocked("the controller is not running", because: election)
     }
     chain.pass("\(name(of: process.id)) holds the lease")
     let unsynced = view.caches.filter { !$0.hasSynced }
@@ -46,19 +45,17 @@ extension World {
       let sync = next { $0.process == process.id && !$0.isRoutine }
       return chain.answer(sync.map { WhyNot.Waiter($0) })
     }
-    let lagging = view.caches.filter { cache in
+    let lagging = view.caches.compactMap { cache -> String? in
       let newest = objects(cache.kind).map(\.resourceVersion).max() ?? 0
       // The event for a very recent write may still be in flight.
       let writtenAt = causeOf(revision: newest).flatMap { trace[$0]?.at } ?? .zero
-      return lane.watches.contains(cache.kind) && newest > cache.resourceVersion
-        && writtenAt + .seconds(1) < now
+      guard lane.watches.contains(cache.kind), newest > cache.resourceVersion,
+        writtenAt + .seconds(1) < now
+      else { return nil }
+      return "\(cache.kind.plural): revision \(cache.resourceVersion), etcd has \(newest)"
     }
     chain.require(
-      lagging.isEmpty, "they are up to date", else: "its caches are behind etcd",
-      lagging.map { cache in
-        let newest = objects(cache.kind).map(\.resourceVersion).max() ?? 0
-        return "\(cache.kind.plural): revision \(cache.resourceVersion), etcd has \(newest)"
-      })
+      lagging.isEmpty, "they are up to date", else: "its caches are behind etcd", lagging)
     guard lagging.isEmpty else {
       let event = next { $0.process == process.id && $0.topic == .watch }
       return chain.answer(
@@ -91,9 +88,7 @@ extension World {
     } else {
       chain.excuse("it has nothing to do: its work queue is empty", details)
     }
-    return chain.answer(
-      own.map { WhyNot.Waiter($0) }
-        ?? WhyNot.Waiter(name(of: process.id), "acts on the next watch event"))
+    return chain.answer(.next(own, else: name(of: process.id)))
   }
 
   var controllerHosts: [ControllerHost] {
@@ -166,8 +161,7 @@ extension World {
       return chain.answer(WhyNot.Waiter(retry))
     }
     guard let (controller, wait) = waits.first(where: { $0.wait.subject == object }) else {
-      chain.pass("no controller is waiting on it")
-      return chain.answer(nil)
+      return chain.reached("no controller is waiting on it")
     }
     let owner: UID? = self.object(object.kind, object.key)?.metadata.uid
     let unready: Pod? = userObjects(.pod).compactMap(\.pod).first {
@@ -177,8 +171,7 @@ extension World {
       chain.fail("the " + wait.text)
       return chain.answer(WhyNot.Waiter(controller, "acts on the next watch event"))
     }
-    chain.fail("the " + wait.text, because: pod)
-    return chain.answer(pod.waiter)
+    return chain.blocked("the " + wait.text, because: pod)
   }
 
   func whyNothing() -> WhyNot {

@@ -21,9 +21,8 @@ extension World {
   }
 
   private func whyNotAllowed(
-    _ service: Service, from source: TrafficSource, _ start: RequirementChain
+    _ service: Service, from source: TrafficSource, _ chain: RequirementChain
   ) -> WhyNot {
-    var chain: RequirementChain = start
     let flows: [NetworkFlow] = flows(to: service, from: source)
     if let pod = source.pod.flatMap({ object(.pod, $0)?.pod }),
       let answer = whyNoDNS(in: pod, for: service.key)
@@ -33,8 +32,7 @@ extension World {
     if let answer: WhyNot = blockedByPolicy(flows, chain) { return answer }
     let general: WhyNot = whyNotReachable(service.key, fromOutside: false)
     guard general.unmet == nil, let flow: NetworkFlow = flows.first else { return general }
-    chain.pass(permission(of: flow) ?? "no NetworkPolicy applies to this connection")
-    return chain.answer(nil)
+    return chain.reached(permission(of: flow) ?? "no NetworkPolicy applies to this connection")
   }
 
   /// The connections to each endpoint of the Service's first port.
@@ -78,12 +76,11 @@ extension World {
         direction == .ingress ? (flow.destination, flow.source) : (flow.source, flow.destination)
       let names: String = deciding.map(\.key.name).joined(separator: ", ")
       let port: String = "\(flow.port)/\(flow.protocolName)"
-      var chain: RequirementChain = start
-      chain.fail(
+      return start.blocked(
         problem, deciding.flatMap { $0.ruleLines(direction) },
         cause: "\(own.name) is isolated by NetworkPolicy \(names), and no rule allows "
-          + "\(port) \(direction.peersField) \(other.name)")
-      return chain.answer(.user(advice ?? "Allow it in the policy's \(direction.rawValue) rules"))
+          + "\(port) \(direction.peersField) \(other.name)",
+        advice: advice ?? "Allow it in the policy's \(direction.rawValue) rules")
     }
     return nil
   }
@@ -140,18 +137,16 @@ extension World {
       let elsewhere = objects(.service).first { $0.key.name == route.service?.name }.map {
         "; there is one in namespace \($0.key.namespace), but an Ingress reaches only its own namespace"
       }
-      chain.fail(
+      return chain.blocked(
         problem,
         cause: "there is no service \(route.service?.text ?? "behind it")" + (elsewhere ?? ""))
-      return chain.answer(.user())
     }
     let underlying: WhyNot
     switch endpoints {
     case .failure(.noBackend):
       let ports: String = service.spec.ports.map { String($0.port) }.joined(separator: ", ")
-      chain.fail(
+      return chain.blocked(
         problem, cause: "service \(service.key.name) has no port \(route.port.text), only \(ports)")
-      return chain.answer(.user())
     case .failure(.noAddress):
       let election: WhyNot = whyNoLeader(proxyManager)
       chain.fail("the Ingress has no address yet", because: election)
@@ -165,8 +160,7 @@ extension World {
       }
       underlying = whyNotReachable(service.key, fromOutside: false)
     }
-    chain.fail(problem, because: underlying)
-    return chain.answer(underlying.waiter)
+    return chain.blocked(problem, because: underlying)
   }
 }
 

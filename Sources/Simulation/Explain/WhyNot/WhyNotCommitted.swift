@@ -23,9 +23,8 @@ extension World {
       return chain.answer(recovery(of: members, needing: quorum))
     }
     chain.pass("etcd has quorum (\(healthy) of \(etcdVoters))")
-    if let leader: String = leaders(of: "etcd").first {
-      chain.pass("\(leader) is the etcd leader")
-      return chain.answer(nil)
+    if let leader = leaders(of: "etcd").first {
+      return chain.reached("\(leader) is the etcd leader")
     }
     chain.fail("etcd is still electing a leader")
     return chain.answer(next(.election, among: members).map { WhyNot.Waiter($0) })
@@ -147,8 +146,7 @@ extension World {
     {
       return nil
     }
-    let fault: RecordedInput? = faultOfDisk { fault in bad.contains { fault.target == .disk($0) } }
-    return .user(after: fault)
+    return .user(after: faultOfDisk { fault in bad.contains { fault.target == .disk($0) } })
   }
 
   /// The latest active disk fault that matches `isMeant`.
@@ -174,10 +172,7 @@ extension World {
       chain.require(
         writes, "the leader lease can be written", else: "the leader lease cannot be written")
     else { return chain.answer(writes.waiter) }
-    if let leader: String = leaders(of: component).first {
-      chain.pass("\(leader) is the leader")
-      return chain.answer(nil)
-    }
+    if let leader = leaders(of: component).first { return chain.reached("\(leader) is the leader") }
     if let overload: WhyNot.Waiter = checkOverload(&chain) { return chain.answer(overload) }
     let faulty = running.compactMap(misconfiguration)
     if faulty.count == running.count {
@@ -199,7 +194,6 @@ extension World {
     if let found = group.lazy.compactMap(misconfiguration).first {
       return .user(found.advice, after: fault)
     }
-    return next(.start, among: group).map { WhyNot.Waiter($0, suppressor: fault) }
-      ?? .user(after: fault)
+    return .next(next(.start, among: group), after: fault)
   }
 }

@@ -10,8 +10,9 @@ extension World {
   /// gone, by default without a timeout.
   func whyNotDrained(_ name: String) -> WhyNot {
     var chain = RequirementChain("why is node \(name) not drained?")
-    let node = object(.node, ObjectKey(name: name))?.node
-    guard let node else { return chain.notFound("node") }
+    guard let node = object(.node, ObjectKey(name: name))?.node else {
+      return chain.notFound("node")
+    }
     let pods = objects(.pod).compactMap(\.pod).filter { $0.spec.nodeName == name }
     func names(_ pods: [Pod]) -> [String] { pods.map(\.key.text) }
     // Assume `--ignore-daemonsets`, which everyone passes. Mirror pods are always skipped.
@@ -85,8 +86,7 @@ extension World {
         && !$0.status.conditions.isTrue("Ready")
     }
     guard let unready else {
-      chain.fail(problem, cause: reason)
-      return chain.answer(.user("Add a replica, or relax the budget"))
+      return chain.blocked(problem, cause: reason, advice: "Add a replica, or relax the budget")
     }
     let pod: WhyNot = whyNotRunning(unready.key)
     chain.fail(

@@ -54,34 +54,24 @@ extension World {
       return chain.notFound("node")
     }
     guard node.status.conditions.isTrue("Ready") else {
-      chain.pass("\(name) is already NotReady")
-      return chain.answer(nil)
+      return chain.reached("\(name) is already NotReady")
     }
     guard let silent = silentProcess(ofNode: name) else {
       return chain.excused("\(name) is healthy")
     }
     chain.pass(complaint(about: silent))
     let etcd = whyNoEtcdLeader()
-    guard etcd.unmet == nil else {
-      chain.fail("the node's status cannot be updated", because: etcd)
-      return chain.answer(etcd.waiter)
+    if etcd.unmet != nil {
+      return chain.blocked("the node's status cannot be updated", because: etcd)
     }
     if silent.role == .containerRuntime { return whyNotReported(reference, silent, chain) }
-    let election = whyNoLeader("kube-controller-manager")
-    guard
-      chain.require(
-        election, "a controller manager is active", else: "no controller manager is active")
-    else {
-      return chain.answer(election.waiter)
-    }
+    if let answer = requireManager(&chain) { return answer }
     let silence: String = silent.isRunning ? "\(name) is missing heartbeats" : problem(with: silent)
     chain.fail(
       "\(silence), but the node stays Ready until its grace period ends", obstacle: .nodeGracePeriod
     )
     let grace = next { $0.topic == .grace && $0.subject == reference }
-    return chain.answer(
-      grace.map { WhyNot.Waiter($0) }
-        ?? WhyNot.Waiter("node-lifecycle-controller", "checks the nodes"))
+    return chain.answer(.next(grace, else: "node-lifecycle-controller", "checks the nodes"))
   }
 
   /// Why the node's status does not yet report a missing container runtime. The kubelet computes
@@ -118,13 +108,7 @@ extension World {
       chain.pass("the pod is already being deleted")
       return chain.answer(whyNotGone(pod.reference).waiter)
     }
-    let election = whyNoLeader("kube-controller-manager")
-    guard
-      chain.require(
-        election, "a controller manager is active", else: "no controller manager is active")
-    else {
-      return chain.answer(election.waiter)
-    }
+    if let answer = requireManager(&chain) { return answer }
     guard let node: Node = object(.node, ObjectKey(name: pod.spec.nodeName))?.node else {
       return whyNotCollected(pod, chain)
     }

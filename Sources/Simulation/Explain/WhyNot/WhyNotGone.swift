@@ -11,11 +11,9 @@ extension World {
   func whyNotGone(_ object: ObjectReference) -> WhyNot {
     var chain = RequirementChain("why is \(object.kind.singular) \(object.key.text) not gone?")
     guard let found = self.object(object.kind, object.key) else {
-      chain.pass("it is gone")
-      return chain.answer(nil)
+      return chain.reached("it is gone")
     }
-    let isDeleted = found.metadata.deletionTimestamp != nil
-    guard isDeleted else {
+    guard found.metadata.deletionTimestamp != nil else {
       return chain.blocked(
         "it has not been deleted", advice: "Delete it with \(object.kubectl("delete"))")
     }
@@ -79,8 +77,8 @@ extension World {
     guard idle.requirements.first?.isMet ?? false else { return idle.waiter }
     let turn = next { $0.subject == object && $0.controller == controller }
     return WhyNot.Waiter(
-      who: controller, evidence: "removes finalizer \(finalizer) once \(condition)",
-      earliest: turn?.due, item: turn, suppressor: nil)
+      controller, "removes finalizer \(finalizer) once \(condition)", earliest: turn?.due,
+      item: turn)
   }
 
   // MARK: Namespaces
@@ -161,7 +159,6 @@ extension World {
     chain.fail("the containers are still stopping (grace period \(grace)s)" + preemption)
     let step = next { $0.subject == pod.reference && processes[$0.process].host == host.id }
     return chain.answer(
-      step.map { WhyNot.Waiter($0) }
-        ?? WhyNot.Waiter(name(of: kubelet.id), "sees the deletion and stops its containers"))
+      .next(step, else: name(of: kubelet.id), "sees the deletion and stops its containers"))
   }
 }

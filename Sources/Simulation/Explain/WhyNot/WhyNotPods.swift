@@ -136,11 +136,10 @@ extension World {
         || item.topic == .image && worker.operation == .pulling
     }
     return chain.answer(
-      step.map { WhyNot.Waiter($0) }
-        ?? WhyNot.Waiter(
-          name(of: kubelet.id),
-          worker.operation.map { "is \($0.rawValue)" }
-            ?? "waits for a probe or a container to change"))
+      .next(
+        step, else: name(of: kubelet.id),
+        worker.operation.map { "is \($0.rawValue)" }
+          ?? "waits for a probe or a container to change"))
   }
 
   /// Whether a container has succeeded and will not be restarted.

@@ -20,24 +20,17 @@ extension World {
     }
     guard let inside, let failure = inside.failure else {
       if fromOutside, let outer = whyNotReachableFromOutside(service, chain) { return outer }
-      chain.pass("no requests to the service are failing")
-      return chain.answer(nil)
+      return chain.reached("no requests to the service are failing")
     }
     let share: String = inside.percent == 0 ? "all" : "some"
     let problem: String = "\(share) requests to \(key.name) fail (\(failure.words))"
     if failure == .denied, let answer: WhyNot = whyAllAreDenied(service, problem, chain) {
       return answer
     }
-    let slices: [EndpointSlice] = objects(.endpointSlice).compactMap(\.endpointSlice).filter {
-      $0.metadata.namespace == key.namespace
-        && $0.metadata.labels["kubernetes.io/service-name"] == key.name
-    }
-    let stale: [Belief] = ([service.reference] + slices.map(\.reference)).flatMap {
-      beliefs(about: $0).differing
-    }
+    let objects = [service.reference] + endpointSlices(of: key).map(\.reference)
+    let stale = objects.flatMap { beliefs(about: $0).differing }
     let staleLines: [String] = stale.map { "\($0.who) sees: \($0.value)" }
-    let wasRolledBack: Bool = ([service.reference] + slices.map(\.reference)).contains(
-      where: isUnchangedSinceRollback)
+    let wasRolledBack = objects.contains(where: isUnchangedSinceRollback)
     if wasRolledBack, stale.contains(where: { $0.holder != .etcd }) {
       chain.fail(
         problem, staleLines, cause: "caches still hold the state from before the etcd restore")
@@ -56,8 +49,7 @@ extension World {
     }
     let endpoints: WhyNot = whyNoEndpoints(key)
     if endpoints.unmet != nil, !service.spec.selector.isEmpty || failure == .noEndpoint {
-      chain.fail(problem, because: endpoints)
-      return chain.answer(endpoints.waiter)
+      return chain.blocked(problem, because: endpoints)
     }
     chain.pass("the service has ready endpoints")
     if let outdated: Belief = stale.first(where: { processes[$0.process].role == .kubeProxy }) {
@@ -153,16 +145,13 @@ extension World {
             ?? WhyNot.Waiter(name(of: id), "syncs its rules"))
       }
       if failure == .refused {
-        chain.fail(
+        return chain.blocked(
           problem,
           cause:
             "they go to port \(broken.port) of \(broken.target?.name ?? broken.ip), where nothing listens"
         )
-        return chain.answer(.user())
       }
-      let routing: WhyNot = whyStillRouted(service.key, broken.ip)
-      chain.fail(problem, because: routing)
-      return chain.answer(routing.waiter)
+      return chain.blocked(problem, because: whyStillRouted(service.key, broken.ip))
     }
     chain.fail(problem)
     return chain.answer(nil)

@@ -27,23 +27,17 @@ extension World {
     }
     if let answer = dnsBlocked(from: source, chain, problem: problem) { return answer }
     let servers = whyNotReachable(ObjectKey(namespace: "kube-system", name: "kube-dns"))
-    guard resolvesNames(from: source.host) else {
-      chain.fail(problem, because: servers)
-      return chain.answer(servers.waiter)
-    }
+    guard resolvesNames(from: source.host) else { return chain.blocked(problem, because: servers) }
     // A headless Service has no record while it has no ready pod.
     if object(.service, service)?.service?.spec.isHeadless == true {
-      let endpoints = whyNoEndpoints(service)
-      chain.fail(problem, because: endpoints)
-      return chain.answer(endpoints.waiter)
+      return chain.blocked(problem, because: whyNoEndpoints(service))
     }
     let exists = object(.service, service) != nil
-    chain.fail(
+    return chain.blocked(
       problem,
       cause: exists
         ? "CoreDNS answers, but not for that name; its Corefile is in the ConfigMap coredns"
         : "there is no such Service")
-    return chain.answer(.user())
   }
 
   /// Nil unless a NetworkPolicy drops the source's DNS queries.

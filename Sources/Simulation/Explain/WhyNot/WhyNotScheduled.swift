@@ -11,9 +11,7 @@ extension World {
     guard let leader: String = leaders(of: "kube-scheduler").first,
       let host: Host = host(named: leader), let process: Process = process(.scheduler, on: host.id)
     else {
-      let election: WhyNot = whyNoLeader("kube-scheduler")
-      chain.fail("the pod cannot be scheduled", because: election)
-      return chain.answer(election.waiter)
+      return chain.blocked("the pod cannot be scheduled", because: whyNoLeader("kube-scheduler"))
     }
     chain.pass("the scheduler on \(leader) is active")
     if let unbound: WhyNot = claimObstacle(of: pod, chain) { return unbound }
@@ -29,8 +27,7 @@ extension World {
         $0.process == process.id && ($0.subject == pod.reference || $0.topic == .watch)
       }
       return chain.answer(
-        message.map { WhyNot.Waiter($0) }
-          ?? WhyNot.Waiter(name(of: process.id), "receives the pod, or finishes binding it"))
+        .next(message, else: name(of: process.id), "receives the pod, or finishes binding it"))
     }
     if let gate = waiting.gate {
       return chain.blocked(
@@ -60,12 +57,11 @@ extension World {
     } else {
       chain.fail(problem, refusals(nodes, of: pod), advice: advice)
     }
-    let trigger: String = "retries when a node is added or changed, or a pod is deleted"
+    let evidence =
+      "retries when a node is added or changed, or a pod is deleted"
+      + (retry.map { "; otherwise " + $0.words } ?? "")
     return chain.answer(
-      WhyNot.Waiter(
-        who: name(of: process.id),
-        evidence: trigger + (retry.map { "; otherwise " + $0.words } ?? ""), earliest: retry?.due,
-        item: retry, suppressor: nil))
+      WhyNot.Waiter(name(of: process.id), evidence, earliest: retry?.due, item: retry))
   }
 
   /// The entries of the pod's node selector that a node lacks.

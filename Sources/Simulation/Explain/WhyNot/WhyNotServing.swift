@@ -19,12 +19,12 @@ extension World {
       return RequirementChain(question).blocked(
         "\(place) is not a backend", advice: "Ask about one of \(names.joined(separator: ", "))")
     }
-    let runs = hosts[0].isPowered && balancer.isRunning
     var chain = RequirementChain(question)
-    chain.require(
-      runs, "the load balancer is running", else: "the load balancer is down", [state(of: balancer)]
-    )
-    guard runs else { return chain.answer(recovery(of: balancer)) }
+    guard
+      chain.require(
+        hosts[0].isPowered && balancer.isRunning, "the load balancer is running",
+        else: "the load balancer is down", [state(of: balancer)])
+    else { return chain.answer(recovery(of: balancer)) }
     let check = next { $0.kind == .timer && $0.topic == .poll && $0.process == balancer.id }
     let interval = LoadBalancer.interval
     if backend.isUp {
@@ -55,30 +55,23 @@ extension World {
     guard reaches, server.isRunning else {
       let start = next { $0.topic == .start && $0.process == server.id }
       let after = "; then \(LoadBalancer.rise) checks must pass, one every \(interval.brief)"
-      return chain.answer(
-        start.map {
-          WhyNot.Waiter(
-            who: $0.owner, evidence: $0.words + after, earliest: $0.due, item: $0,
-            suppressor: struck)
-        }
-          ?? .user(after: struck))
+      guard let start else { return chain.answer(.user(after: struck)) }
+      var waiter = WhyNot.Waiter(start, suppressor: struck)
+      waiter.evidence += after
+      return chain.answer(waiter)
     }
-    return chain.answer(
-      WhyNot.Waiter(
-        who: name(of: balancer.id),
-        evidence: "takes it back after \(LoadBalancer.rise) checks in a row, one every "
-          + interval.brief,
-        earliest: check.map { $0.due + interval * max(0, LoadBalancer.rise - passed - 1) },
-        item: check, suppressor: nil))
+    let evidence =
+      "takes it back after \(LoadBalancer.rise) checks in a row, one every \(interval.brief)"
+    let due = check.map { $0.due + interval * max(0, LoadBalancer.rise - passed - 1) }
+    return chain.answer(WhyNot.Waiter(name(of: balancer.id), evidence, earliest: due, item: check))
   }
 
   // MARK: A request
 
   func whyNotAnswered() -> WhyNot {
     guard let (id, asked) = user.waiting.first else {
-      var chain: RequirementChain = RequirementChain("why is a request not answered?")
-      chain.pass("every request has been answered")
-      return chain.answer(nil)
+      return RequirementChain("why is a request not answered?").reached(
+        "every request has been answered")
     }
     let question =
       "why is kubectl: \(asked.words) not answered, after \((now - asked.at).brief)?"
@@ -90,10 +83,7 @@ extension World {
         "kubectl cannot connect to an API server",
         (api.dialFailures[processes.user].map { [$0] } ?? []) + between.map(state))
       let dial = next { $0.process == processes.user && $0.topic == .connection }
-      let struck = between.compactMap(suppressor).first
-      return chain.answer(
-        dial.map { WhyNot.Waiter($0, suppressor: struck) }
-          ?? .user(after: struck))
+      return chain.answer(.next(dial, after: between.compactMap(suppressor).first))
     }
     let server = processes[connection.server]
     let place = hosts[server.host].name
@@ -110,27 +100,23 @@ extension World {
         !isSilent && message != nil, "the request or its response is in transit",
         else: "the API server on \(place) is not responding",
         [state(of: server)])
-      return chain.answer(
-        message.map { WhyNot.Waiter($0) }
-          ?? next { $0.process == processes.user && $0.topic == .connection }.map {
-            WhyNot.Waiter($0, suppressor: suppressor(of: server))
-          } ?? .user(after: suppressor(of: server)))
+      if let message { return chain.answer(WhyNot.Waiter(message)) }
+      let timeout = next { $0.process == processes.user && $0.topic == .connection }
+      return chain.answer(.next(timeout, after: suppressor(of: server)))
     }
     chain.pass("the API server is handling it: \(view.stage)")
     let writes = whyNotCommitted()
     chain.require(writes, "etcd is working on the request", else: "the request is stuck")
     let left = view.deadline - time(of: server.id).monotonic
     let limit = "the request times out with 504 after \(view.timeout.brief)"
-    let struck = writes.waiter?.suppressor ?? suppressor(of: server)
     let fsync = next { $0.topic == .disk || $0.topic == .etcd }
-    return chain.answer(
-      WhyNot.Waiter(
-        who: writes.unmet == nil ? "etcd" : writes.waiter?.who,
-        evidence: (writes.unmet == nil ? "answers the API server" : writes.waiter?.evidence ?? "")
-          + "; \(limit), at \((now + left).clock)",
-        earliest: writes.unmet == nil ? fsync?.due : writes.waiter?.earliest,
-        item: writes.unmet == nil ? fsync : writes.waiter?.item, suppressor: struck,
-        commands: writes.waiter?.commands ?? []))
+    var waiter = writes.waiter ?? .user()
+    if writes.unmet == nil {
+      waiter = WhyNot.Waiter("etcd", "answers the API server", earliest: fsync?.due, item: fsync)
+    }
+    waiter.evidence += "; \(limit), at \((now + left).clock)"
+    waiter.suppressor = writes.waiter?.suppressor ?? suppressor(of: server)
+    return chain.answer(waiter)
   }
 
   // MARK: Endpoints
@@ -155,21 +141,17 @@ extension World {
       chosen.isEmpty
         ? Self.namespaces(of: everywhere, with: spec.selector)
           + NearLabels(selector: spec.selector).lines(pods, limit: 4) : [])
-    guard !chosen.isEmpty else {
-      return chain.answer(.user())
-    }
+    guard !chosen.isEmpty else { return chain.answer(.user()) }
     // Check port names before readiness, because a wrong name fails even when the pods are ready.
     for port in spec.ports {
       guard case .string(let name) = port.targetPort else { continue }
       let names = Self.portNames(of: chosen, port.protocolName)
-      let isThere = names.contains(name)
-      let others = names.isEmpty ? "they name none" : "they have: \(names.joined(separator: ", "))"
-      chain.require(
-        isThere, "the pods have a port named \(name)",
-        else: "the pods have no port named \(name) (\(others))")
-      guard isThere else {
-        return chain.answer(.user())
+      guard names.contains(name) else {
+        let others =
+          names.isEmpty ? "they name none" : "they have: \(names.joined(separator: ", "))"
+        return chain.blocked("the pods have no port named \(name) (\(others))")
       }
+      chain.pass("the pods have a port named \(name)")
     }
     let ready = chosen.filter {
       $0.metadata.deletionTimestamp == nil && $0.status.conditions.isTrue("Ready")
@@ -178,27 +160,26 @@ extension World {
     let waiting = chosen.filter { pod in !ready.contains { $0.key == pod.key } }
     if ready.isEmpty, !spec.publishNotReadyAddresses {
       let first: WhyNot = whyNotRunning(waiting[0].key)
-      chain.fail(
+      return chain.blocked(
         "none of the service's pods is ready", because: first,
         waiting.prefix(4).map { "\($0.metadata.name): \(whatIsMissing(to: $0))" })
-      return chain.answer(first.waiter)
     }
     chain.pass("\(ready.count) of \(chosen.count) are ready")
-    let listed = objects(.endpointSlice).compactMap(\.endpointSlice).filter {
-      $0.metadata.namespace == key.namespace
-        && $0.metadata.labels["kubernetes.io/service-name"] == key.name
-    }.flatMap(\.endpoints).filter { $0.ready ?? true }
+    let listed = endpointSlices(of: key).flatMap(\.endpoints).filter { $0.ready ?? true }
     guard listed.isEmpty else {
-      chain.pass("the service has \(Wording.count(listed.count, "ready endpoint"))")
-      return chain.answer(nil)
+      return chain.reached("the service has \(Wording.count(listed.count, "ready endpoint"))")
     }
     let election: WhyNot = whyNoLeader("kube-controller-manager")
     chain.fail("the EndpointSlice does not list the ready pods yet", because: election)
     guard election.unmet == nil else { return chain.answer(election.waiter) }
     let work = next { $0.controller == "endpointslice-controller" }
-    return chain.answer(
-      work.map { WhyNot.Waiter($0) }
-        ?? WhyNot.Waiter("endpointslice-controller", "acts on the next watch event"))
+    return chain.answer(.next(work, else: "endpointslice-controller"))
+  }
+
+  func endpointSlices(of service: ObjectKey) -> [EndpointSlice] {
+    objects(.endpointSlice, in: service.namespace).compactMap(\.endpointSlice).filter {
+      $0.metadata.labels["kubernetes.io/service-name"] == service.name
+    }
   }
 
   /// The other namespaces that have matching pods. A Service selects only pods in its own

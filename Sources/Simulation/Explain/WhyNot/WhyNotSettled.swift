@@ -16,16 +16,14 @@ extension World {
     }
     if let job: Job = workload.object.view() { return whyNotComplete(job, pods) }
     if let cron: CronJob = workload.object.view() { return whyNoRun(cron) }
-    var chain: RequirementChain = RequirementChain(
-      "why is \(reference.text) not in its desired state?")
+    let chain = RequirementChain("why is \(reference.text) not in its desired state?")
     if reference.kind == .daemonSet, workload.desired == 0, workload.progress?.isObserved == true {
       return chain.blocked(
         "no node matches its nodeSelector and affinity and has only taints that it tolerates")
     }
     if let leaving: Pod = pods.first(where: { $0.metadata.deletionTimestamp != nil }) {
       let gone: WhyNot = whyNotGone(leaving.reference)
-      chain.fail("its pod \(leaving.key.name) is still terminating", because: gone)
-      return chain.answer(gone.waiter)
+      return chain.blocked("its pod \(leaving.key.name) is still terminating", because: gone)
     }
     if let set: StatefulSet = workload.object.view(), set.isOrdered, set.isRollingUpdate,
       let stuck: Pod = pods.first(where: { !$0.status.conditions.isTrue("Ready") }),
@@ -40,12 +38,17 @@ extension World {
     return workload.progress?.isComplete == true ? nil : lackOfLeader(chain)
   }
 
-  private func lackOfLeader(_ start: RequirementChain) -> WhyNot? {
-    var chain: RequirementChain = start
-    let election: WhyNot = whyNoLeader("kube-controller-manager")
+  private func lackOfLeader(_ chain: RequirementChain) -> WhyNot? {
+    let election = whyNoLeader("kube-controller-manager")
     guard election.unmet != nil else { return nil }
-    chain.fail("no controller manager is active", because: election)
-    return chain.answer(election.waiter)
+    return chain.blocked("no controller manager is active", because: election)
+  }
+
+  /// Nil if a controller manager is active, which is then recorded.
+  func requireManager(_ chain: inout RequirementChain) -> WhyNot? {
+    if let answer = lackOfLeader(chain) { return answer }
+    chain.pass("a controller manager is active")
+    return nil
   }
 
   private func plannedStep(for object: ObjectReference) -> WhyNot.Waiter? {
@@ -82,8 +85,7 @@ extension World {
       let pod: WhyNot =
         unready.metadata.deletionTimestamp == nil
         ? whyNotRunning(unready.key) : whyNotGone(unready.reference)
-      chain.fail(progress, because: pod)
-      return chain.answer(pod.waiter)
+      return chain.blocked(progress, because: pod)
     }
     if !live.isEmpty {
       chain.fail("\(progress), with \(Wording.count(live.count, "pod")) still running")
@@ -130,8 +132,7 @@ extension World {
       $0.metadata.controller?.uid == cron.metadata.uid
     }
     if let last, let run = whyNotSettled(last.reference), run.isFailing {
-      chain.fail("its latest job, \(last.key.name), is not complete", because: run)
-      return chain.answer(run.waiter)
+      return chain.blocked("its latest job, \(last.key.name), is not complete", because: run)
     }
     if cron.spec.string("concurrencyPolicy") == "Forbid", let job: String = cron.active.first?.name
     {

@@ -19,14 +19,10 @@ extension World {
   ) -> WhyNot {
     var chain: RequirementChain = chain
     let election: WhyNot = whyNoLeader(manager)
-    guard election.unmet == nil else {
-      chain.fail(problem, because: election)
-      return chain.answer(election.waiter)
-    }
+    guard election.unmet == nil else { return chain.blocked(problem, because: election) }
     chain.fail(problem, cause: failedReconcile(of: subject)?.problem)
     let turn: PendingItem? = next { $0.subject == subject && $0.controller == controller }
-    return chain.answer(
-      turn.map { WhyNot.Waiter($0) } ?? WhyNot.Waiter(controller, "acts on the next watch event"))
+    return chain.answer(.next(turn, else: controller))
   }
 
   // MARK: Binding

@@ -13,20 +13,16 @@ extension World {
     let pod = objects(.pod).compactMap(\.pod).first { $0.status.podIP == address }
     if let pod, pod.status.conditions.isTrue("Ready") { return whyStillCounted(pod, chain) }
     chain.pass("no ready pod has that address")
-    let slices = objects(.endpointSlice).compactMap(\.endpointSlice).filter {
-      $0.metadata.namespace == service.namespace
-        && $0.metadata.labels["kubernetes.io/service-name"] == service.name
+    let endpoint = endpointSlices(of: service).flatMap(\.endpoints).first {
+      $0.addresses.contains(address)
     }
-    let endpoint = slices.flatMap(\.endpoints).first { $0.addresses.contains(address) }
     let isReady = endpoint.map { $0.ready ?? true } ?? false
     chain.require(
       !isReady, "the EndpointSlice is up to date",
       else: "the EndpointSlice still lists \(address) as ready")
     if isReady {
       let work = next { $0.controller == "endpointslice-controller" }
-      return chain.answer(
-        work.map { WhyNot.Waiter($0) }
-          ?? WhyNot.Waiter("endpointslice-controller", "acts on the next watch event"))
+      return chain.answer(.next(work, else: "endpointslice-controller"))
     }
     return whyStillInRules(service, address, chain)
   }
@@ -71,11 +67,8 @@ extension World {
       stale.isEmpty, "no node routes to it any more",
       else: "the rules on \(Wording.count(stale.count, "node")) are out of date", stale.map(state))
     guard !stale.isEmpty else { return chain.answer(nil) }
-    let struck = stale.compactMap(suppressor).first
     let sync = next { item in stale.contains { $0.id == item.process } && !item.isRoutine }
-    return chain.answer(
-      sync.map { WhyNot.Waiter($0, suppressor: struck) }
-        ?? .user(after: struck))
+    return chain.answer(.next(sync, after: stale.compactMap(suppressor).first))
   }
 
   /// The nodes that cannot reach a machine although both are powered on.

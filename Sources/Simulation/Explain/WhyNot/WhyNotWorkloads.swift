@@ -16,13 +16,7 @@ extension World {
         "the deployment is paused",
         advice: "Resume it with \(deployment.reference.kubectl("rollout", "resume"))")
     }
-    let election = whyNoLeader("kube-controller-manager")
-    guard
-      chain.require(
-        election, "a controller manager is active", else: "no controller manager is active")
-    else {
-      return chain.answer(election.waiter)
-    }
+    if let answer = requireManager(&chain) { return answer }
     let status = deployment.status
     let generation = deployment.metadata.generation
     chain.require(
@@ -30,9 +24,7 @@ extension World {
       else: "the controller has not seen generation \(generation) yet")
     let work = next { $0.controller == "deployment-controller" }
     guard status.observedGeneration >= generation else {
-      return chain.answer(
-        work.map { WhyNot.Waiter($0) }
-          ?? WhyNot.Waiter("deployment-controller", "acts on the next watch event"))
+      return chain.answer(.next(work, else: "deployment-controller"))
     }
     let wanted = Int(deployment.spec.replicas ?? 1)
     let sets = objects(.replicaSet).compactMap(\.replicaSet).filter {
@@ -50,15 +42,13 @@ extension World {
       "maxUnavailable \(deployment.spec.maxUnavailable?.text ?? "25%"), "
       + "maxSurge \(deployment.spec.maxSurge?.text ?? "25%")"
     if let first: WhyNot = waiting.first.map({ whyNotRunning($0.key) }) {
-      chain.fail(
+      return chain.blocked(
         "\(waiting.count) of \(updated.count) new pods are not ready", because: first,
         waiting.prefix(4).map { "\($0.metadata.name): \(whatIsMissing(to: $0))" })
-      return chain.answer(first.waiter)
     }
     if updated.count < wanted, let newest, failedReconcile(of: newest.reference) != nil {
       let set: WhyNot = whyNotReconciled(newest.reference)
-      chain.fail("only \(updated.count) of \(wanted) new pods exist", because: set)
-      return chain.answer(set.waiter)
+      return chain.blocked("only \(updated.count) of \(wanted) new pods exist", because: set)
     }
     chain.require(
       updated.count >= wanted, "all new pods are ready",
@@ -71,11 +61,9 @@ extension World {
     chain.require(
       old.isEmpty, "the rollout is complete",
       else: "the rollout is waiting for \(Wording.count(old.count, "old pod")) to terminate",
-      old.prefix(4).map { pod in
-        pod.metadata.name
-          + (pod.metadata.deletionTimestamp == nil
-            ? ": not deleted yet"
-            : ": " + whatHolds(pod))
+      old.prefix(4).map {
+        "\($0.key.name): "
+          + ($0.metadata.deletionTimestamp == nil ? "not deleted yet" : whatHolds($0))
       }, cause: stuckCause(of: old))
     guard updated.count < wanted || !old.isEmpty else { return chain.answer(nil) }
     let leaving = old.first { $0.metadata.deletionTimestamp != nil }
@@ -84,5 +72,4 @@ extension World {
       busy.map { WhyNot.Waiter($0) } ?? leaving.flatMap { whyNotGone($0.reference).waiter }
         ?? WhyNot.Waiter("deployment-controller", "acts on the next watch event"))
   }
-
 }
