@@ -127,17 +127,16 @@ package struct Diagnosis: Sendable {
   /// What to say when no test has failed.
   package var verdict: String {
     guard isComplete else { return "Testing on a copy of the cluster…" }
-    let tested =
-      passed.isEmpty ? "" : "Tested on a copy and working: \(passed.joined(separator: ", "))."
-    let parts = [
-      (!faults.isEmpty
-        ? "Nothing fails so far, but a fault is active: \(faults[faults.count - 1])." : nil)
-        ?? (unchecked.isEmpty && !passed.isEmpty
-          ? "Orrery's tests find nothing wrong with it." : nil),
-      tested,
-      uncheckedText,
-    ]
-    return parts.compactMap { $0 }.filter { !$0.isEmpty }.joined(separator: " ")
+    let isClear = unchecked.isEmpty && !passed.isEmpty
+    let opening =
+      faults.last.map { "Nothing fails so far, but a fault is active: \($0)." }
+      ?? (isClear ? "Orrery's tests find nothing wrong with it." : nil)
+    return [opening, passed.isEmpty ? nil : passedText, uncheckedText].compactMap { $0 }.joined(
+      separator: " ")
+  }
+
+  private var passedText: String {
+    "Tested on a copy and working: \(passed.joined(separator: ", "))."
   }
 
   package var forecast: String? {
@@ -158,20 +157,17 @@ package struct Diagnosis: Sendable {
       let limits =
         "They cannot tell whether data or settings are what you meant, or who ought to have access."
       return [Line(part: .headline, text: head)]
-        + note("Tested on a copy and working: \(passed.joined(separator: ", ")). \(limits)")
+        + note("\(passedText) \(limits)")
         + note(uncheckedText)
         + faults.flatMap { note("A fault is active: \($0).") }
         + (latest.isEmpty ? [] : note("The latest changes:") + latest.flatMap { note("  " + $0) })
     }
-    var lines =
-      note(forecast)
-      + findings.prefix(Self.listLimit).enumerated().flatMap { index, finding in
-        [
-          Line(
-            part: .headline, text: (findings.count > 1 ? "\(index + 1). " : "") + finding.headline)
-        ]
-          + (finding.evidence.map { [Line(part: .evidence, text: $0)] } ?? []) + finding.lines
-      }
+    var lines = note(forecast)
+    for (index, finding) in findings.prefix(Self.listLimit).enumerated() {
+      let number = findings.count > 1 ? "\(index + 1). " : ""
+      lines.append(Line(part: .headline, text: number + finding.headline))
+      lines += (finding.evidence.map { [Line(part: .evidence, text: $0)] } ?? []) + finding.lines
+    }
     if findings.count > Self.listLimit {
       lines += note("There are \(findings.count - Self.listLimit) more.")
     }

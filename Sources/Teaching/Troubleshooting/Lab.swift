@@ -36,19 +36,23 @@ struct Lab {
   // MARK: Testing
 
   mutating func test(_ symptom: Symptom, in world: World) -> Reading {
-    guard !isSpent else { return .unknown }
-    guard symptom.isCostly else {
-      budget -= 20
-      return world.reading(of: symptom)
-    }
-    var copy = world
-    return probe(symptom, on: &copy).reading
+    examine(symptom, in: world).reading
   }
 
-  /// Does what a user would do to test the symptom. `detail` is the error or the obstacle.
-  mutating func probe(_ symptom: Symptom, on world: inout World) -> (
-    reading: Reading, detail: String?
-  ) {
+  /// `detail` is the error or the obstacle.
+  mutating func examine(_ symptom: Symptom, in world: World) -> (reading: Reading, detail: String?)
+  {
+    guard !isSpent else { return (.unknown, nil) }
+    guard symptom.isCostly else {
+      budget -= 20
+      return (world.reading(of: symptom), nil)
+    }
+    var copy = world
+    return probe(symptom, on: &copy)
+  }
+
+  /// Does what a user would do to test the symptom.
+  mutating func probe(_ symptom: Symptom, on world: inout World) -> (Reading, String?) {
     switch symptom {
     case .kubectl(let node):
       let result = charging(&world) {

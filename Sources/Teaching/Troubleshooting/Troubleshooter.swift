@@ -78,13 +78,7 @@ struct Troubleshooter {
     for symptom in symptoms.filter({ $0 == .writes }) + symptoms.filter({ $0 != .writes }) {
       let cannotWrite = diagnosis.findings.first?.severity == .allWrites
       if cannotWrite, symptom.isCostly || world.isOnlyUnheard(symptom) { continue }
-      var (reading, detail): (Reading, String?) = (.unknown, nil)
-      if symptom.isCostly, !lab.isSpent {
-        var copy = world
-        (reading, detail) = lab.probe(symptom, on: &copy)
-      } else {
-        reading = lab.test(symptom, in: world)
-      }
+      let (reading, detail) = lab.examine(symptom, in: world)
       switch reading {
       case .works: diagnosis.passed.appendNew(symptom.topic)
       case .unknown: diagnosis.unchecked.appendNew(symptom.topic)

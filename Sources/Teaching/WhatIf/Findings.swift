@@ -33,14 +33,13 @@ extension Trial {
           cause: [world.whyNot(.committed).summary]))
     }
     // Whoever asks for one master knows what its loss does. That of an import is a finding.
-    if world.spec.masters.count == 1, world.spec.preload.isEmpty {
+    if world.spec.masters.count == 1, world.spec.preload.isEmpty,
+      failure.kind == "zone" || failure == .node(world.spec.masters[0].name)
+    {
       for index in findings.indices
       where findings[index].workload == .controlPlane
         || findings[index].workload.text == "Deployment kube-system/coredns"
       {
-        guard failure.kind == "zone" || failure == .node(world.spec.masters[0].name) else {
-          continue
-        }
         findings[index].accepted = "The cluster was made with only one master."
       }
     }
@@ -245,7 +244,6 @@ extension Trial {
       return
         "\(nodes.count { $0 == shared }) of its replicas run on \(shared), and one drain evicts them."
     }
-    let place = (failure.kind == "zone" ? "in zone " : "on ") + failure.name
     let hit = workload.replicas.count {
       $0.isReady && $0.host.map { isAffected(world.hosts[$0]) } == true
     }
@@ -259,6 +257,8 @@ extension Trial {
       "\(hit >= workload.strength ? "All" : String(hit)) of its replicas \(hit == 1 ? "runs" : "run") \(place)."
       + drained
   }
+
+  private var place: String { (failure.kind == "zone" ? "in zone " : "on ") + failure.name }
 
   private func isAffected(_ host: Host) -> Bool {
     failure == .zone(host.zone) || failure.kind != "zone" && failure.name == host.name
@@ -277,7 +277,6 @@ extension Trial {
     guard !affinity.isEmpty,
       allowsOnlyFailedNodes({ affinity.matches($0.metadata.labels, name: $0.key.name) })
     else { return nil }
-    let place = (failure.kind == "zone" ? "in zone " : "on ") + failure.name
     return
       "Its \(spec.nodeSelector.isEmpty ? "node affinity" : "nodeSelector") lets it run only \(place)."
   }
@@ -288,13 +287,9 @@ extension Trial {
     for claim in lost.flatMap(\.pod.claims) {
       guard
         let bound = world.object(.persistentVolumeClaim, claim.key).map(PersistentVolumeClaim.init),
-        let terms = world.object(.persistentVolume, bound.volumeKey)?.json().objectValue?[
-          path: "spec.nodeAffinity.required"]
-      else { continue }
-      var spec = JSONObject()
-      spec[path: "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution"] = terms
-      let affinity = RequiredNodeAffinity(PodSpec(json: .object(spec)))
-      guard allowsOnlyFailedNodes({ affinity.matches($0.metadata.labels, name: $0.key.name) })
+        let volume: PersistentVolume = world.object(.persistentVolume, bound.volumeKey)?.view(),
+        volume.nodeAffinity != nil,
+        allowsOnlyFailedNodes({ volume.isAccessible(from: $0.metadata.labels) })
       else { continue }
       return
         "No node \(failure.kind == "zone" ? "outside zone" : "but") \(failure.name) can use the volume of claim \(claim.key.name)."

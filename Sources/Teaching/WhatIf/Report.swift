@@ -39,7 +39,10 @@ package struct Report: Sendable, Equatable {
       Outcome(failure: $0.failure, findings: $0.findings.filter { isWanted($0.workload) })
     }
     .map { ($0, $0.rank) }.sorted { $1.1.lexicographicallyPrecedes($0.1) }.map(\.0)
-    (self.total, self.span, notes, shortCount) = (total, span, baseline.notes, baseline.shortCount)
+    self.total = total
+    self.span = span
+    notes = baseline.notes
+    shortCount = baseline.shortCount
     unjudged = baseline.unjudged.filter { isWanted($0.workload) }
     workloadCount = baseline.workloads.count {
       $0.strength > 0 && isWanted($0.name)
@@ -55,23 +58,20 @@ package struct Report: Sendable, Equatable {
       .map(\.failure.name)
   }
 
-  /// Each workload's worst finding for each kind of failure, worst first, with the number of others.
-  var worstFindings: [(failure: SingleFailure, finding: Impact, others: Int)] {
-    var (found, places) = (
-      [(failure: SingleFailure, finding: Impact, others: Int)](), [Check.Topic: Int]()
-    )
+  /// Each workload's worst finding for each kind of failure, worst first.
+  var worstFindings: [(failure: SingleFailure, finding: Impact)] {
+    var found: [(failure: SingleFailure, finding: Impact)] = []
+    var places: [Check.Topic: Int] = [:]
     for outcome in outcomes {
       for finding in outcome.findings where finding.severity > .harmless {
         let topic = Check.Topic(kind: outcome.failure.kind, workload: finding.workload)
-        guard let place = places[topic] else {
+        if let place = places[topic] {
+          if finding.isWorse(than: found[place].finding) {
+            found[place] = (outcome.failure, finding)
+          }
+        } else {
           places[topic] = found.count
-          found.append((outcome.failure, finding, 0))
-          continue
-        }
-        if finding.isWorse(than: found[place].finding) {
-          found[place] = (outcome.failure, finding, 0)
-        } else if finding.isLike(found[place].finding) {
-          found[place].others += 1
+          found.append((outcome.failure, finding))
         }
       }
     }
@@ -82,12 +82,10 @@ package struct Report: Sendable, Equatable {
 
   /// Records what gets worse and what gets better. A few lost requests more or less are neither.
   package mutating func compare(with earlier: Report) {
-    let sides = [earlier, self].map {
-      $0.worstFindings.filter { $0.finding.severity > .losesRequests }
-    }
     let all = [earlier, self].map(\.worstFindings)
-    var (changes, seen) = ([Change](), Set<Check.Topic>())
-    for (failure, finding, _) in sides[1] + sides[0]
+    var changes: [Change] = []
+    var seen: Set<Check.Topic> = []
+    for (failure, finding) in (all[1] + all[0]).filter({ $0.finding.severity > .losesRequests })
     where seen.insert(Check.Topic(kind: failure.kind, workload: finding.workload)).inserted {
       let pair = all.map {
         $0.first { $0.failure.kind == failure.kind && $0.finding.workload == finding.workload }?

@@ -59,7 +59,7 @@ extension Report {
     let worst = (serious.filter { fails($0.finding, in: $0.failure) } + serious)
       .filter { named.insert($0.finding.workload).inserted }
     if !worst.isEmpty { lines.append("Worst hit\(worst.count > 5 ? ", of \(worst.count)" : ""):") }
-    lines += worst.prefix(5).map { failure, finding, _ in
+    lines += worst.prefix(5).map { failure, finding in
       let name = finding.workload == .controlPlane ? finding.workload.text : finding.workload.name
       let forms = [
         "\(finding.workload.text): \(finding.effect) (\(failure.target))",

@@ -13,7 +13,9 @@ extension Step.Words {
     func workload() -> String { note.subject.map(world.workloadName(ofPod:)) ?? name }
     // In a rollout each ReplicaSet counts only its own pods, so the caption says which one it is.
     func version() -> String { workload() + (note.subject.map(world.versionSuffix(ofPod:)) ?? "") }
+    let isLeaving = object?.metadata.deletionTimestamp != nil
     switch action {
+    case .schedulesEviction where isLeaving, .evicts where isLeaving: return nil
     case .createsReplicaSet:
       self.init(
         "creates a ReplicaSet for \(name)", "\(who) creates a ReplicaSet for \(name).",
@@ -49,21 +51,18 @@ extension Step.Words {
         "After \(silence.wholeSeconds) seconds without a heartbeat, the node controller marks \(name) NotReady.",
         plural: "marks # nodes NotReady")
     case .schedulesEviction(let node, let delay):
-      guard object?.metadata.deletionTimestamp == nil else { return nil }
       self.init(
         "gives \(name) \(delay.humanDuration) until eviction",
         "\(node) is tainted. Its pods tolerate that for \(delay.humanDuration), in case it recovers.",
         plural: "gives # pods of \(node) \(delay.humanDuration) until eviction", machine: node)
     case .evicts(let node, let tolerated):
-      guard object?.metadata.deletionTimestamp == nil else { return nil }
       let reason =
         tolerated > .zero
         ? "After \(tolerated.humanDuration)" : "For a taint that they do not tolerate"
       self.init(
         "evicts \(name) from \(node)", "\(reason), the pods of \(node) are evicted.",
         plural: "evicts # pods from \(node)", machine: node)
-    case .cancelsEviction(.taintsRemoved(let node)):
-      guard object?.metadata.deletionTimestamp == nil else { return nil }
+    case .cancelsEviction(.taintsRemoved(let node)) where !isLeaving:
       self.init(
         "spares \(name)", "The taint is gone from \(node), so its pods stay.",
         plural: "spares # pods of \(node)")

@@ -23,8 +23,7 @@ extension Step {
     init(
       _ action: String, _ caption: String, _ claims: [Claim] = [], like form: String? = nil,
       plural: String? = nil, of workload: String? = nil, machine: String? = nil,
-      by actor: String? = nil,
-      isTrouble: Bool = false
+      by actor: String? = nil, isTrouble: Bool = false
     ) {
       (self.action, self.caption, self.claims, self.form) = (
         action, caption, claims, form ?? plural
@@ -50,36 +49,33 @@ extension Step {
     if isUser, isSetup { words.actor = "setup" }
     let role = isUser ? nil : ActionText.author(of: note) ?? process?.role
     if role == .kubelet, note.kind == .write { host = ActionText.place(of: world.action(entry)) }
-    (id, at, lastAt, self.role, self.host) = (entry.id, entry.at, entry.at, role, host)
-    actor =
+    let actor =
       note.controller?.replacing("-controller", with: "") ?? words.actor ?? role?.plainName ?? "you"
-    subjects = [words.machine.map(Claim.node), note.subject].compactMap { $0 }
-    caption = Statement(words.caption, words.claims)
     // A row is history. Only a write leaves a state that it can be checked against.
-    action = Statement(words.action, note.kind == .write ? words.claims : [])
+    var action = Statement(words.action, note.kind == .write ? words.claims : [])
     if note.kind == .write { action.revision = note.revision }
-    (isTrouble, plural, workloads) = (
-      words.isTrouble, words.plural, words.workload.map { [$0] } ?? []
-    )
-    form = actor + " " + (words.form ?? "\(words.action) \(isUser ? entry.id.rawValue : 0)")
+    self.init(
+      id: entry.id, at: entry.at, lastAt: entry.at, actor: actor, role: role, host: host,
+      subjects: [words.machine.map(Claim.node), note.subject].compactMap { $0 }, action: action,
+      caption: Statement(words.caption, words.claims), isTrouble: words.isTrouble,
+      form: actor + " " + (words.form ?? "\(words.action) \(isUser ? entry.id.rawValue : 0)"),
+      plural: words.plural, workloads: words.workload.map { [$0] } ?? [])
   }
 
   /// The users' requests have begun to fail.
   init(dip reach: Reach, after entry: Trace.Entry, in world: World) {
-    (id, at, lastAt, actor, role, host) = (entry.id, entry.at, entry.at, "users", nil, "")
-    (subjects, isTrouble, plural, workloads, form) = (
-      [reach.target], true, nil, [], "dip \(reach.target.text)"
-    )
-    // The share goes on changing while the nodes' rules catch up, so the caption gives none.
-    caption = Trouble.requests(reach).statement
-    caption.text = "Requests to \(reach.target.key.name) begin to fail: \(reach.reason)."
-    caption.claims = [.not(.requests(reach.target, percent: 100))]
-    action = Statement("see requests to \(reach.target.key.name) fail")
+    let name = reach.target.key.name
     let pod = entry.record.note.subject.flatMap { world.object($0.kind, $0.key)?.pod }
-    if reach.failure == .refused, pod?.metadata.deletionTimestamp != nil {
-      caption.text =
-        "Requests to \(reach.target.key.name) begin to fail: a pod has stopped, and its route is still there."
-    }
+    let hasStopped = reach.failure == .refused && pod?.metadata.deletionTimestamp != nil
+    let reason = hasStopped ? "a pod has stopped, and its route is still there" : reach.reason
+    // The share goes on changing while the nodes' rules catch up, so the caption gives none.
+    var caption = Trouble.requests(reach).statement
+    caption.text = "Requests to \(name) begin to fail: \(reason)."
+    caption.claims = [.not(.requests(reach.target, percent: 100))]
+    self.init(
+      id: entry.id, at: entry.at, lastAt: entry.at, actor: "users", role: nil, host: "",
+      subjects: [reach.target], action: Statement("see requests to \(name) fail"), caption: caption,
+      isTrouble: true, form: "dip \(reach.target.text)", plural: nil, workloads: [])
   }
 }
 
