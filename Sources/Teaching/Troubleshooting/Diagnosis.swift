@@ -100,7 +100,10 @@ package struct Diagnosis: Sendable {
     package let part: Part
     package let text: String
 
-    package init(part: Part, text: String) { (self.part, self.text) = (part, text) }
+    package init(part: Part, text: String) {
+      self.part = part
+      self.text = text
+    }
   }
 
   /// The one that was asked about first, and then the worst.

@@ -69,7 +69,8 @@ struct Lab {
 
   /// The load balancer takes the API servers in turn, so each gets one write.
   private mutating func write(on world: inout World) -> (Reading, String?) {
-    var (errors, slowest) = ([String](), Span.zero)
+    var errors = [String]()
+    var slowest = Span.zero
     let count = max(world.masterHosts.count, 1)
     for attempt in 0..<count {
       let start = world.now

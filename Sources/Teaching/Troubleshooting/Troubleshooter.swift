@@ -26,7 +26,9 @@ struct Troubleshooter {
   private static let depth: Int = 3
 
   init(_ timeline: Timeline, actor: String, isCancelled: @escaping () -> Bool) {
-    (world, search, self.actor) = (timeline.world, CauseSearch(timeline), actor)
+    world = timeline.world
+    search = CauseSearch(timeline)
+    self.actor = actor
     lab = Lab(budget: 0, isCancelled: isCancelled)
     scale = min(max(world.hosts.count / 8, world.objects(.pod).count / 30, 1), 4)
   }
@@ -112,7 +114,8 @@ struct Troubleshooter {
       }
       finding.reason = world.addressProblem(of: client) ?? finding.reason
       if let problem = world.accountProblem(of: client) {
-        (finding.reason, finding.advice) = problem
+        finding.reason = problem.reason
+        finding.advice = problem.advice
       }
     case .workload(let client):
       if let problem = world.addressProblem(of: client), let reason = finding.reason {
@@ -125,17 +128,18 @@ struct Troubleshooter {
       }
     case .writes where chain == nil:
       // The first refused write may be what raises etcd's alarm.
-      var (copy, scratch) = (world, lab)
+      var copy = world
+      var scratch = lab
       _ = scratch.probe(.writes, on: &copy)
       let later = copy.whyNot(.committed)
       if later.isFailing {
-        (finding.reason, finding.advice) = (later.rootProblem, later.suggestion)
+        finding.reason = later.rootProblem
+        finding.advice = later.suggestion
       }
     case .access(let user, let access):
       let miss = world.nearMiss(of: access, by: user)
-      (finding.reason, finding.advice) = (
-        miss?.words ?? "no role that is bound to them allows it", miss?.advice
-      )
+      finding.reason = miss?.words ?? "no role that is bound to them allows it"
+      finding.advice = miss?.advice
     case .process(let role, let name):
       let process = world.host(named: name).flatMap { world.process(role, on: $0.id) }
       finding.advice = process.flatMap(world.misconfiguration)?.advice ?? finding.advice
@@ -186,7 +190,9 @@ struct Troubleshooter {
       // An input in the past leaves the recorded future behind.
       if later.isInPast { _ = try? later.apply(.request(.harmless)) }
       later.advance(to: copy.now)
-      (diagnosis.delay, world, search) = (copy.now - world.now, later.world, CauseSearch(later))
+      diagnosis.delay = copy.now - world.now
+      world = later.world
+      search = CauseSearch(later)
       return true
     }
     return false
@@ -230,8 +236,8 @@ struct Troubleshooter {
       undoing.append(Repair(steps: steps.flatMap { $0 }))
     }
     undoing.removeAll { $0.steps.isEmpty || $0.steps.count > 4 }
-    var cured: World?
-    (finding.repair, cured) = repair(finding, undoing: undoing)
+    let (remedy, cured) = repair(finding, undoing: undoing)
+    finding.repair = remedy
     diagnosis.findings[index] = finding
     lab.budget = Self.budgets.test * scale
     group(under: index, healthy: [cured, cause.spared].compactMap { $0 })

@@ -17,7 +17,8 @@ package struct Check: Sendable, Equatable {
   private var known: [Topic: Bool] = [:]
 
   package init(limit: Span, isStrict: Bool = false) {
-    (self.limit, self.isStrict) = (limit, isStrict)
+    self.limit = limit
+    self.isStrict = isStrict
   }
 
   /// Lets what an earlier report in JSON has found pass. Returns false if it is no such report.

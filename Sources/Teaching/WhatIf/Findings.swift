@@ -15,7 +15,8 @@ extension Trial {
         continue
       }
       if findings[earlier].severity < blocker.severity {
-        (findings[earlier].severity, findings[earlier].effect) = (blocker.severity, blocker.effect)
+        findings[earlier].severity = blocker.severity
+        findings[earlier].effect = blocker.effect
         findings[earlier].cause = blocker.cause
       } else if blocker.severity == .blocksDrain {
         findings[earlier].effect += "; also " + blocker.effect
@@ -63,14 +64,14 @@ extension Trial {
       fewest: entry.fewest, last: workload.strength - entry.missing, lostRequests: lostRequests,
       accepted: workload.annotations.acceptance(of: failure.kind))
     if workload.isPerNode {
-      (finding.effect, finding.lostRequests) = ("goes with its node, like a daemon pod", 0)
+      finding.effect = "goes with its node, like a daemon pod"
+      finding.lostRequests = 0
     } else if workload.isOperated {
       finding.severity = .unknown
       finding.effect =
         "unknown; it loses \(entry.missing) of \(counted(workload.strength, "pod")), and its operator decides what follows"
-      (finding.lostRequests, finding.cause) = (
-        0, ["The controller of \(workload.name.kind) is not simulated."]
-      )
+      finding.lostRequests = 0
+      finding.cause = ["The controller of \(workload.name.kind) is not simulated."]
     } else {
       judge(&finding, entry, workload)
       let deadWebhook =
@@ -131,8 +132,10 @@ extension Trial {
           + (streak.total > streak.longest + .seconds(2) ? " at a time" : "")
     }
     func set(_ severity: Severity, _ effect: String, outage: Streak? = nil) {
-      (finding.severity, finding.effect) = (severity, effect)
-      (finding.outage, finding.isLasting) = (outage?.longest ?? .zero, outage?.holds ?? false)
+      finding.severity = severity
+      finding.effect = effect
+      finding.outage = outage?.longest ?? .zero
+      finding.isLasting = outage?.holds ?? false
     }
     let isDown = entry.down.holds || entry.down.longest > .zero
     // Other workloads behind all of its Services stand in for it.
@@ -196,7 +199,9 @@ extension Trial {
     let selected = members.flatMap(\.replicas).map(\.pod).filter(frontage.service.selects)
     finding.cause = ["It selects only \(selected.map(\.key.name).listed(limit: 3))."]
     if members.contains(where: \.isOperated) {
-      (finding.severity, finding.outage, finding.isLasting) = (.unknown, .zero, false)
+      finding.severity = .unknown
+      finding.outage = .zero
+      finding.isLasting = false
       finding.effect = "unknown; it has no working pod until an operator acts"
     } else if outage.holds, let answer = obstacle(entry) {
       finding.cause.append(answer.summary)

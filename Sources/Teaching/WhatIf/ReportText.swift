@@ -114,7 +114,8 @@ extension Report {
         }
       }
     }
-    var (lines, mild) = ([Line](), [String]())
+    var lines = [Line]()
+    var mild = [String]()
     for outcome in outcomes {
       let own = outcome.findings.compactMap { finding in
         told[Check.Topic(kind: outcome.failure.kind, workload: finding.workload)]?.first {
@@ -141,7 +142,8 @@ extension Report {
   }
 
   private func section(_ findings: [(finding: Impact, others: [String])]) -> [Line] {
-    var (lines, rest) = ([Line](), findings)
+    var lines = [Line]()
+    var rest = findings
     while let (first, others) = rest.first {
       let isMild = first.severity == .losesRequests && first.remedy == nil
       func isAlike(_ other: (finding: Impact, others: [String])) -> Bool {

@@ -21,7 +21,8 @@ struct Trial {
 
     mutating func add(_ span: Span) {
       current = holds ? current + span : .zero
-      (longest, total) = (max(longest, current), holds ? total + span : total)
+      longest = max(longest, current)
+      total = holds ? total + span : total
     }
   }
 
@@ -81,9 +82,13 @@ struct Trial {
   private static let podPrefix: [UInt8] = Array(ResourceKind.pod.registryPrefix.utf8)
 
   init(_ failure: SingleFailure, from baseline: Baseline, lasting span: Span) {
-    (self.failure, self.baseline, world) = (failure, baseline, baseline.world)
+    self.failure = failure
+    self.baseline = baseline
+    world = baseline.world
     revision = world.store?.revision ?? 0
-    (changedAt, nextLook, end) = (world.now, world.now, world.now + span)
+    changedAt = world.now
+    nextLook = world.now
+    end = world.now + span
     self.span = span
     switch failure.action {
     case .fail(let fault)?:
@@ -191,7 +196,8 @@ struct Trial {
   private mutating func sample() {
     let rules = world.clientRules
     for position in watched.indices {
-      let (index, changedAt) = (watched[position].index, watched[position].changedAt)
+      let index = watched[position].index
+      let changedAt = watched[position].changedAt
       if changedAt == world.now { recount(position) }
       guard watched[position].failing > 0 || world.now <= changedAt + Self.routingDelay,
         let service = baseline.workloads[index].service
@@ -293,7 +299,9 @@ struct Trial {
         $0.down.holds || $0.belowMajority.holds || $0.belowBudget.holds || $0.failing > 0
       })
     else { return }
-    (hasSkippedToleration, nextEviction, nextLook) = (true, .zero, world.now + Self.routingDelay)
+    hasSkippedToleration = true
+    nextEviction = .zero
+    nextLook = world.now + Self.routingDelay
     for replica in watched.flatMap(\.replicas) where isStranded(replica) && !replica.isLeaving {
       let key = replica.pod.key
       // What follows an eviction, such as a forced detach, must have time in either case.

@@ -35,7 +35,8 @@ extension World {
     of binding: APIObject, _ access: AccessAttributes, _ user: String, _ groups: [String]
   ) -> [Miss] {
     let fields: JSONValue = .object(binding.fields)
-    let (name, place): (String, String) = (binding.reference.title, binding.key.namespace)
+    let name = binding.reference.title
+    let place = binding.key.namespace
     let roleRef: JSONValue = fields["roleRef"] ?? .null
     let role: ObjectReference =
       roleRef.string("kind") == "Role"

@@ -13,8 +13,10 @@ extension World {
   package func misconfiguration(of process: Process) -> Misconfiguration? {
     let host = hosts[process.host]
     guard host.isPowered, let node = nodes[host.id] else { return nil }
-    let (role, launch) = (process.role.name, node.launches[process.id])
-    let (subject, logIn) = ("\(role) on \(host.name)", "Log in to \(host.name)")
+    let role = process.role.name
+    let launch = node.launches[process.id]
+    let subject = "\(role) on \(host.name)"
+    let logIn = "Log in to \(host.name)"
     if process.role == .kubelet, !self[filesOf: host.id].exists(NodePath.kubeletKubeconfig),
       process.isHeldDown || launch?.failure != nil
     {

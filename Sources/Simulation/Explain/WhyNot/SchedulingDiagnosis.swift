@@ -38,7 +38,8 @@ extension World {
       if near.isEmpty {
         return (place + ", where the pod has no node to run on", "Add a node there")
       }
-      (nodes, limit) = (near, place)
+      nodes = near
+      limit = place
     }
     let names: Set<String> = Set(nodes.map(\.key.name))
     let ranked: [(verdict: Verdict, rank: Int)] = verdicts.filter { names.contains($0.name) }.map {

@@ -72,8 +72,8 @@ extension World {
     for flow in flows {
       guard let direction: NetworkPolicy.Direction = policies.denial(of: flow) else { continue }
       let deciding: [NetworkPolicy] = policies.isolating(flow, direction)
-      let (own, other): (NetworkPeer, NetworkPeer) =
-        direction == .ingress ? (flow.destination, flow.source) : (flow.source, flow.destination)
+      let own = direction == .ingress ? flow.destination : flow.source
+      let other = direction == .ingress ? flow.source : flow.destination
       let names: String = deciding.map(\.key.name).joined(separator: ", ")
       let port: String = "\(flow.port)/\(flow.protocolName)"
       return start.blocked(

@@ -121,7 +121,8 @@ extension RaftPicture.Member {
   /// Reads the write-ahead log backwards. A later record replaces the entries from its index on.
   fileprivate mutating func readLog(fromDisk disk: Int, of world: World, count: Int) {
     let records = world.etcd.disks[disk].durable
-    var (commit, lowest): (UInt64, UInt64) = (0, .max)
+    var commit: UInt64 = 0
+    var lowest = UInt64.max
     for position in (records.startIndex..<records.endIndex).reversed() {
       guard log.count < count else { return }
       let entry: Raft.Entry

@@ -16,7 +16,8 @@ package struct SchedulingChoice: Sendable {
   package let verdicts: [String: Verdict]
 
   fileprivate init(_ decision: Decision) {
-    (pod, chosen) = (decision.pod, decision.node)
+    pod = decision.pod
+    chosen = decision.node
     verdicts = decision.nodes.filter(\.isEvaluated).reduce(into: [:]) { verdicts, node in
       verdicts[node.name] =
         node.isFeasible

@@ -25,11 +25,15 @@ extension Step {
       plural: String? = nil, of workload: String? = nil, machine: String? = nil,
       by actor: String? = nil, isTrouble: Bool = false
     ) {
-      (self.action, self.caption, self.claims, self.form) = (
-        action, caption, claims, form ?? plural
-      )
-      (self.plural, self.workload, self.machine) = (plural, workload, machine)
-      (self.actor, self.isTrouble) = (actor, isTrouble)
+      self.action = action
+      self.caption = caption
+      self.claims = claims
+      self.form = form ?? plural
+      self.plural = plural
+      self.workload = workload
+      self.machine = machine
+      self.actor = actor
+      self.isTrouble = isTrouble
     }
   }
 

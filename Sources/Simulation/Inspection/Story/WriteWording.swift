@@ -149,12 +149,14 @@ extension Step.Words {
   }
 
   private init?(from old: Pod, to new: Pod, of workload: String) {
-    let (name, node) = (new.metadata.name, new.spec.nodeName)
-    let (wasReady, isReady) = (
-      old.status.conditions.isTrue("Ready"), new.status.conditions.isTrue("Ready")
-    )
-    let (before, summary) = (PodSummary(old), PodSummary(new))
-    let (status, isNew) = (summary.status, before.status != summary.status)
+    let name = new.metadata.name
+    let node = new.spec.nodeName
+    let wasReady = old.status.conditions.isTrue("Ready")
+    let isReady = new.status.conditions.isTrue("Ready")
+    let before = PodSummary(old)
+    let summary = PodSummary(new)
+    let status = summary.status
+    let isNew = before.status != summary.status
     let isProbed = new.spec.containers.contains { $0.readinessProbe != nil }
     if summary.restarts > before.restarts {
       self.init(

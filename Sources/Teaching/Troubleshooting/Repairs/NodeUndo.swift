@@ -15,7 +15,9 @@ struct NodeUndo {
     guard let id = later.host(named: name)?.id else { return nil }
     var opened = earlier
     opened.open(id)
-    (host, before, after) = (name, opened[filesOf: id], later[filesOf: id])
+    host = name
+    before = opened[filesOf: id]
+    after = later[filesOf: id]
     stopped = [Process.Role.containerRuntime, .kubelet].filter { role in
       later.process(role, on: id)?.isHeldDown == true
         && earlier.process(role, on: id)?.isHeldDown == false
@@ -29,7 +31,8 @@ struct NodeUndo {
         !$0.hasPrefix("/var/lib/etcd") && !$0.hasSuffix("_history")
       }
     }
-    let (old, new) = (paths(before), paths(after))
+    let old = paths(before)
+    let new = paths(after)
     var created = new.filter { !old.contains($0) }
     var lines: [String] = []
     var touched: [String] = []
@@ -70,10 +73,8 @@ struct NodeUndo {
 
   /// A sed script that turns one text into the other; nil unless they differ in a few lines.
   private static func edit(_ current: String, into wanted: String) -> String? {
-    let (have, want) = (
-      current.split(separator: "\n", omittingEmptySubsequences: false),
-      wanted.split(separator: "\n", omittingEmptySubsequences: false)
-    )
+    let have = current.split(separator: "\n", omittingEmptySubsequences: false)
+    let want = wanted.split(separator: "\n", omittingEmptySubsequences: false)
     let steps = want.difference(from: have)
     guard steps.count <= 8 else { return nil }
     if steps.insertions.isEmpty {
@@ -102,11 +103,12 @@ struct NodeUndo {
     var tail = zip(have.dropFirst(head.count).reversed(), want.dropFirst(head.count).reversed())
       .prefix { $0 == $1 }.map(\.0)
     while tail.last.map(isWord) == true { tail.removeLast() }
-    var (old, new) = (
-      have.dropFirst(head.count).dropLast(tail.count),
-      want.dropFirst(head.count).dropLast(tail.count)
-    )
-    if old.isEmpty || have.ranges(of: old).count > 1 { (old, new) = (have, want) }
+    var old = have.dropFirst(head.count).dropLast(tail.count)
+    var new = want.dropFirst(head.count).dropLast(tail.count)
+    if old.isEmpty || have.ranges(of: old).count > 1 {
+      old = have
+      new = want
+    }
     func escaped(_ text: Substring, _ special: String) -> String {
       text.map { special.contains($0) ? "\\\($0)" : String($0) }.joined()
     }

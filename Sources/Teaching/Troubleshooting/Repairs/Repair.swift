@@ -82,9 +82,8 @@ extension World {
     if object.kind == .pod { json[path: "spec.nodeName"] = nil }
     if object.kind == .job, var labels = json[path: "spec.template.metadata.labels"]?.objectValue {
       for label in generated { labels[label] = nil }
-      (json[path: "spec.selector"], json[path: "spec.template.metadata.labels"]) = (
-        nil, .object(labels)
-      )
+      json[path: "spec.selector"] = nil
+      json[path: "spec.template.metadata.labels"] = .object(labels)
     }
     guard let fresh = try? APIObject(json: .object(json), as: object.kind) else { return false }
     var request = APIRequest(

@@ -78,7 +78,8 @@ extension World {
 
   private func trouble(with process: Process) -> String? {
     if !process.isRunning || misconfiguration(of: process) != nil { return problem(with: process) }
-    let (host, name) = (hosts[process.host].name, process.role.name)
+    let host = hosts[process.host].name
+    let name = process.role.name
     switch process.role {
     case .apiServer where !isAPIServerReady(on: host): return "\(name) on \(host) is not ready"
     case .etcd where etcd.members[process.index].leader == 0:
@@ -207,9 +208,8 @@ extension World {
         "pods of \(name) are being evicted: \(evicted.status.message)", severity: .unstablePods)
     }
     let progress = object.workload?.progress
-    let (ready, desired) = (
-      pods.count { $0.status.conditions.isTrue("Ready") }, Int(progress?.desired ?? 1)
-    )
+    let ready = pods.count { $0.status.conditions.isTrue("Ready") }
+    let desired = Int(progress?.desired ?? 1)
     if desired == 0, object.kind != .daemonSet { return .absent }
     if ready < desired {
       let state = progress == nil ? "is not ready" : "has \(ready) of \(desired) pods ready"

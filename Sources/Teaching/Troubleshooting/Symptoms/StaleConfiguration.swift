@@ -32,7 +32,8 @@ extension Pod {
       guard let name = name?.stringValue else { return }
       found.append((ObjectReference(kind, ObjectKey(namespace: key.namespace, name: name)), way))
     }
-    let (variables, mount) = ("environment variables are", "a subPath mount is")
+    let variables = "environment variables are"
+    let mount = "a subPath mount is"
     for container in spec.items("containers") {
       for source in container.items("env").compactMap({ $0["valueFrom"] })
         + container.items("envFrom")
