@@ -242,6 +242,7 @@ struct Trial {
 
   /// Adds a span in which the last sample held.
   private mutating func count(_ span: Span) {
+    precondition(span >= .zero, "time went back by \(span.brief) in the trial of \(failure.target)")
     for place in outages.values.indices { outages.values[place].add(span) }
     for position in watched.indices {
       watched[position].down.add(span)
