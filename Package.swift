@@ -18,6 +18,7 @@ let hasGateways: Bool =
 /// The simulation's inner loops: little code, and most of the run time.
 let core: Set<String> = [
   "Basics", "PersistentCollections", "SimulationKernel", "Raft", "MVCC", "Etcd", "TerminalCore",
+  "Patterns",
 ]
 
 /// What the tests' long simulations run in.
@@ -177,6 +178,7 @@ let package: Package = Package(
   targets: [
     module("Support/Basics"),
     module("Support/PersistentCollections", ["Basics"]),
+    module("Support/Patterns"),
     module("Support/Platform"),
     module("Support/FileAccess", ["Platform"]),
     library("Support/CZlib", pkgConfig: "zlib", apt: "zlib1g-dev", brew: "zlib"),
@@ -190,7 +192,7 @@ let package: Package = Package(
     module("API/KubeAPI", ["Basics", "CKubeData"]),
     data(
       "API/CKubeData", exclude: ["README.md", "data", "extract-schema.py", "extract-time-zones.py"]),
-    module("API/KubeRegistry", ["Basics", "KubeAPI"]),
+    module("API/KubeRegistry", ["Basics", "KubeAPI", "Patterns"]),
     module("API/KubeREST", ["Basics", "KubeAPI", "KubeRegistry", "Manifests"]),
     module("API/Manifests", ["CLibYAML", "FileAccess", "KubeAPI", "Platform"]),
 
@@ -207,7 +209,8 @@ let package: Package = Package(
       "Components/Kubelet",
       ["Basics", "ContainerModel", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
     module(
-      "Components/ContainerModel", ["Basics", "CKubeData", "KubeAPI", "PersistentCollections"]),
+      "Components/ContainerModel",
+      ["Basics", "CKubeData", "KubeAPI", "Patterns", "PersistentCollections"]),
     module(
       "Components/KubeProxy", ["Basics", "ControllerRuntime", "KubeAPI", "PersistentCollections"]),
 

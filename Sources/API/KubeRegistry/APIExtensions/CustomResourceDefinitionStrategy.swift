@@ -1,4 +1,5 @@
 import KubeAPI
+import Patterns
 
 /// A definition becomes Established as soon as it is created. A real server needs two more writes.
 struct CustomResourceDefinitionStrategy: UnstructuredStrategy {
@@ -66,7 +67,8 @@ struct CustomResourceDefinitionStrategy: UnstructuredStrategy {
     if nodes.contains(where: { $0["x-kubernetes-validations"] != nil }) {
       ignored.append("CEL rules (x-kubernetes-validations)")
     }
-    if let node: JSONValue = nodes.first(where: { (try? Pattern($0.string("pattern"))) == nil }) {
+    if let node: JSONValue = nodes.first(where: { (try? Pattern(go: $0.string("pattern"))) == nil })
+    {
       ignored.append("patterns such as " + node.string("pattern").prefix(60))
     }
     if spec["conversion"]?.string("strategy") == "Webhook" {
@@ -192,7 +194,7 @@ extension Validator {
     if type.isEmpty, !mayBeUntyped { required(path + ".type", "must not be empty " + role) }
     if !type.isEmpty, !types.contains(type) { notSupported(path + ".type", type.json, types) }
     if type == "array", schema["items"] == nil { required(path + ".items", "must be specified") }
-    do throws(Pattern.Problem) { _ = try Pattern(schema.string("pattern")) } catch {
+    do throws(Pattern.Problem) { _ = try Pattern(go: schema.string("pattern")) } catch {
       if case .invalid(let problem) = error {
         invalid(
           path + ".pattern", schema.field("pattern"),

@@ -1,10 +1,13 @@
 import Basics
 import KubeAPI
+import Patterns
 
 extension String {
   /// Whether it has this OpenAPI `format`. Formats that are not listed here accept any text.
   func hasFormat(_ format: String) -> Bool {
-    func matches(_ pattern: String) -> Bool { (try? Pattern(pattern))?.matches(self) ?? true }
+    func matches(_ pattern: String) -> Bool {
+      (try? Pattern(go: pattern))?.occurs(in: self) ?? true
+    }
     return switch format {
     case "date-time", "datetime": Timestamp(rfc3339: uppercased()) != nil
     case "date": Timestamp(rfc3339: self + "T00:00:00Z") != nil

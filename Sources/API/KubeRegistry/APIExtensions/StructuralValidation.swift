@@ -1,4 +1,5 @@
 import KubeAPI
+import Patterns
 
 // Checks a value against an OpenAPI schema.
 extension Validator {
@@ -29,7 +30,7 @@ extension Validator {
         violated(path, value, "should be at least \(limit) chars long")
       }
       if let pattern: String = schema["pattern"]?.stringValue,
-        (try? Pattern(pattern))?.matches(text) == false
+        (try? Pattern(go: pattern))?.occurs(in: text) == false
       {
         violated(path, value, "should match '\(pattern)'")
       }

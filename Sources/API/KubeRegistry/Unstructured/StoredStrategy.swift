@@ -1,4 +1,5 @@
 import KubeAPI
+import Patterns
 
 /// A built-in kind whose defaults and rules are data in `resources.json`.
 struct StoredStrategy: UnstructuredStrategy {
@@ -71,7 +72,7 @@ extension Validator {
       }
     }
     if let text: String = value.stringValue, !text.isEmpty,
-      (try? Pattern(rule.string("pattern")))?.matches(text) == false
+      (try? Pattern(go: rule.string("pattern")))?.occurs(in: text) == false
     {
       invalid(path, value, message ?? "")
     }

@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import Patterns
 
 // ls, find and du.
 extension Shell {

@@ -1,3 +1,5 @@
+import Patterns
+
 // The one-liners of sed and awk that labs use. Anything else is reported as not simulated.
 extension TextFilter {
   /// Whether a command applies to a line, given its number and whether it is the last.

@@ -1,3 +1,5 @@
+import Patterns
+
 // `test`, `[` and `[[`.
 extension Shell {
   private static let comparisons: [String] = [

@@ -1,4 +1,5 @@
 import KubeAPI
+import Patterns
 
 /// A command that turns text into text, such as `sort`, `sed` or `awk`.
 struct TextFilter {

@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import Patterns
 
 // Parameter expansion, field splitting and globs.
 extension Shell {

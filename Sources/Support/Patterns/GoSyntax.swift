@@ -1,9 +1,23 @@
-/// Compiles a regular expression for `Pattern`.
-struct PatternParser {
-  typealias Program = [Pattern.Instruction]
-  typealias Ranges = [ClosedRange<UInt32>]
+extension Pattern {
+  package enum Problem: Error {
+    case invalid(String)
+    /// Valid in Go, but it uses flags or Unicode classes, or is too large.
+    case unsupported
+  }
 
-  static let word: Ranges = [48...57, 65...90, 95...95, 97...122]
+  /// A regular expression of a schema. Its groups capture nothing.
+  package init(go text: String) throws(Problem) {
+    ignoresCase = text.hasPrefix("(?i)")
+    var syntax = GoSyntax(text.dropFirst(ignoresCase ? 4 : 0))
+    program = try syntax.parse()
+  }
+}
+
+private struct GoSyntax {
+  typealias Program = Pattern.Program
+  typealias Ranges = [ClosedRange<Character>]
+
+  private static let last: Character = "\u{10FFFF}"
   private static let sizeLimit: Int = 10_000
   private static let depthLimit: Int = 50
 
@@ -33,12 +47,7 @@ struct PatternParser {
         branch += try repeated(unit)
         guard branch.count + (earlier?.count ?? 0) <= Self.sizeLimit else { throw .unsupported }
       }
-      if var joined: Program = earlier {
-        joined.insert(.fork(joined.count + 2), at: 0)
-        joined.append(.jump(branch.count + 1))
-        branch = joined + branch
-      }
-      earlier = branch
+      earlier = earlier?.or(branch) ?? branch
     } while take("|")
     return earlier ?? []
   }
@@ -49,13 +58,7 @@ struct PatternParser {
     let copies: Int = most ?? least
     guard least <= copies, copies <= 1_000 else { throw .invalid("invalid repeat count") }
     guard copies * unit.count <= Self.sizeLimit else { throw .unsupported }
-    var program: Program = Array(repeatElement(unit, count: least).joined())
-    for _ in least..<copies { program += [.fork(unit.count + 1)] + unit }
-    if most == nil {
-      program += [.fork(unit.count + 2)] + unit
-      program.append(.jump(-unit.count - 1))
-    }
-    return program
+    return unit.repeated(least, to: most)
   }
 
   /// A brace that starts no count is an ordinary character.
@@ -80,9 +83,9 @@ struct PatternParser {
     if take("$") || take("\\z") { return [.end] }
     if take("\\b") { return [.wordBoundary(true)] }
     if take("\\B") { return [.wordBoundary(false)] }
-    if take(".") { return [.scalar([10...10], isNegated: true)] }
+    if take(".") { return [.set(["\n"..."\n"], isNegated: true)] }
     guard bounds() == nil else { throw .invalid("missing argument to repetition operator") }
-    return [.scalar(try member(), isNegated: false)]
+    return [.set(try member(), isNegated: false)]
   }
 
   private mutating func group(depth: Int) throws(Pattern.Problem) -> Program {
@@ -102,15 +105,17 @@ struct PatternParser {
     repeat {
       if take("[:") { throw .unsupported }
       let first: Ranges = try member()
-      guard first.count == 1, first[0].count == 1, rest.dropFirst().first != "]", take("-") else {
+      guard first.count == 1, first[0].lowerBound == first[0].upperBound,
+        rest.dropFirst().first != "]", take("-")
+      else {
         ranges += first
         continue
       }
-      let last: UInt32 = try member()[0].lowerBound
+      let last = try member()[0].lowerBound
       guard first[0].lowerBound <= last else { throw .invalid("invalid character class range") }
       ranges.append(first[0].lowerBound...last)
     } while !take("]")
-    return .scalar(ranges, isNegated: isNegated)
+    return .set(ranges, isNegated: isNegated)
   }
 
   /// One character, or the class that an escape stands for.
@@ -119,19 +124,21 @@ struct PatternParser {
     guard let scalar: Unicode.Scalar = rest.popFirst() else {
       throw .invalid(isEscape ? "trailing backslash at end of expression" : "missing closing ]")
     }
-    guard isEscape, scalar != "_", Self.word.contains(where: { $0.contains(scalar.value) }) else {
-      return [scalar.value...scalar.value]
+    let character = Character(scalar)
+    guard isEscape, character != "_", Pattern.word.contains(where: { $0.contains(character) })
+    else {
+      return [character...character]
     }
-    switch scalar {
-    case "d": return [48...57]
-    case "D": return [0...47, 58...UInt32.max]
-    case "s": return [9...10, 12...13, 32...32]
-    case "S": return [0...8, 11...11, 14...31, 33...UInt32.max]
-    case "w": return Self.word
-    case "W": return [0...47, 58...64, 91...94, 96...96, 123...UInt32.max]
-    case "t": return [9...9]
-    case "n": return [10...10]
-    case "r": return [13...13]
+    switch character {
+    case "d": return ["0"..."9"]
+    case "D": return ["\0"..."/", ":"...Self.last]
+    case "s": return ["\t"..."\n", "\u{C}"..."\r", " "..." "]
+    case "S": return ["\0"..."\u{8}", "\u{B}"..."\u{B}", "\u{E}"..."\u{1F}", "!"...Self.last]
+    case "w": return Pattern.word
+    case "W": return ["\0"..."/", ":"..."@", "["..."^", "`"..."`", "{"...Self.last]
+    case "t": return ["\t"..."\t"]
+    case "n": return ["\n"..."\n"]
+    case "r": return ["\r"..."\r"]
     default: throw .unsupported
     }
   }
