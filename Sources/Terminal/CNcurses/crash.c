@@ -111,12 +111,14 @@ static void on_fatal(int number) {
   sigprocmask(SIG_UNBLOCK, &mine, NULL);
 }
 
+static void (*wake_main_loop)(void);
+
 /* Wakes the main loop and starts the grace period. A second signal ends the process at once. */
 static void on_asked(int number) {
   if (asked != 0 || !listening) return on_fatal(number);
   asked = number;
   alarm(GRACE_SECONDS);
-  orrery_term_wake();
+  if (wake_main_loop != NULL) wake_main_loop();
 }
 
 int orrery_crash_asked(void) { return asked; }
@@ -178,7 +180,8 @@ static void capture_stderr(void) {
   dup2(captured, STDERR_FILENO);
 }
 
-void orrery_crash_arm(int output, const struct termios *settings, bool handlers) {
+void orrery_crash_arm(int output, const struct termios *settings, bool handlers, void (*wake)(void)) {
+  wake_main_loop = wake;
   tty = output;
   saved_settings = *settings;
   has_handlers = handlers;

@@ -30,6 +30,7 @@ static int wake_read = -1, wake_write = -1;
 static volatile sig_atomic_t size_changed;
 static volatile sig_atomic_t stop_asked, was_continued;
 static struct sigaction old_winch, old_stop, old_continue;
+static void (*stop_screen)(bool whole_job), (*resume_screen)(void);
 static bool pasting;
 static char *paste;
 static size_t paste_count, paste_capacity;
@@ -165,7 +166,9 @@ static void define_keys(void) {
   define_key("\033[O", CODE_FOCUS_OUT);
 }
 
-void orrery_input_open(int input, int output) {
+void orrery_input_open(int input, int output, void (*stop)(bool), void (*resume)(void)) {
+  stop_screen = stop;
+  resume_screen = resume;
   in_descriptor = input;
   out_descriptor = output;
   open_pipe();
@@ -424,11 +427,11 @@ static bool take_signal(orrery_event *event) {
   if (!stop_asked && !was_continued) return false;
   if (stop_asked) {
     stop_asked = 0;
-    orrery_screen_stop(false);
+    stop_screen(false);
   } else {
     /* Resumed after SIGSTOP: the shell may have changed the terminal modes. */
     was_continued = 0;
-    orrery_screen_return();
+    resume_screen();
   }
   if (take_resize(event)) return true;
   event->kind = ORRERY_EVENT_RESIZE;
@@ -439,7 +442,7 @@ static bool take_signal(orrery_event *event) {
 
 void orrery_term_next_event(int timeout_ms, orrery_event *event) {
   memset(event, 0, sizeof *event);
-  if (!orrery_term_is_open()) {
+  if (in_descriptor < 0) {
     event->kind = ORRERY_EVENT_HANGUP;
     return;
   }

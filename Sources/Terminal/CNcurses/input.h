@@ -2,7 +2,8 @@
 #define ORRERY_INPUT_H
 #include <stdbool.h>
 
-void orrery_input_open(int input, int output);
+/* Calls `stop` after SIGTSTP, and `resume` after a SIGCONT that no SIGTSTP preceded. */
+void orrery_input_open(int input, int output, void (*stop)(bool whole_job), void (*resume)(void));
 void orrery_input_close(void);
 /* Installs or removes the handlers for SIGWINCH, SIGTSTP and SIGCONT. */
 void orrery_input_signals(bool on);
@@ -10,8 +11,4 @@ void orrery_input_signals(bool on);
 void orrery_input_check_size(void);
 /* Sleeps until orrery_term_wake or the timeout, without reading the terminal. */
 void orrery_input_sleep(int timeout_ms);
-/* In screen.c. Restores the terminal and suspends this process or its whole job. */
-void orrery_screen_stop(bool whole_job);
-/* Reclaims the terminal after a suspend or after another program used it. */
-void orrery_screen_return(void);
 #endif

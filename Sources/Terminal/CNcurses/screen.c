@@ -30,6 +30,9 @@ static bool wants_mouse;
 static bool can_own_modes; /* the terminal safely ignores unknown private modes */
 static struct termios settings;
 
+static void return_to_screen(void);
+static void stop_process(bool whole_job);
+
 bool orrery_locale_utf8(void) {
   setlocale(LC_CTYPE, "");
   if (strcmp(nl_langinfo(CODESET), "UTF-8") == 0) return true;
@@ -129,7 +132,7 @@ orrery_open_status orrery_term_open(const orrery_open_options *options) {
     close_streams();
     return status;
   }
-  orrery_crash_arm(out_descriptor, &settings, options->crash_handlers);
+  orrery_crash_arm(out_descriptor, &settings, options->crash_handlers, orrery_term_wake);
   set_modes();
   if (options->colors >= 8 && has_colors()) {
     start_color();
@@ -137,7 +140,7 @@ orrery_open_status orrery_term_open(const orrery_open_options *options) {
   }
   orrery_pairs_reset(is_direct);
   can_own_modes = options->embedded;
-  orrery_input_open(fileno(in_stream), fileno(out_stream));
+  orrery_input_open(fileno(in_stream), fileno(out_stream), stop_process, return_to_screen);
   mouseinterval(0);
   report_mouse(options->mouse);
   own_modes(true);
@@ -166,7 +169,8 @@ void orrery_term_close(void) {
   close_streams();
 }
 
-void orrery_screen_return(void) {
+/* Reclaims the terminal after a suspend or after another program used it. */
+static void return_to_screen(void) {
   bool mouse = wants_mouse;
   reset_prog_mode();
   /* Another program has drawn on the terminal, so the next flush must redraw everything. */
@@ -178,7 +182,7 @@ void orrery_screen_return(void) {
   orrery_input_check_size();
 }
 
-/* Releases the terminal until orrery_screen_return. */
+/* Releases the terminal until return_to_screen. */
 static void leave_screen(void) {
   bool mouse = wants_mouse;
   own_modes(false);
@@ -195,7 +199,8 @@ static void handle_signal(int number, void (*handler)(int), struct sigaction *ol
   sigaction(number, &action, old);
 }
 
-void orrery_screen_stop(bool whole_job) {
+/* Restores the terminal and suspends this process or its whole job. */
+static void stop_process(bool whole_job) {
   leave_screen();
   struct sigaction old;
   handle_signal(SIGTSTP, SIG_DFL, &old);
@@ -203,11 +208,11 @@ void orrery_screen_stop(bool whole_job) {
   else raise(SIGTSTP);
   /* Execution resumes here after SIGCONT. */
   sigaction(SIGTSTP, &old, NULL);
-  orrery_screen_return();
+  return_to_screen();
 }
 
 void orrery_term_suspend(void) {
-  if (screen != NULL) orrery_screen_stop(true);
+  if (screen != NULL) stop_process(true);
 }
 
 /* Starts a program on the terminal with default signal handling. Returns 0 on failure. */
@@ -254,7 +259,7 @@ static void return_from_program(void) {
   sigaction(SIGTSTP, &old_stop, NULL);
   sigaction(SIGQUIT, &old_quit, NULL);
   sigaction(SIGINT, &old_interrupt, NULL);
-  orrery_screen_return();
+  return_to_screen();
 }
 
 bool orrery_term_spawn(const char *const argv[]) {
