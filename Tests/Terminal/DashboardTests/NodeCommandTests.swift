@@ -31,6 +31,12 @@ struct NodeCommandTests {
     #expect(desk.text.contains(message))
   }
 
+  @Test func kubeadmResetNamesTheCommandThatItIs() {
+    var desk = Desk()
+    desk.command("kubeadm reset worker-1")
+    #expect(desk.text.contains("worker-1 is leaving the cluster (same as `:node remove`)"))
+  }
+
   @Test func everyViewSurvivesAChangeOfMastersAndItsRewind() {
     var desk = Desk(width: 200, height: 60)
     let start = desk.microseconds

@@ -4,7 +4,8 @@ import KubeAPI
 /// `node add`, `node remove`, and their spellings as `kubeadm join` and `kubeadm reset`.
 package enum NodeCommand: Sendable {
   case add(ClusterSpec.Machine)
-  case remove(String)
+  /// On a node, `kubeadm reset` keeps the Node, so that spelling gets a note.
+  case remove(String, isSpelledAsReset: Bool)
 
   package struct Problem: Error {
     package let message: String
@@ -33,7 +34,7 @@ package enum NodeCommand: Sendable {
       guard let name: String = rest.first, rest.count == 1 else {
         throw Problem(message: "expected \(words[0]) \(words[1]) NAME")
       }
-      return .remove(name)
+      return .remove(name, isSpelledAsReset: words[0] == "kubeadm")
     default:
       guard words.first == "kubeadm" else { return nil }
       throw Problem(message: "kubeadm runs on the nodes, as in: ssh NODE kubeadm token list")
@@ -98,8 +99,9 @@ package enum NodeCommand: Sendable {
       let machine: ClusterSpec.Machine = world.withDefaults(requested)
       return .apply(
         .addMachine(machine), notice: "\(machine.name) is booting and will join the cluster")
-    case .remove(let name):
-      return .apply(.removeMachine(name: name), notice: "\(name) is leaving the cluster")
+    case .remove(let name, let isSpelledAsReset):
+      let note = isSpelledAsReset ? " (same as `:node remove`)" : ""
+      return .apply(.removeMachine(name: name), notice: "\(name) is leaving the cluster" + note)
     }
   }
 }

@@ -13,7 +13,7 @@ extension AppState {
     if case .host(let name)? = faultSubject, observation.nodes.place(of: name) != nil {
       items.append(
         MenuItem(
-          "r", "Remove node \(name)", "kubeadm reset, without a drain",
+          "r", "Remove node \(name)", "deletes it, without a drain",
           .kubectl("node remove \(name)")))
     }
     return items + [MenuItem("n", "Remove a node by name", .prompt("node remove "))]
