@@ -48,12 +48,15 @@ struct ApplicationView {
     order = order.filter { seen.insert($0).inserted }
     var heights = [Int](repeating: 0, count: bands.count)
     let first = order[order.startIndex]
-    let others = min(bands.count - 1, max(urgent.count, selected == nil ? 1 : 2, rows / 4))
-    heights[first] = bands[first].isDetailed ? max(min(bands[first].height, rows - others), 1) : 1
+    let others = bands.count - 1
+    // The first band leaves a row for "N more", one for the selection, and a quarter of the pane.
+    let (moreRow, selectionRow) = (1, selected == nil ? 0 : 1)
+    let reserved = min(others, max(urgent.count, moreRow + selectionRow, rows / 4))
+    heights[first] = bands[first].isDetailed ? max(min(bands[first].height, rows - reserved), 1) : 1
     var left = rows - heights[first]
-    let shown = order.dropFirst().prefix(max(left >= bands.count - 1 ? left : left - 1, 0))
+    let shown = order.dropFirst().prefix(max(left >= others ? left : left - moreRow, 0))
     for index in shown { heights[index] = 1 }
-    left -= shown.count + (shown.count < bands.count - 1 ? 1 : 0)
+    left -= shown.count + (shown.count < others ? moreRow : 0)
     for index in shown {
       guard bands[index].isDetailed, bands[index].height - 1 <= left else { break }
       heights[index] = bands[index].height
@@ -64,39 +67,65 @@ struct ApplicationView {
 }
 
 /// Where the columns of the expanded bands start, and how wide they are.
+///
+///     users ──▶ Service web ──┬─▶ ● web-x7k2p ─┬─ ReplicaSet ─┬─ Deployment web
+///     caller    service       │   pod          │  group       │  owner
+///                       requestTrunk        podTrunk       setTrunk
 struct BandColumns {
-  private(set) var caller: Int = 7
-  private(set) var service: Int = 11
-  private(set) var pod: Int = 18
+  private(set) var caller: Int = "100% ok".count
+  private(set) var service: Int = "3 endpoints".count
+  private(set) var pod: Int = Width.leastPod
   private(set) var group: Int = 0
-  private(set) var owner: Int = 11
+  private(set) var owner: Int = "Deployment".count
   /// The extra length of each wire.
   private var slack: Int = 0
 
-  var serviceStart: Int { caller + 4 + slack }
+  private enum Width {
+    // A wire with its margins: plain, with a trunk, and from a trunk on.
+    static let arrow: Int = 4
+    static let fork: Int = 5
+    static let branch: Int = 3
+    static let mostSlack: Int = 8
+    // A pod's row, with ever more of its name, node and state.
+    static let leastPod: Int = 18
+    static let namedPod: Int = 20
+    static let placedPod: Int = 24
+    static let wholePod: Int = 36
+    /// What the widest pod row has after its workload's name: hashes, node, and a state or a wait.
+    static let podSuffix: Int = 46
+    static let commonName: Int = 16
+  }
+
+  var serviceStart: Int { caller + Width.arrow + slack }
   var requestTrunk: Int { serviceStart + service + 1 + slack / 2 }
-  var podStart: Int { serviceStart + service + 5 + slack }
+  var podStart: Int { serviceStart + service + Width.fork + slack }
   var podTrunk: Int { podStart + pod + 1 }
-  var setStart: Int { podTrunk + 3 + slack }
+  var setStart: Int { podTrunk + Width.branch + slack }
   var setTrunk: Int { setStart + group + 1 }
-  var ownerStart: Int { group == 0 ? setStart : setTrunk + 3 + slack }
+  var ownerStart: Int { group == 0 ? setStart : setTrunk + Width.branch + slack }
 
   init(_ bands: [BandView], width: Int) {
     func most(_ size: (BandView) -> Int?) -> Int { bands.compactMap(size).max() ?? 0 }
     let serviceName = most { $0.route?.service.key.name.count }
     let ownerName = most { $0.workload?.reference.key.name.count }
     caller = max(caller, most { $0.callerForms.last?.count })
-    owner = max(10, most { $0.workload?.reference.kind.kind.count })
-    group = most { $0.band.groups.first?.replicaSet == nil ? 0 : $0.hasVersions ? 13 : 10 }
+    owner = max(owner, most { $0.workload?.reference.kind.kind.count })
+    group = most {
+      $0.band.groups.first?.replicaSet == nil
+        ? 0 : ($0.hasVersions ? "ReplicaSet v2" : "ReplicaSet").count
+    }
+    // Spare width is granted in this order.
     let wishes: [(WritableKeyPath<Self, Int>, Int)] = [
-      (\.pod, 20), (\.service, min(serviceName, 16)), (\.pod, 24), (\.service, serviceName),
-      (\.owner, ownerName), (\.owner, 15), (\.service, serviceName + 8), (\.pod, 36),
-      (\.caller, most { $0.callerForms.first?.count }), (\.owner, ownerName + 12),
-      (\.pod, ownerName + 46),
+      (\.pod, Width.namedPod), (\.service, min(serviceName, Width.commonName)),
+      (\.pod, Width.placedPod), (\.service, serviceName), (\.owner, ownerName),
+      (\.owner, "want 3, ready 3".count), (\.service, "Service ".count + serviceName),
+      (\.pod, Width.wholePod), (\.caller, most { $0.callerForms.first?.count }),
+      (\.owner, "StatefulSet ".count + ownerName), (\.pod, ownerName + Width.podSuffix),
     ]
     for (column, wish) in wishes {
       self[keyPath: column] += max(min(wish - self[keyPath: column], width - ownerStart - owner), 0)
     }
-    slack = min(max(width - ownerStart - owner, 0) / 4, 8)
+    let wires = 4
+    slack = min(max(width - ownerStart - owner, 0) / wires, Width.mostSlack)
   }
 }
