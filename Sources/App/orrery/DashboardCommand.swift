@@ -15,7 +15,7 @@ import WhatIf
 /// `orrery [MANIFEST… | SCENARIO]`: the dashboard.
 struct DashboardCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "dashboard", abstract: "Opens the dashboard (the default).")
+    commandName: "dashboard", abstract: "Open the dashboard.")
 
   @Argument(
     help: """

@@ -15,13 +15,21 @@ struct Orrery: ParsableCommand {
       application.
       """,
     version: "orrery 0.5.0 (engine revision \(Recording.engineRevision))",
-    subcommands: [
-      DashboardCommand.self, RunCommand.self, RunsCommand.self, ServeCommand.self,
-      ServiceCommand.self,
-      ImportCommand.self,
-      WhatIfCommand.self, FuzzCommand.self,
-      BenchCommand.self, LessonsCommand.self, LessonCommand.self, DrillCommand.self,
-      ClassCommand.self, GradeCommand.self, ManualCommand.self,
+    groupedSubcommands: [
+      CommandGroup(
+        name: "Learning",
+        subcommands: [
+          DashboardCommand.self, LessonsCommand.self, LessonCommand.self, DrillCommand.self,
+          RunsCommand.self, ManualCommand.self,
+        ]),
+      CommandGroup(name: "Teaching", subcommands: [ClassCommand.self, GradeCommand.self]),
+      CommandGroup(
+        name: "Cluster",
+        subcommands: [
+          ServeCommand.self, ServiceCommand.self, RunCommand.self, ImportCommand.self,
+          WhatIfCommand.self,
+        ]),
+      CommandGroup(name: "Developer", subcommands: [BenchCommand.self, FuzzCommand.self]),
     ],
     defaultSubcommand: DashboardCommand.self)
 
