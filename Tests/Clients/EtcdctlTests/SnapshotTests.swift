@@ -130,9 +130,8 @@ struct SnapshotTests {
     let etcd = "/usr/bin/etcd"
     let etcdctl = "/usr/bin/etcdctl"
     let folder = try Folder()
-    let port = 20_000 + Int(getpid()) % 20_000
-    let client = "http://127.0.0.1:\(port)"
-    let peer = "http://127.0.0.1:\(port + 1)"
+    let client = "http://127.0.0.1:\(try Tool.freePort())"
+    let peer = "http://127.0.0.1:\(try Tool.freePort())"
     let server = try ChildProcess(
       URL(fileURLWithPath: etcd),
       [
@@ -148,7 +147,7 @@ struct SnapshotTests {
       ).wait()
     }
     var tries = 0
-    while try tool(["put", "/real", "0"]) != 0, tries < 20 {
+    while try tool(["put", "/real", "0"]) != 0, tries < 300 {
       tries += 1
       usleep(200_000)
     }

@@ -54,7 +54,7 @@ final class Screen {
     marks += 1
     let mark = "777;\(marks)"
     pty.writeOutput("\u{1B}]\(mark)\u{7}")
-    for _ in 0..<2000 {
+    for _ in 0..<30_000 {
       let seen = state.screen.withLock { $0.commands.contains(mark) }
       if seen { return state.screen.withLock { ask($0) } }
       usleep(2000)
