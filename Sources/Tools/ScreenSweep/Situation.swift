@@ -77,7 +77,7 @@ package struct Situation: Sendable {
     var timeline = Timeline(world)
     timeline.advance(to: timeline.now + .seconds(1))
     // A cluster may not support it, as a small one has no second zone.
-    if (try? timeline.apply(.fail(fault))) != nil, !fault.isMomentary {
+    if case .success = Result(catching: { try timeline.apply(.fail(fault)) }), !fault.isMomentary {
       timeline.advance(to: timeline.now + .seconds(world.spec.seed % 4 == 0 ? 400 : 75))
       try timeline.apply(.healAll)
     }
