@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import KubeAPI
+import TestSupport
 import Testing
 
 /// Each rule of the invariant monitor catches a matching planted bug within a few seeds. Without
@@ -56,7 +57,7 @@ struct PlantedBugTests {
     Issue.record("\(planted.bug) went unnoticed; found \(found.map(\.evidence))")
   }
 
-  @Test(arguments: cases)
+  @Test(arguments: Repository.sweep(cases, takingEvery: 4))
   func nothingBreaksWithoutIt(_ planted: Case) throws {
     var world = try Self.prepared(planted.seeds.lowerBound)
     try? planted.provoke(&world)

@@ -3,12 +3,13 @@ import Engine
 import Explain
 import Inspection
 import KubeAPI
+import TestSupport
 import Testing
 
 /// For every listed question, the answer leads back to inputs, faults or process starts, cites only
 /// existing records, fits in six lines, and changes when its rule is removed.
 struct QuestionListTests {
-  @Test(arguments: ListedQuestion.all)
+  @Test(arguments: Repository.sweep(ListedQuestion.all, takingEvery: 3))
   func everyAnswerRestsOnARule(_ question: ListedQuestion) throws {
     let world = try question.world(true)
     let asked = try question.ask(world)

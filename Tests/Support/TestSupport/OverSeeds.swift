@@ -1,6 +1,6 @@
 /// Runs `body` for every seed on two threads; the results are in the order of the seeds.
 package func overSeeds<Result: Sendable>(
-  _ seeds: ClosedRange<UInt64>, _ body: @escaping @Sendable (UInt64) -> Result
+  _ seeds: [UInt64], _ body: @escaping @Sendable (UInt64) -> Result
 ) async -> [Result] {
   await withTaskGroup(of: [(UInt64, Result)].self) { group in
     for lane in 0..<2 as Range<UInt64> {

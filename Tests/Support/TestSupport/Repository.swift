@@ -23,12 +23,25 @@ package enum Repository {
     return URL(fileURLWithPath: own).deletingLastPathComponent().appendingPathComponent("orrery")
   }
 
-  /// The sweeps over many seeds are whole with `Tests/run --all`, and cut to their first seeds without.
-  package static func sweep(_ seeds: ClosedRange<UInt64>, cutTo count: UInt64) -> ClosedRange<
-    UInt64
-  > {
+  /// Whether the long sweeps are whole, as with `Tests/run --all`.
+  package static let isThorough: Bool =
     ProcessInfo.processInfo.environment["ORRERY_ALL_SEEDS"] == "1"
-      ? seeds : seeds.lowerBound...seeds.lowerBound + count - 1
+
+  /// All the seeds of a long sweep, or without `--all` only the first ones.
+  package static func sweep(_ seeds: ClosedRange<UInt64>, cutTo count: Int) -> [UInt64] {
+    Array(seeds.prefix(isThorough ? seeds.count : count))
+  }
+
+  /// All the cases of a long sweep, or without `--all` a sample from all over it.
+  package static func sweep<Case>(_ cases: [Case], takingEvery step: Int) -> [Case] {
+    stride(from: 0, to: cases.count, by: isThorough ? 1 : step).map { cases[$0] }
+  }
+
+  /// Seeds for a test that must hold for every seed, and so has `AnySeed` in its name. CI takes the
+  /// first from the commit's hash.
+  package static func anySeeds(_ count: Int, cutTo few: Int) -> [UInt64] {
+    let first = ProcessInfo.processInfo.environment["ORRERY_FIRST_SEED"].flatMap { UInt64($0) } ?? 1
+    return sweep(first...first + UInt64(count - 1), cutTo: few)
   }
 
   /// `Tests/run` optimises the engine. In a plain debug build the longest simulations are shortened.

@@ -3,12 +3,10 @@ import Lessons
 import TestSupport
 import Testing
 
-/// An unoptimised engine is too slow for more than one seed, unless `ORRERY_ALL_LESSON_TESTS` is set.
-private let isThorough =
-  Repository.isEngineOptimised
-  || ProcessInfo.processInfo.environment["ORRERY_ALL_LESSON_TESTS"] != nil
-
+/// `LessonPlayerTests` checks that every lesson passes with its model solution.
 @Suite struct BuiltInLessonTests {
+  private static let lessons = Repository.isThorough ? LessonLibrary.ids : ["L06", "L15"]
+
   @Test func everyFileIsEmbeddedUnderItsOwnName() throws {
     let folder = Repository.path("Sources/Teaching/LessonFiles/data")
     let files = try FileManager.default.contentsOfDirectory(atPath: folder)
@@ -16,15 +14,7 @@ private let isThorough =
     for id in LessonLibrary.ids { #expect(try LessonLibrary.load(id.uppercased()).id == id) }
   }
 
-  @Test(arguments: LessonLibrary.ids, isThorough ? Repository.sweep(1...2, cutTo: 1) : 1...1)
-  func passesWithItsModelSolution(id: String, seed: UInt64) throws {
-    var lesson = try LessonLibrary.load(id)
-    lesson.seed = seed
-    let check = try LessonCheck(lesson)
-    #expect(check.passed, "\(check.lines.filter { $0.contains("FAIL") })")
-  }
-
-  @Test(arguments: isThorough ? LessonLibrary.ids : ["L06", "L15"])
+  @Test(arguments: lessons)
   func failsWithoutTheFaultsOfAnyOneScene(id: String) throws {
     let whole = try LessonLibrary.load(id)
     let faulty = whole.scenes.indices.filter {
@@ -42,7 +32,7 @@ private let isThorough =
     }
   }
 
-  @Test(arguments: isThorough ? LessonLibrary.ids : ["L06", "L15"])
+  @Test(arguments: lessons)
   func eachTaskFailsWithoutItsSolution(id: String) throws {
     let lesson = try LessonLibrary.load(id)
     for index in lesson.scenes.indices where lesson.scenes[index].task != nil {

@@ -9,9 +9,9 @@ import Testing
 @Suite struct DrillTests {
   private static let builtIn: [DrillSource] = (try? DrillLibrary().drills) ?? []
 
-  /// An unoptimised engine plays only the first drill of each topic.
+  /// Without `--all`, only the first drill of each topic is played.
   private static let played: [String] = builtIn.map(\.id).filter {
-    Repository.isEngineOptimised || $0.hasSuffix("-1")
+    Repository.isThorough || $0.hasSuffix("-1")
   }
 
   private static let file: String = """

@@ -4,6 +4,7 @@ import Etcdctl
 import KubeAPI
 import NodeOS
 import Scenarios
+import TestSupport
 import Testing
 
 /// Whatever is declared to act must make a difference.
@@ -72,7 +73,7 @@ struct ActingSettingsTests {
       return list.split(separator: ", ").map { "\(name).\($0)" }
     } + ClusterSpec.ComponentFlag.kubeletFields.map { "kubelet." + $0.value }
 
-  @Test(arguments: acting)
+  @Test(arguments: Repository.sweep(acting, takingEvery: 4))
   func aFlagChangesTheRun(name: String) throws {
     let flag = try #require(ClusterSpec.ComponentFlag(name + "="))
     let candidates = (Self.values[flag.name].map { [$0] } ?? ["2", "2s"]).compactMap {

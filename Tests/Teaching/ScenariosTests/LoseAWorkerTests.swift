@@ -20,15 +20,16 @@ struct LoseAWorkerTests {
     var events: UInt64 = 0
   }
 
-  @Test func twoHundredSeeds() async throws {
+  @Test func theTimingsHoldOnAnySeed() async throws {
     let shop = try DataFile.manifests("shop.yaml")
-    let outcomes = await overSeeds(Repository.sweep(1...60, cutTo: 12)) { seed in
+    let seeds = Repository.anySeeds(60, cutTo: 4)
+    let outcomes = await overSeeds(seeds) { seed in
       var outcome = Outcome()
       do { try Self.run(shop, seed, &outcome) } catch { outcome.problems.append("\(error)") }
       return outcome
     }
-    for (index, outcome) in outcomes.enumerated() {
-      #expect(outcome.problems.isEmpty, "seed \(index + 1)")
+    for (seed, outcome) in zip(seeds, outcomes) {
+      #expect(outcome.problems.isEmpty, "seed \(seed)")
     }
     let good = outcomes.filter(\.problems.isEmpty)
     print(

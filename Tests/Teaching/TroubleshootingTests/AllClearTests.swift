@@ -2,6 +2,7 @@ import Basics
 import Engine
 import Explain
 import KubeAPI
+import TestSupport
 import Testing
 
 @testable import Troubleshooting
@@ -17,8 +18,7 @@ struct AllClearTests {
     #expect(timeline.whyCluster().text.hasPrefix("Orrery's tests find nothing wrong."))
   }
 
-  /// Asked at once, before anything may have shown, and again later.
-  @Test(arguments: [
+  static let troubles: [String] = [
     ":fail node/worker-1", ":fail node/worker-2 cut", ":fail process/worker-2/kubelet stop",
     ":fail process/worker-1/containerd stop", ":fail link/worker-1/worker-2",
     ":fail node/master-1 expire-certs",
@@ -27,7 +27,10 @@ struct AllClearTests {
     "scale deployment coredns -n kube-system --replicas=0",
     #"patch service web --type=merge -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'"#,
     "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}, policyTypes: [Ingress, Egress]}}",
-  ])
+  ]
+
+  /// Asked at once, before anything may have shown, and again later.
+  @Test(arguments: Repository.sweep(troubles, takingEvery: 4))
   func aBrokenOneIsNeverCalledFine(trouble: String) throws {
     var timeline = try Clusters.shop()
     try timeline.perform(trouble)

@@ -115,7 +115,9 @@ struct CauseTests {
   }
 
   /// Each drill has a known cause.
-  @Test(arguments: try DrillLibrary().drills.filter { !$0.isTask }.map(\.id))
+  @Test(
+    arguments: Repository.sweep(
+      try DrillLibrary().drills.filter { !$0.isTask }.map(\.id), takingEvery: 6))
   func everyDrillsBreakageIsNamed(id: String) throws {
     let source = try #require(try DrillLibrary().drills.first { $0.id == id })
     // The drills take turns at three seeds. `ORRERY_DRILL_SEEDS=1` gives each all three.

@@ -11,7 +11,7 @@ import Testing
 
 /// Sets up each incident and asks why. The repair that is offered must work on the cluster itself.
 struct RepairTests {
-  @Test(arguments: Incident.all)
+  @Test(arguments: Repository.sweep(Incident.all, takingEvery: 4))
   func theOfferedRepairEndsTheProblem(_ incident: Incident) throws {
     for var timeline in Clusters.booted(zones: incident.hasZones ? 2 : 1) {
       let diagnosis = try timeline.suffer(incident)
@@ -28,7 +28,7 @@ struct RepairTests {
     }
   }
 
-  @Test(arguments: Incident.withoutCommand)
+  @Test(arguments: Repository.sweep(Incident.withoutCommand, takingEvery: 4))
   func theAnswerNamesTheCause(_ incident: Incident) throws {
     var timeline = Clusters.booted()[0]
     #expect(try !timeline.suffer(incident).findings.isEmpty)

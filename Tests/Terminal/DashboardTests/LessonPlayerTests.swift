@@ -35,7 +35,7 @@ extension Desk {
 @Suite struct LessonPlayerTests {
   static let lessons = Repository.isEngineOptimised ? LessonLibrary.ids : ["L06"]
 
-  @Test(arguments: lessons, [false, true])
+  @Test(arguments: Repository.isThorough ? lessons : ["L06"], [false, true])
   func everySceneFitsOnOnePage(id: String, isBig: Bool) throws {
     var desk = try Desk(lesson: id, size: isBig ? (120, 40) : (80, 24), isBig: isBig)
     for scene in try LessonLibrary.load(id).scenes {
@@ -59,7 +59,7 @@ extension Desk {
   }
 
   @Test(arguments: lessons, Repository.sweep(1...2, cutTo: 1))
-  func everyFocusIsOnTheScreen(id: String, seed: UInt64) throws {
+  func aLessonPassesAndEveryFocusIsOnTheScreen(id: String, seed: UInt64) throws {
     var lesson = try LessonLibrary.load(id)
     lesson.seed = seed
     let check = try LessonCheck.onScreen(lesson)

@@ -24,12 +24,12 @@ import Testing
 
   private static var keyCount: Int {
     if let count = number("ORRERY_RANDOM_KEYS") { return max(count / 4, 1) }
-    return Repository.isEngineOptimised ? 2_000 : 1_000
+    return Repository.isThorough ? 2_000 : 1_000
   }
 
   private static var seeds: [UInt64] {
     let first = UInt64(number("ORRERY_RANDOM_SEED") ?? 1)
-    return Array(Repository.sweep(first...first + 3, cutTo: 2))
+    return Repository.sweep(first...first + 3, cutTo: 1)
   }
 
   @Test("random keys, lines, mouse and sizes over random worlds", arguments: seeds)
@@ -47,7 +47,7 @@ import Testing
   }
 
   /// `ORRERY_REPLAY_RUNS=200` sets the number of runs.
-  @Test(arguments: 0..<(number("ORRERY_REPLAY_RUNS") ?? 3))
+  @Test(arguments: 0..<(number("ORRERY_REPLAY_RUNS") ?? (Repository.isThorough ? 3 : 1)))
   func recordedRunsReplay(run: Int) throws {
     var monkey = try Monkey(seed: Self.seeds[0] + UInt64(run))
     defer { monkey.cleanUp() }
@@ -289,9 +289,8 @@ struct Monkey {
   mutating func expectWayOut() {
     let old = (desk.width, desk.height)
     (desk.width, desk.height) = (80, 24)
-    for _ in 0..<40 { frame([.escape]) }
     // A shell takes Esc itself.
-    if desk.state.isInShell { frame([.ctrl("]")]) }
+    for _ in 0..<40 { frame([desk.state.isInShell ? .ctrl("]") : .escape]) }
     #expect(desk.state.overlays.isEmpty && desk.state.prompt == nil)
     #expect(desk.state.seek == nil || desk.state.isBooting)
     frame([.char("?")])

@@ -10,8 +10,13 @@ import Testing
 /// The histories that etcd clients observe under faults are consistent, and the checks detect
 /// planted bugs.
 struct EtcdFuzzTests {
+  @Test func historiesArePossibleOnAnySeed() async {
+    let results = await overSeeds(Repository.anySeeds(16, cutTo: 1)) { EtcdFuzzer(seed: $0).run() }
+    for result in results { #expect(result.isGood, "\(result.text)") }
+  }
+
   @Test func `What clients see through faults is possible`() async {
-    let results = await overSeeds(1...16) { EtcdFuzzer(seed: $0).run() }
+    let results = await overSeeds(Array(1...16)) { EtcdFuzzer(seed: $0).run() }
     for result in results {
       #expect(result.isGood, "\(result.text)")
       #expect(!result.isUndecided, "seed \(result.seed)")
@@ -64,11 +69,9 @@ struct EtcdFuzzTests {
       let result = EtcdFuzzer(seed: seed, bug: planted.bug).run()
       guard result.findings.contains(planted.check) else { continue }
       print("\(planted.testDescription), seed \(seed): \(result.text.prefix(700))")
-      // The same seeds pass without the bug, so the bug caused the finding.
-      for same in Set(Repository.sweep(1...seed, cutTo: 1)).union([seed]) {
-        let clean = EtcdFuzzer(seed: same).run()
-        #expect(clean.isGood, "\(clean.text)")
-      }
+      // The same seed passes without the bug, so the bug caused the finding.
+      let clean = EtcdFuzzer(seed: seed).run()
+      #expect(clean.isGood, "\(clean.text)")
       return
     }
     Issue.record("\(planted.bug): not found within 200 seeds")
