@@ -7,6 +7,15 @@ import TerminalCore
 
 /// Plays a situation through the real dashboard, and checks what each frame says.
 package struct Sweep {
+  /// The views that make claims, with the keys that open them.
+  package enum View: String, Sendable {
+    case overview = "1"
+    case nodes = "3"
+    case pods = "4"
+    case etcd = "5"
+    case why = "C"
+  }
+
   package struct Falsehood: Sendable {
     package enum Kind: String, Sendable {
       case falseClaim = "false claim"
@@ -15,6 +24,7 @@ package struct Sweep {
     }
 
     package let kind: Kind
+    package let view: View
     package let text: String
     /// The screen that showed it.
     package let screen: String
@@ -24,9 +34,11 @@ package struct Sweep {
   package private(set) var frames: Int = 0
   package private(set) var claims: Int = 0
   private let situation: Situation
+  private let size: (width: Int, height: Int)
   private var loop: DashboardLoop
   /// What has been checked once and need not be again.
   private var settled: Set<Statement> = []
+  private var overview: [Statement] = []
   private var promised: Set<String> = []
 
   private static let frameTime: UInt64 = 250_000
@@ -34,16 +46,26 @@ package struct Sweep {
 
   package init(_ situation: Situation, width: Int, height: Int, layout: OverviewLayout = .picture) {
     self.situation = situation
+    size = (width, height)
     var options = AppState.Options()
     options.world = situation.timeline.world
     (options.isPaused, options.overview) = (true, layout)
     loop = DashboardLoop(AppState(options), depth: .trueColor, isAscii: false)
     loop.replay(situation.timeline)
     let end = situation.timeline.now + situation.tail
+    var middle = end - .microseconds(Int((end - world.now).microseconds / 2))
     while world.now < end, frames < Self.frameLimit, falsehoods.count < 3 {
       frames += 1
       let time = UInt64(frames) * Self.frameTime
-      check(loop.frame(keys: [], width: width, height: height) { time })
+      let frame = loop.frame(keys: [], width: width, height: height) { time }
+      check(frame, of: .overview)
+      checkThatTroubleIsTold(frame)
+      if frames % 8 == 0 || !falsehoods.isEmpty { visit([.nodes, .pods, .etcd]) }
+      // Why runs many copies of the cluster, so it is asked only halfway and at the end.
+      if world.now >= middle {
+        middle = .distantFuture
+        visit([.why])
+      }
       // An idle cluster plays in real time.
       if frames % 4 == 0, loop.state.session.guidedPace?.isHolding == false,
         world.now - world.lastWorkAt > .seconds(12)
@@ -52,21 +74,39 @@ package struct Sweep {
         loop.pass(max(min(next - world.now - .seconds(1), .seconds(3)), .zero))
       }
     }
+    loop.look()
+    visit([.why])
+  }
+
+  /// Looks at other views on a copy of the dashboard.
+  private mutating func visit(_ views: [View]) {
+    for view in views {
+      var other = loop
+      other.press(view.rawValue)
+      check(other.draw(width: size.width, height: size.height), of: view)
+    }
   }
 
   private var world: World { loop.state.session.timeline.world }
 
-  private mutating func report(_ kind: Falsehood.Kind, _ text: String, _ frame: MainScreen.Frame) {
+  private mutating func report(
+    _ kind: Falsehood.Kind, _ text: String, _ frame: MainScreen.Frame, of view: View = .overview
+  ) {
     guard !falsehoods.contains(where: { $0.text.hasSuffix(text) }) else { return }
     falsehoods.append(
       Falsehood(
-        kind: kind, text: "\(situation.name), at \(world.now.clock): \(kind.rawValue): \(text)",
+        kind: kind, view: view,
+        text: "\(situation.name), at \(world.now.clock), \(view): \(kind.rawValue): \(text)",
         screen: frame.buffer.plainText()))
   }
 
-  private mutating func check(_ frame: MainScreen.Frame) {
+  private mutating func check(_ frame: MainScreen.Frame, of view: View) {
     let world = world
-    for statement in frame.statements where !settled.contains(statement) {
+    // Every view has the overview's header and footer.
+    let known = view == .overview ? [] : overview
+    if view == .overview { overview = frame.statements }
+    for statement in frame.statements
+    where !settled.contains(statement) && !known.contains(statement) {
       if statement.revision != nil { settled.insert(statement) }
       // These run a copy of the cluster.
       let isCostly = statement.claims.contains {
@@ -75,14 +115,17 @@ package struct Sweep {
       for claim in statement.claims where !isCostly || frames % 4 == 0 {
         claims += 1
         if !world.bearsOut(claim, at: statement.revision) {
-          report(.falseClaim, "\"\(statement.text)\" (\(claim))", frame)
+          report(.falseClaim, "\"\(statement.text)\" (\(claim))", frame, of: view)
         }
       }
-      guard let promise = statement.promise,
+      guard view == .overview, let promise = statement.promise,
         promised.insert("\(statement.text) \(loop.state.session.timeline.seen)").inserted
       else { continue }
       if !keeps(promise, of: statement) { report(.brokenPromise, "\"\(statement.text)\"", frame) }
     }
+  }
+
+  private mutating func checkThatTroubleIsTold(_ frame: MainScreen.Frame) {
     let isTelling = loop.state.session.guidedPace?.caption(in: world) != nil
     if !isTelling, !frame.statements.contains(where: \.isReason),
       let missing = world.convergence().missing.first
@@ -106,7 +149,7 @@ package struct Sweep {
       }
     case .follows(let claim, let key):
       var other = loop
-      for scalar in key.unicodeScalars { other.take(.char(scalar)) }
+      other.press(key)
       return other.state.session.timeline.world.bearsOut(claim)
     }
   }
@@ -132,7 +175,7 @@ package struct SweepResult: Sendable {
         + falsehoods.map { "\n  " + $0.text }.joined()
     } catch {
       text = "seed \(seed) screens: FAILED to set up: \(error)"
-      falsehoods = [Sweep.Falsehood(kind: .unexplained, text: text, screen: "")]
+      falsehoods = [Sweep.Falsehood(kind: .unexplained, view: .overview, text: text, screen: "")]
     }
   }
 }

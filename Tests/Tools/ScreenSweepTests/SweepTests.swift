@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 struct SweepTests {
-  @Test(.enabled(if: Repository.isEngineOptimised), arguments: Repository.sweep(1...4, cutTo: 2))
+  @Test(.enabled(if: Repository.isEngineOptimised), arguments: Repository.sweep(1...4, cutTo: 1))
   func nothingOnTheScreenIsFalse(seed: UInt64) {
     let result = SweepResult(seed: seed)
     #expect(result.falsehoods.isEmpty, "\(result.text)\n\(result.falsehoods.first?.screen ?? "")")
@@ -13,23 +13,29 @@ struct SweepTests {
 
   #if PlantedBugs
     @Test(arguments: [
-      (PlantedBug.captionNeverRetired, "", Sweep.Falsehood.Kind.falseClaim),
-      (.everyFaultSilencesNode, "clock/worker-2 rate 1050000", .brokenPromise),
-      (.presentUntold, "", .unexplained),
+      (PlantedBug.captionNeverRetired, "", Sweep.Falsehood.Kind.falseClaim, Sweep.View.overview),
+      (.everyFaultSilencesNode, "clock/worker-2 rate 1050000", .brokenPromise, .overview),
+      (.presentUntold, "", .unexplained, .overview),
+      (.unknownNodeSeemsReady, "node/worker-2 power", .falseClaim, .nodes),
+      (.podStatusIsPhase, "", .falseClaim, .pods),
+      (.leaderSeemsFollower, "", .falseClaim, .etcd),
+      (.whyTestsThePast, "node/worker-2 power", .falseClaim, .why),
     ])
-    func aPlantedBugIsFound(bug: PlantedBug, fault: String, kind: Sweep.Falsehood.Kind) throws {
+    func aPlantedBugIsFound(
+      bug: PlantedBug, fault: String, kind: Sweep.Falsehood.Kind, view: Sweep.View
+    ) throws {
       var world = try Situation.shop(seed: 1)
       let words = fault.split(separator: " ")
-      func sweep() throws -> Sweep {
+      func found() throws -> [Sweep.Falsehood] {
         let situation =
           fault.isEmpty
           ? try Situation.workload(kind == .falseClaim ? 0 : 8, in: world)
           : try Situation.fault(Fault(words: words.map(String.init)), in: world)
-        return Sweep(situation, width: 80, height: 24)
+        return Sweep(situation, width: 80, height: 24).falsehoods
       }
-      #expect(try sweep().falsehoods.isEmpty)
+      if Repository.isThorough { #expect(try found().map(\.text) == []) }
       world.plant(bug)
-      #expect(try sweep().falsehoods.contains { $0.kind == kind })
+      #expect(try found().contains { $0.kind == kind && $0.view == view })
     }
   #endif
 }

@@ -42,6 +42,14 @@ public enum PlantedBug: Sendable, Equatable {
   case everyFaultSilencesNode
   /// Nothing describes the present.
   case presentUntold
+  /// A node whose Ready condition is Unknown is shown as Ready.
+  case unknownNodeSeemsReady
+  /// A pod's phase is shown as its status.
+  case podStatusIsPhase
+  /// Every etcd member is shown as a follower.
+  case leaderSeemsFollower
+  /// Why tests the cluster of a minute ago.
+  case whyTestsThePast
   /// Every etcd process started from now on has this bug.
   case etcd(EtcdBug)
   /// The engine crashes at the first etcd request from this tick on, to test what a crash leaves

@@ -1,6 +1,7 @@
 import Basics
 import Engine
 import KubeAPI
+import Raft
 
 /// A fact that the screen asserts. `World.bearsOut` checks it.
 package indirect enum Claim: Sendable, Hashable {
@@ -21,6 +22,8 @@ package indirect enum Claim: Sendable, Hashable {
   case available(ObjectReference, Int, of: Int)
   /// A workload's pods are all up to date and available.
   case rolledOut(ObjectReference)
+  /// It is a Deployment, has rolled out, and its pods are ready and have never restarted.
+  case wellDeployment(ObjectReference)
 
   // What is really so.
   case powered(String)
@@ -28,9 +31,13 @@ package indirect enum Claim: Sendable, Hashable {
   /// With nil, on any host.
   case leads(Process.Role, on: String?)
   case campaigns(String)
+  /// What the etcd member on a host takes itself for, even if it is cut off.
+  case member(String, RaftRole, term: UInt64)
   /// A container of the pod runs on the node.
   case containerRuns(ObjectKey, on: String)
   case heartbeat(String, within: Span)
+  /// Its conditions are good, its heartbeat is on time, and the cluster has been left in peace.
+  case wellNode(String)
   case fault(Fault.Target)
   /// Some API server passes `/readyz`.
   case serverReady
@@ -38,6 +45,8 @@ package indirect enum Claim: Sendable, Hashable {
   case writable
   case requests(ObjectReference, percent: Int)
   case converged
+
+  package func holding(_ isSo: Bool) -> Claim { isSo ? self : .not(self) }
 
   package static func node(_ name: String) -> ObjectReference {
     ObjectReference(.node, ObjectKey(name: name))

@@ -73,6 +73,14 @@ extension World {
             number(found, "status", $0) == number(found, "spec", "replicas")
           }
       }
+    case .wellDeployment(let object):
+      let path = ResourceKind.pod.registryPrefix + "\(object.key.namespace)/\(object.key.name)-"
+      let pods = stored(path, isPrefix: true)?.compactMap(\.pod?.status) ?? []
+      return object.kind == .deployment && bearsOut(.rolledOut(object), at: revision)
+        && !pods.isEmpty
+        && pods.allSatisfy {
+          $0.conditions.isTrue("Ready") && $0.containerStatuses.allSatisfy { $0.restartCount == 0 }
+        }
     default: return revision == nil ? checkReality(claim) : nil
     }
   }
@@ -87,12 +95,23 @@ extension World {
     case .campaigns(let name):
       let member = host(named: name).flatMap { process(.etcd, on: $0.id) }
       return member.map { [.candidate, .preCandidate].contains(etcd.members[$0.index].role) }
+    case .member(let name, let role, let term):
+      let member = host(named: name).flatMap { process(.etcd, on: $0.id) }
+      return member.map {
+        (etcd.members[$0.index].role, etcd.members[$0.index].term) == (role, term)
+      }
     case .containerRuns(let pod, let name):
       return host(named: name).map { runningPods(on: $0).contains { $0.key == pod } }
     case .heartbeat(let name, let span):
       return host(named: name).flatMap { heartbeats.nodes[$0.id].wrappedValue }.map {
         now - $0 <= span
       }
+    case .wellNode(let name):
+      let conditions = object(.node, ObjectKey(name: name))?.node?.status.conditions
+      let isQuiet = recordedInputs.last.map { now - $0.at > .seconds(30) } ?? true
+      return isQuiet && activeFaults.isEmpty && bearsOut(.heartbeat(name, within: .seconds(15)))
+        && [.kubelet, .containerRuntime].allSatisfy { bearsOut(.running($0, on: name)) }
+        && conditions?.allSatisfy { ($0.status == "True") == ($0.type == "Ready") } == true
     case .fault(let target): return activeFaults.contains { $0.target == target }
     case .serverReady: return masterHosts.contains { isAPIServerReady(on: hosts[$0].name) }
     case .writable: return isWritable

@@ -199,6 +199,7 @@ extension World {
     var summary: PodSummary = PodSummary(pod)
     // kubectl shows how an evicted pod's container ended, which may well be "Completed".
     if pod.status.reason == "Evicted" { summary.status = pod.status.reason }
+    if isPlanted(.podStatusIsPhase) { summary.status = pod.status.phase }
     return Observation.Pod(
       uid: pod.metadata.uid, key: pod.key, summary: summary, phase: pod.status.phase,
       isReady: pod.status.conditions.isTrue("Ready"),
@@ -211,7 +212,8 @@ extension World {
   func observe(
     _ host: Host, _ node: Node?, _ load: Observation.Load.Entry
   ) -> Observation.Node {
-    let ready = node?.status.conditions["Ready"]?.status ?? ""
+    var ready = node?.status.conditions["Ready"]?.status ?? ""
+    if ready == "Unknown", isPlanted(.unknownNodeSeemsReady) { ready = "True" }
     var status = "-"
     if let node {
       status = ready == "True" ? "Ready" : "NotReady"
@@ -249,7 +251,8 @@ extension World {
       isBackingOff: process.state == .starting && process.backoff > .zero,
       isReachable: isUp && host.isPowered && !network.isIsolated(host.id),
       isRemoved: newestEtcdState.map { $0.member(member.id) == nil } ?? isAbsent(process),
-      role: member.role ?? .follower, term: member.term,
+      role: isPlanted(.leaderSeemsFollower) ? .follower : member.role ?? .follower,
+      term: member.term,
       leader: leader.map { hosts[processes[processes.etcd[$0]].host].name } ?? "",
       commit: member.committedIndex, applied: member.appliedIndex, lastIndex: member.lastIndex,
       revision: member.revision, dbSize: member.store?.size ?? 0)

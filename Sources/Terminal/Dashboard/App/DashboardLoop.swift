@@ -105,6 +105,12 @@ public struct DashboardLoop {
 
   public mutating func take(_ key: Key) { state.handle(key) }
 
+  /// Handles the keys, and waits for the answer if one of them asks why.
+  package mutating func press(_ keys: String) {
+    for scalar in keys.unicodeScalars { state.handle(.char(scalar)) }
+    state.finishWhy()
+  }
+
   /// Modifies the state, then runs any commands that the change queued.
   package mutating func edit(_ change: (inout AppState) -> Void) {
     change(&state)

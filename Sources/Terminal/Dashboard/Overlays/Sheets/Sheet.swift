@@ -1,4 +1,5 @@
 import Engine
+import Inspection
 import KubeAPI
 import Session
 import TerminalCore
@@ -22,6 +23,8 @@ struct SheetLine: Sendable, Hashable {
   var opens: SheetLink?
   /// Whether plain mode prints it on the same line as the one before.
   var continuesParagraph: Bool = false
+  /// What it asserts about the moment at which its sheet was opened.
+  var claims: [Claim] = []
 
   init(_ runs: [TextRun], target: Fault.Target? = nil, opens: SheetLink? = nil) {
     self.runs = runs

@@ -1,3 +1,4 @@
+import Inspection
 import TerminalCore
 import Widgets
 
@@ -24,6 +25,9 @@ struct SheetView {
       return
     }
     frame.geometry.sheetLines = lines.count
+    for line in sheet.lines where !line.claims.isEmpty {
+      frame.statements.append(Statement(line.runs.map(\.text).joined(), line.claims))
+    }
     let skipped = min(sheet.column, hidden)
     let offset = offset(lines, visible: inner.height)
     frame.geometry.sheetOffset = offset

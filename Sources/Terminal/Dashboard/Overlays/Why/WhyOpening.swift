@@ -1,3 +1,4 @@
+import Basics
 import Engine
 import Explain
 import Inspection
@@ -32,6 +33,7 @@ struct WhyAnswer: Sendable {
       rest.insert(Diagnosis.Line(part: .note, text: link + finding.headline), at: 0)
     } else if !isObstacle {
       lines = [SheetLine(finding.headline, .title)]
+      lines[0].claims = finding.symptom.claims
     }
     if let evidence = finding.evidence {
       rest.insert(
@@ -55,6 +57,9 @@ struct WhyAnswer: Sendable {
         if !lines.isEmpty { lines.append(SheetLine("")) }
       }
       lines.append(self.line(line, of: finding))
+      if line.part == .headline, diagnosis.forecast == nil {
+        lines[lines.count - 1].claims = finding?.symptom.claims ?? []
+      }
     }
     return lines
   }
@@ -122,6 +127,10 @@ extension AppState {
   mutating func openWhy(_ row: RowID, _ title: String, _ answer: WhyAnswer) {
     whyInProgress?.investigation.cancel()
     let actor = session.drill == nil ? "you" : "someone"
+    var timeline = timeline
+    if timeline.world.isPlanted(.whyTestsThePast) {
+      timeline.rewind(to: timeline.now - .seconds(70))
+    }
     whyInProgress = WhyInProgress(
       answer: answer,
       investigation: Investigation(timeline, actor: actor, symptoms: answer.symptoms),

@@ -83,8 +83,18 @@ struct EtcdScreen: Screen {
 
   func render(_ canvas: inout Canvas, in rect: Rect) {
     guard let rows else { return }
+    canvas.frame.statements += canvas.context.observation.members.map(Self.statement)
     if isPicture(canvas.context) { return RaftView(model: rows).render(&canvas, in: rect) }
     EtcdPanes(model: rows).render(&canvas, in: rect)
+  }
+
+  private static func statement(about member: Observation.Member) -> Statement {
+    let (name, running) = (member.name, Claim.running(.etcd, on: member.name))
+    return member.state == .running
+      ? Statement(
+        "\(name) \(EtcdPane.word(member))",
+        [running, .member(name, member.role, term: member.term)])
+      : Statement("\(name) \(member.state.word)", [.not(running)])
   }
 }
 

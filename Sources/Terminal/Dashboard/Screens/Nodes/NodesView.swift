@@ -39,7 +39,17 @@ struct NodesView {
       ) {
         cell($0, $1, context, theme)
       }
+      canvas.claimRows(of: .nodes) { list.node($0).map(Self.statement) }
     }
+  }
+
+  private static func statement(about node: Observation.Node) -> Statement {
+    Statement(
+      node.name + " " + node.shownStatus,
+      [
+        Claim.ready(Claim.node(node.name)).holding(node.ready == "True"),
+        Claim.powered(node.name).holding(node.isPowered),
+      ])
   }
 
   private func columns(_ width: Int, _ context: ScreenContext) -> [Column] {

@@ -1,3 +1,4 @@
+import Inspection
 import TerminalCore
 import Widgets
 
@@ -57,6 +58,12 @@ struct Canvas: ~Copyable {
       into: &frame.buffer, in: rect, theme: theme, rowStyle: rowStyle, cell: cell)
     frame.geometry.tables[pane] = geometry
     frame.geometry.rows[pane] = geometry.body.height
+  }
+
+  /// Records what the visible rows of a pane's table assert.
+  mutating func claimRows(of pane: Pane, _ statement: (Int) -> Statement?) {
+    guard let table = frame.geometry.tables[pane] else { return }
+    frame.statements += (table.offset..<table.offset + table.body.height).compactMap(statement)
   }
 
   /// One line of text in a row of `rect`, cut with an ellipsis when too long.
