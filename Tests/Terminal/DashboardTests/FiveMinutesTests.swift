@@ -6,23 +6,35 @@ import Testing
 @testable import Dashboard
 @testable import Session
 
-/// Types what the README's first five minutes have in backticks, in order and in one run.
+/// Types what the README's first five minutes and the manual's walk through the views have in
+/// backticks, in order and in one run.
 struct FiveMinutesTests {
   /// What each step promises: texts that must all be seen while it plays.
   private static let promises: [[String]] = [
     ["marked Ready", "requests to", "NotReady", "are evicted", "reports it ready"],
     ["PAST", "Why? worker-2", "you powered off worker-2"],
-    ["Service web", "ReplicaSet v1", "ReplicaSet v2", "rollout of web is complete"],
+    ["rollout of web is complete"],
+    ["Service web", "ReplicaSet v2", "ReplicaSet v3", "rollout of web is complete"],
     ["STOPPED", "asks for votes", "has the votes of a majority", "3 healthy"],
     ["kubectl sends PATCH", "appends the write", "watches deployments"],
     ["Welcome to nginx", "exit"], ["Kubernetes architecture"],
   ]
 
-  @Test func theStepsWorkAsWritten() throws {
-    let readme = try String(contentsOfFile: Repository.path("README.md"), encoding: .utf8)
-    let steps = readme.matches(of: /\n\d\. (.*(?:\n   .*)*)/).map {
-      $0.1.matches(of: /`([^`]+)`/).map { String($0.1) }
+  private func steps(in page: String) throws -> [[String]] {
+    try String(contentsOfFile: Repository.path(page), encoding: .utf8)
+      .matches(of: /\n\d\. (.*(?:\n   .*)*)/)
+      .map { $0.1.matches(of: /`([^`]+)`/).map { String($0.1) } }
+  }
+
+  @Test func theReadmeNeedsAtMostEightKeys() throws {
+    let keys = try steps(in: "README.md").joined().flatMap {
+      $0.hasPrefix(":") ? [":", "Enter"] : [$0]
     }
+    #expect((1...8).contains(Set(keys).count), "\(keys)")
+  }
+
+  @Test func theStepsWorkAsWritten() throws {
+    let steps = try steps(in: "README.md") + steps(in: "Sources/Manual/views.md")
     try #require(steps.count == Self.promises.count)
     var desk = Desk(opening: (80, 24))
     for (words, promises) in zip(steps, Self.promises) {
