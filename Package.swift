@@ -267,7 +267,7 @@ let package: Package = Package(
       ]),
 
     module(
-      "Teaching/Scenarios",
+      "Running/Scenarios",
       [
         "APIServer", "Basics", "Branching", "CZlib", "ContainerModel", "Engine", "Etcd", "Etcdctl",
         "Explain", "FileAccess", "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC",
@@ -280,20 +280,20 @@ let package: Package = Package(
         "Manifests", "Platform", "Scenarios",
       ]),
     module(
-      "Teaching/Troubleshooting",
+      "Analysis/Troubleshooting",
       [
         "APIServer", "Basics", "Branching", "ContainerModel", "Engine", "Etcdctl", "Explain",
         "Inspection", "KubeAPI", "KubeProxy", "Kubectl", "MVCC", "Platform", "Scenarios",
       ]),
     module(
-      "Teaching/WhatIf",
+      "Analysis/WhatIf",
       [
         "Basics", "Engine", "Explain", "Inspection", "KubeAPI", "KubeProxy", "Kubectl", "MVCC",
         "Manifests", "Platform", "Scenarios", "SimulationKernel", "Troubleshooting",
       ]),
     data("Teaching/LessonFiles", exclude: ["data", "drills"]),
     module(
-      "Teaching/Session",
+      "Running/Session",
       [
         "Basics", "Branching", "ContainerModel", "ControllerRuntime", "Engine", "Etcd", "Etcdctl",
         "Explain", "FileAccess", "Inspection", "KubeAPI", "Kubectl", "Lessons", "MVCC", "Manifests",
@@ -335,7 +335,7 @@ let package: Package = Package(
         "Scenarios",
       ]),
     module(
-      "Tools/Importing",
+      "Analysis/Importing",
       [
         "Basics", "CLibYAML", "Engine", "FileAccess", "KubeAPI", "Kubelet", "Manifests", "Platform",
         "Scenarios",
@@ -389,14 +389,14 @@ let package: Package = Package(
     tests("Clients/Kubectl", ["Basics", "Engine", "KubeAPI", "Kubectl", "Scenarios"]),
     tests("Clients/Etcdctl", ["Basics", "Engine", "Etcdctl", "Inspection"]),
     tests(
-      "Teaching/Scenarios",
+      "Running/Scenarios",
       [
         "Basics", "Branching", "ControllerRuntime", "Controllers", "Engine", "Etcd", "Etcdctl",
         "Explain", "Inspection", "KubeAPI", "Kubectl", "Linearizability", "MVCC", "Manifests",
         "Scenarios", "SimulationKernel",
       ], exclude: ["Data"]),
     tests(
-      "Teaching/Troubleshooting",
+      "Analysis/Troubleshooting",
       [
         "Basics", "Branching", "KubeAPI", "Lessons", "Troubleshooting",
       ]),
@@ -406,7 +406,7 @@ let package: Package = Package(
         "Basics", "ScreenSweep",
       ]),
     tests(
-      "Teaching/WhatIf",
+      "Analysis/WhatIf",
       ["Basics", "Engine", "KubeAPI", "Manifests", "Platform", "Scenarios", "WhatIf"]),
     tests(
       "Teaching/Lessons",
@@ -424,7 +424,7 @@ let package: Package = Package(
     tests(
       "Tools/Fuzzing", ["Basics", "Engine", "Etcd", "Fuzzing", "Linearizability", "Scenarios"]),
     tests(
-      "Tools/Importing", ["Basics", "Engine", "Importing", "KubeAPI", "Manifests", "Scenarios"],
+      "Analysis/Importing", ["Basics", "Engine", "Importing", "KubeAPI", "Manifests", "Scenarios"],
       exclude: ["Data"]),
     tests("Tools/Linearizability", ["Basics", "Linearizability"]),
     tests("App/Architecture", []),

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Runs scenarios against a disposable real control plane that has no kubelets.
 
-    KUBECONFIG=FILE workloads.py Tests/Teaching/ScenariosTests/Data/Workloads/*.yaml
+    KUBECONFIG=FILE workloads.py Tests/Running/ScenariosTests/Data/Workloads/*.yaml
 
 Each scenario gets a namespace. The script stands in for three kubelets: a pod starts after a second,
 and follows `sleep N` and `exit N` in its command. Output is compared ignoring case, because

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 struct ImportCommandTests {
-  private let dump: String = Repository.path("Tests/Tools/ImportingTests/Data/managed.yaml")
+  private let dump: String = Repository.path("Tests/Analysis/ImportingTests/Data/managed.yaml")
 
   @Test func aContextIsReadWithGetAndWithoutSecrets() throws {
     let folder = try TemporaryFolder()

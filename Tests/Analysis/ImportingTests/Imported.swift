@@ -10,7 +10,7 @@ import TestSupport
 struct Imported {
   static let managed: String =
     (try? String(
-      contentsOfFile: Repository.path("Tests/Tools/ImportingTests/Data/managed.yaml"),
+      contentsOfFile: Repository.path("Tests/Analysis/ImportingTests/Data/managed.yaml"),
       encoding: .utf8))
     ?? ""
 
