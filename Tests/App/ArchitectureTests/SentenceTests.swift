@@ -13,7 +13,7 @@ struct SentenceTests {
 
   /// The files that still search text for words. Remove a file once it stops, and never add one.
   static let exceptions: Set<String> = [
-    "Act.swift", "ActionsPane.swift", "CommandOutput.swift", "Completion.swift",
+    "ActionsPane.swift", "CommandOutput.swift", "Completion.swift",
     "ControlView.swift",
     "NodesView.swift", "Oddities.swift", "PrintedLines.swift", "ReportFormats.swift",
   ]

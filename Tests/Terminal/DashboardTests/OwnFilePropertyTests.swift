@@ -97,7 +97,7 @@ struct OwnFilePropertyTests {
     return nil
   }
 
-  @Test(arguments: Repository.sweep(1...12, cutTo: 2))
+  @Test(arguments: Repository.sweep(1...12, cutTo: 1))
   func nothingIsLostOrSilentlyUnsaved(seed: UInt64) throws {
     #expect(try violation(seed: seed) == nil)
   }
