@@ -118,12 +118,13 @@ struct LearnersWorkTests {
     #expect(bench.session.lesson?.solved == (pod == "web" ? [0] : []))
   }
 
-  @Test mutating func aHandInLetsAPausedClusterSettle() throws {
+  @Test(arguments: [DrillAction.giveUp, .next])
+  mutating func aHandInLetsAPausedClusterSettle(action: DrillAction) throws {
     let plan = try DrillPlan(exam: bench.path("tasks.yaml"), minutes: 10, seed: 1)
     try work.take(.drills(plan), in: &bench.session)
     bench.session.perform(.pause)
     bench.run("run left --image=nginx")
-    bench.session.perform(.drill(.giveUp))
+    bench.session.perform(.drill(action))
     #expect(bench.session.drill?.results.map(\.outcome) == [.solved])
   }
 

@@ -10,8 +10,8 @@ struct Packet {
     /// From the seat: JSON for its page, a `SeatStatus`, a picture for the teacher, and a file whose
     /// first byte is its index in `Coursework.Files.names`.
     case page, status, picture, file
-    /// From the seat: a `Coursework.Copy`.
-    case copy
+    /// From the seat: a `Coursework.Copy`, and the answer to `SeatOrder.finish`.
+    case copy, finished
   }
 
   let kind: Kind
@@ -42,6 +42,8 @@ enum SeatOrder: Codable {
   case watch(Viewer?)
   /// After a crash, running on could repeat it.
   case pause
+  /// The class ends, so open work is handed in and saved.
+  case finish
   /// A vote that was cast with the page's buttons.
   case choose(QuestionID, option: Int)
 }

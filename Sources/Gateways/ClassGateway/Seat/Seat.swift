@@ -114,6 +114,13 @@ public struct Seat {
     case .start: break
     case .pause: loop.edit { $0.run([.pause]) }
     case .take(let course): take(course)
+    case .finish:
+      change { _, session in
+        session.concludeTask(isHandedIn: true)
+        session.settleDrill()
+      }
+      save()
+      page.send(Packet(.finished, []))
     case .watch(let new): (viewer, picture) = (new, (nil, 0))
     case .choose(let question, let option):
       guard loop.state.session.question == question else { return }

@@ -51,10 +51,11 @@ final class ClassServer {
     try? room.eventLoop.submit { [room] in body(room.value) }.wait()
   }
 
-  /// Gives the seats a moment to save. Returns why the files are incomplete, if they are.
+  /// Waits for the seats to save. Returns why the files are incomplete, if they are.
   func close() -> String? {
-    inRoom { $0.hideAll() }
-    usleep(300_000)
+    inRoom { $0.finishSeats() }
+    let deadline = DispatchTime.now() + .seconds(Int(Limits.turnSeconds))
+    while inRoom({ $0.haveSeatsFinished }) == false, .now() < deadline { usleep(20_000) }
     inRoom { $0.stopSeats() }
     writer.flush()
     return writer.problem

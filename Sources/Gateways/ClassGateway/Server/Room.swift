@@ -19,6 +19,7 @@ final class Room {
     /// How often in a row the seat has ended before it had opened its work.
     var failedStarts: Int = 0
     var exits: [UInt64] = []
+    var isFinished: Bool = false
     var copies: Int = 0
     /// Its files must stay as they are, because a copy of one could not be made.
     var isReadOnly: Bool = false
@@ -196,6 +197,7 @@ final class Room {
     case .page: desk.page?.send(packet.body)
     case .picture where watch?.seat == seat: picture = packet.body
     case .status: SeatStatus(json: packet.body).map { note($0, of: seat, desk) }
+    case .finished: desk.isFinished = true
     case .copy: Coursework.Copy(json: packet.body).map { make($0, forSeat: seat, desk) }
     case .file where !desk.isReadOnly:
       guard let index = packet.body.first, index < Coursework.Files.names.count else { return }
@@ -306,13 +308,16 @@ final class Room {
     desk?.process?.stop()
   }
 
-  /// Tells the seats that nobody is looking, which makes them save.
-  func hideAll() {
+  /// Tells the seats to hand in and save their work. They draw no more.
+  func finishSeats() {
     for desk in desks.values {
       desk.view = PageInput(type: .view)
       updateView(of: desk)
+      desk.process?.send(.finish)
     }
   }
+
+  var haveSeatsFinished: Bool { desks.values.allSatisfy { $0.isFinished || $0.process == nil } }
 
   func stopSeats() { for desk in desks.values { desk.process?.stop() } }
 }

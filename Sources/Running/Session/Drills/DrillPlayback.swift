@@ -72,6 +72,8 @@ extension ClusterSession {
     case .next:
       do throws(ManifestProblem) {
         closeShell()
+        settleDrill()
+        player = drill ?? player
         noteDrills()
         let clock: DrillPlayer.Clock = gateway == nil ? .usual : .opening(at: Self.present)
         let next = try player.openNext(leaving: timeline, clock: clock)
@@ -102,7 +104,7 @@ extension ClusterSession {
   }
 
   /// Gives the cluster time to act on the learner's changes, and ends the drill if they cure it.
-  mutating func settleDrill() {
+  package mutating func settleDrill() {
     guard isOnCall, !changesOnCall.isEmpty else { return }
     drillPlayback?.player.settle(&timeline)
     noteSecond()

@@ -72,7 +72,8 @@ public struct SessionFiles {
   public mutating func finish(_ session: ClusterSession) -> (notes: [String], error: String?) {
     var session = session
     var notes = session.takeWrites(hasFailed: true).map(\.text)
-    let own = session.outsideLesson
+    var own = session.outsideLesson
+    own.settleDrill()
     if let drill: DrillPlayer = own.drill {
       if drill.isExam { notes += drill.score }
       let problems = [

@@ -106,7 +106,8 @@ package struct UserMachine: Sendable {
   private func pathInFolder(of path: String) -> String? {
     guard path.isWithin(Self.home) else { return nil }
     let rest = String(path.dropFirst(Self.home.count + 1))
-    return rest.isEmpty ? folder : Paths.join(folder, rest)
+    // A bare `-` would mean standard input.
+    return rest.isEmpty ? folder : Paths.join(folder, rest == "-" ? "./-" : rest)
   }
 
   /// Whether a real path lies in the starting folder, after following links, and is no dot file.
