@@ -35,10 +35,12 @@ struct CopyVerb: KubectlVerb {
       guard let bytes = try? files.bytes(at: local + suffix) else {
         throw KubectlProblem(message: "error: \(local) doesn't exist in local filesystem")
       }
-      guard bytes.count <= Self.largestUpload else {
-        throw .unsimulated("kubectl cp of more than 64 KiB", "copy a smaller file")
+      let text = String(lossless: bytes)
+      guard text.utf8.count <= Self.largestUpload else {
+        throw .unsimulated(
+          "kubectl cp of more than 64 KiB of text, or 16 KiB of binary data", "copy a smaller file")
       }
-      uploads?.append((suffix, String(decoding: bytes, as: UTF8.self)))
+      uploads?.append((suffix, text))
     }
   }
 
@@ -76,6 +78,8 @@ struct CopyVerb: KubectlVerb {
       downloads = output.stdout.split(separator: "\n").map(String.init)
       for (index, path) in downloads.enumerated() { io.send(exec(["cat", path]), tag: index) }
     } else if request.tag >= 0 {
+      // A notice means that the output is not the whole file.
+      guard output.stderr.isEmpty else { return io.fail(output.stderr + "error: nothing is saved") }
       let suffix = downloads[request.tag].dropFirst(remote.count).drop { $0 == "/" }
       io.save(output.stdout, as: suffix.isEmpty ? local : local + "/" + suffix)
     }

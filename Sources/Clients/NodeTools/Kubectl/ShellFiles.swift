@@ -16,7 +16,7 @@ struct ShellFiles: KubectlFiles {
   func exists(_ path: String) -> Bool { files.exists(absolute(path)) }
 
   func bytes(at path: String) throws(ManifestProblem) -> [UInt8] {
-    if path == "-" || path == "/dev/stdin" { return Array(call.input.utf8) }
+    if path == "-" || path == "/dev/stdin" { return call.input.losslessBytes }
     let location = SourceLocation(file: path)
     if let text = files[absolute(path)] {
       guard text.isEmpty, files.isUnknown(absolute(path)) else { return text.losslessBytes }

@@ -40,7 +40,7 @@ extension String {
     }
   }
 
-  var byteCount: Int { utf8.count - 3 * escapeCount }
+  package var byteCount: Int { utf8.count - 3 * escapeCount }
 
   private var escapeCount: Int {
     var text = self
