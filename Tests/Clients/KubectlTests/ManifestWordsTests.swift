@@ -13,7 +13,10 @@ struct ManifestWordsTests {
     (head + "{name: \"a\n", "line 4: found unexpected end of stream"),
     (head + "{name: a}\ndata:\n- a\nb\n", "line 7: could not find expected ':'"),
     (head + "{name: *other}\n", "unknown anchor 'other' referenced"),
-    (head + "\n\tname: a\n", "line 4: found character that cannot start any token"),
+    (
+      head + "\n\tname: a\n",
+      "line 4: found character that cannot start any token\n[orrery] indent with spaces, not tabs"
+    ),
   ])
   func noYAML(_ text: String, _ why: String) throws {
     try expectRefusal(
