@@ -107,7 +107,7 @@ struct BrowserTests {
 
     #expect(
       try grades(in: folder).dropFirst() == [
-        #""Ada",c*,,,yes,,1,1"#, #""'<b>Bo</b>",a,,,,,0,0"#, #""'=1+1",c*,,,,,1,0"#,
+        #""Ada",c*,,,yes,,1,1"#, #""'<b>Bo</b>",a,,,no,,0,0"#, #""'=1+1",c*,,,,,1,0"#,
       ])
     #expect(browser.errors == [])
   }

@@ -38,6 +38,8 @@ final class Room {
   private var stage: Stage = Stage()
   private var question: QuestionID?
   private var watch: (seat: Int, viewer: Viewer)?
+  /// The last file that was set aside, and how long the teacher sees that.
+  private var damage: (text: String, until: UInt64)?
   private var picture: [UInt8]?
 
   init(
@@ -215,6 +217,9 @@ final class Room {
       guard desk.copies <= Limits.copies else { throw ClassProblem("too many files are damaged") }
       let text = writer.read(copy.name, in: folder.folder(ofSeat: seat))
       try folder.make(copy, of: text, forSeat: seat)
+      guard copy.revision == nil else { return }
+      let notice = "seat \(seat)'s \(copy.name) could not be opened whole; a copy is kept"
+      damage = (notice, Seat.now() + 60_000_000)
     } catch {
       desk.isReadOnly = true
       desk.page?.send(.notice(text: "Your work is no longer saved: \(error)."))
@@ -254,7 +259,8 @@ final class Room {
     return Roster(
       rows: rows.sorted { $0.rank.lexicographicallyPrecedes($1.rank) }, stage: stage,
       counts: counts,
-      isRevealed: isRevealed, isLocked: register.isLocked, problem: writer.problem, picture: picture
+      isRevealed: isRevealed, isLocked: register.isLocked,
+      problem: writer.problem ?? damage.flatMap { now < $0.until ? $0.text : nil }, picture: picture
     )
   }
 

@@ -16,6 +16,7 @@ public struct PlainDesk {
   public init(_ teacher: Teacher, _ state: AppState) {
     (self.teacher, narrator, known) = (teacher, Narrator(state), teacher.roster)
     output = Self.invitation(teacher.server) + ["Type help for the commands."]
+    output += teacher.openingProblem?.split(separator: "\n").map(String.init) ?? []
   }
 
   private static func invitation(_ server: ClassServer) -> [String] {

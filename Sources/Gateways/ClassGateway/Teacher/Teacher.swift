@@ -38,6 +38,8 @@ public final class Teacher {
   private var shape: [Int] = []
   /// Why the teacher's files must stay as they are.
   private var unsaved: String?
+  /// What could not be opened of the teacher's own work.
+  private(set) var openingProblem: String?
   private var stage: Stage = Stage()
   /// The scene that a new lesson starts the class at.
   private var opening: Assignment?
@@ -67,9 +69,8 @@ public final class Teacher {
     let (session, problem) = work.resume()
     var state = AppState(options, session: session)
     state.enterClass()
-    if let problem = folder.problem(ofSeat: ClassFolder.teacher) ?? problem {
-      state.announce(problem, isProblem: true)
-    }
+    openingProblem = folder.problem(ofSeat: ClassFolder.teacher) ?? problem
+    if let openingProblem { state.announce(openingProblem, isProblem: true) }
     if let opening, state.change(&work, { try $0.take(opening, in: &$1) }) {
       do { try assign(opening) } catch { state.announce("\(error)", isProblem: true) }
     }

@@ -15,7 +15,8 @@ extension ClassFolder {
       _ name: String, _ parse: ([UInt8], String) throws(ManifestProblem) -> [Value]
     ) throws(ManifestProblem) -> [Value] {
       let path = Paths.join(folder.path, name)
-      return FileStatus(path) == nil ? [] : try parse(ManifestReader.bytes(path: path), path)
+      return FileStatus(path)?.size ?? 0 == 0
+        ? [] : try parse(ManifestReader.bytes(path: path), path)
     }
 
     package func results() throws(ManifestProblem) -> [DrillResult] {

@@ -153,9 +153,10 @@ package struct Coursework: Sendable {
       _ = try player.open(index)
       return player
     }
+    // The answers alone say what is solved, as they do for `orrery grade`.
+    let blank = AnswerSheet(lesson)
     return try LessonPlayer(
-      lesson, scene: index, answers: sheets.first(where: AnswerSheet(lesson).isSameLesson),
-      progress: session.lessonProgress[lesson])
+      lesson, scene: index, answers: sheets.first(where: blank.isSameLesson) ?? blank)
   }
 
   /// Notes the session's state, and returns the files that hold it.

@@ -78,8 +78,8 @@ public struct DrillSaver {
     let new = [
       player.index, player.results.count, player.hintsShown, session.timeline.inputs.count,
     ]
-    // Saving takes at most a tenth of the time.
-    let wait = new == shape ? Self.interval : cost * 10
+    // A slow save takes at most a tenth of the time.
+    let wait = new == shape ? Self.interval : cost < 0.2 ? 0 : cost * 10
     guard isFinal || abs(now - savedAt) >= wait else { return nil }
     if !session.isOnCall, !player.isExam || !player.hasNext {
       place.take()?.folder.remove()

@@ -103,7 +103,7 @@ public struct SavedRun: Sendable {
   static func prune(in state: PrivateFolder) {
     let oldest = Date().timeIntervalSince1970 - retention.days * 86_400
     for run in all(in: state).dropFirst(retention.count)
-    where run.savedAt < oldest && run.givenName == nil {
+    where run.savedAt < oldest && !run.root.has(nameFile) {
       (try? run.locked())?.root.remove()
     }
   }

@@ -178,7 +178,7 @@ public struct DashboardLoop {
       from: terminal, within: opensEditor ? 0 : keyTimeout(at: clock(), isStale: isStale))
     guard handle(keys) else {
       state.run([.closeShell])
-      state.session.concludeTask()
+      state.session.concludeTask(isHandedIn: true)
       updateOutputFiles(nil, now: clock())
       return false
     }
