@@ -45,6 +45,7 @@ package struct NodeState: Sendable {
     switch event {
     case .login(let login):
       shells = shells ?? PodMachine(loginsOn: name, ip: ip, disks: disks, at: time)
+      if !login.sharedPaths.isEmpty { disks[node: name].forgetRequests() }
       for file in login.files.entries {
         disks[node: name].write(file.value, to: NodeFiles.resolve(file.key), at: time.wall)
       }

@@ -1,4 +1,5 @@
 import Branching
+import FileAccess
 import Foundation
 import Scenarios
 import Testing
@@ -20,6 +21,29 @@ struct OwnFileTests {
     let text = bench.run(line)
     #expect(bench["x"] == "new\n" && bench["source"] == "new\n", "\(text)")
     #expect(text.contains("wrote 4 bytes to \(bench.path("x"))"))
+  }
+
+  @Test(arguments: [
+    "sed s/old/new/ x | tee x", "rm x; echo new >> x", "rm x && echo new > x",
+    "chmod +x x; sed -i s/old/new/ x",
+  ])
+  func aFileThatWasNotReadYetBehavesLikeAnyOther(line: String) throws {
+    var bench = try Workbench(["x": "old\n"])
+    let text = bench.run(line)
+    #expect(bench["x"] == "new\n", "\(text)")
+  }
+
+  @Test func bytesAndModesSurviveACopy() throws {
+    var bench = try Workbench(["theirs": "x"])
+    try bench.write(Array(0...255), to: "secret")
+    chmod(bench.path("secret"), 0o600)
+    bench.run(
+      "kubectl run box --image=busybox -- sleep 999; kubectl wait --for=condition=Ready pod/box")
+    bench.run("kubectl cp secret box:/tmp/s; kubectl cp box:/tmp/s back; cp secret copy")
+    #expect(bench.bytes("back") == Array(0...255) && FileStatus(bench.path("copy"))?.mode == 0o600)
+    #expect(bench.run("chmod 700 copy theirs").contains("workstation only: the mode of"))
+    #expect(FileStatus(bench.path("copy"))?.mode == 0o700)
+    #expect(FileStatus(bench.path("theirs"))?.mode != 0o700)
   }
 
   @Test func theFirstChangeKeepsACopy() throws {

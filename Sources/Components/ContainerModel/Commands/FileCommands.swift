@@ -163,6 +163,7 @@ extension Shell {
     while let next = pending.popLast() {
       container.steps += 1
       files.changeAttributes(of: next, edit)
+      if program == "chmod", process.isOnNode { files.layer.shared.note(.mode, of: next) }
       if arguments.has("R") {
         pending += files.children(of: next).map { FileSystem.resolve($0, in: next) }
       }

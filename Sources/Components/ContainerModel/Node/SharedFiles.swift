@@ -16,6 +16,10 @@ struct SharedFiles: Sendable {
   /// Set for the length of one step of the user's command.
   var watch: FileWatch?
 
+  mutating func note(_ kind: WriteKind, of path: String) {
+    if watch != nil, writes[path] ?? .mode == .mode { writes[path] = kind }
+  }
+
   func need(_ need: FileRequest.Need, of path: String) {
     guard let watch, watch.isOpen, watch.paths.contains(where: path.isWithin) else { return }
     let twin = twins[path]
@@ -23,7 +27,7 @@ struct SharedFiles: Sendable {
       switch need {
       case .status: twin == nil
       case .names: twin == nil || twin?.kind == .folder
-      case .contents: twin?.kind == .file && writes[path] == nil
+      case .contents: twin?.kind == .file && writes[path] ?? .mode == .mode
       case .digest: twin.map { $0.kind == .file && $0.digest == nil } ?? true
       }
     let request = FileRequest(path: path, need: need)
@@ -96,6 +100,9 @@ extension NodeFiles {
     tree.shared.requests += lacking.filter { !known.contains($0) }
   }
 
+  /// Commands that still lack something ask again.
+  package mutating func forgetRequests() { tree.shared.requests = [] }
+
   package mutating func receive(_ delivery: FileDelivery, at time: Timestamp) {
     for update in delivery.updates {
       let (path, before) = (Self.resolve(update.path), tree.count)
@@ -113,7 +120,7 @@ extension NodeFiles {
       tree.shared.twins[path] = twin
       tree.shared.count = max(0, tree.shared.count + tree.count - before)
     }
-    tree.shared.requests = []
+    forgetRequests()
     if delivery.settlesWrites { tree.shared.writes = PersistentMap() }
     tree.shared.home = delivery.home ?? tree.shared.home
   }

@@ -49,6 +49,8 @@ public struct FileRequest: Sendable, Hashable {
 public enum WriteKind: Sendable {
   /// With `>|`, or with a `>` that had nothing of the user's to destroy.
   case replaced
+  /// Only with `chmod`.
+  case mode
   case other
 }
 

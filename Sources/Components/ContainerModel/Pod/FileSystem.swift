@@ -62,7 +62,7 @@ struct FileTree: Sendable {
       if entries[changed] ?? .missing != .missing { count -= 1 }
       entries[changed] = entry
       if entry == .missing { attributes[changed] = nil } else { count += 1 }
-      if shared.watch != nil, shared.writes[changed] == nil { shared.writes[changed] = .other }
+      shared.note(.other, of: changed)
     }
     guard entries.count > count + Limits.files else { return }
     for (deleted, entry) in entries

@@ -60,7 +60,13 @@ struct Shell {
   /// Takes a step, unless it has to wait. It also waits for the user's files that it lacks.
   private mutating func attempt(_ frame: Frame) -> Bool {
     guard !process.sharedPaths.isEmpty else { return step(frame) }
-    let (before, node) = (self, container.setup.podSpec.nodeName)
+    let node = container.setup.podSpec.nodeName
+    // No process overtakes one that waits, or `sort a | tee a` would depend on what was read before.
+    let awaited = volumes[node: node].requests.map(\.path)
+    guard !awaited.contains(where: { process.sharedPaths.contains(where: $0.isWithin) }) else {
+      return false
+    }
+    let before = self
     volumes[node: node].beginStep(sharing: process.sharedPaths)
     let hasProgressed = step(frame)
     let lacking = volumes[node: node].endStep()

@@ -8,11 +8,15 @@ import Platform
 
 // Saves what the user's commands have changed. It writes only over what was read, and deletes nothing.
 extension FileExchange {
+  private static let noFolders: String = "folders are created only in the home folder"
+
   /// - Parameter hasFailed: a command that has failed must not empty a file.
   mutating func save(hasFailed: Bool) {
     delivery.settlesWrites = true
     for (path, kind) in files.writes {
-      if files.isDirectory(path) {
+      if kind == .mode {
+        saveMode(path)
+      } else if files.isDirectory(path) {
         saveFolder(path)
       } else if files.exists(path) {
         saveFile(path, kind, hasFailed: hasFailed)
@@ -27,7 +31,7 @@ extension FileExchange {
   /// For writes that came with a recording, and that this user never asked for.
   mutating func leaveUnsaved() {
     delivery.settlesWrites = true
-    for path in files.writes.keys where files[path] != nil { noteKept(path) }
+    for (path, kind) in files.writes where kind != .mode && files[path] != nil { noteKept(path) }
   }
 
   private mutating func noteKept(_ path: String, because reason: String? = nil) {
@@ -36,9 +40,26 @@ extension FileExchange {
     notes.append(FileNote(text: text, isError: reason != nil))
   }
 
+  /// Only a file that Orrery has created changes its mode.
+  private mutating func saveMode(_ path: String) {
+    guard let real = user.realPath(of: path), let old = FileStatus(real)?.mode,
+      old != mode_t(files.mode(of: path))
+    else { return }
+    guard files.twins[path]?.owner == .orrery, user.isAtHome(real), setMode(of: path, at: real)
+    else {
+      return notes.append(FileNote(text: "kept on the workstation only: the mode of \(name(path))"))
+    }
+    notes.append(FileNote(text: "set the mode of \(real)"))
+  }
+
+  /// Never lets others write.
+  private func setMode(of path: String, at real: String) -> Bool {
+    chmod(real, mode_t(files.mode(of: path)) & 0o755) == 0
+  }
+
   private mutating func saveFolder(_ path: String) {
     guard let real = user.realPath(of: path), status(of: path).kind != .folder else { return }
-    guard user.isAtHome(real) else { return noteKept(path) }
+    guard user.isAtHome(real) else { return noteKept(path, because: Self.noFolders) }
     do throws(FileProblem) { try OutputFile.createFolder(real) } catch {
       return noteKept(path, because: error.goReason)
     }
@@ -64,11 +85,14 @@ extension FileExchange {
         copy = try prepareToReplace(path, at: real, kind)
       } else if user.isAtHome(real) {
         try OutputFile.createFolder(Paths.folder(of: real))
+      } else if FileStatus(Paths.folder(of: real)) == nil {
+        throw FileProblem(real, Self.noFolders)
       }
       try OutputFile(real, as: .text, force: exists).write(bytes)
     } catch {
       return exists ? refuse(path, error) : noteKept(path, because: error.goReason)
     }
+    if !exists, files.mode(of: path) != 0o644 { _ = setMode(of: path, at: real) }
     let isOwn = !exists || kind == .replaced || files.twins[path]?.owner == .orrery
     twin.owner = isOwn ? .orrery : .backedUp
     update(path, twin, .unchanged)

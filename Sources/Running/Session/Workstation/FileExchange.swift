@@ -170,7 +170,9 @@ struct FileExchange: Sendable {
       var twin = Twin(.file, size: Int64(bytes.count))
       twin.digest = Self.digest(bytes)
       if twin.digest == known.digest { twin.owner = known.owner }
-      update(path, twin, withText ? .text(String(lossless: bytes)) : .twin)
+      // The command may have removed the file, and be about to write a new one.
+      let isTouched = files.writes[path] ?? .mode != .mode
+      update(path, twin, withText ? .text(String(lossless: bytes)) : isTouched ? .unchanged : .twin)
     } catch {
       update(path, Twin(.unreadable, size: known.size), .unchanged)
       notes.append(FileNote(text: "not read: \(error)", isError: true))
