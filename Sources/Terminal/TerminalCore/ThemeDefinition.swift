@@ -67,9 +67,4 @@ public struct ThemeDefinition: Sendable {
     alphabet = .unicode
     glyphs = []
   }
-
-  /// Fits the theme to a terminal: every role gets its style, once.
-  public func resolved(for depth: ColorDepth, ascii: Bool = false) -> Theme {
-    Theme(self, depth: depth, ascii: ascii)
-  }
 }

@@ -1,17 +1,19 @@
+import TerminalCore
+
 /// Checks a theme for readability problems.
-public enum ThemeCheck {
+enum ThemeCheck {
   /// One readability problem.
-  public struct Finding: Hashable, Sendable, CustomStringConvertible {
-    public var role: Role
-    public var message: String
-    public var description: String { "\(role.name): \(message)" }
+  struct Finding: Hashable, Sendable, CustomStringConvertible {
+    var role: Role
+    var message: String
+    var description: String { "\(role.name): \(message)" }
   }
 
   /// Roles that may have lower contrast, because they mark inactive or redundant text.
   static let faint: Set<Role> = [.dim, .ghost, .tab]
 
   /// All contrast, low-colour and colour vision problems in the theme.
-  public static func findings(_ definition: ThemeDefinition) -> [Finding] {
+  static func findings(_ definition: ThemeDefinition) -> [Finding] {
     contrast(definition) + fewColors(definition) + vision(definition)
   }
 
@@ -75,5 +77,11 @@ public enum ThemeCheck {
       }
     }
     return findings
+  }
+}
+
+extension ThemeDefinition {
+  func resolved(for depth: ColorDepth, ascii: Bool = false) -> Theme {
+    Theme(self, depth: depth, ascii: ascii)
   }
 }

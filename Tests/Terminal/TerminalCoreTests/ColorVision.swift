@@ -1,5 +1,5 @@
 /// Kinds of colour vision, used to check that important colours are distinguishable for everyone.
-public enum ColorVision: CaseIterable, Sendable {
+enum ColorVision: CaseIterable, Sendable {
   case full
   /// No green cones: the most common kind of colour blindness.
   case deuteranopia
@@ -20,7 +20,7 @@ public enum ColorVision: CaseIterable, Sendable {
   }
 
   /// How a 24-bit colour appears with this kind of vision.
-  public func seen(_ rgb: UInt32) -> UInt32 {
+  func seen(_ rgb: UInt32) -> UInt32 {
     let linear = [16, 8, 0].map { shift in
       let part = Int(rgb >> UInt32(shift) & 255)
       // Approximate sRGB's curve with a gamma of 2.
@@ -46,7 +46,7 @@ public enum ColorVision: CaseIterable, Sendable {
 
   /// The perceived distance between two colours: 0 if they look the same, about 765 for black and
   /// white.
-  public func distance(_ a: UInt32, _ b: UInt32) -> Int {
+  func distance(_ a: UInt32, _ b: UInt32) -> Int {
     let (x, y) = (seen(a), seen(b))
     func part(_ shift: UInt32) -> Int { Int(x >> shift & 255) - Int(y >> shift & 255) }
     let (r, g, b) = (part(16), part(8), part(0))
