@@ -5,8 +5,8 @@ public struct Gauge: Sendable {
   public var label: String
   public var value: Int
   public var total: Int
-  /// The value's text. If nil, a percentage is shown.
-  public var text: String?
+  /// The value's text.
+  public var text: String
   /// Columns kept for the label, so that gauges under each other line up.
   public var labelWidth: Int
   /// The columns reserved for the value's text.
@@ -15,7 +15,7 @@ public struct Gauge: Sendable {
   public var style: Style?
 
   public init(
-    _ label: String, value: Int, of total: Int, text: String? = nil, labelWidth: Int = 0,
+    _ label: String, value: Int, of total: Int, text: String, labelWidth: Int = 0,
     textWidth: Int = 4, style: Style? = nil
   ) {
     self.label = label
@@ -30,8 +30,7 @@ public struct Gauge: Sendable {
   /// Draws the gauge in one row. If space is short, the bar is dropped first, then the label.
   public func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) {
     guard !rect.isEmpty else { return }
-    let figure = text ?? Self.percentage(value, of: total)
-    let figureWidth = max(TextWidth.of(figure), textWidth)
+    let figureWidth = max(TextWidth.of(text), textWidth)
     var rest = rect.cut(top: 1).top
     let labelColumns = label.isEmpty ? 0 : max(TextWidth.of(label), labelWidth) + 1
     if labelColumns + figureWidth <= rest.width {
@@ -40,18 +39,12 @@ public struct Gauge: Sendable {
     }
     let (bar, end) = rest.cut(right: figureWidth)
     buffer.line(
-      figure, in: end, style: theme[.text], align: .right, ellipsis: theme.glyphs.ellipsis)
+      text, in: end, style: theme[.text], align: .right, ellipsis: theme.glyphs.ellipsis)
     let track = bar.cut(right: 1).rest
     guard track.width >= 3 else { return }
     buffer.bar(
       track, value: value, of: total, glyphs: theme.glyphs,
       style: style ?? theme.heat(value, of: total), trackStyle: theme[.barTrack],
       thin: true)
-  }
-
-  static func percentage(_ value: Int, of total: Int) -> String {
-    guard total > 0 else { return "-" }
-    let scaled = value.multipliedReportingOverflow(by: 100)
-    return "\(scaled.overflow ? value / max(total / 100, 1) : scaled.partialValue / total)%"
   }
 }

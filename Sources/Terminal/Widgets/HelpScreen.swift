@@ -87,7 +87,7 @@ public struct HelpScreen: Sendable {
   @discardableResult
   public func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) -> Int {
     let lines = lines(width: rect.width - 1, theme: theme)
-    return TextPane(lines: lines, offset: offset, wraps: false)
+    return TextPane(lines: lines, offset: offset)
       .render(into: &buffer, in: rect, theme: theme)
   }
 }

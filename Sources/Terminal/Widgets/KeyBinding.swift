@@ -1,9 +1,7 @@
 import TerminalCore
 
-/// A command and its keys, as listed in the hints and the help.
+/// A command and its keys, as listed in the help.
 public struct KeyBinding: Hashable, Sendable {
-  /// Its name in key maps and scripts.
-  public var id: String
   /// What it does, in two or three words.
   public var title: String
   /// The heading under which help lists it.
@@ -11,20 +9,15 @@ public struct KeyBinding: Hashable, Sendable {
   public var keys: [Key]
   /// Shown instead of keys in help entries that explain a symbol or an abbreviation.
   public var sign: String?
-  /// Low priorities are dropped first from a narrow hint line. Below 1, no hint is shown.
-  public var priority: Int
   /// Why it cannot be used now; nil when it can.
   public var disabledReason: String?
 
   public init(
-    _ id: String, _ title: String, group: String, keys: [Key], priority: Int = 1,
-    disabledReason: String? = nil, sign: String? = nil
+    _ title: String, group: String, keys: [Key], disabledReason: String? = nil, sign: String? = nil
   ) {
-    self.id = id
     self.title = title
     self.group = group
     self.keys = keys
-    self.priority = priority
     self.disabledReason = disabledReason
     self.sign = sign
   }

@@ -18,22 +18,19 @@ public struct StatusLine: Sendable {
 
   public var left: [Segment]
   public var right: [Segment]
-  /// The style of the whole line.
-  public var role: Role
 
-  public init(left: [Segment], right: [Segment] = [], role: Role = .text) {
+  public init(left: [Segment], right: [Segment] = []) {
     self.left = left
     self.right = right
-    self.role = role
   }
 
   public func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) {
     guard rect.width > 2, rect.height > 0 else { return }
     let line = rect.cut(top: 1).top
-    if theme[role].background != .inherit { buffer.fill(line, theme[role].over(theme.base)) }
+    let base = theme[.text]
+    if base.background != .inherit { buffer.fill(line, base.over(theme.base)) }
     let area = line.inset(horizontal: 1)
     let (leftKept, rightKept) = fitting(area.width)
-    let base = theme[role]
     let separator = Span("  ")
     buffer.spans(Self.joined(leftKept, separator), in: area, base: base)
     let tail = Self.joined(rightKept, separator)

@@ -58,9 +58,8 @@ public struct Table: Sendable {
     self.focused = focused
   }
 
-  /// Where a table was drawn; turns mouse positions into rows and columns.
+  /// Where a table was drawn; turns mouse positions into rows.
   public struct Geometry: Hashable, Sendable {
-    public var header = Rect.zero
     public var body = Rect.zero
     /// The first visible row.
     public var offset = 0
@@ -83,11 +82,6 @@ public struct Table: Sendable {
       let row = offset + point.y - body.y
       return row < rowCount ? row : nil
     }
-
-    public func headerColumn(at point: Point) -> Int? {
-      guard header.contains(point) else { return nil }
-      return columns.first { point.x >= $0.x && point.x < $0.x + $0.width }?.index
-    }
   }
 
   /// Draws the header and the visible rows. The cursor is clamped first, so a stale one is fine.
@@ -100,7 +94,6 @@ public struct Table: Sendable {
     guard !rect.isEmpty else { return geometry }
     let (header, body) = rect.cut(top: 1)
     let fitted = cursor.fitted(count: rowCount, visible: body.height)
-    geometry.header = header
     geometry.body = body
     geometry.offset = fitted.offset
     geometry.rowCount = rowCount

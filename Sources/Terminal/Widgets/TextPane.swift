@@ -1,34 +1,31 @@
 import TerminalCore
 
-/// Styled lines to read and scroll through, wrapped to the width.
+/// Styled lines to read and scroll through.
 public struct TextPane: Sendable {
   public var lines: [[Span]]
-  /// The first visible line, counted after wrapping.
+  /// The first visible line.
   public var offset: Int
-  public var wraps: Bool
 
-  public init(lines: [[Span]], offset: Int = 0, wraps: Bool = true) {
+  public init(lines: [[Span]], offset: Int = 0) {
     self.lines = lines
     self.offset = offset
-    self.wraps = wraps
   }
 
-  /// Draws it. Returns the number of wrapped lines, from which the caller limits its offset.
+  /// Draws it. Returns the number of lines, from which the caller limits its offset.
   @discardableResult
   public func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) -> Int {
     guard !rect.isEmpty else { return lines.count }
     let bar = rect.width > 8 ? 1 : 0
     let area = rect.cut(right: bar).rest
-    let shown = wraps ? lines.flatMap { Self.wrapped($0, columns: area.width) } : lines
-    let first = min(max(offset, 0), max(shown.count - rect.height, 0))
-    for row in 0..<min(rect.height, max(shown.count - first, 0)) {
-      buffer.spans(shown[first + row], in: area, row: row, base: theme[.text])
+    let first = min(max(offset, 0), max(lines.count - rect.height, 0))
+    for row in 0..<min(rect.height, max(lines.count - first, 0)) {
+      buffer.spans(lines[first + row], in: area, row: row, base: theme[.text])
     }
     if bar == 1 {
-      ScrollBar(offset: first, visible: rect.height, total: shown.count)
+      ScrollBar(offset: first, visible: rect.height, total: lines.count)
         .render(into: &buffer, in: rect.cut(right: 1).right, theme: theme)
     }
-    return shown.count
+    return lines.count
   }
 
   /// Wraps one styled line at spaces. Continuation lines keep the first line's indentation.

@@ -21,41 +21,23 @@ public struct Timeline: Sendable {
   public var end: Int
   /// The current position.
   public var position: Int
-  /// The latest recorded time, which is after `position` following a rewind.
-  public var newest: Int
   /// Event counts for any number of equal intervals between `start` and `end`.
   public var density: [Int]
   public var marks: [Mark]
-  public var leading: String
-  public var trailing: String
 
-  public init(
-    start: Int, end: Int, position: Int, newest: Int, density: [Int] = [], marks: [Mark] = [],
-    leading: String = "", trailing: String = ""
-  ) {
+  public init(start: Int, end: Int, position: Int, density: [Int], marks: [Mark]) {
     self.start = start
     self.end = end
     self.position = position
-    self.newest = newest
     self.density = density
     self.marks = marks
-    self.leading = leading
-    self.trailing = trailing
   }
 
   /// Draws the density in the bottom row. Marks go in the row above, or over the density if there
-  /// is only one row. Returns the strip's area, for `time(at:in:)`.
-  @discardableResult
-  public func render(into buffer: inout CellBuffer, in rect: Rect, theme: Theme) -> Rect {
-    guard !rect.isEmpty else { return .zero }
-    let track = trackArea(in: rect)
+  /// is only one row.
+  public func render(into buffer: inout CellBuffer, in track: Rect, theme: Theme) {
+    guard !track.isEmpty else { return }
     let row = track.bottom - 1
-    if track != rect {
-      let line = rect.cut(bottom: 1).bottom
-      buffer.line(leading, in: line, style: theme[.text])
-      buffer.line(trailing, in: line, style: theme[.dim], align: .right)
-    }
-    guard track.width > 0 else { return track }
     let most = max(density.max() ?? 0, 1)
     let steps = theme.glyphs.sparks.count - 1
     let present = column(of: position, width: track.width)
@@ -77,14 +59,6 @@ public struct Timeline: Sendable {
         theme.glyphs.selected, x: track.x + present, y: row, style: theme[.borderFocused],
         clip: track)
     }
-    return track
-  }
-
-  private func trackArea(in rect: Rect) -> Rect {
-    let left = leading.isEmpty ? 0 : TextWidth.of(leading) + 1
-    let right = trailing.isEmpty ? 0 : TextWidth.of(trailing) + 1
-    guard left + right + 10 <= rect.width else { return rect }
-    return rect.cut(left: left).rest.cut(right: right).rest
   }
 
   /// The largest count among the intervals that fall into a column.
@@ -101,15 +75,5 @@ public struct Timeline: Sendable {
     return scaled.overflow
       ? min(inside / max((end - start) / (width - 1), 1), width - 1)
       : scaled.partialValue / (end - start)
-  }
-
-  /// The time at a point on the drawn strip.
-  public func time(at point: Point, in track: Rect) -> Int {
-    guard track.width > 1 else { return start }
-    let column = min(max(point.x - track.x, 0), track.width - 1)
-    let span = (end - start).multipliedReportingOverflow(by: column)
-    return span.overflow
-      ? start + (end - start) / (track.width - 1) * column
-      : start + span.partialValue / (track.width - 1)
   }
 }

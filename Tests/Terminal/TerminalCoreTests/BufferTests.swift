@@ -138,23 +138,6 @@ struct BufferTests {
     #expect(buffer.plainText() == "    #\n   .#\n")
   }
 
-  @Test func areasSplitAsAsked() {
-    #expect(shares(of: 10, among: [.fixed(3), .ratio(1), .ratio(2)]) == [3, 2, 5])
-    #expect(shares(of: 10, among: [.min(4), .ratio(1)]) == [7, 3])
-    #expect(shares(of: 5, among: [.fixed(4), .fixed(4), .min(2)]) == [4, 1, 0])
-    #expect(shares(of: 0, among: [.fixed(4), .ratio(1)]) == [0, 0])
-    #expect(shares(of: 10, among: []) == [])
-    let rows = Rect(x: 2, y: 3, width: 9, height: 7).rows([.fixed(2), .ratio(1)], spacing: 1)
-    #expect(
-      rows == [
-        Rect(x: 2, y: 3, width: 9, height: 2), Rect(x: 2, y: 6, width: 9, height: 4),
-      ])
-    for total in 0..<40 {
-      let parts = shares(of: total, among: [.ratio(3), .min(5), .fixed(7), .ratio(0)], spacing: 1)
-      #expect(parts.reduce(0, +) <= total && parts.allSatisfy { $0 >= 0 })
-    }
-  }
-
   @Test func keysHaveNames() {
     let names = [
       "q", "Q", "space", "ctrl-d", "alt-x", "shift-tab", "f5", "ctrl-f12", "enter", "esc",

@@ -82,7 +82,7 @@ struct WidgetTests {
       offset = geometry.offset
       #expect(geometry.row(at: Point(x: 3, y: 1)) == 97)
       #expect(geometry.row(at: Point(x: 3, y: 0)) == nil)
-      #expect(geometry.headerColumn(at: Point(x: 2, y: 0)) == 0)
+      #expect(geometry.columns.map(\.x) == [1])
     }
     #expect(offset == 97)
     #expect(text == " N\n 97\n 98\n▌99        ▐\n")
@@ -118,7 +118,7 @@ struct WidgetTests {
 
   @Test func gaugesLineUp() {
     let text = Self.drawn(24, 2) { buffer, rect, theme in
-      Gauge("cpu", value: 3, of: 4, labelWidth: 6)
+      Gauge("cpu", value: 3, of: 4, text: "75%", labelWidth: 6)
         .render(into: &buffer, in: rect.row(0), theme: theme)
       Gauge("memory", value: 1, of: 4, text: "1Gi").render(
         into: &buffer, in: rect.row(1), theme: theme)
@@ -128,14 +128,10 @@ struct WidgetTests {
 
   @Test func theTimelineShowsMarksAndPosition() {
     let timeline = Timeline(
-      start: 0, end: 100, position: 50, newest: 100, density: [0, 4, 8, 8, 0],
-      marks: [.init(at: 0, "!"), .init(at: 100, "?")], leading: "0s", trailing: "live")
-    var track = Rect.zero
-    let text = Self.drawn(30, 2) { track = timeline.render(into: &$0, in: $1, theme: $2) }
-    #expect(text == "   !                    ?\n0s ─────▄▄▄▄█▌███████──── live\n")
-    #expect(timeline.time(at: Point(x: track.x, y: 1), in: track) == 0)
-    #expect(timeline.time(at: Point(x: track.right - 1, y: 1), in: track) == 100)
-    #expect(timeline.time(at: Point(x: 999, y: 1), in: track) == 100)
+      start: 0, end: 100, position: 50, density: [0, 4, 8, 8, 0],
+      marks: [.init(at: 0, "!"), .init(at: 100, "?")])
+    let text = Self.drawn(22, 2) { timeline.render(into: &$0, in: $1, theme: $2) }
+    #expect(text == "!                    ?\n─────▄▄▄▄█▌███████────\n")
   }
 
   @Test func aLongWordBreaksBetweenItsParts() {
@@ -157,8 +153,8 @@ struct WidgetTests {
 
   @Test func helpIsMadeOfTheKeyTable() {
     let bindings = [
-      KeyBinding("quit", "Quit", group: "General", keys: [.char("q"), .ctrl("c")]),
-      KeyBinding("kill", "Kill", group: "Faults", keys: [.char("x")], disabledReason: "no node"),
+      KeyBinding("Quit", group: "General", keys: [.char("q"), .ctrl("c")]),
+      KeyBinding("Kill", group: "Faults", keys: [.char("x")], disabledReason: "no node"),
     ]
     let text = Self.drawn(60, 8) { HelpScreen(bindings).render(into: &$0, in: $1, theme: $2) }
     #expect(text.contains("q/^C  Quit") && text.contains("x  Kill (no node)"))
@@ -168,20 +164,10 @@ struct WidgetTests {
     #expect(!filtered.contains("Quit") && filtered.contains("Kill"))
   }
 
-  @Test func logStripsShowWhoLags() {
-    let text = Self.drawn(10, 2, theme: Self.ascii) { buffer, rect, theme in
-      LogStrip(firstIndex: 3, terms: [1, 1, 2, 2, 2], commit: 6, applied: 5)
-        .render(into: &buffer, in: rect.row(0), theme: theme, range: 1..<99)
-      LogStrip(firstIndex: 1, terms: [1, 1], commit: 2, applied: 0)
-        .render(into: &buffer, in: rect.row(1), theme: theme, range: 1..<99)
-    }
-    #expect(text == "::###=-\n==\n")
-  }
-
   /// Every widget, in every small size and some large ones, in Unicode and ASCII.
   @Test func noSizeMakesAWidgetTrap() {
     let bindings = (0..<9).map {
-      KeyBinding("c\($0)", "Command \($0)", group: "Group \($0 % 3)", keys: [.function($0 + 1)])
+      KeyBinding("Command \($0)", group: "Group \($0 % 3)", keys: [.function($0 + 1)])
     }
     var input = TextInput("some long text that scrolls 漢字")
     _ = input.handle(.left)
@@ -193,7 +179,7 @@ struct WidgetTests {
           Self.nodes(&buffer, rect, theme)
           Popup("Details", width: 30, height: 9, footer: [Span("esc")], danger: true)
             .render(into: &buffer, in: rect, theme: theme)
-          HintLine(bindings, glyphs: theme.glyphs, trailing: [Span("end")])
+          HintLine(bindings.map { .init($0.keyLabel(theme.glyphs), $0.title) })
             .render(into: &buffer, in: rect, theme: theme)
           StatusLine(
             left: [.init([Span("left")]), .init([Span("more")], priority: 2)],
@@ -206,13 +192,11 @@ struct WidgetTests {
           HelpScreen(bindings).render(into: &buffer, in: rect, theme: theme)
           TextPane(lines: [[Span("漢字 and words that wrap")], []], offset: 1)
             .render(into: &buffer, in: rect, theme: theme)
-          Gauge("cpu", value: 3, of: 4).render(into: &buffer, in: rect, theme: theme)
+          Gauge("cpu", value: 3, of: 4, text: "75%").render(into: &buffer, in: rect, theme: theme)
           Timeline(
-            start: 5, end: 5, position: 5, newest: 5, density: [1], marks: [.init(at: 5, "x")]
+            start: 5, end: 5, position: 5, density: [1], marks: [.init(at: 5, "x")]
           )
           .render(into: &buffer, in: rect, theme: theme)
-          LogStrip(firstIndex: 5, terms: [1, 2], commit: 5, applied: 5)
-            .render(into: &buffer, in: rect, theme: theme, range: 0..<20)
           HeatMap(count: 40, selected: 3)
             .render(into: &buffer, in: rect, theme: theme) { .heat($0, of: 40) }
         }

@@ -106,7 +106,7 @@ struct TimelineStrip {
         end += 1
       }
       let index = hosts.firstIndex(of: leader) ?? -1
-      let style = canvas.theme[leader.isEmpty ? .error : LogStrip.role(ofTerm: index)]
+      let style = canvas.theme[leader.isEmpty ? .error : Role.term(index)]
       for column in x..<end {
         canvas.frame.buffer.put(
           leader.isEmpty ? (isAscii ? "x" : "╳") : (isAscii ? "=" : "━"), x: rect.x + column,
@@ -179,7 +179,7 @@ struct TimelineStrip {
     }
     Timeline(
       start: 0, end: Int(end), position: Int(state.timeline.now.second),
-      newest: Int(end), density: columns.map { Int($0.writes) }, marks: marks
+      density: columns.map { Int($0.writes) }, marks: marks
     ).render(into: &canvas.frame.buffer, in: rect, theme: canvas.theme)
   }
 }

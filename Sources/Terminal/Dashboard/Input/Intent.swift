@@ -1,6 +1,5 @@
 import Basics
 import Branching
-import Engine
 import TerminalCore
 
 /// A user action, independent of the key or click that triggered it.

@@ -67,7 +67,7 @@ public struct KeyTable: Sendable {
     let shown = entries.filter { $0.id != "yes" && !$0.keys.isEmpty }
     func binding(_ entry: KeyMap.Entry) -> KeyBinding {
       KeyBinding(
-        entry.id, entry.title, group: entry.group, keys: entry.keys, priority: entry.priority,
+        entry.title, group: entry.group, keys: entry.keys,
         disabledReason: entry.contexts.contains(context) ? nil : "not in a popup")
     }
     let here = shown.filter { $0.contexts.contains(context) }.map(binding)
@@ -78,7 +78,7 @@ public struct KeyTable: Sendable {
       (glyphs.leader, "leader"), (glyphs.follower, "follower"), (glyphs.candidate, "candidate"),
     ]
     let explained = signs.map { sign, title in
-      KeyBinding("sign-" + title, title, group: "Symbols", keys: [], sign: sign)
+      KeyBinding(title, group: "Symbols", keys: [], sign: sign)
     }
     return here + elsewhere.map(binding) + TileLegend.bindings(glyphs) + explained
       + TraceLegend.bindings(glyphs)

@@ -70,6 +70,6 @@ struct EtcdLogs {
       index <= view.applied
       ? (isAscii ? "#" : "█")
       : index <= view.committed ? (isAscii ? "=" : "▓") : (isAscii ? "-" : "▒")
-    return Span("\(glyph)\(entry.term)", theme[LogStrip.role(ofTerm: Int(entry.term))])
+    return Span("\(glyph)\(entry.term)", theme[Role.term(Int(entry.term))])
   }
 }

@@ -64,7 +64,7 @@ struct RaftView {
     for (column, index) in indices.enumerated() {
       guard let entry = member.log[index] else { continue }
       let place = rect.cut(left: column * step).rest.cut(left: step - 1).left
-      let role = member.view == nil ? .dim : LogStrip.role(ofTerm: Int(entry.term))
+      let role = member.view == nil ? .dim : Role.term(Int(entry.term))
       let term = "\(entry.term)"
       let inside = padded(
         String(repeating: " ", count: max(step - 3 - term.count, 0) / 2) + term, step - 3)

@@ -62,7 +62,7 @@ enum TileLegend {
       ("requests", "% of user requests that work"),
     ]
     return (marks + others).map { sign, meaning in
-      KeyBinding("tile-" + sign, meaning, group: "Overview legend", keys: [], sign: sign)
+      KeyBinding(meaning, group: "Overview legend", keys: [], sign: sign)
     }
   }
 

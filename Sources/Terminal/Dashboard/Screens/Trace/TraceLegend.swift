@@ -42,13 +42,12 @@ enum TraceLegend {
     let lanes = TraceLane.roles.map { role in
       let lane = TraceLane(role: role, host: "").label
       return KeyBinding(
-        "lane-" + lane, role?.name ?? "you: kubectl, etcdctl and faults", group: "Trace lanes",
-        keys: [],
-        sign: lane)
+        role?.name ?? "you: kubectl, etcdctl and faults", group: "Trace lanes",
+        keys: [], sign: lane)
     }
     let shapes = kinds.map { kind, word in
       KeyBinding(
-        "record-" + word, kind == .write ? "write: request, then commit" : word,
+        kind == .write ? "write: request, then commit" : word,
         group: "Trace symbols", keys: [], sign: glyph(kind, glyphs))
     }
     return lanes + shapes

@@ -63,7 +63,6 @@ struct TraceView {
     let fitted = ListCursor(selected: cursor.index, offset: cursor.offset)
       .fitted(count: model.ids.count, visible: body.height)
     var geometry = Table.Geometry()
-    geometry.header = head
     geometry.body = body
     geometry.offset = fitted.offset
     geometry.rowCount = model.ids.count
