@@ -228,7 +228,8 @@ public struct KubectlInvocation: Sendable {
   public mutating func follow(_ batch: WatchEvents, now: Timestamp) {
     guard var verb, let watch else { return }
     var io = KubectlIO()
-    verb.follow(batch.events, now: now, &io)
+    io.now = now
+    verb.follow(batch.events, &io)
     self.verb = verb
     if batch.isOver {
       open.removeValue(forKey: watch)
@@ -287,7 +288,8 @@ public struct KubectlInvocation: Sendable {
       io.seed = seed
       verb.begin(&io)
     case .answer(let request, let response, let now):
-      verb.receive(request, response, now: now, &io)
+      io.now = now
+      verb.receive(request, response, &io)
     case .edited(let text, let file): verb.edited(text, in: file, &io)
     case .streamEnded(let result): verb.streamEnded(result, &io)
     }
@@ -329,6 +331,8 @@ struct KubectlIO {
   var failureCode: Int32 = 1
   /// The world's seed. Set only during `begin`.
   fileprivate(set) var seed: UInt64 = 0
+  /// The user's wall clock. Set only during `receive` and `follow`.
+  fileprivate(set) var now: Timestamp = .powerOn
   fileprivate(set) var versions: (client: String, server: String) = ("", "")
 
   /// Text to open in the user's editor. `KubectlVerb.edited` receives the result.
@@ -450,10 +454,9 @@ protocol KubectlVerb: Sendable {
   static var isReading: Bool { get }
   var isReading: Bool { get }
   mutating func begin(_ io: inout KubectlIO)
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO)
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO)
   /// Handles events from the verb's watch.
-  mutating func follow(_ events: [WatchEvent], now: Timestamp, _ io: inout KubectlIO)
+  mutating func follow(_ events: [WatchEvent], _ io: inout KubectlIO)
   /// Handles the text returned by the user's editor.
   mutating func edited(_ text: String, in file: String, _ io: inout KubectlIO)
   /// Handles the exit code of an exec or attach, or the reason why it did not open.
@@ -464,6 +467,6 @@ extension KubectlVerb {
   mutating func streamEnded(_ result: Result<Int32, APIStatus>, _ io: inout KubectlIO) {}
   static var isReading: Bool { false }
   var isReading: Bool { Self.isReading }
-  mutating func follow(_ events: [WatchEvent], now: Timestamp, _ io: inout KubectlIO) {}
+  mutating func follow(_ events: [WatchEvent], _ io: inout KubectlIO) {}
   mutating func edited(_ text: String, in file: String, _ io: inout KubectlIO) {}
 }

@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// `kubectl auth can-i` and `kubectl auth whoami`. Each creates a review.
@@ -79,9 +78,7 @@ struct AuthVerb: KubectlVerb {
     io.send(request)
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if case .status(let status) = response { return io.fail(status) }
     guard case .object(let review) = response, let status: JSONValue = review.fields["status"]
     else { return }

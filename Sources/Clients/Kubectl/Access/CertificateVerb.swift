@@ -18,9 +18,7 @@ struct CertificateVerb: KubectlVerb {
     for name in names { io.send(APIRequest(.get, .certificateSigningRequest, name: name)) }
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if let status = response.refusal { return io.fail(status) }
     guard case .object(let object) = response else { return }
     let (type, word) = isApproval ? ("Approved", "approved") : ("Denied", "denied")
@@ -30,7 +28,7 @@ struct CertificateVerb: KubectlVerb {
     }
     let condition: JSONValue = .fields([
       "type": type, "status": "True", "reason": isApproval ? "KubectlApprove" : "KubectlDeny",
-      "lastUpdateTime": now.truncatedToSeconds.rfc3339,
+      "lastUpdateTime": io.now.truncatedToSeconds.rfc3339,
     ])
     var update = APIRequest(.update, .certificateSigningRequest, name: object.key.name)
     update.subresource = .approval

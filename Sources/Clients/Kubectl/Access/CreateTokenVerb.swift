@@ -30,9 +30,7 @@ struct CreateTokenVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { io.send(request) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if case .token(let token, _) = response { io.print(token) }
     if case .status(let status) = response {
       io.fail("error: failed to create token: " + status.message)

@@ -58,9 +58,7 @@ struct ApplyVerb: KubectlVerb {
     if isLenient { create(object, &io) } else { failed(.words(refusal), &io) }
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     let object = objects[next]
     let what = info(request.request)
     switch (request.request.verb, response) {

@@ -50,17 +50,15 @@ struct DiffVerb: KubectlVerb {
     io.send(APIRequest(.get, objects[next].kind, namespace: key.namespace, name: key.name))
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     switch (request.request.verb, response) {
     case (.get, .object(let object)):
       live = object
-      merge(object, now, &io)
+      merge(object, &io)
     case (.get, .status(let status)) where status.isNotFound:
       live = nil
       create(&io)
-    case (_, .object(let object)): compare(object, now, &io)
+    case (_, .object(let object)): compare(object, &io)
     case (_, .status(let status)): fail(status, &io)
     default: break
     }
@@ -90,13 +88,13 @@ struct DiffVerb: KubectlVerb {
     } catch { fail(error.status, &io) }
   }
 
-  private mutating func merge(_ current: APIObject, _ now: Timestamp, _ io: inout KubectlIO) {
+  private mutating func merge(_ current: APIObject, _ io: inout KubectlIO) {
     do throws(PatchProblem) {
       let patch = try ClientSideApply.patch(
         original: ClientSideApply.lastApplied(current),
         modified: ClientSideApply.withoutLastApplied(objects[next].json(in: namespace)),
         current: current.json(), kind: current.kind)
-      if patch.objectValue?.isEmpty == true { return compare(current, now, &io) }
+      if patch.objectValue?.isEmpty == true { return compare(current, &io) }
       ask(.patch, .patch(Patch(current.kind.mergeFormat, patch)), &io)
     } catch {
       io.failureCode = 2
@@ -104,7 +102,7 @@ struct DiffVerb: KubectlVerb {
     }
   }
 
-  private mutating func compare(_ merged: APIObject, _ now: Timestamp, _ io: inout KubectlIO) {
+  private mutating func compare(_ merged: APIObject, _ io: inout KubectlIO) {
     var (old, new) = (live?.json().objectValue, merged.json().objectValue)
     if merged.kind == .secret, !showsSecrets {
       let (before, after) = (old?["data"]?.objectValue, new?["data"]?.objectValue)
@@ -119,7 +117,7 @@ struct DiffVerb: KubectlVerb {
         old.map { JSONValue.object($0).yaml } ?? "", new.map { JSONValue.object($0).yaml } ?? ""
       ))
     next += 1
-    if next == objects.count { print(now, &io) } else { askNext(&io) }
+    if next == objects.count { print(&io) } else { askNext(&io) }
   }
 
   /// Masks a Secret's values, so that the diff shows only whether they changed (`Masker`).
@@ -135,8 +133,8 @@ struct DiffVerb: KubectlVerb {
     return .object(data)
   }
 
-  private func print(_ now: Timestamp, _ io: inout KubectlIO) {
-    let time = String(now.rfc3339Micro.dropLast()).replacing("T", with: " ") + "000 +0000"
+  private func print(_ io: inout KubectlIO) {
+    let time = String(io.now.rfc3339Micro.dropLast()).replacing("T", with: " ") + "000 +0000"
     for file in files.sorted(by: { $0.name < $1.name }) {
       let diff = UnifiedDiff(file.live, file.merged)
       guard !diff.isEmpty else { continue }

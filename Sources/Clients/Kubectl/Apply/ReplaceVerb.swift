@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 import Manifests
 
@@ -60,12 +59,10 @@ struct ReplaceVerb: KubectlVerb {
     if open == 0, !io.hasFailed { goOn(&io) }
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if deletion != nil {
       open -= 1
-      return delete(&io) { $0.receive(request, response, now: now, &$1) }
+      return delete(&io) { $0.receive(request, response, &$1) }
     }
     let written = objects[next]
     switch (request.request.verb, response) {

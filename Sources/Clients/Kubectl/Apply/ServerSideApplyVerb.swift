@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 import Manifests
 
@@ -62,9 +61,7 @@ struct ServerSideApplyVerb: KubectlVerb {
     io.send(request)
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     switch response {
     case .object(let object): io.print(object.printedName + " serverside-applied" + dryRun.suffix)
     case .status(let status) where status.isConflict:

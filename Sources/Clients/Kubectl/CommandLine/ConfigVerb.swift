@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 import Manifests
 
@@ -234,6 +233,6 @@ struct ConfigVerb: KubectlVerb {
   mutating func begin(_ io: inout KubectlIO) { io.write(text) }
 
   mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
+    _ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO
   ) {}
 }

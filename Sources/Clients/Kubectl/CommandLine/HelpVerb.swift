@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// `kubectl` and `kubectl help`: print help, and send no requests.
@@ -27,6 +26,6 @@ struct HelpVerb: KubectlVerb {
   }
 
   mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
+    _ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO
   ) {}
 }

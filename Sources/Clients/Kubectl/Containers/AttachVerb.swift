@@ -58,9 +58,7 @@ struct AttachVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { io.send(first) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if request.request.verb == .delete, let key = pod?.key {
       return io.print("pod \"\(key.name)\" deleted from \(key.namespace) namespace")
     }

@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// `kubectl cp`. Like the real one it needs tar in the container, but it moves one file at a time.
@@ -54,9 +53,7 @@ struct CopyVerb: KubectlVerb {
     io.send(exec(["tar", "cf", "/dev/null", "/etc/hostname"]), tag: -2)
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if let status = response.refusal { return io.fail(status) }
     guard case .output(let output) = response else { return }
     guard output.exitCode == 0 else {

@@ -29,15 +29,13 @@ struct DebugVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { io.send(target) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if let status = response.refusal, attach == nil { return io.fail(status) }
     guard request.request.verb == .get, suffix.isEmpty, case .object(let object) = response else {
-      attach?.receive(request, response, now: now, &io)
+      attach?.receive(request, response, &io)
       return
     }
-    var draws = Draws(UInt64(truncatingIfNeeded: now.microseconds), 0)
+    var draws = Draws(UInt64(truncatingIfNeeded: io.now.microseconds), 0)
     let letters = Array("bcdfghjklmnpqrstvwxz2456789")
     suffix = String((0..<5).map { _ in letters[Int(draws.below(UInt64(letters.count)))] })
     var debugger = self.debugger(named: arguments["container"] ?? "debugger-" + suffix)

@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// `kubectl exec`. With a terminal it only finds the container, and the caller connects to it.
@@ -38,9 +37,7 @@ struct ExecVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { io.send(finder.request) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if case .output(let output) = response {
       io.hasContainerOutput = true
       io.write(output.stdout)

@@ -48,9 +48,7 @@ struct LogsVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { io.send(finder.request) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     guard case .log(var asked)? = request.request.body else {
       return ask(finder.pods(in: response, &io), &io)
     }

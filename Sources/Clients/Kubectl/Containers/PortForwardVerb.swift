@@ -27,9 +27,7 @@ struct PortForwardVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { io.send(finder.request) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if isListening, response.refusal != nil { return io.fail("error: lost connection to pod") }
     if case .object(let object) = response, object.kind == .service { service = object.service }
     guard let pod = finder.pods(in: response, &io).first else { return }

@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// `kubectl top node` and `kubectl top pod`.
@@ -30,9 +29,7 @@ struct TopVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { io.send(query) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     var items: [APIObject] = []
     switch response {
     case .status(let status): return io.fail(status)

@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// `kubectl autoscale deployment NAME --min=2 --max=10 --cpu=50%`.
@@ -68,9 +67,7 @@ struct AutoscaleVerb: KubectlVerb {
     query.begin(&io)
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     switch (request.request.verb, response) {
     case (.create, .object(let object)): output.print(object, "autoscaled", &io)
     case (.create, .status(let status)): io.fail(status)

@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 // `kubectl create job NAME --image=IMAGE` and `kubectl create cronjob`.
@@ -62,11 +61,9 @@ struct JobFromCronJobVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     guard creation == nil else {
-      creation?.receive(request, response, now: now, &io)
+      creation?.receive(request, response, &io)
       return
     }
     guard let source: APIObject = query.receive(request, response, &io)?.first else { return }

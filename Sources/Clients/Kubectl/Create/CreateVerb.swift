@@ -176,9 +176,7 @@ struct CreateVerb: KubectlVerb {
     io.send(request)
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     switch response {
     case .object(let object): say(object, &io)
     case .status(let status):

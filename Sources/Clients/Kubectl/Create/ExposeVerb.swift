@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// `kubectl expose deployment NAME --port=80`: creates a Service with the object's selector.
@@ -19,9 +18,7 @@ struct ExposeVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if request.request.verb == .create {
       switch response {
       case .object(let object): output.print(object, "exposed", &io)

@@ -29,9 +29,7 @@ struct DescribeVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     switch request.tag {
     case Tag.related:
       pending -= 1
@@ -49,7 +47,7 @@ struct DescribeVerb: KubectlVerb {
       if found.isEmpty { return query.reportNoResources(&io) }
       requestRelated(&io)
     }
-    if pending == 0 { print(now, &io) }
+    if pending == 0 { print(&io) }
   }
 
   private mutating func match(
@@ -67,10 +65,10 @@ struct DescribeVerb: KubectlVerb {
     }
   }
 
-  private func print(_ now: Timestamp, _ io: inout KubectlIO) {
+  private func print(_ io: inout KubectlIO) {
     for (index, object) in objects.enumerated() {
       if index > 0, !arePrefixMatches { io.write("\n\n") }
-      io.write(related.description(of: object, now))
+      io.write(related.description(of: object, io.now))
       if arePrefixMatches { io.write("\n") }
     }
   }

@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// `kubectl cluster-info`, `api-resources` and `api-versions`.
@@ -46,9 +45,7 @@ struct DiscoveryVerb: KubectlVerb {
         : APIRequest(.get, .namespace, name: "kube-system"))
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if case .status(let status) = response, status.isTransport { return io.fail(status) }
     switch topic {
     case .clusterInfo:

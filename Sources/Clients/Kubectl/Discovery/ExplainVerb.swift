@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// `kubectl explain pod.spec.containers [--recursive]`: describes a field and lists those in it.
@@ -61,9 +60,7 @@ struct ExplainVerb: KubectlVerb {
         : APIRequest(.get, .namespace, name: "kube-system"))
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if case .status(let status) = response, status.isTransport { return io.fail(status) }
     if kind.isCustom, case .object(let definition) = response {
       let version = definition.fields["spec"]?.items("versions").first {

@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 import KubeREST
 import Manifests
@@ -31,9 +30,7 @@ struct VersionVerb: KubectlVerb {
     io.send(APIRequest(.get, .namespace, name: "kube-system"))
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     guard case .status(let status) = response, status.isTransport else {
       return print(hasServer: true, &io)
     }

@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// Chooses the subcommand of `kubectl set`.
@@ -75,9 +74,7 @@ extension ContainerVerb {
 
   mutating func begin(_ io: inout KubectlIO) { targets.query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     take(request, response, &io)
   }
 

@@ -152,11 +152,9 @@ struct DeleteVerb: KubectlVerb {
     pending += 1
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     switch request.tag {
-    case Tag.wait: return look(response, now, &io)
+    case Tag.wait: return look(response, &io)
     case Tag.list:
       if case .list(let objects, _, _) = response {
         for object in objects { delete(object.kind, object.key, &io) }
@@ -202,7 +200,7 @@ struct DeleteVerb: KubectlVerb {
       tag: Tag.wait, after: delay)
   }
 
-  private mutating func look(_ response: APIResponse, _ now: Timestamp, _ io: inout KubectlIO) {
+  private mutating func look(_ response: APIResponse, _ io: inout KubectlIO) {
     guard let next = leaving.first else { return }
     var isGone = false
     switch response {
@@ -215,9 +213,9 @@ struct DeleteVerb: KubectlVerb {
       leaving.removeFirst()
       return wait(after: .zero, &io)
     }
-    let start = waitsSince ?? now
+    let start = waitsSince ?? io.now
     waitsSince = start
-    let left = timeout - (now - start)
+    let left = timeout - (io.now - start)
     guard left > .zero else {
       return io.fail(
         "error: timed out waiting for the condition on \(next.kind.plural)/\(next.key.name)")

@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 import Manifests
 
@@ -26,9 +25,7 @@ struct EditVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if request.request.verb == .patch { return patched(response, &io) }
     guard let objects = query.receive(request, response, &io), !query.hasFailed else { return }
     guard let object = objects.first else {

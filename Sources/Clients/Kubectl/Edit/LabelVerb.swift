@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// `kubectl label` and `kubectl annotate`: `TYPE NAME KEY=VALUE KEY-`.
@@ -71,9 +70,7 @@ struct LabelVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if request.tag >= ObjectQuery.firstFreeTag {
       switch response {
       case .object(let object):

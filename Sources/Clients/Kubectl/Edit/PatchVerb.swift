@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 import Manifests
 
@@ -80,9 +79,7 @@ struct PatchVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     guard request.tag >= ObjectQuery.firstFreeTag else {
       guard let objects = query.receive(request, response, &io) else { return }
       before = objects

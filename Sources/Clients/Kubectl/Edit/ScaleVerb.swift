@@ -106,9 +106,7 @@ struct ScaleVerb: KubectlVerb {
     io.send(request)
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if request.request.verb == .list { return choose(response, &io) }
     // A failure to record the change cause is ignored.
     if request.tag == Self.noteTag { return }

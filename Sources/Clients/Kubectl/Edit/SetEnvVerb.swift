@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// `kubectl set env deployment/web KEY=VALUE OTHER-`, `--list`, `--from=configmap/NAME`.
@@ -97,9 +96,7 @@ struct SetEnvVerb: ContainerVerb {
       APIRequest(.get, source.kind, namespace: namespace, name: source.name), tag: Self.sourceTag)
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     guard request.tag == Self.sourceTag else { return take(request, response, &io) }
     switch response {
     case .object(let object):

@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// `kubectl set selector service web app=web`: replaces the selector.
@@ -27,9 +26,7 @@ struct SetSelectorVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     guard request.request.verb == .patch else {
       for object in query.receive(request, response, &io) ?? [] { change(object, &io) }
       return

@@ -56,7 +56,7 @@ struct EventsVerb: KubectlVerb {
   private var isEverywhere: Bool { arguments.isSet("all-namespaces") }
 
   /// Prints watch events, except the deletions of expired Events.
-  mutating func follow(_ events: [WatchEvent], now: Timestamp, _ io: inout KubectlIO) {
+  mutating func follow(_ events: [WatchEvent], _ io: inout KubectlIO) {
     for told in events where told.kind == .added || told.kind == .modified {
       guard let event = told.object.event, isWanted(event) else { continue }
       switch format {
@@ -65,14 +65,12 @@ struct EventsVerb: KubectlVerb {
       case .yaml:
         io.write((hasHeader ? "" : "---\n") + told.object.json().yaml)
         hasHeader = false
-      case .table: io.write(TabText.table(rows([event], now), remembering: &widths))
+      case .table: io.write(TabText.table(rows([event], io.now), remembering: &widths))
       }
     }
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     guard case .list(let objects, _, _) = response else {
       if case .status(let status) = response { io.fail(status) }
       return
@@ -95,7 +93,7 @@ struct EventsVerb: KubectlVerb {
           ("kind", .string("EventList")), ("metadata", .object(JSONObject())),
         ]))
       if format == .json { io.print(list.text(pretty: true)) } else { io.write(list.yaml) }
-    case .table: io.write(TabText.table(rows(sorted.compactMap(\.event), now)))
+    case .table: io.write(TabText.table(rows(sorted.compactMap(\.event), io.now)))
     }
   }
 

@@ -80,30 +80,26 @@ struct GetVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     guard let found = query.receive(request, response, &io) else { return }
     if let watch, !query.hasFailed {
-      printFollowed(watch.isOnly ? [] : found, now, &io)
+      printFollowed(watch.isOnly ? [] : found, &io)
       return io.send(query.watch(watch.kind), tag: ObjectQuery.firstFreeTag)
     }
-    do throws(KubectlProblem) { try print(found, now, &io) } catch { io.fail(error.message) }
+    do throws(KubectlProblem) { try print(found, &io) } catch { io.fail(error.message) }
   }
 
-  mutating func follow(_ events: [WatchEvent], now: Timestamp, _ io: inout KubectlIO) {
-    printFollowed(events.filter { $0.kind != .bookmark }.map(\.object), now, &io)
+  mutating func follow(_ events: [WatchEvent], _ io: inout KubectlIO) {
+    printFollowed(events.filter { $0.kind != .bookmark }.map(\.object), &io)
   }
 
   /// Prints more rows during a watch.
-  private mutating func printFollowed(
-    _ objects: [APIObject], _ now: Timestamp, _ io: inout KubectlIO
-  ) {
+  private mutating func printFollowed(_ objects: [APIObject], _ io: inout KubectlIO) {
     guard let first = objects.first, var watch else { return }
     let hasHeader = !watch.hasPrinted && !arguments.isSet("no-headers")
     switch format {
     case .table, .wide:
-      let rows = rows(first.kind, objects, now, showsKind: false, hasHeader: hasHeader)
+      let rows = rows(first.kind, objects, io.now, showsKind: false, hasHeader: hasHeader)
       io.write(TabText.table(rows, remembering: &watch.widths))
     case .name: for object in objects { io.print(object.printedName) }
     case .json: for object in objects { io.print(shown(object).text(pretty: true)) }
@@ -133,11 +129,9 @@ struct GetVerb: KubectlVerb {
     if let problem { io.fail("error: " + problem.message) }
   }
 
-  private func print(
-    _ found: [APIObject], _ now: Timestamp, _ io: inout KubectlIO
-  ) throws(KubectlProblem) {
+  private func print(_ found: [APIObject], _ io: inout KubectlIO) throws(KubectlProblem) {
     switch format {
-    case .table, .wide: return try printTables(found, now, &io)
+    case .table, .wide: return try printTables(found, &io)
     default: break
     }
     var objects = found
@@ -170,9 +164,7 @@ struct GetVerb: KubectlVerb {
       ]))
   }
 
-  private func printTables(
-    _ all: [APIObject], _ now: Timestamp, _ io: inout KubectlIO
-  ) throws(KubectlProblem) {
+  private func printTables(_ all: [APIObject], _ io: inout KubectlIO) throws(KubectlProblem) {
     var groups: [(ResourceKind, [APIObject])] = []
     for object in all {
       if let last = groups.indices.last, groups[last].0 == object.kind {
@@ -191,7 +183,7 @@ struct GetVerb: KubectlVerb {
       if index > 0, !arguments.isSet("no-headers") { io.print("") }
       let objects = try sorting?.sorted(found) ?? found
       let rows = rows(
-        kind, objects, now, showsKind: hasPrefix, hasHeader: !arguments.isSet("no-headers"))
+        kind, objects, io.now, showsKind: hasPrefix, hasHeader: !arguments.isSet("no-headers"))
       io.write(TabText.table(rows))
     }
   }

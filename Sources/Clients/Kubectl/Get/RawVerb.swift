@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 import KubeREST
 import Manifests
@@ -56,9 +55,7 @@ struct RawVerb: KubectlVerb {
     io.send(APIRequest(.get, .namespace, name: "kube-system"))
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     var isEtcdHealthy: Bool = true
     if case .status(let status) = response {
       if status.isTransport || status.reason == .unauthorized { return io.fail(status) }
@@ -69,7 +66,7 @@ struct RawVerb: KubectlVerb {
       case .refusal(let refusal): refusal
       case .document(let document):
         document.response(isEtcdHealthy: isEtcdHealthy, version: io.versions.server)
-      case .call(let call): call.response(response, now: now)
+      case .call(let call): call.response(response, now: io.now)
       }
     let text: String = String(decoding: answer.body, as: UTF8.self)
     guard answer.status >= 300 else { return io.write(text) }

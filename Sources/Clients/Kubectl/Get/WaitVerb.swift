@@ -97,14 +97,12 @@ struct WaitVerb: KubectlVerb {
     query.begin(&io)
   }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
-    if startedAt == nil { startedAt = now }
-    if request.tag == ObjectQuery.firstFreeTag { return look(response, now, &io) }
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
+    if startedAt == nil { startedAt = io.now }
+    if request.tag == ObjectQuery.firstFreeTag { return look(response, &io) }
     guard let objects = query.receive(request, response, &io) else { return }
     if waitsForCreation, !query.hasFailed, objects.isEmpty || objects.count < query.named.count {
-      guard let delay = delay(now) else {
+      guard let delay = delay(io.now) else {
         return io.fail("error: timed out waiting for the condition")
       }
       return query.begin(&io, after: delay)
@@ -113,7 +111,7 @@ struct WaitVerb: KubectlVerb {
       return io.fail("error: no matching resources found")
     }
     targets = objects.map { ($0.kind, $0.metadata.namespace, $0.metadata.name) }
-    turn(now, &io)
+    turn(&io)
   }
 
   /// The delay before the next poll; nil after the timeout.
@@ -123,9 +121,9 @@ struct WaitVerb: KubectlVerb {
   }
 
   /// Polls the current object for its current goal.
-  private mutating func turn(_ now: Timestamp, _ io: inout KubectlIO) {
+  private mutating func turn(_ io: inout KubectlIO) {
     guard let target = targets.first else { return }
-    if case .created = goals[goal] { return reached(now, &io) }
+    if case .created = goals[goal] { return reached(&io) }
     ask(target, after: .zero, &io)
   }
 
@@ -135,7 +133,7 @@ struct WaitVerb: KubectlVerb {
       tag: ObjectQuery.firstFreeTag, after: delay)
   }
 
-  private mutating func reached(_ now: Timestamp, _ io: inout KubectlIO) {
+  private mutating func reached(_ io: inout KubectlIO) {
     let target = targets[0]
     io.print(target.kind.printed(target.name) + " condition met")
     goal += 1
@@ -143,27 +141,23 @@ struct WaitVerb: KubectlVerb {
       targets.removeFirst()
       goal = 0
     }
-    turn(now, &io)
+    turn(&io)
   }
 
-  private mutating func give(
-    up failure: KubectlIO.Failure, _ now: Timestamp, _ io: inout KubectlIO
-  ) {
+  private mutating func give(up failure: KubectlIO.Failure, _ io: inout KubectlIO) {
     io.fail(atEnd: failure)
     targets.removeFirst()
     goal = 0
-    turn(now, &io)
+    turn(&io)
   }
 
-  private mutating func look(
-    _ response: APIResponse, _ now: Timestamp, _ io: inout KubectlIO
-  ) {
+  private mutating func look(_ response: APIResponse, _ io: inout KubectlIO) {
     guard let target = targets.first else { return }
     let verdict: Verdict
     if case .status(let status) = response {
-      if status.isNotFound, case .deleted = goals[goal] { return reached(now, &io) }
+      if status.isNotFound, case .deleted = goals[goal] { return reached(&io) }
       // NotFound ends the wait for this object. Other errors are retried.
-      if status.isNotFound { return give(up: .status(status), now, &io) }
+      if status.isNotFound { return give(up: .status(status), &io) }
       verdict = .not
     } else if case .object(let object) = response {
       verdict = judge(object)
@@ -171,14 +165,14 @@ struct WaitVerb: KubectlVerb {
       verdict = .not
     }
     switch verdict {
-    case .met: return reached(now, &io)
-    case .never(let problem): return give(up: .words(problem), now, &io)
+    case .met: return reached(&io)
+    case .never(let problem): return give(up: .words(problem), &io)
     case .not: break
     }
     let name = target.kind.plural + "/" + target.name
-    if timeout == .zero { return give(up: .words("condition not met for \(name)"), now, &io) }
-    guard let delay = delay(now) else {
-      return give(up: .words("timed out waiting for the condition on \(name)"), now, &io)
+    if timeout == .zero { return give(up: .words("condition not met for \(name)"), &io) }
+    guard let delay = delay(io.now) else {
+      return give(up: .words("timed out waiting for the condition on \(name)"), &io)
     }
     ask(target, after: delay, &io)
   }

@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// `kubectl cordon` and `kubectl uncordon`.
@@ -11,9 +10,7 @@ struct CordonVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { cordoning.lookUp(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     _ = cordoning.receive(request.request, response, &io)
   }
 }

@@ -33,21 +33,19 @@ struct DrainVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { cordoning.lookUp(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     switch (request.tag, response) {
     case (Tag.cordon, _): if cordoning.receive(request.request, response, &io) { drainNext(&io) }
     case (Tag.list, .list(let objects, _, _)):
-      evictedAt = now
+      evictedAt = io.now
       evict(objects.compactMap(\.pod), &io)
     case (Tag.list, .status(let status)): giveUp(status.message, &io)
-    case (Tag.retry, _): retry(request.request.key, response, now, &io)
+    case (Tag.retry, _): retry(request.request.key, response, &io)
     case (Tag.evict, .status(let status)) where status.code >= 400 || status.code == 0:
       refused(request, status, &io)
     case (Tag.evict, _) where dryRun == .server: gone(request.request.key, &io)
     case (Tag.evict, _): wait(request.request.key, &io, after: .zero)
-    case (Tag.wait, .object(let object)): look(object, now, &io)
+    case (Tag.wait, .object(let object)): look(object, &io)
     case (Tag.wait, .status(let status)) where status.isNotFound: gone(request.request.key, &io)
     // Retry a failed poll, as kubectl does.
     case (Tag.wait, _): wait(request.request.key, &io, after: .seconds(1))
@@ -116,16 +114,14 @@ struct DrainVerb: KubectlVerb {
 
   /// Retries an eviction that a disruption budget blocked, unless the pod was replaced or the
   /// timeout expired.
-  private mutating func retry(
-    _ pod: ObjectKey, _ response: APIResponse, _ now: Timestamp, _ io: inout KubectlIO
-  ) {
+  private mutating func retry(_ pod: ObjectKey, _ response: APIResponse, _ io: inout KubectlIO) {
     if case .object(let found) = response,
       !leaving.contains(where: { $0.uid == found.metadata.uid })
     {
       return gone(pod, &io)
     }
     announce(pod, &io)
-    guard let timeout, let evictedAt, now - evictedAt >= timeout else { return send(pod, &io) }
+    guard let timeout, let evictedAt, io.now - evictedAt >= timeout else { return send(pod, &io) }
     abandon(pod, "global timeout reached: \(timeout.brief)", &io)
   }
 
@@ -169,14 +165,14 @@ struct DrainVerb: KubectlVerb {
       APIRequest(.get, .pod, namespace: pod.namespace, name: pod.name), tag: tag, after: delay)
   }
 
-  private mutating func look(_ object: APIObject, _ now: Timestamp, _ io: inout KubectlIO) {
+  private mutating func look(_ object: APIObject, _ io: inout KubectlIO) {
     // A pod with the same name but another UID is a replacement.
     guard
       let at = leaving.firstIndex(where: {
         $0.pod == object.key && $0.uid == object.metadata.uid
       })
     else { return gone(object.key, &io) }
-    guard let timeout, let evictedAt, now - evictedAt >= timeout else {
+    guard let timeout, let evictedAt, io.now - evictedAt >= timeout else {
       return wait(object.key, &io, after: .seconds(1))
     }
     leaving.remove(at: at)

@@ -70,9 +70,7 @@ struct TaintVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     guard request.request.verb == .patch else {
       for object in query.receive(request, response, &io) ?? [] { change(object, &io) }
       return

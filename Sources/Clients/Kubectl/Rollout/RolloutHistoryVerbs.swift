@@ -1,4 +1,3 @@
-import Basics
 import KubeAPI
 
 /// Fetches workloads and their revisions, for `rollout history` and `rollout undo`.
@@ -59,9 +58,7 @@ struct RolloutHistoryVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { source.query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     let answer = source.receive(request, response, &io) {
       "no history viewer has been implemented for \"\($0.groupKind)\""
     }
@@ -111,9 +108,7 @@ struct RolloutUndoVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { source.query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if request.request.verb == .patch {
       switch response {
       case .object(let object): io.print(object.printedName + " rolled back" + dryRun.suffix)

@@ -32,63 +32,61 @@ struct RolloutStatusVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if request.tag >= 0 {
       guard let objects = query.receive(request, response, &io) else { return }
       if objects.isEmpty { query.reportNoResources(&io) }
       waiting = objects
-      return start(now, &io)
+      return start(&io)
     }
     guard let current = waiting.first else { return }
     switch response {
     case .object(let object) where object.metadata.uid == current.metadata.uid:
-      look(object, now, &io)
-    case .object: end("object has been deleted", now, &io)
+      look(object, &io)
+    case .object: end("object has been deleted", &io)
     case .status(let status) where status.isNotFound:
-      end("object has been deleted", now, &io)
+      end("object has been deleted", &io)
     // Retry after other errors, as kubectl restarts a broken watch.
-    default: ask(now, &io)
+    default: ask(&io)
     }
   }
 
   /// Starts on the first remaining workload.
-  private mutating func start(_ now: Timestamp, _ io: inout KubectlIO) {
-    startedAt = now
+  private mutating func start(_ io: inout KubectlIO) {
+    startedAt = io.now
     seen = -1
     guard let first = waiting.first else { return }
     guard RolloutRevisions.kinds.contains(first.kind) else {
-      return end("no status viewer has been implemented for \(first.kind.groupKind)", now, &io)
+      return end("no status viewer has been implemented for \(first.kind.groupKind)", &io)
     }
-    look(first, now, &io)
+    look(first, &io)
   }
 
-  private mutating func end(_ problem: String?, _ now: Timestamp, _ io: inout KubectlIO) {
+  private mutating func end(_ problem: String?, _ io: inout KubectlIO) {
     if let problem { io.fail(atEnd: .words(problem)) }
     waiting.removeFirst()
-    start(now, &io)
+    start(&io)
   }
 
-  private mutating func look(_ object: APIObject, _ now: Timestamp, _ io: inout KubectlIO) {
-    guard object.resourceVersion != seen else { return ask(now, &io) }
+  private mutating func look(_ object: APIObject, _ io: inout KubectlIO) {
+    guard object.resourceVersion != seen else { return ask(&io) }
     seen = object.resourceVersion
     do throws(KubectlProblem) {
       let (line, isDone) = try Self.status(of: object, revision: revision)
       io.print(line)
-      if isDone || !watches { end(nil, now, &io) } else { ask(now, &io) }
+      if isDone || !watches { end(nil, &io) } else { ask(&io) }
     } catch {
-      end(error.message, now, &io)
+      end(error.message, &io)
     }
   }
 
-  private mutating func ask(_ now: Timestamp, _ io: inout KubectlIO) {
+  private mutating func ask(_ io: inout KubectlIO) {
     guard let object = waiting.first else { return }
     var delay = Self.interval
     if let timeout {
-      let left = startedAt + timeout - now
+      let left = startedAt + timeout - io.now
       guard left > .zero else {
-        return end("timed out waiting for the condition", now, &io)
+        return end("timed out waiting for the condition", &io)
       }
       delay = min(delay, left)
     }

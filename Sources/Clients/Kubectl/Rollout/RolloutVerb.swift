@@ -47,9 +47,7 @@ struct RolloutChangeVerb: KubectlVerb {
 
   mutating func begin(_ io: inout KubectlIO) { query.begin(&io) }
 
-  mutating func receive(
-    _ request: KubectlRequest, _ response: APIResponse, now: Timestamp, _ io: inout KubectlIO
-  ) {
+  mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if request.request.verb == .patch {
       switch response {
       case .object(let object): io.print(object.printedName + " " + done)
@@ -58,7 +56,7 @@ struct RolloutChangeVerb: KubectlVerb {
       }
     } else if let objects = query.receive(request, response, &io) {
       if objects.isEmpty { query.reportNoResources(&io) }
-      for object in objects { patch(object, now, &io) }
+      for object in objects { patch(object, &io) }
     }
   }
 
@@ -70,10 +68,10 @@ struct RolloutChangeVerb: KubectlVerb {
     }
   }
 
-  private func patch(_ object: APIObject, _ now: Timestamp, _ io: inout KubectlIO) {
+  private func patch(_ object: APIObject, _ io: inout KubectlIO) {
     let name = object.metadata.name
     do throws(KubectlProblem) {
-      let spec = try spec(object, now)
+      let spec = try spec(object, io.now)
       var request = APIRequest(
         .patch, object.kind, namespace: object.metadata.namespace, name: name)
       request.body = .patch(Patch(.strategicMerge, .object(JSONObject([("spec", spec)]))))
