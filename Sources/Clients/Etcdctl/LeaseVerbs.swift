@@ -129,7 +129,6 @@ struct LeaseVerb: EtcdctlVerb {
 /// `lease keep-alive`: once, or every third of the TTL until the lease is gone.
 struct LeaseKeepAliveVerb: EtcdctlVerb {
   private var id: Int64 = 0
-  private var isOver = false
 
   mutating func begin(_ io: inout EtcdctlIO) throws(EtcdctlProblem) {
     guard io.arguments.words.count == 1 else {

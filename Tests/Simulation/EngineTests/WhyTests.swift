@@ -602,13 +602,9 @@ struct WhyTests {
     #expect(timeline.world.why(.field(Self.node("worker-1"), "metadata.labels.a")).roots != [asked])
   }
 
-  @Test func longWaitsAreSkippedAndSaidSo() throws {
-    var timeline = Timeline(try Self.killed(after: .seconds(80)))
-    let skipped = timeline.skip(least: .seconds(5))
-    let skip = try #require(skipped)
-    #expect(skip.to > skip.from + .seconds(4))
-    #expect(timeline.now == skip.to)
-    #expect(skip.text.hasPrefix("skipped "))
-    #expect(skip.item.due == skip.to + .microseconds(1))
+  @Test func theNextEventIsNoHeartbeat() throws {
+    let world = try Self.killed(after: .seconds(80))
+    let item = try #require(world.nextEvent)
+    #expect(item.due - world.now >= .seconds(5))
   }
 }
