@@ -59,7 +59,7 @@ public struct Seat {
     loop.hostEffects = []
     loop.edit { $0.enterClass(inBrowser: true) }
     take(course)
-    if let problem { say(problem, isProblem: true) }
+    if let problem { loop.edit { $0.show(lostWork: problem) } }
   }
 
   static func now() -> UInt64 { DispatchTime.now().uptimeNanoseconds / 1000 }

@@ -70,11 +70,11 @@ public final class Teacher {
     var state = AppState(options, session: session)
     state.enterClass()
     openingProblem = folder.problem(ofSeat: ClassFolder.teacher) ?? problem
-    if let openingProblem { state.announce(openingProblem, isProblem: true) }
     if let opening, state.change(&work, { try $0.take(opening, in: &$1) }) {
       do { try assign(opening) } catch { state.announce("\(error)", isProblem: true) }
     }
     follow(&state)
+    if let openingProblem { state.show(lostWork: openingProblem) }
     return state
   }
 

@@ -46,7 +46,8 @@ extension AppState {
       do { try body(&work, &session) } catch { problem = "\(error)" }
       loss = work.takeProblem(of: &session)
     }
-    if let text = problem ?? loss { announce(text, isProblem: true) }
+    if let problem { announce(problem, isProblem: true) }
+    if let loss { show(lostWork: loss) }
     return problem == nil
   }
 
@@ -65,6 +66,12 @@ extension AppState {
   package mutating func announce(_ text: String, isProblem: Bool = false) {
     say(text, isProblem ? .warn : .changed)
     openLongNotice()
+  }
+
+  /// Says what could not be opened, in a popup that stays until it is read.
+  package mutating func show(lostWork text: String) {
+    let lines = text.split(separator: "\n").map { SheetLine(String($0), .warn) }
+    openSheet(.notices, "Your saved work", lines)
   }
 
   /// The lesson's text as paragraphs, without the question that is open.
