@@ -44,6 +44,8 @@ extension NodeSystem {
       try? readKubeletFiles(unit: kubeletUnit(), into: &launch)
     } else if path == NodePath.runtimeConfig {
       readRuntimeConfig(into: &launch)
+    } else if path == "/etc/resolv.conf", role == .master || role == .worker {
+      return ["the effect of \(path) on pods and image pulls; only this machine's shell reads it"]
     } else if path == NodePath.forwarding {
       return files[path] == "0\n" ? ["the effect of net.ipv4.ip_forward=0 on pods' traffic"] : []
     } else if path.hasPrefix("/proc/sys/net/bridge/") {

@@ -5,7 +5,7 @@ import Testing
 struct KubeSystemTests {
   @Test(arguments: [
     "static-pods", "addons", "disk-pressure", "memory-pressure", "create-static-pod",
-    "static-pod-life", "edited-node",
+    "static-pod-life", "edited-node", "node-tools",
   ])
   func scenarioHolds(_ name: String) throws {
     var runner = ScenarioRunner(

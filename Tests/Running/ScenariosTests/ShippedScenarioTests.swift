@@ -17,10 +17,14 @@ struct ShippedScenarioTests {
     try expectReplay(runner.recordingText, endsIn: runner.world)
   }
 
-  @Test(arguments: ["rbac", "validation", "priority", "quota", "pod-security", "node-authorizer"])
+  @Test(arguments: [
+    "rbac", "validation", "priority", "quota", "pod-security", "node-authorizer", "masters-request",
+  ])
   func holdsForAccess(_ name: String) throws { try holdsForEtcd("Access/\(name).yaml") }
 
-  @Test(arguments: ["behavior", "encryption", "files", "logs-and-exec", "workstation"])
+  @Test(arguments: [
+    "behavior", "encryption", "files", "logs-and-exec", "workstation", "image-settings",
+  ])
   func holdsForContainers(_ name: String) throws { try holdsForEtcd("Containers/\(name).yaml") }
 
   @Test func aLostCloudCallTimesOut() throws { try holdsForEtcd("cloud-call-times-out.yaml") }

@@ -1,5 +1,6 @@
 import Basics
 import KubeAPI
+import KubeRegistry
 
 /// `describe csr`.
 extension DescriptionText {
@@ -20,17 +21,14 @@ extension DescriptionText {
       + types.filter { $0 == "Failed" }
       + (status["certificate"] == nil ? [] : ["Issued"])
     field("Status", states.joined(separator: ","))
-    let pem = String(decoding: Base64.decode(spec.string("request")) ?? [], as: UTF8.self)
-    let der =
-      Base64.decode(pem.split(whereSeparator: \.isNewline).filter { $0.first != "-" }.joined())
-      ?? []
+    let request = CertificateRequest(in: object)
     line(0, "Subject:")
     for (title, type) in Self.subjectParts {
-      let values = Self.attributes(type, in: der)
+      let values = request.subjectAttributes(type)
       guard !values.isEmpty || [3, 5].contains(type) else { continue }
       line(0, "\t\(title):\t" + values.joined(separator: "\n\t\t"))
     }
-    if der.contains([6, 3, 0x55, 0x1d, 0x11]) {
+    if request.hasAlternativeNames {
       field("Subject Alternative Names", "<not simulated>")
     }
   }
@@ -40,12 +38,4 @@ extension DescriptionText {
     ("Common Name", 3), ("Serial Number", 5), ("Organization", 10), ("Organizational Unit", 11),
     ("Country", 6), ("Locality", 7), ("Province", 8), ("StreetAddress", 9), ("PostalCode", 17),
   ]
-
-  /// In DER, an OID is followed by its value's tag, length and bytes.
-  private static func attributes(_ type: UInt8, in der: [UInt8]) -> [String] {
-    der.ranges(of: [6, 3, 0x55, 4, type]).map { range in
-      let rest = der[range.upperBound...].dropFirst()
-      return String(decoding: rest.dropFirst().prefix(Int(rest.first ?? 0) & 0x7f), as: UTF8.self)
-    }
-  }
 }

@@ -22,7 +22,7 @@ struct Crictl: NodeProgram {
     let verb = Arguments(io.call.words, common, stopsAtOperand: true)?.operands.first ?? ""
     guard let own = Self.options[verb] else { return io.refuse() }
     guard let arguments = io.options(own + " " + common) else { return }
-    let listings = ["info", "version", "ps", "pods", "images", "image"]
+    let listings = ["info", "version", "ps", "pods"]
     if listings.contains(verb), arguments.operands.count > 1 { return io.refuse() }
     for pattern in [arguments["name"], arguments["namespace"]]
     where pattern.map({ "".contains(regex: $0) }) == .some(nil) {
@@ -62,7 +62,10 @@ struct Crictl: NodeProgram {
     case "images", "image":
       let pulled = world.runtimes[runtime.index].snapshot.images.map(\.reference)
       let names = Set(pulled + containers.map { ImageCatalogue.normalized($0.image) }).sorted()
-      let rows = names.map { name in
+      let wanted = arguments.operands.dropFirst().first
+      let isSubcommand = wanted == "ls" || wanted == "list"
+      guard arguments.operands.count <= 2, !isSubcommand else { return io.refuse() }
+      let rows = names.filter { Self.isImage($0, selectedBy: wanted) }.map { name in
         let tag = name.baseName.cut(at: ":")?.after ?? ""
         let size = (try? ImageCatalogue.resolve(name).get())?.sizeBytes ?? 0
         return [
@@ -95,6 +98,15 @@ struct Crictl: NodeProgram {
       }
     }
     io.exit()
+  }
+
+  /// - Parameter filter: `REPOSITORY[:TAG]`.
+  private static func isImage(_ image: String, selectedBy filter: String?) -> Bool {
+    guard let filter else { return true }
+    let wanted = ImageCatalogue.normalized(filter)
+    let hasTag = filter.baseName.cut(at: ":") != nil
+    if hasTag { return image == wanted }
+    return ImageCatalogue.repository(of: image) == ImageCatalogue.repository(of: wanted)
   }
 
   private func list(

@@ -56,20 +56,29 @@ struct IptablesSave: NodeProgram {
     let scheme = port.protocolName.isEmpty ? "tcp" : port.protocolName.lowercased()
     let name = service.key.text + (port.name.isEmpty ? "" : ":" + port.name)
     guard
-      let backends = table.backends(
+      let own = table.backends(
         of: Frontend(ip: ip, port: port.port, protocolName: scheme.uppercased()))
     else { return }
     func match(_ ip: String?, _ text: String, port: Int32) -> String {
       (ip.map { "-d \($0)/32 " } ?? "")
         + "-p \(scheme) \(Self.comment(text)) -m \(scheme) --dport \(port)"
     }
+    let slices = table.services[service.key]?.slices ?? []
+    let backends = EndpointChoice(slices, portName: port.name).backends(onlyOn: nil)
     guard !backends.isEmpty else {
       let rule = match(ip, name + " has no endpoints", port: port.port)
       return filter.append("-A KUBE-SERVICES \(rule) -j REJECT --reject-with icmp-port-unreachable")
     }
     let suffix = Self.suffix(name + scheme)
-    nat.append(
-      "-A KUBE-SERVICES \(match(ip, name + " cluster IP", port: port.port)) -j KUBE-SVC-\(suffix)")
+    let isLocal = service.spec.internalTrafficPolicy == "Local"
+    var localBackends = isLocal ? own : []
+    if own.isEmpty {
+      let rule = match(ip, name + " has no local endpoints", port: port.port)
+      filter.append("-A KUBE-SERVICES \(rule) -j DROP")
+    } else {
+      let chain = (isLocal ? "KUBE-SVL-" : "KUBE-SVC-") + suffix
+      nat.append("-A KUBE-SERVICES \(match(ip, name + " cluster IP", port: port.port)) -j \(chain)")
+    }
     for ingress in service.status.ingress where !ingress.ip.isEmpty {
       nat.append(
         "-A KUBE-SERVICES \(match(ingress.ip, name + " loadbalancer IP", port: port.port)) -j KUBE-EXT-\(suffix)"
@@ -86,23 +95,34 @@ struct IptablesSave: NodeProgram {
         filter.append("-A KUBE-EXTERNAL-SERVICES \(rule) -m addrtype --dst-type LOCAL -j DROP")
       } else {
         nat.append("-A KUBE-EXT-\(suffix) -j KUBE-SVL-\(suffix)")
-        nat += local.map {
-          "-A KUBE-SVL-\(suffix) -j KUBE-SEP-" + Self.suffix("\(name)\(scheme)\($0.ip):\($0.port)")
-        }
+        localBackends = local
       }
     }
-    for (index, backend) in backends.enumerated() {
+    let usesAllBackends = !isLocal || port.nodePort > 0 || !service.status.ingress.isEmpty
+    let clusterBackends = usesAllBackends ? backends : []
+    balance("KUBE-SVC-" + suffix, over: clusterBackends, name: name, scheme: scheme)
+    balance("KUBE-SVL-" + suffix, over: localBackends, name: name, scheme: scheme)
+    for backend in clusterBackends + localBackends.filter({ !clusterBackends.contains($0) }) {
       let address = "\(backend.ip):\(backend.port)"
-      let (chain, left) = (
-        "KUBE-SEP-" + Self.suffix(name + scheme + address), backends.count - index
-      )
-      let digits = String(100_000_000_000 + 100_000_000_000 / left).dropFirst()
-      let choice = left == 1 ? "" : " -m statistic --mode random --probability 0." + digits
+      let chain = "KUBE-SEP-" + Self.suffix(name + scheme + address)
       nat += [
-        "-A KUBE-SVC-\(suffix) \(Self.comment("\(name) -> \(address)"))\(choice) -j \(chain)",
         "-A \(chain) -s \(backend.ip)/32 \(Self.comment(name)) -j KUBE-MARK-MASQ",
         "-A \(chain) -p \(scheme) \(Self.comment(name)) -m \(scheme) -j DNAT --to-destination \(address)",
       ]
+    }
+  }
+
+  /// Fills a chain with rules that give each backend an equal share.
+  private mutating func balance(
+    _ chain: String, over backends: [Backend], name: String, scheme: String
+  ) {
+    for (index, backend) in backends.enumerated() {
+      let address = "\(backend.ip):\(backend.port)"
+      let target = "KUBE-SEP-" + Self.suffix(name + scheme + address)
+      let left = backends.count - index
+      let digits = String(100_000_000_000 + 100_000_000_000 / left).dropFirst()
+      let choice = left == 1 ? "" : " -m statistic --mode random --probability 0." + digits
+      nat.append("-A \(chain) \(Self.comment("\(name) -> \(address)"))\(choice) -j \(target)")
     }
   }
 

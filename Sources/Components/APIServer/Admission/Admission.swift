@@ -40,7 +40,7 @@ extension APIServer {
     TaintNodesByCondition(), PriorityAdmission(),
     DefaultTolerationSeconds(), DefaultStorageClass(), StorageObjectInUseProtection(),
     PersistentVolumeClaimResize(), RuntimeClassAdmission(), PodTopologyLabels(),
-    DefaultIngressClass(), CertificateRequestor(),
+    DefaultIngressClass(), CertificateRequestor(), CertificateSubjectRestriction(),
   ]
 
   /// Runs the plugins until one stops the request. Nil if all admit the object.

@@ -158,7 +158,8 @@ extension Shell {
     }
     if let rule = program.entry["refusesMount"], container.setup.spec.command.isEmpty,
       container.mounts.contains(where: { $0.path == rule.string("path") }),
-      process.variables[rule.string("unless")] == nil,
+      process.variables[rule.string("unless")]
+        == image?.variables(of: container.setup.spec.image)[rule.string("unless")],
       Int64(image?.version(of: container.setup.spec.image).prefix(while: \.isDigit) ?? "") ?? 0
         >= rule["fromMajor"]?.integerValue ?? 0
     {
@@ -167,10 +168,18 @@ extension Shell {
     if program.names[0] == "coredns", let text = files["/etc/coredns/Corefile"].file?.text {
       return Corefile(text).problem ?? Corefile(text).loop
     }
-    // The check is in the entry point, and applies only to an empty data directory.
-    guard let (names, message) = program.requiredVariables, container.setup.spec.command.isEmpty,
+    // These checks are in the entry point, and apply only to an empty data directory.
+    guard container.setup.spec.command.isEmpty,
       !program.creates.contains(where: { files.mount(of: $0) != nil && files[$0] != .missing })
     else { return nil }
+    if let message = missingVariable(of: program) { return message }
+    guard let rule = program.entry["refusesValue"] else { return nil }
+    let isRefused = process.variables[rule.string("name")] == rule.string("value")
+    return isRefused ? rule.string("message") : nil
+  }
+
+  private func missingVariable(of program: ImageProgram) -> String? {
+    guard let (names, message) = program.requiredVariables else { return nil }
     let isSet: Bool = names.contains {
       !(process.variables[$0] ?? process.variables[$0 + "_FILE"] ?? "").isEmpty
     }

@@ -142,9 +142,10 @@ public final class ImageProfile: Sendable {
     entry["scripts"]?[name].map { _ in String(lines: entry["scripts"]?.strings(name) ?? []) }
   }
 
-  /// The user that an image's profile states.
-  public static func user(of image: String) -> Int64? {
-    ImageLibrary.shared.profile(of: image)?.entry["user"]?.integerValue
+  /// The name or UID in the image's `USER`, if its profile states one.
+  public static func user(of image: String) -> String? {
+    guard let entry = ImageLibrary.shared.profile(of: image)?.entry else { return nil }
+    return entry["userName"]?.stringValue ?? entry["user"]?.integerValue.map { String($0) }
   }
 
   func program(runBy words: [String]) -> ImageProgram? { programs.first { $0.isRun(by: words) } }

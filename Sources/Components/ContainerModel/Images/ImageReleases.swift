@@ -46,6 +46,22 @@ extension ImageProfile {
     return release + (Self.numbers(release).count < 3 ? ".0" : "")
   }
 
+  /// The variables that the image sets. `laterEnv` replaces some, from a major version on.
+  func variables(of image: String) -> StringMap {
+    var variables = StringMap()
+    guard var fields = entry["env"]?.objectValue?.fields else { return variables }
+    let version = version(of: image)
+    let major = Self.numbers(version).first ?? 0
+    if let later = entry["laterEnv"], major >= later["fromMajor"]?.integerValue ?? 0 {
+      fields += later["env"]?.objectValue?.fields ?? []
+    }
+    for field in fields {
+      let text = (field.value.stringValue ?? "").replacing("{version}", with: version)
+      variables[field.key] = text.replacing("{major}", with: String(major))
+    }
+    return variables
+  }
+
   /// What is wrong with a profile that a user wrote, and under which keys.
   public static func problem(in entry: JSONValue) -> (path: [String], message: String)? {
     let texts =
@@ -91,7 +107,7 @@ extension ImageProfile {
       program,
       [
         "text": programTexts, "list": "ports udpPorts arguments logs", "number": "folderStatus",
-        "mapping": "options paths requires mustWrite needsCapability refusesMount",
+        "mapping": "options paths requires mustWrite needsCapability refusesMount refusesValue",
       ]
     )
     .map { (["program"] + $0.path, $0.message) }

@@ -32,10 +32,7 @@ extension ContainerSetup {
     let defaults = [
       ("PATH", Self.defaultPath), ("HOSTNAME", hostname), ("HOME", isRoot ? "/root" : "/"),
     ]
-    let own = (profile?.entry["env"]?.objectValue?.fields ?? []).map {
-      let version = profile?.version(of: spec.image) ?? ""
-      return ($0.key, ($0.value.stringValue ?? "").replacing("{version}", with: version))
-    }
+    let own = profile?.variables(of: spec.image).entries.map { ($0.key, $0.value) } ?? []
     for (name, value) in own + defaults where variables[name] == nil { variables[name] = value }
     return variables
   }

@@ -22,7 +22,7 @@ extension ContainerSetup {
     guard let program: ImageProgram = profile.program else { return false }
     return program.isSteady && program.requiredVariables == nil && program.portVariables.isEmpty
       && program.entry["awaits"] == nil && program.entry["portVariable"] == nil
-      && program.entry["ports"] != nil
+      && program.entry["ports"] != nil && program.entry["refusesValue"] == nil
   }
 
   /// Where the image's own server listens, if that is known.

@@ -52,7 +52,7 @@ public enum ImageCatalogue {
   }
 
   /// The reference without tag and digest.
-  static func repository(of image: String) -> String {
+  package static func repository(of image: String) -> String {
     var name = String(image.prefix { $0 != "@" })
     if let tag = tag(of: name) { name.removeLast(tag.count + 1) }
     return name
@@ -73,7 +73,7 @@ public enum ImageCatalogue {
   /// The name or UID of the user that the image runs as; nil if unknown.
   static func user(of image: String) -> String? {
     OfficialImages.user(of: officialName(of: repository(of: normalized(image))))
-      ?? ImageProfile.user(of: image).map { String($0) }
+      ?? ImageProfile.user(of: image)
   }
 
   /// Returns the image or its pull error. The messages are those of containerd 2.2's transfer

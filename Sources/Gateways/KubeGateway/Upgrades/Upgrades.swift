@@ -31,7 +31,7 @@ extension RequestHandler {
     else {
       let refusal = APIStatus.badRequest(
         "Upgrade request required: Orrery serves this over WebSocket, with the protocol "
-          + known.joined(separator: " or "))
+          + known.joined(separator: " or ") + ". Other protocols are not simulated")
       return try await send(RESTResponse(refusal), to: request, writer)
     }
     let socket = UpgradedSocket(

@@ -2,14 +2,21 @@ import Basics
 import KubeAPI
 
 // The errors that a process logs again and again while something is down. The trace would drown in
-// them, so each process keeps only its latest, for `journalctl` and `kubectl logs`.
+// them, so each process keeps only its first and latest, for `journalctl` and `kubectl logs`.
 extension World {
+  /// How many lines are kept at each end.
   private static let routineErrorLimit: Int = 12
+  private static let omission: String =
+    "[orrery] not simulated: the repeated errors between these lines"
 
   mutating func logRoutine(_ line: String, by id: ProcessID) {
-    let earlier = routineErrors[id] ?? []
-    if let last = earlier.last, last.line == line, now - last.at < .seconds(5) { return }
-    routineErrors[id] = earlier.suffix(Self.routineErrorLimit - 1) + [(now, line)]
+    var lines = routineErrors[id] ?? []
+    if let last = lines.last, last.line == line, now - last.at < .seconds(5) { return }
+    if lines.count > 2 * Self.routineErrorLimit {
+      lines.remove(at: Self.routineErrorLimit)
+      lines[Self.routineErrorLimit].line = Self.omission
+    }
+    routineErrors[id] = lines + [(now, line)]
   }
 
   /// Both ends log a connection that fails.

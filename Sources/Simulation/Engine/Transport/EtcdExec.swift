@@ -1,4 +1,5 @@
 import Basics
+import Etcd
 import KubeAPI
 import Kubelet
 import SimulationKernel
@@ -14,8 +15,12 @@ extension World {
     let script = command.count == 3 && command[0].hasSuffix("sh") && command[1] == "-c"
     let words = script ? ShellWords.split(command[2]) : command
     let program = words.first { !$0.contains("=") && $0 != "env" }?.baseName
+    if program == "etcd", words.dropFirst() == ["--version"], options.terminal == 0 {
+      return .output(ContainerOutput(stdout: "etcd Version: \(EtcdConfig.version)\n"))
+    }
     guard ["etcdctl", "etcdutl"].contains(program) else {
-      return .failure(.badRequest("in etcd's container, only etcdctl and etcdutl are simulated"))
+      let subject = "\(program ?? "env") in etcd's container; only etcdctl and etcdutl run there"
+      return .failure(.badRequest("[orrery] not simulated: " + subject))
     }
     let paths = words.drop { $0.baseName != program }.dropFirst().map {
       $0.cut(at: "=")?.after ?? $0

@@ -119,6 +119,10 @@ uses: [fragile-web]
 names:
   port: [8080, 8081, 9090]
 steady: 45s
+setup:
+  - kubectl: >
+      patch deployment $(app) -p
+      '{"spec":{"template":{"spec":{"containers":[{"name":"web","livenessProbe":{"tcpSocket":{"port":80},"periodSeconds":5}}]}}}}'
 break:
   - kubectl: >
       patch deployment $(app) -p
