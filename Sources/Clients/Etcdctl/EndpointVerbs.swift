@@ -42,7 +42,7 @@ struct EndpointSequence: Sendable {
         "failed to fetch endpoints from etcd cluster member list: \(words)", code: 1)
     }
     if case .response(.members(let members), _) = answer {
-      left = members.flatMap(\.clientURLs).map { ($0, EtcdctlIO.host(of: $0)) }
+      left = io.clientEndpoints(of: members)
       _ = next(&io)
     }
     return nil
@@ -164,7 +164,7 @@ struct EndpointHealthVerb: EtcdctlVerb {
         }
         return
       }
-      return ask(members.flatMap(\.clientURLs).map { ($0, EtcdctlIO.host(of: $0)) }, &io)
+      return ask(io.clientEndpoints(of: members), &io)
     }
     switch answer {
     case .response(.range, _):

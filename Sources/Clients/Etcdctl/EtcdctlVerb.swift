@@ -104,6 +104,11 @@ struct EtcdctlIO {
     }
   }
 
+  /// The endpoints that `--cluster` takes from the member list.
+  func clientEndpoints(of list: [ClusterMember]) -> [(name: String, host: String)] {
+    list.flatMap(\.clientURLs).map { ($0, member(at: $0) ?? Self.host(of: $0)) }
+  }
+
   /// The member that a URL names by host name or address. Runbooks assume a shell on a member's
   /// host, so on the user's machine loopback means the first running member.
   func member(at text: String) -> String? {

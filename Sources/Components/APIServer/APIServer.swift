@@ -42,6 +42,8 @@ public struct APIServer: Sendable {
     public var serviceAccountKey: UInt64 = 0
     /// `--encryption-provider-config`.
     public var encryption: Encryption?
+    /// Identifies this run in the server's own Lease. A server without one holds no Lease.
+    public var instance: UID?
 
     public init(name: String, address: String) {
       self.name = name
@@ -96,6 +98,7 @@ public struct APIServer: Sendable {
   /// The result of probing each component, empty if healthy. Set before a ComponentStatus request.
   public var componentErrors: StringMap = StringMap()
   var masterLease = MasterLease()
+  var identity: IdentityLease = IdentityLease()
   var policy: PolicyState = PolicyState()
   var quotaQueue: QuotaQueue = QuotaQueue()
   /// The non-essential kinds that have had an object, in the order of their first use.
@@ -161,6 +164,8 @@ public struct APIServer: Sendable {
     static let retry: UInt8 = 7
     static let freshness: UInt8 = 8
     static let scrape: UInt8 = 20
+    static let identity: UInt8 = 30
+    static let shutdown: UInt8 = 31
   }
 
   public init(_ configuration: Configuration, seed: UInt64) {
@@ -196,6 +201,7 @@ public struct APIServer: Sendable {
     if policy.kindsSeen < kindsInUse.count { startPolicyCaches(into: &effects) }
     switch event {
     case .started: break
+    case .terminate: beginShutdown(into: &effects)
     case .request(let connection, let id, let request):
       let client = Client(connection: connection, request: id)
       accept(client, request, time, into: &effects)
@@ -264,6 +270,7 @@ public struct APIServer: Sendable {
     eventLease = EventLease()
     compactor = Compactor()
     masterLease = MasterLease()
+    identity = IdentityLease()
     policy = PolicyState()
     quotaQueue = QuotaQueue()
     readsInFlight = 0
@@ -282,6 +289,8 @@ public struct APIServer: Sendable {
     case TimerTag.progress: askProgress(into: &effects)
     case TimerTag.compactor: compact(into: &effects)
     case TimerTag.masterLease: reconcileMasters(time, into: &effects)
+    case TimerTag.identity: renewIdentity(time, into: &effects)
+    case TimerTag.shutdown: finishShutdown(into: &effects)
     case TimerTag.feed:
       if let kind: ResourceKind = cachedKind(at: Int(timer.payload)) { feed(kind, into: &effects) }
     case TimerTag.scrape: finishScrape(timer.payload, time, into: &effects)

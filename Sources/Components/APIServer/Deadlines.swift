@@ -24,6 +24,9 @@ extension APIServer {
         "\(action) (etcd-compaction-interval \(configuration.compactionInterval.brief))")
     case TimerTag.masterLease:
       return Deadline(.lease, "renews its address in service kubernetes", isRoutine: true)
+    case TimerTag.identity: return Deadline(.heartbeat, "renews its own lease", isRoutine: true)
+    case TimerTag.shutdown:
+      return Deadline(.timeout, "stops waiting for etcd to remove its address, and exits")
     case TimerTag.feed:
       guard let kind = cachedKind(at: Int(timer.payload)),
         cache(kind).feed == 0

@@ -13,6 +13,8 @@ extension APIServer {
   public enum Event: Sendable {
     /// The process has just started with empty memory.
     case started
+    /// The process gets SIGTERM.
+    case terminate
     /// A client sends a request.
     case request(ConnectionID, RequestID, APIRequest)
     /// A client closes a watch or cancels a request.

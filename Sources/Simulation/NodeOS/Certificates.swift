@@ -17,7 +17,19 @@ package struct NodeCertificate: Sendable, Equatable {
     )
   }
 
+  /// As kubeadm issues it.
+  package init(subject: String, issuer: String, issuedAt time: Timestamp, until end: Timestamp) {
+    self.init(
+      subject: subject, issuer: issuer, notBefore: (time + Self.backdate * -1).truncatedToSeconds,
+      notAfter: end.truncatedToSeconds)
+  }
+
   package static let year: Span = .hours(8760)
+  /// kubeadm allows for clocks that are this far behind (`CertificateBackdate`).
+  private static let backdate: Span = .minutes(5)
+
+  /// The text of the key file that kubeadm writes beside it.
+  var key: String { Self.armour("PRIVATE KEY", "simulated key of " + subject) }
 
   package var text: String {
     let fields = [subject, issuer, notBefore.rfc3339, notAfter.rfc3339]
@@ -33,9 +45,20 @@ package struct NodeCertificate: Sendable, Equatable {
     return (lines + ["-----END \(label)-----\n"]).joined(separator: "\n")
   }
 
-  package static func expiry(_ notAfter: Timestamp, at time: Timestamp) -> String {
-    "x509: certificate has expired or is not yet valid: current time \(time.rfc3339) is after "
-      + notAfter.rfc3339
+  package func isValid(at time: Timestamp) -> Bool { notBefore <= time && time <= notAfter }
+
+  /// Whether every client that verifies the two comes to the same result.
+  package func isEquivalent(to other: NodeCertificate) -> Bool {
+    issuer == other.issuer && notBefore == other.notBefore && notAfter == other.notAfter
+  }
+
+  /// Why a client rejects it, in Go's words.
+  package func problem(at time: Timestamp, trusting authority: String) -> String? {
+    guard isValid(at: time) else {
+      let bound = time < notBefore ? "before " + notBefore.rfc3339 : "after " + notAfter.rfc3339
+      return "certificate has expired or is not yet valid: current time \(time.rfc3339) is " + bound
+    }
+    return issuer == authority ? nil : "certificate signed by unknown authority"
   }
 }
 
@@ -138,7 +161,7 @@ extension NodeSystem {
       ?? (try? kubeconfig(at: path))?.certificate
   }
 
-  /// Issues a certificate again. Running processes keep the one that they have loaded.
+  /// Issues a certificate again.
   package mutating func issue(_ managed: ManagedCertificate, until end: Timestamp) {
     write(managed, until: end, at: time)
   }
@@ -150,8 +173,8 @@ extension NodeSystem {
     where role == .master || authority == (role == .etcd ? "etcd-ca" : "ca") {
       let path = ManagedCertificate.path(of: authority)
       let own = NodeCertificate(
-        subject: subject, issuer: subject, notBefore: installedAt,
-        notAfter: installedAt + NodeCertificate.year * 10)
+        subject: subject, issuer: subject, issuedAt: installedAt,
+        until: installedAt + NodeCertificate.year * 10)
       files.write(own.text, to: path, at: time)
       if role == .master {
         files.write(Self.key, to: path.dropLast(3) + "key", at: time, mode: 0o600)
@@ -187,8 +210,8 @@ extension NodeSystem {
         mode: 0o600)
     }
     let certificate = NodeCertificate(
-      subject: "kubernetes-admin", issuer: "kubernetes", notBefore: installedAt,
-      notAfter: installedAt + NodeCertificate.year * 10)
+      subject: "kubernetes-admin", issuer: "kubernetes", issuedAt: installedAt,
+      until: installedAt + NodeCertificate.year * 10)
     let text = kubeconfigText(certificate, server: ControlPlaneEndpoint.url, namespace: namespace)
     files.write(text, to: NodePath.kubeconfig, at: installedAt, mode: 0o600)
   }
@@ -198,14 +221,14 @@ extension NodeSystem {
   private mutating func write(
     _ managed: ManagedCertificate, until end: Timestamp, at time: Timestamp
   ) {
-    let end = end.truncatedToSeconds
     let certificate = NodeCertificate(
       subject: managed.subject.isEmpty ? self.name : managed.subject,
       issuer: ManagedCertificate.authorities.first { $0.key == managed.authority }?.value ?? "",
-      notBefore: min(time, end + NodeCertificate.year * -1).truncatedToSeconds, notAfter: end)
+      issuedAt: min(time, end + NodeCertificate.year * -1), until: end)
     guard managed.name.hasSuffix(".conf") else {
       files.write(certificate.text, to: managed.path, at: time)
-      return files.write(Self.key, to: managed.path.dropLast(3) + "key", at: time, mode: 0o600)
+      return files.write(
+        certificate.key, to: managed.path.dropLast(3) + "key", at: time, mode: 0o600)
     }
     let isLocal = self.role == .master && !managed.name.contains("admin")
     let isKubelet = managed.name == "kubelet.conf"

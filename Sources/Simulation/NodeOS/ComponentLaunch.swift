@@ -43,13 +43,12 @@ extension NodeSystem {
       let call = name.hasSuffix("kubeconfig") ? "stat" : "open"
       throw LaunchFailure(role.fatal("\(call) \(path): no such file or directory"))
     }
-    func certificate(_ flag: String) -> NodeCertificate? {
-      flags[flag].flatMap(pod.hostPath).flatMap { self.certificate(at: $0) }
-    }
+    func certificate(_ flag: String) -> NodeCertificate? { self.certificate(flag, in: pod) }
     switch role {
     case .etcd: try checkEtcd(flags, certificate, &launch)
     case .apiServer:
       try checkAPIServer(flags, certificate, &launch)
+      if let problem = keyPairProblem(ofAPIServer: pod) { throw LaunchFailure(role.fatal(problem)) }
       if let path = flags["encryption-provider-config"].flatMap(pod.hostPath) {
         launch.encryption = try encryption(at: path)
       }
@@ -147,7 +146,7 @@ extension NodeSystem {
       if isActing {
         launch.flags.append(flag)
       } else if usual[name] != value,
-        !Self.checkedFlags.contains(name) || program == "kubelet" && name == "tls-cert-file"
+        !Self.checkedFlags.contains(name) || program != "kube-apiserver" && name.hasPrefix("tls-")
       {
         launch.remark(unsimulated: "the effect of --\(name)=\(value)")
       }
@@ -170,7 +169,7 @@ extension NodeSystem {
     "etcd-certfile", "kubeconfig", "bootstrap-kubeconfig", "tls-cert-file", "fail-swap-on",
     "etcd-servers", "secure-port", "data-dir", "listen-client-urls", "listen-peer-urls",
     "container-runtime-endpoint", "pod-manifest-path", "force-new-cluster", "initial-cluster",
-    "initial-cluster-state", "initial-cluster-token",
+    "initial-cluster-state", "initial-cluster-token", "tls-private-key-file",
   ]
 
   /// - Parameter type: as the program's help names it.
@@ -196,7 +195,7 @@ extension NodeSystem {
   /// Loads a client's kubeconfig, which the caller has found to exist.
   func load(kubeconfig path: String, into launch: inout Launch) throws(FaultProblem) {
     let config = try kubeconfig(at: path)
-    launch.certificatesExpire = config.certificate?.notAfter
+    launch.certificate = config.certificate
     launch.client = (config.server, config.certificate?.issuer == "kubernetes")
   }
 
@@ -209,7 +208,7 @@ extension NodeSystem {
     if let problem = RaftTiming(own).problem {
       throw LaunchFailure(ProcessRole.etcd.fatal(problem))
     }
-    launch.certificatesExpire = certificate("cert-file")?.notAfter
+    launch.certificate = certificate("cert-file")
     for (flag, port) in [("listen-client-urls", "2379"), ("listen-peer-urls", "2380")] {
       let urls = (flags[flag] ?? "http://localhost:" + port).split(separator: ",").map {
         EtcdURL(String($0))
@@ -258,10 +257,7 @@ extension NodeSystem {
       }
     }
     launch.trustsClients = certificate("client-ca-file")?.subject == "kubernetes"
-    guard let serving = certificate("tls-cert-file") else {
-      throw fatal("tls: failed to find any PEM data in certificate input")
-    }
-    launch.certificatesExpire = serving.notAfter
+    launch.certificate = certificate("tls-cert-file")
     launch.etcd = (servers, certificate("etcd-cafile"), certificate("etcd-certfile"))
   }
 

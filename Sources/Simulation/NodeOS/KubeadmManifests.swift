@@ -66,6 +66,7 @@ extension NodeSystem {
   /// Whether this cluster has what a flag or a setting is about.
   private func applies(_ line: String) -> Bool {
     if line == "--cloud-provider=external" { return spec.hasCloud }
+    if line == "--initial-cluster-state=existing" { return setup.etcdStart.joinsExisting }
     if line.hasPrefix("controlPlaneEndpoint:") { return setup.isEndpointStable }
     return setup.podNetwork != nil
       || line != "--allocate-node-cidrs=true" && !line.hasSuffix("$PODS")
@@ -80,13 +81,6 @@ extension NodeSystem {
     }
   }
 
-  /// The value of etcd's `--initial-cluster` in a manifest that nobody has edited.
-  package var usualInitialCluster: String {
-    ((spec.isBare ? [] : spec.masters.map(\.name)) + [name]).unique.map {
-      "\($0)=https://\($0):2380"
-    }.joined(separator: ",")
-  }
-
   private func value(of variable: Substring) -> String {
     switch variable {
     case "HOST": name
@@ -95,7 +89,7 @@ extension NodeSystem {
     case "VERSION": version.description
     case "PODS": setup.podNetwork ?? ""
     case "ETCD": setup.etcdServers
-    case "MEMBERS": usualInitialCluster
+    case "MEMBERS": setup.etcdStart.members
     case "KUBELET": kubeletConfiguration
     default: preconditionFailure("kube-system.json uses the unknown variable \(variable)")
     }

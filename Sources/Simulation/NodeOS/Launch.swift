@@ -21,7 +21,8 @@ package struct Launch: Sendable {
   package var encryption: Encryption?
   /// A kubelet's.
   package var staticPodPath: String?
-  package var certificatesExpire: Timestamp?
+  /// The one that a server presents, or that a client logs in with.
+  package var certificate: NodeCertificate?
   package var version: KubernetesVersion?
   /// Lines for its log.
   package var remarks: [String] = []

@@ -12,6 +12,20 @@ public protocol NodeFormat: Sendable {
 
 /// One machine's disk at one moment, and what its programs make of it. It knows no other machine.
 package struct NodeSystem: Sendable {
+  /// What a master's etcd is told to do with an empty data directory.
+  package struct EtcdStart: Sendable {
+    /// The value of `--initial-cluster`.
+    package let members: String
+    /// `--initial-cluster-state=existing`.
+    package let joinsExisting: Bool
+
+    package init(_ cluster: [(name: String, peerURLs: [String])], joinsExisting: Bool) {
+      let pairs = cluster.flatMap { member in member.peerURLs.map { "\(member.name)=\($0)" } }
+      members = pairs.joined(separator: ",")
+      self.joinsExisting = joinsExisting
+    }
+  }
+
   /// What kubeadm fills into its templates.
   package struct Setup: Sendable {
     package var version: KubernetesVersion
@@ -19,11 +33,13 @@ package struct NodeSystem: Sendable {
     package var isEndpointStable: Bool
     package var etcdServers: String
     package var endpoint: String
+    package var etcdStart: EtcdStart
 
     package init(
       version: KubernetesVersion, podNetwork: String?, etcdServers: String, endpoint: String,
-      isEndpointStable: Bool
+      isEndpointStable: Bool, etcdStart: EtcdStart
     ) {
+      self.etcdStart = etcdStart
       self.isEndpointStable = isEndpointStable
       (self.version, self.podNetwork) = (version, podNetwork)
       (self.etcdServers, self.endpoint) = (etcdServers, endpoint)

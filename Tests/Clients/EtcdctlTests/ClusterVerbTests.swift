@@ -20,15 +20,15 @@ struct ClusterVerbTests {
         +------------------+---------+----------+-----------------------+-----------------------+------------+
         |        ID        | STATUS  |   NAME   |      PEER ADDRS       |     CLIENT ADDRS      | IS LEARNER |
         +------------------+---------+----------+-----------------------+-----------------------+------------+
-        | 371ee3c467b14436 | started | master-2 | https://master-2:2380 | https://master-2:2379 |      false |
-        | 8b0ef8b1e2914415 | started | master-1 | https://master-1:2380 | https://master-1:2379 |      false |
-        | 9666904b97065604 | started | master-3 | https://master-3:2380 | https://master-3:2379 |      false |
+        | 371ee3c467b14436 | started | master-2 | https://10.1.0.3:2380 | https://10.1.0.3:2379 |      false |
+        | 8b0ef8b1e2914415 | started | master-1 | https://10.1.0.2:2380 | https://10.1.0.2:2379 |      false |
+        | 9666904b97065604 | started | master-3 | https://10.1.0.4:2380 | https://10.1.0.4:2379 |      false |
         +------------------+---------+----------+-----------------------+-----------------------+------------+
 
         """)
     #expect(
       shell.ok("etcdctl member list").hasPrefix(
-        "371ee3c467b14436, started, master-2, https://master-2:2380, https://master-2:2379, false\n"
+        "371ee3c467b14436, started, master-2, https://10.1.0.3:2380, https://10.1.0.3:2379, false\n"
       ))
     let status = shell.ok("etcdctl endpoint status --cluster -w table").split(separator: "\n")
     #expect(status.count == 7)
@@ -148,7 +148,7 @@ struct ClusterVerbTests {
     #expect(added.contains(" added as learner to cluster c7dbcccb7578a6f3\n"))
     #expect(
       added.contains(
-        "ETCD_INITIAL_CLUSTER=\"master-1=https://master-1:2380,master-2=https://master-2:2380,"
+        "ETCD_INITIAL_CLUSTER=\"master-1=https://10.1.0.2:2380,master-2=https://10.1.0.3:2380,"
           + "master-3=https://master-3:2380\"\n")
         || added.contains("ETCD_INITIAL_CLUSTER_STATE=\"existing\"\n"))
     let id = String(added.split(separator: " ")[1])
@@ -228,7 +228,7 @@ struct ClusterVerbTests {
   @Test func theOldestMemberOfAllIsUpdated() throws {
     var shell = try Shell.three()
     #expect(
-      shell.run("etcdctl member update 8b0ef8b1e2914415 --peer-urls https://master-2:2380").text
+      shell.run("etcdctl member update 8b0ef8b1e2914415 --peer-urls https://10.1.0.3:2380").text
         == "Error: etcdserver: Peer URLs already exists\n")
     #expect(
       shell.ok(

@@ -100,7 +100,8 @@ extension APIObject {
       return FieldManager.controllerManager
     }
     if key.namespace != "kube-system" { return kind.isNamespaced ? nil : "kube-apiserver" }
-    return kind == .lease ? key.name : "kubeadm"
+    guard kind == .lease else { return "kubeadm" }
+    return key.name.hasPrefix("apiserver-") ? "kube-apiserver" : key.name
   }
 
   fileprivate var statusWriter: String? {

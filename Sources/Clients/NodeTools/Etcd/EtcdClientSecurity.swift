@@ -67,6 +67,6 @@ struct EtcdClientSecurity: Sendable {
     let alert = "error reading server preface: remote error: tls: "
     guard let own else { return alert + "certificate required" }
     guard own.issuer == "etcd-ca" else { return alert + "unknown certificate authority" }
-    return own.notAfter < world.wallClock(of: host.id) ? alert + "expired certificate" : nil
+    return own.isValid(at: world.wallClock(of: host.id)) ? nil : alert + "expired certificate"
   }
 }

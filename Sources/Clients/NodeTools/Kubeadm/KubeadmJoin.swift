@@ -183,6 +183,7 @@ extension Procedure.Run {
       guard let kubelet = world.process(.kubelet, on: host)?.id else { return }
       let cause = world.record(action: "runs kubeadm join", on: host)
       let time = world.wallClock(of: host)
+      if isMaster { world.prepareEtcdJoin(of: host) }
       world[systemOf: host].installKubeadmFiles(at: time)
       for process in world.hosts[host].processes.map({ world.processes[$0] })
       where process.isStaticPod {

@@ -7,6 +7,8 @@ enum OwnTask: Sendable, Equatable {
   case namespace(String)
   case kubernetesService
   case kubernetesSlice
+  case identityLease
+  case expiredLease
   case finalizeDefinition(String)
 }
 

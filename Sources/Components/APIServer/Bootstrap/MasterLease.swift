@@ -6,8 +6,17 @@ import MVCC
 /// Keeps the `kubernetes` Service's endpoints in sync with the live servers. Each server holds an
 /// etcd key with a 15 s lease, and sets the endpoints from all such keys (reconcilers/lease).
 struct MasterLease: Sendable {
-  enum Step: Sendable { case idle, granting, putting, listing }
+  enum Step: Sendable {
+    case idle, granting, putting, listing
+    /// The steps of a shutdown.
+    case removing, listingOthers, publishingOthers
+  }
+
   var step = Step.idle
+  /// Set once the server has been told to shut down.
+  var shutdownCause: TraceID?
+  /// The writes to the Endpoints and the EndpointSlice that have no response yet.
+  var pendingWrites: Int = 0
   /// The subsets that this server last wrote. It may have no Endpoints cache to read them from.
   var published: [EndpointSubset]?
 
@@ -19,8 +28,10 @@ struct MasterLease: Sendable {
 extension APIServer {
   mutating func reconcileMasters(_ time: HostTime, into effects: inout Effects) {
     effects.arm(TimerID(tag: TimerTag.masterLease), after: MasterLease.interval)
-    guard areCachesReady else { return }
+    guard areCachesReady, masterLease.shutdownCause == nil else { return }
     ensureNamespaces(time, into: &effects)
+    renewIdentity(time, into: &effects)
+    collectIdentities(time, into: &effects)
     guard cache(.namespace).get(ObjectKey(name: "default")) != nil, masterLease.step == .idle
     else { return }
     ensureKubernetesService(time, into: &effects)
@@ -31,23 +42,41 @@ extension APIServer {
   mutating func masterLeaseAnswered(
     _ answer: Result<EtcdResponse, EtcdError>, _ time: HostTime, into effects: inout Effects
   ) {
+    if masterLease.shutdownCause != nil { return continueShutdown(answer, time, into: &effects) }
     let step = masterLease.step
     masterLease.step = .idle
     switch (step, answer) {
     case (.granting, .success(.leaseGrant(let lease, _))):
       masterLease.step = .putting
-      let key = Key(
-        bytes: StorageKey.masterLeases.bytes + Array(configuration.address.utf8))
-      let put = PutRequest(key: key, value: Blob(configuration.address), lease: lease)
+      let put = PutRequest(key: masterKey, value: Blob(configuration.address), lease: lease)
       ask(.put(put), for: .masterLease, into: &effects)
     case (.putting, .success(.put)):
       masterLease.step = .listing
-      ask(
-        .range(RangeRequest(prefix: StorageKey.masterLeases)), for: .masterLease, into: &effects)
-    case (.listing, .success(.range(let found))):
-      let addresses = found.kvs.map { String(decoding: $0.value.encoded(), as: UTF8.self) }
-      reconcileSlice(addresses.sorted(), time, into: &effects)
+      listMasters(into: &effects)
+    case (.listing, .success(.range(let found))) where !found.kvs.isEmpty:
+      publishMasters(found.kvs, time, into: &effects)
     default: break
+    }
+  }
+
+  var masterKey: Key {
+    Key(bytes: StorageKey.masterLeases.bytes + Array(configuration.address.utf8))
+  }
+
+  mutating func listMasters(into effects: inout Effects) {
+    ask(.range(RangeRequest(prefix: StorageKey.masterLeases)), for: .masterLease, into: &effects)
+  }
+
+  mutating func publishMasters(_ keys: [KeyValue], _ time: HostTime, into effects: inout Effects) {
+    let addresses = keys.map { String(decoding: $0.value.encoded(), as: UTF8.self) }
+    reconcileSlice(addresses.sorted(), time, into: &effects)
+  }
+
+  mutating func mastersPublished(_ response: APIResponse, into effects: inout Effects) {
+    masterLease.pendingWrites -= 1
+    if case .status = response { masterLease.published = nil }
+    if masterLease.step == .publishingOthers, masterLease.pendingWrites == 0 {
+      finishShutdown(into: &effects)
     }
   }
 
@@ -103,6 +132,7 @@ extension APIServer {
     var request = APIRequest(
       current == nil ? .create : .update, .endpointSlice, namespace: key.namespace, name: key.name)
     request.body = .object(slice.boxed)
+    masterLease.pendingWrites += 1
     own(.kubernetesSlice, request, time, into: &effects)
   }
 
@@ -112,18 +142,20 @@ extension APIServer {
     var subset: EndpointSubset = EndpointSubset()
     subset.addresses = slice.endpoints.flatMap(\.addresses).map(EndpointAddress.init(ip:))
     subset.ports = slice.ports
+    let subsets = subset.addresses.isEmpty ? [] : [subset]
     let key: ObjectKey = slice.key
     let known: [EndpointSubset]? =
       cache(.endpoints).isReady
       ? cache(.endpoints).get(key)?.cast(to: Endpoints.self)?.subsets : masterLease.published
-    guard known != [subset] else { return }
-    masterLease.published = [subset]
+    guard known != subsets else { return }
+    masterLease.published = subsets
     var endpoints: Endpoints = Endpoints(name: key.name, namespace: key.namespace)
     endpoints.metadata.labels[Endpoints.skipMirrorLabel] = "true"
-    endpoints.subsets = [subset]
+    endpoints.subsets = subsets
     var request: APIRequest = APIRequest(
       .update, .endpoints, namespace: key.namespace, name: key.name)
     request.body = .object(endpoints.boxed)
+    masterLease.pendingWrites += 1
     own(.kubernetesSlice, request, time, into: &effects)
   }
 }

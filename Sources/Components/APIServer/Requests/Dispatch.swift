@@ -235,6 +235,8 @@ extension APIServer {
       let warnings: [String] = call.warnings + call.admissionWarnings
       effects.respond(client, response.presented(to: call.request, warnings: warnings))
     case .own(.finalizeDefinition(let name)): finalizing.removeAll { $0 == name }
+    case .own(.identityLease): identityAnswered(call.request.verb, response, into: &effects)
+    case .own(.kubernetesSlice): mastersPublished(response, into: &effects)
     case .own, .nobody: break
     case .collection(let parent): deletedOne(parent, response, into: &effects)
     case .eviction(let parent): budgetCharged(parent, response, into: &effects)

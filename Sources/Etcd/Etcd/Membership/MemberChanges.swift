@@ -76,9 +76,8 @@ extension EtcdServer {
       // A single-member cluster is exempt; otherwise it could never grow.
       if voters.count > 1, started < quorum { throw .memberNotEnoughStarted }
     }
-    if state.members.count > 1, connected(voters, now) < (voters.count + 1) / 2 + 1 {
-      throw .unhealthy
-    }
+    // Even a learner is refused while any voter is out of reach.
+    if connected(voters, now) < voters.count { throw .unhealthy }
   }
 
   private func mayRemove(_ id: UInt64, _ now: Tick) throws(EtcdError) {

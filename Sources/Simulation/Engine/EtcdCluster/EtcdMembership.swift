@@ -14,6 +14,8 @@ package struct EtcdLaunch: Sendable {
   var initialCluster: [ClusterMember]
   /// `--initial-cluster-state existing`: the member gets its ID from the running members.
   var joinsExisting = false
+  /// The revision of the snapshot that its data directory was made from.
+  var restoredRevision: Int64?
 
   /// The `--initial-cluster-token` of a world's first cluster. A restore without a token uses
   /// etcd's default, and therefore gets new member and cluster IDs.
@@ -23,10 +25,14 @@ package struct EtcdLaunch: Sendable {
   package static func clientURL(_ host: String) -> String { "https://\(host):2379" }
 
   /// The initial members of a world's cluster, in machine order.
-  static func founding(_ spec: ClusterSpec) -> [EtcdLaunch] {
-    var members = ClusterMember.founding(
-      spec.etcdMachines.map { ($0.name, [peerURL($0.name)]) }, token: foundingToken)
-    for at in members.indices { members[at].clientURLs = [clientURL(members[at].name)] }
+  ///
+  /// Scenarios name members by ID, so an ID depends on the host's name and not on its address.
+  static func founding(on hosts: [Host]) -> [EtcdLaunch] {
+    let members = hosts.map { host in
+      ClusterMember(
+        id: ClusterMember.identity(peerURLs: [peerURL(host.name)], token: foundingToken),
+        name: host.name, peerURLs: [host.peerURL], clientURLs: [host.clientURL])
+    }
     let cluster = ClusterMember.clusterIdentity(members.map(\.id))
     let sorted = members.sorted { $0.id < $1.id }
     return members.map {
@@ -73,7 +79,7 @@ public final class EtcdRestore: Sendable {
 extension World {
   /// The names and peer URLs of the etcd machines, for the `--initial-cluster` of a restore.
   public var etcdInitialCluster: [(name: String, peerURLs: [String])] {
-    etcdHosts.map { ($0, [EtcdLaunch.peerURL($0)]) }
+    processes.etcd.map { hosts[processes[$0].host] }.map { ($0.name, [$0.peerURL]) }
   }
 
   /// The member IDs in the latest known membership, ascending.
@@ -167,6 +173,7 @@ extension World {
     layOut(restored, for: own.id, at: index)
     if isFirst { forgetCauses(after: restored.state) }
     begin(restored.clusterID, from: restored.state)
+    noteDivergence()
     etcd.restoredHosts = (isFirst ? [] : etcd.restoredHosts) + [restore.host]
     startAfterMaintenance(process, cause: cause)
   }
@@ -177,6 +184,15 @@ extension World {
     etcd.launches[index] = EtcdLaunch(
       memberID: member, clusterID: restored.clusterID, initialCluster: restored.members,
       joinsExisting: false)
+    etcd.launches[index].restoredRevision = restored.state.store.revision
+  }
+
+  /// Raft compares logs and not data, so members that were restored from different snapshots form
+  /// one cluster, in which each keeps its own data.
+  mutating func noteDivergence() {
+    let current = etcd.launches.filter { $0.clusterID == etcd.clusterID }
+    let revisions = current.compactMap(\.restoredRevision)
+    if revisions.min() != revisions.max() { monitor.hasDivergedStores = true }
   }
 
   /// Makes the restored cluster the current one, even if members of the old cluster still run.

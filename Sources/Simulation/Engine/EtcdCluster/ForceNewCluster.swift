@@ -30,10 +30,10 @@ extension World {
   /// Makes a stopped member the only one of a new cluster that begins with `state`.
   mutating func force(_ index: Int, from state: AppliedState) {
     let launch: EtcdLaunch = etcd.launches[index]
-    let host: String = hosts[processes[processes.etcd[index]].host].name
+    let host = hosts[processes[processes.etcd[index]].host]
     let member: ClusterMember =
       state.member(launch.memberID)
-      ?? ClusterMember(id: launch.memberID, name: host, peerURLs: [EtcdLaunch.peerURL(host)])
+      ?? ClusterMember(id: launch.memberID, name: host.name, peerURLs: [host.peerURL])
     let forced: RestoredCluster = RestoredCluster(
       forcing: member, from: state,
       clusterID: ClusterMember.clusterIdentity([launch.clusterID, UInt64(etcd.restoreCount)]))
@@ -85,6 +85,12 @@ extension EtcdCluster {
 }
 
 extension Host {
+  var peerURL: String { EtcdLaunch.peerURL(etcdAddress) }
+  var clientURL: String { EtcdLaunch.clientURL(etcdAddress) }
+
+  /// kubeadm advertises a master's address. External members are set up by name.
+  private var etcdAddress: String { role == .etcd ? name : ip }
+
   /// Whether other members reach this host's etcd at the URL.
   func hasPeerURL(_ text: String) -> Bool {
     let url: EtcdURL = EtcdURL(text)

@@ -1,3 +1,4 @@
+import APIServer
 import Basics
 import KubeAPI
 import Kubelet
@@ -93,8 +94,9 @@ extension World {
     askToEnd(id, cause: cause)
   }
 
-  /// Handles SIGTERM. An etcd leader first transfers leadership, and kube-scheduler releases its
-  /// lease. Other processes just exit, which closes their connections.
+  /// Handles SIGTERM. An etcd leader first transfers leadership, kube-scheduler releases its
+  /// lease, and an API server leaves the `kubernetes` Service unless its whole machine is going down.
+  /// Other processes just exit, which closes their connections.
   private mutating func askToEnd(_ id: ProcessID, cause: TraceID) {
     guard processes[id].isAlive else { return }
     switch processes[id].role {
@@ -105,9 +107,20 @@ extension World {
       effects.reset(cause: cause)
       schedulers[processes[id].index].terminate(at: time(of: id), into: &effects)
       route(id, cause: cause)
+    case .apiServer where processes[id].isRunning && !hosts[processes[id].host].isShuttingDown:
+      stepAPIServer(id, .terminate, cause: cause)
     default: kill(id, code: 0, cause: cause)
     }
     if !processes[id].isAlive { setState(of: id, to: .stopped) }
+  }
+
+  /// Ends a process that has handled SIGTERM. If it is wanted again by now, it has no back-off.
+  mutating func finishTermination(of id: ProcessID, cause: TraceID) {
+    let isWanted = processes[id].container?.isWanted == true
+    processes[id].container?.isWanted = false
+    kill(id, code: 0, cause: cause)
+    processes[id].container?.isWanted = isWanted
+    startContainer(id, cause: cause)
   }
 
   // MARK: Zones

@@ -26,6 +26,11 @@ public struct InvariantMonitor: Sendable {
     case onePodPerOrdinal = "one pod per StatefulSet ordinal unless forced"
     case timersBounded = "no timer pending more than 64 times"
 
+    /// Whether the rule holds only while all members have the same data.
+    var needsOneStore: Bool {
+      ![.oneLeaderPerTerm, .logsMatch, .votesKept, .revisionsGrow, .timersBounded].contains(self)
+    }
+
     /// The rule's index in `allCases`.
     var place: Int {
       switch self {
@@ -68,6 +73,8 @@ public struct InvariantMonitor: Sendable {
   var votes: [(term: UInt64, candidate: UInt64)] = []
 
   // The store
+  /// The user has restored the members from different snapshots.
+  var hasDivergedStores: Bool = false
   var revisions: [Int64] = []
   var incarnations: [UInt32] = []
   public private(set) var appliedRevision: Int64 = 1
@@ -149,6 +156,7 @@ public struct InvariantMonitor: Sendable {
 
   /// Resets the monitor after a snapshot restore, which starts a new cluster and history.
   mutating func restored(_ store: Store, index: UInt64, at now: Tick) {
+    hasDivergedStores = false
     leaders = PersistentMap()
     log = PersistentLog(startIndex: Int(index) + 1)
     checkedCommit = checkedCommit.map { _ in 0 }
@@ -181,6 +189,7 @@ public struct InvariantMonitor: Sendable {
   }
 
   mutating func breach(_ rule: Rule, at now: Tick, _ evidence: String) {
+    if hasDivergedStores, rule.needsOneStore { return }
     guard !violations.contains(where: { $0.rule == rule }) else { return }
     violations.append(Violation(rule: rule, at: now, evidence: evidence))
   }

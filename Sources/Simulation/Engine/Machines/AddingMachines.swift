@@ -48,7 +48,10 @@ extension World {
     machineChanges.noteChange(of: hosts[host])
     if isMaster, spec.etcd == .stacked {
       etcd.launches.append(.joining)
-      if !spec.isBare { beginKubeadm(.addingLearner, on: host, cause: cause) }
+      if !spec.isBare {
+        prepareEtcdJoin(of: host)
+        beginKubeadm(.addingLearner, on: host, cause: cause)
+      }
     }
     addProcesses(of: host)
     for id in hosts[host].processes { register(id) }

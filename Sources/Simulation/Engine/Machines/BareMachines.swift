@@ -53,9 +53,8 @@ extension World {
     guard spec.isBare, let own = process(.etcd, on: host), etcd.disks[own.index].durable.isEmpty,
       !processes.etcd.contains(where: { processes[$0].isAlive })
     else { return }
-    var alone = spec
-    alone.machines = [ClusterSpec.Machine(name: hosts[host].name, role: .master)]
-    let launch = EtcdLaunch.founding(alone)[0]
+    machineChanges.etcdStarts[host] = nil
+    let launch = EtcdLaunch.founding(on: [hosts[host]])[0]
     let isFirst = store?.revision ?? 0 <= 1
     etcd.launches = etcd.launches.map { _ in .joining }
     etcd.launches[own.index] = launch

@@ -52,6 +52,22 @@ extension World {
     }
   }
 
+  /// What kubeadm writes into etcd's manifest. A master that has joined nothing lists only itself.
+  func etcdStart(on host: HostID) -> NodeSystem.EtcdStart {
+    machineChanges.etcdStarts[host]
+      ?? NodeSystem.EtcdStart([(hosts[host].name, [hosts[host].peerURL])], joinsExisting: false)
+  }
+
+  /// A joining master's manifest lists the members of this moment, and itself.
+  package mutating func prepareEtcdJoin(of host: HostID) {
+    let members = newestEtcdState?.members.map { (name: $0.name, peerURLs: $0.peerURLs) }
+    let machine = hosts[host]
+    var cluster = members ?? etcdInitialCluster
+    cluster.removeAll { $0.name.isEmpty || $0.name == machine.name }
+    cluster.append((machine.name, [machine.peerURL]))
+    machineChanges.etcdStarts[host] = NodeSystem.EtcdStart(cluster, joinsExisting: true)
+  }
+
   private mutating func joinEtcdAsLearner(_ host: HostID, cause: TraceID) {
     guard let own: Process = process(.etcd, on: host) else { return }
     if !etcd.launches[own.index].joinsExisting {
@@ -67,7 +83,7 @@ extension World {
       // etcd allows one learner at a time.
       guard state.voterCount == state.members.count else { return }
       let learner: ClusterMember = ClusterMember(
-        id: 0, peerURLs: [EtcdLaunch.peerURL(hosts[host].name)], isLearner: true)
+        id: 0, peerURLs: [hosts[host].peerURL], isLearner: true)
       return ask(leader, .memberAdd(learner), from: host, cause: cause)
     }
     machineChanges.phases[host] = member.isLearner ? .promotingLearner : nil

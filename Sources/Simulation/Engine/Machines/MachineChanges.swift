@@ -1,6 +1,7 @@
 import Basics
 import ControllerRuntime
 import KubeAPI
+import NodeOS
 import SimulationKernel
 
 /// The machines added and removed since power-on. `World.spec` stays as it was at the start.
@@ -18,6 +19,8 @@ package struct MachineChanges: Sendable {
   /// The cluster's version when each was added.
   var versions: LookupTable<HostID, KubernetesVersion> = LookupTable()
   package var phases: LookupTable<HostID, Phase> = LookupTable()
+  /// The etcd flags of the masters that founded the cluster together, or have joined it.
+  var etcdStarts: LookupTable<HostID, NodeSystem.EtcdStart> = LookupTable()
   var founding: Founding?
   /// A cache key that differs between worlds with different machines.
   package private(set) var version: UInt64 = 0

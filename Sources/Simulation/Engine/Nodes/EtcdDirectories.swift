@@ -157,7 +157,7 @@ extension World {
         message: "invalid value \"\(state ?? "")\" for flag -initial-cluster-state")
     }
     if state == "existing" { etcd.launches[index].joinsExisting = true }
-    let usual = self[systemOf: host.id].usualInitialCluster
+    let usual = etcdStart(on: host.id).members
     let edited = flags.entries.last { $0.name == "initial-cluster" && $0.value != usual }
     let given = edited?.value.split(separator: ",").compactMap { $0.cut(at: "=") }
     // A disk that an input has erased starts as it does on a node that nobody has looked into.
@@ -191,15 +191,22 @@ extension World {
       at: index, cause: cause)
   }
 
-  /// Starts a new cluster, or joins the one that other members have started from the same data.
+  /// Starts a new cluster, or joins the one that other members have started with the same flags.
   private mutating func found(
     _ cluster: RestoredCluster, from source: EtcdRestore, as member: UInt64, at index: Int,
     cause: TraceID
   ) {
     let process = processes[processes.etcd[index]]
-    let last = etcd.files.founding.flatMap {
-      etcd.reportedID(of: $0.clusterID) == cluster.clusterID && !$0.hosts.contains(process.host)
-        && $0.source.bump == source.bump && $0.source.snapshot == source.snapshot ? $0 : nil
+    var last = etcd.files.founding
+    if let founding = last {
+      let hasSameFlags = etcd.reportedID(of: founding.clusterID) == cluster.clusterID
+      let hasSameData =
+        founding.source.bump == source.bump && founding.source.snapshot == source.snapshot
+      // Other data may be left from an attempt that was given up, unless a member runs with it.
+      let isRunning = !runningMembers(of: founding.clusterID, but: process.host).isEmpty
+      let isNewMember = !founding.hosts.contains(process.host)
+      let joins = hasSameFlags && isNewMember && (hasSameData || isRunning)
+      if !joins { last = nil }
     }
     let id =
       last?.clusterID ?? ClusterMember.clusterIdentity([cluster.clusterID, etcd.files.newNumber()])
@@ -207,6 +214,7 @@ extension World {
     etcd.files.founding = (source, id, (last?.hosts ?? []) + [process.host])
     layOut(cluster, for: member, at: index)
     etcd.launches[index].clusterID = id
+    noteDivergence()
     guard !source.snapshot.isEmpty else { return }
     let reason = Note.Reason.member(
       hosts[process.host].name, .restored(revision: cluster.state.store.revision))
@@ -232,5 +240,6 @@ extension World {
     revisionCauses.forget(after: 0)
     earlyRecords = []
     begin(cluster, from: state)
+    noteDivergence()
   }
 }

@@ -98,9 +98,7 @@ extension World {
     let time = wallClock(of: host)
     self[filesOf: host].write(admin, to: NodePath.kubeconfig, at: time)
     for id in hosts[host].processes where processes[id].role.hasManagedCertificate {
-      var launch = nodes[host]?.launches[id] ?? Launch(flags: spec.flags)
-      launch.certificatesExpire = end
-      nodes.modify(host) { $0.launches[id] = launch }
+      replaceCertificate(of: id, until: end)
       // TLS is checked when a connection is made.
       if end < time { closeConnections(of: id) }
     }

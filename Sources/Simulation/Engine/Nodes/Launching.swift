@@ -128,7 +128,7 @@ extension World {
       } else if let error = certificateError(of: member, seenFrom: host), processes[member].isAlive
       {
         problem = handshake + error
-      } else if own?.issuer != "etcd-ca" || own?.notAfter ?? time < time {
+      } else if own?.issuer != "etcd-ca" || own?.isValid(at: time) == false {
         problem =
           handshake
           + "remote error: tls: \(own?.issuer == "etcd-ca" ? "expired" : "bad") certificate"
@@ -150,33 +150,6 @@ extension World {
   mutating func failLaunch(of id: ProcessID, cause: TraceID) {
     guard let failure = nodes[processes[id].host]?.launches[id]?.failure else { return }
     exit(id, code: failure.code, reason: failure.message, cause: cause)
-  }
-
-  package func trustsClients(_ server: ProcessID) -> Bool {
-    nodes[processes[server].host]?.launches[server]?.trustsClients != false
-  }
-
-  /// Why a client's credentials or the server's certificate keep the two apart.
-  func handshakeError(from client: ProcessID, to server: ProcessID) -> String? {
-    if let error = certificateError(of: server, seenFrom: processes[client].host) { return error }
-    guard trustsClients(server) else { return "Unauthorized" }
-    let hasManagedCertificate = [.scheduler, .controllerManager].contains(processes[client].role)
-    return hasManagedCertificate
-      && wallClock(of: processes[server].host) > certificateExpiry(of: client)
-      ? "Unauthorized" : nil
-  }
-
-  /// When the certificates that a process has loaded expire.
-  package func certificateExpiry(of id: ProcessID) -> Timestamp {
-    nodes[processes[id].host]?.launches[id]?.certificatesExpire ?? spec.startTime
-      + NodeCertificate.year
-  }
-
-  /// The error that a client on this host gets from an API server's certificate.
-  package func certificateError(of server: ProcessID, seenFrom host: HostID) -> String? {
-    let (expiry, time) = (certificateExpiry(of: server), wallClock(of: host))
-    return time > expiry
-      ? "tls: failed to verify certificate: " + NodeCertificate.expiry(expiry, at: time) : nil
   }
 
   /// The error of a connection from a host to this URL, unless an API server's address is there.

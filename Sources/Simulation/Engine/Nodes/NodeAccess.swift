@@ -27,7 +27,7 @@ extension World {
           version: founding?.version ?? initialVersion(of: host),
           podNetwork: (spec.isBare ? founding?.podNetwork : podNetwork)?.text, etcdServers: servers,
           endpoint: founding?.endpoint ?? ControlPlaneEndpoint.ip + ":6443",
-          isEndpointStable: founding?.isEndpointStable ?? true),
+          isEndpointStable: founding?.isEndpointStable ?? true, etcdStart: etcdStart(on: host)),
         time: wallClock(of: host), format: software, files: self[filesOf: host])
     }
     set { self[filesOf: host] = newValue.files }
@@ -84,6 +84,7 @@ extension World {
       }
     }
     guard host != workstation else { return }
+    if !changes.isEmpty { reloadCertificates(on: host) }
     let hasNewFaults = listFileFaults(on: host)
     guard !changes.isEmpty || hasNewFaults else { return }
     let more = changes.count > 2 ? " and \(changes.count - 2) more files" : ""

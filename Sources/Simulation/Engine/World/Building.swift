@@ -34,7 +34,10 @@ extension World {
       names.first ?? "client", .laptop, zone: "", ip: spec.isBare ? "192.0.2.2" : "192.168.1.2")
     addHost("cloud", .cloud, zone: "", ip: "169.254.169.254")
 
-    etcd.launches = EtcdLaunch.founding(spec)
+    let founders = spec.etcdMachines.compactMap { host(named: $0.name) }
+    etcd.launches = EtcdLaunch.founding(on: founders)
+    let start = NodeSystem.EtcdStart(founders.map { ($0.name, [$0.peerURL]) }, joinsExisting: false)
+    for founder in founders where !spec.isBare { machineChanges.etcdStarts[founder.id] = start }
     etcd.clusterID = etcd.launches.first?.clusterID ?? 0
     for host in hosts.indices {
       addProcesses(of: host)

@@ -284,6 +284,7 @@ extension World {
       case .arm(let timer, let span): arm(id, timer.rawValue, after: span, cause: cause)
       case .note(let note): cause = record(note, by: id, cause: cause)
       case .because(let other): cause = other
+      case .exit(code: 0, reason: _): return finishTermination(of: id, cause: cause)
       case .exit(let code, let reason): exit(id, code: code, reason: reason, cause: cause)
       }
     }

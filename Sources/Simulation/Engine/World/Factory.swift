@@ -27,8 +27,8 @@ extension World {
       seed: spec.seed &* 31 &+ UInt64(index) << 32 &+ UInt64(incarnation))
     config.joinsExisting = launch.joinsExisting
     config.preVote = spec.flag("etcd", "pre-vote") != "false"
-    config.peerURLs = [EtcdLaunch.peerURL(name)]
-    config.clientURLs = [EtcdLaunch.clientURL(name)]
+    config.peerURLs = [hosts[host].peerURL]
+    config.clientURLs = [hosts[host].clientURL]
     let timing = RaftTiming(spec)
     (config.tick, config.electionTicks) = (timing.heartbeat, timing.electionTicks)
     if let count = spec.flag("etcd", "snapshot-count").flatMap(UInt64.init), count > 0 {
@@ -74,7 +74,9 @@ extension World {
       }
     }
     var seeds = PRNG(seed: spec.seed, stream: 100 + UInt64(index) << 32 + UInt64(incarnation))
-    return APIServer(configuration, seed: seeds.next())
+    let seed = seeds.next()
+    configuration.instance = UID(high: seeds.next(), low: seeds.next())
+    return APIServer(configuration, seed: seed)
   }
 
   /// A leader-election identity: host name and a UUID of the process.

@@ -96,8 +96,10 @@ extension World {
   {
     for server in servers where server.isRunning {
       guard let error = certificateError(of: server.id, seenFrom: 0) else { continue }
+      let state =
+        certificateExpiry(of: server.id) < wallClock(of: 0) ? "has expired" : "is not valid"
       chain.fail(
-        "the certificate of the API server on \(hosts[server.host].name) has expired", [error])
+        "the certificate of the API server on \(hosts[server.host].name) \(state)", [error])
       return .user(after: suppressor(of: server))
     }
     return nil

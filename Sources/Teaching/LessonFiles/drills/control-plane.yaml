@@ -93,7 +93,7 @@ break:
 complaint: kubectl stopped working this morning. Nobody has touched the cluster since it was installed a year ago.
 hints:
   - Read kubectl's error. Then log in with `ssh $(master)`, and run `kubeadm certs check-expiration`.
-  - "`kubeadm certs renew all` writes new files, but the running components keep the old ones."
+  - "`kubeadm certs renew all` writes new files, but the scheduler and the controller manager read theirs only when they start."
   - Move the manifests out of $(manifests), wait until `crictl ps` shows them gone, and move them back.
 evidence:
   - {kubectl: get nodes, exitCode: 1, output: certificate has expired}

@@ -134,7 +134,7 @@ complaint: Since a disk was replaced in one master, some kubectl commands fail. 
 hints:
   - Find the master whose etcd is not running, and read the container's log there with `crictl logs`.
   - A member without its data must leave and join as a new one. Use `etcdctl member remove` and `member add` on a healthy master.
-  - Its peer URL is https://$(master):2380. After `member add`, put `- --initial-cluster-state=existing` in its manifest.
+  - You can give https://$(master):2380 as its peer URL. After `member add`, put `- --initial-cluster-state=existing` in its manifest.
 evidence:
   - ssh: $(master)
     run: crictl logs `crictl ps -aq --name etcd | head -1`

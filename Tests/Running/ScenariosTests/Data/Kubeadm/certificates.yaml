@@ -12,8 +12,9 @@ timeline:
   - {ssh: master-1, run: sudo kubeadm certs check-expiration, output: <invalid>}
   - {ssh: master-1, run: sudo kubeadm certs renew all, output: Done renewing certificates}
   - {ssh: master-1, run: sudo kubeadm certs check-expiration | grep invalid, exitCode: 1}
-  # The components still have the old ones.
-  - {kubectl: get nodes, exitCode: 1, output: certificate has expired}
+  # The API server serves the new one without a restart.
+  - wait: 10s
+  - {kubectl: get nodes, output: master-1}
   - ssh: master-1
     run: |
       sudo mkdir /tmp/manifests

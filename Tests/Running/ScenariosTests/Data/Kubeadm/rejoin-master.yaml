@@ -18,6 +18,7 @@ timeline:
   - {ssh: master-3, run: sed 's/--certificate-key.*//' join | sh, exitCode: 1, output: pki/ca.crt}
   - {ssh: master-3, run: sed 's/-key /-key 0/' join | sh, exitCode: 1, output: authentication failed}
   - {ssh: master-3, run: sudo sh join, output: a new control plane instance was created}
+  - {ssh: master-3, run: cat /etc/kubernetes/manifests/etcd.yaml, output: --initial-cluster-state=existing}
   - until: converged
   - expect: {etcd: {healthy: 3}}
   - expect: {node: master-3, condition: Ready, status: "True"}
