@@ -93,6 +93,8 @@ public struct APIServer: Sendable {
 
   var eventLease = EventLease()
   var compactor = Compactor()
+  /// The result of its own health checks. Set before a request for them.
+  public var healthReply: APIStatus?
   /// The result of probing each component, empty if healthy. Set before a ComponentStatus request.
   public var componentErrors: StringMap = StringMap()
   var masterLease = MasterLease()

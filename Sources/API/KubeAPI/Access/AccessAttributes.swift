@@ -29,6 +29,10 @@ public struct AccessAttributes: Sendable, Equatable {
   }
 
   public init(_ request: APIRequest) {
+    if let url: String = request.nonResourceURL {
+      self.init(verb: request.verb.rawValue, path: String(url.prefix { $0 != "?" }))
+      return
+    }
     func selected(_ field: String) -> String? {
       request.options.fieldSelector?.requirements.first { $0.field == field && $0.isEqual }?.value
     }

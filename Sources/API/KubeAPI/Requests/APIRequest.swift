@@ -117,6 +117,7 @@ public struct APIRequest: Sendable {
 
   /// The URL path: `/apis/apps/v1/namespaces/default/deployments/web/status`.
   public var path: String {
+    if let nonResourceURL { return nonResourceURL }
     var path = kind.group.isEmpty ? "/api/v1" : "/apis/" + kind.apiVersion
     if kind.isNamespaced && !namespace.isEmpty { path += "/namespaces/" + namespace }
     path += "/" + kind.plural

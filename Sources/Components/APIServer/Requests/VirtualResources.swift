@@ -12,6 +12,10 @@ extension APIServer {
     guard kind.definition.verbs.contains(request.verb.rawValue) else {
       return .status(.unsupportedMethod)
     }
+    if request.nonResourceURL != nil {
+      let reply: APIStatus? = request.healthURL == nil ? nil : healthReply
+      return .status(reply ?? APIStatus(code: 200, reason: .unknown, message: ""))
+    }
     if kind == .componentStatus {
       return componentStatuses(request).presented(to: request, warnings: [])
     }

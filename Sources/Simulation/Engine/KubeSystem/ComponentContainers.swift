@@ -17,6 +17,8 @@ package struct ComponentContainer: Sendable {
   package var waiting: (reason: String, message: String)?
   /// Its process runs, but has not got through its start.
   package var isStalled: Bool = false
+  /// It has failed a probe and got SIGTERM. Its port is closed, but it has not exited yet.
+  package var isTerminating: Bool = false
 }
 
 // The engine stands in for the container runtime of the control plane and kube-proxy: it carries out
