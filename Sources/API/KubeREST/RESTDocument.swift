@@ -2,6 +2,8 @@ import KubeAPI
 
 /// A GET of a non-resource URL: discovery, OpenAPI, the version or a health check.
 public struct RESTDocument: Sendable {
+  /// The path and query as the client sent them.
+  let target: String
   let url: RequestURL
   let accepted: [MediaType]
   let discovery: Discovery
@@ -9,15 +11,28 @@ public struct RESTDocument: Sendable {
   /// The path that RBAC authorizes.
   public var path: String { "/" + url.segments.joined(separator: "/") }
 
-  /// Whether the response depends on the API server reaching etcd.
-  public var needsEtcd: Bool { HealthChecks(url)?.needsEtcd ?? false }
+  /// Whether only the API server knows the response.
+  public var isHealthCheck: Bool { url.isHealthCheck }
 
-  public func response(isEtcdHealthy: Bool, version: String = ServerVersion.gitVersion)
+  /// The request that has the API server authorize the path, and run any health checks.
+  public var request: APIRequest {
+    APIRequest(nonResourceURL: target.hasPrefix("/") ? target : path)
+  }
+
+  /// The response, given the API server's answer to `request`.
+  public func response(_ answer: APIResponse, version: String = ServerVersion.gitVersion)
     -> RESTResponse
   {
-    if let checks: HealthChecks = HealthChecks(url) {
-      return checks.response(isEtcdHealthy: isEtcdHealthy)
+    if isHealthCheck, case .status(let reply) = answer, reply.reason == .unknown {
+      if reply.code == 404 { return RESTResponse(.unknownPage) }
+      return RESTResponse(status: reply.code, type: MediaType.text, body: Array(reply.message.utf8))
     }
+    if let refusal: APIStatus = answer.refusal { return RESTResponse(refusal) }
+    return content(version: version)
+  }
+
+  /// The document itself, unless it is a health check.
+  public func content(version: String = ServerVersion.gitVersion) -> RESTResponse {
     switch path {
     case "/":
       let fixed: [String] = [

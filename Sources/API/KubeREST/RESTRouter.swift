@@ -32,7 +32,7 @@ public struct RESTRouter: Sendable {
       guard ["GET", "HEAD"].contains(request.method) else { throw .unsupportedMethod }
       return .document(
         RESTDocument(
-          url: url, accepted: MediaType.list(request.header("accept")),
+          target: request.target, url: url, accepted: MediaType.list(request.header("accept")),
           discovery: Discovery(kinds: kinds, serverAddress: serverAddress)))
     } catch {
       return .refusal(RESTResponse(error))

@@ -58,6 +58,8 @@ struct ClusterOptions: ParsableArguments {
   @Option(help: "Where etcd lives: stacked or external. Default: stacked.") var etcd: String?
   @Option(name: .customLong("etcd-members"), help: "Members with external etcd, 1 to 7.")
   var etcdMembers: Int?
+  @Option(help: "How the load balancer checks API servers: healthz or tcp. Default: healthz.")
+  var balancerCheck: String?
   @Option(help: "The seed of everything that is left to chance.") var seed: UInt64?
   @Option(
     name: .customLong("flag"),
@@ -87,6 +89,9 @@ struct ClusterOptions: ParsableArguments {
     if let etcd, ClusterSpec.EtcdTopology(rawValue: etcd) == nil {
       throw ValidationError("--etcd \(etcd): expected stacked or external")
     }
+    if let balancerCheck, ClusterSpec.BalancerCheck(rawValue: balancerCheck) == nil {
+      throw ValidationError("--balancer-check \(balancerCheck): expected healthz or tcp")
+    }
     if let like, LocalCluster(rawValue: like) == nil {
       throw ValidationError("--like \(like): expected kind, minikube or kubeadm")
     }
@@ -110,6 +115,8 @@ struct ClusterOptions: ParsableArguments {
     let isNewTool = tool != nil && tool != spec.like || bare && !spec.isBare
     result.isBare = bare || spec.isBare
     result.like = tool ?? spec.like
+    result.balancerCheck =
+      balancerCheck.flatMap(ClusterSpec.BalancerCheck.init(rawValue:)) ?? spec.balancerCheck
     if isNewTool || masters != nil || workers != nil || zones != nil || etcd != nil
       || etcdMembers != nil
     {

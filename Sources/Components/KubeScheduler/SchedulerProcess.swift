@@ -111,6 +111,8 @@ public struct SchedulerProcess: Sendable {
   var lastCycle: LastCycle?
   /// Whether it has won the election, as far as it knows.
   public internal(set) var isLeading = false
+  /// Whether every informer has listed its objects.
+  public var hasSynced: Bool { informers.allSatisfy(\.hasSynced) }
   var hasBegunElection = false
   /// When it became leader and started scheduling.
   var loopBeganAt = Tick.zero

@@ -10,6 +10,14 @@ public struct ClusterSpec: Sendable, Equatable {
     case external
   }
 
+  /// How the load balancer decides whether an API server gets requests.
+  public enum BalancerCheck: String, Sendable {
+    /// `GET /healthz`, as in kubeadm's guide to high availability.
+    case healthz
+    /// A TCP connection, which an API server accepts even if it cannot serve.
+    case tcp
+  }
+
   public struct Machine: Sendable, Equatable {
     public enum Role: String, Sendable { case master, worker, etcd }
     public var name: String
@@ -46,6 +54,7 @@ public struct ClusterSpec: Sendable, Equatable {
   /// The wall time at power-on.
   public var startTime: Timestamp = .powerOn
   public var version: KubernetesVersion = .latest
+  public var balancerCheck: BalancerCheck = .healthz
   public var like: LocalCluster?
   /// The machines start with only an operating system.
   public var isBare: Bool = false

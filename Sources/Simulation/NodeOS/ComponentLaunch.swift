@@ -63,7 +63,12 @@ extension NodeSystem {
         throw LaunchFailure(role.fatal(error.message))
       }
     }
-    try checkPorts(of: container, flags, usually: usual, role)
+    for kind in ProbeKind.allCases {
+      for action in ["exec", "grpc"] where kind.probe(of: container)?.carried[action] != nil {
+        launch.remark(unsimulated: "a \(kind.name) probe of \(role.name) by \(action)")
+      }
+    }
+    try readPort(flags, usually: usual, role, into: &launch)
   }
 
   /// What the kubelet and the runtime check before the program runs.
@@ -265,10 +270,9 @@ extension NodeSystem {
     launch.etcd = (servers, certificate("etcd-cafile"), certificate("etcd-certfile"))
   }
 
-  /// A port that differs from the probe's gets the container killed. Nobody finds an API server on
-  /// another port than 6443.
-  private func checkPorts(
-    of container: Container, _ flags: CommandFlags, usually usual: Container, _ role: ProcessRole
+  /// Nobody finds an API server on another port than 6443.
+  private func readPort(
+    _ flags: CommandFlags, usually usual: Container, _ role: ProcessRole, into launch: inout Launch
   ) throws(LaunchFailure) {
     let usualPort = String(usual.ports.first?.containerPort ?? 0)
     let port =
@@ -278,20 +282,8 @@ extension NodeSystem {
     guard role == .etcd || UInt16(port) != nil else {
       throw LaunchFailure("Error: invalid argument \"\(port)\" for \"--secure-port\" flag")
     }
-    let isHidden = role == .apiServer && port != usualPort
-    if let probe = container.livenessProbe, let action = probe.carried["httpGet"],
-      let probed = container.number(of: action["port"] ?? .null), String(probed) != port
-    {
-      let period = probe.periodSeconds > 0 ? Int(probe.periodSeconds) : 10
-      let seconds = Int(probe.initialDelaySeconds) + period * Int(max(probe.failureThreshold, 1))
-      let span = Span.seconds(min(seconds, 86_400))
-      let address = "\(action["host"]?.stringValue ?? self.ip):\(probed)"
-      throw LaunchFailure(
-        "Liveness probe failed: Get \"\(action.string("scheme").lowercased())://\(address)\(action.string("path"))\": "
-          + "dial tcp \(address): connect: connection refused", code: 137,
-        isHidden ? .stalls(span) : .isKilled(after: span))
-    }
-    if isHidden {
+    launch.healthPort = Int32(port) ?? 0
+    if role == .apiServer, port != usualPort {
       throw LaunchFailure("it listens on port \(port), not on \(usualPort)", .stalls(nil))
     }
   }

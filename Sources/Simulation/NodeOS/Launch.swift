@@ -23,6 +23,8 @@ package struct Launch: Sendable {
   package var staticPodPath: String?
   package var certificatesExpire: Timestamp?
   package var version: KubernetesVersion?
+  /// The port of its health endpoints; 0 if it has none.
+  package var healthPort: Int32?
   /// Lines for its log.
   package var remarks: [String] = []
   /// The settings that it has, and that do not act.
@@ -41,8 +43,6 @@ package struct LaunchFailure: Error, Sendable {
     case exits
     /// It runs without doing its work, and then exits, if a time is given.
     case stalls(Span?)
-    /// It works until its liveness probe has it killed.
-    case isKilled(after: Span)
   }
 
   package let message: String

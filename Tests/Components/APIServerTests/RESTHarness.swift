@@ -78,7 +78,7 @@ extension Harness {
   @discardableResult mutating func http(_ request: RESTRequest) -> RESTResponse {
     switch route(request) {
     case .refusal(let response): return response
-    case .document(let document): return document.response(isEtcdHealthy: !isEtcdSilent)
+    case .document(let document): return document.content()
     case .call(var call):
       call.request.user = "alice"
       guard call.request.verb == .watch else { return call.response(ask(call.request), now: wall) }

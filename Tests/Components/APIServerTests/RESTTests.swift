@@ -88,12 +88,6 @@ struct RESTTests {
     #expect(server.http(watch + "true&resourceVersion=99999")["object.code"] == .integer(410))
   }
 
-  @Test mutating func healthDependsOnEtcd() {
-    server.isEtcdSilent = true
-    #expect(server.http("GET /readyz").text.contains("[-]etcd failed"))
-    #expect(server.http("GET /livez?exclude=etcd").text == "ok")
-  }
-
   @Test mutating func everyOpenAPIReferenceResolves() throws {
     let documents = try #require(server.http("GET /openapi/v3")["paths"]?.members)
     #expect(documents.count > 10)

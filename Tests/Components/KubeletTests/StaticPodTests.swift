@@ -144,7 +144,7 @@ struct StaticPodTests {
     }
     var status = ComponentStatus(name: "kube-scheduler")
     (status.manifest, status.isWanted, status.starts) = (manifest(), true, 3)
-    status.state = .running(since: lab.time.wall, isResponsive: true)
+    status.state = .running(since: lab.time.wall, isReady: true)
     #expect(shown(status) == "Running")
     let old = try #require(mirror())
 

@@ -3,6 +3,8 @@ package struct RequestURL: Sendable {
   package let segments: [String]
   private var parameters: [(name: String, value: String)] = []
 
+  package init(segments: [String]) { self.segments = segments }
+
   package init(_ target: String) throws(APIStatus) {
     let (path, query): (ArraySlice<UInt8>, ArraySlice<UInt8>) = Self.cut(
       Array(target.utf8)[...], at: "?")

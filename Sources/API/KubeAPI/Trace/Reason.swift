@@ -80,6 +80,8 @@ extension Note {
     case ready
     case killed
     case exited(code: Int, error: String)
+    /// The kubelet stops it, because its liveness or startup probe has failed too often.
+    case failedProbe(kind: String, error: String)
     /// A line of the process's own log.
     case logged(String)
     case syncedRules(services: Int, endpoints: Int)

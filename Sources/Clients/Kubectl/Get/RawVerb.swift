@@ -50,28 +50,30 @@ struct RawVerb: KubectlVerb {
   }
 
   mutating func begin(_ io: inout KubectlIO) {
-    if case .call(let call) = route { return io.send(call.request) }
-    // The simulated server routes only resources, so other paths send a small read instead.
-    io.send(APIRequest(.get, .namespace, name: "kube-system"))
+    switch route {
+    case .call(let call): io.send(call.request)
+    case .document(let document): io.send(document.request)
+    // Even a refusal needs a server that answers.
+    case .refusal: io.send(APIRequest(nonResourceURL: "/version"))
+    }
   }
 
   mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
-    var isEtcdHealthy: Bool = true
     if case .status(let status) = response {
       if status.isTransport || status.reason == .unauthorized { return io.fail(status) }
-      isEtcdHealthy = status.code < 500
     }
     let answer: RESTResponse =
       switch route {
       case .refusal(let refusal): refusal
       case .document(let document):
-        document.response(isEtcdHealthy: isEtcdHealthy, version: io.versions.server)
+        document.response(response, version: io.versions.server)
       case .call(let call): call.response(response, now: io.now)
       }
     let text: String = String(decoding: answer.body, as: UTF8.self)
     guard answer.status >= 300 else { return io.write(text) }
+    let body: String = text.hasSuffix("\n") ? String(text.dropLast()) : text
     let message: String =
-      "an error on the server (\(text.json.text())) has prevented the request from succeeding"
+      "an error on the server (\(body.json.text())) has prevented the request from succeeding"
     io.fail(
       answer.failure ?? APIStatus(code: answer.status, reason: .internalError, message: message))
   }

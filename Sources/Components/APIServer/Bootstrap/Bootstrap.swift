@@ -15,6 +15,9 @@ enum OwnTask: Sendable, Equatable {
 extension APIServer {
   static let systemNamespaces = ["kube-system", "kube-public", "kube-node-lease", "default"]
 
+  /// The post-start hooks wait for etcd. The one that checks the Services' addresses stands for all.
+  public var hasRunStartupHooks: Bool { isReady || cache(.service).isReady }
+
   mutating func bootstrap(_ time: HostTime, into effects: inout Effects) {
     ensureNamespaces(time, into: &effects)
     policy.uncheckedDefaults = DefaultPolicy.kinds

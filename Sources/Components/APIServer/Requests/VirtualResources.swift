@@ -59,8 +59,10 @@ extension APIServer {
   private func componentStatuses(_ request: APIRequest) -> APIResponse {
     let all: [APIObject] = componentErrors.entries.map { entry in
       let isHealthy: Bool = entry.value.isEmpty
+      // The HTTP prober reports a failure as a message, and etcd's client as an error.
+      let field: String = !isHealthy && entry.key.hasPrefix("etcd") ? "error" : "message"
       let condition: JSONValue = .fields([
-        "message": isHealthy ? "ok" : entry.value, "status": isHealthy ? "True" : "False",
+        field: isHealthy ? "ok" : entry.value, "status": isHealthy ? "True" : "False",
         "type": "Healthy",
       ])
       return .make(

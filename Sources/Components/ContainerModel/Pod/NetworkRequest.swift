@@ -132,7 +132,7 @@ public struct Page: Sendable, Equatable {
   var status: Int
   /// Nil if it is not simulated.
   var body: String?
-  var latency: Span = .zero
+  public var latency: Span = .zero
   public var mismatch: Mismatch?
   public var type: String = "text/html"
   public var location: String?

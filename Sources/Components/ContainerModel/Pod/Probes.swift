@@ -5,6 +5,12 @@ import PersistentCollections
 public enum ProbeKind: UInt8, Sendable, CaseIterable {
   case liveness, readiness, startup
 
+  package var name: String { title.lowercased() }
+  package var title: String { ["Liveness", "Readiness", "Startup"][Int(rawValue)] }
+
+  /// The message of the `Unhealthy` Event.
+  package func failureMessage(_ error: String) -> String { "\(title) probe failed: \(error)" }
+
   public func probe(of container: Container) -> Probe? {
     switch self {
     case .liveness: container.livenessProbe

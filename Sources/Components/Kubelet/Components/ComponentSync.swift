@@ -1,4 +1,5 @@
 import Basics
+import ContainerModel
 import ControllerRuntime
 import KubeAPI
 
@@ -58,6 +59,16 @@ extension KubeletWork {
     record(worker, at, "Failed", "Error: \(problem)", type: "Warning", &step)
   }
 
+  mutating func recordFailedProbe(_ failure: ProbeFailure, _ worker: PodWorker, _ step: inout Step)
+  {
+    let at: Int = worker.processIndex
+    let message: String = failure.kind.failureMessage(failure.error)
+    record(worker, at, "Unhealthy", message, type: "Warning", &step)
+    guard failure.kills else { return }
+    let verdict: String = "failed \(failure.kind.name) probe, will be restarted"
+    record(worker, at, "Killing", "Container \(worker.spec(at).name) \(verdict)", &step)
+  }
+
   private mutating func recordFailedPull(_ problem: String, _ worker: PodWorker, _ step: inout Step)
   {
     let at: Int = worker.processIndex
@@ -96,11 +107,11 @@ extension PodWorker {
     if case .backingOff(let span) = status.state {
       record.waiting = crashLoop(processIndex, backoff: span)
     }
-    if case .running(let since, let isResponsive) = status.state {
+    if case .running(let since, let isReady) = status.state {
       record.state = .running
       record.startedAt = since
-      record.isStarted = true
-      record.isReady = isResponsive || spec(processIndex).readinessProbe == nil
+      record.isStarted = status.hasStarted
+      record.isReady = isReady
       record.last = status.starts > 1 ? status.lastExit : nil
     } else if let end: ContainerTermination = status.lastExit,
       status.starts > 0 || record.waiting != nil

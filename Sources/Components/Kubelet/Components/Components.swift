@@ -23,6 +23,9 @@ extension KubeletWork {
     manifestsChanged(report.staticPods, &step)
     reconcileComponents(&step)
     for worker in componentWorkers {
+      if let failure = report.probeFailure, failure.component == worker.pod.component {
+        recordFailedProbe(failure, worker, &step)
+      }
       update(worker.number, &step) { kubelet, worker, step in kubelet.requestSync(&worker, &step) }
     }
     if pressure.exhausted != report.exhausted {

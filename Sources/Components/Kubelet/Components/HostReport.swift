@@ -1,4 +1,5 @@
 import Basics
+import ContainerModel
 import KubeAPI
 
 /// The state of a kubelet's host, apart from ordinary containers.
@@ -10,15 +11,33 @@ public struct HostReport: Sendable {
   public var staticPods: [Pod] = []
   /// Whether the runtime has a CNI configuration.
   public var isNetworkReady: Bool = true
+  /// Set if the report is made because of it.
+  public var probeFailure: ProbeFailure?
 
   public init() {}
+}
+
+/// A failed probe of a component's container.
+public struct ProbeFailure: Sendable {
+  let component: String
+  let kind: ProbeKind
+  let error: String
+  /// Whether the container is stopped for it.
+  let kills: Bool
+
+  public init(component: String, kind: ProbeKind, error: String, kills: Bool) {
+    self.component = component
+    self.kind = kind
+    self.error = error
+    self.kills = kills
+  }
 }
 
 /// The container of a control-plane component or of kube-proxy. Its program is a simulated process,
 /// so the engine runs it in place of the container runtime.
 public struct ComponentStatus: Sendable {
   public enum State: Sendable, Equatable {
-    case running(since: Timestamp, isResponsive: Bool)
+    case running(since: Timestamp, isReady: Bool)
     case backingOff(Span)
     /// The container cannot be created, for example because its image cannot be pulled.
     case waiting(reason: String, message: String)
@@ -35,6 +54,8 @@ public struct ComponentStatus: Sendable {
   /// How often it has started in its current pod.
   public var starts: Int32 = 0
   public var state: State = .stopped
+  /// False until its startup probe has passed.
+  public var hasStarted: Bool = true
   public var lastExit: ContainerTermination?
 
   public init(name: String) { self.name = name }

@@ -92,9 +92,8 @@ public struct APIDispatcher: ClientGateway {
       let refusal: APIStatus? = timeline.apiServer(on: origin.master)?.refusal(
         of: access, user: caller.user,
         credentials: caller.credentials, at: timeline.wallClock(on: origin.master))
-      let isHealthy: Bool = timeline.linearizableStore(through: origin.master) != nil
       let version: String = timeline.serverVersion(on: origin.master).description
-      exchange.finish(.access(refusal: refusal, isEtcdHealthy: isHealthy, version: version))
+      exchange.finish(.access(refusal: refusal, version: version))
     case .precheck(let request):
       var refusal: APIStatus?
       if case .response(.status(let status), _) = timeline.read(
@@ -103,7 +102,7 @@ public struct APIDispatcher: ClientGateway {
       {
         refusal = status
       }
-      exchange.finish(.access(refusal: refusal, isEtcdHealthy: true, version: ""))
+      exchange.finish(.access(refusal: refusal, version: ""))
     case .terminal(let unsigned, let link):
       var request = caller.signed(unsigned)
       request.options.origin = origin

@@ -17,7 +17,7 @@ final class Exchange: Sendable {
 
   enum Reply: Sendable {
     case response(APIResponse, now: Timestamp)
-    case access(refusal: APIStatus?, isEtcdHealthy: Bool, version: String)
+    case access(refusal: APIStatus?, version: String)
     case events([WatchEvent], now: Timestamp)
     case watchEnded(APIStatus?)
   }

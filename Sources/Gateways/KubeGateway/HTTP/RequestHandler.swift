@@ -39,12 +39,15 @@ struct RequestHandler: Sendable {
       let refusal: APIStatus? = try await access(resource ?? path, caller).refusal
       let takesPrecedence: Bool = resource != nil || refusal?.code == 401 || caller.isAnonymous
       response = refusal.flatMap { takesPrecedence ? RESTResponse($0) : nil } ?? problem
+    case .document(let document) where document.isHealthCheck:
+      let (answer, _): (APIResponse, Timestamp) = try await perform(document.request, for: caller)
+      response = document.response(answer)
     case .document(let document):
-      let (refusal, isHealthy, version): (APIStatus?, Bool, String) = try await access(
+      let (refusal, version): (APIStatus?, String) = try await access(
         AccessAttributes(verb: "get", path: document.path), caller)
       response =
         refusal.map { RESTResponse($0) }
-        ?? document.response(isEtcdHealthy: isHealthy, version: version)
+        ?? document.content(version: version)
     case .call(let call) where call.terminal != nil || call.request.subresource == .portforward:
       return try await upgrade(call, for: caller, request, writer)
     case .call(let call) where call.request.verb == .watch:
@@ -104,12 +107,12 @@ struct RequestHandler: Sendable {
 
   private func access(
     _ attributes: AccessAttributes, _ caller: Caller
-  ) async throws -> (refusal: APIStatus?, isEtcdHealthy: Bool, version: String) {
-    for await case .access(let refusal, let isHealthy, let version) in ask(
+  ) async throws -> (refusal: APIStatus?, version: String) {
+    for await case .access(let refusal, let version) in ask(
       .access(attributes), for: caller
     )
     .replies {
-      return (refusal, isHealthy, version)
+      return (refusal, version)
     }
     throw Disconnected()
   }

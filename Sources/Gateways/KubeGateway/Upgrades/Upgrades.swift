@@ -16,8 +16,7 @@ extension RequestHandler {
   ) async throws {
     // Check this first, because after a refusal kubectl retries with SPDY and prints only the
     // second error.
-    for await case .access(let refusal?, _, _) in ask(.precheck(call.request), for: caller).replies
-    {
+    for await case .access(let refusal?, _) in ask(.precheck(call.request), for: caller).replies {
       return try await send(RESTResponse(refusal), to: request, writer)
     }
     let isSPDY = call.terminal == nil && request.values(of: "upgrade") == ["SPDY/3.1"]

@@ -71,6 +71,9 @@ public struct Recording: Sendable {
     if spec.startTime != .powerOn { cluster["startTime"] = spec.startTime.json }
     if spec.version != .latest { cluster["version"] = .string(spec.version.series) }
     if spec.isBare { cluster["bare"] = .bool(true) }
+    if spec.balancerCheck != .healthz {
+      cluster["balancerCheck"] = .string(spec.balancerCheck.rawValue)
+    }
     cluster["like"] = spec.like.map { .string($0.rawValue) }
     if !spec.images.isEmpty { cluster["images"] = .array(spec.images) }
     var flags = JSONObject()

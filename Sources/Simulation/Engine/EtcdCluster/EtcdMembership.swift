@@ -93,26 +93,6 @@ extension World {
     return newest?.state
   }
 
-  /// How long `/readyz` waits for etcd to respond (storagebackend, DefaultReadinessTimeout).
-  private static let readinessTimeout = Span.seconds(2)
-
-  /// Whether `/readyz` passes for the API server on a host: it has started, and etcd responds.
-  public func isAPIServerReady(on name: String) -> Bool {
-    guard let host = host(named: name), host.isPowered,
-      let process = process(.apiServer, on: host.id), process.isRunning,
-      apiServers[process.index].isReady
-    else { return false }
-    // With external etcd, the client fails over to the next member that responds.
-    let candidates =
-      spec.etcd == .external ? Array(etcd.members.indices) : [etcd.endpoints[process.index]]
-    return candidates.contains { index in
-      let member = processes[processes.etcd[index]]
-      return member.isRunning && hosts[member.host].isPowered && isOpen(host.id, member.host)
-        && etcd.members[index].hasLeader(
-          at: time(of: member.id).monotonic, timeout: Self.readinessTimeout)
-    }
-  }
-
   func etcdIndex(on name: String) throws(FaultProblem) -> Int {
     guard let host = host(named: name), let process = process(.etcd, on: host.id) else {
       throw FaultProblem(

@@ -118,6 +118,7 @@ extension World {
       case .exit(let reason):
         exit(id, code: 1, reason: reason, cause: diskFaultRecord(index) ?? cause)
       case .note(let note):
+        wakeProbes(after: note, ofMember: index)
         if let words = describe(note, member: index) {
           cause = record(words, by: id, cause: cause)
         }
@@ -333,6 +334,7 @@ extension World {
   /// After a power or link change, breaks the connections of API servers that cannot reach their
   /// member.
   mutating func etcdServersReview() {
+    if spec.etcd == .external { wakeProbes() }
     for index in apiServers.indices {
       let here = processes[processes.apiServers[index]].host
       let there = processes[etcdProcess(etcd.endpoints[index])].host

@@ -79,7 +79,8 @@ extension World {
 
   /// Marks a process as dead and drops its pending deliveries.
   private mutating func end(_ id: ProcessID, code: Int, cause: TraceID) {
-    if processes[id].isAlive || processes[id].container?.isStalled == true {
+    if processes[id].exists {
+      processes[id].container?.isTerminating = false
       processes[id].container?.isStalled = false
       let startedAt: Tick = processes[id].startedAt
       processes[id].container?.lastStartedAt = startedAt
@@ -98,6 +99,7 @@ extension World {
     processes[id].isDialing = false
     processes[id].backlog = []
     faultState.serverLoads[id]?.clear()
+    if processes[id].role == .etcd { wakeProbes() }
   }
 
   /// Ends a process on a running host (SIGKILL, a crash or an exit). Its supervisor restarts it
@@ -166,15 +168,13 @@ extension World {
     processes[id].startedBy = cause
     processes[id].container?.starts += 1
     containerChanged(id, cause: cause)
+    beginProbes(of: id)
     guard beginLaunch(of: id, cause: cause) else { return }
     let host = process.host
     let incarnation = process.incarnation
     switch process.role {
     case .etcd: startEtcd(id, cause: cause)
-    case .apiServer:
-      etcd.isSilent[process.index] = false
-      apiServers[process.index] = makeAPIServer(host: host, incarnation: incarnation)
-      stepAPIServer(id, .started, cause: cause)
+    case .apiServer: startAPIServer(id, cause: cause)
     case .scheduler:
       schedulers[process.index] = makeScheduler(host: host, process: id, incarnation: incarnation)
       stepClient(id, .started, cause: cause)
@@ -227,6 +227,10 @@ extension World {
       if hosts[HostID(host)].isShuttingDown { powerOff(HostID(host), cause: cause) }
     case .flap(let number): turnFlap(number)
     case .healthCheck: checkBackends(id)
+    case .probe(let kind): runProbe(kind, of: id)
+    case .gracePeriodOver: kill(id, cause: cause)
+    case .dialEtcd: if processes[id].state == .starting { startAPIServer(id, cause: cause) }
+    case .startupHooksDue: checkStartupHooks(of: id)
     }
   }
 
@@ -246,6 +250,7 @@ extension World {
   mutating func pause(_ id: ProcessID, cause: TraceID) {
     guard processes[id].isRunning else { return }
     setState(of: id, to: .paused)
+    wakeProbes()
     containerChanged(id, cause: cause)
     if processes[id].role == .containerRuntime { runtimePaused(on: processes[id].host) }
     if id == processes.balancer { reviewConnections() }
@@ -261,71 +266,5 @@ extension World {
     processes[id].backlog = []
     for delivery in backlog { deliver(delivery) }
     resumeComponents(after: id, cause: cause)
-  }
-
-  // MARK: The load balancer's checks
-
-  private mutating func checkBackends(_ id: ProcessID) {
-    for index in loadBalancer.backends.indices where !loadBalancer.backends[index].isProbing {
-      let server = processes[loadBalancer.backends[index].server]
-      loadBalancer.backends[index].isProbing = true
-      let isReachable = hosts[server.host].isPowered && isOpen(0, server.host)
-      guard isReachable else {
-        // There is no response, so the check times out after one interval.
-        send(
-          .healthProbe(backend: index, isReady: false), to: id, after: LoadBalancer.interval,
-          cause: .none)
-        continue
-      }
-      // The check is a TCP connect, which the kernel accepts even for a paused process.
-      let isReady = server.isAlive
-      let roundTrip = network.transit(from: 0, to: server.host, at: now) * 2
-      send(.healthProbe(backend: index, isReady: isReady), to: id, after: roundTrip, cause: .none)
-    }
-    schedule(.control(.healthCheck), to: id, at: now + LoadBalancer.interval, cause: .none)
-  }
-
-  mutating func stepLoadBalancer(_ payload: Payload, cause: TraceID) {
-    guard case .message(let message) = payload,
-      case .healthProbe(let index, let isReady) = message.content
-    else { return }
-    guard index < loadBalancer.backends.count,
-      loadBalancer.checked(index, isReady: isReady, at: now)
-    else { return }
-    let backend = loadBalancer.backends[index]
-    let server = processes[backend.server]
-    let name = hosts[server.host].name
-    // If the check has no cause of its own, use the server's exit if it is down, and otherwise its
-    // start.
-    let since = backend.isUp || server.isRunning ? server.startedBy : server.endedBy
-    _ = record(
-      Note(
-        .observation, nil,
-        backend.isUp
-          ? .backendUp(host: name) : .backendDown(host: name, failedChecks: LoadBalancer.fall),
-        basis: checkBasis(backend, name)),
-      by: process(.loadBalancer, on: 0)?.id, cause: cause == .none ? since : cause)
-    if !backend.isUp { closeConnections(throughBalancerTo: backend.server) }
-  }
-
-  private func checkBasis(_ backend: LoadBalancer.Backend, _ name: String) -> Basis {
-    let inARow = backend.isUp ? backend.successes : backend.failures
-    return Basis(
-      "health check",
-      inputs: [
-        Basis.Input(
-          backend.isUp ? "checks passed in a row" : "checks failed in a row", String(inARow),
-          .memory)
-      ],
-      parameters: [
-        Basis.Parameter("inter", LoadBalancer.interval.brief),
-        Basis.Parameter("fall", String(LoadBalancer.fall)),
-        Basis.Parameter("rise", String(LoadBalancer.rise)),
-      ],
-      absence: backend.isUp
-        ? nil
-        : Basis.Absence(
-          "a TCP connection to port 6443", from: "kube-apiserver@\(name)",
-          silence: LoadBalancer.interval * (LoadBalancer.fall + 1)))
   }
 }

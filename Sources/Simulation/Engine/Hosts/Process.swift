@@ -51,6 +51,10 @@ public struct Process: Sendable {
 
   @inline(__always) public var isRunning: Bool { state == .running }
   @inline(__always) package var isAlive: Bool { state == .running || state == .paused }
+  /// Whether the operating system has a process for it, even one that is stuck in its start.
+  package var exists: Bool { isAlive || container?.isStalled == true }
+  /// Whether it has started to serve, and has not closed its port.
+  package var isListening: Bool { isAlive && container?.isTerminating != true }
 }
 
 extension Process {

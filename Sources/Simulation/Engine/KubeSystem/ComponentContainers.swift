@@ -83,6 +83,7 @@ extension World {
   mutating func resumeComponents(after id: ProcessID, cause: TraceID) {
     guard processes[id].role == .kubelet || processes[id].role == .containerRuntime else { return }
     let host: HostID = processes[id].host
+    if hosts[host].role == .master { wakeProbes() }
     for other in hosts[host].processes { startContainer(other, cause: cause) }
     reportToKubelet(on: host, cause: cause)
   }
@@ -119,9 +120,11 @@ extension World {
     if processes[id].container != nil { scheduleReport(on: processes[id].host, cause: cause) }
   }
 
-  mutating func reportToKubelet(on host: HostID, cause: TraceID) {
+  mutating func reportToKubelet(on host: HostID, probeFailure: ProbeFailure? = nil, cause: TraceID)
+  {
     guard let kubelet: Process = process(.kubelet, on: host), kubelet.isRunning else { return }
     var report: HostReport = HostReport()
+    report.probeFailure = probeFailure
     if nodes.contains(host) {
       readManifests(on: host, cause: cause)
       applyManifests(on: host, cause: cause)
@@ -148,15 +151,19 @@ extension World {
     status.starts = container.starts
     if let (reason, message) = container.waiting {
       status.state = .waiting(reason: reason, message: message)
-    } else if process.isAlive || container.isStalled {
-      status.state = .running(since: wall(process.startedAt), isResponsive: process.isRunning)
+    } else if process.exists {
+      let prober: ComponentProber? = probers[process.id]
+      status.hasStarted = prober?.hasStarted != false
+      let isReady: Bool = status.hasStarted && !container.isStalled && prober?.isReady != false
+      status.state = .running(since: wall(process.startedAt), isReady: isReady)
     } else if process.state == .starting, process.backoff >= .seconds(10) {
       status.state = .backingOff(process.backoff)
     }
     if let endedAt: Tick = process.endedAt {
       var end: ContainerTermination = ContainerTermination()
       end.exitCode = Int32(container.lastExitCode)
-      end.reason = end.exitCode == 0 ? "Completed" : end.exitCode == 255 ? "Unknown" : "Error"
+      end.reason = end.exitCode == 0 ? "Completed" : "Error"
+      if end.exitCode == 255, endedAt <= hosts[process.host].poweredAt { end.reason = "Unknown" }
       if end.exitCode == 128 { end.reason = "StartError" }
       (end.startedAt, end.finishedAt) = (wall(container.lastStartedAt), wall(endedAt))
       status.lastExit = end

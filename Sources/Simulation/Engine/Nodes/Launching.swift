@@ -77,9 +77,6 @@ extension World {
     listFileFaults(on: processes[id].host)
     switch launch.failure?.kind {
     case nil: return true
-    case .isKilled(let span)?:
-      schedule(.control(.launchFails), to: id, at: now + span, cause: cause)
-      return true
     case .stalls(let span)?:
       setState(of: id, to: .starting)
       processes[id].container?.isStalled = true
@@ -139,12 +136,8 @@ extension World {
       problem = "Error while dialing: " + dialError(to: urls.first ?? EtcdURL(""), port: "2379")
     }
     guard let problem else { return }
-    launch.remarks.append(
-      "grpc: addrConn.createTransport failed to connect to {Addr: \"\(servers)\"}. Err: connection error: "
-        + "desc = \"transport: \(problem)\"")
-    throw LaunchFailure(
-      "Error creating leases: error creating storage factory: context deadline exceeded", code: 255,
-      .stalls(.seconds(20)))
+    launch.remarks.append(Self.etcdDialWarning(servers, problem))
+    throw LaunchFailure(Self.etcdDialFailure, code: 255, .stalls(Self.etcdDialTimeout))
   }
 
   mutating func failLaunch(of id: ProcessID, cause: TraceID) {

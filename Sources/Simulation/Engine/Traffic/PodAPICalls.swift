@@ -33,10 +33,14 @@ extension World {
     }
     guard var request = try resourceRequest(http, path) else {
       // For a subresource or a query, which are not simulated, the page says so.
-      guard path.split(separator: "/").count < 3, let server = apiServerProcess(on: master) else {
+      let isHealthCheck = (try? RequestURL(path))?.isHealthCheck == true
+      guard isHealthCheck || path.split(separator: "/").count < 3,
+        let server = apiServerProcess(on: master)
+      else {
         return Page()
       }
-      let access = AccessAttributes(verb: http.method.lowercased(), path: path)
+      let access = AccessAttributes(
+        verb: http.method.lowercased(), path: String(path.prefix { $0 != "?" }))
       if let refusal = apiServers[server.index].refusal(
         of: access, user: user, credentials: credentials, at: wallClock)
       {
@@ -52,7 +56,7 @@ extension World {
             "kind": "APIVersions", "versions": ["v1"], "serverAddressByClientCIDRs": [address],
           ]))
       }
-      return Page(body: ["/healthz", "/livez", "/readyz"].contains(path) ? "ok" : nil)
+      return healthPage(of: server.id, at: path) ?? Page()
     }
     (request.user, request.credentials) = (user, credentials)
     let origin = RequestOrigin(client: user, master: master, isBalanced: false)

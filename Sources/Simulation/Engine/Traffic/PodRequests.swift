@@ -109,6 +109,10 @@ extension World {
       else { return .refused }
       return .connected(page(for: request, at: backend, from: Socket.loopbackAddress, cause: cause))
     }
+    if port == Self.apiServerPort, let server = process(.apiServer, on: host.id), server.exists {
+      if server.container?.isTerminating == true { return .refused }
+      if !server.isRunning { return .timedOut }
+    }
     let owners: [Int32: Process.Role] = [
       2379: .etcd, 2380: .etcd, 2381: .etcd, 10_248: .kubelet, 10_250: .kubelet, 10_249: .kubeProxy,
       10_256: .kubeProxy, 10_257: .controllerManager, 10_258: .cloudControllerManager,
@@ -118,7 +122,12 @@ extension World {
     guard port == 22 || owners[port].flatMap({ process($0, on: host.id) })?.isAlive == true,
       port == 22 || !isLoopbackOnly || host.id == source.host
     else { return nil }
-    let isHealth = port >= 10_248 && port != 10_250 && request.path == "/healthz"
+    if let role = owners[port], role != .kubeProxy, port != 2380, port != 10_250,
+      let owner = process(role, on: host.id), let page = healthPage(of: owner.id, at: request.path)
+    {
+      return .connected(page)
+    }
+    let isHealth = owners[port] == .kubeProxy && request.path == "/healthz"
     return .connected(Page(body: isHealth ? "ok" : request.path == "/proxyMode" ? "iptables" : nil))
   }
 
@@ -132,7 +141,9 @@ extension World {
     if case .failure(.denied) = connect(from: source, to: address) { return .timedOut }
     guard hosts[0].isPowered, isOpen(source.host, 0) else { return .timedOut }
     guard processes[processes.balancer].isRunning,
-      let backend = loadBalancer.backends.first(where: { $0.isUp && processes[$0.server].isRunning }
+      let backend = loadBalancer.backends.first(where: {
+        $0.isUp && processes[$0.server].isRunning && processes[$0.server].isListening
+      }
       )
     else { return .refused }
     return .connected(

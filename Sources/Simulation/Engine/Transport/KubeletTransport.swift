@@ -113,6 +113,8 @@ extension World {
       // Go's flag packages, etcd and the simulator's own notices do not write through klog.
       if ["Error: ", "flag ", "{", "[orrery]"].contains(where: line.hasPrefix) { return line }
       (level, text) = ("E", line)
+      // klog exits with 255 after a fatal line.
+      if case .process(_, _, .exited(255, _)) = note.reason { level = "F" }
     default: break
     }
     let time = spec.startTime + (entry.at - Tick.zero)

@@ -1,11 +1,11 @@
 import Basics
 
 /// The layer-4 load balancer in front of the API servers. It uses round robin over the backends
-/// that accept a TCP connection, the check that kubeadm's high availability guide recommends.
+/// that pass its health check.
 ///
-/// It checks every 2 s. Three failures in a row mark a backend down and close its connections, and
-/// two successes mark it up (HAProxy with `inter 2s fall 3 rise 2` and `on-marked-down
-/// shutdown-sessions`).
+/// It checks every 2 s. Three failures in a row mark a backend down, and two successes mark it up
+/// (HAProxy with `inter 2s fall 3 rise 2`). A backend that is marked down loses its connections,
+/// unless it still answers.
 public struct LoadBalancer: Sendable {
   public struct Backend: Sendable {
     public let server: ProcessID

@@ -23,6 +23,8 @@ extension World {
       /// An overloaded API server rejects a request, because the queue is full or the request
       /// waited too long.
       case rejected(ConnectionID, RequestID, APIRequest)
+      /// The health checks that a request waits for have timed out.
+      case checked(ConnectionID, RequestID, APIRequest)
       case connectionClosed(ConnectionID)
       case apiResponse(ConnectionID, RequestID, APIResponse)
       case watchEvents(ConnectionID, RequestID, [WatchEvent])

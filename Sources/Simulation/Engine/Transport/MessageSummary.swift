@@ -38,6 +38,11 @@ extension World {
       view.words = "rejects with 429 (overloaded): " + view.words
       view.from = api.connections[Int(connection)]?.client
       return view
+    case .checked(let connection, _, let request):
+      var view = words(request)
+      view.words = "health checks time out: " + view.words
+      view.from = api.connections[Int(connection)]?.client
+      return view
     case .watchEvents(let connection, _, let events):
       var view = words(events)
       view.from = api.connections[Int(connection)]?.server

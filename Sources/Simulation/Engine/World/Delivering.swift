@@ -28,6 +28,10 @@ extension World {
       if case .dialFailed = control, processes[id].state == .paused {
         return processes[id].backlog.append(delivery)
       }
+      // A pause that the user holds stays held.
+      if case .gracePeriodOver = control, processes[id].state == .paused {
+        return processes[id].backlog.append(delivery)
+      }
       perform(control, on: id, cause: delivery.cause)
       return
     }
@@ -221,9 +225,14 @@ extension World {
       switch message.content {
       case .apiRequest(let connection, let request, let body):
         if !body.kind.isEssential, body.kind == .componentStatus {
-          let errors: StringMap = componentErrors(seenFrom: processes[id].host)
-          apiServers[processes[id].index].componentErrors = errors
+          let delay: Span = runHealthChecks(for: body, on: id)
+          guard delay == .zero else {
+            return send(.checked(connection, request, body), to: id, after: delay, cause: cause)
+          }
         }
+        event = .request(connection, request, body)
+      case .checked(let connection, let request, let body):
+        runHealthChecks(for: body, on: id)
         event = .request(connection, request, body)
       case .apiCancel(let connection, let request): event = .cancel(connection, request)
       case .rejected(let connection, let request, _):
@@ -430,6 +439,7 @@ extension Control {
     case .connectionSilent, .powerOn, .shutdownOver, .flap, .installAddons, .kubeadm, .nodeShell:
       true
     case .start, .dialFailed, .hostReport, .healthCheck, .launchFails, .etcdPurge: false
+    case .probe, .gracePeriodOver, .dialEtcd, .startupHooksDue: false
     }
   }
 }

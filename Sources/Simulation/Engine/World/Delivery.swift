@@ -1,5 +1,6 @@
 import APIServer
 import Basics
+import ContainerModel
 import ControllerRuntime
 import Controllers
 import Etcd
@@ -57,8 +58,16 @@ package enum Control: Sendable {
   case kubeadm(Int32)
   /// A shell or a program on this host goes on.
   case nodeShell(Int32)
-  /// A process whose files are wrong gives up, or is killed by its probe.
+  /// A process whose files are wrong gives up.
   case launchFails
+  /// The kubelet probes a component's container.
+  case probe(ProbeKind)
+  /// The kubelet kills a container that has failed its probe and has not exited.
+  case gracePeriodOver
+  /// An API server that is starting tries again to connect to etcd.
+  case dialEtcd
+  /// An API server gives up unless it has read from etcd since its start.
+  case startupHooksDue
   /// etcd looks into a data directory that has been removed.
   case etcdPurge
 }

@@ -84,6 +84,8 @@ public struct World: Sendable {
   package var nodes: LookupTable<HostID, NodeState> = LookupTable()
   /// The tools that their shells and pods are running.
   var programs: LookupTable<HostID, RunningPrograms> = LookupTable()
+  /// The probes of each control-plane container's latest run.
+  var probers: LookupTable<ProcessID, ComponentProber> = LookupTable()
   var routineErrors: PersistentMap<ProcessID, [(at: Tick, line: String)]> = PersistentMap()
   /// An API server has been given keys, so any value in etcd may be encrypted.
   var mayHaveEncrypted: Bool = false

@@ -51,6 +51,10 @@ extension World {
           "\(subject) fails: \(launch?.remarks.last { $0.hasPrefix("grpc") } ?? failure.message)",
         advice: "\(logIn) and correct \(file ?? "the files that systemctl cat kubelet names")")
     }
+    if let file, let error = mistakenProbe(of: process.id) {
+      return Misconfiguration(
+        problem: "\(subject) fails: \(error)", advice: "\(logIn) and correct \(file)")
+    }
     return launch?.dialError.map {
       Misconfiguration(
         problem: "\(subject) cannot reach an API server: \($0)",

@@ -36,6 +36,8 @@ extension World {
     if !host.isPowered { return "\(host.name) is off" }
     if let found = misconfiguration(of: process) { return found.problem }
     let name: String = "\(process.role.name) on \(host.name)"
+    if !process.isListening, lacksEtcd(process) { return "\(name) cannot run without etcd" }
+    if process.container?.isTerminating == true { return "\(name) has failed its probe" }
     switch process.state {
     case .stopped, .starting:
       let condition = startCondition(of: process).map { ", and starts when " + $0 }
@@ -59,6 +61,11 @@ extension World {
   /// The scheduled restart of a process, or else what the user must do.
   func recovery(of process: Process) -> WhyNot.Waiter {
     let advice = misconfiguration(of: process)?.advice
+    if advice == nil, lacksEtcd(process),
+      let waiter = whyServerNotReady(hosts[process.host].name).waiter
+    {
+      return waiter
+    }
     return (advice == nil ? restart(of: process) : nil)
       ?? .user(advice, after: suppressor(of: process))
   }

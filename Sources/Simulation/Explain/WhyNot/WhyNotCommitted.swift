@@ -88,6 +88,11 @@ extension World {
     {
       return recovery(of: balancer)
     }
+    if let server: Process = servers.first(where: lacksEtcd),
+      servers.allSatisfy({ lacksEtcd($0) || $0.state == .stopped })
+    {
+      return recovery(of: server)
+    }
     return recovery(of: servers, needing: 1)
   }
 

@@ -1,7 +1,7 @@
 import Basics
 import Engine
 
-/// Why a running API server is not ready.
+/// Why an API server is not ready.
 extension World {
   /// `/readyz` fails while etcd does not respond. With stacked etcd, only the local member counts.
   func whyServerNotReady(_ place: String) -> WhyNot {
@@ -9,9 +9,12 @@ extension World {
     guard let host = host(named: place), let server = process(.apiServer, on: host.id) else {
       return chain.blocked("there is no API server on \(place)", advice: "Ask about a master")
     }
-    chain.require(
-      server.isRunning, "it is running", else: problem(with: server), [state(of: server)])
-    guard server.isRunning else { return chain.answer(recovery(of: server)) }
+    if server.isRunning, server.isListening {
+      chain.pass("it is running")
+    } else if !lacksEtcd(server) || misconfiguration(of: server) != nil {
+      chain.fail(problem(with: server), [state(of: server)])
+      return chain.answer(recovery(of: server))
+    }
 
     let isStacked = spec.etcd == .stacked
     let members = (isStacked ? [processes.etcd[etcd.endpoints[server.index]]] : processes.etcd)

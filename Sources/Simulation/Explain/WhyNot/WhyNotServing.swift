@@ -45,14 +45,20 @@ extension World {
     chain.require(
       reaches, "health checks reach \(place)", else: "the health checks cannot reach \(place)",
       [state(of: server)])
+    if reaches, lacksEtcd(server) {
+      let readiness: WhyNot = whyServerNotReady(place)
+      chain.fail("the server has no etcd, so its health checks fail", because: readiness)
+      return chain.answer(readiness.waiter)
+    }
+    let isServing = server.isRunning && server.isListening
     chain.require(
-      server.isRunning, "the server is running",
+      isServing, "the server is running",
       else: "\(problem(with: server)), so its health checks fail", [state(of: server)])
     let passed = min(backend.successes, LoadBalancer.rise)
     chain.require(
       passed >= LoadBalancer.rise, "its health checks pass",
       else: "only \(passed) of \(LoadBalancer.rise) required health checks have passed")
-    guard reaches, server.isRunning else {
+    guard reaches, isServing else {
       let start = next { $0.topic == .start && $0.process == server.id }
       let after = "; then \(LoadBalancer.rise) checks must pass, one every \(interval.brief)"
       guard let start else { return chain.answer(.user(after: struck)) }

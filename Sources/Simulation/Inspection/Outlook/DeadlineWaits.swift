@@ -169,6 +169,8 @@ extension World {
     let (actor, host) = (Actor(process.role), hosts[process.host].name)
     let pod = item.subject.flatMap { $0.kind == .pod ? object(.pod, $0.key)?.pod : nil }
     switch (process.role, item.topic) {
+    // It will only fail again.
+    case (.apiServer, .start) where lacksEtcd(process): return nil
     case (_, .start):
       return wait(.start, item, by: actor, hosts[process.host].isPowered ? "start on \(host)" : nil)
     // A link's timer has no process of its own. The others of this topic are retries.

@@ -58,7 +58,7 @@ struct MoveFinder {
   var isQuiet: Bool {
     let last = max(world.lastWorkAt, world.recordedInputs.last?.at ?? .zero)
     return world.now - last >= Convergence.quietSpan
-      && !world.processes.contains { $0.state == .starting }
+      && !world.processes.contains { $0.state == .starting && !world.lacksEtcd($0) }
   }
 
   /// Only the user can end the main trouble.
@@ -100,10 +100,21 @@ struct MoveFinder {
     }) {
       return start.move
     }
+    if troubles.first == .noAPIServer, hasReturningBackend {
+      return Move(Actor(.loadBalancer), ["takes an API server back once its checks pass"])
+    }
     if !isQuiet, observation.faults.isEmpty {
       return Move(Actor(.apiServer), ["serves again once it runs and etcd has a leader"])
     }
     return until(deeds)
+  }
+
+  private var hasReturningBackend: Bool {
+    world.process(.loadBalancer, on: 0)?.isRunning == true
+      && world.loadBalancer.backends.contains {
+        !$0.isUp && world.isAPIServerLive($0.server)
+          && world.isOpen(0, world.processes[$0.server].host)
+      }
   }
 
   private var takeover: Move? {

@@ -238,6 +238,14 @@ extension World {
           .timer, .poll, "a command on \(hosts[HostID(host)].name) continues", isRoutine: true)
       case .etcdPurge: return make(.timer, .timeout, "etcd lists its data directory")
       case .launchFails: return make(.timer, .timeout, "\(processes[id].role.name) fails again")
+      case .probe(let kind):
+        return make(.timer, .poll, "the kubelet runs its \(kind.name) probe", isRoutine: true)
+      case .gracePeriodOver:
+        return make(.timer, .start, "is killed and started again: it has failed its probe")
+      case .dialEtcd: return make(.timer, .retry, "tries again to connect to etcd")
+      case .startupHooksDue:
+        guard !apiServers[processes[id].index].hasRunStartupHooks else { return nil }
+        return make(.timer, .timeout, "exits unless it has read from etcd")
       case .hostReport:
         return make(.timer, .relist, "notices what has changed on its machine")
       case .healthCheck:

@@ -21,7 +21,7 @@ package struct Wiring: Sendable {
   package let leader: String?
   /// The etcd members that exchange messages with the leader or, without one, with any member.
   package let linkedMembers: Set<String>
-  /// The masters whose API servers run, and can be reached through the load balancer.
+  /// The masters whose API servers get requests from the load balancer.
   package let servers: Set<String>
   /// The masters whose API servers run, and reach an etcd member.
   package let storers: Set<String>
@@ -40,7 +40,9 @@ package struct Wiring: Sendable {
         return others.contains { $0.name != member.name && world.isOpen(host(member), host($0)) }
       }.map(\.name))
     let running = world.processes.apiServers.map { world.processes[$0] }.filter(\.isRunning)
-    servers = Set(running.filter { world.isOpen(0, $0.host) }.map { world.hosts[$0.host].name })
+    let inRotation = world.loadBalancer.backends.filter(\.isUp).map(\.server)
+    let served = running.filter { inRotation.contains($0.id) && world.isOpen(0, $0.host) }
+    servers = Set(served.map { world.hosts[$0.host].name })
     storers = Set(
       running.filter { server in
         let own = observation.members.first { host($0) == server.host }

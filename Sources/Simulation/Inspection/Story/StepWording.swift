@@ -179,7 +179,7 @@ extension Step.Words {
         note.kind == .input ? "killed \(program) on \(place)" : "on \(place) is killed",
         note.message + ".", like: note.kind == .input ? "killed" : nil,
         plural: note.kind == .input ? "killed # processes" : nil)
-    case .process(_, let place, .exited):
+    case .process(_, let place, .exited), .process(_, let place, .failedProbe):
       self.init(
         "on \(place) \(note.summary)", note.message + (note.message.last == "." ? "" : "."),
         isTrouble: note.kind == .failure)

@@ -137,6 +137,7 @@ extension Note.ProcessEvent {
     case .ready: "is ready"
     case .killed: "is killed"
     case .exited(let code, let error): "exits with code \(code): \(error)"
+    case .failedProbe(let kind, let error): "fails its \(kind) probe and is stopped: \(error)"
     case .logged(let line): "logs: \(line)"
     case .syncedRules(let services, let endpoints):
       "synced \(services) services, \(endpoints) endpoints"

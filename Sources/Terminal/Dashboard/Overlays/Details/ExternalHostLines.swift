@@ -39,12 +39,14 @@ extension AppState {
     let world = timeline.world
     let balancer = world.loadBalancer
     let up = balancer.backends.count { $0.isUp }
+    let check =
+      world.balancerCheck == .tcp ? "the port of each backend" : "/healthz of each backend"
     var lines = machineLines(host)
     lines += [
       .field("Forwards", "\(host.ip):6443 to the API servers, round robin"),
       .field(
         "Checks",
-        "each backend every \(LoadBalancer.interval.brief): "
+        "\(check) every \(LoadBalancer.interval.brief): "
           + "\(LoadBalancer.fall) failures in a row remove it, \(LoadBalancer.rise) successes add it "
           + "back"),
       .field("In rotation", "\(up) of \(balancer.backends.count)", up == 0 ? .error : .text),

@@ -1,0 +1,111 @@
+import APIServer
+import Basics
+import Etcd
+import KubeAPI
+import SimulationKernel
+
+/// What an API server finds when it reads from etcd.
+package enum EtcdAccess: Sendable {
+  /// It cannot connect to any member that it knows.
+  case unreachable
+  /// It connects, but a linearizable read gets no answer.
+  case leaderless
+  case working
+}
+
+extension World {
+  /// How long each of an API server's etcd checks waits (storagebackend's defaults).
+  static let etcdCheckTimeout: Span = .seconds(2)
+  static let etcdCheckError: String = "error getting data from etcd: context deadline exceeded"
+
+  /// With stacked etcd, only the local member counts. With external etcd, any member will do.
+  package func etcdAccess(of server: ProcessID) -> EtcdAccess {
+    let host = processes[server].host
+    let own = etcd.endpoints[processes[server].index]
+    let known: Range<Int> = spec.etcd == .external ? etcd.members.indices : own..<own + 1
+    var access = EtcdAccess.unreachable
+    for index in known where index < processes.etcd.count {
+      let member = processes.etcd[index]
+      guard processes[member].isRunning, isOpen(host, processes[member].host) else { continue }
+      if servesLinearizableReads(member) { return .working }
+      access = .leaderless
+    }
+    return access
+  }
+
+  /// Whether this is an API server that only etcd can cure. Restarting it does not help.
+  package func lacksEtcd(_ process: Process) -> Bool {
+    process.role == .apiServer && process.state != .stopped && process.state != .paused
+      && process.startedAt > hosts[process.host].poweredAt && etcdAccess(of: process.id) != .working
+  }
+
+  /// A read outlasts an election of the usual length.
+  func servesLinearizableReads(_ member: ProcessID) -> Bool {
+    etcd.members[processes[member].index].hasLeader(
+      at: time(of: member).monotonic, timeout: Self.etcdCheckTimeout)
+  }
+
+  /// Whether `/livez` and `/healthz` pass, found without building their reports.
+  package func isAPIServerLive(_ server: ProcessID) -> Bool {
+    processes[server].isRunning && processes[server].isListening
+      && apiServers[processes[server].index].hasRunStartupHooks
+      && etcdAccess(of: server) == .working
+  }
+
+  /// Whether `/readyz` passes for the API server on a host.
+  public func isAPIServerReady(on name: String) -> Bool {
+    guard let server = apiServerProcess(on: name) else { return false }
+    return isAPIServerLive(server.id) && apiServers[server.index].isReady
+  }
+
+  func apiServerChecks(of server: Process, isReadiness: Bool) -> [HealthCheck] {
+    let hasEtcd = etcdAccess(of: server.id) == .working
+    func etcdCheck(_ name: String) -> HealthCheck {
+      HealthCheck(name, error: hasEtcd ? nil : Self.etcdCheckError, after: Self.etcdCheckTimeout)
+    }
+    let isStarting = !apiServers[server.index].hasRunStartupHooks
+    let hooks = Self.startupChecks.map {
+      HealthCheck($0.name, error: $0.needsEtcd && isStarting ? "not finished" : nil)
+    }
+    let common = [HealthCheck("ping"), HealthCheck("log"), etcdCheck("etcd")]
+    guard isReadiness else { return common + hooks }
+    let isSynced = apiServers[server.index].isReady
+    let informers = HealthCheck(
+      "informer-sync", error: isSynced ? nil : "informers not started yet")
+    let shutdown = HealthCheck(
+      "shutdown", error: server.isListening ? nil : "process is shutting down")
+    return common + [etcdCheck("etcd-readiness"), informers] + hooks + [shutdown]
+  }
+
+  /// The checks that pass for good once the server has started, in the order of its report.
+  private static let startupChecks: [(name: String, needsEtcd: Bool)] = [
+    ("poststarthook/start-apiserver-admission-initializer", false),
+    ("poststarthook/generic-apiserver-start-informers", false),
+    ("poststarthook/priority-and-fairness-config-consumer", false),
+    ("poststarthook/priority-and-fairness-filter", false),
+    ("poststarthook/storage-object-count-tracker-hook", false),
+    ("poststarthook/start-apiextensions-informers", false),
+    ("poststarthook/start-apiextensions-controllers", true),
+    ("poststarthook/crd-informer-synced", true),
+    ("poststarthook/start-system-namespaces-controller", false),
+    ("poststarthook/start-cluster-authentication-info-controller", false),
+    ("poststarthook/start-kube-apiserver-identity-lease-controller", false),
+    ("poststarthook/start-kube-apiserver-identity-lease-garbage-collector", false),
+    ("poststarthook/start-legacy-token-tracking-controller", false),
+    ("poststarthook/start-service-ip-repair-controllers", true),
+    ("poststarthook/rbac/bootstrap-roles", true),
+    ("poststarthook/scheduling/bootstrap-system-priority-classes", true),
+    ("poststarthook/priority-and-fairness-config-producer", true),
+    ("poststarthook/bootstrap-controller", true),
+    ("poststarthook/start-kubernetes-service-cidr-controller", true),
+    ("poststarthook/start-kube-aggregator-informers", false),
+    ("poststarthook/apiservice-status-local-available-controller", false),
+    ("poststarthook/apiservice-status-remote-available-controller", false),
+    ("poststarthook/apiservice-registration-controller", true),
+    ("poststarthook/apiservice-discovery-controller", true),
+    ("poststarthook/kube-apiserver-autoregistration", false),
+    ("autoregister-completion", true),
+    ("poststarthook/apiservice-openapi-controller", false),
+    ("poststarthook/apiservice-openapiv3-controller", false),
+  ]
+}
