@@ -28,10 +28,15 @@ import Testing
     }
   }
 
-  /// The kernel still accepts connections for a paused server, so health checks pass and every
+  /// The kernel still accepts connections for a paused server, so TCP checks pass and every
   /// third kubectl call times out.
-  @Test func aPausedServerKeepsItsPlace() throws {
-    var world = try World.booted(workers: 1, seed: 3)
+  @Test(arguments: [(ClusterSpec.BalancerCheck.tcp, 2), (ClusterSpec.BalancerCheck.healthz, 0)])
+  func aPausedServerPassesOnlyTCPChecks(check: ClusterSpec.BalancerCheck, timeouts: Int) throws {
+    var spec = ClusterSpec(workers: 1, seed: 3)
+    spec.balancerCheck = check
+    var world = World(spec)
+    world.powerOn()
+    world.converge(deadline: world.now + .minutes(5))
     try world.apply(
       .fail(Fault(.process(host: "master-2", name: "kube-apiserver"), .pause)))
     world.advance(to: world.now + .seconds(30))
@@ -43,8 +48,8 @@ import Testing
       default: answers.append("?")
       }
     }
-    #expect(answers.count { $0 == "net/http: TLS handshake timeout" } == 2)
-    #expect(answers.count { $0.isEmpty } == 4)
+    #expect(answers.count { $0 == "net/http: TLS handshake timeout" } == timeouts)
+    #expect(answers.count { $0.isEmpty } == 6 - timeouts)
   }
 
   /// A paused load balancer accepts connections but forwards nothing. Workers miss their

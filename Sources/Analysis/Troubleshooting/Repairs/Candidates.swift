@@ -42,8 +42,20 @@ extension World {
     return hosts.isEmpty ? [] : [Repair(hosts.map { .onNode($0, script: script) })]
   }
 
-  /// The command that makes a workload try again at once, instead of after its back-off.
+  /// Whether an API server has its etcd back, but has not started yet, or has only just done so.
+  private func isHeldUpByBackOff(_ server: Process) -> Bool {
+    let isLate =
+      server.state == .starting || server.isRunning && now - server.startedAt < .minutes(1)
+    return isLate && !lacksEtcd(server) && misconfiguration(of: server) == nil
+  }
+
+  /// The command that makes an API server or a workload try again at once, instead of after its back-off.
   func nudge(for symptom: Symptom) -> Repair? {
+    // A new kubelet knows nothing of the old one's back-offs.
+    let restarts: [Command] = processes.apiServers.map { processes[$0] }
+      .filter { $0.backoff >= .seconds(40) && isHeldUpByBackOff($0) }
+      .map { .onNode(hosts[$0.host].name, script: "systemctl restart kubelet") }
+    if !restarts.isEmpty { return Repair(restarts) }
     guard let workload = suspect(of: symptom), reading(of: .workload(workload.reference)).isFailure
     else { return nil }
     if workload.kind == .deployment {

@@ -23,9 +23,14 @@ scenes:
       - wait: 20s
       - {check: Its API server is not ready, that: {apiserver: master-1, ready: false}}
       - {check: The other two are ready, that: {value: {apiServers: ready}, is: 2}}
+      - {check: The load balancer uses only those, that: {value: {apiServers: inRotation}, is: 2}}
+      - expect: {etcd: {quorum: true}}
+      - {kubectl: create configmap first, timeout: 2s}
+      - {kubectl: create configmap second, timeout: 2s}
+      - {kubectl: create configmap third, timeout: 2s}
     explain: >
-      etcd still has a quorum, but kubeadm points each API server at its local member only. The
-      load balancer now sends requests to the other two masters.
+      etcd has a quorum, but each API server uses only its local member. This one fails /healthz, so
+      the load balancer now sends requests to the other two.
 
   - title: Stacked, a master down too
     focus: [master-3, 0 of 3 API servers ready]
@@ -78,6 +83,7 @@ scenes:
       - wait: 30s
       - {check: Just enough API servers are left, that: {value: {apiServers: ready}, is: 1}}
       - {check: A scheduler is active, that: {leader: kube-scheduler}, within: 30s}
+      - {kubectl: create configmap still-up, timeout: 10s}
     explain: >
       One master is enough, because only etcd needs a majority. The price is six hosts instead of
       three, and two failed etcd members still stop the cluster.

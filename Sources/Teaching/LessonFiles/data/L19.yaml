@@ -46,6 +46,7 @@ scenes:
       - {etcdctl: put /a 1 --endpoints $(cut), exitCode: 1, show: true}
       - {check: The API server beside it is not ready, that: {apiserver: $(cut), ready: false}}
       - {check: The other two are ready, that: {value: {apiServers: ready}, is: 2}}
+      - expect: {value: {apiServers: inRotation}, is: 2}
     explain: >
       The API server on $(cut) uses only its local member, which cannot reach the leader. Monitor
       each member, not just the quorum.
@@ -65,7 +66,7 @@ scenes:
       - etcdctl: move-leader $(id)
     run:
       - {check: The best connected member leads, that: {leader: etcd, is: $(other)}, within: 10s}
-      - {check: All API servers are ready, that: {value: {apiServers: ready}, is: 3}, within: 1m}
+      - {check: All API servers are ready, that: {value: {apiServers: ready}, is: 3}, within: 6m}
     explain: Followers only need to reach the leader, and both can reach $(other).
 
   - title: A flapping link without PreVote

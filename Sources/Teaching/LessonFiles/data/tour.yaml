@@ -391,6 +391,7 @@ scenes:
       - wait: 20s
       - {check: etcd has no quorum, that: {etcd: {quorum: false}}}
       - {check: No API server is ready, that: {value: {apiServers: ready}, is: 0}}
+      - {kubectl: create namespace shop, exitCode: 1}
     explain: Each master took an etcd member with it. One member of three cannot commit a write.
 
   - title: External etcd

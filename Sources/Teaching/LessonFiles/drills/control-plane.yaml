@@ -148,7 +148,7 @@ repair:
 check:
   - {check: All five nodes are Ready, that: {value: {nodes: ready}, is: 5}}
 explain: >
-  The certificates of $(master) had expired. The load balancer checks only that the port is open, so it kept
+  The certificates of $(master) had expired. The load balancer's health check does not verify them, so it kept
   sending every third client there.
 ---
 apiVersion: orrery/v1

@@ -69,7 +69,7 @@ complaint: A tuning change was being rolled out to the masters one by one. Halfw
 hints:
   - Log in to each master with `ssh`, and compare `crictl ps -a`.
   - etcd needs two of its three members. Read the log of one that has exited.
-  - Remove the unknown flag from $(manifests)/etcd.yaml on $(master) and $(master2).
+  - Remove the unknown flag from $(manifests)/etcd.yaml on $(master) and $(master2). Restart the kubelets to end the API servers' back-off.
 evidence:
   - ssh: $(master)
     run: crictl logs `crictl ps -aq --name etcd | head -1`
@@ -92,7 +92,7 @@ complaint: A fire has destroyed two of our three masters for good. There is no b
 hints:
   - Find the master that still answers `ssh`. Its etcd has all the data, but no majority.
   - Members can be removed only with a quorum. etcd has a flag that starts a cluster of one from a member's data.
-  - Add `- --force-new-cluster` to the command in $(manifests)/etcd.yaml. Take it out again once kubectl works.
+  - Add `- --force-new-cluster` to the command in $(manifests)/etcd.yaml. Restart the kubelet to end the API server's back-off, and take the flag out once kubectl works.
 evidence:
   - {ssh: $(master), run: $(etcdctl) endpoint health, exitCode: 1, output: unhealthy}
 repair:
@@ -130,7 +130,7 @@ uses: [three-masters]
 break:
   - {fail: disk/$(master), how: lost}
   - wait: 20s
-complaint: Since a disk was replaced in one master, some kubectl commands fail. All three masters must work again.
+complaint: One master has been out of service since its disk was replaced. All three masters must work again.
 hints:
   - Find the master whose etcd is not running, and read the container's log there with `crictl logs`.
   - A member without its data must leave and join as a new one. Use `etcdctl member remove` and `member add` on a healthy master.
@@ -151,6 +151,10 @@ apiVersion: orrery/v1
 kind: Drill
 metadata: {name: etcd-7, title: A master that hears but cannot speak, topic: etcd, level: 2}
 uses: [three-masters]
+cluster: {masters: 3, workers: 2, balancerCheck: tcp}
+setup:
+  - {ssh: $(master), run: "sed -i 's|path: /livez$|path: /livez?exclude=etcd|' $(manifests)/kube-apiserver.yaml"}
+  - wait: 20s
 break:
   - fail: link/$(master)->$(master2)
   - fail: link/$(master)->$(master3)
@@ -159,7 +163,7 @@ complaint: >
   Monday.
 hints:
   - "`etcdctl endpoint health --cluster` shows which member cannot commit."
-  - That member is cut off from its peers, but the load balancer still sends clients to the API server beside it.
+  - That member is cut off from its peers, but this load balancer checks only that the port of the API server beside it is open.
   - Log in to $(master), and move kube-apiserver.yaml out of $(manifests) until the network is repaired.
 evidence:
   - {ssh: $(master), run: $(etcdctl) endpoint health, exitCode: 1, output: unhealthy}
@@ -167,8 +171,8 @@ evidence:
 repair:
   - {ssh: $(master), run: mv $(manifests)/kube-apiserver.yaml /root/}
 explain: >
-  Packets from $(master) to the other masters were dropped, in that direction only. Its API server still accepted
-  connections, so the load balancer saw nothing wrong.
+  Packets from $(master) to the other masters were dropped, in that direction only. Its API server kept running, because
+  its liveness probe leaves out etcd. A load balancer that checks /healthz would have avoided it, but this one checks only the port.
 ---
 apiVersion: orrery/v1
 kind: Drill

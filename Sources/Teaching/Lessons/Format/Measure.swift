@@ -72,9 +72,10 @@ extension Measure {
     case .etcd: self = .etcd(try syntax.choice(value), member: try option("member"))
     case .nodes: self = .nodes(try syntax.choice(value))
     case .apiServers:
-      _ = try syntax.index(value, in: ["ready"])
+      let isInRotation: Bool = try syntax.index(value, in: ["ready", "inRotation"]) == 1
       self = .count { world in
-        world.masterHosts.count { world.isAPIServerReady(on: world.hosts[$0].name) }
+        if isInRotation { return world.loadBalancer.backends.count { $0.isUp } }
+        return world.masterHosts.count { world.isAPIServerReady(on: world.hosts[$0].name) }
       }
     case .containers:
       _ = try syntax.index(value, in: ["phantom"])
