@@ -116,8 +116,8 @@ struct LoseTheLeaderTests {
     let full = incarnations(world)
     let second = world.spec.masters[Int((seed + 1 + seed / 3 % 2) % 3)].name
     try world.apply(.fail(Fault(.host(second))))
-    // Wait until the load balancer has removed it too (three failed checks, 2 s apart).
-    world.advance(to: world.now + .seconds(12))
+    // Wait until the load balancer has removed it, and the last server, which fails /healthz.
+    world.advance(to: world.now + .seconds(20))
     check(!world.etcdHealth.hasQuorum, "a quorum of one")
     let revision = world.etcdHealth.revision
     let askedAt = world.now
@@ -125,9 +125,7 @@ struct LoseTheLeaderTests {
     outcome.refusalTime = world.now - askedAt
     outcome.refusal = refused.text.split(separator: "\n").first.map(String.init) ?? ""
     check(
-      refused.exitCode == 1
-        && outcome.refusal == "Error from server (Timeout): Timeout: request did not complete "
-          + "within requested timeout - context deadline exceeded",
+      refused.exitCode == 1 && outcome.refusal.hasSuffix("EOF"),
       "a write without quorum: \(refused.text)")
     world.advance(to: world.now + .minutes(2))
     check(world.etcdHealth.revision == revision, "written without a quorum")

@@ -41,8 +41,15 @@ extension World {
 
   /// A read outlasts an election of the usual length.
   func servesLinearizableReads(_ member: ProcessID) -> Bool {
-    etcd.members[processes[member].index].hasLeader(
+    let index = processes[member].index
+    let hasLeader = etcd.members[index].hasLeader(
       at: time(of: member).monotonic, timeout: Self.etcdCheckTimeout)
+    guard hasLeader else { return false }
+    // A leader without a majority confirms no read, even before it steps down.
+    var running = 0
+    for id in processes.etcd where processes.incarnations[id].isRunning { running += 1 }
+    if running == processes.etcd.count { return true }
+    return running > (etcd.members[index].state?.voterCount ?? 0) / 2
   }
 
   /// Whether `/livez` and `/healthz` pass, found without building their reports.

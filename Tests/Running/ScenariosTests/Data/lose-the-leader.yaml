@@ -47,12 +47,11 @@ timeline:
   - fail: node/master-2
   - until: {etcd: {quorum: false}}
     timeout: 10s
-  # The load balancer takes a few checks to find out that a server is gone.
-  - wait: 10s
-  # The API server tries for 34 s: at etcd no leader is there to take the write.
+  # The last API server fails /healthz, so the load balancer has nowhere to send the write.
+  - wait: 20s
   - kubectl: scale deployment shop --replicas=9
     exitCode: 1
-    output: "Error from server (Timeout): Timeout: request did not complete within requested timeout"
+    output: EOF
   - wait: 2m
   - expect: {pods: {selector: app=shop, ready: 7}}
   - expect: {proxy: worker-1, service: shop, endpoints: 7}

@@ -18,6 +18,8 @@ timeline:
   # Its status follows the process.
   - kill: process/master-1/kube-scheduler
   - wait: 3s
+  - {kubectl: *get, output: 0/1   Running   1}
+  - wait: 10s
   - {kubectl: *get, output: 1/1   Running   1}
   - fail: container/kube-system/kube-scheduler-master-1
   - wait: 3s
@@ -36,7 +38,7 @@ timeline:
   - expect: {pods: {namespace: kube-system, count: 8, ready: 8}}
   - heal: process/master-1/kube-scheduler
   - {until: *leads, within: 30s}
-  - wait: 1s
+  - wait: 12s
   - {kubectl: *get, output: 1/1   Running   0}
 
   # The API server comes back without an API server.
