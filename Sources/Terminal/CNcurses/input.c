@@ -23,6 +23,7 @@ enum {
   CODE_FOCUS_OUT,
   PASTE_LIMIT = 1 << 20,
   PASTE_TIMEOUT_MS = 500,
+  MOUSE_QUEUE_LIMIT = 32, /* ncurses 6.4 keeps only the last 8 */
 };
 
 static int in_descriptor = -1, out_descriptor = -1;
@@ -35,6 +36,8 @@ static bool pasting;
 static char *paste;
 static size_t paste_count, paste_capacity;
 static int held; /* mouse button that is down */
+static MEVENT mouse_queue[MOUSE_QUEUE_LIMIT]; /* the oldest last */
+static int mouse_count;
 static wint_t pushed;
 static bool has_pushed;
 static WINDOW *keys; /* a pad, because reading from a window would redraw a stale frame */
@@ -176,6 +179,7 @@ void orrery_input_open(int input, int output, void (*stop)(bool), void (*resume)
   pasting = false;
   has_pushed = false;
   held = 0;
+  mouse_count = 0;
   keys = newpad(1, 1);
   if (keys != NULL) {
     keypad(keys, TRUE);
@@ -237,22 +241,23 @@ static bool set_key(orrery_event *event, int key, int modifiers) {
   return true;
 }
 
-static bool decode_mouse(orrery_event *event) {
-  MEVENT mouse;
-  if (getmouse(&mouse) == ERR) return false;
+/* One KEY_MOUSE can stand for several events, and getmouse returns the newest first. */
+static void collect_mouse_events(void) {
+  while (mouse_count < MOUSE_QUEUE_LIMIT && getmouse(&mouse_queue[mouse_count]) == OK)
+    mouse_count++;
+}
+
+static bool decode_mouse(MEVENT mouse, orrery_event *event) {
   event->kind = ORRERY_EVENT_MOUSE;
   event->x = mouse.x;
   event->y = mouse.y;
   if (mouse.bstate & BUTTON_SHIFT) event->modifiers |= ORRERY_SHIFT;
   if (mouse.bstate & BUTTON_ALT) event->modifiers |= ORRERY_ALT;
   if (mouse.bstate & BUTTON_CTRL) event->modifiers |= ORRERY_CTRL;
-  static const struct { mmask_t pressed, released, clicked; } buttons[] = {
-    {BUTTON1_PRESSED, BUTTON1_RELEASED,
-     BUTTON1_CLICKED | BUTTON1_DOUBLE_CLICKED | BUTTON1_TRIPLE_CLICKED},
-    {BUTTON2_PRESSED, BUTTON2_RELEASED,
-     BUTTON2_CLICKED | BUTTON2_DOUBLE_CLICKED | BUTTON2_TRIPLE_CLICKED},
-    {BUTTON3_PRESSED, BUTTON3_RELEASED,
-     BUTTON3_CLICKED | BUTTON3_DOUBLE_CLICKED | BUTTON3_TRIPLE_CLICKED},
+  static const struct { mmask_t pressed, released; } buttons[] = {
+    {BUTTON1_PRESSED, BUTTON1_RELEASED},
+    {BUTTON2_PRESSED, BUTTON2_RELEASED},
+    {BUTTON3_PRESSED, BUTTON3_RELEASED},
   };
   if (mouse.bstate & BUTTON4_PRESSED) {
     event->code = ORRERY_MOUSE_WHEEL_UP;
@@ -263,13 +268,6 @@ static bool decode_mouse(orrery_event *event) {
     return true;
   }
   for (int i = 0; i < 3; i++) {
-    /* A press and a release that came in one read are merged into a click. */
-    if (mouse.bstate & buttons[i].clicked) {
-      event->code = ORRERY_MOUSE_PRESS;
-      event->button = i + 1;
-      held = 0;
-      return true;
-    }
     if (mouse.bstate & buttons[i].released) {
       event->code = ORRERY_MOUSE_RELEASE;
       event->button = i + 1;
@@ -306,7 +304,9 @@ static bool decode_code(wint_t code, orrery_event *event) {
     event->kind = ORRERY_EVENT_FOCUS;
     event->code = code == CODE_FOCUS_IN;
     return true;
-  case KEY_MOUSE: return decode_mouse(event);
+  case KEY_MOUSE:
+    collect_mouse_events();
+    return false;
   case KEY_UP: return set_key(event, ORRERY_KEY_UP, 0);
   case KEY_DOWN: return set_key(event, ORRERY_KEY_DOWN, 0);
   case KEY_LEFT: return set_key(event, ORRERY_KEY_LEFT, 0);
@@ -384,6 +384,11 @@ static bool decode_character(wint_t c, orrery_event *event) {
  * blocks until the next byte. */
 static bool decode_next(orrery_event *event) {
   for (;;) {
+    memset(event, 0, sizeof *event);
+    if (mouse_count > 0) {
+      if (decode_mouse(mouse_queue[--mouse_count], event)) return true;
+      continue;
+    }
     wint_t code = 0;
     int status = read_code(&code);
     if (status == ERR) return false;
@@ -393,10 +398,10 @@ static bool decode_next(orrery_event *event) {
         event->kind = ORRERY_EVENT_PASTE;
         return true;
       }
+      if (status == KEY_CODE_YES && code == KEY_MOUSE) collect_mouse_events();
       if (status == OK) paste_scalar((uint32_t)code);
       continue;
     }
-    memset(event, 0, sizeof *event);
     bool found = status == KEY_CODE_YES ? decode_code(code, event) : decode_character(code, event);
     if (found) return true;
   }

@@ -1,7 +1,8 @@
 /* A hash table of colour pairs on top of init_extended_pair.
  *
- * alloc_pair searches a tree on every call and fails permanently when it runs out of pairs. This
- * table needs one lookup per run of cells, and can be reset. */
+ * When its table is full, alloc_pair reuses the oldest pair without saying so, which recolours the
+ * cells that still have it. With direct colours, ncurses 6.4 fails from then on instead. This table
+ * reports that it is full, so that the caller can reset it and draw everything again. */
 #include "internal.h"
 #include "pairs.h"
 

@@ -51,8 +51,14 @@ static void own_modes(bool on) {
   if (can_own_modes) write_text(on ? "\033[?2004h\033[?1004h" : "\033[?1004l\033[?2004l");
 }
 
+/* The mask has no clicks. mouseinterval(0) only stops ncurses from waiting for a release: it would
+ * still merge events that arrive together, even two clicks on different cells. */
 static void report_mouse(bool on) {
-  mousemask(on ? ALL_MOUSE_EVENTS | REPORT_MOUSE_POSITION : 0, NULL);
+  const mmask_t buttons = BUTTON1_PRESSED | BUTTON1_RELEASED | BUTTON2_PRESSED | BUTTON2_RELEASED |
+                          BUTTON3_PRESSED | BUTTON3_RELEASED;
+  const mmask_t wheel = BUTTON4_PRESSED | BUTTON5_PRESSED;
+  const mmask_t modifiers = BUTTON_SHIFT | BUTTON_ALT | BUTTON_CTRL;
+  mousemask(on ? buttons | wheel | modifiers | REPORT_MOUSE_POSITION : 0, NULL);
   wants_mouse = on;
 }
 

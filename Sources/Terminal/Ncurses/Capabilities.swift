@@ -44,6 +44,11 @@ public struct Capabilities: Hashable, Sendable {
   /// Terminals that have always had 24-bit colour, for sessions that lost `COLORTERM` (ssh).
   private static let direct = ["kitty", "alacritty", "foot", "wezterm", "ghostty", "-direct"]
 
+  /// A name such as `vt100`. Those that begin with `vte` belong to GNOME's terminal emulator.
+  private static func isDECTerminal(_ type: String) -> Bool {
+    type.hasPrefix("vt") && type.dropFirst(2).first?.isNumber == true
+  }
+
   private static func depth(type: String, colorTerm: String, isXtermFamily: Bool) -> ColorDepth {
     if type.hasSuffix("-mono") || type.hasPrefix("vt1") || type.hasPrefix("vt2") { return .mono }
     if type == "linux" { return .ansi8 }
@@ -54,11 +59,11 @@ public struct Capabilities: Hashable, Sendable {
     return type.contains("256color") ? .indexed256 : .ansi8
   }
 
-  /// True for the Linux console, whose fonts lack most glyphs, for `vt*` and `ansi` terminals, and
+  /// True for the Linux console, whose fonts lack most glyphs, for DEC and `ansi` terminals, and
   /// for non-UTF-8 locales. If no locale is set, as is common in containers and over ssh, UTF-8 is
   /// assumed.
   private static func drawsOnlyAscii(type: String, locale: String?) -> Bool {
-    if type == "linux" || type.hasPrefix("vt") || type == "ansi" { return true }
+    if type == "linux" || isDECTerminal(type) || type == "ansi" { return true }
     guard let locale else { return false }
     let lower = locale.lowercased()
     return !(lower.hasSuffix("utf-8") || lower.hasSuffix("utf8") || lower.contains("utf-8@"))

@@ -13,6 +13,8 @@ struct CapabilityTests {
     (["TERM": "screen"], .ansi8, false),
     (["TERM": "linux"], .ansi8, true),
     (["TERM": "vt100"], .mono, true),
+    (["TERM": "vte-256color"], .indexed256, false),
+    (["TERM": "vte-direct"], .trueColor, false),
     (["TERM": "xterm", "LC_ALL": "C"], .ansi8, true),
     (["TERM": "xterm", "LC_ALL": "C.UTF-8", "LANG": "C"], .ansi8, false),
     (["TERM": "xterm", "LANG": "de_DE.ISO-8859-1"], .ansi8, true),

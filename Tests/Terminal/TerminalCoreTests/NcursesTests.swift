@@ -209,6 +209,23 @@ import Testing
     screen.finish()
   }
 
+  @Test func mouseEventsThatArriveTogetherKeepTheirOrder() throws {
+    let screen = try #require(Screen(width: 80, height: 24))
+    try screen.terminal.open()
+    let twoClicks = ["0;1;1M", "0;1;1m", "0;5;1M", "0;5;1m"]
+    let drag = ["0;7;1M", "32;8;1M", "0;8;1m"]
+    screen.pty.type((twoClicks + drag).map { "\u{1B}[<" + $0 }.joined() + "q")
+    let expected: [(action: MouseEvent.Action, x: Int)] = [
+      (.press, 0), (.release, 0), (.press, 4), (.release, 4), (.press, 6), (.drag, 7),
+      (.release, 7),
+    ]
+    for (action, x) in expected {
+      #expect(screen.key() == .mouse(MouseEvent(action, at: Point(x: x, y: 0))))
+    }
+    #expect(screen.key() == .char("q"))
+    screen.finish()
+  }
+
   @Test func aNewSizeIsReportedAndDrawn() throws {
     let screen = try #require(Screen(width: 80, height: 24))
     try screen.terminal.open()
