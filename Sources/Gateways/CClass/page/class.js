@@ -80,7 +80,9 @@ document.addEventListener("visibilitychange", layOut);
 
 document.addEventListener("keydown", ({ key, ctrlKey, metaKey, target }) => {
   const isTyped = key.length === 1 && !ctrlKey && !metaKey && target === document.body;
-  if (isTyped && hasDashboard && part("terminal").hidden) notify("To type, show your cluster too.");
+  if (!isTyped || !hasDashboard || !part("terminal").hidden) return;
+  notify("To type, show your cluster too.");
+  send({ type: "dropped", name: key });
 });
 
 // Ctrl-W erases a word in a shell, and closes the tab here.
@@ -94,6 +96,7 @@ for (const bar of document.querySelectorAll(".bar")) {
     if (event.target instanceof HTMLButtonElement) event.preventDefault();
   });
 }
+for (const type of ["back", "next"]) part(type).onclick = () => send({ type });
 part("help").onclick = () => dialog("keys").showModal();
 part("mode").onclick = () => {
   hasDashboard = !hasDashboard;
@@ -121,7 +124,7 @@ part("dismiss").onclick = () => {
 function showRoom(state) {
   const wasShared = room?.isShared ?? false;
   room = state;
-  noteRun(state.run);
+  noteRun(state.run, !part("cursor").hidden);
   part("who").textContent = state.name;
   setStandingNotice(state.notice);
   part("hand").textContent = state.hasHandUp ? "Lower hand" : "Raise hand";

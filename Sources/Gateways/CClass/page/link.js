@@ -76,14 +76,19 @@ function flush() {
 /**
  * A restarted seat has closed its shell, where the same keys would do something else.
  * @param {number | undefined} current
+ * @param {boolean} isTyping
  */
-export function noteRun(current) {
-  if (run && current !== run && outbox.length) {
-    outbox = [];
-    notify("Your cluster has restarted, so what you typed meanwhile was dropped.");
+export function noteRun(current, isTyping) {
+  const hasRestarted = run !== 0 && current !== run;
+  if (hasRestarted && (isTyping || outbox.length)) {
+    if (outbox.some((input) => input.type !== "restarted")) {
+      notify("Your cluster has restarted, so what you typed meanwhile was dropped.");
+    }
+    outbox = [{ type: "restarted" }];
   }
   run = current ?? 0;
-  isSameRun = true;
+  // Without a run, there is no seat to take the keys yet.
+  isSameRun = run !== 0;
   flush();
 }
 

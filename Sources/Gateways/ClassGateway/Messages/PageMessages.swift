@@ -1,10 +1,16 @@
 import Platform
+import TerminalCore
 
 /// What a page sends. `link.js` has the same type.
 struct PageInput: Codable {
   enum Kind: String, Codable {
     case view, key, paste, click, menu, wheelUp, wheelDown
     case vote, hand, join, upload, list, download, archive, save, cancel, select
+    case next, back
+    /// Keys that were typed while the dashboard could not take them.
+    case dropped
+    /// The seat has restarted while the learner was typing.
+    case restarted
   }
 
   var type: Kind
@@ -17,6 +23,10 @@ struct PageInput: Codable {
   var y: Int?
   /// An option, or the edit that is meant. In a `view` without a size, 1 if the page is in sight.
   var number: Int?
+
+  var keys: [Key] { (names ?? [name ?? ""]).compactMap(Key.init(name:)) }
+
+  var asDropped: PageInput { PageInput(type: .dropped, name: name, names: names) }
 }
 
 /// What a page is sent, apart from frames.

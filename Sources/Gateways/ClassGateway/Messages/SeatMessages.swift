@@ -40,8 +40,8 @@ enum SeatOrder: Codable {
   case start(Course, Coursework.Files)
   case take(Course)
   case watch(Viewer?)
-  /// After a crash, running on could repeat it.
-  case pause
+  /// After a crash, running on could repeat it, and keys for a shell may still be on their way.
+  case recover
   /// The class ends, so open work is handed in and saved.
   case finish
   /// A vote that was cast with the page's buttons.

@@ -61,7 +61,8 @@ final class PageTerminal: DashboardTerminal {
       x: min(max(input.x ?? 0, 0), size.width - 1), y: min(max(input.y ?? 0, 0), size.height - 1))
     var new: [Key]
     switch input.type {
-    case .key: new = (input.names ?? [input.name ?? ""]).compactMap(Key.init(name:))
+    case .key where ignoresKeys || !isVisible: return requests.append(.input(input.asDropped))
+    case .key: new = input.keys
     case .paste: new = [.paste(input.text ?? "")]
     case .click: new = [.press, .release].map { .mouse(MouseEvent($0, at: cell)) }
     case .menu: new = [.mouse(MouseEvent(.press, .right, at: cell))]

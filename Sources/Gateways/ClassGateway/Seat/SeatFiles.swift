@@ -12,6 +12,15 @@ extension Seat {
     case .view:
       page.show(width: input.x, height: input.y)
       showEditor()
+    case .next, .back:
+      loop.edit { $0.turnPage(isForward: input.type == .next) }
+      page.redraw()
+    case .dropped:
+      loop.edit { $0.noteDropped(input.keys) }
+      page.redraw()
+    case .restarted:
+      loop.edit { $0.guardTyping(because: .restarted) }
+      page.redraw()
     case .upload:
       guard name.wholeMatch(of: /[\p{L}\p{N}_][\p{L}\p{N}._ ()+-]{0,99}/) != nil else {
         return say("Not uploaded: a name has up to 100 letters, digits and ._-", isProblem: true)

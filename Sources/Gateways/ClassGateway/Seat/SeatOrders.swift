@@ -9,7 +9,11 @@ extension Seat {
   mutating func obey(_ order: SeatOrder) {
     switch order {
     case .start: break
-    case .pause: loop.edit { $0.run([.pause]) }
+    case .recover:
+      loop.edit { state in
+        state.run([.pause])
+        state.guardTyping(because: .restarted)
+      }
     case .hold(let isOn): isHeld = isOn
     case .take(let course): take(course)
     case .join(let scene):

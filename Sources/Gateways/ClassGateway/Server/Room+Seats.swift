@@ -34,7 +34,7 @@ extension Room {
       self.updateView(of: desk)
     }
     process.send(.start(course, files))
-    if !desk.exits.isEmpty { process.send(.pause) }
+    if !desk.exits.isEmpty { process.send(.recover) }
     if isPaused { process.send(.hold(true)) }
     if let watch, watch.seat == seat { process.send(.watch(watch.viewer)) }
     tell(seat)

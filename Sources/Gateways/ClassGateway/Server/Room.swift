@@ -119,8 +119,11 @@ final class Room {
       desk.handUpAt = input.number == 1 ? desk.handUpAt ?? Seat.now() : nil
       tell(seat)
     case .vote: vote(input, from: seat, desk)
-    case .key where isPaused, .paste where isPaused, .join where isPaused:
+    case .key where isPaused, .paste where isPaused, .join where isPaused, .next where isPaused,
+      .back where isPaused:
       desk.page?.send(.notice(text: "The class is paused, so that was dropped."))
+      guard input.type == .key, desk.process?.isBehind == false else { return }
+      desk.process?.send(Packet(.input, input.asDropped.json))
     case _ where desk.process?.isBehind == true:
       desk.page?.send(.notice(text: "Your cluster is busy, so that was dropped."))
     case .join: scene.map { desk.process?.send(.join($0)) }

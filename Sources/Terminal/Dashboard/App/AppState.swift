@@ -66,6 +66,7 @@ public struct AppState: Sendable {
   var isShellFocused: Bool = false
   /// What has been typed for a shell that is not open yet.
   var typedAhead: String = ""
+  var typingGuard: TypingGuard?
   /// A Tab that waits for the shell to echo the line before it, and the keys that have followed.
   var heldKeys: [Key] = []
   /// When a request that plays by itself shows its next step, in real microseconds.

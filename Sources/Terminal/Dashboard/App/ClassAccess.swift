@@ -44,6 +44,8 @@ extension AppState {
     _ work: inout Coursework, _ body: (inout Coursework, inout ClusterSession) throws -> Void
   ) -> Bool {
     var (problem, loss): (String?, String?)
+    let risk = typingAtRisk
+    defer { guardTyping(ifLost: risk) }
     updateSession { session in
       do { try body(&work, &session) } catch { problem = "\(error)" }
       loss = work.takeProblem(of: &session)
@@ -91,10 +93,30 @@ extension AppState {
 
   package mutating func openWorkstation() { handle(Intent.workstation) }
 
+  /// The page's Next and Back buttons. Unlike a key, they act whatever has the keyboard.
+  package mutating func turnPage(isForward: Bool) {
+    let risk = typingAtRisk
+    overlays = []
+    notice = nil
+    if lesson != nil {
+      _ = takeLessonKey(isForward ? .pageDown : .pageUp)
+    } else if let drill = session.drill, isForward {
+      let goesOn = isOnCall || drill.hasNext
+      send(.drill(goesOn ? .next : .replay))
+    } else if let drill = session.drill {
+      send(.drill(.question(drill.index - 1)))
+    } else {
+      say("No lesson is open; :lesson lists them", .warn)
+    }
+    run(takeCommands())
+    guardTyping(ifLost: risk)
+  }
+
   /// Shows a notice, in a popup if it is too long for its line.
   package mutating func announce(_ text: String, isProblem: Bool = false) {
     say(text, isProblem ? .warn : .changed)
-    openLongNotice()
+    // A popup would take the keys that are meant for a menu's search.
+    if context != .menu { openLongNotice() }
   }
 
   /// Says what could not be opened, in a popup that stays until it is read.

@@ -168,6 +168,7 @@ public struct DashboardLoop {
     if state.adopt(frame.geometry) {
       frame = MainScreen.render(state, width: width, height: height, theme: theme)
     }
+    state.renderTypingGuard(into: &frame, theme: theme)
     spare = frame.buffer
     return frame
   }

@@ -41,6 +41,7 @@ extension AppState {
   package mutating func updateSession(_ change: (inout ClusterSession) -> Void) {
     let before: Tick = timeline.now
     let shown = (guidedPace?.step?.id, guidedPace?.firstUnshown, guidedPace?.lit?.id)
+    let risk = typingAtRisk
     change(&session)
     // A caption replaces whatever was said before it.
     if shown.0 != guidedPace?.step?.id, guidedPace?.step != nil, notice?.role != .error {
@@ -52,7 +53,11 @@ extension AppState {
         settleCursors()
       }
     }
-    for event in session.takeEvents() { receive(event) }
+    for event in session.takeEvents() {
+      receive(event)
+      if case .timelineReplaced = event { guardTyping(ifLost: risk) }
+    }
+    if risk == .drillEnded, !isOnCall { guardTyping(ifLost: risk) }
     dropStaleWhatIf()
     if timeline.now != before || snapshot.isStale(timeline.world) { refreshIfDue() }
     if let question = pendingWhy, seek == nil {

@@ -16,6 +16,7 @@ extension AppState {
 
   /// Updates the view for a key and returns what the session has to do. Never changes the world.
   mutating func reduce(_ key: Key) -> [SessionCommand] {
+    if takeGuardedKey(key) { return takeCommands() }
     if let line = lessonCommand(clickedBy: key) {
       ask(.command, text: line)
     } else if !hold(key) {

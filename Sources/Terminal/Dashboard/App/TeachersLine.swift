@@ -33,16 +33,21 @@ extension AppState {
   /// Starts the line, and returns why it was refused, if it was.
   package mutating func start(teachersLine line: String) -> String? {
     let words = ShellWords.split(line)
+    let risk = typingAtRisk
+    defer { guardTyping(ifLost: risk) }
     if setup != nil { run([.finishSetup]) }
     if command?.isFinished == true { run([.closeCommand]) }
     if topSheet?.content == .log { back() }
     notice = nil
+    let ownOverlays = overlays.count
     if words.first == "fail", let fault = try? Fault(words: Array(words.dropFirst())) {
       send(injection(of: fault))
     } else if !Self.clusterWords.contains(words.first ?? "") || !submitOwn(words) {
       send(.run(line))
     }
     run(takeCommands())
+    // The learner's next letter must not answer a question about the teacher's command.
+    if context == .question, overlays.count > ownOverlays { handle(Intent.confirm) }
     return notice.flatMap { $0.role == .error || $0.role == .warn ? $0.text : nil }
   }
 }

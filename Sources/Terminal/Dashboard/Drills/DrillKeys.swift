@@ -46,6 +46,7 @@ extension AppState {
     guard session.drill != nil, context != .question else { return false }
     let wasLeaving: Bool = narration.isLeaving
     narration.isLeaving = false
+    narration.typesWithoutColon = false
     switch (key, keys.intent(key, in: context)) {
     case (.ctrl("g"), _): drillCommand([isOnCall ? "hint" : "report"])
     case (.ctrl("n"), _): drillCommand(["next"])
@@ -72,12 +73,12 @@ extension AppState {
     where letter.properties.isLowercase && topSheet?.isOutput == true && intent != .back:
       // Long output opens in a sheet, which the next command replaces.
       overlays = []
-      ask(.command, text: String(letter))
+      beginCommand(with: letter)
     case (.character(let letter, []), let intent)
     where letter.properties.isLowercase && showsLogOnCall && overlays.isEmpty && intent != .quit
       && intent != .podShell:
       // The screen looks like a terminal, so people type the next command without a colon.
-      ask(.command, text: String(letter))
+      beginCommand(with: letter)
     case (_, .help): openOnCallHelp()
     case (_, .view(.nodes)): submit("nodes")
     case (_, .view(.pods)): submit("pods")
@@ -91,6 +92,11 @@ extension AppState {
     default: return false
     }
     return true
+  }
+
+  private mutating func beginCommand(with letter: Unicode.Scalar) {
+    narration.typesWithoutColon = true
+    ask(.command, text: String(letter))
   }
 
   private static let listIntents: [Intent] = [

@@ -16,6 +16,8 @@ struct NarrationState: Sendable {
 
   /// The last key asked to quit a drill.
   var isLeaving: Bool = false
+  /// The last command of a drill was begun with a letter, so the next may be too.
+  var typesWithoutColon: Bool = false
 
   // The banner sets these on the copy of the state that draws the dashboard below it.
   var isAbove: Bool = false

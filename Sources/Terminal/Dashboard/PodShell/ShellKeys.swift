@@ -7,6 +7,7 @@ import TerminalCore
 extension AppState {
   var podShell: PodShell? { session.podShell }
   var isShellOpen: Bool { podShell != nil && podShell?.ending == nil }
+  var isShellOpening: Bool { command.map { !$0.isFinished && $0.opensTerminal } ?? false }
   var isInShell: Bool { podShell != nil && isShellFocused && overlays.isEmpty && prompt == nil }
 
   /// The row that is selected, or whose details are open.
@@ -48,6 +49,7 @@ extension AppState {
 
   mutating func showShell() {
     updateCommandLog()
+    typingGuard = nil
     (overlays, commandLog.isVisible, isShellFocused, shellScroll) = ([], false, true, 0)
     guard !typedAhead.isEmpty else { return }
     let text = typedAhead
@@ -57,14 +59,13 @@ extension AppState {
 
   /// Keeps what is typed while a shell opens. If it fails to, the rest of the line is dropped.
   mutating func takeEarlyKey(_ key: Key) -> Bool {
-    let isOpening = command.map { !$0.isFinished && $0.opensTerminal } ?? false
-    guard prompt == nil, isOpening || !typedAhead.isEmpty else { return false }
+    guard prompt == nil, isShellOpening || !typedAhead.isEmpty else { return false }
     if case .mouse = key { return false }
     if [.escape, .ctrl("c"), .ctrl("z")].contains(key) {
       typedAhead = ""
       return false
     }
-    if isOpening {
+    if isShellOpening {
       typedAhead += key.terminalText
       say("The shell is not open yet, and will get what you type. Esc cancels.")
     } else {
@@ -74,8 +75,16 @@ extension AppState {
     return true
   }
 
+  /// A popup that has opened over the shell, such as the output of a teacher's command, gives way to
+  /// typing.
+  private mutating func uncoverShell(for key: Key) {
+    guard isShellFocused, podShell != nil, context == .popup, prompt == nil else { return }
+    if !key.terminalText.isEmpty { overlays = [] }
+  }
+
   /// Returns false for a key that the dashboard handles.
   mutating func takeShellKey(_ key: Key) -> Bool {
+    uncoverShell(for: key)
     guard podShell != nil, overlays.isEmpty, prompt == nil else { return false }
     let intent = keys.intent(key, in: .main)
     if case .click(let point) = intent { isShellFocused = geometry.shell.contains(point) }
