@@ -66,6 +66,18 @@ import Testing
     }
   }
 
+  @Test func aCommandThatIsTypedAfterTheEndIsNotTakenAsKeys() throws {
+    var desk = try desk()
+    for line in ["kubectl set selector service checkout app=checkout", "drill wait 20s", "cat file"] {
+      desk.type(line)
+      desk.press("enter")
+      desk.settle()
+    }
+    #expect(desk.text.contains("The drill has ended. Text ignored."))
+    desk.press("esc")
+    #expect(desk.state.typingGuard == nil && desk.text.contains("no faults"))
+  }
+
   @Test func aRepairLeadsToTheDebriefAndItsReplay() throws {
     var desk = try desk()
     desk.press("ctrl-g")
