@@ -68,7 +68,9 @@ import Testing
 
   @Test func aCommandThatIsTypedAfterTheEndIsNotTakenAsKeys() throws {
     var desk = try desk()
-    for line in ["kubectl set selector service checkout app=checkout", "drill wait 20s", "cat file"] {
+    for line in [
+      "kubectl set selector service checkout app=checkout", "drill wait 20s", "cat file",
+    ] {
       desk.type(line)
       desk.press("enter")
       desk.settle()

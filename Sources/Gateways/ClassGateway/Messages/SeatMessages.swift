@@ -50,7 +50,7 @@ enum SeatOrder: Codable {
   case join(QuestionID)
   /// Stops or restarts the seat's clock, with that of an exam.
   case hold(Bool)
-  case archive(name: String, votes: [QuestionID: Int])
+  case archive(name: String, votes: [QuestionID: Int], open: Set<QuestionID>)
 }
 
 /// The teacher's terminal, for which a watched seat draws a second picture.

@@ -53,6 +53,8 @@ extension SeatStatus {
     } else if player.scene.task != nil, player.phase == .result {
       checkpoints = player.run?.checkpoints.map(\.holds) ?? []
     }
+    // A task stays solved in the marks, whatever becomes of the cluster.
+    if player.solved.contains(player.index) { checkpoints = checkpoints.map { _ in true } }
     activity =
       switch player.phase {
       case .summary: "finished"

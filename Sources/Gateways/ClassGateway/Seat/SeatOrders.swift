@@ -29,7 +29,7 @@ extension Seat {
     case .choose(let question, let option):
       guard loop.state.session.question == question else { return }
       loop.edit { $0.run([.lesson(.choose(option))]) }
-    case .archive(let name, let votes): sendArchive(of: name, votes: votes)
+    case .archive(let name, let votes, let open): sendArchive(of: name, votes: votes, open: open)
     }
     page.redraw()
   }
@@ -106,11 +106,13 @@ extension Seat {
 
   // MARK: The download
 
-  private mutating func sendArchive(of name: String, votes: [QuestionID: Int]) {
+  private mutating func sendArchive(
+    of name: String, votes: [QuestionID: Int], open: Set<QuestionID>
+  ) {
     change { _, session in session.concludeTask() }
     save()
     do {
-      let files = try work.portfolio(of: loop.state.session, name: name, votes: votes)
+      let files = try work.portfolio(of: loop.state.session, name: name, votes: votes, open: open)
       guard
         files.map({ $0.bytes.count + 2 * $0.name.utf8.count + 100 }).reduce(0, +) <= Limits.archive
       else { throw ClassProblem("it is larger than \(Limits.archive >> 20) MiB") }

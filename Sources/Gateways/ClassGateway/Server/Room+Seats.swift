@@ -74,7 +74,9 @@ extension Room {
 
   private func note(_ status: SeatStatus, of seat: Int, _ desk: Desk) {
     guard let learner = register[seat: seat] else { return }
-    let (old, isFirst) = (desk.status ?? SeatStatus(), desk.status == nil)
+    let old = desk.status ?? SeatStatus()
+    // The first report since the seat started describes its saved work.
+    let isFirst = desk.failedStarts > 0
     let held = [old, status].map { $0.checkpoints.count { $0 == true } }
     if status.place != old.place || status.isWorking != old.isWorking || held[1] > held[0] {
       desk.progressAt = Seat.now()
@@ -83,7 +85,10 @@ extension Room {
     if status.assignment == course.number, status.isInExam != (learner.isInExam == true) {
       register[seat: seat]?.isInExam = status.isInExam
     }
-    countVotes(of: seat, in: status)
+    let standing = Register.Standing(place: status.place, checkpoints: status.checkpoints)
+    if standing != learner.standing { register[seat: seat]?.standing = standing }
+    countVotes(of: seat, in: status, known: isFirst ? status.votes : old.votes)
+    if isFirst || status.choice == nil { restoreChoice(of: seat, desk) }
     if !isFirst, (status.scene, status.choice) != (old.scene, old.choice), let scene = status.scene,
       let choice = status.choice, choice != register[seat: seat]?.votes[scene]
     {

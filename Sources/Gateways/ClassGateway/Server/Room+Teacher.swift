@@ -10,6 +10,7 @@ extension Room {
         seat: learner.seat, name: learner.name, isHere: desk?.page != nil,
         isReleased: learner.key == nil, hasVoted: question.flatMap { learner.votes[$0] } != nil,
         handUpFor: desk?.handUpAt.map { Int((now - $0) / 1_000_000) }, status: desk?.status,
+        standing: learner.standing,
         stalledFor: Int((now - (desk?.progressAt ?? now)) / 1_000_000),
         outcome: desk?.status?.outcome.flatMap { $0.number == course.lines.last?.number ? $0 : nil }
       )

@@ -26,14 +26,25 @@ extension Room {
   }
 
   /// The votes that were cast on the dashboard.
-  func countVotes(of seat: Int, in status: SeatStatus) {
+  ///
+  /// - Parameter known: what the seat had chosen before. A later vote with the buttons outranks that.
+  func countVotes(of seat: Int, in status: SeatStatus, known: [QuestionID: Int] = [:]) {
     guard var learner = register[seat: seat] else { return }
     let before = (learner.votes, learner.played)
     for (question, option) in status.votes where canVote(seat, on: question) {
-      learner.votes[question] = option
+      let isNew = known[question] != option || learner.votes[question] == nil
+      if isNew { learner.votes[question] = option }
     }
     learner.played.formUnion(status.played)
     if before != (learner.votes, learner.played) { register[seat: seat] = learner }
+  }
+
+  /// Shows a vote that was cast while the seat was stopped, or at another scene.
+  func restoreChoice(of seat: Int, _ desk: Desk) {
+    guard let scene = desk.status?.scene, canVote(seat, on: scene),
+      let vote = register[seat: seat]?.votes[scene], vote != desk.status?.choice
+    else { return }
+    desk.process?.send(.choose(scene, option: vote))
   }
 
   func refuseVote(on question: QuestionID?, _ desk: Desk) {

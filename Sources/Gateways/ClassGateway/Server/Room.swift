@@ -143,8 +143,8 @@ final class Room {
   private func archive(for seat: Int, _ desk: Desk) {
     guard let learner = register[seat: seat] else { return }
     if desk.process == nil { start(seat, desk) }
-    desk.process?.send(
-      .archive(name: learner.name, votes: learner.votes.filter { !canVote(seat, on: $0.key) }))
+    let open = Set(learner.votes.keys.filter { canVote(seat, on: $0) })
+    desk.process?.send(.archive(name: learner.name, votes: learner.votes, open: open))
   }
 
   func dismiss(_ page: PageSocket) {

@@ -1,5 +1,6 @@
 import Basics
 import Inspection
+import Session
 
 /// What the board shows, at one moment.
 struct Roster: Sendable, Equatable {
@@ -13,6 +14,7 @@ struct Roster: Sendable, Equatable {
     let handUpFor: Int?
     /// Nil without a cluster, as on a phone.
     let status: SeatStatus?
+    let standing: Register.Standing?
     let stalledFor: Int
     /// How the teacher's last command ended; nil until it has.
     let outcome: LineOutcome?
@@ -30,10 +32,10 @@ struct Roster: Sendable, Equatable {
     }
 
     var checkpoints: String {
-      (status?.checkpoints ?? []).map { $0 == nil ? "[?]" : $0 == true ? "[x]" : "[ ]" }.joined()
+      (standing?.checkpoints ?? []).map { $0 == nil ? "[?]" : $0 == true ? "[x]" : "[ ]" }.joined()
     }
 
-    var place: String { status?.place.escapingControls ?? (isHere ? "no cluster" : "") }
+    var place: String { standing?.place.escapingControls ?? (isHere ? "no cluster" : "") }
 
     var lastCommand: String {
       status?.lastCommand.escapingControls.replacing("\n", with: " ") ?? ""

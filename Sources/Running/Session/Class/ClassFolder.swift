@@ -13,6 +13,17 @@ package struct QuestionID: Codable, Hashable, Sendable {
 
 /// Who is in a class, and how they voted: the file `class.json`.
 package struct Register: Codable, Sendable {
+  /// What the board showed last for a learner. It stands until their seat runs again.
+  package struct Standing: Codable, Equatable, Sendable {
+    package let place: String
+    package let checkpoints: [Bool?]
+
+    package init(place: String, checkpoints: [Bool?]) {
+      self.place = place
+      self.checkpoints = checkpoints
+    }
+  }
+
   package struct Learner: Codable, Sendable {
     package let seat: Int
     package let name: String
@@ -23,6 +34,7 @@ package struct Register: Codable, Sendable {
     package var played: Set<QuestionID> = []
     /// Nil in the files of earlier releases.
     package var isInExam: Bool?
+    package var standing: Standing?
 
     package init(seat: Int, name: String) { (self.seat, self.name) = (seat, name) }
   }

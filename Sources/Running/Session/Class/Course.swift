@@ -99,7 +99,9 @@ extension Course {
     guard let text = String(validating: bytes, as: UTF8.self), !bytes.contains(0) else {
       throw ClassProblem("\(path): expected UTF-8 text")
     }
-    let relative = folders.map { Paths.join(Paths.canonical($0), "") }.filter(real.hasPrefix)
+    // A name relative to the root would be the teacher's whole path.
+    let relative = folders.map { Paths.join(Paths.canonical($0), "") }
+      .filter { $0 != "/" && real.hasPrefix($0) }
       .map { String(real.dropFirst($0.count)) }
     let name = relative.first { !("/" + $0).contains("/.") } ?? Paths.name(of: real)
     guard name.first != "." else { throw ClassProblem("\(path): a dot file is not handed out") }

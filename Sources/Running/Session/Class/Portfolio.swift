@@ -1,6 +1,7 @@
 import Basics
 import Branching
 import Engine
+import FileAccess
 import KubeAPI
 import Lessons
 import Scenarios
@@ -9,8 +10,10 @@ import Scenarios
 extension Coursework {
   /// Call it after `save`.
   ///
-  /// - Parameter votes: those on closed questions, because the marks say which are right.
-  package func portfolio(of session: ClusterSession, name: String, votes: [QuestionID: Int]) throws
+  /// - Parameter open: the questions on which the learner can still vote. Their answers stay secret.
+  package func portfolio(
+    of session: ClusterSession, name: String, votes: [QuestionID: Int], open: Set<QuestionID> = []
+  ) throws
     -> [(name: String, bytes: [UInt8])]
   {
     // A recording shows the fault that the learner is still to find.
@@ -20,21 +23,28 @@ extension Coursework {
       recording == nil
       ? "There is no recording, because it would give the open task away."
       : "To open your cluster, run: orrery recording.yaml"
-    let lines = try marks(of: name, votes: votes) + ["", advice, ""]
+    let lines = try marks(of: name, votes: votes, open: open) + ["", advice, ""]
     var texts = [("marks.txt", lines.joined(separator: "\n"))]
     if let recording { texts.append(("recording.yaml", recording)) }
     texts += session.homeFileNames.map { ("files/" + $0, session.homeFile(named: $0) ?? "") }
     return texts.map { ($0, $1.losslessBytes) }
   }
 
-  private func marks(of name: String, votes: [QuestionID: Int]) throws -> [String] {
+  private func marks(of name: String, votes: [QuestionID: Int], open: Set<QuestionID>) throws
+    -> [String]
+  {
     var lines: [String] = []
     for file in Set(sheets.map(\.lessonFile) + votes.keys.map(\.lesson)).sorted() {
       let lesson = try Lesson.inClass(file)
       var sheet = sheets.first { $0.lessonFile == file } ?? AnswerSheet(lesson)
-      let own = votes.filter { $0.key.lesson == file }.map { ($0.key.scene, $0.value) }
-      sheet.replacePredictions(by: Dictionary(own) { $1 }, in: lesson)
-      lines += try Gradebook(lesson).mark(sheet, file: name).report
+      func options(isOpen: Bool) -> [Int: Int] {
+        let own = votes.filter { $0.key.lesson == file && open.contains($0.key) == isOpen }
+        return Dictionary(own.map { ($0.key.scene, $0.value) }) { $1 }
+      }
+      sheet.replacePredictions(by: options(isOpen: false), in: lesson)
+      let marks = try Gradebook(lesson).mark(
+        sheet, file: name, lessonName: Paths.name(of: file), openVotes: options(isOpen: true))
+      lines += marks.report
     }
     var drills = DrillGrades()
     if !results.isEmpty { drills.add(results, of: name) }
@@ -48,7 +58,7 @@ extension ClusterSession {
   fileprivate func recordingFromPowerOn() throws -> String {
     let (spec, prologue) =
       try origin(of: timeline.branchID)?.prologue() ?? (timeline.initialSpec, [])
-    return Recording(spec).text(
-      of: prologue + earlierInputs + timeline.inputs, endingIn: timeline.latestWorld, name: "class")
+    return Recording(spec).textWithoutRealPaths(
+      of: prologue + earlierInputs + timeline.inputs, endingIn: timeline.latestWorld)
   }
 }

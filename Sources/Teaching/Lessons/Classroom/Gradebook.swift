@@ -42,7 +42,13 @@ public struct Gradebook: Sendable {
   }
 
   /// Replays a learner's actions. Several threads may do so at once.
-  public func mark(_ given: AnswerSheet, file: String) throws(ManifestProblem) -> Marks {
+  ///
+  /// - Parameters:
+  ///   - lessonName: what the report calls the lesson, in place of its path.
+  ///   - openVotes: options by scene. The report lists them, but does not say whether they are right.
+  public func mark(
+    _ given: AnswerSheet, file: String, lessonName: String? = nil, openVotes: [Int: Int] = [:]
+  ) throws(ManifestProblem) -> Marks {
     let alignment = given.aligned(to: lesson)
     let sheet = alignment.sheet
     try validate(sheet, file: file)
@@ -60,7 +66,10 @@ public struct Gradebook: Sendable {
     for (index, scene) in lesson.scenes.enumerated() {
       let entry: AnswerSheet.Entry? = sheet.scenes[index]
       var notes: [String] = []
-      if let answer: Int = scene.prediction?.answer {
+      if let vote = openVotes[index], scene.prediction?.options.indices.contains(vote) == true {
+        notes.append("predicted \(Prediction.letters[vote]) (not marked until the question closes)")
+        cells.append(Prediction.letters[vote])
+      } else if let answer: Int = scene.prediction?.answer {
         notes.append(
           entry?.prediction.map {
             "predicted \(Prediction.letters[$0]) (\($0 == answer ? "right" : "wrong"))"
@@ -88,8 +97,10 @@ public struct Gradebook: Sendable {
     let row: GradeTable.Row = GradeTable.Row(
       learner: file, cells: cells + [String(sheet.rightPredictions(in: lesson)), String(solved)])
     let score: String = lesson.score(predictions: sheet.rightPredictions(in: lesson), tasks: solved)
+    let unmarked = openVotes.isEmpty ? "" : " Predictions not marked yet: \(openVotes.count)."
     return Marks(
-      report: ["\(file): \(lesson.file). \(score)"] + lines, changes: alignment.changes,
+      report: ["\(file): \(lessonName ?? lesson.file). \(score)\(unmarked)"] + lines,
+      changes: alignment.changes,
       sheet: sheet, row: row)
   }
 

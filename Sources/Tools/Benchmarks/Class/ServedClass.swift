@@ -29,12 +29,12 @@
       }
 
       /// Opens a seat's socket, with a screen of 120x36.
-      package func sit(with cookie: String?) throws -> LoopbackSocket {
+      package func sit(with cookie: String?, showsDashboard: Bool = true) throws -> LoopbackSocket {
         let socket = try LoopbackSocket(port: port)
         let status = try socket.upgrade(
           "/socket", headers: ["Origin": origin, "Cookie": cookie ?? ""])
         guard status == 101 else { throw LoopbackSocket.Failure("the seat is refused: \(status)") }
-        socket.send(#"{"type":"view","x":120,"y":36}"#.utf8)
+        if showsDashboard { socket.send(#"{"type":"view","x":120,"y":36}"#.utf8) }
         return socket
       }
     }
