@@ -42,6 +42,23 @@ struct CourseworkTests {
     }
   }
 
+  @Test func aSceneThatIsPreparedInSlicesOpensTheSame() throws {
+    var whole = SceneLoader(try Lesson.inClass("L01"))
+    _ = try whole.open(0)
+    var sliced = whole
+    var interrupted = whole
+    var slices = 0
+    for index in whole.lesson.scenes.indices.dropFirst() {
+      while sliced.prepare(index, while: { false }) { slices += 1 }
+      _ = interrupted.prepare(index) { false }
+      _ = try whole.playModel(index - 1)
+      let digest = try whole.open(index).world.digest()
+      #expect(try sliced.open(index).world.digest() == digest)
+      #expect(try interrupted.open(index).world.digest() == digest)
+    }
+    #expect(slices > 2 * whole.lesson.scenes.count)
+  }
+
   private func expectRecordingReplays(_ work: Coursework, _ session: ClusterSession) throws {
     let files = try work.portfolio(of: session, name: "Ada", votes: [:])
     let bytes = try #require(files.first { $0.name == "recording.yaml" }).bytes

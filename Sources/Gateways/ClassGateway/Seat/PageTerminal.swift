@@ -38,6 +38,13 @@ final class PageTerminal: DashboardTerminal {
     return keys.isEmpty ? nil : keys.removeFirst()
   }
 
+  /// Whether anything has arrived that the seat has not taken yet.
+  func hasInput(within milliseconds: Int = 0) -> Bool {
+    guard keys.isEmpty, requests.isEmpty, unread.isEmpty else { return true }
+    var entry = pollfd(fd: 0, events: Int16(POLLIN), revents: 0)
+    return poll(&entry, 1, Int32(clamping: milliseconds)) > 0
+  }
+
   /// Waits for one packet. The process ends with the server.
   func receive(within milliseconds: Int) {
     var wait = Int32(clamping: milliseconds)

@@ -76,9 +76,12 @@ public struct Seat {
     orrery_seat_allow(Limits.turnSeconds)
     let isInExam = loop.state.session.isOnCall && loop.state.session.drill?.isExam == true
     if hasLineToRun || !isHeld && (page.isVisible || viewer != nil || isInExam) {
+      prepareNextScene()
       pace()
       page.base = loop.currentTheme.base
-      _ = loop.turn(on: page) { [heldTime] in Self.now() - heldTime }
+      _ = loop.turn(
+        on: page, clock: { [heldTime] in Self.now() - heldTime },
+        isKeyWaiting: { [page] in page.hasInput() })
     } else {
       standStill()
     }
@@ -98,6 +101,22 @@ public struct Seat {
     let interval: UInt64 = isChanged ? 500_000 : loop.state.isBusy || isInExam ? 3_000_000 : .max
     if shape != savedShape || Self.now() - savedAt >= interval { save() }
     sendPicture()
+  }
+
+  /// Simulates the way to the next scene while the learner reads, until anything arrives. A slice
+  /// takes longer on a busy machine, and the seat then rests longer too.
+  private mutating func prepareNextScene() {
+    let sliceMicroseconds: UInt64 = 2_000
+    let restFactor = 10
+    guard !isChanged, viewer == nil, !hasLineToRun else { return }
+    var restMilliseconds = 0
+    while !page.hasInput(within: restMilliseconds) {
+      orrery_seat_allow(Limits.openingSeconds)
+      defer { orrery_seat_allow(Limits.turnSeconds) }
+      let start = Self.now()
+      guard loop.prepareNextScene(while: { Self.now() < start + sliceMicroseconds }) else { return }
+      restMilliseconds = Int(Self.now() - start) * restFactor / 1000
+    }
   }
 
   /// Waits for the next packet, with the clock stopped.

@@ -72,6 +72,11 @@ extension ClusterSession {
     concludedAnswers = lesson.answers
   }
 
+  /// Returns whether more is left to do.
+  package mutating func prepareNextScene(while hasTime: () -> Bool) -> Bool {
+    lessonPlayback?.player.prepareNextScene(while: hasTime) ?? false
+  }
+
   /// The answers that may not have been saved yet, the latest last.
   package var answers: [AnswerSheet] {
     let earlier = concludedAnswers.flatMap {

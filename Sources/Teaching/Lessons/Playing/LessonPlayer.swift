@@ -218,6 +218,11 @@ public struct LessonPlayer: Sendable {
     return true
   }
 
+  /// Does a slice of the work of opening the next scene, and returns whether more is left.
+  package mutating func prepareNextScene(while hasTime: () -> Bool) -> Bool {
+    loader.prepare(index + 1, while: hasTime)
+  }
+
   /// Opens a scene in its initial state.
   public mutating func open(_ scene: Int) throws(ManifestProblem) -> Timeline {
     start = try loader.open(scene)

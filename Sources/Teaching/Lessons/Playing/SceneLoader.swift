@@ -13,9 +13,23 @@ public struct SceneLoader: Sendable {
     public let state: ScriptState
   }
 
+  /// The steps of one scene that lie on the way to a scene's start.
+  private enum Part: Equatable, Sendable {
+    case setup(Int)
+    case model(Int)
+  }
+
+  private struct PartRun: Sendable {
+    let part: Part
+    var script: ScriptRun
+    var world: World
+  }
+
   public let lesson: Lesson
   private var starts: [Int: Position] = [:]
   private var ends: [Int: Position] = [:]
+  /// Where `prepare` ran out of time.
+  private var unfinished: PartRun?
   /// The cluster that was booted last. Most scenes that start afresh ask for the same one.
   private var booted: (cluster: ClusterSpec, world: World)?
 
@@ -24,28 +38,59 @@ public struct SceneLoader: Sendable {
   /// Opens a scene, first playing the earlier scenes that it depends on. Throws if a setup step
   /// fails.
   public mutating func open(_ index: Int) throws(ManifestProblem) -> Position {
-    if let known: Position = starts[index] { return known }
-    let scene: Scene = lesson.scenes[index]
-    let base: Position
-    if var cluster: ClusterSpec = scene.cluster {
-      cluster.seed = lesson.seed ?? cluster.seed
-      base = Position(world: boot(cluster), state: ScriptState())
-    } else if let known: Position = ends[index - 1] {
-      base = known
-    } else {
-      let previous: (run: ScriptRun, world: World) = try play(
-        index - 1, isTracking: lesson.dependsOnTrackers(of: index - 1))
-      if let problem: ManifestProblem = previous.run.problem { throw problem }
-      base = Position(world: previous.world, state: previous.run.state)
+    while true {
+      if let start = starts[index] { return start }
+      try proceed(toward: index) { true }
     }
-    var world: World = base.world
-    var setup: ScriptRun = ScriptRun(
-      scene.setup, state: base.state, at: world.now)
-    setup.finish(on: &world)
-    if let problem: ManifestProblem = setup.problem { throw problem }
-    let start: Position = Position(world: world, state: setup.state)
-    starts[index] = start
-    return start
+  }
+
+  /// Does a slice of the work of `open`, and returns whether more is left. A boot cannot be done in
+  /// slices, so it is left to `open`, as is reporting a step that fails.
+  package mutating func prepare(_ index: Int, while hasTime: () -> Bool) -> Bool {
+    guard lesson.scenes.indices.contains(index), starts[index] == nil else { return false }
+    if let cluster = cluster(of: index), cluster != booted?.cluster { return false }
+    do { try proceed(toward: index, while: hasTime) } catch { return false }
+    return starts[index] == nil
+  }
+
+  /// Nil for a scene that continues the one before it.
+  private func cluster(of index: Int) -> ClusterSpec? {
+    guard var cluster = lesson.scenes[index].cluster else { return nil }
+    cluster.seed = lesson.seed ?? cluster.seed
+    return cluster
+  }
+
+  private mutating func proceed(toward index: Int, while hasTime: () -> Bool)
+    throws(ManifestProblem)
+  {
+    var run = firstMissingPart(before: index)
+    if let begun = unfinished.take(), begun.part == run.part { run = begun }
+    repeat { run.script.step(on: &run.world) } while !run.script.isFinished && hasTime()
+    guard run.script.isFinished, run.script.problem == nil else {
+      unfinished = run
+      if let problem = run.script.problem { throw problem }
+      return
+    }
+    let position = Position(world: run.world, state: run.script.state)
+    switch run.part {
+    case .setup(let scene): starts[scene] = position
+    case .model(let scene): ends[scene] = position
+    }
+  }
+
+  private mutating func firstMissingPart(before index: Int) -> PartRun {
+    var base = ends[index - 1]
+    if let cluster = cluster(of: index) {
+      base = Position(world: boot(cluster), state: ScriptState())
+    }
+    if let base {
+      let setup = ScriptRun(lesson.scenes[index].setup, state: base.state, at: base.world.now)
+      return PartRun(part: .setup(index), script: setup, world: base.world)
+    }
+    guard let start = starts[index - 1] else { return firstMissingPart(before: index - 1) }
+    var model = script(index - 1, from: start, on: start.world, withSolution: true)
+    model.isTracking = lesson.dependsOnTrackers(of: index - 1)
+    return PartRun(part: .model(index - 1), script: model, world: start.world)
   }
 
   /// The cluster that a scene goes back to, and the inputs between its power-on and the scene's start.
@@ -86,16 +131,9 @@ public struct SceneLoader: Sendable {
   public mutating func playModel(
     _ index: Int
   ) throws(ManifestProblem) -> (run: ScriptRun, world: World) {
-    try play(index, isTracking: true)
-  }
-
-  private mutating func play(
-    _ index: Int, isTracking: Bool
-  ) throws(ManifestProblem) -> (run: ScriptRun, world: World) {
     let start: Position = try open(index)
     var world: World = start.world
     var run: ScriptRun = script(index, from: start, on: world, withSolution: true)
-    run.isTracking = isTracking
     run.finish(on: &world)
     keepModel(run, world: world, of: index)
     return (run, world)

@@ -129,6 +129,15 @@ public struct DashboardLoop {
     return state.save(&work)
   }
 
+  /// If the loop would only wait for a key, does a slice of the work of opening the next scene.
+  /// Returns whether to call it again.
+  package mutating func prepareNextScene(while hasTime: () -> Bool) -> Bool {
+    guard keyTimeout(at: lastDraw, isStale: isStale) < 0 else { return false }
+    let kept = underPrompt
+    defer { underPrompt = kept }
+    return state.session.prepareNextScene(while: hasTime)
+  }
+
   /// Starts recording the user's actions to a scenario file.
   public mutating func record(to path: String, force: Bool = false) {
     startRecording(path, force: force)
@@ -185,7 +194,11 @@ public struct DashboardLoop {
   }
 
   /// Waits for keys or the next frame, and handles them. Returns false once the user quits.
-  package mutating func turn(on terminal: some DashboardTerminal, clock: () -> UInt64) -> Bool {
+  ///
+  /// - Parameter isKeyWaiting: ends the simulation's share of the turn early.
+  package mutating func turn(
+    on terminal: some DashboardTerminal, clock: () -> UInt64, isKeyWaiting: () -> Bool = { false }
+  ) -> Bool {
     let opensEditor = hostEffects == nil && state.draft != nil
     let keys = Self.keys(
       from: terminal, within: opensEditor ? 0 : keyTimeout(at: clock(), isStale: isStale))
@@ -201,7 +214,7 @@ public struct DashboardLoop {
     pollWhatIf()
     state.pollWhy()
     let wasBooting: Bool = state.isBooting
-    let hasClientWaiting: Bool = advance(clock)
+    let hasClientWaiting: Bool = advance(clock, until: isKeyWaiting)
     let mayWait = state.isBusy || hasClientWaiting || isStale
     let interval: UInt64 = state.isBooting ? max(frameTime, Self.bootFrameTime) : frameTime
     isStale =
@@ -220,10 +233,12 @@ public struct DashboardLoop {
   }
 
   /// Gives the world and its external clients one turn. Returns whether a client is active.
-  private mutating func advance(_ clock: () -> UInt64) -> Bool {
+  private mutating func advance(_ clock: () -> UInt64, until isKeyWaiting: () -> Bool = { false })
+    -> Bool
+  {
     let start: UInt64 = clock()
     let isActive: Bool = state.advance(now: start) {
-      clock() < start + Self.worldBudget
+      clock() < start + Self.worldBudget && !isKeyWaiting()
     }
     updateOutputFiles(nil, now: start)
     return isActive
