@@ -4,8 +4,9 @@ import TestSupport
 import Testing
 
 struct ClassFolderTests {
-  @Test func aClassOfTheFourthReleaseGoesOn() throws {
-    let script = Repository.path("Tests/Stored/139a6a24/check.sh")
+  @Test(arguments: ["139a6a24", "015fe926"])
+  func aClassOfAnEarlierReleaseGoesOn(release: String) throws {
+    let script = Repository.path("Tests/Stored/\(release)/check.sh")
     let check = try ChildProcess(
       URL(fileURLWithPath: "/bin/bash"), [script, "class"], input: Data(),
       environment: ["ORRERY": Repository.binary.path])
