@@ -67,6 +67,7 @@ struct DashboardCommand: ParsableCommand {
       ?? start.continuedSession(options.session) ?? ClusterSession(options.session)
     // With --answers, progress comes from that file, because learners may share an account.
     if answers == nil { session.lessonProgress = .saved }
+    session.user?.lessonHomes = LessonHomes(in: .state, answers: answers)
     start.drill = drill
     let drillNotices = start.drill?.open(in: &session)
     start.notices += drillNotices ?? []

@@ -146,13 +146,15 @@ struct SessionStart {
   }
 
   /// The session that continues the earlier work; nil if there is none.
-  func continuedSession(_ options: ClusterSession.Options) -> ClusterSession? {
+  mutating func continuedSession(_ options: ClusterSession.Options) -> ClusterSession? {
     guard let earlier else { return nil }
     let progress = ProgressLine("replaying")
     defer { progress?.finish() }
-    return earlier.session(options) { done, total in
+    var session = earlier.session(options) { done, total in
       progress?.update("replaying: \(done.humanDuration) of \(total.humanDuration)")
     }
+    if savedRun != nil, let notice = earlier.resumeHome(in: &session) { notices.append(notice) }
+    return session
   }
 
   func sessionFiles(_ served: OpenGateways?) -> SessionFiles {

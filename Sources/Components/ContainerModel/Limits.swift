@@ -34,4 +34,9 @@ enum Limits {
   /// The maximum iterations of a loop that depends on assumed results, in a command that is
   /// expected to finish.
   static let assumedIterations: Int = 5
+
+  /// The most that sed or awk makes of a text. A large text may double.
+  static func editedBytes(of text: String) -> Int {
+    max(fileBytes, min(2 * text.utf8.count, machineBytes))
+  }
 }

@@ -108,6 +108,8 @@ public struct ClusterSession: Sendable {
   /// first command, so that opening a recording writes nothing.
   var lastSave: (at: UInt64, notes: [FileNote])?
   var home: HomeFolder = HomeFolder()
+  /// The real microseconds that the running download has taken.
+  var downloadTime: UInt64 = 0
   var seenKubeconfig: String?
   /// The lines of a here-document that has not ended yet.
   package internal(set) var openDocument: String?
@@ -173,7 +175,9 @@ public struct ClusterSession: Sendable {
   public var isSlow: Bool { !isRunning || guidedPace != nil || speed.step < Speed.real.step }
 
   /// Whether the simulation needs all available CPU time.
-  public var needsFullSpeed: Bool { isBooting || seek != nil || (isRunning && fellShort) }
+  public var needsFullSpeed: Bool {
+    !isDownloading && (isBooting || seek != nil || (isRunning && fellShort))
+  }
 
   /// The namespace for commands that do not specify one.
   package var defaultNamespace: String { kubectlContext.defaultNamespace }

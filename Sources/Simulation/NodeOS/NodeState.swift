@@ -59,7 +59,12 @@ package struct NodeState: Sendable {
           .closed(terminal: login.terminal, code: 255),
         ]
       }
-    case .typed(let input, let terminal): shells?.receive(input, from: terminal, at: time)
+    case .typed(let input, let terminal):
+      // A command that is stopped must not leave the others waiting for its download.
+      if input.stopsCommand, !disks[node: name].requests.isEmpty {
+        disks[node: name].forgetRequests()
+      }
+      shells?.receive(input, from: terminal, at: time)
     case .programOutput(let output, let caller): shells?.deliver(output, to: caller)
     case .response(let response, let caller):
       shells?.deliver(response, to: caller, at: time.monotonic)
@@ -69,5 +74,13 @@ package struct NodeState: Sendable {
     let actions = shells?.run(disks: &disks, at: time) ?? []
     if actions.contains(where: { if case .exited = $0 { true } else { false } }) { shells = nil }
     return actions
+  }
+}
+
+extension TerminalInput {
+  /// Whether it is Ctrl-C or a hangup.
+  package var stopsCommand: Bool {
+    let controlC: UInt8 = 3
+    return if case .bytes(let bytes) = self { bytes.contains(controlC) } else { self == .close }
   }
 }

@@ -13,6 +13,10 @@ public struct FileStatus {
       (info.st_mode, info.st_size) = (S_IFREG, off_t(bytes.count))
       return
     }
+    guard HostFiles.names(inMissing: path).isEmpty else {
+      info.st_mode = S_IFDIR
+      return
+    }
     // The C library would silently use the part before a NUL.
     errno = EINVAL
     guard !path.utf8.contains(0), stat(path, &info) == 0 else { return nil }
@@ -35,6 +39,8 @@ public struct FileStatus {
     return Double(time.tv_sec) + Double(time.tv_nsec) / 1e9
   }
   public var mode: mode_t { info.st_mode & 0o777 }
+  /// Whether the file has other names too.
+  public var hasHardLinks: Bool { isRegular && info.st_nlink > 1 }
 
   /// A pipe, a terminal or a device such as `/dev/null`.
   var isStream: Bool { format == S_IFIFO || format == S_IFCHR }

@@ -30,6 +30,14 @@ public enum HostFiles {
     return access(path, R_OK) == 0 ? nil : bytes
   }
 
+  /// The names that the copies have in a folder which this machine lacks.
+  static func names(inMissing folder: String) -> [String] {
+    let paths = copies.withLock { Array($0.keys) }
+    guard !paths.isEmpty, folder.hasPrefix("/"), access(folder, F_OK) != 0 else { return [] }
+    let parent = key(folder)
+    return paths.filter { Paths.folder(of: $0) == parent }.map(Paths.name(of:))
+  }
+
   static func store(_ bytes: [UInt8], at path: String) throws(FileProblem) {
     let fits = kept.withLock { files in
       let others = files?.filter { $0.key != key(path) }.values.map { $0.count + 4096 } ?? []

@@ -36,8 +36,14 @@ public struct HostProgram: ~Copyable {
     (output, self.process) = (ends[0], process)
   }
 
-  public func read(upTo limit: Int) throws(FileProblem) -> [UInt8] {
-    try Descriptor(dup(output), path: "the program's output").read(upTo: limit)
+  /// The output that has arrived, which may be none after the wait. Nil once the output has ended.
+  public func read(waitingMilliseconds wait: Int32) -> [UInt8]? {
+    var entry = pollfd(fd: output, events: Int16(POLLIN), revents: 0)
+    guard poll(&entry, 1, wait) > 0 else { return [] }
+    var chunk = [UInt8](repeating: 0, count: 1 << 16)
+    let count = Platform.read(output, &chunk, chunk.count)
+    if count < 0, errno == EINTR { return [] }
+    return count > 0 ? Array(chunk[..<count]) : nil
   }
 
   /// Waits for its end, and returns its exit code; nil if a signal has ended it.

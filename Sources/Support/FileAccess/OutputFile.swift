@@ -59,6 +59,13 @@ public struct OutputFile: Sendable {
     }
   }
 
+  /// Writes into the file itself, so that its hard links change too. A failure may leave a mixture.
+  public func writeInPlace(_ bytes: [UInt8]) throws(FileProblem) {
+    let file = try descriptor(for: destination(), truncates: false)
+    try file.write(bytes)
+    guard ftruncate(file.number, off_t(bytes.count)) == 0 else { throw FileProblem(path) }
+  }
+
   /// Opens the file for appending, and locks it. Its old contents stay until the first piece has
   /// been written.
   public func open() throws(FileProblem) -> AppendingFile {

@@ -47,10 +47,19 @@ public enum Paths {
       .starts(with: Array(canonical(folder).utf8).split(separator: slash))
   }
 
+  /// Where to look for a file of saved work. If its folder has gone, that is the working directory,
+  /// which may be the folder `earlier` under a new name.
+  public static func moved(_ path: String, from earlier: String?) -> String {
+    guard resolved(folder(of: path)) == nil else { return path }
+    let relative = String(path.trimmingPrefix(join(earlier ?? folder(of: path), "")))
+    return canonical(resolved(folder(of: relative)) == nil ? name(of: path) : relative)
+  }
+
   /// The sorted names in a folder; empty if it cannot be listed.
   public static func names(in folder: String) -> [String] {
-    HostFiles.isSealed
-      ? [] : ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).sorted()
+    guard !HostFiles.isSealed else { return [] }
+    let names = try? FileManager.default.contentsOfDirectory(atPath: folder)
+    return (names ?? HostFiles.names(inMissing: folder)).sorted()
   }
 
   private static func resolved(_ path: String) -> String? {

@@ -13,7 +13,7 @@ struct DownloadTests {
     let whole = """
       cd "$XDG_STATE_HOME"; mkdir -p site/folder home
       echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: fetched}}' >site/map.yaml
-      head -c 1100000 /dev/zero >site/big
+      head -c 17000000 /dev/zero >site/big
       python3 -m http.server -d site -b 127.0.0.1 \(url.suffix(from: url.lastIndex(of: ":")!).dropFirst()) >log 2>&1 &
       server=$!; until curl -s \(url)/ >/dev/null; do sleep 0.1; done; cd home
       plain() { printf '%s\\n' "$@" quit | "$0" --plain --empty --masters 1 --workers 1 $flags; }
@@ -35,7 +35,7 @@ struct DownloadTests {
     for text in [
       "configmap/fetched created", "downloaded 61 bytes from the real network: \(url)/map.yaml",
       "61\n", "status code=404", "the real network answered 404", "301",
-      "curl: (63) Orrery downloads at most 1 MiB", "replayed",
+      "curl: (63) Orrery downloads at most 16 MiB", "replayed",
     ] {
       #expect(output.contains(text), "\(text) in \(output)")
     }
@@ -43,6 +43,18 @@ struct DownloadTests {
     #expect(folder.read("run.yaml").contains("name: fetched"))
     #expect(folder.read("log") == folder.read("before"))
     #expect(folder.read("log").ranges(of: "GET /map.yaml").count == 3)
+  }
+
+  @Test func aLargeManifestIsDownloadedEditedAndApplied() throws {
+    let output = try run(
+      """
+      seq -f '# %0998g' 1200 | cat ../site/map.yaml - >../site/large.yaml
+      plain 'wget \(url)/large.yaml'
+      plain 'sed -i 1s/fetched/edited/ large.yaml' 'wget \(url)/large.yaml' \\
+        'cat large.yaml | kubectl apply -f -'
+      """)
+    #expect(output.contains("configmap/edited created"), "\(output)")
+    #expect(folder.read("home/large.yaml.1") == folder.read("site/large.yaml"))
   }
 
   @Test func nothingElseDownloads() throws {

@@ -30,6 +30,12 @@ struct Workbench {
     for (name, text) in files { try write(Array(text.utf8), to: name) }
   }
 
+  /// Starts a new session with the same state folder.
+  mutating func restart(in folder: String = ".") {
+    session = Self.booted
+    session.user = UserMachine(folder: path(folder), state: PrivateFolder(path("../state")))
+  }
+
   func path(_ name: String) -> String {
     top.url.appendingPathComponent("start/" + name).standardized.path
   }
@@ -56,7 +62,7 @@ struct Workbench {
     for _ in 0..<10_000 {
       now += 10_000
       session.advance(now: now) { true }
-      if !session.isBusy { return }
+      if !session.isBusy || session.isDownloading { return }
     }
   }
 

@@ -41,7 +41,7 @@ extension Shell {
     o|output= m|max-time= connect-timeout= w|write-out= H|header= X|request= d|data= \
     u|user= A|user-agent= cacert= resolve= retry= s|silent S|show-error f|fail k|insecure I|head \
     i|include v|verbose O|remote-name L|location g|globoff 4|ipv4 no-keepalive noproxy= \
-    q|disable interface=
+    q|disable interface= compressed
     """,
     "nc": "w= q= -zvntuN", "ncat": "w= -zvntu", "netcat": "w= q= -zvntuN", "telnet": "",
   ]
@@ -268,7 +268,21 @@ extension Shell {
     guard page.status < 400 else { return fail("wget: server returned error: " + page.statusLine) }
     if arguments.has("spider") { return isQuiet ? 0 : fail("remote file exists", status: 0) }
     let name: String = (arguments["P", "directory-prefix"] ?? ".") + "/" + client.request.fileName
-    return save(page, client, as: arguments["O", "output-document"] ?? name)
+    let target = arguments["O", "output-document"] ?? unusedName(name, isQuiet: isQuiet)
+    return save(page, client, as: target)
+  }
+
+  /// GNU wget replaces no file: it writes `NAME.1`, then `NAME.2`, and so on.
+  private mutating func unusedName(_ name: String, isQuiet: Bool) -> String {
+    guard !isBusyBox else { return name }
+    var unused = name
+    var number = 0
+    while files[resolve(unused)].file != nil, number < Limits.words {
+      number += 1
+      unused = "\(name).\(number)"
+    }
+    if number > 0, !isQuiet { fail("Saving to: '\(unused.trimmingPrefix("./"))'") }
+    return unused
   }
 
   private mutating func curl(_ page: Page, _ client: Client) -> Int32 {

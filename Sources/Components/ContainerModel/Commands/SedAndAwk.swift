@@ -99,7 +99,8 @@ extension TextFilter {
     return TextFilter(isLineByLine: !needsPosition, ownOperands: given.isEmpty ? 1 : 0) { text in
       var (output, isInRange) = ("", commands.map { _ in false })
       let lines = text.lines
-      for (index, original) in lines.enumerated() where output.utf8.count <= Limits.fileBytes {
+      let limit = Limits.editedBytes(of: text)
+      for (index, original) in lines.enumerated() where output.utf8.count <= limit {
         var (line, appended): (String?, String) = (original, "")
         let (number, isLast) = (index + 1, index + 1 == lines.count)
         for (place, command) in commands.enumerated() {
@@ -115,6 +116,9 @@ extension TextFilter {
           } else {
             command.run(&line, &output)
           }
+          // A substitution gives up on such a line, and the output's size would not show that.
+          let isCut = line?.utf8.count ?? 0 > Limits.fileBytes && line != current
+          if isCut, limit > Limits.fileBytes { return nil }
         }
         if let line, !arguments.has("n") {
           output += line + (!isLast || text.utf8.last == 10 || !appended.isEmpty ? "\n" : "")
@@ -217,7 +221,7 @@ extension TextFilter {
     return TextFilter(isLineByLine: !usesNumbers, ownOperands: 1) { text in
       var output = ""
       for (index, line) in text.lines.enumerated()
-      where output.utf8.count <= Limits.fileBytes {
+      where output.utf8.count <= Limits.editedBytes(of: text) {
         let fields =
           separator == " " || line.isEmpty
           ? line.split(whereSeparator: \.isWhitespace)

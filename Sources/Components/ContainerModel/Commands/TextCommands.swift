@@ -104,7 +104,7 @@ extension Shell {
       if program == "sed" {
         // The file must stay as it is unless all of it was read and edited.
         guard files[resolve(name)].file?.isWhole == true, let edited = filter.apply(text),
-          edited.utf8.count <= Limits.fileBytes
+          edited.utf8.count <= Limits.editedBytes(of: text)
         else {
           assume("sed -i on \(name), which is unchanged")
           return 1
@@ -210,8 +210,9 @@ extension Shell {
     guard let output = filter.apply(text) else {
       return fail("\(arguments.program): invalid input")
     }
-    if output.utf8.count > Limits.fileBytes, ["sed", "awk"].contains(arguments.program) {
-      assume("the output of \(arguments.program) beyond 1 MiB")
+    let limit = Limits.editedBytes(of: text)
+    if output.utf8.count > limit, ["sed", "awk"].contains(arguments.program) {
+      assume("the output of \(arguments.program) beyond \(limit >> 20) MiB")
     }
     switch arguments.program {
     case "tee":

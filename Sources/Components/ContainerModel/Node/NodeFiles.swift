@@ -9,6 +9,9 @@ public struct NodeFiles: Sendable {
 
   public static let accountFolder: String = "/var/run/secrets/kubernetes.io/serviceaccount"
 
+  /// The most bytes of a file that the shell holds.
+  public static let largestFile: Int = Limits.machineBytes
+
   /// Changes whenever a file does.
   public var version: Int { tree.version }
   public var bytes: Int64 { tree.bytes }

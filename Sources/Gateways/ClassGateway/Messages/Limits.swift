@@ -10,7 +10,6 @@ enum Limits {
   static let copies: Int = 10
   /// An upload, a paste or an edit.
   static let text: Int = 256 << 10
-  static let nodeFile: Int = 64 << 10
   static let message: Int = 1 << 20
   static let messagesPerSecond: Int = 500
   /// The download of a learner's work.

@@ -80,7 +80,7 @@ extension Seat {
 
   private mutating func showEditor() {
     guard let editor, let draft = loop.state.draft else { return }
-    guard draft.text.utf8.count <= (draft.name == nil ? Limits.text : Limits.nodeFile) else {
+    guard draft.text.utf8.count <= Limits.text else {
       finishEdit(nil)
       return say("That is too large for the editor", isProblem: true)
     }
@@ -99,7 +99,7 @@ extension Seat {
       editedText = text
       return loop.edit { $0.run([.finishEdit(text ?? draft.text, file: "~/" + Self.rejectedName)]) }
     }
-    let fits = text?.utf8.count ?? 0 <= Limits.nodeFile
+    let fits = text?.utf8.count ?? 0 <= Limits.text
     loop.edit { $0.run([.finishNodeEdit(fits ? text ?? draft.text : nil)]) }
     if !fits, let text { keep(rejected: text) }
   }

@@ -1,5 +1,6 @@
 import Basics
 import Branching
+import ContainerModel
 import Engine
 import FileAccess
 import KubeAPI
@@ -35,6 +36,8 @@ struct Replay: Sendable {
   private var etcdWrites: [(client: UInt64, write: Write)] = []
   private var etcdClients: [UInt64] = []
   private var terminals: TerminalReplay = TerminalReplay()
+  /// The paths of the workstation that the recording says anything about.
+  private var deliveredPaths: Set<String> = []
   private var acts: [Act] = []
 
   /// Nil if the scenario is not a recording.
@@ -43,6 +46,9 @@ struct Replay: Sendable {
     isExact = scenario.engineRevision == Recording.engineRevision
     if isExact { return }
     terminals = TerminalReplay(scenario.steps)
+    for case .files(let delivery)? in scenario.steps.lazy.map(\.recordedInput) {
+      deliveredPaths.formUnion(delivery.updates.map(\.path))
+    }
     for step in scenario.steps {
       guard case .request(let request) = step.action, let command: RecordedCommand = step.command
       else { continue }
@@ -74,6 +80,7 @@ struct Replay: Sendable {
       world.reach(at, events: step.events)
     } else {
       advance(to: at, before: input, &world, &log)
+      answerNewLookups(&world, &log)
     }
     // The engine disconnects a client that never reads.
     readEtcdEvents(&world)
@@ -144,6 +151,15 @@ struct Replay: Sendable {
       poll(&world, &log)
     }
     if world.now <= tick { world.advance(to: tick) }
+  }
+
+  /// A command may now look for a file that it did not look for then, and would wait for ever.
+  private func answerNewLookups(_ world: inout World, _ log: inout InputLog) {
+    guard !deliveredPaths.isEmpty else { return }
+    let updates = world[filesOf: world.workstation].requests
+      .filter { $0.need == .status && !deliveredPaths.contains($0.path) }
+      .map { FileDelivery.Update($0.path, Twin(.absent), .unchanged) }
+    if !updates.isEmpty { _ = try? log.apply(.files(FileDelivery(updates)), to: &world) }
   }
 
   private mutating func poll(_ world: inout World, _ log: inout InputLog) {

@@ -140,10 +140,10 @@ package struct CommandRun: Sendable {
     }
   }
 
-  /// Advances time until the command stops waiting or times out.
+  /// Advances time until the command stops waiting, times out or needs a download.
   package mutating func answer(_ timeline: inout Timeline) {
     pump(&timeline)
-    while isAwaited, timeline.now < lastResponseAt + Self.responseTimeout {
+    while isAwaited, !isDownloading, timeline.now < lastResponseAt + Self.responseTimeout {
       timeline.step(through: horizon(timeline.now))
       pump(&timeline)
     }
@@ -156,6 +156,11 @@ package struct CommandRun: Sendable {
 
   var isOnWorkstation: Bool {
     if case .ssh(let run) = program { run.ssh.host == NodeLogin.workstation } else { false }
+  }
+
+  var isDownloading: Bool {
+    guard case .ssh(let run) = program, !isFinished else { return false }
+    return run.ssh.machine?.downloader.transfers.running != nil
   }
 
   var nodeDraft: (name: String, text: String)? {

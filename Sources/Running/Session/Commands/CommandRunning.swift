@@ -69,6 +69,7 @@ extension ClusterSession {
     } else {
       stream?.interrupt(&timeline)
     }
+    interruptDownloads()
     emit(.commandUpdated)
   }
 
@@ -108,12 +109,8 @@ extension ClusterSession {
     var run: CommandRun = started
     commandCount += 1
     run.number = commandCount
-    if timeline.isInPast, run.isReading {
-      // Run a read in the past on a temporary copy, so that it does not start a branch.
-      var aside = timeline
-      run.answer(&aside)
-      let machine = run.isOnWorkstation ? user : nil
-      run.notes = machine?.save(from: &aside, hasFailed: run.exitCode != 0) ?? []
+    if timeline.isInPast, run.isReading, let answered = readFromPast(run) {
+      run = answered
       say("read from the past; no branch was started")
     } else {
       run.pump(&timeline)
@@ -132,6 +129,21 @@ extension ClusterSession {
     emit(.commandStarted)
     followWorkstation()
     openRequestedShell()
+  }
+
+  /// Runs a read on a temporary copy, so that it does not start a branch. Nil if it has to wait for
+  /// a download, which takes many frames.
+  private func readFromPast(_ started: CommandRun) -> CommandRun? {
+    var run = started
+    var aside = timeline
+    run.answer(&aside)
+    guard !run.isDownloading else {
+      user?.downloader.transfers.update(wanted: [])
+      return nil
+    }
+    let machine = run.isOnWorkstation ? user : nil
+    run.notes = machine?.save(from: &aside, hasFailed: run.exitCode != 0) ?? []
+    return run
   }
 
   mutating func takeEdited(_ text: String, in file: String) {

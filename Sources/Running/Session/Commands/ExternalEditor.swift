@@ -1,65 +1,87 @@
+import ContainerModel
 import FileAccess
+import KubeAPI
 import Platform
 
 /// The user's editor, found as kubectl finds it.
+///
+/// Whatever it has saved is first copied to the state folder. So the text survives even if the
+/// terminal has closed, or the machine that asked for it has gone.
 package struct ExternalEditor {
   /// The file in the state folder that keeps an edit which could not be applied.
   private static let rejectedName: String = "rejected-edit.yaml"
-  private static let nodeFileLimit: Int = 64 << 10
+  /// How the name of a file of `kubectl edit` starts.
+  private static let objectPrefix: String = "kubectl-edit-"
+  private static let mostCopies: Int = 100
 
   private let environment: [String: String] = ProcessInfo.processInfo.environment
+  private let copies: PrivateFolder
 
-  package init() {}
+  package init(state: PrivateFolder = .state) {
+    copies = PrivateFolder(Paths.join(state.path, "edits"))
+  }
 
-  /// Opens `text` in a temporary file, which is gone when this returns.
+  /// Opens the text of `kubectl edit`.
   ///
   /// - Parameter run: starts a program and returns its exit code, or nil if it did not start.
   package func edit(_ text: String, run: ([String]) -> Int32?) -> SessionCommand {
-    do throws(FileProblem) {
-      let file: TemporaryFile = try TemporaryFile(
-        prefix: "kubectl-edit-", suffix: ".yaml", text: text)
-      defer { withExtendedLifetime(file) {} }
-      switch run(command(opening: file.path)) {
-      case nil: return .cancelEdit(problem: "unable to launch the editor \"\(name)\"")
-      case 0:
-        return .finishEdit(
-          try InputFile.text(file.path),
-          file: Paths.join(PrivateFolder.state.path, Self.rejectedName))
-      default: return .cancelEdit(problem: "there was a problem with the editor \"\(name)\"")
-      }
-    } catch {
-      return .cancelEdit(problem: error.description)
-    }
+    let result = edit((name: Self.objectPrefix + "object.yaml", text: text), run: run)
+    guard let edited = result.text else { return .cancelEdit(problem: result.problem ?? "") }
+    return .finishEdit(
+      String(decoding: edited.losslessBytes, as: UTF8.self),
+      file: Paths.join(PrivateFolder.state.path, Self.rejectedName))
   }
 
-  /// Opens a node's file. Returns what was saved, or else why it cannot be used.
+  /// Opens a text in a temporary file. Returns what was saved, or else why it cannot be used.
   package func edit(_ draft: (name: String, text: String), run: ([String]) -> Int32?)
     -> (text: String?, problem: String?)
   {
-    let tooLarge = "is larger than \(Self.nodeFileLimit >> 10) KiB"
-    guard draft.text.utf8.count <= Self.nodeFileLimit else {
-      return (nil, "\(draft.name) \(tooLarge), which is too much for the editor")
-    }
     // The name comes from the node, and may end up in a shell's command line.
     let safe = draft.name.filter { $0.isASCII && ($0.isLetter || $0.isNumber || ".-".contains($0)) }
+    let original = draft.text.losslessBytes
+    let file: TemporaryFile
     do throws(FileProblem) {
-      let file = try TemporaryFile(prefix: "node-", suffix: "-" + safe.suffix(60), text: draft.text)
-      defer { withExtendedLifetime(file) {} }
-      switch run(command(opening: file.path)) {
-      case nil: return (nil, "unable to launch the editor \"\(name)\"; set EDITOR")
-      case 0: break
-      default: return (nil, "there was a problem with the editor \"\(name)\"")
-      }
-      let bytes = try InputFile.read(file.path)
-      let text = String(decoding: bytes, as: UTF8.self)
-      let isText = text.utf8.elementsEqual(bytes)
-      if isText, bytes.count <= Self.nodeFileLimit { return (text, nil) }
-      try Self.keep(rejected: text)
-      let kept = Paths.join(PrivateFolder.state.path, Self.rejectedName)
-      return (nil, "the saved file \(isText ? tooLarge : "is not UTF-8"); a copy is in \(kept)")
+      file = try TemporaryFile(prefix: "orrery-", suffix: "-" + safe.suffix(60), text: "")
+      try OutputFile(file.path, as: .text).writeInPlace(original)
     } catch {
       return (nil, error.description)
     }
+    defer { withExtendedLifetime(file) {} }
+    guard let code = run(command(opening: file.path)) else {
+      return (nil, "unable to launch the editor \"\(name)\"; set EDITOR")
+    }
+    let saved: [UInt8]
+    do throws(FileProblem) {
+      saved = try InputFile.read(file.path, limit: NodeFiles.largestFile)
+    } catch {
+      return (nil, "\(draft.name): \(error.reason)" + Self.pointer(to: Self.leaveBehind(file)))
+    }
+    let isChanged = saved != original
+    let copy = isChanged ? keepCopy(saved, of: file, as: safe) : nil
+    // A file is written when the editor saves it, but kubectl applies nothing after `:cq`.
+    let isWritten = isChanged && !draft.name.hasPrefix(Self.objectPrefix)
+    guard code == 0 || isWritten else {
+      return (nil, "there was a problem with the editor \"\(name)\"" + Self.pointer(to: copy))
+    }
+    return (String(lossless: saved), nil)
+  }
+
+  private static func pointer(to copy: String?) -> String {
+    copy.map { "; what you saved is in " + $0 } ?? ""
+  }
+
+  /// Returns the copy's path. The oldest copies make room for it.
+  private func keepCopy(_ bytes: [UInt8], of file: TemporaryFile, as name: String) -> String? {
+    for old in Paths.names(in: copies.path).dropLast(Self.mostCopies - 1) {
+      unlink(Paths.join(copies.path, old))
+    }
+    return (try? copies.keep(bytes, datedAs: name)) ?? Self.leaveBehind(file)
+  }
+
+  /// Renames a file that cannot be copied, so that it is not removed. Returns its new path.
+  private static func leaveBehind(_ file: TemporaryFile) -> String? {
+    let kept = file.path + ".kept"
+    return rename(file.path, kept) == 0 ? kept : nil
   }
 
   /// Saves a rejected edit at the path that kubectl's message names.

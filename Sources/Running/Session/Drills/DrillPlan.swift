@@ -1,6 +1,8 @@
 import FileAccess
 import Lessons
 import Manifests
+import Platform
+import Scenarios
 
 /// The drills that a class or one learner is to do, in a form that gives the same ones everywhere.
 package struct DrillPlan: Codable, Equatable, Sendable {
@@ -61,6 +63,24 @@ package struct DrillPlan: Codable, Equatable, Sendable {
     try
       (file.map { try DrillLibrary(bytes: ManifestReader.bytes(path: $0), file: $0) }
       ?? DrillLibrary()).drills
+  }
+
+  /// The teacher's file and those that its steps read, by the paths at which they are looked for.
+  ///
+  /// - Parameter location: where the file is now, if it has moved.
+  func copies(from location: String? = nil) -> [String: Data] {
+    guard let file, let bytes = try? InputFile.read(location ?? file) else { return [:] }
+    let source = location ?? file
+    let trees = (try? YAMLTree.documents(bytes, file: source)) ?? []
+    var copies = [file: Data(bytes)]
+    for use in trees.flatMap({ FileUse.all(in: $0, file: source) }) {
+      guard !use.isWritten, !use.isOutside, FileStatus(use.path)?.isRegular == true else {
+        continue
+      }
+      let name = String(use.path.trimmingPrefix(Paths.folder(of: source) + "/"))
+      copies[Paths.join(Paths.folder(of: file), name)] = try? Data(InputFile.read(use.path))
+    }
+    return copies
   }
 
   func sources() throws -> [DrillSource] {

@@ -9,6 +9,11 @@ public struct DrillSaver {
     var drills: SavedDrills
     var home: [String: HomeFolder.File]
     var results: String?
+    // The files of earlier releases end here.
+    var folder: String?
+    var used: [String: HomeFolder.File]?
+    /// The teacher's files, which stand in for originals that are gone.
+    var sources: [String: Data]?
   }
 
   private static let file: String = "drill.json"
@@ -20,6 +25,7 @@ public struct DrillSaver {
   private let parent: PrivateFolder
   private var place: (folder: PrivateFolder, lock: FileLock)?
   private var earlier: Contents?
+  private var sources: (plan: DrillPlan, files: [String: Data])?
   private var shape: [Int] = []
   private var savedAt: Double = 0
   private var cost: Double = 0
@@ -49,7 +55,10 @@ public struct DrillSaver {
       try folder.keep(Array(text.utf8), as: Self.file + ".revision-\(revision)")
     }
     earlier = contents
-    resultsPath = contents.results
+    resultsPath = contents.results.map { Paths.moved($0, from: contents.folder) }
+    let plan = contents.drills.plan
+    let copies = contents.sources ?? plan.copies(from: plan.file.map { Paths.moved($0, from: nil) })
+    HostFiles.fallBack(on: copies.mapValues { [UInt8]($0) })
   }
 
   /// The newest first.
@@ -66,9 +75,15 @@ public struct DrillSaver {
   public func resume(in session: inout ClusterSession) throws -> [String] {
     guard let earlier else { return [] }
     try session.resume(earlier.drills)
-    session.home.restore(earlier.home)
-    defer { session.losses = [] }
-    return session.losses.map(\.text)
+    var notices = session.losses.map(\.text)
+    session.losses = []
+    let home = SavedHome(folder: earlier.folder, files: earlier.home, used: earlier.used ?? [:])
+    if let notice = session.resumeHome(home) { notices.append(notice) }
+    session.resumeWrittenFiles()
+    if let resultsPath, resultsPath != earlier.results {
+      notices.append("the results now go to \(resultsPath)")
+    }
+    return notices
   }
 
   /// Returns a problem only the first time, and at the end.
@@ -100,7 +115,8 @@ public struct DrillSaver {
   private mutating func save(_ session: ClusterSession) throws(FileProblem) {
     var session = session
     guard let drills = session.noteDrills() else { return }
-    session.collectHome()
+    let home = session.savedHome()
+    if sources?.plan != drills.plan { sources = (drills.plan, drills.plan.copies()) }
     if place == nil {
       try parent.create()
       let now = Date().timeIntervalSince1970
@@ -111,7 +127,9 @@ public struct DrillSaver {
       let folder = try parent.newFolder(named: SavedRun.localTime(now, "%Y-%m-%d-%H%M"))
       place = (folder, try FileLock(folder.path))
     }
-    let contents = Contents(drills: drills, home: session.home.files, results: resultsPath)
+    let contents = Contents(
+      drills: drills, home: home.files, results: resultsPath, folder: home.folder, used: home.used,
+      sources: sources?.files)
     let json = (try? JSONEncoder().encode(contents)) ?? Data()
     try place?.folder.write(String(decoding: json, as: UTF8.self), as: Self.file)
   }

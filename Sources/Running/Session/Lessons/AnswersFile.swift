@@ -32,6 +32,8 @@ public struct AnswersFile: Sendable {
     sheets.first(where: AnswerSheet(lesson).isSameLesson)
   }
 
+  var path: String { file.path }
+
   private var text: String { sheets.map(\.text).joined(separator: "---\n") }
 
   /// Saves what is new in `latest`, and retries a save that failed. Returns the error, if any.

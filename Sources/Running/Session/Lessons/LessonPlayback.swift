@@ -39,6 +39,7 @@ extension ClusterSession {
   public mutating func play(_ player: LessonPlayer) {
     lessonPlayback = LessonPlayback(player: player)
     load(Timeline(player.start.world))
+    resumeHome(of: player)
   }
 
   /// Called once a frame.

@@ -20,7 +20,8 @@ package final class LoginChannel {
   private var inbox: [UInt8] = []
   private var outbox: ArraySlice<UInt8> = []
 
-  private static let limit: Int = 16 << 20
+  /// The largest file that the editor takes fits, with its name.
+  private static let limit: Int = 17 << 20
 
   init(_ descriptor: Int32) {
     self.descriptor = descriptor

@@ -1,3 +1,4 @@
+import Basics
 import ContainerModel
 import Engine
 
@@ -37,5 +38,16 @@ extension ClusterSession {
     } else {
       command?.finishNodeEdit(text, &timeline)
     }
+    // The program writes its file at once, because after a hangup there is no further frame.
+    guard text != nil, seek == nil, !isPlayingScene, !timeline.isInPast else { return }
+    let end = timeline.now + Self.editorWriteTime
+    while timeline.now < end {
+      timeline.advance(to: timeline.now + .milliseconds(10))
+      pump()
+      pumpShells()
+    }
   }
+
+  /// A little more than the interval at which a program looks for the editor's answer.
+  private static let editorWriteTime: TimeSpan = .milliseconds(120)
 }

@@ -19,8 +19,11 @@ extension ClusterSession {
     realNow = max(now, 1)
     let before: Tick = timeline.now
     let deliveries: UInt64 = timeline.world.events
+    followDownloads(after: elapsed)
     if isBooting {
       boot(hasTime)
+    } else if isDownloading, !isSearching {
+      advanceForClients(hasTime)
     } else if seek != nil {
       continueSeek(hasTime)
     } else if isRunning, isPlayingScene {
@@ -109,7 +112,7 @@ extension ClusterSession {
     while timeline.now < deadline {
       timeline.advance(to: clampedToGuideWait(min(deadline, timeline.now + slice)))
       pump()
-      if pausesForGuide() { return }
+      if pausesForGuide() || isDownloading { return }
       // A client that has its response is likely to send its next request, so end the turn.
       if sendResponses() || !hasTime() {
         fellShort = timeline.now < deadline
@@ -145,6 +148,7 @@ extension ClusterSession {
         noteSecond()
         command?.pump(&timeline)
         guard command?.isAwaited == true else { return answered(run) }
+        if isDownloading { return }
       }
     } while hasTime()
   }

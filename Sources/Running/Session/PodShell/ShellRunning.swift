@@ -5,7 +5,7 @@ import KubeAPI
 /// Opens and closes the session's pod shell, and gives it virtual time.
 extension ClusterSession {
   package var isShellWaiting: Bool {
-    podShell?.isWaiting(at: timeline.now) == true
+    isDownloading || podShell?.isWaiting(at: timeline.now) == true
       || relayedShells.values.contains { $0.isWaiting(at: timeline.now) }
   }
 
@@ -46,7 +46,12 @@ extension ClusterSession {
       if podShell?.isAtPrompt(in: timeline) == true { user?.downloader.note(typed: line) }
       prepareForEnter()
     }
-    guard podShell?.type(bytes) == false else { return }
+    let fits = podShell?.type(bytes)
+    if isDownloading, TerminalInput.bytes(bytes).stopsCommand {
+      podShell?.pump(&timeline)
+      interruptDownloads()
+    }
+    guard fits == false else { return }
     say("the paste was cut: at most \(PodShell.queueLimit >> 10) KiB can wait for the shell", .warn)
   }
 
@@ -61,7 +66,7 @@ extension ClusterSession {
     openRequestedShell()
     guard podShell != nil && podShell?.ending == nil || !relayedShells.isEmpty else { return }
     pumpShells()
-    while isShellWaiting, isSlow, seek == nil, !(isRunning && isPlayingScene) {
+    while isShellWaiting, !isDownloading, isSlow, seek == nil, !(isRunning && isPlayingScene) {
       guidedPace?.follow(timeline)
       timeline.advance(to: timeline.now + .milliseconds(10))
       guidedPace?.notice(timeline)
@@ -72,7 +77,7 @@ extension ClusterSession {
     if hasScreen, podShell?.ending?.isLogout == true { podShell = nil }
   }
 
-  private mutating func pumpShells() {
+  mutating func pumpShells() {
     podShell?.pump(&timeline)
     for number in relayedShells.keys.sorted() { relayedShells[number]?.pump(&timeline) }
   }

@@ -81,7 +81,8 @@ public struct EarlierWork: Sendable {
   }
 
   private mutating func readScenario(in folder: PrivateFolder, _ disclose: ([FileUse]) -> Void) {
-    guard let progress = index.scenario else { return }
+    guard var progress = index.scenario else { return }
+    progress.path = Paths.moved(progress.path, from: index.folder)
     let text = folder.read(ScenarioSource.file) ?? ""
     do {
       let trees = try YAMLTree.documents(Array(text.utf8), file: progress.path)
@@ -99,6 +100,11 @@ public struct EarlierWork: Sendable {
   }
 
   public var spec: ClusterSpec { current.spec }
+
+  /// Gives the session of a saved run its files. Returns what to tell the user.
+  public func resumeHome(in session: inout ClusterSession) -> String? {
+    session.resumeHome(ofRunIn: index.folder)
+  }
 
   /// Whether one of the branches contains all of `recording`.
   public func contains(_ recording: RecordedRun) -> Bool {

@@ -41,6 +41,8 @@ struct RunIndex: Codable, Equatable, Sendable {
   var namespace: String
   /// How far the run has got in its scenario; nil if no step is left.
   var scenario: Progress?
+  /// The folder in which Orrery was started. Earlier releases did not note it.
+  var folder: String?
   /// When the file was written, in seconds since 1970.
   var savedAt: Double = 0
 
@@ -74,6 +76,7 @@ extension RunIndex {
     }
     openedAt = session.openedAt?.microseconds
     namespace = session.kubectlContext.namespace
+    folder = session.startingFolder
   }
 
   /// What the recordings alone say. A branch forks from the one that it shares most inputs with.

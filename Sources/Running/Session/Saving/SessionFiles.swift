@@ -10,6 +10,7 @@ public struct SessionFiles {
   public var drillResults: DrillResultsFile?
   public var drillSaver: DrillSaver?
   private var recorder: SessionRecorder?
+  private var lessonHome: LessonHomeSaver = LessonHomeSaver()
 
   public init() {}
 
@@ -62,6 +63,7 @@ public struct SessionFiles {
 
   /// Writes the new inputs. Returns a problem the first time that it occurs.
   public mutating func update(_ session: ClusterSession) -> String? {
+    if let problem = lessonHome.update(session) { return problem }
     let own = session.outsideLesson
     let problem = recorder?.update(own.timeline.branchLog)
     return drillResults?.update(own.drill?.results ?? []) ?? drillSaver?.update(own)
@@ -72,6 +74,8 @@ public struct SessionFiles {
   public mutating func finish(_ session: ClusterSession) -> (notes: [String], error: String?) {
     var session = session
     var notes = session.takeWrites(hasFailed: true).map(\.text)
+    session.interruptDownloads()
+    if let problem = lessonHome.update(session, isFinal: true) { notes.append(problem) }
     var own = session.outsideLesson
     own.settleDrill()
     if let drill: DrillPlayer = own.drill {

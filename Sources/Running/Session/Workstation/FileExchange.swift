@@ -15,7 +15,7 @@ struct FileNote: Sendable, Equatable {
 ///
 /// Where both sides have a file, the real one counts. A different text on the workstation is renamed.
 struct FileExchange: Sendable {
-  /// The largest file that is brought to the workstation, and the most names of one folder.
+  /// The largest file of the user's that is brought to the workstation, and the most names of one folder.
   static let largestFile: Int = 1 << 20
   private static let mostNames: Int = 2000
 
@@ -48,6 +48,27 @@ struct FileExchange: Sendable {
     return Twin(status.isRegular ? .file : .unreadable, size: Int64(status.size))
   }
 
+  /// The status, and the digest and owner of a file that is as Orrery has written it.
+  func twin(of path: String) -> Twin {
+    var twin = status(of: path)
+    guard twin.kind == .file, let found = user.realPath(of: path).flatMap(user.written.current(at:))
+    else { return twin }
+    twin.digest = found.digest
+    twin.owner = found.kind.owner
+    return twin
+  }
+
+  private func owner(of path: String, digest: UInt64?) -> Twin.Owner {
+    guard let digest, let real = user.realPath(of: path) else { return .user }
+    return user.written.kind(of: real, digest: digest)?.owner ?? .user
+  }
+
+  /// Whether Orrery has created what is at this path, and nobody else has changed it since.
+  func isCreated(_ path: String) -> Bool {
+    guard let real = user.realPath(of: path) else { return false }
+    return FileStatus.linkOwner(real) == nil && user.written.isCreated(real)
+  }
+
   /// A real file's bytes, if it is the one that the workstation knows.
   func unchangedBytes(at path: String) -> [UInt8]? {
     guard let known = files.twins[path], let digest = known.digest,
@@ -78,8 +99,9 @@ struct FileExchange: Sendable {
       let isCurrent =
         switch known.kind {
         case .listed: now.isFolder && names(in: path).allSatisfy { files.twins[$0] != nil }
-        case .file where known.digest != nil: unchangedBytes(at: path) != nil
-        default: now == known
+        case .file where known.digest != nil:
+          unchangedBytes(at: path) != nil && known.owner == owner(of: path, digest: known.digest)
+        default: twin(of: path) == known
         }
       if !isCurrent || now.isFile && ownText(at: path) != nil { follow(path) }
     }
@@ -87,7 +109,7 @@ struct FileExchange: Sendable {
 
   /// Makes a path show what is really there.
   mutating func follow(_ path: String) {
-    var twin = status(of: path)
+    var twin = twin(of: path)
     guard twin.kind != .absent else {
       let below = files.files(below: path).map(\.path)
       let isCopy =
@@ -107,6 +129,11 @@ struct FileExchange: Sendable {
         FileNote(text: "\(name(path)) is your own file; the workstation's is now \(kept)"))
     }
     update(path, twin, .twin)
+    // `rm -r` does not list a folder, and yet must take these files with it.
+    guard twin.isFolder, path != UserMachine.home, isCreated(path) else { return }
+    for child in names(in: path) where files.twins[child] == nil && isCreated(child) {
+      follow(child)
+    }
   }
 
   /// Copies the workstation's text to a new name beside it, and returns that.
@@ -120,15 +147,15 @@ struct FileExchange: Sendable {
     return kept.baseName
   }
 
-  private func names(in folder: String) -> [String] {
+  func names(in folder: String) -> [String] {
     (user.realPath(of: folder).map(Paths.names(in:)) ?? []).lazy.map { folder + "/" + $0 }
       .filter { status(of: $0).kind != .absent }.prefix(Self.mostNames).map(\.self)
   }
 
   mutating func answer(_ request: FileRequest) {
     let path = request.path
-    if case .download(let followsRedirects) = request.need {
-      let (answer, note) = user.downloader.fetch(path, followsRedirects: followsRedirects)
+    if case .download = request.need {
+      let (answer, note) = user.downloader.takeAnswer(to: request)
       delivery.downloads.append(Download(path, answer))
       return notes += note.map { [$0] } ?? []
     }
@@ -168,13 +195,12 @@ struct FileExchange: Sendable {
     }
     do throws(FileProblem) {
       let size = FileStatus(real)?.size ?? 0
-      guard size <= Self.largestFile else {
-        throw InputFile.tooLarge(real, "\(size)", limit: Self.largestFile)
-      }
-      let bytes = try InputFile.read(real, limit: Self.largestFile)
+      let limit = known.owner == .user ? Self.largestFile : NodeFiles.largestFile
+      guard size <= limit else { throw InputFile.tooLarge(real, "\(size)", limit: limit) }
+      let bytes = try InputFile.read(real, limit: limit)
       var twin = Twin(.file, size: Int64(bytes.count))
       twin.digest = Self.digest(bytes)
-      if twin.digest == known.digest { twin.owner = known.owner }
+      twin.owner = owner(of: path, digest: twin.digest)
       // The command may have removed the file, and be about to write a new one.
       let isTouched = files.writes[path] ?? .mode != .mode
       update(path, twin, withText ? .text(String(lossless: bytes)) : isTouched ? .unchanged : .twin)
@@ -201,7 +227,7 @@ extension UserMachine {
     for _ in 0..<1000 where !timeline.isInPast {
       var exchange = FileExchange(self, timeline.workstationFiles)
       let requests = exchange.files.requests.filter { $0.concerns(sharedPaths) }
-      guard !requests.isEmpty else { break }
+      guard !requests.isEmpty, requests.allSatisfy(downloader.prepare) else { break }
       for request in requests { exchange.answer(request) }
       notes += exchange.notes
       _ = try? timeline.apply(.files(exchange.delivery))

@@ -13,6 +13,10 @@ struct HomeFolder: Sendable {
 
   /// By path.
   private(set) var files: [String: File] = [:]
+  /// The user's real files that commands have read or written, as they were then.
+  var used: [String: File] = [:]
+  /// What the learner has written outside the home folder. It stays with its cluster.
+  var outsidePaths: Set<String> = []
   /// A workstation that has received the files has this number. Nil if there are none to receive.
   private var stamp: UInt64?
   /// What the scene or the drill has put there.
@@ -27,10 +31,13 @@ struct HomeFolder: Sendable {
   /// Nil if the workstation has received the files.
   func delivery(to workstation: NodeFiles) -> FileDelivery? {
     guard let stamp, workstation.home != stamp else { return nil }
-    var delivery = FileDelivery(
-      files.sorted { $0.key < $1.key }.filter { workstation[$0.key] != $0.value.text }.map {
-        FileDelivery.Update($0.key, nil, .text($0.value.text), mode: $0.value.mode)
-      })
+    var delivery = FileDelivery()
+    for (path, file) in files.sorted(by: { $0.key < $1.key }) {
+      // This cluster may remember a real file of that name, from another folder.
+      let twin = workstation.twins[path]?.isFile == true ? Twin(.absent) : nil
+      guard twin != nil || workstation[path] != file.text else { continue }
+      delivery.updates.append(FileDelivery.Update(path, twin, .text(file.text), mode: file.mode))
+    }
     delivery.home = stamp
     return delivery
   }
@@ -48,6 +55,17 @@ struct HomeFolder: Sendable {
     files = found
   }
 
+  /// Notes the real files whose text the workstation has.
+  mutating func collectUsed(from workstation: NodeFiles) {
+    for (path, twin) in workstation.twins where path.isWithin(UserMachine.home) {
+      if twin.kind == .absent { used[path] = nil }
+      guard twin.digest != nil, let text = workstation[path], !workstation.isUnknown(path) else {
+        continue
+      }
+      used[path] = File(text: text, mode: workstation.mode(of: path))
+    }
+  }
+
   /// Moves on to a cluster that comes with files of its own, if any. Where names collide, the
   /// learner's file keeps its name. Returns the new names of the others.
   ///
@@ -61,6 +79,7 @@ struct HomeFolder: Sendable {
       renamed.append(path.baseName + ".given")
     }
     restore(all)
+    outsidePaths = []
     self.given = keepsItsFiles ? nil : given
     return renamed.sorted()
   }
@@ -70,6 +89,8 @@ extension ClusterSession {
   mutating func collectHome() {
     let world = timeline.latestWorld
     home.collect(from: world[filesOf: world.workstation])
+    // Before the user's first command in it, a cluster's copies may be out of date.
+    if lastSave != nil { home.collectUsed(from: world[filesOf: world.workstation]) }
   }
 
   /// Call it once the session shows a cluster that started as `given`.

@@ -6,7 +6,8 @@ import KubeAPI
 /// and has none in a class. It decides which real file a path of the workstation stands for.
 ///
 /// The home folder stands for the folder in which Orrery started, without its dot files and the links
-/// that lead out of it. Any other path has a twin only for the one `:` line that names it.
+/// that lead out of it. Any other path has a twin only for the one `:` line that names it,
+/// or if the session has created the file.
 package struct UserMachine: Sendable {
   /// For the tests of the promise that no file is harmed.
   package enum PlantedBug: Sendable, CaseIterable {
@@ -23,8 +24,13 @@ package struct UserMachine: Sendable {
   /// Finds a file that lies beside the scenario.
   let files: FileScope
   private let folder: String
-  /// Where a file is copied before its first change.
+  /// The same without links, from the root.
+  let fullFolder: String
+  /// Where a file is copied before its first change, or before it is removed.
   let copies: PrivateFolder
+  let written: WrittenFiles
+  /// Nil if a lesson's files last only as long as the session.
+  package var lessonHomes: LessonHomes?
   var downloader: Downloader = Downloader()
   private var named: [(path: String, real: String)] = []
   #if PlantedBugs
@@ -37,7 +43,9 @@ package struct UserMachine: Sendable {
   {
     self.files = files
     self.folder = folder
+    fullFolder = Paths.canonical(folder)
     copies = PrivateFolder(Paths.join(state.path, "originals"))
+    written = WrittenFiles(in: state)
   }
 
   var sharedPaths: [String] { [Self.home] + named.map(\.path) }
@@ -63,6 +71,8 @@ package struct UserMachine: Sendable {
       else { continue }
       machine.named.append((path, real))
     }
+    let taken = machine.sharedPaths
+    machine.named += written.createdOutside.filter { !taken.contains($0.path) }
     return machine
   }
 
@@ -104,7 +114,7 @@ package struct UserMachine: Sendable {
     pathInFolder(of: path).flatMap { isAtHome($0) && !path.contains("/.") ? nil : $0 }
   }
 
-  private func pathInFolder(of path: String) -> String? {
+  func pathInFolder(of path: String) -> String? {
     guard path.isWithin(Self.home) else { return nil }
     let rest = String(path.dropFirst(Self.home.count + 1))
     // A bare `-` would mean standard input.

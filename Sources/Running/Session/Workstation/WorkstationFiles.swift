@@ -24,7 +24,10 @@ struct WorkstationFiles: KubectlFiles {
 
   /// Whether the workstation has it, and not just as a copy of a file that has gone.
   private func isOwn(_ name: String) -> Bool {
-    own.exists(inside(name)) && (user == nil || own.twins[inside(name)]?.kind ?? .absent == .absent)
+    let path = inside(name)
+    guard own.exists(path) else { return false }
+    let paths = [path] + own.files(below: path).map(\.path)
+    return user == nil || paths.contains { own.twins[$0]?.kind ?? .absent == .absent }
   }
 
   /// Errors name a file as it was typed.
@@ -51,7 +54,7 @@ struct WorkstationFiles: KubectlFiles {
 
   func manifests(at path: String, isRecursive: Bool) -> [String] {
     guard let real = real(path) else {
-      return own.manifests(at: inside(path), isRecursive: isRecursive) ?? [path]
+      return own.manifests(at: inside(path), isRecursive: isRecursive)?.filter(isOwn) ?? [path]
     }
     guard ManifestReader.isFolder(real) else { return [path] }
     return ManifestReader.paths(real, isRecursive: isRecursive).map {

@@ -121,6 +121,9 @@ extension ClusterSession {
   /// Saves what the user's commands have written, and returns what has not been said yet.
   mutating func takeWrites(hasFailed: Bool) -> [FileNote] {
     guard let told = lastSave?.notes, let user else { return [] }
+    for (path, _) in timeline.workstationFiles.writes where !path.isWithin(UserMachine.home) {
+      home.outsidePaths.insert(path)
+    }
     let notes = user.save(from: &timeline, hasFailed: hasFailed)
     guard !notes.isEmpty else { return [] }
     lastSave = (realNow, notes)

@@ -68,7 +68,7 @@ public struct LessonProgress: Sendable, Equatable {
   }
 
   /// A copy of a built-in lesson has its own progress.
-  private static func key(_ lesson: Lesson) -> String {
+  package static func key(_ lesson: Lesson) -> String {
     lesson.file == lesson.id ? lesson.id : "file \(lesson.id) \(lesson.title)"
   }
 }

@@ -90,6 +90,8 @@ public struct AppState: Sendable {
   var classCommands: [String]?
   var isInBrowser: Bool = false
   var notice: Notice?
+  /// The last line about the running download.
+  var downloadNotice: String?
   /// The last attempt to save the run failed.
   var isUnsaved: Bool = false
   var narration: NarrationState = NarrationState()

@@ -33,6 +33,7 @@ extension AppState {
     let clients = session.clients
     var isActive = false
     updateSession { isActive = $0.advance(now: now, hasTime: hasTime) }
+    showDownload()
     if session.clients != clients { updateSheets() }
     commandLog.expire(now: realNow, isBusy: isBusy)
     return isActive

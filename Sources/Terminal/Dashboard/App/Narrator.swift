@@ -30,6 +30,8 @@ public struct Narrator {
   private var printed: [Int: Int] = [:]
   /// The state of the whole cluster, as last announced.
   private var condition: String?
+  /// The real seconds that the download had taken when its progress was last printed.
+  private var downloadSeconds: Int = 0
   /// What has been printed about the drill.
   private var told: (stage: [Int], lines: [SheetLine]) = ([], [])
 
@@ -193,11 +195,20 @@ public struct Narrator {
     if let last, state.timeline.now > last.action.at + .seconds(1) { flush() }
     answer()
     relayShell()
+    announceDownload()
     if !state.isOnCall { announceCondition() }
     if let new = state.notice, new != notice {
       notice = new
       if new.role == .error || new.role == .warn { say(Self.sentence(new.text)) }
     }
+  }
+
+  private mutating func announceDownload() {
+    let intervalSeconds = 2
+    guard let download = session.download else { return downloadSeconds = 0 }
+    guard abs(download.seconds - downloadSeconds) >= intervalSeconds else { return }
+    downloadSeconds = download.seconds
+    sentences.append("  " + download.text)
   }
 
   /// Prints what is new in the drill's complaint, hints, check or debrief.

@@ -35,7 +35,7 @@ extension AppState {
   mutating func interrupt() -> Bool {
     let hadLines: Bool = !queuedLines.isEmpty
     queuedLines = []
-    if command?.isFinished == false || stream?.isFinished == false {
+    if command?.isFinished == false || stream?.isFinished == false || session.isDownloading {
       send(.interrupt)
     } else if (command ?? stream)?.isInterrupted == true,
       topSheet?.isOutput ?? (overlays.isEmpty && commandLog.isVisible)

@@ -73,6 +73,8 @@ extension AppState {
       lines.append(SheetLine("watching; Ctrl-C stops, Esc closes", .dim))
     } else if command.draft != nil {
       lines.append(SheetLine("in your editor", .dim))
+    } else if !command.isFinished, session.isDownloading {
+      lines.append(SheetLine("waiting for the download", .dim))
     } else if !command.isFinished {
       let waited = (timeline.now - command.startedAt).humanDuration
       let server = command.server.map { " for " + $0 } ?? ""

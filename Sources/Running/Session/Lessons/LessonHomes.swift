@@ -1,0 +1,93 @@
+import ContainerModel
+import FileAccess
+import Lessons
+import Platform
+
+/// Keeps the learner's files of each lesson in the state folder, for the next time that it opens.
+package struct LessonHomes: Sendable {
+  private let folder: PrivateFolder
+  /// Learners who share an account have an answers file each.
+  private let learner: String
+
+  package init(in state: PrivateFolder, answers: AnswersFile? = nil) {
+    folder = PrivateFolder(Paths.join(state.path, "lesson-files"))
+    learner = answers.map { Paths.canonical($0.path) } ?? ""
+  }
+
+  fileprivate func name(for lesson: Lesson) -> String {
+    let key = LessonProgress.key(lesson) + "\n" + learner
+    return String(FileExchange.digest(Array(key.utf8)), radix: 16) + ".json"
+  }
+
+  /// Nil if nothing is saved. A damaged file is set aside.
+  fileprivate func read(_ lesson: Lesson) throws(FileProblem) -> SavedHome? {
+    let name = name(for: lesson)
+    guard folder.has(name) else { return nil }
+    let json = Data((folder.read(name) ?? "").utf8)
+    if let saved = try? JSONDecoder().decode(SavedHome.self, from: json) { return saved }
+    throw FileProblem(try folder.setAside(name), "the file is damaged")
+  }
+
+  fileprivate func write(_ home: SavedHome, as name: String) throws(FileProblem) {
+    guard !home.files.isEmpty || !home.used.isEmpty || folder.has(name) else { return }
+    let json = (try? JSONEncoder().encode(home)) ?? Data()
+    try folder.write(String(decoding: json, as: UTF8.self), as: name)
+  }
+}
+
+/// Writes a lesson's files whenever they have changed.
+struct LessonHomeSaver {
+  /// Changes whenever the files may have.
+  private var shape: [Int] = []
+  private var saved: (name: String, home: SavedHome)?
+  private var hasFailed: Bool = false
+
+  /// Returns a problem only the first time, and at the end.
+  mutating func update(_ session: ClusterSession, isFinal: Bool = false) -> String? {
+    guard let player = session.lesson, let homes = session.user?.lessonHomes else { return nil }
+    let files = session.timeline.workstationFiles
+    let new = [player.index, files.version, files.writes.count]
+    guard isFinal || new != shape && !session.timeline.isInPast else { return nil }
+    shape = new
+    let name = homes.name(for: player.lesson)
+    let home = session.lessonHome
+    guard saved?.name != name || saved?.home != home else { return nil }
+    do throws(FileProblem) { try homes.write(home, as: name) } catch {
+      defer { hasFailed = true }
+      return hasFailed && !isFinal ? nil : "this lesson's files are not saved: " + error.reasonFirst
+    }
+    saved = (name, home)
+    hasFailed = false
+    return nil
+  }
+}
+
+extension ClusterSession {
+  /// The home folder, and what the learner has written elsewhere on this scene's workstation.
+  fileprivate var lessonHome: SavedHome {
+    var session = self
+    var saved = session.savedHome()
+    let files = workstationFiles
+    for path in home.outsidePaths where files.twins[path]?.isFile != true {
+      guard let text = files[path], !files.isUnknown(path) else { continue }
+      saved.files[path] = HomeFolder.File(text: text, mode: files.mode(of: path))
+    }
+    return saved
+  }
+
+  /// Adds the files from the last time in this lesson. Those of this session keep their names.
+  mutating func resumeHome(of player: LessonPlayer) {
+    do throws(FileProblem) {
+      guard var saved = try user?.lessonHomes?.read(player.lesson) else { return }
+      for (path, own) in home.files {
+        let earlier = saved.files.updateValue(own, forKey: path)
+        if let earlier, earlier.text != own.text { saved.files[path + ".kept"] = earlier }
+      }
+      if let notice = resumeHome(saved) { say(notice) }
+      moveHome(to: player.start.world)
+      home.outsidePaths = Set(saved.files.keys.filter { !$0.isWithin(UserMachine.home) })
+    } catch {
+      say("your files of this lesson could not be opened: " + error.reasonFirst, .error)
+    }
+  }
+}
