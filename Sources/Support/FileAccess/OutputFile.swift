@@ -20,6 +20,7 @@ public struct OutputFile: Sendable {
     self.force = force
     if HostFiles.isSealed, type.name == OutputType.snapshot.name { return }
     try HostFiles.requireHost(for: path)
+    try type.checkExtension(of: path)
     if !force, let status: FileStatus = FileStatus(path), status.isRegular,
       inputs.contains(where: {
         status.isSameFile(as: $0 == "-" ? FileStatus(descriptor: STDIN_FILENO) : FileStatus($0))

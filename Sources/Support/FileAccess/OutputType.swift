@@ -6,6 +6,8 @@ public struct OutputType: Sendable {
   let name: String
   /// A private file is created with mode 0600, and is never written to a pipe or device.
   let isPrivate: Bool
+  /// The usual extensions of its files. If there are none, any name will do.
+  var extensions: [String] = []
   /// Takes the first `headLength` bytes of a file, and its size.
   let matches: @Sendable ([UInt8], Int) -> Bool
 
@@ -14,8 +16,10 @@ public struct OutputType: Sendable {
 
 extension OutputType {
   /// A text format, recognised by the start of the file.
-  public init(_ name: String, matches: @escaping @Sendable (String) -> Bool) {
-    self.init(name: name, isPrivate: false) { head, _ in
+  public init(
+    _ name: String, extensions: [String] = [], matches: @escaping @Sendable (String) -> Bool
+  ) {
+    self.init(name: name, isPrivate: false, extensions: extensions) { head, _ in
       matches(String(decoding: head, as: UTF8.self))
     }
   }
@@ -24,7 +28,8 @@ extension OutputType {
   public static let text: OutputType = OutputType("empty") { _ in false }
 
   /// A recording is also a scenario. One with expectations or waits added is the user's own work.
-  public static let recording: OutputType = OutputType("a recording") { head in
+  public static let recording: OutputType = OutputType("a recording", extensions: ["yaml"]) {
+    head in
     ["apiVersion: orrery/v1\n", "\ncluster: {\"", "\nstart: power-on\n"]
       .allSatisfy { head.contains($0) }
       && !["expect", "until", "wait"].contains { head.contains("\n  - \($0):") }
@@ -35,7 +40,9 @@ extension OutputType {
     "apiVersion: orrery/v1\nkind: Scenario\n# Written by orrery import.\n"
 
   /// An import to which steps were added is the user's own work.
-  public static let imported: OutputType = OutputType("an import without steps of your own") {
+  public static let imported: OutputType = OutputType(
+    "an import without steps of your own", extensions: ["yaml"]
+  ) {
     $0.hasPrefix(importMark) && $0.contains("\ntimeline: []\n")
   }
 
@@ -47,16 +54,19 @@ extension OutputType {
         && bytes.prefix(headLength).firstRange(of: "\nstart: power-on\n".utf8) != nil
   }
 
-  public static let cast: OutputType = OutputType("an Orrery asciicast") {
+  public static let cast: OutputType = OutputType(
+    "an Orrery asciicast", extensions: ["cast", "svg"]
+  ) {
     firstLine(of: $0, begins: "{\"version\": 2,", has: "\"title\": \"orrery\"")
   }
 
-  public static let trace: OutputType = OutputType("a trace") {
+  public static let trace: OutputType = OutputType("a trace", extensions: ["jsonl"]) {
     firstLine(of: $0, begins: "{\"cause\":", has: "\"who\":")
   }
 
   /// The operations that `orrery fuzz --history` writes.
-  public static let history: OutputType = OutputType("an operation history") {
+  public static let history: OutputType = OutputType("an operation history", extensions: ["jsonl"])
+  {
     firstLine(of: $0, begins: "{\"client\":", has: "\"seed\":")
   }
 

@@ -28,6 +28,7 @@ extension CellBuffer {
 
   private static let cellWidth: Int = 9
   private static let cellHeight: Int = 18
+  private static let baseline: Int = 14
 
   func svgOpening(background: UInt32) -> String {
     "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width * Self.cellWidth)\""
@@ -43,25 +44,36 @@ extension CellBuffer {
     while x < width {
       let first = line[line.startIndex + x]
       var end = x
-      var text = ""
       while end < width {
         let cell = line[line.startIndex + end]
         guard cell.width == 0 || cell.style == first.style else { break }
-        text += cell.character
         end += 1
       }
+      let cells = Array(line.dropFirst(x).prefix(end - x))
       out += Self.svgRun(
-        text, first.style, x: x * Self.cellWidth, y: y * Self.cellHeight,
-        width: (end - x) * Self.cellWidth, height: Self.cellHeight, foreground: foreground,
+        cells, first.style, x: x * Self.cellWidth, y: y * Self.cellHeight, foreground: foreground,
         background: background)
       x = end
     }
     return out
   }
 
+  /// The stretches of text that have only single blanks inside. A browser collapses any other
+  /// blanks, so the picture places each stretch by itself.
+  private static func phrases(in cells: [Cell]) -> [ClosedRange<Int>] {
+    var phrases: [ClosedRange<Int>] = []
+    for (column, cell) in cells.enumerated() where cell.width == 0 || cell.character != " " {
+      if let last = phrases.last, column - last.upperBound <= 2 {
+        phrases[phrases.count - 1] = last.lowerBound...column
+      } else {
+        phrases.append(column...column)
+      }
+    }
+    return phrases
+  }
+
   private static func svgRun(
-    _ text: String, _ style: Style, x: Int, y: Int, width: Int, height: Int,
-    foreground: UInt32, background: UInt32
+    _ cells: [Cell], _ style: Style, x: Int, y: Int, foreground: UInt32, background: UInt32
   ) -> String {
     var textColor = rgb(style.foreground, otherwise: foreground)
     var ground = rgb(style.background, otherwise: background)
@@ -69,18 +81,21 @@ extension CellBuffer {
     var out = ""
     if ground != background {
       out +=
-        "<rect x=\"\(x)\" y=\"\(y)\" width=\"\(width)\" height=\"\(height)\""
+        "<rect x=\"\(x)\" y=\"\(y)\" width=\"\(cells.count * cellWidth)\" height=\"\(cellHeight)\""
         + " fill=\"\(hex(ground))\"/>\n"
     }
-    if text.allSatisfy({ $0 == " " }) { return out }
     var more = ""
     if style.attributes.contains(.bold) { more += " font-weight=\"bold\"" }
     if style.attributes.contains(.italic) { more += " font-style=\"italic\"" }
     if style.attributes.contains(.underline) { more += " text-decoration=\"underline\"" }
     if style.attributes.contains(.dim) { more += " opacity=\"0.6\"" }
+    for phrase in phrases(in: cells) {
+      let text = cells[phrase].filter { $0.width > 0 }.map(\.character).joined()
+      out += "<text x=\"\(x + phrase.lowerBound * cellWidth)\" y=\"\(y + baseline)\""
+      out += " textLength=\"\(phrase.count * cellWidth)\" fill=\"\(hex(textColor))\"\(more)>"
+      out += escaped(text) + "</text>\n"
+    }
     return out
-      + "<text x=\"\(x)\" y=\"\(y + 14)\" textLength=\"\(width)\" fill=\"\(hex(textColor))\"\(more)>"
-      + escaped(text) + "</text>\n"
   }
 
   private static func rgb(_ color: Color, otherwise: UInt32) -> UInt32 {

@@ -99,7 +99,7 @@ extension DashboardLoop {
       foreground: svgColours.foreground, background: svgColours.background)
     cast = SessionCast(
       file, width: size.width, height: size.height, depth: depth, now: now,
-      animation: path.hasSuffix(".svg") ? animation : nil)
+      animation: ExportFormat(path: path) == .svg ? animation : nil)
     updateCrashNote()
     state.report(
       "casting to \(path): `:cast off` stops it",
@@ -107,7 +107,7 @@ extension DashboardLoop {
   }
 
   public static func castType(_ path: String) -> OutputType {
-    path.hasSuffix(".svg") ? .svg : .cast
+    ExportFormat(path: path) == .svg ? .svg : .cast
   }
 
   private var svgColours: (foreground: UInt32, background: UInt32) {
