@@ -190,7 +190,7 @@ let package: Package = Package(
     module("Etcd/Bolt"),
     module("Etcd/Etcd", ["Basics", "Bolt", "MVCC", "PersistentCollections", "Raft"]),
 
-    module("API/KubeAPI", ["Basics", "CKubeData"]),
+    module("API/KubeAPI", ["Basics", "CKubeData", "Patterns"]),
     data(
       "API/CKubeData", exclude: ["README.md", "data", "extract-schema.py", "extract-time-zones.py"]),
     module("API/KubeRegistry", ["Basics", "KubeAPI", "Patterns"]),

@@ -17,6 +17,8 @@ public struct APIServer: Sendable {
     public var address: String
     /// Whether anything in the cluster creates volumes.
     public var hasProvisioner: Bool = true
+    /// Whether an image has no profile, so that its program is only assumed to work.
+    public var isImageAssumed: @Sendable (String) -> Bool = { _ in false }
     /// `--secure-port`.
     public var port: Int32 = 6443
     /// `--max-requests-inflight`.

@@ -5,11 +5,12 @@ extension Pattern {
     case unsupported
   }
 
-  /// A regular expression of a schema. Its groups capture nothing.
-  package init(go text: String) throws(Problem) {
+  /// A regular expression of a schema or an Ingress. Only its first `capturing` groups capture.
+  package init(go text: String, capturing: Int = 0) throws(Problem) {
     ignoresCase = text.hasPrefix("(?i)")
-    var syntax = GoSyntax(text.dropFirst(ignoresCase ? 4 : 0))
+    var syntax = GoSyntax(text.dropFirst(ignoresCase ? 4 : 0), groupLimit: capturing)
     program = try syntax.parse()
+    groups = syntax.groups
   }
 }
 
@@ -22,8 +23,13 @@ private struct GoSyntax {
   private static let depthLimit: Int = 50
 
   private var rest: ArraySlice<Unicode.Scalar>
+  private let groupLimit: Int
+  private(set) var groups: Int = 0
 
-  init(_ text: Substring) { rest = ArraySlice(text.unicodeScalars) }
+  init(_ text: Substring, groupLimit: Int) {
+    rest = ArraySlice(text.unicodeScalars)
+    self.groupLimit = groupLimit
+  }
 
   mutating func parse() throws(Pattern.Problem) -> Program {
     guard rest.count <= Self.sizeLimit else { throw .unsupported }
@@ -54,7 +60,8 @@ private struct GoSyntax {
 
   private mutating func repeated(_ unit: Program) throws(Pattern.Problem) -> Program {
     guard let (least, most) = bounds() else { return unit }
-    _ = take("?")
+    // A lazy repeat matches the same texts, but would capture other parts of them.
+    if take("?"), groupLimit > 0 { throw .unsupported }
     let copies: Int = most ?? least
     guard least <= copies, copies <= 1_000 else { throw .invalid("invalid repeat count") }
     guard copies * unit.count <= Self.sizeLimit else { throw .unsupported }
@@ -93,10 +100,13 @@ private struct GoSyntax {
       throw .invalid("invalid or unsupported Perl syntax")
     }
     if take("?P<") || take("?<") { rest = rest.drop { $0 != ">" }.dropFirst() }
+    let captures = rest.first != "?" && groups < groupLimit
+    if captures { groups += 1 }
+    let number = groups
     guard depth <= Self.depthLimit, take("?:") || rest.first != "?" else { throw .unsupported }
     let program: Program = try alternatives(depth: depth)
     guard take(")") else { throw .invalid("missing closing )") }
-    return program
+    return captures ? [.save(2 * number)] + program + [.save(2 * number + 1)] : program
   }
 
   private mutating func characterClass() throws(Pattern.Problem) -> Pattern.Instruction {

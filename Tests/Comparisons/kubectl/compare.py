@@ -22,6 +22,7 @@ RANDOM = "[bcdfghjklmnpqrstvwxz2456789]"
 MASKS = [
     # pod.yaml names a scheduler that does not exist, to stay Pending. Orrery warns about that.
     (r"(?m)^! Warning: only default-scheduler runs in this simulation.*\n", ""),
+    (r"(?m)^! Warning: the image \S+ is not simulated.*\n", ""),
     (r"eyJ[\w.-]+", "TOKEN"),
     (r"/\S*(LIVE|MERGED|kubectl-edit)-\d+", r"\1"),
     (r"127\.0\.0\.1:\d+", "SERVER"),

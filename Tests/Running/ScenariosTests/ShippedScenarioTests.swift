@@ -23,6 +23,8 @@ struct ShippedScenarioTests {
   @Test(arguments: ["behavior", "encryption", "files", "logs-and-exec", "workstation"])
   func holdsForContainers(_ name: String) throws { try holdsForEtcd("Containers/\(name).yaml") }
 
+  @Test func anIngressRewritesPaths() throws { try holdsForEtcd("Network/rewrite.yaml") }
+
   @Test func aLostCloudCallTimesOut() throws { try holdsForEtcd("cloud-call-times-out.yaml") }
 
   @Test(arguments: ["etcd-disaster.yaml", "etcd-restore.yaml", "replace-a-member.yaml"])

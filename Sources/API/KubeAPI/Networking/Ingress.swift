@@ -27,7 +27,8 @@ package struct Ingress: ObjectView {
         routes.append(
           IngressRoute(
             ingress: key, host: rule.string("host"), path: entry.string("path"),
-            pathType: entry.string("pathType"), backend: entry["backend"] ?? .null))
+            pathType: entry.string("pathType"), backend: entry["backend"] ?? .null,
+            rewriteTarget: rewriteTarget))
       }
     }
     guard let backend: JSONValue = spec["defaultBackend"] else { return routes }
@@ -45,6 +46,8 @@ package struct IngressRoute: Sendable {
   /// Nil for a default backend.
   package let pathType: String?
   package let backend: JSONValue
+  /// Empty if the backend gets the path as it was requested.
+  var rewriteTarget: String = ""
 
   /// Nil if the backend is another kind of resource.
   package var service: ObjectKey? {
@@ -73,9 +76,10 @@ package struct IngressRoute: Sendable {
     service.map { "\($0.name):\(port.text)" } ?? backend.field("resource", "name")
   }
 
-  fileprivate func matches(host name: String, path requested: Substring) -> Bool {
+  fileprivate func matches(host name: String, path requested: Substring, asRegex: Bool) -> Bool {
     let wildcard: String = "*" + name.drop { $0 != "." }
     guard host.isEmpty || host == name || host == wildcard else { return false }
+    if asRegex { return pattern?.occurs(in: String(requested)) == true }
     switch pathType {
     case "Exact": return requested == path
     case "Prefix": return requested.split(separator: "/").starts(with: path.split(separator: "/"))
@@ -125,7 +129,10 @@ extension [Ingress] {
     let rest: Substring = url.dropFirst(scheme.count).prefix { $0 != "?" }
     let host: String = rest.prefix { $0 != "/" && $0 != ":" }.lowercased()
     let path: Substring = rest.drop { $0 != "/" }
-    return flatMap(\.routes).filter { $0.matches(host: host, path: path.isEmpty ? "/" : path) }
-      .max { $0.precedence < $1.precedence }
+    let regexHosts = flatMap(\.regexHosts)
+    let matching = flatMap(\.routes).filter {
+      $0.matches(host: host, path: path.isEmpty ? "/" : path, asRegex: regexHosts.contains($0.host))
+    }
+    return matching.max { $0.precedence < $1.precedence }
   }
 }

@@ -26,10 +26,27 @@ extension APIServer {
     {
       return ["the provisioner \(name) is not simulated in this cluster; create volumes by hand"]
     }
+    if let ingress = object.view(as: Ingress.self) {
+      let known = old?.view(as: Ingress.self)?.nginxGaps ?? []
+      return ingress.nginxGaps.filter { !known.contains($0) }
+    }
     guard case .builtIn = object.kind.definition.schema else {
       return gaps(inCustom: object, isNew: old == nil)
     }
     return []
+  }
+
+  func imageGaps(in object: APIObject, old: APIObject?) -> [String] {
+    guard !object.key.isSystemComponent else { return [] }
+    var seen = Set(old.map(Self.images) ?? [])
+    return Self.images(of: object)
+      .filter { seen.insert($0).inserted && configuration.isImageAssumed($0) }
+      .map { "the image \($0) is not simulated; it is assumed to work" }
+  }
+
+  private static func images(of object: APIObject) -> [String] {
+    guard let spec = object.pod?.spec ?? object.workload?.template.spec else { return [] }
+    return (spec.initContainers + spec.containers).map(\.image)
   }
 
   private static func gaps(inAddonSettings map: ConfigMap, old: ConfigMap) -> [String] {

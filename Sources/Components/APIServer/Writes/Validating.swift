@@ -33,6 +33,7 @@ extension APIServer {
     // Only users name a field manager. The simulated components do not.
     if !call.request.options.fieldManager.isEmpty {
       warnings += object.unsimulatedFieldWarnings(old: old) + gaps(in: object, old: old, call)
+      warnings += imageGaps(in: object, old: old)
     }
     // A patch has already reset the warnings for this attempt. Other verbs must drop the old ones.
     let isPatch = call.request.verb == .patch

@@ -66,6 +66,7 @@ extension ClusterSession {
     }
     if setup?.stage == .settling, setupAppliedAt == nil { setupAppliedAt = timeline.now }
     setupCommand = setup?.command?.recorded ?? setupCommand
+    if !isBooting, let warning = setup?.warning.take() { say(warning, .warn) }
     guard let done = setup, done.stage == .done else { return }
     setup = nil
     openedAt = timeline.now

@@ -19,6 +19,8 @@ package struct Setup: Sendable {
   private(set) var command: CommandRun?
   private var nextLook = Tick.zero
   package private(set) var problem: String?
+  /// What the API server warned of, until the user has been told.
+  var warning: String?
 
   /// The setup ends at this time even if the cluster has not converged.
   private static let deadline = Tick.zero + .minutes(10)
@@ -72,6 +74,7 @@ package struct Setup: Sendable {
         problem = run.errorOutput.split(separator: "\n").first { !$0.hasPrefix("Warning:") }.map(
           String.init)
       }
+      warning = Self.summary(ofWarnings: run.errorOutput)
       command = nil
       stage = .settling
     case .settling:
@@ -84,6 +87,12 @@ package struct Setup: Sendable {
       }
     case .done: break
     }
+  }
+
+  private static func summary(ofWarnings output: String) -> String? {
+    let warnings = output.split(separator: "\n").filter { $0.hasPrefix("Warning:") }
+    guard warnings.count > 1 else { return warnings.first.map(String.init) }
+    return "\(warnings[0]) (`orrery run` prints all \(warnings.count) warnings)"
   }
 
   /// A short progress message.

@@ -57,9 +57,11 @@ extension World {
     let isIngress =
       ip == Ingress.proxyAddress && request.path != nil
       && isAllowed(from: source, to: Backend(ip: ip, port: port), "TCP", by: networkPolicies)
+    let path = request.path ?? ""
+    let url = (request.headers["host"] ?? ip) + path
     let route =
       isIngress
-      ? requestThroughIngress((request.headers["host"] ?? ip) + (request.path ?? ""))
+      ? requestThroughIngress(url)
       : connect(
         from: source, to: Frontend(ip: ip, port: port, protocolName: transport),
         attempt: request.attempt)
@@ -76,7 +78,10 @@ extension World {
     case .failure(let failure): response.outcome = failure.isSilent ? .timedOut : .refused
     case .success(let backend):
       var passed = request
-      if isIngress { passed.isSecure = false }
+      if isIngress {
+        passed.isSecure = false
+        passed.path = ingresses.route(for: url)?.forwardedPath(for: path)
+      }
       response.outcome = .connected(page(for: passed, at: backend, from: client, cause: cause))
     }
     return response

@@ -58,6 +58,7 @@ extension World {
     var configuration = APIServer.Configuration(name: hosts[host].name, address: hosts[host].ip)
     configuration.serviceAccountKey = spec.seed
     configuration.hasProvisioner = spec.hasCloud
+    configuration.isImageAssumed = { [imageProfiles] in imageProfiles.leavesAssumed($0) }
     configuration.encryption = process(.apiServer, on: host).flatMap {
       nodes[host]?.launches[$0.id]?.encryption
     }
