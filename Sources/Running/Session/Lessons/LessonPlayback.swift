@@ -24,8 +24,8 @@ struct LessonPlayback: Sendable {
   var suspended: Suspended?
   var attempt: SavedScene.Attempt?
   @Shared var pacing: ScenePacing = ScenePacing()
-  /// The commands and the lines of shell output so far, when a command was last followed up.
-  var followedUp: [Int] = []
+  /// How many of the timeline's inputs have been followed up; nil until a scene's first frame.
+  var followedUp: Int?
 }
 
 extension ClusterSession {
@@ -45,7 +45,8 @@ extension ClusterSession {
   mutating func judgeTask(_ hasTime: () -> Bool) {
     guard let before = lesson?.solved.count, lesson?.isSolving == true, !isSearching else { return }
     let isSteady = !isRunning && command?.isAwaited != true && !isShellWaiting
-    if isSteady { finishSolution() }
+    if lessonPlayback?.followedUp == nil || isRunning { lessonPlayback?.followedUp = timeline.seen }
+    if isSteady { letClusterReact(hasTime) }
     lessonPlayback?.player.judge(timeline, isSteady: isSteady, hasTime: hasTime)
     guard let lesson, lesson.solved.count != before else { return }
     lessonProgress.note(lesson)
@@ -54,13 +55,17 @@ extension ClusterSession {
 
   /// A command returns before the cluster has acted on it. If it solves the task, the paused clock
   /// goes on to that moment, so that the screen does not show a failure.
-  private mutating func finishSolution() {
-    let done = [commandCount, podShell?.scrollback.lineCount ?? 0]
-    guard done != lessonPlayback?.followedUp else { return }
-    lessonPlayback?.followedUp = done
-    guard done != [0, 0], let time = lesson?.imminentSuccess(on: timeline) else { return }
-    timeline.advance(to: time)
-    pump()
+  private mutating func letClusterReact(_ hasTime: () -> Bool) {
+    let newInputs = timeline.inputs[..<timeline.seen].dropFirst(lessonPlayback?.followedUp ?? 0)
+    lessonPlayback?.followedUp = timeline.seen
+    if !timeline.isInPast, newInputs.contains(where: \.input.completesChange) {
+      lessonPlayback?.player.followUpChange(on: timeline)
+    }
+    guard lesson?.isReacting(on: timeline) == true else { return }
+    repeat {
+      timeline.advance(to: timeline.now + .milliseconds(500))
+      pump()
+    } while lesson?.isReacting(on: timeline) == true && hasTime()
     emit(.worldChanged)
   }
 
@@ -191,10 +196,23 @@ extension ClusterSession {
     fresh.timeline = replacement
     fresh.isLessonCluster = true
     fresh.lessonPlayback = lessonPlayback
+    fresh.lessonPlayback?.followedUp = nil
     fresh.origins[0] = lesson.map { .scene(lesson: $0.lesson.nameInClass, index: $0.index) }
     become(fresh)
     noteSecond()
     emit(.timelineReplaced)
     moveHome(to: given ?? lesson?.start.world ?? replacement.world)
+  }
+}
+
+extension Input {
+  /// A key in a terminal changes nothing until its line is entered.
+  fileprivate var completesChange: Bool {
+    switch self {
+    case .terminal(_, .bytes(let bytes)): bytes.contains { "\r\n".utf8.contains($0) }
+    case .terminal: false
+    case .ssh(let login): isChange && !login.command.isEmpty
+    default: isChange
+    }
   }
 }

@@ -33,9 +33,13 @@ public struct LessonPlayer: Sendable {
   @Shared private var judge: TaskJudge = TaskJudge()
   /// The timeline's position when the checkpoints were last looked at.
   private var lastLook: Mark?
+  /// How far the paused clock may go on, so that the cluster reacts to the learner's last change.
+  private var reactionEnd: Tick?
 
   /// How long a cluster may take to act on a change that is handed in.
   private static let settlingLimit: Span = .seconds(30)
+  /// How long the cluster reacts to a change that does not solve the task.
+  private static let briefReaction: Span = .seconds(2)
 
   private struct Mark: Equatable {
     let now: Tick
@@ -117,7 +121,7 @@ public struct LessonPlayer: Sendable {
   // MARK: Judging a task
 
   /// A copy of the learner's work is being checked, which needs real time.
-  public var isJudging: Bool { judge.trial != nil }
+  public var isJudging: Bool { isSolving && (judge.trial != nil || reactionEnd != nil) }
 
   private func isOpen(on timeline: Timeline) -> Bool {
     isSolving && !solved.contains(index) && hasActed(on: timeline)
@@ -141,29 +145,37 @@ public struct LessonPlayer: Sendable {
       lastLook = Mark(timeline)
       if maySucceed(in: timeline.world) { judge.begin(script(on: timeline), on: timeline) }
     }
-    if let trial = judge.proceed(while: hasTime), trial.run.passed { record(trial) }
+    if !isSteady || !isReacting(on: timeline) { reactionEnd = nil }
+    guard let trial = judge.proceed(while: hasTime) else { return }
+    if trial.run.passed { record(trial) }
+    guard trial.isEarly else { return }
+    reactionEnd = trial.run.passed ? trial.world.now : trial.work.now + Self.briefReaction
+  }
+
+  /// Starts to find out where the learner's change leads, since the paused cluster does not show it.
+  @_optimize(none)  // See `checkpoints`.
+  public mutating func followUpChange(on timeline: Timeline) {
+    guard isSolving, !maySucceed(in: timeline.world) else { return }
+    reactionEnd = settlingTime(on: timeline)
+    if reactionEnd == nil { judge.begin(script(on: timeline), on: timeline, isEarly: true) }
+  }
+
+  /// Whether the paused clock should go on. It stops as soon as the checks hold.
+  public func isReacting(on timeline: Timeline) -> Bool {
+    guard let reactionEnd, timeline.now < reactionEnd, !timeline.isInPast else { return false }
+    return !maySucceed(in: timeline.world)
   }
 
   /// When the checks will hold without a further change; nil if they hold now, or not soon. A scene
   /// that waits or watches by itself needs no such time.
   public func settlingTime(on timeline: Timeline) -> Tick? {
     guard scene.steps.allSatisfy({ $0.isInstantCheck || $0.verb == "measure" }) else { return nil }
-    return timeOfSuccess(on: timeline, within: Self.settlingLimit, stride: .seconds(1))
-  }
-
-  /// When the checks will hold, if the cluster only needs a moment to act on the last command.
-  public func imminentSuccess(on timeline: Timeline) -> Tick? {
-    guard !scene.isBlind else { return nil }
-    return timeOfSuccess(on: timeline, within: .seconds(2), stride: .milliseconds(500))
-  }
-
-  private func timeOfSuccess(on timeline: Timeline, within limit: Span, stride: Span) -> Tick? {
     guard isOpen(on: timeline), !timeline.isInPast, !maySucceed(in: timeline.world) else {
       return nil
     }
     var world = timeline.world
-    while world.now < timeline.now + limit {
-      world.advance(to: world.now + stride)
+    while world.now < timeline.now + Self.settlingLimit {
+      world.advance(to: world.now + .seconds(1))
       if maySucceed(in: world) { return world.now }
     }
     return nil
@@ -189,6 +201,7 @@ public struct LessonPlayer: Sendable {
   }
 
   private mutating func record(_ trial: TaskJudge.Trial) {
+    guard !solved.contains(index) else { return }
     answers.record(trial.work, on: scene, at: index, from: start.world)
     if trial.run.passed { solved.insert(index) }
   }
@@ -224,6 +237,7 @@ public struct LessonPlayer: Sendable {
     (index, phase, choice, run, submitted) = (scene, .intro, nil, nil, nil)
     (hintsShown, failedRun, showsSolution) = (0, nil, false)
     judge = TaskJudge()
+    reactionEnd = nil
     lastLook = nil
     let timeline: Timeline = Timeline(start.world)
     undisturbed = Mark(timeline)
@@ -291,6 +305,7 @@ public struct LessonPlayer: Sendable {
     showsSolution = withSolution
     submitted = scene.task != nil && !withSolution ? timeline : nil
     judge = TaskJudge()
+    reactionEnd = nil
     if !solved.contains(index) || answers.scenes[index] != nil {
       answers.record(prediction: choice, on: scene, at: index)
     }

@@ -2,14 +2,16 @@ import Basics
 import Branching
 import Engine
 
-/// Finds out whether a task is solved while the learner works on it. As soon as no checkpoint is known
-/// to fail, it runs the scene on a copy, as grading will.
+/// Finds out whether a task is solved while the learner works on it. It runs the scene on a copy, as
+/// grading will: as soon as no checkpoint is known to fail, and after a change to a paused cluster.
 struct TaskJudge: Sendable {
   struct Trial: Sendable {
     /// The learner's work when the trial began.
     let work: Timeline
     var world: World
     var run: ScriptRun
+    /// It began before the cluster had reacted, so a failure is no verdict on the work.
+    var isEarly: Bool = false
 
     init(_ work: Timeline, _ script: ScriptRun) {
       self.work = work
@@ -29,8 +31,9 @@ struct TaskJudge: Sendable {
       && failure.map { $0.inputs != timeline.seen || timeline.now >= $0.retryAt } ?? true
   }
 
-  mutating func begin(_ script: ScriptRun, on timeline: Timeline) {
+  mutating func begin(_ script: ScriptRun, on timeline: Timeline, isEarly: Bool = false) {
     trial = Trial(timeline, script)
+    trial?.isEarly = isEarly
   }
 
   /// Goes on with the trial, and returns it if it has ended.
@@ -43,7 +46,8 @@ struct TaskJudge: Sendable {
     }
     // The trials never simulate more time than the cluster itself does.
     let retryAt = max(running.work.now + Self.retryInterval, running.world.now)
-    failure = running.run.passed ? nil : (running.run, running.work.seen, retryAt)
+    failure =
+      running.run.passed || running.isEarly ? nil : (running.run, running.work.seen, retryAt)
     return running
   }
 }

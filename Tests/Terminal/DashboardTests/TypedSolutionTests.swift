@@ -1,0 +1,31 @@
+import TestSupport
+import Testing
+
+@testable import Dashboard
+@testable import Lessons
+
+/// Each built-in task's solution, typed as a learner would, is ticked with no further key.
+struct TypedSolutionTests {
+  private static let lessons = ["tour"] + (1...24).map { ($0 < 10 ? "L0" : "L") + String($0) }
+
+  @Test(arguments: Repository.sweep(lessons, takingEvery: 4))
+  func aTaskIsTicked(id: String) throws {
+    let lesson = try LessonLibrary.load(id)
+    for (index, scene) in lesson.scenes.enumerated() where scene.task != nil {
+      let player = try LessonPlayer(lesson, scene: index)
+      var desk = Desk(cold: Desk.options)
+      desk.loop.edit { $0.play(player) }
+      desk.frame()
+      for step in scene.solution where step.verb != "expect" {
+        let json = step.tree.json
+        let line =
+          step.verb == "ssh" ? json.string("run") : "\(step.verb) \(json.string(step.verb))"
+        desk.command(player.figures.fill(line))
+      }
+      let after = try #require(desk.state.session.lesson)
+      #expect(after.solved.contains(index), "\(desk.text)")
+      let checks = after.checkpoints(on: desk.state.timeline)
+      #expect(!checks.contains { $0?.holds == false }, "\(desk.text)")
+    }
+  }
+}
