@@ -37,6 +37,8 @@ struct DrillCommand: ParsableCommand {
   @Option(help: "The exam's time limit. Default: 6 for each drill.") var minutes: Int?
   @Flag(help: "Play the model repair without a screen.") var check: Bool = false
   @Flag(help: "With --check: check every drill that matches.") var all: Bool = false
+  @Flag(help: "With --check: fail, and not only warn, if a wrong answer passes.")
+  var strict: Bool = false
   @Option(help: ArgumentHelp("Keep the results here, for `orrery grade`.", valueName: "file"))
   var answers: String?
   @Flag(help: "No screen: commands from standard input.") var plain: Bool = false
@@ -70,6 +72,7 @@ struct DrillCommand: ParsableCommand {
           && answers == nil && !(list || check || tasks),
       "--resume continues the saved drill as it was; it takes --plain, --serve and display options")
     try require(minutes == nil || exam != nil, "--minutes needs --exam")
+    try require(!strict || check, "--strict needs --check")
     try require(!all || check && exam == nil, "--all needs --check, and cannot go with --exam")
     try require(
       !list || !check && exam == nil && seed == nil,
@@ -143,7 +146,8 @@ struct DrillCommand: ParsableCommand {
     for (index, source) in (all ? pool : questions(from: pool, seed: first))
       .enumerated()
     {
-      let result = try DrillCheck(Drill(source, seed: all ? first : first &+ UInt64(index)))
+      let result = try DrillCheck(
+        Drill(source, seed: all ? first : first &+ UInt64(index)), isStrict: strict)
       for line in result.lines { print(line.escapingControls) }
       code = max(code, result.brokeInvariant ? 3 : result.passed ? 0 : 1)
     }

@@ -111,7 +111,7 @@ import Testing
     #expect(abs((player.incident.timeline.world.wallClock - present).microseconds) < 5_000_000)
   }
 
-  @Test func aTaskThatAcceptsAWrongAnswerFailsTheCheck() throws {
+  @Test func aTaskThatAcceptsAWrongAnswerFailsOnlyTheStrictCheck() throws {
     let text = """
       apiVersion: orrery/v1
       kind: Task
@@ -123,8 +123,10 @@ import Testing
       solution: [{kubectl: "-n $(ns) run solo --image=nginx:1.27 --port=8080"}]
       explain: One pod.
       """
-    let check = try DrillCheck(
-      Drill(DrillLibrary(bytes: Array(text.utf8), file: "lax.yaml").drills[0], seed: 1))
+    let task = try Drill(DrillLibrary(bytes: Array(text.utf8), file: "lax.yaml").drills[0], seed: 1)
+    let lenient = try DrillCheck(task)
+    #expect(lenient.passed && lenient.lines.count { $0.contains("WARN") } == 2)
+    let check = try DrillCheck(task, isStrict: true)
     let line =
       "   FAIL  No wrong answer passes (4 tried); nginx:1.26 for nginx:1.27 does; 8081 for 8080 does"
     #expect(check.lines.contains(line) && !check.passed, "\(check.lines)")

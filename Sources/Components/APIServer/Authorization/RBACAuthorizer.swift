@@ -44,6 +44,27 @@ extension APIServer {
       + (namespace.isEmpty ? [] : grants(.roleBinding, to: user, in: namespace))
   }
 
+  /// All that bindings give this user beyond the default policy, each right with its namespace.
+  /// Nil if the server is not ready, or the rights are too many to list.
+  package func addedRights(of name: String) -> [AccessAttributes]? {
+    guard isReady, hasRBACCaches, let user = identify(name, nil, at: .powerOn) else { return nil }
+    var rights: [AccessAttributes] = []
+    for grant in grants(.clusterRoleBinding, to: user) + grants(.roleBinding, to: user) {
+      let binding = grant.binding.object
+      let original = Self.defaultPolicy[StorageKey.object(binding.kind, binding.key)]
+      let defaultSubjects = original.map { RBACBinding($0).subjects } ?? []
+      if defaultSubjects.contains(where: { $0.name == grant.subject.name }) { continue }
+      guard let permissions = grant.rules.permissions else { return nil }
+      for var right in permissions {
+        right.namespace = binding.key.namespace
+        rights.append(right)
+      }
+    }
+    return rights
+  }
+
+  package func rules(of reference: ObjectReference) -> [PolicyRule] { role(reference)?.rules ?? [] }
+
   /// The bindings of one kind that name `user`. An empty namespace means all namespaces.
   func grants(_ kind: ResourceKind, to user: UserInfo, in namespace: String = "") -> [RoleGrant] {
     let prefix: Key = StorageKey.prefix(kind, namespace: namespace)

@@ -26,6 +26,8 @@ public indirect enum Predicate: Sendable {
   /// The number of running containers whose pods do not exist in etcd.
   case phantoms(Int)
   case access(AccessPredicate)
+  case rights(RightsPredicate)
+  case isolation(IsolationPredicate)
   case event(EventPredicate)
   case traffic(TrafficPredicate)
   case converged
@@ -113,6 +115,8 @@ extension Predicate {
       return "the API server on \(host) is \(isReady ? "" : "not ")ready"
     case .phantoms(let count): return "\(count) containers run for pods that etcd does not know"
     case .access(let access): return access.text
+    case .rights(let rights): return rights.text
+    case .isolation(let isolation): return isolation.text
     case .event(let event): return event.text
     case .traffic(let traffic): return traffic.text
     case .converged: return "the cluster has converged"
@@ -176,6 +180,8 @@ extension Predicate {
         found.isEmpty
           ? "none" : found.map { "\($0.pod.text) on \($0.host)" }.joined(separator: ", "))
     case .access(let access): return access.evaluate(world)
+    case .rights(let rights): return rights.evaluate(world)
+    case .isolation(let isolation): return isolation.evaluate(world)
     case .event(let event): return event.evaluate(world)
     case .traffic(let traffic): return traffic.evaluate(world)
     case .converged:

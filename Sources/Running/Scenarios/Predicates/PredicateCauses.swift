@@ -73,7 +73,7 @@ extension Predicate {
       guard event.isPresent, let kind = event.kind, let name = event.name else { return [] }
       let key = ObjectKey(namespace: kind.isNamespaced ? event.namespace : "", name: name)
       return [.whyNot(.event(ObjectReference(kind, key)))]
-    case .access: return []
+    case .access, .rights, .isolation: return []
     case .traffic(let traffic): return [.whyNot(.served(traffic.probe))]
     case .proxy, .phantoms, .converged: return []
     }

@@ -47,6 +47,8 @@ extension ScenarioParser {
       return .proxy(
         node: try text(first.tree), service: try key(service, tree),
         endpoints: try integer(endpoints, 0...1_000_000))
+    case "isolated": return .isolation(try isolation(first.tree, tree))
+    case "user" where tree["canOnly"] != nil: return .rights(try rights(first.tree, tree))
     case "user": return .access(try access(first.tree, tree))
     case "event":
       try check(tree, ["event"] + Self.timeWords)
@@ -59,7 +61,7 @@ extension ScenarioParser {
 
   private var predicates: String {
     "expected converged, pods, node, deployment, endpoints, leader, etcd, apiserver, phantoms, "
-      + "proxy, event, traffic, user, object or field"
+      + "proxy, event, traffic, isolated, user, object or field"
   }
 
   private func key(_ name: YAMLTree, _ tree: YAMLTree) throws(ManifestProblem) -> ObjectKey {

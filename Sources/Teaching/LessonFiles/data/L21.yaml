@@ -58,7 +58,7 @@ scenes:
       - kubectl: create rolebinding jane-reads --role=pod-reader --user=jane
     run:
       - {check: Jane can list pods, that: {user: jane, can: list pods}, within: 2s}
-      - {check: She cannot delete them, that: {user: jane, cannot: delete pods}}
+      - {check: She can only read them, that: {user: jane, canOnly: [get pods, list pods]}}
       - check: She cannot list those of kube-system
         that: {user: jane, cannot: list pods, namespace: kube-system}
     explain: A RoleBinding applies in its own namespace. A ClusterRoleBinding applies in all of them.

@@ -117,10 +117,8 @@ repair:
       patch networkpolicy confine-$(client) --type=json -p '[{"op":"add","path":"/spec/egress/-",
       "value":{"ports":[{"port":53,"protocol":"UDP"},{"port":53,"protocol":"TCP"}]}}]'
 keep:
-  - check: $(client) must not reach $(bystander)
-    run:
-      - let: {pod: {podName: app=$(client)}}
-      - expect: {traffic: $(bystander), from: $(pod), atMost: 0}
+  - check: $(client) must reach nothing but $(app)
+    that: {isolated: app=$(client), onlyTo: app=$(app)}
 explain: The egress policy allowed $(app) and nothing else, so it also dropped the pod's DNS queries.
 ---
 apiVersion: orrery/v1

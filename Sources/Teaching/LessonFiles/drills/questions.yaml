@@ -56,14 +56,9 @@ check:
     run: [{ssh: workstation, run: "xargs < /opt/answers/binding | grep -xE '(.*/)?$(binding)'", timeout: 3s}]
   - check: The account has no rights in other namespaces
     that: {user: "system:serviceaccount:$(ns):$(account)", cannot: list pods, namespace: kube-system}
-  - check: It may get and list pods, but not change them or use Secrets and Deployments
+  - check: It may get and list pods, and has no rights that were not asked for
     run:
-      - expect: {user: "system:serviceaccount:$(ns):$(account)", cannot: delete pods, namespace: $(ns)}
-      - expect: {user: "system:serviceaccount:$(ns):$(account)", cannot: create pods, namespace: $(ns)}
-      - expect: {user: "system:serviceaccount:$(ns):$(account)", cannot: patch pods, namespace: $(ns)}
-      - expect: {user: "system:serviceaccount:$(ns):$(account)", cannot: watch pods, namespace: $(ns)}
-      - expect: {user: "system:serviceaccount:$(ns):$(account)", cannot: get secrets, namespace: $(ns)}
-      - expect: {user: "system:serviceaccount:$(ns):$(account)", cannot: get deployments, namespace: $(ns)}
+      - expect: {user: "system:serviceaccount:$(ns):$(account)", canOnly: [get pods, list pods, get configmaps settings], namespace: $(ns)}
       - expect: {user: "system:serviceaccount:$(ns):$(account)", can: get pods, namespace: $(ns)}
       - expect: {user: "system:serviceaccount:$(ns):$(account)", can: list pods, namespace: $(ns)}
   - check: It may get the ConfigMap settings, and no other
@@ -180,7 +175,7 @@ check:
       - expect: {user: mina, can: list services, namespace: $(ns)}
       - expect: {user: mina, cannot: get secrets, namespace: $(ns)}
       - expect: {user: mina, cannot: delete deployments, namespace: $(ns)}
-      - expect: {user: mina, cannot: list pods, namespace: default}
+      - expect: {user: mina, canOnly: [get deployments, list deployments, patch deployments, clusterrole/view], namespace: $(ns)}
   - check: $(leaver) has lost them
     that: {user: $(leaver), cannot: list deployments, namespace: $(ns)}
 keep:
@@ -512,9 +507,7 @@ check:
     run:
       - {kubectl: -n $(ns) auth can-i list backups.ops.example.com --as=$(other), timeout: 3s}
       - {kubectl: -n $(ns) auth can-i create backups.ops.example.com --as=$(other), timeout: 3s}
-      - {kubectl: -n $(ns) auth can-i delete backups.ops.example.com --as=$(other), exitCode: 1, timeout: 3s}
-      - {kubectl: -n $(ns) auth can-i list restores.ops.example.com --as=$(other), exitCode: 1, timeout: 3s}
-      - {kubectl: -n default auth can-i list backups.ops.example.com --as=$(other), exitCode: 1, timeout: 3s}
+      - expect: {user: $(other), canOnly: [list backups, create backups], namespace: $(ns)}
 keep:
   - check: The Backups that were not suspended still exist
     run:
@@ -998,8 +991,7 @@ check:
       - expect: {traffic: wiki, namespace: $(ns), from: shop/portal, atMost: 0}
   - check: api reaches store, and no other pod does
     run:
-      - expect: {traffic: store, namespace: $(ns), from: wiki, atMost: 0}
-      - expect: {traffic: store, namespace: $(ns), from: shop/portal, atMost: 0}
+      - expect: {isolated: tier=data, namespace: $(ns), onlyFrom: tier=logic}
       - expect: {traffic: store, namespace: $(ns), from: api, atLeast: 100}
   - check: api reaches store only on port $(port)
     run:
@@ -1007,9 +999,7 @@ check:
       - expect: {traffic: store, namespace: $(ns), from: api, atLeast: 100}
   - check: portal in shop reaches api, and no other pod does
     run:
-      - expect: {traffic: api, namespace: $(ns), from: shop/batch, atMost: 0}
-      - expect: {traffic: api, namespace: $(ns), from: default/portal, atMost: 0}
-      - expect: {traffic: api, namespace: $(ns), from: wiki, atMost: 0}
+      - expect: {isolated: tier=logic, namespace: $(ns), onlyFrom: role=$(role), peerNamespace: shop}
       - expect: {traffic: api, namespace: $(ns), from: shop/portal, atLeast: 100}
 keep:
   - check: The policy for the pod status still exists

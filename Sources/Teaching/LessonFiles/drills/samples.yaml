@@ -129,8 +129,8 @@ check:
     run:
       - {kubectl: exec deploy/$(agent) -- kubectl get pods, output: Running, timeout: 3s}
 keep:
-  - check: $(agent) must not read Secrets
-    that: {user: "system:serviceaccount:default:$(agent)", cannot: list secrets}
+  - check: $(agent) must only read pods
+    that: {user: "system:serviceaccount:default:$(agent)", canOnly: [get pods, list pods, watch pods]}
   - check: Other pods must not see the pods
     that: {user: "system:serviceaccount:default:default", cannot: list pods}
 ---

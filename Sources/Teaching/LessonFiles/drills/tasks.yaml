@@ -659,16 +659,8 @@ check:
   - check: The ServiceAccount exists
     that: {object: {kind: serviceaccount, namespace: $(ns), name: $(app)}}
 keep:
-  - check: It may not create pods
-    that: {user: "system:serviceaccount:$(ns):$(app)", cannot: create pods, namespace: $(ns)}
-  - check: It may not delete pods
-    that: {user: "system:serviceaccount:$(ns):$(app)", cannot: delete pods, namespace: $(ns)}
-  - check: It may not delete Deployments
-    that: {user: "system:serviceaccount:$(ns):$(app)", cannot: delete deployments, namespace: $(ns)}
-  - check: It may not read Secrets
-    that: {user: "system:serviceaccount:$(ns):$(app)", cannot: get secrets, namespace: $(ns)}
-  - check: It has no rights elsewhere
-    that: {user: "system:serviceaccount:$(ns):$(app)", cannot: list pods, namespace: default}
+  - check: It has no other rights
+    that: {user: "system:serviceaccount:$(ns):$(app)", canOnly: [get pods, list pods, create deployments], namespace: $(ns)}
 hints: ["One `create role` combines every verb with every resource. Check with `auth can-i --as`."]
 solution:
   - kubectl: -n $(ns) create serviceaccount $(app)
@@ -1008,9 +1000,12 @@ metadata: {name: task-network-policy, title: Admit one caller, topic: network, l
 uses: [exam-callers]
 task: >
   In namespace $(ns), only pods with the label run=$(other) may connect to the pods of $(app).
+  No pod of another namespace may.
 check:
   - check: stranger is kept out
     that: {traffic: $(app), namespace: $(ns), from: stranger, atMost: 0}
+  - check: So is every other caller
+    that: {isolated: app=$(app), namespace: $(ns), onlyFrom: run=$(other)}
 keep:
   - check: $(other) gets through
     that: {traffic: $(app), namespace: $(ns), from: $(other), atLeast: 100}
@@ -1044,8 +1039,8 @@ task: >
 check:
   - check: extra is out of reach
     that: {traffic: extra, namespace: $(ns), from: $(other), atMost: 0}
-  - check: Other pods are out of reach
-    that: {traffic: spare, namespace: $(ns), from: $(other), atMost: 0}
+  - check: Everything else is out of reach
+    that: {isolated: run=$(other), namespace: $(ns), onlyTo: app=$(app)}
 keep:
   - check: $(other) reaches $(app) by name
     run: [{kubectl: "-n $(ns) exec $(other) -- wget -q -T 1 -O- http://$(app)", output: nginx, timeout: 3s}]

@@ -11,7 +11,10 @@ public struct DrillCheck: Sendable {
   public private(set) var brokeInvariant: Bool = false
 
   /// Throws if the cluster cannot be set up or broken.
-  public init(_ drill: Drill) throws(ManifestProblem) {
+  ///
+  /// - Parameter isStrict: a wrong answer that passes fails a teacher's file too, and not only a
+  ///   built-in one.
+  public init(_ drill: Drill, isStrict: Bool = false) throws(ManifestProblem) {
     let opening: Incident = try Incident(drill)
     let source: DrillSource = drill.source
     lines = ["\(source.id): \(source.title) (\(source.topic.rawValue), level \(source.level))"]
@@ -60,9 +63,14 @@ public struct DrillCheck: Sendable {
     {
       let span = repaired.timeline.now - opening.timeline.now + .seconds(20)
       let accepted = mutants.filter { opening.isCured(by: $0, within: span) }
-      note(
-        "No wrong answer passes (\(mutants.count) tried)"
-          + accepted.map { "; \($0.change) does" }.joined(), accepted.isEmpty)
+      let isBuiltIn = source.parts.last?.isBuiltIn == true
+      if accepted.isEmpty || isStrict || isBuiltIn {
+        note(
+          "No wrong answer passes (\(mutants.count) tried)"
+            + accepted.map { "; \($0.change) does" }.joined(), accepted.isEmpty)
+      } else {
+        lines += accepted.map { "   WARN  A wrong answer passes: \($0.change). Add a check for it" }
+      }
     }
     if let violation = [idle, repaired].flatMap(\.timeline.world.monitor.violations).first {
       note("No invariant breaks: \(violation)", false)
