@@ -7,18 +7,17 @@ public enum Kustomization {
 
   /// One line that says how to load the kustomization in `folder`.
   public static func advice(folder: String = "DIR") -> String {
-    let isPlain: Bool = folder.allSatisfy { $0.isLetter || $0.isNumber || "/._-".contains($0) }
-    let word: String = isPlain ? folder : "'" + folder.replacing("'", with: "'\\''") + "'"
-    return "a kustomization must be rendered first; in your shell, run: "
-      + "kubectl kustomize \(word) | orrery -"
+    Rendering(.kustomization, folder: folder).advice()
   }
+
+  static func isNamed(_ path: String) -> Bool { names.contains(Paths.name(of: path)) }
 
   /// Refuses a kustomization file, or a folder that has one.
   public static func check(path: String) throws(ManifestProblem) {
     if names.contains(where: { FileStatus(Paths.join(path, $0)) != nil }) {
-      throw ManifestProblem(SourceLocation(file: path), advice(folder: path))
+      throw Rendering(.kustomization, folder: path).problem(at: SourceLocation(file: path))
     }
-    if names.contains(Paths.name(of: path)), FileStatus(path) != nil { throw problem(path) }
+    if isNamed(path), FileStatus(path) != nil { throw problem(path) }
   }
 
   /// Refuses a kustomization under any file name.
@@ -28,8 +27,8 @@ public enum Kustomization {
     }
   }
 
-  private static func problem(_ file: String) -> ManifestProblem {
-    ManifestProblem(
-      SourceLocation(file: file), file == "-" ? advice() : advice(folder: Paths.folder(of: file)))
+  static func problem(_ file: String) -> ManifestProblem {
+    let folder = file == "-" ? "DIR" : Paths.folder(of: file)
+    return Rendering(.kustomization, folder: folder).problem(at: SourceLocation(file: file))
   }
 }

@@ -3,9 +3,13 @@ import KubeAPI
 
 extension ManifestReader {
   /// The objects in a file, or in the manifests of a folder; `-` is standard input.
+  ///
+  /// - Parameter skip: takes each file of a folder that is not a manifest. Without it, such a file
+  ///   is an error.
   public static func read(
     path: String, isRecursive: Bool = false, registry: ResourceRegistry = ResourceRegistry(),
-    keepsUnknown: Bool = false, in scope: FileScope = FileScope()
+    keepsUnknown: Bool = false, in scope: FileScope = FileScope(),
+    skip: ((String) -> Void)? = nil
   ) throws(ManifestProblem) -> [ManifestDocument] {
     try Kustomization.check(path: path)
     guard isFolder(path) else {
@@ -15,9 +19,17 @@ extension ManifestReader {
     }
     let files: [String] = paths(path, isRecursive: isRecursive)
     for file in files { try Kustomization.check(path: file) }
+    for file in files { try refuseHelmTemplate(file, in: scope) }
     var found: [(tree: YAMLTree, file: String)] = []
     for file in files {
-      found += try trees(try bytes(path: file, in: scope), file: file).map { ($0, file) }
+      let contents = try bytes(path: file, in: scope)
+      if let documents = try trees(ifManifest: contents, file: file) {
+        found += documents.map { ($0, file) }
+      } else if let skip {
+        skip(file)
+      } else {
+        found += try trees(contents, file: file).map { ($0, file) }
+      }
     }
     var documents: [ManifestDocument] = []
     var registry: ResourceRegistry = registry
@@ -32,15 +44,25 @@ extension ManifestReader {
         documents += read
       }
     }
-    guard !documents.isEmpty else {
-      let isDeeper: Bool = paths(path, isRecursive: true).count > files.count
-      throw ManifestProblem(
-        SourceLocation(file: path),
-        "no objects found in the directory; expected .yaml, .yml or .json files"
-          + (isDeeper ? " (-R reads subdirectories)" : ""))
-    }
+    guard !documents.isEmpty else { throw problem(withoutObjects: path, files: files) }
     // File names give no useful order: deployment.yaml sorts before namespace.yaml.
     return documents.filter(\.isNamespace) + documents.filter { !$0.isNamespace }
+  }
+
+  /// Says what to open in place of a folder that has no objects of its own.
+  private static func problem(withoutObjects folder: String, files: [String]) -> ManifestProblem {
+    let deeper = paths(folder, isRecursive: true)
+    if let kustomization = deeper.first(where: Kustomization.isNamed) {
+      return Kustomization.problem(kustomization)
+    }
+    let location = SourceLocation(file: folder)
+    if files.contains(where: { Paths.name(of: $0) == "Chart.yaml" }) {
+      return Rendering(.helmChart, folder: folder).problem(at: location)
+    }
+    let expected = files.isEmpty ? ".yaml, .yml or .json files" : "files with apiVersion and kind"
+    let hint = deeper.count > files.count ? " (-R reads subdirectories)" : ""
+    return ManifestProblem(
+      location, "no objects found in the directory; expected \(expected)\(hint)")
   }
 
   /// The bytes of a file, up to the size limit.

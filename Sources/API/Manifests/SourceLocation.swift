@@ -30,6 +30,7 @@ public struct ManifestProblem: Error, Sendable, Equatable, CustomStringConvertib
     case missingFile
     /// An object names a kind that is not modelled.
     case unknownKind
+    case unrendered(Rendering)
     case other
   }
 

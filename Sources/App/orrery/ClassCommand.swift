@@ -60,6 +60,7 @@ struct ClassCommand: ParsableCommand {
       guard let cluster = try? ClusterOptions.parse([]) else { return (.init(), []) }
       let input = InputFiles(
         paths, cluster: cluster, fallback: DemoApplication.manifests, asksFirst: asksFirst)
+      for notice in input.notices { Failure.warn(notice) }
       guard !input.scenario.isRecording else {
         Failure.badInput(
           "\(paths[0]): a class starts from a lesson, manifests or a scenario, not a recording")
@@ -148,7 +149,7 @@ struct ClassCommand: ParsableCommand {
       if lesson == nil { _ = Self.start(from: files, asksFirst: !plain) }
       // A seat is given files, and has no folders to look in.
       let paths = (lesson == nil ? files : []).flatMap {
-        ManifestReader.paths($0, isRecursive: false)
+        ManifestReader.manifestPaths($0, isRecursive: false)
       }
       .map(Paths.canonical)
       guard given != nil || !resume else { throw ClassProblem("--resume: no class is saved") }

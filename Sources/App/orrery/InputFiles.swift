@@ -32,6 +32,19 @@ struct InputFiles {
   private(set) var manifestSteps: Int = 0
   /// Whether manifests follow a scenario.
   private(set) var isChange: Bool = false
+  /// The files of the given folders that are not manifests.
+  private var skipped: [String] = []
+
+  private static let mostNamedFiles: Int = 5
+
+  /// What the user should be told about the files.
+  var notices: [String] {
+    guard !skipped.isEmpty else { return [] }
+    let named = skipped.prefix(Self.mostNamedFiles)
+    let rest = skipped.count > named.count ? " and \(skipped.count - named.count) more" : ""
+    let reason = skipped.count == 1 ? "not a Kubernetes manifest" : "not Kubernetes manifests"
+    return ["skipped \(named.joined(separator: ", "))\(rest): \(reason)"]
+  }
 
   /// Reads the files, or exits with code 2.
   ///
@@ -43,11 +56,13 @@ struct InputFiles {
     fallback: [ManifestDocument] = [], asksFirst: Bool = false
   ) {
     paths = arguments
+    var reading = ""
     do throws(ManifestProblem) {
       var files: [[ManifestDocument]] = arguments.isEmpty ? [fallback] : []
       var registry: ResourceRegistry = ResourceRegistry()
       for path in arguments {
-        switch try Self.read(
+        reading = path
+        switch try read(
           path, isFirst: path == arguments[0], arguments.count == 1 ? options?.namespace : nil,
           options, registry)
         {
@@ -76,7 +91,13 @@ struct InputFiles {
         ScenarioStep(.apply($0, exitCode: 0), source: $1)
       }
     } catch {
-      Failure.badInput(error.description)
+      guard case .unrendered(let rendering) = error.kind else {
+        Failure.badInput(error.description)
+      }
+      let typed = CommandLine.arguments.dropFirst().map { $0 == reading ? "-" : $0 }
+      // A class keeps copies of its files, so it cannot start from a pipe.
+      let advice = options == nil ? rendering.adviceForFile : rendering.advice(arguments: typed)
+      Failure.badInput("\(error.location): \(advice)")
     }
     scenario.cluster = cluster.applied(to: scenario.cluster)
   }
@@ -86,7 +107,7 @@ struct InputFiles {
     case scenario([YAMLTree], bytes: [UInt8])
   }
 
-  private static func read(
+  private mutating func read(
     _ path: String, isFirst: Bool, _ unusedNamespace: String?, _ options: ManifestOptions?,
     _ registry: ResourceRegistry
   ) throws(ManifestProblem) -> Contents {
@@ -95,10 +116,13 @@ struct InputFiles {
       throw ManifestProblem(location, "expected a file; for a URL, run: curl -L URL | orrery -")
     }
     guard isFirst, !ManifestReader.isFolder(path) else {
-      return .manifests(
-        try ManifestReader.read(
-          path: path, isRecursive: options?.recursive == true, registry: registry,
-          keepsUnknown: true))
+      var others: [String] = []
+      let documents = try ManifestReader.read(
+        path: path, isRecursive: options?.recursive == true, registry: registry,
+        keepsUnknown: true, skip: { others.append($0) })
+      skipped += others
+      paths += others
+      return .manifests(documents)
     }
     try Kustomization.check(path: path)
     let bytes: [UInt8] = try ManifestReader.bytes(path: path)

@@ -14,13 +14,13 @@ struct Orrery: ParsableCommand {
       Without a subcommand it opens the dashboard: on manifests, on a scenario, or on a small demo \
       application.
       """,
-    version: "orrery 0.5.0 (engine revision \(Recording.engineRevision))",
+    version: "orrery 0.6.0 (engine revision \(Recording.engineRevision))",
     groupedSubcommands: [
       CommandGroup(
         name: "Learning",
         subcommands: [
           DashboardCommand.self, LessonsCommand.self, LessonCommand.self, DrillCommand.self,
-          RunsCommand.self, ManualCommand.self,
+          RunsCommand.self, ExamplesCommand.self, ManualCommand.self,
         ]),
       CommandGroup(name: "Teaching", subcommands: [ClassCommand.self, GradeCommand.self]),
       CommandGroup(

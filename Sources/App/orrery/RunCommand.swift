@@ -56,6 +56,7 @@ struct RunCommand: ParsableCommand {
     let limit: Span = timeout.map { Span.option("--timeout", $0) } ?? ScenarioStep.defaultTimeout
     let length: Span? = span.map { Span.option("--for", $0) }
     let input: InputFiles = InputFiles(files, cluster: cluster, options: manifests)
+    for notice in input.notices { Failure.warn(notice) }
     var outputs: OutputPaths = OutputPaths(force: force, inputs: input.paths)
     let traceFile: OutputFile? = outputs.claim("--trace", trace, as: .trace)
     let recordFile: OutputFile? = outputs.claim("--record", record, as: .recording)
@@ -70,7 +71,9 @@ struct RunCommand: ParsableCommand {
     traceFile?.writeOrExit(traceText(runner.world))
     recordFile?.writeOrExit(runner.recordingText)
     switch output {
-    case .text: print(TextReport(runner).text, terminator: "")
+    case .text:
+      let report = TextReport(runner, listsUnmet: input.manifestSteps > 0 && until == nil)
+      print(report.text, terminator: "")
     case .json: print(JSONReport(runner).text)
     }
     if !runner.world.monitor.violations.isEmpty { throw ExitCode(3) }

@@ -7,7 +7,8 @@ import Scenarios
 struct TextReport {
   let text: String
 
-  init(_ runner: ScenarioRunner) {
+  /// - Parameter listsUnmet: the run has no expectation that would say how its manifests fared.
+  init(_ runner: ScenarioRunner, listsUnmet: Bool = false) {
     let world = runner.world
     var lines: [String] = []
     // The last command's output, which a failed expectation need not repeat.
@@ -26,6 +27,7 @@ struct TextReport {
       )
     }
     let state = world.convergence()
+    if listsUnmet { lines += Self.lines(unmetIn: state) }
     lines.append(
       "virtual time \(JSONReport.seconds(world.now))s, \(world.events) events, seed "
         + "\(world.spec.seed), digest \(world.digest().hexadecimal), "
@@ -35,6 +37,14 @@ struct TextReport {
 
   /// The indent for actions and detail lines.
   private static let indent = "     "
+
+  private static func lines(unmetIn state: Convergence) -> [String] {
+    guard !state.isConverged else { return [] }
+    let heading =
+      "The run ended before the cluster had settled" + (state.missing.isEmpty ? "." : ":")
+    let advice = "To wait for it, add --until converged, or a time such as --for 5m."
+    return [heading] + state.missing.map { indent + $0 } + [advice]
+  }
 
   private static func lines(_ act: ScenarioRunner.Act) -> [String] {
     var ending: [String] = []

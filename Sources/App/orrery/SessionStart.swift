@@ -51,6 +51,7 @@ struct SessionStart {
         ? DemoApplication.manifests : [], asksFirst: asksFirst)
     (scenario, inputPaths, source) = (input.scenario, input.paths, input.source)
     manifestSteps = input.manifestSteps
+    notices = input.notices
     // A recording may be opened and continued in one command.
     let isSameFile =
       scenario.isRecording && files.map(Paths.canonical) == [work.record.map(Paths.canonical)]

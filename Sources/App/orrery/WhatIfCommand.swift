@@ -55,6 +55,7 @@ struct WhatIfCommand: ParsableCommand {
     let check = check
     let length = span.map { Span.option("--for", $0, allowsZero: false) } ?? Analysis.defaultSpan
     let input = InputFiles(files, cluster: cluster, options: manifests)
+    for notice in input.notices { Failure.warn(notice) }
     let prepared = StandIns(input.scenario, manifestSteps: input.manifestSteps)
     let world = ScenarioRunner.atRest(prepared.scenario).world
     let namespaces = only?.split(separator: ",").map(String.init) ?? []

@@ -36,7 +36,7 @@ struct BadInputTests {
   }
 
   @Test func everyPrefixOfAManifestIsReadOrRefused() throws {
-    let whole = try Data(contentsOf: URL(fileURLWithPath: dataFile("shop.yaml")))
+    let whole = try Data(contentsOf: URL(fileURLWithPath: dataFile("k8s/shop.yaml")))
     for length in stride(from: 150, to: whole.count, by: 331) {
       let command = try OrreryCommand(
         ["run", "-", "--masters", "1", "--workers", "1"], input: whole.prefix(length))
@@ -138,7 +138,7 @@ struct BadInputTests {
     (["--flag", "kubelet.nonsense=1"], "kubelet has no flag"),
   ])
   func option(_ arguments: [String], _ name: String) throws {
-    let command = try OrreryCommand(["run", dataFile("shop.yaml")] + arguments)
+    let command = try OrreryCommand(["run", dataFile("k8s/shop.yaml")] + arguments)
     #expect(command.exitCode == 2)
     #expect(command.output == "")
     #expect(command.errors.contains(name), "\(command.errors)")

@@ -23,7 +23,8 @@ struct ManualTests {
     /// The shell lines that need no terminal.
     var headlessLines: [String] {
       lines.filter {
-        $0.contains(/^orrery (run|lessons|manual|(lesson|drill) .*--(list|check|handout))\b/)
+        $0.contains(
+          /^orrery (run|examples|lessons|manual|(lesson|drill) .*--(list|check|handout))\b/)
       }
     }
   }
@@ -50,9 +51,8 @@ struct ManualTests {
     defer { withExtendedLifetime(folder) {} }
     try FileManager.default.createDirectory(
       at: folder.url.appending(path: "orrery/themes"), withIntermediateDirectories: true)
-    for name in ["shop.yaml", "lose-a-worker.yaml"] {
-      _ = try folder.write(name, Data(contentsOf: URL(fileURLWithPath: dataFile(name))))
-    }
+    _ = try OrreryCommand(["examples", "--write", folder.url.path])
+    _ = try folder.write("shop.yaml", Data(folder.read("k8s/shop.yaml").utf8))
     for (name, text) in files { _ = try folder.write(name, Data(text.utf8)) }
     let path = folder.url.path
     let command = try OrreryCommand(

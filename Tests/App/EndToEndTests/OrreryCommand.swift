@@ -29,5 +29,5 @@ struct OrreryCommand {
 
 /// The path of a shipped example file. The scenario tests use the same files.
 func dataFile(_ name: String) -> String {
-  Repository.path("Tests/Running/ScenariosTests/Data/" + name)
+  Repository.path("Sources/Examples/" + name)
 }

@@ -13,7 +13,7 @@ struct RunTests {
     -> OrreryCommand
   {
     try OrreryCommand(
-      ["run", dataFile("shop.yaml"), "--until", "converged", "--output", "json"] + arguments,
+      ["run", dataFile("k8s/shop.yaml"), "--until", "converged", "--output", "json"] + arguments,
       environment: environment)
   }
 
@@ -155,7 +155,7 @@ struct RunTests {
     let folder = try TemporaryFolder()
     let file = folder.url.appendingPathComponent("trace.jsonl")
     let command = try OrreryCommand([
-      "run", dataFile("shop.yaml"), "--for", "1m", "--trace", file.path,
+      "run", dataFile("k8s/shop.yaml"), "--for", "1m", "--trace", file.path,
     ])
     #expect(command.exitCode == 0)
     let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n")

@@ -14,7 +14,7 @@ import Testing
     .enabled(if: !files("basics").isEmpty, "needs ../shared"),
     arguments: files("basics") + files("cluster") + files("symptoms") + files("upgrade")
       + files("one-shell") + files("no-pretence") + files("saved-work") + files("narration")
-      + files("syllabus") + files("containers"))
+      + files("syllabus") + files("containers") + files("homework"))
   func aScenarioPasses(path: String) throws {
     let folder = try TemporaryFolder()
     let run = try OrreryCommand(["run", path], environment: ["TMPDIR": folder.url.path])

@@ -37,6 +37,7 @@ import Testing
     ("--plain --record shop.yaml", "--force"), ("fuzz --history shop.yaml", "--force"),
     ("run shop.yaml --record ./shop.yaml", "an input"), ("run . --trace shop.yaml", "an input"),
     ("run . --record a --trace a", "the same file"), ("--record no/a", "No such file"),
+    ("--cast a.GIF", ".cast or .svg"), ("run . --record a.mp4", ".yaml"),
     ("--plain --cast a", "--plain"), ("run . --for 9000h", "8760h"),
     ("run . --flag kubelet.node-status-update-frequency=9000h", "8760h"),
     ("run . --flag kube-apiserver.event-ttl=900000h", "876000h"),
@@ -122,7 +123,42 @@ import Testing
     try write("prod/kustomization.yaml", "resources: [../work]\n")
     let run = try orrery("run " + path)
     #expect(run.exitCode == 2 && run.errorLines.count == 1)
-    #expect(run.errors.hasSuffix("kubectl kustomize ../prod | orrery -\n"))
+    #expect(run.errors.hasSuffix("kubectl kustomize ../prod | orrery run -\n"))
+  }
+
+  @Test func aFolderOpensWithoutTheFilesOfOtherTools() throws {
+    try write("work/Taskfile.yaml", "version: '3'\n")
+    try write("work/cluster.yaml", "{apiVersion: kind.x-k8s.io/v1alpha4, kind: Cluster}")
+    try write("work/play.yml", "- hosts: all\n")
+    try write("work/tsconfig.json", "// a comment\n{}")
+    try write(
+      "work/pod.yaml",
+      """
+      {apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: acme/api}]}}
+      """)
+    let run = try orrery("run . --masters 1 --workers 1")
+    #expect(run.exitCode == 0 && run.errorLines.count == 1, "\(run.errors)")
+    #expect(run.errors.contains(/skipped .*Taskfile.*cluster.*play.*tsconfig/))
+    for text in ["acme/api is not simulated", "pod default/p is Pending", "--until converged"] {
+      #expect(run.output.contains(text), "\(run.output)")
+    }
+  }
+
+  @Test(arguments: [
+    "kind: Pod\nmetadata: {name: p}", "apiversion: v1\nKind: Pod", "apiVersion: v1\n kind: Pod",
+    "apiVersion:v1\nkind:Pod", "- {apiVersion: v1, kind: Pod}",
+  ])
+  func aBrokenManifestInAFolderIsAnError(text: String) throws {
+    try write("work/broken.yaml", text)
+    let run = try orrery("run .")
+    #expect(run.exitCode == 2 && run.errors.contains("broken.yaml:"), "\(run.errors)")
+  }
+
+  @Test func examplesNeverReplaceAFile() throws {
+    try write("work/lose-a-worker.yaml", "mine")
+    #expect(try orrery("examples --write .").exitCode == 0)
+    #expect(try read("work/lose-a-worker.yaml") == "mine")
+    #expect(try read("work/k8s/shop.yaml").contains("kind: Deployment"))
   }
 
   @Test func anExportFromAnotherClusterRuns() throws {

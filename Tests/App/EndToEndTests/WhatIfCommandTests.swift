@@ -45,7 +45,7 @@ struct WhatIfCommandTests {
   }
 
   @Test func theReportsCommandOpensTheClusterBeforeTheFailure() throws {
-    let cluster = [dataFile("shop.yaml"), "--masters", "1", "--workers", "2"]
+    let cluster = [dataFile("k8s/shop.yaml"), "--masters", "1", "--workers", "2"]
     let run = try OrreryCommand(["what-if", "--max-down=10m", "--for", "8m"] + cluster)
     #expect(run.exitCode == 0, "\(run.errors)")
     let command = try #require(run.output.firstMatch(of: /Watch it: orrery (.*)/)).1
@@ -61,8 +61,8 @@ struct WhatIfCommandTests {
   }
 
   @Test(arguments: [
-    ["what-if"], ["what-if", dataFile("shop.yaml"), "--threads", "0"],
-    ["what-if", dataFile("shop.yaml"), "--max-down", "soon"],
+    ["what-if"], ["what-if", dataFile("k8s/shop.yaml"), "--threads", "0"],
+    ["what-if", dataFile("k8s/shop.yaml"), "--max-down", "soon"],
     ["--plain", "--before", "worker-1"], ["--plain", "--empty", "--before", "node/worker-9"],
   ])
   func badInputGetsOneLine(arguments: [String]) throws {

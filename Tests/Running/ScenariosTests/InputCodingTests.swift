@@ -181,7 +181,9 @@ struct InputCodingTests {
       .patch(Patch(.json, .array([.number("1.5")]))), .patch(Patch(.strategicMerge, .bool(true))),
       .patch(Patch(.apply, .integer(.max))),
     ]
-    for manifest in try DataFile.manifests("shop.yaml") { bodies.append(.object(manifest.object)) }
+    for manifest in try DataFile.manifests("k8s/shop.yaml") {
+      bodies.append(.object(manifest.object))
+    }
     var requests = [full, APIRequest(.list, .node)]
     for body in bodies {
       var request = APIRequest(.create, .pod)

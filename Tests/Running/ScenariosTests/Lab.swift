@@ -5,13 +5,15 @@ import KubeAPI
 import Kubectl
 import Manifests
 import Scenarios
+import TestSupport
 import Testing
 
-/// The scenario and manifest files beside these tests.
+/// The shipped examples, and the scenario and manifest files beside these tests.
 enum DataFile {
   static func path(_ name: String) -> String {
-    URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-      .appendingPathComponent("Data").appendingPathComponent(name).path
+    let example = Repository.path("Sources/Examples/" + name)
+    if FileManager.default.fileExists(atPath: example) { return example }
+    return Repository.path("Tests/Running/ScenariosTests/Data/" + name)
   }
 
   static func manifests(_ name: String) throws -> [ManifestDocument] {

@@ -21,7 +21,7 @@ struct LoseAWorkerTests {
   }
 
   @Test func theTimingsHoldOnAnySeed() async throws {
-    let shop = try DataFile.manifests("shop.yaml")
+    let shop = try DataFile.manifests("k8s/shop.yaml")
     let seeds = Repository.anySeeds(60, cutTo: 4)
     let outcomes = await overSeeds(seeds) { seed in
       var outcome = Outcome()

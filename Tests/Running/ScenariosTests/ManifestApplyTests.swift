@@ -8,7 +8,7 @@ import Testing
 /// Manifests that come with a scenario are applied as `kubectl apply -f` would apply the file.
 struct ManifestApplyTests {
   @Test func whatWasAppliedIsKeptAsItWasWritten() throws {
-    var world = try World.withShop(try DataFile.manifests("shop.yaml"), seed: 3)
+    var world = try World.withShop(try DataFile.manifests("k8s/shop.yaml"), seed: 3)
     func lastApplied(_ kind: ResourceKind, _ key: ObjectKey) -> String? {
       world.object(kind, key)?.metadata.annotations[ClientSideApply.annotation]
     }
@@ -19,7 +19,7 @@ struct ManifestApplyTests {
     let service = try #require(
       lastApplied(.service, ObjectKey(namespace: "backend", name: "cart")))
     #expect(!service.contains("status") && !service.contains("targetPort"))
-    let again = world.kubectl("apply -f \(DataFile.path("shop.yaml"))")
+    let again = world.kubectl("apply -f \(DataFile.path("k8s/shop.yaml"))")
     let lines = again.text.split(separator: "\n")
     #expect(again.exitCode == 0 && lines.count == 8)
     // The server does not store `stringData`, so kubectl sees a difference and sends it every time.

@@ -8,7 +8,7 @@ import Testing
 /// Evaluates predicates against one world, and checks their results and messages.
 struct PredicateTests {
   private static let world = Result {
-    try World.withShop(try DataFile.manifests("shop.yaml"), seed: 42)
+    try World.withShop(try DataFile.manifests("k8s/shop.yaml"), seed: 42)
   }
 
   /// The predicate of an `expect` step.

@@ -6,4 +6,14 @@ long orrery_page_count(void);
 const char *_Nonnull orrery_page_topic(long index);
 const char *_Nonnull orrery_page_text(long index);
 
+/// A file in Sources/Examples.
+typedef struct {
+  const char *_Nonnull path;
+  const char *_Nonnull summary;
+  const char *_Nonnull text;
+} orrery_example;
+
+long orrery_example_count(void);
+orrery_example orrery_example_at(long index);
+
 #endif

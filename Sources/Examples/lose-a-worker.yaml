@@ -6,7 +6,7 @@ kind: Scenario
 metadata: {name: lose-a-worker, title: A worker loses power}
 cluster: {masters: 3, workers: 3, etcd: stacked, seed: 42}
 timeline:
-  - apply: shop.yaml
+  - apply: k8s/shop.yaml
   - until: converged
   - expect: {pods: {selector: app=shop, ready: 6}}
   - expect: {endpoints: shop, ready: 6}

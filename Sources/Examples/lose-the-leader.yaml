@@ -5,7 +5,7 @@ kind: Scenario
 metadata: {name: lose-the-leader, title: The master that leads everything loses power}
 cluster: {masters: 3, workers: 3, etcd: stacked, seed: 42}
 timeline:
-  - apply: shop.yaml
+  - apply: k8s/shop.yaml
   - until: converged
   # Make master-3 lead everything: etcd's leadership can be handed over, the others' only won.
   - etcdctl: move-leader 9666904b97065604
