@@ -8,28 +8,43 @@ package struct KubectlDriver: Sendable {
   package private(set) var lastResponseAt: Tick?
   /// Why the command's watch ended, once it has.
   package private(set) var watchEnd: String?
-  private var delayed: [(at: Tick, outgoing: KubectlInvocation.Outgoing)] = []
-  private var open: [(id: UInt64, token: Int, deadline: Tick?)] = []
+  /// Identifies the command's connection; nil before its first request.
+  package private(set) var number: UInt64?
+  private var delayed: [(at: Tick, call: Call)] = []
+  private var open: [(id: UInt64, call: Call)] = []
+  /// A client's HTTP/2 streams have odd IDs, from 1 on each connection.
+  private var nextStream: Int = 1
+
+  /// A request, through all its attempts.
+  private struct Call: Sendable {
+    let outgoing: KubectlInvocation.Outgoing
+    let deadline: Tick?
+    var stream: Int = 0
+    var retries: Int = 0
+    var previousError: String?
+  }
 
   package init(_ invocation: KubectlInvocation) { self.invocation = invocation }
 
   /// When the next delayed request is due, or an open one times out.
-  package var nextWake: Tick? { (delayed.map(\.at) + open.compactMap(\.deadline)).min() }
+  package var nextWake: Tick? { (delayed.map(\.at) + open.compactMap(\.call.deadline)).min() }
   /// Whether it is between two polls, as `kubectl wait` often is.
-  package var isSleeping: Bool { open.isEmpty && !delayed.isEmpty }
+  package var isSleeping: Bool {
+    open.isEmpty && !delayed.isEmpty && delayed.allSatisfy { $0.call.retries == 0 }
+  }
+  package var hasOpenRequests: Bool { !open.isEmpty }
 
   /// Delivers the responses that have arrived, and sends the requests that are due.
   package mutating func pump(_ cluster: inout some KubectlTransport) {
-    for request in open {
-      let isLate = request.deadline.map { cluster.now >= $0 } == true
-      let timeout = APIResponse.status(.transport("context deadline exceeded"))
-      guard let response = cluster.takeAnswer(request.id) ?? (isLate ? timeout : nil) else {
-        continue
-      }
-      open.removeAll { $0.id == request.id }
+    for (id, call) in open {
+      let response: APIResponse? = cluster.takeAnswer(id)
+      guard response != nil || cluster.now >= call.deadline ?? .distantFuture else { continue }
+      open.removeAll { $0.id == id }
+      if response == nil, open.isEmpty { hangUp(&cluster) }
       lastResponseAt = cluster.now
       invocation.versions.server = cluster.serverGitVersion
-      invocation.receive(request.token, response, now: cluster.wallClock)
+      let timeout = APIResponse.status(.transport("context deadline exceeded"))
+      receive(response ?? timeout, to: call, at: cluster.now, wallClock: cluster.wallClock)
     }
     if let number = invocation.watchNumber, let batch = cluster.takeWatchEvents(number) {
       invocation.follow(batch, now: cluster.wallClock)
@@ -38,26 +53,56 @@ package struct KubectlDriver: Sendable {
       }
     }
     let now = cluster.now
-    delayed += invocation.takeRequests(seed: cluster.seed).map { (now + $0.delay, $0) }
-    for (at, outgoing) in delayed where at <= now {
-      // The world accepts every request. A failure comes back as its response.
-      guard let id = cluster.send(outgoing.request) else { continue }
-      if outgoing.request.verb == .watch {
-        invocation.watchNumber = id
-      } else {
-        open.append((id, outgoing.token, requestTimeout.map { now + $0 }))
-      }
+    for outgoing in invocation.takeRequests(seed: cluster.seed) {
+      let start: Tick = now + outgoing.delay
+      let deadline: Tick? = invocation.requestTimeout.map { start + $0 }
+      delayed.append((start, Call(outgoing: outgoing, deadline: deadline)))
     }
+    for (at, call) in delayed where at <= now { send(call, &cluster) }
     delayed.removeAll { $0.at <= now }
   }
 
-  /// `--request-timeout`. A bare number is seconds, and zero is no limit.
-  private var requestTimeout: Span? {
-    let words = invocation.arguments.prefix { $0 != "--" }.flatMap { $0.split(separator: "=") }
-    guard let text = words.drop(while: { $0 != "--request-timeout" }).dropFirst().first,
-      let span = Span(goDuration: String(text)) ?? Span(goDuration: text + "s"), span > .zero
-    else { return nil }
-    return min(span, .longestInput)
+  /// Closes the connection, so that the API server cancels whatever the command waits for.
+  package func hangUp(_ cluster: inout some KubectlTransport) {
+    if let number { cluster.hangUp(command: number) }
+  }
+
+  private mutating func send(_ call: Call, _ cluster: inout some KubectlTransport) {
+    var call: Call = call
+    call.stream = nextStream
+    nextStream += 2
+    var request: APIRequest = call.outgoing.request
+    request.dialsAnew = number == nil
+    request.options.command = number ?? cluster.unusedCommandNumber
+    request.options.server = invocation.givenServer ?? ""
+    number = request.options.command
+    // The world accepts every request. A failure comes back as its response.
+    guard let id = cluster.send(request) else { return }
+    if request.verb == .watch { invocation.watchNumber = id } else { open.append((id, call)) }
+  }
+
+  private mutating func receive(
+    _ response: APIResponse, to call: Call, at now: Tick, wallClock: Timestamp
+  ) {
+    let request: APIRequest = call.outgoing.request
+    guard let cause = ConnectionError.cause(of: response, to: request, stream: call.stream) else {
+      return invocation.receive(call.outgoing.token, response, now: wallClock)
+    }
+    if response.refusal?.isTransport == true { nextStream = 1 }
+    let isStreamed: Bool = invocation.isRaw || request.subresource == .log
+    let isRepeatable: Bool = (request.verb == .get || request.verb == .list) && !isStreamed
+    if isRepeatable, ConnectionError.isBreak(cause), call.retries < ConnectionError.retryLimit,
+      now < call.deadline ?? .distantFuture
+    {
+      var next: Call = call
+      next.retries += 1
+      next.previousError = cause
+      let due: Tick = min(now + ConnectionError.retryInterval, call.deadline ?? .distantFuture)
+      return delayed.append((due, next))
+    }
+    let status: APIStatus = ConnectionError.status(
+      cause, after: call.previousError, of: request, in: invocation)
+    invocation.receive(call.outgoing.token, .status(status), now: wallClock)
   }
 }
 
@@ -68,6 +113,8 @@ package protocol KubectlTransport {
   var seed: UInt64 { get }
   /// That of the API server which has answered last.
   var serverGitVersion: String { get }
+  var unusedCommandNumber: UInt64 { get }
+  mutating func hangUp(command: UInt64)
   /// Returns the ID of the response, or of the watch.
   mutating func send(_ request: APIRequest) -> UInt64?
   mutating func takeAnswer(_ id: UInt64) -> APIResponse?

@@ -70,6 +70,14 @@ public struct KubectlInvocation: Sendable {
   /// The caller's ID for that watch.
   public var watchNumber: UInt64?
   private var options: CommonOptions = CommonOptions()
+  /// The server in the kubeconfig.
+  package var configuredServer: String = ControlPlaneEndpoint.url
+  /// `--server`.
+  package var givenServer: String? { options.server }
+  var server: String { givenServer ?? configuredServer }
+  var requestTimeout: Span? { options.requestTimeout }
+  /// Whether it makes one plain HTTP request, as `get --raw` does.
+  var isRaw: Bool { verb is RawVerb }
   private var nextToken = 0
   /// Each warning is printed once.
   private var warned: LookupSet<String> = LookupSet()
@@ -154,7 +162,6 @@ public struct KubectlInvocation: Sendable {
     if !hasBegun, !isFinished {
       hasBegun = true
       advance(.begin(seed))
-      if !outgoing.isEmpty { outgoing[0].request.dialsAnew = true }
     }
     defer { outgoing = [] }
     return outgoing
@@ -173,7 +180,7 @@ public struct KubectlInvocation: Sendable {
     }
     log(request.request, response, now: now)
     let unsent: Int = outgoing.count
-    advance(.answer(request, response.asClientReports(request.request), now))
+    advance(.answer(request, response, now))
     for next in outgoing[unsent...] where next.request.verb == .watch {
       log(next.request, nil, now: now)
     }
@@ -181,7 +188,7 @@ public struct KubectlInvocation: Sendable {
 
   private mutating func log(_ request: APIRequest, _ response: APIResponse?, now: Timestamp) {
     guard options.verbosity >= RequestLog.verbosity else { return }
-    take(Piece(text: RequestLog.line(request, response, now: now), isError: true))
+    take(Piece(text: RequestLog.line(request, response, server: server, now: now), isError: true))
   }
 
   /// Receives the edited draft and the name of its file.
@@ -206,6 +213,7 @@ public struct KubectlInvocation: Sendable {
   public mutating func takeTerminalRequest() -> APIRequest? {
     guard var request = terminalRequest.take() else { return nil }
     request.credentials = options.credentials
+    request.options.server = givenServer ?? ""
     if !isStreaming { verb = nil }
     return request
   }
@@ -426,12 +434,13 @@ struct KubectlIO {
 
   /// `Error from server (NotFound): pods "x" not found`, as `cmdutil.CheckErr` prints it.
   static func text(_ status: APIStatus) -> String {
-    status.reason == .invalid ? invalidText(status) : standardText(status)
+    if status.wrapping == .sentence { return "error: " + status.message }
+    return status.reason == .invalid ? invalidText(status) : standardText(status)
   }
 
   /// The text of an error that is one of several (`cmdutil.StandardErrorMessage`).
   private static func standardText(_ status: APIStatus) -> String {
-    if status.code == 0 { return "Unable to connect to the server: " + status.message }
+    if status.isTransport { return ConnectionError.text(status) }
     if status.code == 401 {
       return "error: You must be logged in to the server (\(status.message))"
     }

@@ -88,6 +88,8 @@ public struct APIServer: Sendable {
   var asked = LookupTable<UInt64, EtcdRequestPurpose>()
   /// The etcd watches that feed the caches. They are long-lived, so they have a separate table.
   var feeds = LookupTable<UInt64, EtcdRequestPurpose>()
+  /// The requests that wait for etcd to accept a connection.
+  var unsent: [(request: EtcdRequest, purpose: EtcdRequestPurpose)] = []
   var nextEtcdRequestID: UInt64 = 1
   var isProgressArmed = false
 
@@ -210,6 +212,7 @@ public struct APIServer: Sendable {
     case .kubeletResponse(let id, let node, let response):
       kubeletAnswered(id, node: node, response, time, into: &effects)
     case .etcdDisconnected: disconnected(time, into: &effects)
+    case .etcdRefused(let id, let request): refused(id, request, time, into: &effects)
     case .timer(let timer): fire(timer, time, into: &effects)
     }
   }
@@ -260,6 +263,7 @@ public struct APIServer: Sendable {
     deadlines = [DeadlineQueue(), DeadlineQueue()]
     asked = LookupTable()
     feeds = LookupTable()
+    unsent = []
     isProgressArmed = false
     eventLease = EventLease()
     compactor = Compactor()
@@ -279,6 +283,8 @@ public struct APIServer: Sendable {
       ensureDefaults(time, into: &effects)
       endUnauthorized(time, into: &effects)
       retryUncounted(time, into: &effects)
+      keepCachesCurrent(time, into: &effects)
+      redial(time, into: &effects)
     case TimerTag.progress: askProgress(into: &effects)
     case TimerTag.compactor: compact(into: &effects)
     case TimerTag.masterLease: reconcileMasters(time, into: &effects)

@@ -28,6 +28,8 @@ extension APIServer {
     case etcdWatchCanceled(UInt64, EtcdError)
     /// The connection to etcd was lost. The outcome of pending requests is unknown.
     case etcdDisconnected
+    /// etcd refused the connection, so the request with this ID was never sent.
+    indirect case etcdRefused(UInt64, EtcdRequest)
     /// A kubelet's answer for the call with this number.
     indirect case kubeletResponse(UInt64, node: String, KubeletResponse)
     /// A timer armed with `Effects.arm` is due.

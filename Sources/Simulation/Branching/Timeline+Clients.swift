@@ -40,6 +40,7 @@ extension Timeline {
 
   package var apiEndpoints: APIEndpoints { world.apiEndpoints }
   package var wallClock: Timestamp { world.wallClock }
+  package var unusedCommandNumber: UInt64 { world.unusedCommandNumber }
   package var eventCount: UInt64 { world.events }
   package var restoreCount: Int { world.restores.count }
   /// The newest revision of any running etcd member.

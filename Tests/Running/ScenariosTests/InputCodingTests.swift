@@ -99,6 +99,7 @@ struct InputCodingTests {
     let message = DeliveryID(due: .zero + .seconds(1), order: 2, process: 3)
     var inputs: [Input] = [
       .healAll, .kill(host: "a", process: "etcd"), .etcdOpen(member: "a"), .etcdClose(client: 2),
+      .hangUp(command: 5),
       .deliver(message), .hold(message), .drop(DeliveryID(due: .zero, order: 0, process: 0)),
       .etcdJoin(host: "a"), .etcdForceNewCluster(host: "a"), .removeMachine(name: "a"),
       .load(Load(ObjectReference(.deployment, ObjectKey(namespace: "a", name: "b")), rate: 7)),
@@ -169,6 +170,8 @@ struct InputCodingTests {
     full.options.preconditionUID = uid
     full.options.preconditionResourceVersion = 4
     full.options.dryRun = true
+    full.options.command = 5
+    full.options.server = "https://10.1.0.2:6443"
     full.options.origin = RequestOrigin(client: "helm", master: "master-2", isBalanced: true)
     full.options.fieldManager = "manager"
     full.options.force = true

@@ -68,6 +68,11 @@ public struct APIRequest: Sendable {
     public var dryRun = false
     /// Set on the requests of external clients.
     public var origin: RequestOrigin?
+    /// The number of the user's command whose connection carries the request. Zero means the latest
+    /// command, or a new one with `dialsAnew`.
+    public var command: UInt64 = 0
+    /// The URL that the command dials; empty for the load balancer's.
+    public var server: String = ""
     /// Server-side apply and managed fields.
     public var fieldManager = ""
     public var force = false

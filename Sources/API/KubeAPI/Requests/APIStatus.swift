@@ -36,6 +36,14 @@ public struct APIStatus: Error, Sendable, Equatable {
     }
   }
 
+  /// What a client has made of a transport error. kubectl words each form differently.
+  public indirect enum Wrapping: Sendable, Equatable {
+    /// The message names the call that failed, as Go's `url.Error` does.
+    case call(host: String, cause: String)
+    /// The message says more than that.
+    case sentence
+  }
+
   public var code: Int
   public var reason: Reason
   public var message: String
@@ -45,6 +53,7 @@ public struct APIStatus: Error, Sendable, Equatable {
   public var retryAfterSeconds: Int
   /// Continues an expired list at the latest revision.
   public var continueToken: String = ""
+  public var wrapping: Wrapping?
 
   public init(
     code: Int, reason: Reason, message: String, kind: String = "", name: String = "",

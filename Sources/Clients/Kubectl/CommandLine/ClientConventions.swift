@@ -1,3 +1,4 @@
+import Basics
 import KubeAPI
 
 extension APIRequest {
@@ -12,17 +13,18 @@ extension APIRequest {
   }
 }
 
-extension APIResponse {
-  /// client-go cannot decode the 504 from the server's timeout filter, so it substitutes its own
-  /// message. A write times out earlier, in its handler, and keeps the server's message.
-  func asClientReports(_ request: APIRequest) -> APIResponse {
-    guard case .status(var status) = self, status.code == 504, status.retryAfterSeconds == 0,
-      !request.isMutating
-    else { return self }
-    let name: String = request.name.isEmpty ? "" : " " + request.name
-    status.message =
-      "the server was unable to return a response in the time allotted, but may still be "
-      + "processing the request (get \(request.kind.groupResource)\(name))"
-    return .status(status)
+extension KubectlArguments {
+  var server: String? {
+    guard var url: String = nonEmpty("server") else { return nil }
+    if url.hasSuffix("/") { url.removeLast() }
+    return url.contains("://") ? url : "https://" + url
+  }
+
+  /// A bare number is seconds, and zero is no limit.
+  var requestTimeout: Span? {
+    guard let text: String = nonEmpty("request-timeout"),
+      let span = Span(goDuration: text) ?? Span(goDuration: text + "s"), span > .zero
+    else { return nil }
+    return min(span, .longestInput)
   }
 }

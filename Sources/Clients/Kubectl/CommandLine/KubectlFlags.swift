@@ -124,7 +124,7 @@ struct KubectlFlags {
   private static let everywhere = [
     "help", "namespace", "context", "as", "as-group", "as-uid", "token", "cache-dir",
     "disable-compression", "insecure-skip-tls-verify",
-    "log-flush-frequency", "request-timeout", "v", "vmodule",
+    "log-flush-frequency", "request-timeout", "server", "v", "vmodule",
   ]
 
   /// Common flags that are not simulated: mostly connection, authentication and output options.
@@ -132,7 +132,7 @@ struct KubectlFlags {
     "allow-missing-template-keys", "as-user-extra",
     "certificate-authority", "client-certificate", "client-key", "cluster", "kubeconfig", "kuberc",
     "match-server-version",
-    "password", "profile", "profile-output", "server", "show-managed-fields", "template",
+    "password", "profile", "profile-output", "show-managed-fields", "template",
     "tls-server-name", "user", "username", "warnings-as-errors",
   ]
 }

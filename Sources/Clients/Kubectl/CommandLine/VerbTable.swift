@@ -9,6 +9,10 @@ struct CommonOptions: Sendable {
   var verbosity: Int = 0
   var credentials: Credentials?
   var fieldManager: String?
+  /// `--server`, as a URL.
+  var server: String?
+  /// `--request-timeout`; nil for no limit.
+  var requestTimeout: Span?
   var printer: ObjectPrinter = ObjectPrinter()
 }
 
@@ -154,6 +158,8 @@ extension KubectlInvocation {
     }
     options.isRecorded = arguments["record"] != nil
     options.fieldManager = arguments.nonEmpty("field-manager")
+    options.server = arguments.server
+    options.requestTimeout = arguments.requestTimeout
     options.verbosity = arguments["v"].flatMap { Int($0) } ?? 0
     if !arguments.isSet("help"), let raw: RawVerb = try RawVerb(arguments) { return raw }
     options.credentials = try arguments.credentials()

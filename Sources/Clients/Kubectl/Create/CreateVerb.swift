@@ -221,19 +221,17 @@ struct CreateVerb: KubectlVerb {
       return problems.add(.status(status.about("creating", sources[next])))
     }
     let kinds: [ResourceKind] = [.deployment, .job, .cronJob, .serviceAccount, .configMap, .secret]
-    if status.code != 0, let type = objects[next].service?.spec.type, manager == "kubectl-create" {
+    if let type = objects[next].service?.spec.type, manager == "kubectl-create" {
       return io.fail("error: failed to create \(type) service: \(status.message)")
     }
-    if status.code != 0,
-      [.roleBinding, .clusterRoleBinding, .resourceQuota, .priorityClass].contains(kind)
-    {
+    if [.roleBinding, .clusterRoleBinding, .resourceQuota, .priorityClass].contains(kind) {
       let noun: String = kind == .resourceQuota ? "quota" : kind.singular
       return io.fail("error: failed to create \(noun): \(status.message)")
     }
-    if status.code != 0, kind == .podDisruptionBudget {
+    if kind == .podDisruptionBudget {
       return io.fail("error: failed to create \(kind.plural): \(status.message)")
     }
-    guard status.code != 0, kinds.contains(kind) else { return io.fail(status) }
+    guard kinds.contains(kind) else { return io.fail(status) }
     // kubectl omits the colon for Secrets.
     io.fail(
       "error: failed to create \(kind.singular)\(kind == .secret ? "" : ":") \(status.message)")
@@ -243,8 +241,9 @@ struct CreateVerb: KubectlVerb {
 extension APIStatus {
   /// The error with the file that it concerns (`cmdutil.AddSourceToErr`).
   func about(_ doing: String, _ source: String) -> APIStatus {
-    guard code != 0, !source.isEmpty else { return self }
+    guard !source.isEmpty else { return self }
     var copy = self
+    if isTransport { copy.wrapping = .sentence }
     copy.message = "error when \(doing) \"\(source == "-" ? "STDIN" : source)\": \(message)"
     return copy
   }

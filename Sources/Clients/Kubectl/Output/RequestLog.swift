@@ -7,16 +7,18 @@ enum RequestLog {
   static let verbosity: Int = 6
 
   /// - Parameter response: nil for a watch, which is logged when it is sent.
-  static func line(_ request: APIRequest, _ response: APIResponse?, now: Timestamp) -> String {
+  static func line(_ request: APIRequest, _ response: APIResponse?, server: String, now: Timestamp)
+    -> String
+  {
     let time: Substring = now.rfc3339Micro.dropFirst("2026-".count).dropLast()
     let head: String =
       "I" + String(time).replacing("-", with: "").replacing("T", with: " ") + " round_trippers.go]"
-    let fields: String = "verb=\"\(method(request.verb))\" url=\"\(url(request))\""
+    let fields: String = "verb=\"\(method(request.verb))\" url=\"\(url(request, at: server))\""
     guard let response else { return "\(head) \"Request\" \(fields)\n" }
     return "\(head) \"Response\" \(fields) status=\"\(status(request, response))\"\n"
   }
 
-  private static func method(_ verb: APIRequest.Verb) -> String {
+  static func method(_ verb: APIRequest.Verb) -> String {
     switch verb {
     case .get, .list, .watch: "GET"
     case .create: "POST"
@@ -26,14 +28,18 @@ enum RequestLog {
     }
   }
 
-  private static func url(_ request: APIRequest) -> String {
+  static func url(_ request: APIRequest, at server: String, timeout: Span? = nil) -> String {
     let options: APIRequest.Options = request.options
     let parameters: [(name: String, value: String?)] = [
       ("continue", options.continueToken), ("dryRun", options.dryRun ? "All" : nil),
       ("fieldManager", options.fieldManager), ("fieldSelector", options.fieldSelector?.text),
+      (
+        "fieldValidation", options.fieldValidation == .warn ? nil : options.fieldValidation.rawValue
+      ),
       ("labelSelector", options.labelSelector?.text),
       ("limit", options.limit > 0 ? String(options.limit) : nil),
       ("resourceVersion", options.resourceVersion?.description),
+      ("timeout", timeout?.brief),
       ("watch", request.verb == .watch ? "true" : nil),
     ]
     var url: URLComponents = URLComponents()
@@ -44,7 +50,7 @@ enum RequestLog {
     // A new object is posted to its collection.
     var target: APIRequest = request
     if request.verb == .create, request.subresource == nil { target.name = "" }
-    return ControlPlaneEndpoint.url + target.path + (url.string ?? "")
+    return server + target.path + (url.string ?? "")
   }
 
   /// Empty if no server responded.

@@ -96,6 +96,10 @@ struct ObjectQuery {
       found[request.tag] = objects
       revision = listed
     case .status(let status) where status.isNotFound && ignoresNotFound: break
+    case .status(let status) where named.isEmpty && status.wrapping == .sentence:
+      // A list's error arrives as an aggregate, which is printed without a prefix.
+      hasFailed = true
+      io.fail(status.message)
     case .status(let status):
       hasFailed = true
       let isList = named.isEmpty

@@ -1,6 +1,5 @@
 import Basics
 import Engine
-import Etcd
 import KubeAPI
 import KubeProxy
 import Kubectl
@@ -10,6 +9,8 @@ import SimulationKernel
 struct KubectlRoute: Sendable {
   /// The error of the dial, and when it comes.
   var refusal: (message: String, at: Tick)?
+  /// Without a kubeconfig, kubectl tries this default.
+  private(set) var url: String = "http://localhost:8080"
   /// Nil for the load balancer.
   private(set) var master: String?
   /// The client certificate's subject; nil if the server will not accept it.
@@ -18,14 +19,17 @@ struct KubectlRoute: Sendable {
 
   init() {}
 
-  init(_ config: NodeKubeconfig, from host: HostID, in world: World) {
-    self.init(server: config.server, certificate: config.certificate, from: host, in: world)
+  /// - Parameter server: replaces the kubeconfig's.
+  init(_ config: NodeKubeconfig, server: String?, from host: HostID, in world: World) {
+    self.init(
+      server: server ?? config.server, certificate: config.certificate, from: host, in: world)
     if config.certificate == nil { token = config.token }
   }
 
   /// A pod reaches the `kubernetes` Service, if its node's rules and the policies let it.
   init(from pod: ObjectKey, on host: HostID, token: String, in world: World) {
     self.token = token
+    url = "https://10.96.0.1:443"
     let source = TrafficSource(host: host, pod: pod)
     switch world.connect(from: source, to: Frontend(ip: "10.96.0.1", port: 443)) {
     case .success(let backend): master = world.hosts.first { $0.ip == backend.ip }?.name
@@ -36,7 +40,7 @@ struct KubectlRoute: Sendable {
   }
 
   init(server url: String, certificate: NodeCertificate?, from host: HostID, in world: World) {
-    let place = EtcdURL(url)
+    self.url = url
     let target = world.endpoint(at: url, from: host).map { world.hosts[$0] }
     var error = world.dialError(toAPIServer: url, from: host)
     if error == nil, let target {
@@ -44,10 +48,7 @@ struct KubectlRoute: Sendable {
         error = "dial tcp \(target.ip):6443: i/o timeout"
       } else if let server = world.process(.apiServer, on: target.id) {
         master = target.name
-        error =
-          server.isAlive
-          ? world.certificateError(of: server.id, seenFrom: host)
-          : world.dialError(to: place, port: "6443")
+        if server.isAlive { error = world.certificateError(of: server.id, seenFrom: host) }
       } else {
         // The load balancer passes TLS through, so one good server is enough.
         let errors = world.processes.apiServers.filter { world.processes[$0].isAlive }.map {
@@ -66,10 +67,7 @@ struct KubectlRoute: Sendable {
 
   func addressed(_ request: APIRequest, seed: UInt64) -> APIRequest {
     var request = request
-    // A connection of its own ends with the first response, so a watch stays with the load balancer.
-    if let master, request.verb != .watch {
-      request.options.origin = RequestOrigin(client: "kubectl", master: master, isBalanced: false)
-    }
+    request.options.server = master.map { "https://\($0):6443" } ?? ""
     guard user != UserInfo.administrator.name, request.credentials?.bearerToken.isEmpty != false
     else {
       return request
@@ -101,6 +99,12 @@ struct NodeTransport: KubectlTransport {
   var seed: UInt64 { world.spec.seed }
   var serverGitVersion: String {
     (route.master.map(world.serverVersion(on:)) ?? world.serverVersion).description
+  }
+
+  var unusedCommandNumber: UInt64 { world.unusedCommandNumber }
+
+  mutating func hangUp(command: UInt64) {
+    if route.refusal == nil { world.disconnect(command: command) }
   }
 
   mutating func send(_ request: APIRequest) -> UInt64? {

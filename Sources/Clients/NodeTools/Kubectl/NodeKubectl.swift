@@ -52,7 +52,7 @@ struct NodeKubectl: NodeProgram {
     stream(&driver, io, &transport)
     world = transport.world
     for piece in driver.invocation.pieces[printedPieces...] {
-      io.write(piece.isError ? Self.reworded(piece.text) : piece.text, isError: piece.isError)
+      io.write(piece.text, isError: piece.isError)
     }
     printedPieces = driver.invocation.pieces.count
     act(for: &driver.invocation, &io, &world)
@@ -69,7 +69,7 @@ struct NodeKubectl: NodeProgram {
   }
 
   mutating func interrupt(in world: inout World) {
-    if let watch = driver?.invocation.watchNumber { world.cancelWatch(watch) }
+    if let number = driver?.number, route.refusal == nil { world.disconnect(command: number) }
     relay?.close(&world)
     for forward in driver?.invocation.forwards ?? [] {
       world.nodes[host]?.forwards[forward.local] = nil
@@ -89,6 +89,7 @@ struct NodeKubectl: NodeProgram {
     {
       options.terminal = transport.world.unusedTerminal
       request.body = .exec(options)
+      request.options.command = driver.number ?? 0
       opening = transport.send(request).map { ($0, options.terminal, options.hasInput) }
     }
     guard let (answer, terminal, hasInput) = opening, let response = transport.takeAnswer(answer)
@@ -145,16 +146,16 @@ struct NodeKubectl: NodeProgram {
     let name = contextName ?? file.string("current-context")
     var namespace = file.items("contexts").first { $0.string("name") == name }?["context"]?.string(
       "namespace")
+    var config: NodeKubeconfig?
     if !isConfig, let given, !system.files.exists(path) {
       throw FaultProblem(message: "stat \(given): no such file or directory")
     } else if !isConfig, given != nil || !name.isEmpty {
-      route = KubectlRoute(
-        try system.kubeconfig(at: path, context: contextName), from: host, in: world)
+      config = try system.kubeconfig(at: path, context: contextName)
     } else if let pod = io.call.pod, let token = pod.files[NodeFiles.accountFolder + "/token"] {
       route = KubectlRoute(from: pod.key, on: host, token: token, in: world)
       namespace = pod.key.namespace
     } else {
-      route.refusal = ("dial tcp localhost:8080: connect: connection refused", world.now)
+      route.refusal = ("dial tcp 127.0.0.1:8080: connect: connection refused", world.now)
     }
     var context = KubectlContext(
       namespace: namespace ?? "", files: ShellFiles(files: system.files, call: io.call))
@@ -162,6 +163,12 @@ struct NodeKubectl: NodeProgram {
     context.kubeconfigPath = given ?? path
     var invocation = KubectlInvocation(
       words, isInteractive: true, context: context.discovering(world.registry))
+    if let config {
+      route = KubectlRoute(config, server: invocation.givenServer, from: host, in: world)
+    } else if invocation.givenServer != nil, !words.contains("config") {
+      throw FaultProblem(message: "[orrery] not simulated: --server without a kubeconfig")
+    }
+    invocation.configuredServer = route.url
     invocation.versions.client = system.installedVersion(of: "kubectl").description
     invocation.keepsControls = true
     let urls = words.flatMap { $0.split { "=,".contains($0) } }.map(String.init)
@@ -210,14 +217,5 @@ struct NodeKubectl: NodeProgram {
     }
     edited = (path, text)
     invocation.takeEdited(text, in: path)
-  }
-
-  /// kubectl has words of its own for a refused connection.
-  private static func reworded(_ text: String) -> String {
-    let (head, tail) = ("Unable to connect to the server: dial tcp ", "connection refused\n")
-    guard text.hasPrefix(head), text.hasSuffix(tail) else { return text }
-    let address = text.dropFirst(head.count).prefix { $0 != " " }.dropLast()
-    return
-      "The connection to the server \(address) was refused - did you specify the right host or port?\n"
   }
 }

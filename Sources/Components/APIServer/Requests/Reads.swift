@@ -113,12 +113,14 @@ extension APIServer {
     effects.arm(TimerID(tag: TimerTag.freshness, payload: id), after: Self.freshnessTimeout)
   }
 
-  /// Fails a list whose cache has not reached the revision within `freshnessTimeout`.
+  /// Ends the wait of a list whose cache has not reached the revision within `freshnessTimeout`. A
+  /// consistent list is then read from etcd (storage/cacher/delegator.go), and any other fails.
   mutating func endStale(_ id: UInt64, _ time: HostTime, into effects: inout Effects) {
     guard let call = calls[id], case .awaitingRevision(let revision) = call.stage else { return }
     let kind = call.request.kind
     caches[slots[kind]].waiting.removeAll { $0.call == id }
     effects.because(call.cause)
+    guard call.request.options.resourceVersion != nil else { return askPage(id, into: &effects) }
     let message =
       "Timeout: Too large resource version: \(revision), current: \(cache(kind).revision)"
     finish(

@@ -139,6 +139,16 @@ extension APIServer {
     nextEtcdRequestID += 1
   }
 
+  /// kubeadm's `--watch-progress-notify-interval`.
+  private static let notifySeconds: UInt64 = 5
+
+  /// etcd tells each quiet watch the current revision at this interval. Asking once for all of them
+  /// has the same result with fewer messages.
+  mutating func keepCachesCurrent(_ time: HostTime, into effects: inout Effects) {
+    let second: UInt64 = time.monotonic.microseconds / 1_000_000
+    if isReady, second.isMultiple(of: Self.notifySeconds) { sendProgress(into: &effects) }
+  }
+
   mutating func armProgress(into effects: inout Effects) {
     guard !isProgressArmed else { return }
     isProgressArmed = true

@@ -14,7 +14,7 @@ extension ScenarioParser {
     /// These verbs are used by recordings.
     case reach, fault, request, message, client, terminal, login, files
     case etcdClients, etcdctl, etcdutl, etcd
-    case addNode, removeNode, load
+    case addNode, removeNode, load, hangUp
 
     static var names: String { allCases.map(\.rawValue).joined(separator: ", ") }
 
@@ -31,7 +31,7 @@ extension ScenarioParser {
       case .reach: ["digest"]
       case .load: ["rate"]
       case .etcdClients: ["seed"]
-      case .heal, .kill, .fault, .request, .client, .terminal, .login, .files: ["command"]
+      case .heal, .kill, .fault, .request, .hangUp, .client, .terminal, .login, .files: ["command"]
       case .wait, .message, .addNode, .removeNode: []
       }
     }
@@ -146,6 +146,7 @@ extension ScenarioParser {
     case .reach: return .reach(digest: try optional(step["digest"], text))
     case .fault: return .fail(try recordedFault(value))
     case .request: return .request(try recorded(value, RequestCoding.decode))
+    case .hangUp: return .input(.hangUp(command: UInt64(try integer(value, 0...Int.max))))
     case .message: return .input(try message(value))
     case .terminal:
       return .input(

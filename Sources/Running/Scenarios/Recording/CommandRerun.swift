@@ -60,6 +60,7 @@ struct CommandRerun: Sendable {
   mutating func poll(_ world: inout World, _ log: inout InputLog) {
     var cluster = LoggedWorld(world: consume world, log: InputLog(command: command))
     driver.pump(&cluster)
+    if driver.hasOpenRequests, isOver(at: cluster.now) { driver.hangUp(&cluster) }
     world = cluster.world
     log.append(contentsOf: cluster.log)
   }

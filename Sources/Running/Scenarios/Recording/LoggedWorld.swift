@@ -12,6 +12,7 @@ struct LoggedWorld: APIAccess, EtcdAccess {
   var wallClock: Timestamp { world.wallClock }
   var seed: UInt64 { world.spec.seed }
   var serverVersion: KubernetesVersion { world.serverVersion }
+  var unusedCommandNumber: UInt64 { world.unusedCommandNumber }
   var etcdHosts: [String] { world.etcdHosts }
   var runningEtcdHosts: [String] { world.runningEtcdHosts }
   var etcdInitialCluster: [(name: String, peerURLs: [String])] { world.etcdInitialCluster }

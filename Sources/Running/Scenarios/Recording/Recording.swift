@@ -145,6 +145,7 @@ public struct Recording: Sendable {
     case .request(let request): "request: \(Self.yaml(RequestCoding.encode(request)))"
     case .fail(let fault): "fault: \(Self.quoted(ShellWords.line(fault.words)))"
     case .heal(let target): "heal: \(Self.quoted(target.text))"
+    case .hangUp(let command): "hangUp: \(command)"
     case .healAll: "heal: all"
     case .terminal(let id, let input):
       "terminal: \(Self.yaml(.array([.unsigned(id)] + input.recorded)))"

@@ -83,6 +83,8 @@ enum RequestCoding {
       fields["master"] = .string(origin.master)
       fields["balanced"] = .bool(origin.isBalanced)
     }
+    if options.command != 0 { fields["command"] = .unsigned(options.command) }
+    if !options.server.isEmpty { fields["server"] = .string(options.server) }
     if options.dryRun { fields["dryRun"] = .bool(true) }
     if !options.fieldManager.isEmpty { fields["fieldManager"] = .string(options.fieldManager) }
     if options.force { fields["force"] = .bool(true) }
@@ -210,6 +212,8 @@ enum RequestCoding {
       RequestOrigin(
         client: json.string("client"), master: $0, isBalanced: json["balanced"]?.boolValue ?? true)
     }
+    options.command = UInt64(clamping: json["command"]?.integerValue ?? 0)
+    options.server = json.string("server")
     options.dryRun = json["dryRun"]?.boolValue ?? false
     options.fieldManager = json["fieldManager"]?.stringValue ?? ""
     options.force = json["force"]?.boolValue ?? false

@@ -17,7 +17,9 @@ extension APIAccess {
 
   package mutating func send(_ request: APIRequest) -> UInt64? { try? apply(.request(request)) }
 
-  /// Runs a command to its end, advancing virtual time only as needed and by at most `span`.
+  package mutating func hangUp(command: UInt64) { _ = try? apply(.hangUp(command: command)) }
+
+  /// Runs a command to its end, advancing virtual time only as needed. It gives up after `span`.
   package mutating func run(_ invocation: inout KubectlInvocation, for span: Span) {
     let deadline = now + span
     var driver = KubectlDriver(invocation)
@@ -26,6 +28,7 @@ extension APIAccess {
       _ = step(through: min(deadline, driver.nextWake ?? deadline))
       driver.pump(&self)
     }
+    if driver.hasOpenRequests { driver.hangUp(&self) }
     invocation = driver.invocation
   }
 }

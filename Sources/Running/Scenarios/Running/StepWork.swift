@@ -120,6 +120,7 @@ extension Input {
     case .healAll: "everything is healed"
     case .kill(let host, let process): "\(process) on \(host) is killed"
     case .request(let request): "\(request.verb.rawValue) \(request.path)"
+    case .hangUp: "close a command's connection"
     case .deliver: "deliver a message"
     case .hold: "hold a message"
     case .drop: "drop a message"

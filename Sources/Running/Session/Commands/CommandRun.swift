@@ -199,8 +199,13 @@ package struct CommandRun: Sendable {
   package func horizon(_ now: Tick) -> Tick {
     if isOnNode { return now + .milliseconds(20) }
     let limit = lastResponseAt + Self.responseTimeout
-    guard case .etcd(let invocation) = program, let wake = invocation.nextWake else { return limit }
-    return min(limit, max(now, wake))
+    let wake: Tick? =
+      switch program {
+      case .kubectl(let driver): driver.nextWake
+      case .etcd(let invocation): invocation.nextWake
+      case .ssh: nil
+      }
+    return min(limit, max(now, wake ?? limit))
   }
 
   package mutating func interrupt(_ timeline: inout Timeline) {
@@ -209,6 +214,12 @@ package struct CommandRun: Sendable {
       isInterrupted = true
       ending = "interrupted"
       if case .ssh(var run) = program { run.shell?.close(&timeline) }
+      // After a rewind, an input would start a branch.
+      if case .kubectl(let driver) = program, let number = driver.number, !timeline.isInPast,
+        timeline.world.isWaiting(command: number)
+      {
+        driver.hangUp(&timeline)
+      }
     }
     guard case .etcd(var invocation) = program else { return }
     invocation.interrupt(&timeline)

@@ -256,7 +256,7 @@ extension World {
     }
     guard processes[member].isAlive else {
       schedule(
-        .message(Message(.etcdDisconnected)), to: server,
+        .message(Message(.etcdEvent(.etcdRefused(number, request), revision: 0))), to: server,
         at: now + network.transit(from: here, to: there, at: now) * 2, cause: cause)
       moveEndpoint(serverIndex)
       return

@@ -54,7 +54,7 @@ extension World {
         lacksEtcd = store == nil
         guard let response: EtcdResponse = store?.response(to: query) else { continue }
         stepAPIServer(server.id, APIServer.Event.etcdResponse(number, response), cause: .none)
-      case .etcdDisconnected: lacksEtcd = true
+      case .etcdDisconnected, .etcdEvent(.etcdRefused, _): lacksEtcd = true
       case .etcd, .apiResponse, .watchEvents, .watchClosed: break
       default: deliver(delivery)
       }

@@ -13,7 +13,8 @@ extension World {
     _ request: APIRequest, id: RequestID, from origin: RequestOrigin, cause: TraceID
   ) -> ConnectionID? {
     guard let server: Process = apiServerProcess(on: origin.master), server.isAlive else {
-      let refusal: APIStatus = .transport("dial tcp \(origin.master):6443: connection refused")
+      let ip: String = host(named: origin.master)?.ip ?? origin.master
+      let refusal: APIStatus = .transport("dial tcp \(ip):6443: connect: connection refused")
       stepClient(processes.user, .response(id, .status(refusal)), cause: cause)
       return nil
     }

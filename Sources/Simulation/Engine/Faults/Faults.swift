@@ -12,6 +12,7 @@ extension World {
     case .request(let request):
       monitor.observe(userRequest: request, in: store)
       return submit(request)
+    case .hangUp(let command): disconnect(command: command)
     case .fail(let fault): try fail(fault)
     case .heal(let target): try heal(target)
     case .healAll:
@@ -41,10 +42,8 @@ extension World {
     return nil
   }
 
-  /// Sends a user's request through the load balancer.
+  /// Sends a user's request, on the connection of its command or of its external client.
   mutating func submit(_ request: APIRequest) -> UInt64 {
-    // Each kubectl run is a new process, so it opens a new connection and gets the next backend.
-    if request.dialsAnew, user.isIdle { hangUp(processes.user) }
     let id = user.begin(request, at: now)
     var request = request
     if request.user.isEmpty { request.user = "kubernetes-admin" }
@@ -60,7 +59,7 @@ extension World {
     if let origin: RequestOrigin = request.options.origin {
       sendExternal(request, id: id, from: origin, cause: cause)
     } else {
-      sendToServer(processes.user, .apiRequest(0, id, request), cause: cause)
+      sendForCommand(request, id: id, cause: cause)
     }
     return id
   }
@@ -69,11 +68,6 @@ extension World {
   public mutating func takeAnswer(_ id: UInt64) -> APIResponse? { user.take(id) }
   /// Takes the new events of a watch started with `apply`; nil once its end has been reported.
   public mutating func takeWatchEvents(_ id: UInt64) -> WatchEvents? { user.takeWatchEvents(id) }
-  /// Ends a watch that a node's program has started.
-  package mutating func cancelWatch(_ id: UInt64) {
-    guard user.forgetWatch(id), processes[processes.user].connection != 0 else { return }
-    sendToServer(processes.user, .apiCancel(0, id), cause: .none)
-  }
   public func hasAnswer(_ id: UInt64) -> Bool { user.hasAnswer(id) }
 
   /// Whether this target has an active fault.

@@ -69,6 +69,7 @@ extension World {
   mutating func setState(of id: ProcessID, to state: Process.State) {
     processes[id].state = state
     processes.incarnations[id].isRunning = state == .running
+    if state == .running { finishHandshakes(with: id) }
   }
 
   /// Ends the current incarnation of a process, so that its pending deliveries are dropped.
@@ -218,6 +219,7 @@ extension World {
       guard processes[id].isRunning else { return }
       logFailedDial(of: id, reason)
       lose(id, reason, cause: cause)
+    case .commandDialFailed(let command): failDial(ofCommand: command, cause: cause)
     case .connectionSilent(let connection): silenceOver(connection)
     case .powerOn(let host): finishReboot(of: HostID(host), cause: cause)
     case .nodeShell(let host): wake(node: HostID(host))

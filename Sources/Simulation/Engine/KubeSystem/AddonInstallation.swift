@@ -46,7 +46,7 @@ extension World {
     let workloads: [APIObject] = absent(KubeadmManifests.addons)
     guard !configuration.isEmpty || !workloads.isEmpty else {
       addons.isActive = false
-      if user.isIdle { hangUp(processes.user) }
+      hangUp(processes.user)
       return
     }
     let isServing: Bool = loadBalancer.backends.contains {

@@ -137,7 +137,8 @@ extension World {
       request.user = "kubernetes-admin"
       let id: RequestID = user.begin(request, at: now)
       machineChanges.phases[host] = .deletingNode(id)
-      sendToServer(processes.user, .apiRequest(0, id, request), cause: cause)
+      request.dialsAnew = true
+      sendForCommand(request, id: id, cause: cause)
     }
     if isGone { machineChanges.phases[host] = nil }
   }

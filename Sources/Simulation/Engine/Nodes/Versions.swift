@@ -21,11 +21,10 @@ extension World {
     nodes[processes[id].host]?.launches[id]?.version ?? initialVersion(of: processes[id].host)
   }
 
-  /// The version of the API server that the user is connected to, or else of one that runs.
+  /// The version of the API server that answered the user last, or else of one that runs.
   public var serverVersion: KubernetesVersion {
-    let connection = processes[processes.user].connection
     let server =
-      (connection == 0 ? nil : api.connections[Int(connection)]?.server)
+      api.lastAnswerer.flatMap { processes[$0].isRunning ? $0 : nil }
       ?? processes.apiServers.first { processes[$0].isRunning }
     return server.map(version) ?? spec.version
   }

@@ -10,18 +10,25 @@ extension World {
     if processes[client].isDialing { return }
     var handshake = Span.zero
     if processes[client].connection == 0 {
-      switch dial(client) {
+      switch dial(client, to: localServer(of: client)) {
       case .connected(let id, let span):
         processes[client].connection = id
         handshake = span
-      case .failed(let reason, let span):
+      case .failed(let reason, let span, _):
         processes[client].isDialing = true
         api.dialFailures[client] = reason
         schedule(.control(.dialFailed), to: client, at: now + span, cause: cause)
         return
       }
     }
-    let id = processes[client].connection
+    send(content, from: client, on: processes[client].connection, extra: handshake, cause: cause)
+  }
+
+  /// - Parameter handshake: how long the connection still takes to open.
+  mutating func send(
+    _ content: Message.Content, from client: ProcessID, on id: ConnectionID, extra handshake: Span,
+    cause: TraceID
+  ) {
     let addressed: Message.Content
     switch content {
     case .apiRequest(_, let request, let original):
@@ -49,22 +56,28 @@ extension World {
     transmit(id, toServer: false, Message(content, at: now), extra: .zero, cause: cause)
   }
 
-  private enum Dial {
+  enum Dial {
     case connected(ConnectionID, handshake: Span)
-    case failed(String, after: Span)
+    /// `unanswered` is a server whose kernel has accepted the connection, and which may yet answer.
+    case failed(String, after: Span, unanswered: ProcessID? = nil)
+
+    /// The dial of an address at which there is no API server.
+    static func misdirected(_ error: String) -> Dial {
+      .failed(error, after: error.hasSuffix("timeout") ? Connection.dialTimeout : .milliseconds(1))
+    }
   }
 
-  private mutating func dial(_ client: ProcessID) -> Dial {
+  /// - Parameter direct: nil to dial the load balancer.
+  mutating func dial(_ client: ProcessID, to direct: ProcessID?) -> Dial {
     let host = processes[client].host
     if !nodes.isEmpty, let error = nodes[host]?.launches[client]?.dialError {
-      return .failed(
-        error, after: error.hasSuffix("timeout") ? Connection.dialTimeout : .milliseconds(1))
+      return .misdirected(error)
     }
     let server: ProcessID
     let via: HostID?
     var waited = Span.zero
-    if let local = localServer(of: client) {
-      server = local
+    if let direct {
+      server = direct
       via = nil
     } else {
       let balancer = hosts[0]
@@ -81,7 +94,7 @@ extension World {
           "net/http: TLS handshake timeout", after: roundTrip + Connection.handshakeTimeout)
       }
       let found: ProcessID?
-      (found, waited) = findBackend()
+      (found, waited) = findBackend(for: client)
       guard let found else {
         // With one master, kubeadm's cluster has no load balancer that a client could tell.
         if spec.like == .kubeadm, masterHosts.count == 1,
@@ -106,20 +119,32 @@ extension World {
       return .failed("dial tcp \(address): i/o timeout", after: Connection.dialTimeout)
     }
     let roundTrip = pathTransit(from: host, via: via, to: target.host) * 2
-    guard target.isAlive else {
+    guard accepts(server, client) else {
       return .failed("dial tcp \(address): connect: connection refused", after: roundTrip)
     }
-    if target.state == .paused {
+    if !target.isRunning {
       // The kernel accepts the connection, but the process does not answer the TLS handshake.
       return .failed(
-        "net/http: TLS handshake timeout", after: roundTrip + waited + Connection.handshakeTimeout)
+        "net/http: TLS handshake timeout", after: roundTrip + Connection.handshakeTimeout,
+        unanswered: server)
     }
-    if let error = handshakeError(from: client, to: server) {
+    // A command that names its server has had its credentials checked with its kubeconfig.
+    let error: String? =
+      client == processes.user && direct != nil
+      ? certificateError(of: server, seenFrom: host) : handshakeError(from: client, to: server)
+    if let error {
       return .failed(error, after: roundTrip * 2 + waited)
     }
     let id: ConnectionID = openConnection(from: client, to: server, via: via)
     // TCP's and TLS 1.3's handshakes take a round trip each.
     return .connected(id, handshake: roundTrip * 2 + waited)
+  }
+
+  /// An API server opens its port before it connects to etcd. Only a command waits there for the
+  /// handshake; a component is refused, and dials again.
+  private func accepts(_ server: ProcessID, _ client: ProcessID) -> Bool {
+    processes[server].isAlive
+      || client == processes.user && processes[server].container?.isStalled == true
   }
 
   mutating func openConnection(from client: ProcessID, to server: ProcessID, via: HostID?)
@@ -136,14 +161,14 @@ extension World {
 
   /// The backend that the load balancer reaches, and the time spent trying one that it wrongly
   /// considered up.
-  private mutating func findBackend() -> (server: ProcessID?, waited: Span) {
+  private mutating func findBackend(for client: ProcessID) -> (server: ProcessID?, waited: Span) {
     var waited = Span.zero
     var tried: ProcessID?
     for _ in 0..<2 {
       guard let pick = loadBalancer.pick(after: tried) else { break }
       let host = processes[pick].host
       let isReachable = hosts[host].isPowered && isOpen(0, host)
-      if isReachable, processes[pick].isAlive { return (pick, waited) }
+      if isReachable, accepts(pick, client) { return (pick, waited) }
       let lost =
         isReachable
         ? network.transit(from: 0, to: host, at: now) * 2 : LoadBalancer.connectTimeout
@@ -315,7 +340,7 @@ extension World {
     guard let connection = api.connections[Int(id)] else { return }
     forget(connection)
     if processes[connection.client].incarnation == connection.clientIncarnation,
-      processes[connection.client].connection == id || api.externalRequests.contains(id)
+      processes[connection.client].connection == id || connection.client == processes.user
     {
       let at = max(
         now + loopback(on: processes[connection.client].host),
@@ -336,6 +361,10 @@ extension World {
   mutating func hangUp(_ client: ProcessID) {
     let id = processes[client].connection
     processes[client].connection = 0
+    close(connection: id)
+  }
+
+  mutating func close(connection id: ConnectionID) {
     guard id != 0, let connection = api.connections[Int(id)] else { return }
     forget(connection)
     if processes[connection.server].incarnation == connection.serverIncarnation {
@@ -349,6 +378,7 @@ extension World {
 
   /// Closes the connections of a process that died on a running host, as its kernel would.
   mutating func closeConnections(of id: ProcessID) {
+    breakHandshakes(with: id)
     for index in api.connections.indices {
       guard let connection = api.connections[index],
         connection.client == id || connection.server == id

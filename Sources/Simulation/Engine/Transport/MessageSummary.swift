@@ -230,6 +230,8 @@ extension World {
         topic: isRoutine ? .heartbeat : .watch,
         words: "watch event \(first.kv.key) at revision \(first.kv.modRevision)\(more)",
         subject: object?.reference, isRoutine: isRoutine)
+    case .etcdRefused:
+      return MessageSummary(topic: .connection, words: "connection to etcd refused")
     case .etcdWatchCanceled(_, let error):
       return MessageSummary(topic: .watch, words: "watch canceled: \(error.message)")
     case .etcdResponse(_, let response):

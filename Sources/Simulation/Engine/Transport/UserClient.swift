@@ -15,8 +15,6 @@ package struct UserClient: Sendable {
     /// history.
     package let subject: ObjectReference?
     let client: String
-    /// It has a connection of its own.
-    let isExternal: Bool
   }
   /// Watches that have not ended. Unlike `watches`, this does not depend on their events being
   /// read, which never happens in a replay.
@@ -37,12 +35,9 @@ package struct UserClient: Sendable {
     open[id] = SentRequest(
       at: now, words: "\(request.verb.rawValue) \(request.path)", isMutating: request.isMutating,
       subject: request.isMutating ? ObjectReference(request.kind, request.key) : nil,
-      client: request.clientName, isExternal: request.options.origin != nil)
+      client: request.clientName)
     return id
   }
-
-  /// Whether there are no open requests or watches.
-  var isIdle: Bool { open.isEmpty && liveWatches.isEmpty }
 
   /// The requests that are waiting for a response, in order.
   package var waiting: [(id: RequestID, asked: SentRequest)] {
@@ -82,12 +77,7 @@ package struct UserClient: Sendable {
     case .watch(let id, let events):
       watches.modify(id) { $0.add(events) }
     case .watchClosed(let id, let status): end(id, status)
-    case .disconnected(let reason):
-      for id in liveWatches { end(id, .transport(reason)) }
-      for id in open.sortedKeys where open[id]?.isExternal == false {
-        fail(id, reason, at: now, into: &effects)
-      }
-    case .started, .timer: break
+    case .started, .timer, .disconnected: break
     }
   }
 
@@ -118,11 +108,10 @@ package struct UserClient: Sendable {
     return batch
   }
 
-  /// Returns whether the watch was still open.
-  mutating func forgetWatch(_ id: RequestID) -> Bool {
+  /// Discards what has arrived for a request or watch whose command has given up.
+  mutating func forget(_ id: RequestID) {
     watches.removeValue(forKey: id)
-    defer { liveWatches.removeAll { $0 == id } }
-    return liveWatches.contains(id)
+    answers.removeValue(forKey: id)
   }
 
   /// Removes and returns the response to a request.

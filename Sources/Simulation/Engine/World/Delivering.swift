@@ -82,6 +82,8 @@ extension World {
         pingEtcd(client)
       } else if let event = externalResponse(in: payload) ?? clientEvent(payload, to: id) {
         stepClient(id, event, cause: cause)
+      } else if case .message(let message) = payload {
+        receiveForCommand(message.content, cause: cause)
       }
     case .scheduler, .controllerManager, .kubeProxy:
       if let event = clientEvent(payload, to: id) { stepClient(id, event, cause: cause) }
@@ -429,7 +431,9 @@ extension Control {
     switch self {
     case .connectionSilent, .powerOn, .shutdownOver, .flap, .installAddons, .kubeadm, .nodeShell:
       true
-    case .start, .dialFailed, .hostReport, .healthCheck, .launchFails, .etcdPurge: false
+    case .start, .dialFailed, .commandDialFailed, .hostReport, .healthCheck, .launchFails,
+      .etcdPurge:
+      false
     }
   }
 }

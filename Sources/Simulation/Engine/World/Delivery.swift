@@ -44,6 +44,8 @@ package enum Payload: Sendable {
 package enum Control: Sendable {
   case start
   case dialFailed
+  /// The dial of the user's command with this number fails, unless it has ended.
+  case commandDialFailed(UInt64)
   case connectionSilent(ConnectionID)
   case powerOn(Int32)
   /// The grace period of a machine's shutdown has ended.

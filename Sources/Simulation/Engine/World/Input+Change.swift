@@ -8,7 +8,7 @@ extension Input {
     case .request(let request):
       request.isMutating && !request.options.dryRun || request.isConnection
     case .etcdRequest(_, let request): request.isChange
-    case .etcdOpen, .etcdClose, .files, .terminal(_, .close): false
+    case .hangUp, .etcdOpen, .etcdClose, .files, .terminal(_, .close): false
     case .ssh(let login): !login.isReading
     default: true
     }

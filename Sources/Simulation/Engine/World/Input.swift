@@ -9,6 +9,8 @@ import SimulationKernel
 public enum Input: Sendable {
   // A user's API request, such as one from kubectl.
   indirect case request(APIRequest)
+  /// A command gives up. Its connection closes, which cancels its requests and watches.
+  case hangUp(command: UInt64)
   indirect case fail(Fault)
   /// Undo the faults of a target.
   indirect case heal(Fault.Target)

@@ -16,7 +16,7 @@ extension World {
   public mutating func applyAtomically(_ input: Input) throws(FaultProblem) -> UInt64? {
     switch input {
     // These are frequent, and are checked before anything changes: they need no copy.
-    case .request, .terminal, .etcdOpen, .etcdRequest, .etcdClose: return try apply(input)
+    case .request, .hangUp, .terminal, .etcdOpen, .etcdRequest, .etcdClose: return try apply(input)
     default:
       var changed: World = self
       let number: UInt64? = try changed.apply(input)

@@ -77,11 +77,11 @@ extension World {
       "why is kubectl: \(asked.words) not answered, after \((now - asked.at).brief)?"
     var chain = RequirementChain(question)
     let between = installedProcesses.filter { $0.role == .apiServer || $0.role == .loadBalancer }
-    let way = processes[processes.user].connection
+    let way = connection(carrying: id)
     guard way != 0, let connection = api.connections[Int(way)] else {
       chain.fail(
         "kubectl cannot connect to an API server",
-        (api.dialFailures[processes.user].map { [$0] } ?? []) + between.map(state))
+        (dialError(ofRequest: id).map { [$0] } ?? []) + between.map(state))
       let dial = next { $0.process == processes.user && $0.topic == .connection }
       return chain.answer(.next(dial, after: between.compactMap(suppressor).first))
     }

@@ -153,6 +153,7 @@ package struct RequestSteps: Sendable {
         .kubectl, "sends \(method) \(path)",
         "\(request.clientName) sends \(method) \(path) to "
           + (request.options.origin?.isBalanced == false
+            || !["", ControlPlaneEndpoint.url].contains(request.options.server)
             ? "one API server directly." : "the load balancer in front of the API servers."))
     case .received(let user?):
       let acting: String =

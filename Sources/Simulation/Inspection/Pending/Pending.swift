@@ -213,6 +213,9 @@ extension World {
         return make(.timer, .start, words)
       case .dialFailed:
         return make(.timer, .connection, "its dial fails: \(api.dialFailures[id] ?? "refused")")
+      case .commandDialFailed(let command):
+        guard let error: String = dialError(ofCommand: command) else { return nil }
+        return make(.timer, .connection, "its dial fails: " + error)
       case .connectionSilent(let connection):
         guard api.connections[Int(connection)]?.silentSince != nil, processes[id].isRunning,
           hosts[processes[id].host].isPowered

@@ -66,7 +66,8 @@ extension ClusterView {
 
   /// The master whose API server a process is connected to.
   package func server(of process: Process) -> String? {
-    guard process.connection != 0, let connection = world.api.connections[Int(process.connection)]
+    let id: ConnectionID = process.role == .user ? world.latestUserConnection : process.connection
+    guard id != 0, let connection = world.api.connections[Int(id)]
     else { return nil }
     return hosts[processes[connection.server].host].name
   }
