@@ -2,7 +2,7 @@ import KubeAPI
 
 /// `kubectl cluster-info`, `api-resources` and `api-versions`.
 ///
-/// Discovery data is the same on every simulated API server, so these commands send one read only
+/// Discovery data is the same on every simulated API server, so these commands send one request only
 /// to check that a server is reachable.
 struct DiscoveryVerb: KubectlVerb {
   static var isReading: Bool { true }
@@ -40,11 +40,12 @@ struct DiscoveryVerb: KubectlVerb {
     io.send(
       topic == .clusterInfo
         ? APIRequest(.list, .service, namespace: "kube-system")
-        : APIRequest(.get, .namespace, name: "kube-system"))
+        : APIRequest(nonResourceURL: "/apis"))
   }
 
   mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
     if case .status(let status) = response, status.isTransport { return io.fail(status) }
+    if topic != .clusterInfo, let status: APIStatus = response.refusal { return io.fail(status) }
     switch topic {
     case .clusterInfo:
       io.print("Kubernetes control plane is running at \(ControlPlaneEndpoint.url)")

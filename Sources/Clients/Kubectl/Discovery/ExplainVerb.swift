@@ -55,12 +55,12 @@ struct ExplainVerb: KubectlVerb {
     (outer?["items"] ?? outer?["additionalProperties"] ?? outer)?["properties"]?[name]
   }
 
-  /// For a built-in kind, the read only checks that a server is reachable.
+  /// For a built-in kind, the request only checks that a server is reachable.
   mutating func begin(_ io: inout KubectlIO) {
     io.send(
       kind.isCustom
         ? APIRequest(.get, .customResourceDefinition, name: kind.groupResource)
-        : APIRequest(.get, .namespace, name: "kube-system"))
+        : APIRequest(nonResourceURL: "/openapi/v3"))
   }
 
   mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {

@@ -24,14 +24,13 @@ struct VersionVerb: KubectlVerb {
     }
   }
 
-  /// Sends a read only to check that a server is reachable.
   mutating func begin(_ io: inout KubectlIO) {
     if isClientOnly { return print(hasServer: false, &io) }
-    io.send(APIRequest(.get, .namespace, name: "kube-system"))
+    io.send(APIRequest(nonResourceURL: "/version"))
   }
 
   mutating func receive(_ request: KubectlRequest, _ response: APIResponse, _ io: inout KubectlIO) {
-    guard case .status(let status) = response, status.isTransport else {
+    guard let status: APIStatus = response.refusal else {
       return print(hasServer: true, &io)
     }
     print(hasServer: false, &io)

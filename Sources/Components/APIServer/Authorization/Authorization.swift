@@ -8,6 +8,7 @@ extension APIServer {
     of access: AccessAttributes, user: String, credentials: Credentials?, at now: Timestamp
   ) -> APIStatus? {
     guard let sender: UserInfo = identify(user, credentials, at: now) else { return .unauthorized }
+    if let early: APIStatus = refusalBeforeFirstList(sender, access) { return early }
     if sender.isSuperuser, credentials?.impersonated == nil { return nil }
     return decide(sender, as: credentials?.impersonated, access).refusal
   }
@@ -24,6 +25,16 @@ extension APIServer {
     request.credentials != nil
       || policy.hasClusterRBAC && request.user == "system:kube-scheduler" && hasRBACCaches
       || request.kind.isReview
+      || awaitsFirstList && request.user == UserInfo.administrator.name
+  }
+
+  private var awaitsFirstList: Bool { !isReady && !areCachesReady }
+
+  /// A server that has not yet read etcd knows no role binding, not even the administrator's.
+  private func refusalBeforeFirstList(_ user: UserInfo, _ access: AccessAttributes) -> APIStatus? {
+    guard awaitsFirstList, !user.groups.contains("system:masters") else { return nil }
+    return AccessDecision(user, access, .denied(grants: [], elsewhere: [], nodeObjection: ""))
+      .refusal
   }
 
   /// Nil if the request was refused, or has to wait for the RBAC caches.
@@ -36,6 +47,11 @@ extension APIServer {
     }
     let impersonated: UserInfo? = request.credentials?.impersonated
     let access: AccessAttributes = AccessAttributes(request)
+    let isComponent: Bool = request.credentials == nil && !sender.isSuperuser
+    if !isComponent, let early: APIStatus = refusalBeforeFirstList(sender, access) {
+      effects.respond(client, .status(early))
+      return nil
+    }
     if sender.isSuperuser, impersonated == nil { return AccessDecision(sender, access, .superuser) }
     guard hasRBACCaches else {
       parkedWatches.append(

@@ -98,7 +98,7 @@ extension World {
       guard let found else {
         // With one master, kubeadm's cluster has no load balancer that a client could tell.
         if spec.like == .kubeadm, masterHosts.count == 1,
-          !processes.apiServers.contains(where: { processes[$0].isAlive }),
+          !processes.apiServers.contains(where: { accepts($0, client) }),
           hosts[masterHosts[0]].isPowered
         {
           return .failed("dial tcp \(address): connect: connection refused", after: roundTrip)
@@ -143,7 +143,8 @@ extension World {
   /// An API server opens its port before it connects to etcd. Only a command waits there for the
   /// handshake; a component is refused, and dials again.
   private func accepts(_ server: ProcessID, _ client: ProcessID) -> Bool {
-    processes[server].isAlive
+    if processes[server].isRunning { return processes[server].container?.isTerminating != true }
+    return processes[server].isAlive
       || client == processes.user && processes[server].container?.isStalled == true
   }
 
@@ -379,13 +380,16 @@ extension World {
   /// Closes the connections of a process that died on a running host, as its kernel would.
   mutating func closeConnections(of id: ProcessID) {
     breakHandshakes(with: id)
+    let hasSentGoAway: Bool =
+      processes[id].container?.isTerminating == true && processes[id].isRunning
+    let reason: String = hasSentGoAway ? Connection.goAwayError : "EOF"
     for index in api.connections.indices {
       guard let connection = api.connections[index],
         connection.client == id || connection.server == id
       else { continue }
       let isOpen =
         isPathOpen(connection, toServer: true) && isPathOpen(connection, toServer: false)
-      if isOpen { reset(connection.id, reason: "EOF") } else { fallSilent(connection.id) }
+      if isOpen { reset(connection.id, reason: reason) } else { fallSilent(connection.id) }
     }
   }
 

@@ -37,6 +37,9 @@ package struct Connection: Sendable {
   /// How long a client waits for a load balancer that accepted the connection but found no backend
   /// (client-go's `TLSHandshakeTimeout`).
   static let handshakeTimeout = Span.seconds(10)
+  /// The error of a request that was still open when a server that was shutting down got killed.
+  static let goAwayError: String =
+    "http2: server sent GOAWAY and closed the connection; LastStreamID=1, ErrCode=NO_ERROR, debug=\"\""
   /// The send buffer's capacity in messages. If more wait on a cut link, they are dropped with the
   /// connection.
   static let heldLimit = 4096
