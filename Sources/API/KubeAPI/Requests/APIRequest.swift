@@ -68,6 +68,11 @@ public struct APIRequest: Sendable {
     public var dryRun = false
     /// Set on the requests of external clients.
     public var origin: RequestOrigin?
+    /// The number of the user's command whose connection carries the request. Zero means the latest
+    /// command, or a new one with `dialsAnew`.
+    public var command: UInt64 = 0
+    /// The URL that the command dials; empty for the load balancer's.
+    public var server: String = ""
     /// Server-side apply and managed fields.
     public var fieldManager = ""
     public var force = false
@@ -117,6 +122,7 @@ public struct APIRequest: Sendable {
 
   /// The URL path: `/apis/apps/v1/namespaces/default/deployments/web/status`.
   public var path: String {
+    if let nonResourceURL { return nonResourceURL }
     var path = kind.group.isEmpty ? "/api/v1" : "/apis/" + kind.apiVersion
     if kind.isNamespaced && !namespace.isEmpty { path += "/namespaces/" + namespace }
     path += "/" + kind.plural
