@@ -38,6 +38,13 @@ final class PageTerminal: DashboardTerminal {
     return keys.isEmpty ? nil : keys.removeFirst()
   }
 
+  /// Whether anything has arrived that the seat has not taken yet.
+  func hasInput(within milliseconds: Int = 0) -> Bool {
+    guard keys.isEmpty, requests.isEmpty, unread.isEmpty else { return true }
+    var entry = pollfd(fd: 0, events: Int16(POLLIN), revents: 0)
+    return poll(&entry, 1, Int32(clamping: milliseconds)) > 0
+  }
+
   /// Waits for one packet. The process ends with the server.
   func receive(within milliseconds: Int) {
     var wait = Int32(clamping: milliseconds)
@@ -61,7 +68,8 @@ final class PageTerminal: DashboardTerminal {
       x: min(max(input.x ?? 0, 0), size.width - 1), y: min(max(input.y ?? 0, 0), size.height - 1))
     var new: [Key]
     switch input.type {
-    case .key: new = (input.names ?? [input.name ?? ""]).compactMap(Key.init(name:))
+    case .key where ignoresKeys || !isVisible: return requests.append(.input(input.asDropped))
+    case .key: new = input.keys
     case .paste: new = [.paste(input.text ?? "")]
     case .click: new = [.press, .release].map { .mouse(MouseEvent($0, at: cell)) }
     case .menu: new = [.mouse(MouseEvent(.press, .right, at: cell))]
