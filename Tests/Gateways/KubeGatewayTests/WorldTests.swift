@@ -123,6 +123,9 @@ struct WorldTests {
 
   @Test func withoutQuorumOnlyTheCacheAnswers() async throws {
     try await ServedCluster.with(speed: 200) { cluster in
+      // Otherwise the kubelet would kill the API server before the last answer.
+      let kubelet = Fault(.process(host: "master-1", name: "kubelet"))
+      try await cluster.timeline { try $0.apply(.fail(kubelet)) }
       for master in ["master-2", "master-3"] { try await cluster.powerOff(master) }
       let client = try await HTTPSClient(cluster, master: "master-1")
       #expect(try await client.get("/api/v1/nodes?resourceVersion=0").code == 200)

@@ -77,7 +77,7 @@ package struct APIEndpoints: Sendable, Equatable {
 extension World {
   package var apiEndpoints: APIEndpoints {
     func accepts(_ id: ProcessID, from host: HostID) -> Bool {
-      processes[id].isAlive && isOpen(host, processes[id].host)
+      processes[id].isListening && isOpen(host, processes[id].host)
     }
     let laptop: HostID = processes[processes.user].host
     var endpoints: APIEndpoints = APIEndpoints()
