@@ -51,6 +51,7 @@ struct SessionStart {
         ? DemoApplication.manifests : [], asksFirst: asksFirst)
     (scenario, inputPaths, source) = (input.scenario, input.paths, input.source)
     manifestSteps = input.manifestSteps
+    notices = input.notices
     // A recording may be opened and continued in one command.
     let isSameFile =
       scenario.isRecording && files.map(Paths.canonical) == [work.record.map(Paths.canonical)]
@@ -146,13 +147,15 @@ struct SessionStart {
   }
 
   /// The session that continues the earlier work; nil if there is none.
-  func continuedSession(_ options: ClusterSession.Options) -> ClusterSession? {
+  mutating func continuedSession(_ options: ClusterSession.Options) -> ClusterSession? {
     guard let earlier else { return nil }
     let progress = ProgressLine("replaying")
     defer { progress?.finish() }
-    return earlier.session(options) { done, total in
+    var session = earlier.session(options) { done, total in
       progress?.update("replaying: \(done.humanDuration) of \(total.humanDuration)")
     }
+    if savedRun != nil, let notice = earlier.resumeHome(in: &session) { notices.append(notice) }
+    return session
   }
 
   func sessionFiles(_ served: OpenGateways?) -> SessionFiles {

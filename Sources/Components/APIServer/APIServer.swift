@@ -17,6 +17,8 @@ public struct APIServer: Sendable {
     public var address: String
     /// Whether anything in the cluster creates volumes.
     public var hasProvisioner: Bool = true
+    /// Whether an image has no profile, so that its program is only assumed to work.
+    public var isImageAssumed: @Sendable (String) -> Bool = { _ in false }
     /// `--secure-port`.
     public var port: Int32 = 6443
     /// `--max-requests-inflight`.
@@ -90,11 +92,15 @@ public struct APIServer: Sendable {
   var asked = LookupTable<UInt64, EtcdRequestPurpose>()
   /// The etcd watches that feed the caches. They are long-lived, so they have a separate table.
   var feeds = LookupTable<UInt64, EtcdRequestPurpose>()
+  /// The requests that wait for etcd to accept a connection.
+  var unsent: [(request: EtcdRequest, purpose: EtcdRequestPurpose)] = []
   var nextEtcdRequestID: UInt64 = 1
   var isProgressArmed = false
 
   var eventLease = EventLease()
   var compactor = Compactor()
+  /// The result of its own health checks. Set before a request for them.
+  public var healthReply: APIStatus?
   /// The result of probing each component, empty if healthy. Set before a ComponentStatus request.
   public var componentErrors: StringMap = StringMap()
   var masterLease = MasterLease()
@@ -216,6 +222,7 @@ public struct APIServer: Sendable {
     case .kubeletResponse(let id, let node, let response):
       kubeletAnswered(id, node: node, response, time, into: &effects)
     case .etcdDisconnected: disconnected(time, into: &effects)
+    case .etcdRefused(let id, let request): refused(id, request, time, into: &effects)
     case .timer(let timer): fire(timer, time, into: &effects)
     }
   }
@@ -266,6 +273,7 @@ public struct APIServer: Sendable {
     deadlines = [DeadlineQueue(), DeadlineQueue()]
     asked = LookupTable()
     feeds = LookupTable()
+    unsent = []
     isProgressArmed = false
     eventLease = EventLease()
     compactor = Compactor()
@@ -286,6 +294,8 @@ public struct APIServer: Sendable {
       ensureDefaults(time, into: &effects)
       endUnauthorized(time, into: &effects)
       retryUncounted(time, into: &effects)
+      keepCachesCurrent(time, into: &effects)
+      redial(time, into: &effects)
     case TimerTag.progress: askProgress(into: &effects)
     case TimerTag.compactor: compact(into: &effects)
     case TimerTag.masterLease: reconcileMasters(time, into: &effects)

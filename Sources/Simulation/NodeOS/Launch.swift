@@ -24,6 +24,8 @@ package struct Launch: Sendable {
   /// The one that a server presents, or that a client logs in with.
   package var certificate: NodeCertificate?
   package var version: KubernetesVersion?
+  /// The port of its health endpoints; 0 if it has none.
+  package var healthPort: Int32?
   /// Lines for its log.
   package var remarks: [String] = []
   /// The settings that it has, and that do not act.
@@ -42,8 +44,6 @@ package struct LaunchFailure: Error, Sendable {
     case exits
     /// It runs without doing its work, and then exits, if a time is given.
     case stalls(Span?)
-    /// It works until its liveness probe has it killed.
-    case isKilled(after: Span)
   }
 
   package let message: String

@@ -71,6 +71,9 @@ public struct Recording: Sendable {
     if spec.startTime != .powerOn { cluster["startTime"] = spec.startTime.json }
     if spec.version != .latest { cluster["version"] = .string(spec.version.series) }
     if spec.isBare { cluster["bare"] = .bool(true) }
+    if spec.balancerCheck != .healthz {
+      cluster["balancerCheck"] = .string(spec.balancerCheck.rawValue)
+    }
     cluster["like"] = spec.like.map { .string($0.rawValue) }
     if !spec.images.isEmpty { cluster["images"] = .array(spec.images) }
     var flags = JSONObject()
@@ -145,6 +148,7 @@ public struct Recording: Sendable {
     case .request(let request): "request: \(Self.yaml(RequestCoding.encode(request)))"
     case .fail(let fault): "fault: \(Self.quoted(ShellWords.line(fault.words)))"
     case .heal(let target): "heal: \(Self.quoted(target.text))"
+    case .hangUp(let command): "hangUp: \(command)"
     case .healAll: "heal: all"
     case .terminal(let id, let input):
       "terminal: \(Self.yaml(.array([.unsigned(id)] + input.recorded)))"
