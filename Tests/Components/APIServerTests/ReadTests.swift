@@ -32,6 +32,17 @@ import Testing
     #expect(revision == harness.store.revision)
   }
 
+  @Test func aListIsReadFromEtcdIfItsCacheCannotCatchUp() {
+    var harness = Harness.ready()
+    harness.areWatchesHeld = true
+    harness.create(ConfigMap(name: "unseen", namespace: "default"))
+    let id = harness.send(APIRequest(.list, .configMap, namespace: "default"))
+    harness.advance(.seconds(2))
+    #expect(harness.responses[id] == nil)
+    harness.advance(.seconds(2))
+    #expect(harness.responses[id]?.items.map(\.metadata.name) == ["unseen"])
+  }
+
   @Test func aRevisionFromTheFutureTimesOut() {
     var harness = Harness.ready()
     harness.create(pod("web-1"))
