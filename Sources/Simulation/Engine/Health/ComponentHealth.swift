@@ -2,6 +2,7 @@ import Basics
 import Etcd
 import KubeAPI
 import KubeScheduler
+import MVCC
 import SimulationKernel
 
 /// What a client gets when it asks a component about its health.
