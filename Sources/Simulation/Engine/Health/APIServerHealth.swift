@@ -5,7 +5,7 @@ import KubeAPI
 import SimulationKernel
 
 /// What an API server finds when it reads from etcd.
-package enum EtcdAccess: Sendable {
+package enum EtcdAvailability: Sendable {
   /// It cannot connect to any member that it knows.
   case unreachable
   /// It connects, but a linearizable read gets no answer.
@@ -19,11 +19,11 @@ extension World {
   static let etcdCheckError: String = "error getting data from etcd: context deadline exceeded"
 
   /// With stacked etcd, only the local member counts. With external etcd, any member will do.
-  package func etcdAccess(of server: ProcessID) -> EtcdAccess {
+  package func etcdAccess(of server: ProcessID) -> EtcdAvailability {
     let host = processes[server].host
     let own = etcd.endpoints[processes[server].index]
     let known: Range<Int> = spec.etcd == .external ? etcd.members.indices : own..<own + 1
-    var access = EtcdAccess.unreachable
+    var access = EtcdAvailability.unreachable
     for index in known where index < processes.etcd.count {
       let member = processes.etcd[index]
       guard processes[member].isRunning, isOpen(host, processes[member].host) else { continue }
