@@ -15,10 +15,8 @@ extension World {
     let script = command.count == 3 && command[0].hasSuffix("sh") && command[1] == "-c"
     let words = script ? ShellWords.split(command[2]) : command
     let program = words.first { !$0.contains("=") && $0 != "env" }?.baseName
-    if program == "etcd", words.dropFirst() == ["--version"], options.terminal == 0 {
-      return .output(ContainerOutput(stdout: "etcd Version: \(EtcdConfig.version)\n"))
-    }
-    guard ["etcdctl", "etcdutl"].contains(program) else {
+    let asksVersion = program == "etcd" && words.dropFirst() == ["--version"]
+    guard asksVersion || ["etcdctl", "etcdutl"].contains(program) else {
       let subject = "\(program ?? "env") in etcd's container; only etcdctl and etcdutl run there"
       return .failure(.badRequest("[orrery] not simulated: " + subject))
     }
@@ -35,10 +33,11 @@ extension World {
       return .failure(
         .badRequest("\(path) in etcd's container is not simulated; use a path below " + mounts))
     }
+    var line = script ? ["bash", "-c", command[2]] : command
+    if asksVersion { line = ["echo", "etcd Version: " + EtcdConfig.version] }
     let login = NodeLogin(
       host: pod.spec.nodeName, terminal: options.terminal == 0 ? unusedTerminal : options.terminal,
-      command: (script ? ["bash", "-c", command[2]] : command).map(ShellWords.quoted)
-        .joined(separator: " "), isTTY: options.isTTY)
+      command: line.map(ShellWords.quoted).joined(separator: " "), isTTY: options.isTTY)
     do { try logIn(login, for: options.terminal == 0 ? call : nil) } catch {
       return .failure(.internalError(error.message))
     }

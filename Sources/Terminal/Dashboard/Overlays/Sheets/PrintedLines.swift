@@ -31,7 +31,9 @@ struct PrintedLines {
     let at =
       text.utf8.index(text.startIndex, offsetBy: cut, limitedBy: text.endIndex) ?? text.endIndex
     let (head, tail) = (text[..<at], text[at...])
-    if isLast, columns - cut >= Self.minimumColumns {
+    // A node's labels would fill the screen if they stayed under their heading.
+    let isLongList = wrapsTables && tail.utf8.count > columns && !tail.utf8.contains(Self.space)
+    if isLast, !isLongList, columns - cut >= Self.minimumColumns {
       let indent = String(repeating: " ", count: cut)
       return Self.broken(tail, columns: columns - cut).enumerated().map { number, piece in
         (number == 0 ? String(head) : indent) + piece

@@ -5,6 +5,7 @@ cluster: {masters: 1, workers: 1}
 timeline:
   - until: converged
   - {kubectl: -n kube-system exec etcd-master-1 -- etcd --version, output: "etcd Version: 3.6"}
+  - {ssh: master-1, run: kubectl -n kube-system exec etcd-master-1 -- etcd --version, output: etcd Version}
   - kubectl: run front --image=nginx --port=80 --expose
   - kubectl: patch service front -p '{"spec":{"internalTrafficPolicy":"Local"}}'
   - until: {pods: {name: front, ready: 1}}
