@@ -64,7 +64,9 @@ extension APIServer {
   }
 
   mutating func listMasters(into effects: inout Effects) {
-    ask(.range(RangeRequest(prefix: StorageKey.masterLeases)), for: .masterLease, into: &effects)
+    // The member has just applied this server's write, so its data is as new as a quorum's was then.
+    let request = RangeRequest(prefix: StorageKey.masterLeases, serializable: true)
+    ask(.range(request), for: .masterLease, into: &effects)
   }
 
   mutating func publishMasters(_ keys: [KeyValue], _ time: HostTime, into effects: inout Effects) {
