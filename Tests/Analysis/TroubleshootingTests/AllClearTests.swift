@@ -55,6 +55,16 @@ struct AllClearTests {
     #expect(!text.contains("nothing wrong"), "\(text)")
   }
 
+  @Test func anAPIServerStillBacksOffAfterEtcdHasReturned() throws {
+    var timeline = try Clusters.shop()
+    try timeline.perform(":fail etcd/master-1 stop")
+    try timeline.perform(":sleep 380")
+    try timeline.apply(.healAll)
+    try timeline.perform(":sleep 5")
+    let repairs = timeline.whyCluster().findings.compactMap { $0.repair?.repair.text }
+    #expect(repairs.contains { $0.contains("systemctl restart kubelet") }, "\(repairs)")
+  }
+
   static let troubles: [String] = [
     ":fail node/worker-1", ":fail node/worker-2 cut", ":fail process/worker-2/kubelet stop",
     ":fail process/worker-1/containerd stop", ":fail link/worker-1/worker-2",

@@ -314,7 +314,7 @@ extension ListedQuestion {
     ListedQuestion("why 504", mark: "504") { hasRule in
       try (hasRule ? Booted.shortRequests : Booted.plain).with { world in
         for host in ["master-1", "master-2"] { try world.apply(.fail(Fault(.host(host)))) }
-        world.wait(10)
+        world.wait(9)
         try world.post(config("late"))
         world.wait(20)
       }

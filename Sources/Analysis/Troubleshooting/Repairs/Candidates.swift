@@ -49,13 +49,17 @@ extension World {
     return isLate && !lacksEtcd(server) && misconfiguration(of: server) == nil
   }
 
-  /// The command that makes an API server or a workload try again at once, instead of after its back-off.
-  func nudge(for symptom: Symptom) -> Repair? {
-    // A new kubelet knows nothing of the old one's back-offs.
+  /// Ends the API servers' long back-offs, of which a new kubelet knows nothing.
+  var kubeletRestart: [Repair] {
     let restarts: [Command] = processes.apiServers.map { processes[$0] }
       .filter { $0.backoff >= .seconds(40) && isHeldUpByBackOff($0) }
       .map { .onNode(hosts[$0.host].name, script: "systemctl restart kubelet") }
-    if !restarts.isEmpty { return Repair(restarts) }
+    return restarts.isEmpty ? [] : [Repair(restarts)]
+  }
+
+  /// The command that makes an API server or a workload try again at once, instead of after its back-off.
+  func nudge(for symptom: Symptom) -> Repair? {
+    if let restart = kubeletRestart.first { return restart }
     guard let workload = suspect(of: symptom), reading(of: .workload(workload.reference)).isFailure
     else { return nil }
     if workload.kind == .deployment {

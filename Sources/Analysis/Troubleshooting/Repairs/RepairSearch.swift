@@ -27,8 +27,9 @@ struct RepairSearch {
     let advised = [Repair(finding.advice?.commands ?? [])].filter { !$0.steps.isEmpty }
     // Taking the change back would end the difference too, but nobody wants that.
     let undoing = if case .configuration = finding.symptom { [Repair]() } else { undoing }
+    let onMasters = world.certificateRenewal + world.kubeletRestart
     let likely =
-      advised + world.certificateRenewal + undoing
+      advised + onMasters + undoing
       + zip(undoing, advised).map { Repair(steps: $0.steps + $1.steps) }
     let ends = finding.outlook?.isLasting == true ? world.looseEnds(behind: finding.symptom) : []
     // An edit keeps what the user was adding, so it comes before deleting that.
