@@ -17,6 +17,8 @@ public struct APIServer: Sendable {
     public var address: String
     /// Whether anything in the cluster creates volumes.
     public var hasProvisioner: Bool = true
+    /// Whether an image has no profile, so that its program is only assumed to work.
+    public var isImageAssumed: @Sendable (String) -> Bool = { _ in false }
     /// `--secure-port`.
     public var port: Int32 = 6443
     /// `--max-requests-inflight`.
@@ -42,6 +44,8 @@ public struct APIServer: Sendable {
     public var serviceAccountKey: UInt64 = 0
     /// `--encryption-provider-config`.
     public var encryption: Encryption?
+    /// Identifies this run in the server's own Lease. A server without one holds no Lease.
+    public var instance: UID?
 
     public init(name: String, address: String) {
       self.name = name
@@ -88,14 +92,19 @@ public struct APIServer: Sendable {
   var asked = LookupTable<UInt64, EtcdRequestPurpose>()
   /// The etcd watches that feed the caches. They are long-lived, so they have a separate table.
   var feeds = LookupTable<UInt64, EtcdRequestPurpose>()
+  /// The requests that wait for etcd to accept a connection.
+  var unsent: [(request: EtcdRequest, purpose: EtcdRequestPurpose)] = []
   var nextEtcdRequestID: UInt64 = 1
   var isProgressArmed = false
 
   var eventLease = EventLease()
   var compactor = Compactor()
+  /// The result of its own health checks. Set before a request for them.
+  public var healthReply: APIStatus?
   /// The result of probing each component, empty if healthy. Set before a ComponentStatus request.
   public var componentErrors: StringMap = StringMap()
   var masterLease = MasterLease()
+  var identity: IdentityLease = IdentityLease()
   var policy: PolicyState = PolicyState()
   var quotaQueue: QuotaQueue = QuotaQueue()
   /// The non-essential kinds that have had an object, in the order of their first use.
@@ -161,6 +170,8 @@ public struct APIServer: Sendable {
     static let retry: UInt8 = 7
     static let freshness: UInt8 = 8
     static let scrape: UInt8 = 20
+    static let identity: UInt8 = 30
+    static let shutdown: UInt8 = 31
   }
 
   public init(_ configuration: Configuration, seed: UInt64) {
@@ -196,6 +207,7 @@ public struct APIServer: Sendable {
     if policy.kindsSeen < kindsInUse.count { startPolicyCaches(into: &effects) }
     switch event {
     case .started: break
+    case .terminate: beginShutdown(into: &effects)
     case .request(let connection, let id, let request):
       let client = Client(connection: connection, request: id)
       accept(client, request, time, into: &effects)
@@ -210,6 +222,7 @@ public struct APIServer: Sendable {
     case .kubeletResponse(let id, let node, let response):
       kubeletAnswered(id, node: node, response, time, into: &effects)
     case .etcdDisconnected: disconnected(time, into: &effects)
+    case .etcdRefused(let id, let request): refused(id, request, time, into: &effects)
     case .timer(let timer): fire(timer, time, into: &effects)
     }
   }
@@ -260,10 +273,12 @@ public struct APIServer: Sendable {
     deadlines = [DeadlineQueue(), DeadlineQueue()]
     asked = LookupTable()
     feeds = LookupTable()
+    unsent = []
     isProgressArmed = false
     eventLease = EventLease()
     compactor = Compactor()
     masterLease = MasterLease()
+    identity = IdentityLease()
     policy = PolicyState()
     quotaQueue = QuotaQueue()
     readsInFlight = 0
@@ -279,9 +294,13 @@ public struct APIServer: Sendable {
       ensureDefaults(time, into: &effects)
       endUnauthorized(time, into: &effects)
       retryUncounted(time, into: &effects)
+      keepCachesCurrent(time, into: &effects)
+      redial(time, into: &effects)
     case TimerTag.progress: askProgress(into: &effects)
     case TimerTag.compactor: compact(into: &effects)
     case TimerTag.masterLease: reconcileMasters(time, into: &effects)
+    case TimerTag.identity: renewIdentity(time, into: &effects)
+    case TimerTag.shutdown: finishShutdown(into: &effects)
     case TimerTag.feed:
       if let kind: ResourceKind = cachedKind(at: Int(timer.payload)) { feed(kind, into: &effects) }
     case TimerTag.scrape: finishScrape(timer.payload, time, into: &effects)

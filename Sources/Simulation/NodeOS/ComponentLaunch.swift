@@ -43,13 +43,12 @@ extension NodeSystem {
       let call = name.hasSuffix("kubeconfig") ? "stat" : "open"
       throw LaunchFailure(role.fatal("\(call) \(path): no such file or directory"))
     }
-    func certificate(_ flag: String) -> NodeCertificate? {
-      flags[flag].flatMap(pod.hostPath).flatMap { self.certificate(at: $0) }
-    }
+    func certificate(_ flag: String) -> NodeCertificate? { self.certificate(flag, in: pod) }
     switch role {
     case .etcd: try checkEtcd(flags, certificate, &launch)
     case .apiServer:
       try checkAPIServer(flags, certificate, &launch)
+      if let problem = keyPairProblem(ofAPIServer: pod) { throw LaunchFailure(role.fatal(problem)) }
       if let path = flags["encryption-provider-config"].flatMap(pod.hostPath) {
         launch.encryption = try encryption(at: path)
       }
@@ -63,7 +62,12 @@ extension NodeSystem {
         throw LaunchFailure(role.fatal(error.message))
       }
     }
-    try checkPorts(of: container, flags, usually: usual, role)
+    for kind in ProbeKind.allCases {
+      for action in ["exec", "grpc"] where kind.probe(of: container)?.carried[action] != nil {
+        launch.remark(unsimulated: "a \(kind.name) probe of \(role.name) by \(action)")
+      }
+    }
+    try readPort(flags, usually: usual, role, into: &launch)
   }
 
   /// What the kubelet and the runtime check before the program runs.
@@ -147,7 +151,7 @@ extension NodeSystem {
       if isActing {
         launch.flags.append(flag)
       } else if usual[name] != value,
-        !Self.checkedFlags.contains(name) || program == "kubelet" && name == "tls-cert-file"
+        !Self.checkedFlags.contains(name) || program != "kube-apiserver" && name.hasPrefix("tls-")
       {
         launch.remark(unsimulated: "the effect of --\(name)=\(value)")
       }
@@ -170,7 +174,7 @@ extension NodeSystem {
     "etcd-certfile", "kubeconfig", "bootstrap-kubeconfig", "tls-cert-file", "fail-swap-on",
     "etcd-servers", "secure-port", "data-dir", "listen-client-urls", "listen-peer-urls",
     "container-runtime-endpoint", "pod-manifest-path", "force-new-cluster", "initial-cluster",
-    "initial-cluster-state", "initial-cluster-token",
+    "initial-cluster-state", "initial-cluster-token", "tls-private-key-file",
   ]
 
   /// - Parameter type: as the program's help names it.
@@ -196,7 +200,7 @@ extension NodeSystem {
   /// Loads a client's kubeconfig, which the caller has found to exist.
   func load(kubeconfig path: String, into launch: inout Launch) throws(FaultProblem) {
     let config = try kubeconfig(at: path)
-    launch.certificatesExpire = config.certificate?.notAfter
+    launch.certificate = config.certificate
     launch.client = (config.server, config.certificate?.issuer == "kubernetes")
   }
 
@@ -209,7 +213,7 @@ extension NodeSystem {
     if let problem = RaftTiming(own).problem {
       throw LaunchFailure(ProcessRole.etcd.fatal(problem))
     }
-    launch.certificatesExpire = certificate("cert-file")?.notAfter
+    launch.certificate = certificate("cert-file")
     for (flag, port) in [("listen-client-urls", "2379"), ("listen-peer-urls", "2380")] {
       let urls = (flags[flag] ?? "http://localhost:" + port).split(separator: ",").map {
         EtcdURL(String($0))
@@ -258,17 +262,13 @@ extension NodeSystem {
       }
     }
     launch.trustsClients = certificate("client-ca-file")?.subject == "kubernetes"
-    guard let serving = certificate("tls-cert-file") else {
-      throw fatal("tls: failed to find any PEM data in certificate input")
-    }
-    launch.certificatesExpire = serving.notAfter
+    launch.certificate = certificate("tls-cert-file")
     launch.etcd = (servers, certificate("etcd-cafile"), certificate("etcd-certfile"))
   }
 
-  /// A port that differs from the probe's gets the container killed. Nobody finds an API server on
-  /// another port than 6443.
-  private func checkPorts(
-    of container: Container, _ flags: CommandFlags, usually usual: Container, _ role: ProcessRole
+  /// Nobody finds an API server on another port than 6443.
+  private func readPort(
+    _ flags: CommandFlags, usually usual: Container, _ role: ProcessRole, into launch: inout Launch
   ) throws(LaunchFailure) {
     let usualPort = String(usual.ports.first?.containerPort ?? 0)
     let port =
@@ -278,20 +278,8 @@ extension NodeSystem {
     guard role == .etcd || UInt16(port) != nil else {
       throw LaunchFailure("Error: invalid argument \"\(port)\" for \"--secure-port\" flag")
     }
-    let isHidden = role == .apiServer && port != usualPort
-    if let probe = container.livenessProbe, let action = probe.carried["httpGet"],
-      let probed = container.number(of: action["port"] ?? .null), String(probed) != port
-    {
-      let period = probe.periodSeconds > 0 ? Int(probe.periodSeconds) : 10
-      let seconds = Int(probe.initialDelaySeconds) + period * Int(max(probe.failureThreshold, 1))
-      let span = Span.seconds(min(seconds, 86_400))
-      let address = "\(action["host"]?.stringValue ?? self.ip):\(probed)"
-      throw LaunchFailure(
-        "Liveness probe failed: Get \"\(action.string("scheme").lowercased())://\(address)\(action.string("path"))\": "
-          + "dial tcp \(address): connect: connection refused", code: 137,
-        isHidden ? .stalls(span) : .isKilled(after: span))
-    }
-    if isHidden {
+    launch.healthPort = Int32(port) ?? 0
+    if role == .apiServer, port != usualPort {
       throw LaunchFailure("it listens on port \(port), not on \(usualPort)", .stalls(nil))
     }
   }

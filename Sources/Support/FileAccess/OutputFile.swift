@@ -20,6 +20,7 @@ public struct OutputFile: Sendable {
     self.force = force
     if HostFiles.isSealed, type.name == OutputType.snapshot.name { return }
     try HostFiles.requireHost(for: path)
+    try type.checkExtension(of: path)
     if !force, let status: FileStatus = FileStatus(path), status.isRegular,
       inputs.contains(where: {
         status.isSameFile(as: $0 == "-" ? FileStatus(descriptor: STDIN_FILENO) : FileStatus($0))
@@ -57,6 +58,13 @@ public struct OutputFile: Sendable {
     // A stream, or a writable file in a read-only folder, cannot be staged.
     case let other: try descriptor(for: other).write(bytes)
     }
+  }
+
+  /// Writes into the file itself, so that its hard links change too. A failure may leave a mixture.
+  public func writeInPlace(_ bytes: [UInt8]) throws(FileProblem) {
+    let file = try descriptor(for: destination(), truncates: false)
+    try file.write(bytes)
+    guard ftruncate(file.number, off_t(bytes.count)) == 0 else { throw FileProblem(path) }
   }
 
   /// Opens the file for appending, and locks it. Its old contents stay until the first piece has

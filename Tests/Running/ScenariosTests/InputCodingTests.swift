@@ -99,6 +99,7 @@ struct InputCodingTests {
     let message = DeliveryID(due: .zero + .seconds(1), order: 2, process: 3)
     var inputs: [Input] = [
       .healAll, .kill(host: "a", process: "etcd"), .etcdOpen(member: "a"), .etcdClose(client: 2),
+      .hangUp(command: 5),
       .deliver(message), .hold(message), .drop(DeliveryID(due: .zero, order: 0, process: 0)),
       .etcdJoin(host: "a"), .etcdForceNewCluster(host: "a"), .removeMachine(name: "a"),
       .load(Load(ObjectReference(.deployment, ObjectKey(namespace: "a", name: "b")), rate: 7)),
@@ -169,6 +170,8 @@ struct InputCodingTests {
     full.options.preconditionUID = uid
     full.options.preconditionResourceVersion = 4
     full.options.dryRun = true
+    full.options.command = 5
+    full.options.server = "https://10.1.0.2:6443"
     full.options.origin = RequestOrigin(client: "helm", master: "master-2", isBalanced: true)
     full.options.fieldManager = "manager"
     full.options.force = true
@@ -181,7 +184,9 @@ struct InputCodingTests {
       .patch(Patch(.json, .array([.number("1.5")]))), .patch(Patch(.strategicMerge, .bool(true))),
       .patch(Patch(.apply, .integer(.max))),
     ]
-    for manifest in try DataFile.manifests("shop.yaml") { bodies.append(.object(manifest.object)) }
+    for manifest in try DataFile.manifests("k8s/shop.yaml") {
+      bodies.append(.object(manifest.object))
+    }
     var requests = [full, APIRequest(.list, .node)]
     for body in bodies {
       var request = APIRequest(.create, .pod)

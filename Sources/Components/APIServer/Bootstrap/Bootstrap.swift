@@ -7,6 +7,8 @@ enum OwnTask: Sendable, Equatable {
   case namespace(String)
   case kubernetesService
   case kubernetesSlice
+  case identityLease
+  case expiredLease
   case finalizeDefinition(String)
 }
 
@@ -14,6 +16,9 @@ enum OwnTask: Sendable, Equatable {
 /// API servers through that Service.
 extension APIServer {
   static let systemNamespaces = ["kube-system", "kube-public", "kube-node-lease", "default"]
+
+  /// The post-start hooks wait for etcd. The one that checks the Services' addresses stands for all.
+  public var hasRunStartupHooks: Bool { isReady || cache(.service).isReady }
 
   mutating func bootstrap(_ time: HostTime, into effects: inout Effects) {
     ensureNamespaces(time, into: &effects)

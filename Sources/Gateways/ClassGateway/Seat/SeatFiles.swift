@@ -12,6 +12,15 @@ extension Seat {
     case .view:
       page.show(width: input.x, height: input.y)
       showEditor()
+    case .next, .back:
+      loop.edit { $0.turnPage(isForward: input.type == .next) }
+      page.redraw()
+    case .dropped:
+      loop.edit { $0.noteDropped(input.keys) }
+      page.redraw()
+    case .restarted:
+      loop.edit { $0.guardTyping(because: .restarted) }
+      page.redraw()
     case .upload:
       guard name.wholeMatch(of: /[\p{L}\p{N}_][\p{L}\p{N}._ ()+-]{0,99}/) != nil else {
         return say("Not uploaded: a name has up to 100 letters, digits and ._-", isProblem: true)
@@ -80,7 +89,7 @@ extension Seat {
 
   private mutating func showEditor() {
     guard let editor, let draft = loop.state.draft else { return }
-    guard draft.text.utf8.count <= (draft.name == nil ? Limits.text : Limits.nodeFile) else {
+    guard draft.text.utf8.count <= Limits.text else {
       finishEdit(nil)
       return say("That is too large for the editor", isProblem: true)
     }
@@ -99,7 +108,7 @@ extension Seat {
       editedText = text
       return loop.edit { $0.run([.finishEdit(text ?? draft.text, file: "~/" + Self.rejectedName)]) }
     }
-    let fits = text?.utf8.count ?? 0 <= Limits.nodeFile
+    let fits = text?.utf8.count ?? 0 <= Limits.text
     loop.edit { $0.run([.finishNodeEdit(fits ? text ?? draft.text : nil)]) }
     if !fits, let text { keep(rejected: text) }
   }

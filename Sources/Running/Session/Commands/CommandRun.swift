@@ -140,10 +140,10 @@ package struct CommandRun: Sendable {
     }
   }
 
-  /// Advances time until the command stops waiting or times out.
+  /// Advances time until the command stops waiting, times out or needs a download.
   package mutating func answer(_ timeline: inout Timeline) {
     pump(&timeline)
-    while isAwaited, timeline.now < lastResponseAt + Self.responseTimeout {
+    while isAwaited, !isDownloading, timeline.now < lastResponseAt + Self.responseTimeout {
       timeline.step(through: horizon(timeline.now))
       pump(&timeline)
     }
@@ -156,6 +156,11 @@ package struct CommandRun: Sendable {
 
   var isOnWorkstation: Bool {
     if case .ssh(let run) = program { run.ssh.host == NodeLogin.workstation } else { false }
+  }
+
+  var isDownloading: Bool {
+    guard case .ssh(let run) = program, !isFinished else { return false }
+    return run.ssh.machine?.downloader.transfers.running != nil
   }
 
   var nodeDraft: (name: String, text: String)? {
@@ -199,8 +204,13 @@ package struct CommandRun: Sendable {
   package func horizon(_ now: Tick) -> Tick {
     if isOnNode { return now + .milliseconds(20) }
     let limit = lastResponseAt + Self.responseTimeout
-    guard case .etcd(let invocation) = program, let wake = invocation.nextWake else { return limit }
-    return min(limit, max(now, wake))
+    let wake: Tick? =
+      switch program {
+      case .kubectl(let driver): driver.nextWake
+      case .etcd(let invocation): invocation.nextWake
+      case .ssh: nil
+      }
+    return min(limit, max(now, wake ?? limit))
   }
 
   package mutating func interrupt(_ timeline: inout Timeline) {
@@ -209,6 +219,12 @@ package struct CommandRun: Sendable {
       isInterrupted = true
       ending = "interrupted"
       if case .ssh(var run) = program { run.shell?.close(&timeline) }
+      // After a rewind, an input would start a branch.
+      if case .kubectl(let driver) = program, let number = driver.number, !timeline.isInPast,
+        timeline.world.isWaiting(command: number)
+      {
+        driver.hangUp(&timeline)
+      }
     }
     guard case .etcd(var invocation) = program else { return }
     invocation.interrupt(&timeline)

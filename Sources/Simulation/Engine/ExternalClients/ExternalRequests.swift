@@ -13,7 +13,8 @@ extension World {
     _ request: APIRequest, id: RequestID, from origin: RequestOrigin, cause: TraceID
   ) -> ConnectionID? {
     guard let server: Process = apiServerProcess(on: origin.master), server.isAlive else {
-      let refusal: APIStatus = .transport("dial tcp \(origin.master):6443: connection refused")
+      let ip: String = host(named: origin.master)?.ip ?? origin.master
+      let refusal: APIStatus = .transport("dial tcp \(ip):6443: connect: connection refused")
       stepClient(processes.user, .response(id, .status(refusal)), cause: cause)
       return nil
     }
@@ -76,7 +77,7 @@ package struct APIEndpoints: Sendable, Equatable {
 extension World {
   package var apiEndpoints: APIEndpoints {
     func accepts(_ id: ProcessID, from host: HostID) -> Bool {
-      processes[id].isAlive && isOpen(host, processes[id].host)
+      processes[id].isListening && isOpen(host, processes[id].host)
     }
     let laptop: HostID = processes[processes.user].host
     var endpoints: APIEndpoints = APIEndpoints()

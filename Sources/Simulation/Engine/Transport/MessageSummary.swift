@@ -38,6 +38,11 @@ extension World {
       view.words = "rejects with 429 (overloaded): " + view.words
       view.from = api.connections[Int(connection)]?.client
       return view
+    case .checked(let connection, _, let request):
+      var view = words(request)
+      view.words = "health checks time out: " + view.words
+      view.from = api.connections[Int(connection)]?.client
+      return view
     case .watchEvents(let connection, _, let events):
       var view = words(events)
       view.from = api.connections[Int(connection)]?.server
@@ -230,6 +235,8 @@ extension World {
         topic: isRoutine ? .heartbeat : .watch,
         words: "watch event \(first.kv.key) at revision \(first.kv.modRevision)\(more)",
         subject: object?.reference, isRoutine: isRoutine)
+    case .etcdRefused:
+      return MessageSummary(topic: .connection, words: "connection to etcd refused")
     case .etcdWatchCanceled(_, let error):
       return MessageSummary(topic: .watch, words: "watch canceled: \(error.message)")
     case .etcdResponse(_, let response):

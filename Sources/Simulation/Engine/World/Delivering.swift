@@ -28,6 +28,10 @@ extension World {
       if case .dialFailed = control, processes[id].state == .paused {
         return processes[id].backlog.append(delivery)
       }
+      // A pause that the user holds stays held.
+      if case .gracePeriodOver = control, processes[id].state == .paused {
+        return processes[id].backlog.append(delivery)
+      }
       perform(control, on: id, cause: delivery.cause)
       return
     }
@@ -82,6 +86,8 @@ extension World {
         pingEtcd(client)
       } else if let event = externalResponse(in: payload) ?? clientEvent(payload, to: id) {
         stepClient(id, event, cause: cause)
+      } else if case .message(let message) = payload {
+        receiveForCommand(message.content, cause: cause)
       }
     case .scheduler, .controllerManager, .kubeProxy:
       if let event = clientEvent(payload, to: id) { stepClient(id, event, cause: cause) }
@@ -221,9 +227,14 @@ extension World {
       switch message.content {
       case .apiRequest(let connection, let request, let body):
         if !body.kind.isEssential, body.kind == .componentStatus {
-          let errors: StringMap = componentErrors(seenFrom: processes[id].host)
-          apiServers[processes[id].index].componentErrors = errors
+          let delay: Span = runHealthChecks(for: body, on: id)
+          guard delay == .zero else {
+            return send(.checked(connection, request, body), to: id, after: delay, cause: cause)
+          }
         }
+        event = .request(connection, request, body)
+      case .checked(let connection, let request, let body):
+        runHealthChecks(for: body, on: id)
         event = .request(connection, request, body)
       case .apiCancel(let connection, let request): event = .cancel(connection, request)
       case .rejected(let connection, let request, _):
@@ -284,6 +295,7 @@ extension World {
       case .arm(let timer, let span): arm(id, timer.rawValue, after: span, cause: cause)
       case .note(let note): cause = record(note, by: id, cause: cause)
       case .because(let other): cause = other
+      case .exit(code: 0, reason: _): return finishTermination(of: id, cause: cause)
       case .exit(let code, let reason): exit(id, code: code, reason: reason, cause: cause)
       }
     }
@@ -429,7 +441,9 @@ extension Control {
     switch self {
     case .connectionSilent, .powerOn, .shutdownOver, .flap, .installAddons, .kubeadm, .nodeShell:
       true
-    case .start, .dialFailed, .hostReport, .healthCheck, .launchFails, .etcdPurge: false
+    case .start, .dialFailed, .commandDialFailed, .hostReport, .healthCheck, .launchFails,
+      .etcdPurge, .probe, .gracePeriodOver, .dialEtcd, .startupHooksDue:
+      false
     }
   }
 }

@@ -88,6 +88,11 @@ extension World {
     {
       return recovery(of: balancer)
     }
+    if let server: Process = servers.first(where: lacksEtcd),
+      servers.allSatisfy({ lacksEtcd($0) || $0.state == .stopped })
+    {
+      return recovery(of: server)
+    }
     return recovery(of: servers, needing: 1)
   }
 
@@ -96,8 +101,10 @@ extension World {
   {
     for server in servers where server.isRunning {
       guard let error = certificateError(of: server.id, seenFrom: 0) else { continue }
+      let state =
+        certificateExpiry(of: server.id) < wallClock(of: 0) ? "has expired" : "is not valid"
       chain.fail(
-        "the certificate of the API server on \(hosts[server.host].name) has expired", [error])
+        "the certificate of the API server on \(hosts[server.host].name) \(state)", [error])
       return .user(after: suppressor(of: server))
     }
     return nil

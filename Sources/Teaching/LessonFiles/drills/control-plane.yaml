@@ -93,7 +93,7 @@ break:
 complaint: kubectl stopped working this morning. Nobody has touched the cluster since it was installed a year ago.
 hints:
   - Read kubectl's error. Then log in with `ssh $(master)`, and run `kubeadm certs check-expiration`.
-  - "`kubeadm certs renew all` writes new files, but the running components keep the old ones."
+  - "`kubeadm certs renew all` writes new files, but the scheduler and the controller manager read theirs only when they start."
   - Move the manifests out of $(manifests), wait until `crictl ps` shows them gone, and move them back.
 evidence:
   - {kubectl: get nodes, exitCode: 1, output: certificate has expired}
@@ -148,7 +148,7 @@ repair:
 check:
   - {check: All five nodes are Ready, that: {value: {nodes: ready}, is: 5}}
 explain: >
-  The certificates of $(master) had expired. The load balancer checks only that the port is open, so it kept
+  The certificates of $(master) had expired. The load balancer's health check does not verify them, so it kept
   sending every third client there.
 ---
 apiVersion: orrery/v1
