@@ -9,7 +9,7 @@ import Testing
 
 /// What kubectl sees of a control plane that is partly down.
 struct RequestFailureTests {
-  @Test(arguments: ["without-etcd", "without-a-server", "own-connections"])
+  @Test(arguments: ["without-etcd", "without-a-server", "own-connections", "paused-etcd"])
   func holds(_ name: String) throws {
     var runner = ScenarioRunner(
       try ScenarioReader.read(path: DataFile.path("Requests/\(name).yaml")))

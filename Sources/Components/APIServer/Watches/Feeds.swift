@@ -171,11 +171,11 @@ extension APIServer {
 
   /// Handles a lost etcd connection. Reads are retried, as the etcd client does. The outcome of
   /// pending writes is unknown.
-  mutating func disconnected(_ time: HostTime, into effects: inout Effects) {
+  mutating func disconnected(_ reason: String, _ time: HostTime, into effects: inout Effects) {
     let lost = (asked.sortedKeys + feeds.sortedKeys).sorted().compactMap { id in
       (asked.removeValue(forKey: id) ?? feeds.removeValue(forKey: id)).map { (id, $0) }
     }
-    let gone = EtcdError(.unavailable, "error reading from server: EOF")
+    let gone = EtcdError(.unavailable, reason)
     for (_, purpose) in lost {
       switch purpose {
       case .watch(let kind):

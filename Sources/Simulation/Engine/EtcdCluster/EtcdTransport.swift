@@ -374,6 +374,33 @@ extension World {
     etcd.isSilent[index] = false
   }
 
+  /// An API server pings etcd after 30 s of silence, and waits 10 s (storagebackend/factory).
+  private static let etcdPingDeadline: Span = .seconds(40)
+
+  /// The kernel still acknowledges packets for a paused member, so only a ping finds it out.
+  mutating func etcdPaused(_ member: ProcessID, cause: TraceID) {
+    for server in processes.apiServers
+    where etcd.endpoints[processes[server].index] == processes[member].index {
+      schedule(.control(.etcdPingDue), to: server, at: now + Self.etcdPingDeadline, cause: cause)
+    }
+  }
+
+  package func isConnectedToPausedEtcd(_ server: ProcessID) -> Bool {
+    let index = processes[server].index
+    guard processes[server].isRunning, !etcd.isSilent[index] else { return false }
+    return processes[etcdProcess(etcd.endpoints[index])].state == .paused
+  }
+
+  /// Closes the connection, and uses another member if the server knows one.
+  mutating func leavePausedEtcd(_ server: ProcessID, cause: TraceID) {
+    guard isConnectedToPausedEtcd(server) else { return }
+    let index = processes[server].index
+    etcd.isSilent[index] = true
+    reconnectEtcd(index)
+    moveEndpoint(index)
+    stepAPIServer(server, APIServer.Event.etcdPingFailed, cause: cause)
+  }
+
   private mutating func dropEtcd(_ index: Int, after span: Span) {
     let server = processes.apiServers[index]
     guard processes[server].isAlive else { return }
@@ -382,14 +409,14 @@ extension World {
   }
 
   /// With external etcd, the client fails over to the next member that responds.
-  private mutating func moveEndpoint(_ index: Int) {
+  mutating func moveEndpoint(_ index: Int) {
     guard spec.etcd == .external else { return }
     let here = processes[processes.apiServers[index]].host
     for offset in 1...etcd.members.count {
       let next = (etcd.endpoints[index] + offset) % etcd.members.count
       let process = etcdProcess(next)
       let there = processes[process].host
-      guard hosts[there].isPowered, processes[process].isAlive, isOpen(here, there) else {
+      guard hosts[there].isPowered, processes[process].isRunning, isOpen(here, there) else {
         continue
       }
       etcd.endpoints[index] = next

@@ -24,6 +24,7 @@ extension World {
       containerChanged(id, cause: cause)
     }
     etcd.isSilent[process.index] = false
+    if isConnectedToPausedEtcd(id) { moveEndpoint(process.index) }
     apiServers[process.index] = makeAPIServer(host: process.host, incarnation: process.incarnation)
     stepAPIServer(id, .started, cause: cause)
     schedule(.control(.startupHooksDue), to: id, at: now + Self.startupHookTimeout, cause: cause)

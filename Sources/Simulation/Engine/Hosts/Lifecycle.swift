@@ -232,6 +232,7 @@ extension World {
     case .probe(let kind): runProbe(kind, of: id)
     case .gracePeriodOver: kill(id, cause: cause)
     case .dialEtcd: if processes[id].state == .starting { startAPIServer(id, cause: cause) }
+    case .etcdPingDue: leavePausedEtcd(id, cause: cause)
     case .startupHooksDue: checkStartupHooks(of: id)
     }
   }
@@ -255,6 +256,7 @@ extension World {
     wakeProbes()
     containerChanged(id, cause: cause)
     if processes[id].role == .containerRuntime { runtimePaused(on: processes[id].host) }
+    if processes[id].role == .etcd { etcdPaused(id, cause: cause) }
     if id == processes.balancer { reviewConnections() }
   }
 

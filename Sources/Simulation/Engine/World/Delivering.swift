@@ -442,7 +442,7 @@ extension Control {
     case .connectionSilent, .powerOn, .shutdownOver, .flap, .installAddons, .kubeadm, .nodeShell:
       true
     case .start, .dialFailed, .commandDialFailed, .hostReport, .healthCheck, .launchFails,
-      .etcdPurge, .probe, .gracePeriodOver, .dialEtcd, .startupHooksDue:
+      .etcdPurge, .probe, .gracePeriodOver, .dialEtcd, .startupHooksDue, .etcdPingDue:
       false
     }
   }

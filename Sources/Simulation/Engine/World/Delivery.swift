@@ -70,6 +70,8 @@ package enum Control: Sendable {
   case dialEtcd
   /// An API server gives up unless it has read from etcd since its start.
   case startupHooksDue
+  /// An API server's ping to its etcd member fails, if that member is paused.
+  case etcdPingDue
   /// etcd looks into a data directory that has been removed.
   case etcdPurge
 }
