@@ -24,7 +24,7 @@ extension World {
       /// waited too long.
       case rejected(ConnectionID, RequestID, APIRequest)
       /// The health checks that a request waits for have timed out.
-      case checked(ConnectionID, RequestID, APIRequest)
+      case checked(ConnectionID, RequestID, APIRequest, componentErrors: StringMap)
       case connectionClosed(ConnectionID)
       case apiResponse(ConnectionID, RequestID, APIResponse)
       case watchEvents(ConnectionID, RequestID, [WatchEvent])

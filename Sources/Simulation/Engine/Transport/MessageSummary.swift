@@ -38,7 +38,7 @@ extension World {
       view.words = "rejects with 429 (overloaded): " + view.words
       view.from = api.connections[Int(connection)]?.client
       return view
-    case .checked(let connection, _, let request):
+    case .checked(let connection, _, let request, _):
       var view = words(request)
       view.words = "health checks time out: " + view.words
       view.from = api.connections[Int(connection)]?.client

@@ -229,12 +229,17 @@ extension World {
         if !body.kind.isEssential, body.kind == .componentStatus {
           let delay: Span = runHealthChecks(for: body, on: id)
           guard delay == .zero else {
-            return send(.checked(connection, request, body), to: id, after: delay, cause: cause)
+            let errors = apiServers[processes[id].index].componentErrors
+            return send(
+              .checked(connection, request, body, componentErrors: errors), to: id, after: delay,
+              cause: cause)
           }
         }
         event = .request(connection, request, body)
-      case .checked(let connection, let request, let body):
+      case .checked(let connection, let request, let body, let errors):
         runHealthChecks(for: body, on: id)
+        // The components were asked when the request arrived.
+        apiServers[processes[id].index].componentErrors = errors
         event = .request(connection, request, body)
       case .apiCancel(let connection, let request): event = .cancel(connection, request)
       case .rejected(let connection, let request, _):
