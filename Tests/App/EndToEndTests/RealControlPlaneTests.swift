@@ -1,0 +1,26 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// Replays the recordings of a real control plane; see `Tests/Comparisons/masters`.
+@Suite(.serialized, .enabled(if: Tool.find("python3") != nil, "needs python3"))
+struct RealControlPlaneTests {
+  @Test(
+    .enabled(
+      if: FileManager.default.fileExists(atPath: Repository.shared("oracle/masters")),
+      "needs ../shared"))
+  func theSharedRecordingsAgree() async throws {
+    try await replay(Repository.isThorough ? ["first", "second"] : ["etcd-stopped", "two-off"])
+  }
+
+  @Test func theRepositorysRecordingsAgree() async throws {
+    try await replay(Repository.isThorough ? ["third"] : ["external-quorum", "force-new-cluster"])
+  }
+
+  private func replay(_ names: [String]) async throws {
+    let script = URL(fileURLWithPath: Repository.path("Tests/Comparisons/masters/replay.py"))
+    let outcome = try await Tool.run(
+      script, names, environment: ["ORRERY": Repository.binary.path], timeout: 1800)
+    #expect(outcome.exitCode == 0, "\(outcome.output)\(outcome.errors)")
+  }
+}
