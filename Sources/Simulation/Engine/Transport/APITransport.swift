@@ -144,8 +144,10 @@ extension World {
   /// handshake; a component is refused, and dials again.
   private func accepts(_ server: ProcessID, _ client: ProcessID) -> Bool {
     if processes[server].isRunning { return processes[server].container?.isTerminating != true }
-    return processes[server].isAlive
-      || client == processes.user && processes[server].container?.isStalled == true
+    if processes[server].isAlive { return true }
+    let timeToOpenPort: Span = .milliseconds(500)
+    return client == processes.user && processes[server].container?.isStalled == true
+      && now - processes[server].startedAt >= timeToOpenPort
   }
 
   mutating func openConnection(from client: ProcessID, to server: ProcessID, via: HostID?)
