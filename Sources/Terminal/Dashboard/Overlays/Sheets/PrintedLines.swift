@@ -40,7 +40,9 @@ struct PrintedLines {
       }
     }
     let indent = String(repeating: " ", count: min(start + 4, columns / 2))
-    let rest = Self.broken(tail, columns: columns - indent.count).map { indent + $0 }
+    let rest = Self.broken(tail, columns: columns - indent.count, afterCommas: isLongList).map {
+      indent + $0
+    }
     return cut > start ? [String(head)] + rest : rest
   }
 
@@ -98,7 +100,8 @@ struct PrintedLines {
 
   /// Wraps at spaces, and splits words that are longer than a line. It makes a single pass, because
   /// etcdctl can print megabytes on one line.
-  private static func broken(_ text: Substring, columns: Int) -> [String] {
+  private static func broken(_ text: Substring, columns: Int, afterCommas: Bool = false) -> [String]
+  {
     let scalars = text.unicodeScalars
     var pieces: [String] = []
     var start = scalars.startIndex
@@ -121,6 +124,7 @@ struct PrintedLines {
       if scalar == " ", index > start { gap = index }
       used += width
       index = scalars.index(after: index)
+      if afterCommas, scalar == "," { gap = index }
     }
     if start < scalars.endIndex { pieces.append(String(text[start...])) }
     return pieces
