@@ -1,0 +1,40 @@
+# Reads the output of `swift test`.
+#   awk -v show=progress -f test-log.awk LOG            prints how many tests have ended
+#   awk -v show=result -v status=N -f test-log.awk LOG  prints the failures and the closing line
+
+BEGIN { tailLength = 30 }
+
+{ tail[NR % tailLength] = $0 }
+
+# An event is a symbol and a sentence. The lines up to the next event belong to it.
+/^[^ -~]+ +(Test|Suite) / {
+  isShown = / recorded an issue| failed after /
+  if (/^[^ ]+ +Test run with [0-9]+ test/) {
+    closingLines = closingLines $0 "\n"
+    isShown = 0
+  } else if (/^[^ ]+ +Test / && !/^[^ ]+ +Test case /) {
+    if (/ passed after /) passed++
+    if (/ failed after /) failed++
+    if (/ skipped: "needs /) lackSomething++
+  }
+}
+
+/Fatal error: |Precondition failed|\*\*\* (Signal|Program crashed)|^error: / { isShown = 1 }
+
+isShown && show == "result" {
+  print
+  shown++
+}
+
+END {
+  if (show == "progress") {
+    printf "Testing: %d passed%s\n", passed, failed ? ", " failed " failed" : ""
+    exit
+  }
+  isUnexplained = status != 0 && !shown
+  for (i = NR - tailLength + 1; isUnexplained && i <= NR; i++) {
+    if (i > 0) print tail[i % tailLength]
+  }
+  if (lackSomething) print "Skipped for lack of a tool or an input: " lackSomething
+  printf "%s", closingLines
+}

@@ -1,0 +1,306 @@
+#!/usr/bin/env python3
+"""Tests Sources/run, Tests/run and their helpers on a copy, with a fake swift and a fake system."""
+import os
+import pty
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+import traceback
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Callable, Optional
+
+ROOT = Path(__file__).resolve().parent.parent
+PATIENCE_SECONDS = 120
+
+# The only real programs on the scripts' PATH. There is no flock and no package manager.
+REAL_TOOLS = """awk bash cat chmod dirname env find getconf grep head ln mkdir mktemp mv paste pgrep
+    rm sed sleep sort tail tee touch""".split()
+
+SWIFT = r"""
+echo "$ORRERY_GATEWAYS swift $*" >>calls
+case "$*" in
+  --version) echo "Swift version ${VERSION:-6.3.1} (swift-RELEASE)"; exit ;;
+  *--show-bin-path) echo "$PWD/.build/tests/debug"; exit ;;
+  test*) cat test-output; exit "${TEST_STATUS:-0}" ;;
+  *.build/quick*) folder=.build/quick/debug ;;
+  *.build/tests*) folder=.build/tests/debug ;;
+  *) folder=.build/release ;;
+esac
+mkdir -p $folder
+cat manifest >$folder.yaml
+echo "Building for debugging..."
+echo "[1/3] Compiling Small Small.swift"
+echo "Small.swift:1:1: warning: never used"
+if [ -n "$BUILD_FAILS" ]; then
+  for copy in 1 2; do printf '%s\n' "Large.swift:2:1: error: no such name" " 2 | oops"; done
+  exit 1
+fi
+if [ -n "$BUILD_HANGS" ]; then
+  set -m
+  sleep 600 &
+  echo $$ $! >processes
+  wait
+fi
+printf '%s\n' '#!/bin/sh' 'echo "orrery ran: $*"' >$folder/orrery
+chmod +x $folder/orrery
+"""
+
+MANIFEST = """commands:
+  "C.Large-debug.module":
+    inputs: ["{root}/Sources/Large.swift","{root}/Small.swiftmodule"]
+    outputs: ["{root}/Large.o","{root}/Large.swiftmodule"]
+    description: "Compiling Swift Module 'Large' (1 sources)"
+  "C.Small-debug.module":
+    inputs: ["{root}/Sources/Small.swift"]
+    outputs: ["{root}/Small.o","{root}/Small.swiftmodule"]
+    description: "Compiling Swift Module 'Small' (1 sources)"
+  "C.Unused-debug.module":
+    inputs: ["{root}/Sources/Large.swift"]
+    outputs: ["{root}/Unused.o","{root}/Unused.swiftmodule"]
+    description: "Compiling Swift Module 'Unused' (1 sources)"
+  "C.orrery-debug.exe":
+    inputs: ["{root}/Large.o","{root}/Small.o"]
+"""
+
+PASSING = """◇ Test good() started.
+✔ Test good() passed after 0.1 seconds.
+✔ Test run with 1 test in 1 suite passed after 0.1 seconds.
+"""
+
+FAILING = """✘ Test bad() recorded an issue at Bad.swift:3:5: Expectation failed: 1 == 2
+↳ a comment
+its second line
+✔ Test good() passed after 0.1 seconds.
+✘ Test bad() failed after 0.1 seconds with 1 issue.
+✘ Test run with 2 tests in 1 suite failed after 0.1 seconds with 1 issue.
+"""
+
+
+class Checkout:
+    """The scripts, on a machine without root where everything is installed."""
+
+    def __init__(self, folder: str) -> None:
+        self.root = Path(folder).resolve() / "a checkout"
+        self.bin = self.root / "bin"
+        shutil.copytree(ROOT / ".ci", self.root / ".ci")
+        for name in ["Sources", "Tests", "themes", "bin"]:
+            (self.root / name).mkdir()
+        for name in ["Sources/run", "Tests/run"]:
+            shutil.copy(ROOT / name, self.root / name)
+        self.write("Package.swift", "")
+        self.write("Sources/Small.swift", "x" * 70_000)
+        self.write("Sources/Large.swift", "x" * 270_000)
+        self.write("manifest", MANIFEST.format(root=self.root))
+        self.write("test-output", PASSING)
+        for name in REAL_TOOLS:
+            (self.bin / name).symlink_to(shutil.which(name) or name)
+        for name in ["cc", "curl", "git", "jq", "openssl", "tmux", "unzip"]:
+            self.fake(name, "")
+        self.fake("id", "echo 1000")
+        self.fake("uname", "echo Linux")
+        self.fake("swift", SWIFT)
+
+    def write(self, name: str, text: str) -> None:
+        (self.root / name).write_text(text, encoding="utf-8")
+
+    def read(self, name: str) -> str:
+        path = self.root / name
+        return path.read_text(encoding="utf-8") if path.exists() else ""
+
+    def fake(self, name: str, script: str) -> None:
+        self.write(f"bin/{name}", f"#!/usr/bin/env bash\n{script}\n")
+        (self.bin / name).chmod(0o755)
+
+    def start(self, command: str, output: int, **variables: str) -> "subprocess.Popen[str]":
+        return subprocess.Popen(
+            command.split(), cwd=self.root, env={"PATH": str(self.bin), **variables},
+            stdin=subprocess.DEVNULL, stdout=output, stderr=output, encoding="utf-8",
+            start_new_session=True)
+
+    def run(self, command: str, status: int = 0, **variables: str) -> str:
+        process = self.start(command, subprocess.PIPE, **variables)
+        output = "".join(process.communicate(timeout=PATIENCE_SECONDS))
+        assert process.returncode == status, f"status {process.returncode}: {output}"
+        return output
+
+    def builds(self) -> list[str]:
+        """ORRERY_GATEWAYS, for each build so far."""
+        calls = self.read("calls").splitlines()
+        return [call.split()[0] for call in calls if "--product" in call or "--build-t" in call]
+
+
+def eventually(condition: Callable[[], object]) -> None:
+    deadline = time.monotonic() + PATIENCE_SECONDS
+    while not condition():
+        assert time.monotonic() < deadline
+        time.sleep(0.1)
+
+
+def is_running(process: str) -> bool:
+    state = subprocess.run(["ps", "-o", "stat=", "-p", process], capture_output=True).stdout
+    return state.strip()[:1] not in [b"", b"Z"]
+
+
+def test_a_build_is_quiet_and_happens_once(checkout: Checkout) -> None:
+    output = checkout.run("Sources/run lessons")
+    assert output == "orrery ran: lessons\nMaking the quick build of Orrery.\n", output
+    assert "Compiling" in checkout.read(".build/quick/debug-build.log")
+    assert checkout.run("Sources/run") == "orrery ran: \n"
+    checkout.write("Sources/Small.swift", "changed")
+    assert "The sources have changed" in checkout.run("Sources/run")
+
+
+def test_ci_sees_warnings(checkout: Checkout) -> None:
+    assert "warning: never used" in checkout.run(".ci/build quick", CI="true")
+    checkout.run(".ci/build quick", status=1, CI="true", BUILD_FAILS="1")
+
+
+def test_a_failed_build_shows_its_errors(checkout: Checkout) -> None:
+    output = checkout.run("Sources/run", status=1, BUILD_FAILS="1")
+    assert output.count("error: no such name\n 2 | oops") == 1, output
+    assert "debug-build.log" in output and "Compiling" not in output, output
+
+
+def test_the_quick_build_gains_gateways_and_keeps_them(checkout: Checkout) -> None:
+    for arguments in ["", "class", "class", "--serve", "class", ""]:
+        checkout.run(f"Sources/run {arguments}")
+    checkout.write("Package.swift", "changed")
+    checkout.run("Sources/run class")
+    assert checkout.builds() == ["0", "class", "1", "1"], checkout.builds()
+
+
+def test_the_optimised_build_has_all_gateways_or_none(checkout: Checkout) -> None:
+    checkout.write("large.yaml", "workers: 500")
+    assert "which 500 workers need" in checkout.run("Sources/run large.yaml")
+    checkout.run("Sources/run class")
+    checkout.run("Sources/run serve")
+    assert checkout.builds() == ["0", "1"], checkout.builds()
+
+
+def test_a_terminal_gets_an_estimate_and_ctrl_c_leaves_nothing(checkout: Checkout) -> None:
+    screen, terminal = pty.openpty()
+    process = checkout.start("Sources/run", terminal, BUILD_HANGS="1", TERM="xterm")
+    shown = bytearray()
+
+    def has_estimate() -> bool:
+        shown.extend(os.read(screen, 4096))
+        return b"Building: 24 %, about" in shown
+
+    try:
+        eventually(has_estimate)
+        eventually(lambda: checkout.read("processes"))
+    finally:
+        os.killpg(process.pid, signal.SIGINT)
+    assert process.wait(PATIENCE_SECONDS) == -signal.SIGINT
+    assert shown.count(b"\n") == 1, shown
+    eventually(lambda: not any(map(is_running, checkout.read("processes").split())))
+
+
+def test_an_update_plans_only_what_changed(checkout: Checkout) -> None:
+    def planned() -> list[str]:
+        checkout.run(".ci/build quick")
+        return sorted(checkout.read(".build/quick/debug-build.plan").split()[2::3])
+
+    # This build lasts until its plan is written.
+    wait = "until [ -s $folder-build.plan ]; do sleep 0.1; done"
+    checkout.fake("swift", f"{SWIFT}\n{wait}")
+    assert planned() == ["Large", "Small"]
+    checkout.write("Small.swiftmodule", "")
+    checkout.write("Large.swiftmodule", "")
+    for changed, expected in [("Large", ["Large"]), ("Small", ["Large", "Small"])]:
+        checkout.write(".build/quick/debug-build.plan", "")
+        checkout.write(f"Sources/{changed}.swift", "changed")
+        assert planned() == expected
+
+
+def test_swift_must_be_there_and_new_enough(checkout: Checkout) -> None:
+    assert "is 6.1" in checkout.run("Sources/run", status=1, VERSION="6.1.2")
+    assert "is 5.10" in checkout.run("Tests/run", status=1, VERSION="5.10")
+    checkout.run("Sources/run", VERSION="7.0")
+    (checkout.bin / "swift").unlink()
+    assert "no swift on PATH" in checkout.run("Tests/run", status=1)
+
+
+def test_missing_packages_are_named_for_each_system(checkout: Checkout) -> None:
+    checkout.fake("cc", "! grep -q yaml.h")
+    for command in ["apt-get install libyaml-dev", "dnf install libyaml-devel", "pacman -S libyaml",
+                    "zypper install libyaml-devel", "apk add yaml-dev"]:
+        manager = command.split()[0]
+        checkout.fake(manager, "exit 1")
+        assert f"  sudo {command}\n" in checkout.run("Sources/run", status=1)
+        (checkout.bin / manager).unlink()
+    assert checkout.builds() == []
+
+
+def test_homebrews_libraries_are_found(checkout: Checkout) -> None:
+    checkout.fake("uname", "echo Darwin")
+    checkout.fake("brew", 'echo "$PWD"')
+    assert "  brew install libyaml ncurses\n" in checkout.run("Sources/run", status=1)
+    for keg in ["libyaml", "ncurses"]:
+        (checkout.root / "opt" / keg).mkdir(parents=True)
+    checkout.fake("swift", f'echo "$PKG_CONFIG_PATH" >found\n{SWIFT}')
+    checkout.run("Sources/run")
+    assert "/opt/ncurses/lib/pkgconfig" in checkout.read("found")
+
+
+def test_a_server_is_unpacked_and_not_installed(checkout: Checkout) -> None:
+    checkout.fake("id", "echo 0")
+    checkout.fake("apt-get", 'echo "$*" >>"$CALLS"; [ "$2" != download ] || touch etcd.deb')
+    checkout.fake("dpkg-deb", 'mkdir -p "$3/usr/bin"; ln -s /bin/sh "$3/usr/bin/etcd"')
+    checkout.run(".ci/apt-install etcd-server", CALLS=str(checkout.root / "calls"))
+    assert (checkout.root / ".build/tools/bin/etcd").exists()
+    assert "install" not in checkout.read("calls")
+
+
+def test_passing_tests_print_little(checkout: Checkout) -> None:
+    output = checkout.run("Tests/run")
+    assert "Test run with 1 test" in output and "good()" not in output, output
+    assert checkout.read(".build/tests/tests.log") == PASSING
+    assert PASSING in checkout.run("Tests/run", CI="true")
+    assert PASSING in checkout.run("Tests/run --filter Good")
+
+
+def test_failures_are_shown_in_full(checkout: Checkout) -> None:
+    checkout.write("test-output", FAILING)
+    output = checkout.run("Tests/run", status=1, TEST_STATUS="1")
+    assert FAILING.replace("✔ Test good() passed after 0.1 seconds.\n", "") in output, output
+    checkout.run("Tests/run", status=1, TEST_STATUS="1", CI="true")
+    checkout.write("test-output", "◇ Test bad() started.\nsomething unforeseen\n")
+    assert "something unforeseen" in checkout.run("Tests/run", status=3, TEST_STATUS="3")
+
+
+def test_all_runs_the_gateways_alone(checkout: Checkout) -> None:
+    checkout.fake("apt-get", "exit 1")
+    checkout.fake("dpkg-query", "echo installed")
+    checkout.run("Tests/run --all")
+    first, second = [call for call in checkout.read("calls").splitlines() if "swift test" in call]
+    assert first.endswith("--skip-build --skip GatewayTests"), first
+    assert second.endswith("--skip-build --no-parallel --filter GatewayTests"), second
+    assert checkout.builds() == ["1"]
+
+
+def failure_of(test: Callable[[Checkout], None]) -> Optional[str]:
+    with tempfile.TemporaryDirectory() as folder:
+        try:
+            test(Checkout(folder))
+        except Exception:
+            return traceback.format_exc()
+    return None
+
+
+def main() -> int:
+    # A shell starts its background jobs with SIGINT ignored, and the scripts would inherit that.
+    signal.signal(signal.SIGINT, signal.default_int_handler)
+    tests = [test for name, test in globals().items() if name.startswith("test_")]
+    with ThreadPoolExecutor(len(tests)) as pool:
+        failures = [failure for failure in pool.map(failure_of, tests) if failure]
+    print(*failures, f"{len(tests) - len(failures)} of {len(tests)} script tests passed.", sep="\n")
+    return 1 if failures else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

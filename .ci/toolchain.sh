@@ -1,0 +1,44 @@
+# shellcheck shell=bash
+# What a script checks and sets before a long build. Source this file from the repository's root.
+
+# Prints each argument as a line of standard error, and exits.
+fail() {
+  printf '%s\n' "$@" >&2
+  exit 1
+}
+
+# Exits unless the Swift on PATH is new enough for Package.swift.
+require_swift() {
+  local oldest=6.2
+  local advice="https://www.swift.org/install has it. Sources/Manual/install.md names ways without it."
+  command -v swift >/dev/null ||
+    fail "Orrery needs Swift $oldest or newer, and there is no swift on PATH." "$advice"
+
+  local answer
+  answer=$(swift --version 2>&1) || fail "swift --version failed:" "$answer"
+  local pattern='Swift version ([0-9]+)\.([0-9]+)'
+  # A toolchain that names its version in another way gets the benefit of the doubt.
+  [[ $answer =~ $pattern ]] || return 0
+  local major=${BASH_REMATCH[1]}
+  local minor=${BASH_REMATCH[2]}
+  if ((major < ${oldest%.*} || (major == ${oldest%.*} && minor < ${oldest#*.}))); then
+    fail "Orrery needs Swift $oldest or newer, and the swift on PATH is $major.$minor." "$advice"
+  fi
+}
+
+# Shows SwiftPM where Homebrew's libraries are. Homebrew keeps ncurses out of the usual folders.
+use_homebrew_libraries() {
+  [ "$(uname)" = Darwin ] || return 0
+  command -v brew >/dev/null || return 0
+  local kegs
+  kegs=$(brew --prefix)/opt
+  local folders=$kegs/ncurses/lib/pkgconfig:$kegs/libyaml/lib/pkgconfig
+  export PKG_CONFIG_PATH=${PKG_CONFIG_PATH:+$PKG_CONFIG_PATH:}$folders
+}
+
+# Gets everything ready that a build needs, and the named Debian packages, or exits.
+prepare_build() {
+  require_swift
+  .ci/apt-install "$@"
+  use_homebrew_libraries
+}
