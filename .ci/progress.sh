@@ -6,7 +6,7 @@ plain_line_seconds=60
 # How long an interrupted command may take to save its state.
 grace_seconds=5
 # The first modules say little about the machine's speed.
-calibration_percent=4
+calibration_percent=8
 
 # CI keeps all output, warnings included.
 is_ci() { [ "${CI:-}" = true ]; }
@@ -91,6 +91,8 @@ time_left() {
   local minutes=$((($1 + 30) / 60))
   if ((minutes > 1)); then echo "about $minutes minutes left"; else echo "about a minute left"; fi
 }
+
+# The next two functions use the variables of build_with_progress.
 
 # Writes the steps that this build has to take. SwiftPM's manifest lists them, once it is building.
 write_plan() {

@@ -21,7 +21,7 @@ BEGIN { tailLength = 30 }
 
 /Fatal error: |Precondition failed|\*\*\* (Signal|Program crashed)|^error: / { isShown = 1 }
 
-isShown && show == "result" {
+isShown && show == "result" && status != 0 {
   print
   shown++
 }

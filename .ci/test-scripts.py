@@ -2,6 +2,7 @@
 """Tests Sources/run, Tests/run and their helpers on a copy, with a fake swift and a fake system."""
 import os
 import pty
+import select
 import shutil
 import signal
 import subprocess
@@ -187,7 +188,8 @@ def test_a_terminal_gets_an_estimate_and_ctrl_c_leaves_nothing(checkout: Checkou
     shown = bytearray()
 
     def has_estimate() -> bool:
-        shown.extend(os.read(screen, 4096))
+        if select.select([screen], [], [], 0)[0]:
+            shown.extend(os.read(screen, 4096))
         return b"Building: 24 %, about" in shown
 
     try:
