@@ -10,10 +10,17 @@ let selectedTests: [String]? = environment["ORRERY_TESTS"]?.split(separator: ","
   $0 + "Tests"
 }
 
-/// The gateways' libraries take as long to compile as all the rest, so scripts can leave them out.
-let hasGateways: Bool =
-  environment["ORRERY_GATEWAYS"].map { $0 != "0" }
-  ?? selectedTests?.contains { $0.hasSuffix("GatewayTests") } ?? true
+/// The gateways' libraries take as long to compile as all the rest, so scripts can leave them out:
+/// "0" builds none, and "class" only the web server of a class.
+let gateways: String = {
+  let needsGateways = selectedTests?.contains { $0.hasSuffix("GatewayTests") } ?? true
+  return environment["ORRERY_GATEWAYS"] ?? (needsGateways ? "1" : "0")
+}()
+let hasWebServer: Bool = gateways != "0"
+let hasClientGateways: Bool = hasWebServer && gateways != "class"
+
+/// The quick build has no planted bugs, benchmarks or fuzzers.
+let isQuick: Bool = environment["ORRERY_BUILD"] == "quick"
 
 /// The simulation's inner loops: little code, and most of the run time.
 let core: Set<String> = [
@@ -28,15 +35,13 @@ let engine: Set<String> = core.union([
 ])
 
 /// A debug build optimises only some targets, because the optimiser takes six times as long as the
-/// rest of the compiler. Compiling a module as a whole is faster from clean, but not after an edit.
+/// rest of the compiler. The optimiser needs a module as a whole. The scripts compile every module
+/// that way, with the flags in `.ci/compiler-flags.sh`.
 func optimisation(of name: String) -> [SwiftSetting] {
-  let variant = environment["ORRERY_BUILD"]
-  let isOptimised = (variant == "tests" ? engine : core).contains(name)
-  guard isOptimised || variant != nil else { return [] }
+  let optimised = environment["ORRERY_BUILD"] == "tests" ? engine : core
+  guard optimised.contains(name) else { return [] }
   let flags = [
-    isOptimised ? "-O" : "-Onone", "-whole-module-optimization", "-num-threads", "2",
-    "-disable-batch-mode",
-    // A separate job for the module's interface would parse it and expand its macros again.
+    "-O", "-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode",
     "-no-emit-module-separately-wmo",
   ]
   return [.unsafeFlags(flags, .when(configuration: .debug))]
@@ -44,11 +49,13 @@ func optimisation(of name: String) -> [SwiftSetting] {
 
 func settings(of name: String) -> [SwiftSetting] {
   var settings: [SwiftSetting] = [.swiftLanguageMode(.v6)] + optimisation(of: name)
-  if environment["ORRERY_BUILD"] != "quick" {
-    settings.append(.define("PlantedBugs", .when(configuration: .debug)))
-  }
+  if !isQuick { settings.append(.define("PlantedBugs", .when(configuration: .debug))) }
   // Only these two, so that adding the gateways recompiles nothing else.
-  if hasGateways, name == "orrery" || name == "Benchmarks" { settings.append(.define("Gateways")) }
+  if name == "orrery" || name == "Benchmarks" {
+    if hasClientGateways { settings.append(.define("Gateways")) }
+    if hasWebServer { settings.append(.define("WebServer")) }
+    if !isQuick { settings.append(.define("DeveloperTools")) }
+  }
   // Only in CI, so that a newer compiler's warning does not stop a user's build.
   if environment["ORRERY_STRICT"] != nil { settings.append(.treatAllWarnings(as: .error)) }
   return settings
@@ -100,6 +107,12 @@ func products(_ names: String..., of package: String) -> [Target.Dependency] {
   names.map { .product(name: $0, package: package) }
 }
 
+/// Makes the linker send these calls of Swift's runtime through `CReferenceCounts`.
+let referenceCountWrappers: [String] = [
+  "retain", "retain_n", "release", "release_n", "bridgeObjectRetain", "bridgeObjectRetain_n",
+  "bridgeObjectRelease", "bridgeObjectRelease_n",
+].flatMap { ["-Xlinker", "--wrap=swift_" + $0] }
+
 // MARK: Gateways
 
 let nio: [Target.Dependency] = products("NIOCore", "NIOPosix", of: "swift-nio")
@@ -108,25 +121,29 @@ let grpc: [Target.Dependency] =
   + products("GRPCNIOTransportHTTP2Posix", of: "grpc-swift-nio-transport")
   + products("GRPCProtobuf", of: "grpc-swift-protobuf")
   + products("SwiftProtobuf", of: "swift-protobuf") + products("NIOHTTP2", of: "swift-nio-http2")
+let http: [Target.Dependency] =
+  products("HummingbirdCore", of: "hummingbird") + products("NIOWebSocket", of: "swift-nio")
 let https: [Target.Dependency] =
-  products("HummingbirdCore", "HummingbirdTLS", of: "hummingbird")
-  + products("NIOWebSocket", of: "swift-nio") + products("NIOSSL", of: "swift-nio-ssl")
+  http + products("HummingbirdTLS", of: "hummingbird") + products("NIOSSL", of: "swift-nio-ssl")
   + products("X509", of: "swift-certificates")
+
+let webServerPackages: [Package.Dependency] = [
+  .package(url: "https://github.com/apple/swift-crypto", "3.12.3"..<"5.0.0"),
+  .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
+  .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.1", traits: []),
+]
 
 let gatewayPackages: [Package.Dependency] = [
   .package(url: "https://github.com/grpc/grpc-swift-2", from: "2.4.3"),
   .package(url: "https://github.com/grpc/grpc-swift-nio-transport", from: "2.9.2"),
   .package(url: "https://github.com/grpc/grpc-swift-protobuf", from: "2.4.1"),
   .package(url: "https://github.com/apple/swift-protobuf", from: "1.39.0", traits: []),
-  .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
   .package(url: "https://github.com/apple/swift-nio-http2", from: "1.46.0"),
   .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.37.6"),
   .package(url: "https://github.com/apple/swift-certificates", from: "1.21.1"),
-  .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.1", traits: []),
 ]
 
 let gatewayTargets: [Target] = [
-  module("Gateways/GatewayCore", ["FileAccess", "Platform"] + nio),
   module(
     "Gateways/EtcdGateway",
     ["Basics", "Branching", "Engine", "Etcd", "GatewayCore", "MVCC", "Platform"] + nio + grpc,
@@ -160,8 +177,8 @@ let classTargets: [Target] = [
   data("Gateways/CClass", exclude: ["page"]),
   module(
     "Gateways/ClassGateway",
-    ["CClass", "CZlib", "Dashboard", "GatewayCore", "Platform", "Session"] + nio + https
-      + products("NIOHTTP1", of: "swift-nio")),
+    ["CClass", "CZlib", "Dashboard", "GatewayCore", "Platform", "Session"] + nio + http
+      + products("NIOHTTP1", of: "swift-nio") + products("Crypto", of: "swift-crypto")),
   tests("Gateways/ClassGateway", ["Benchmarks"]),
 ]
 
@@ -352,15 +369,16 @@ let package: Package = Package(
     .executableTarget(
       name: "orrery",
       dependencies: [
-        "Basics", "Benchmarks", "Dashboard", "Engine", "FileAccess", "Fuzzing", "Importing",
-        "Inspection",
-        "KubeAPI",
-        "Lessons", "Manifests", "ManualFiles", "Ncurses", "Platform", "Scenarios", "ScreenSweep",
-        "Session",
-        "TerminalCore", "Themes", "Troubleshooting", "WhatIf",
+        "Basics", "CReferenceCounts", "Dashboard", "Engine", "FileAccess", "Importing",
+        "Inspection", "KubeAPI", "Lessons", "Manifests", "ManualFiles", "Ncurses", "Platform",
+        "Scenarios", "Session", "TerminalCore", "Themes", "Troubleshooting", "WhatIf",
       ] + products("ArgumentParser", of: "swift-argument-parser"),
       path: "Sources/App/orrery", swiftSettings: settings(of: "orrery")),
     data("App/ManualFiles"),
+    .target(
+      name: "CReferenceCounts", path: "Sources/App/CReferenceCounts",
+      cSettings: [.unsafeFlags(["-O2"])],
+      linkerSettings: [.unsafeFlags(referenceCountWrappers, .when(platforms: [.linux]))]),
 
     .target(
       name: "TestSupport", path: "Tests/Support/TestSupport",
@@ -433,19 +451,26 @@ let package: Package = Package(
   ]
 )
 
-if hasGateways {
-  package.dependencies += gatewayPackages
-  package.targets += gatewayTargets
-  for target in package.targets {
-    if target.name == "Benchmarks" { target.dependencies += ["EtcdGateway", "GatewayCore"] + grpc }
-    if target.name == "orrery" {
-      target.dependencies += ["EtcdGateway", "GatewayCore", "KubeGateway"]
-    }
-  }
+@MainActor func add(_ dependencies: [Target.Dependency], to name: String) {
+  package.targets.first { $0.name == name }?.dependencies += dependencies
+}
+
+if !isQuick { add(["Benchmarks", "Fuzzing", "ScreenSweep"], to: "orrery") }
+
+if hasWebServer {
+  package.dependencies += webServerPackages
+  package.targets.append(module("Gateways/GatewayCore", ["FileAccess", "Platform"] + nio))
   #if os(Linux)
     package.targets += classTargets
-    package.targets.first { $0.name == "orrery" }?.dependencies.append("ClassGateway")
+    add(["ClassGateway"], to: "orrery")
   #endif
+}
+
+if hasClientGateways {
+  package.dependencies += gatewayPackages
+  package.targets += gatewayTargets
+  add(["EtcdGateway", "GatewayCore"] + grpc, to: "Benchmarks")
+  add(["EtcdGateway", "GatewayCore", "KubeGateway"], to: "orrery")
 }
 
 /// The targets with these names, and all that they depend on.

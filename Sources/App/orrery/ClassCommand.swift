@@ -8,7 +8,7 @@ import Ncurses
 import Platform
 import Session
 
-#if Gateways && os(Linux)
+#if WebServer && os(Linux)
   import ClassGateway
 #endif
 
@@ -49,7 +49,7 @@ struct ClassCommand: ParsableCommand {
     }
   }
 
-  #if Gateways && os(Linux)
+  #if WebServer && os(Linux)
     /// Becomes a learner's seat, if a class has started this process as one.
     static func runSeatIfNamed() { Seat.runIfNamed { start(from: $0).options } }
 

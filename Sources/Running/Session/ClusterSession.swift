@@ -18,7 +18,7 @@ public struct ClusterSession: Sendable {
   public struct Options: Sendable {
     public var spec = ClusterSpec()
     /// An existing cluster to open instead of booting a new one.
-    public var world: World?
+    @Shared public var world: World? = nil
     /// The manifests to apply once the cluster is up.
     public var manifests: [ManifestDocument] = []
     /// The namespace for commands that do not specify one; empty means `default`.

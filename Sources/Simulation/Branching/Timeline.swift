@@ -23,7 +23,7 @@ public struct Timeline: Sendable {
     unsafeAddress { boxedWorld.address }
     unsafeMutableAddress { boxedWorld.mutableAddress() }
   }
-  private var boxedWorld: Indirect<World>
+  private var boxedWorld: Shared<World>
   /// The command that new inputs are attributed to. Set it only while that command sends.
   public var command: RecordedCommand?
   package var branchLogs: [BranchLog]
@@ -46,7 +46,7 @@ public struct Timeline: Sendable {
     precondition(interval > .zero && eventLimit > 0, "keyframes too dense")
     var world = world
     world.shareReplicas()
-    boxedWorld = Indirect(world)
+    boxedWorld = Shared(wrappedValue: world)
     self.interval = interval
     self.eventLimit = eventLimit
     self.budget = budget ?? HistoryBudget(machines: world.hosts.count)

@@ -1,7 +1,8 @@
 /// A copy-on-write box.
 ///
 /// It lets revisions of an object share their unchanged parts: after a status update, the object
-/// still shares its metadata and spec with the previous revision.
+/// still shares its metadata and spec with the previous revision. It also makes a type with a large
+/// member cheap to copy, and to compile.
 @propertyWrapper
 public struct Shared<Value: Sendable>: @unchecked Sendable {
   @usableFromInline final class Box {
@@ -26,6 +27,17 @@ public struct Shared<Value: Sendable>: @unchecked Sendable {
   /// for a value that holds many references.
   @inlinable public func withPointer<Result>(_ body: (UnsafePointer<Value>) -> Result) -> Result {
     withUnsafePointer(to: &box.value, body)
+  }
+
+  /// For the `unsafeAddress` accessor of a very large property. Reading a field through it copies
+  /// only that field, even in unoptimised code, whereas a wrapped property's getter copies the whole
+  /// value. The box stores the value inline, so the address is valid as long as the box lives.
+  @inlinable public var address: UnsafePointer<Value> { withPointer { $0 } }
+
+  /// For the `unsafeMutableAddress` accessor that goes with `address`.
+  @inlinable public mutating func mutableAddress() -> UnsafeMutablePointer<Value> {
+    if !isKnownUniquelyReferenced(&box) { box = Box(box.value) }
+    return withUnsafeMutablePointer(to: &box.value) { $0 }
   }
 
   /// The wrapper itself, for checking whether two values share storage or for making them share it.

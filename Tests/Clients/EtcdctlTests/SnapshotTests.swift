@@ -122,13 +122,10 @@ struct SnapshotTests {
   }
 
   /// Reads a snapshot taken from a real single-member etcd.
-  @Test(
-    .enabled(
-      if: ["/usr/bin/etcd", "/usr/bin/etcdctl"].allSatisfy(FileManager.default.isExecutableFile),
-      "needs etcd"))
+  @Test(.enabled(if: Tool.find("etcd") != nil && Tool.find("etcdctl") != nil, "needs etcd"))
   func aSnapshotOfARealEtcdIsRestored() throws {
-    let etcd = "/usr/bin/etcd"
-    let etcdctl = "/usr/bin/etcdctl"
+    let etcd = try #require(Tool.find("etcd")).path
+    let etcdctl = try #require(Tool.find("etcdctl")).path
     let folder = try Folder()
     let client = "http://127.0.0.1:\(try Tool.freePort())"
     let peer = "http://127.0.0.1:\(try Tool.freePort())"

@@ -111,10 +111,9 @@ struct BackendFileTests {
   }
 
   /// Debian's etcdctl reads the file and reports the same contents.
-  @Test(
-    .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/etcdctl"), "needs etcdctl"))
+  @Test(.enabled(if: Tool.find("etcdctl") != nil, "needs etcdctl"))
   func etcdsOwnToolReadsTheFile() throws {
-    let tool = "/usr/bin/etcdctl"
+    let tool = try #require(Tool.find("etcdctl")).path
     let bytes = BackendFile.snapshot(of: try state(of: try used()))
     let path = FileManager.default.temporaryDirectory
       .appendingPathComponent("orrery-\(UUID().uuidString).db").path

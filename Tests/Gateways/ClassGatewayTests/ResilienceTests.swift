@@ -38,6 +38,25 @@ struct ResilienceTests {
     try ada.hear("The teacher is watching")
   }
 
+  @Test func seatsOutliveTheirStarter() throws {
+    let folder = try TemporaryFolder()
+    let served = try ServedClass("L01", in: folder)
+    let (ada, bo) = (try Learner("Ada", at: served), try Learner("Bo", at: served))
+    try ada.type("create configmap mine")
+    // The second seat has inherited the later scenes, and nothing of the first learner's.
+    try bo.type("lesson 4")
+    try bo.see("Make it reachable")
+    try bo.type("get configmap mine")
+    try bo.see("NotFound")
+
+    let starter = try #require(served.starters.first)
+    kill(starter, SIGKILL)
+    try eventually("the starter lives") { ServedClass.text("stat", of: starter).contains(") Z ") }
+    try Learner("Cy", at: served).see("What exists")
+    try ada.type("get configmaps -o name")
+    try ada.see("configmap/mine")
+  }
+
   @Test func anExamContinuesAndIsMarked() throws {
     let folder = try TemporaryFolder()
     let drills = ["first", "second"].map { name in

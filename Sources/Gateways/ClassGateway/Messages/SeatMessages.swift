@@ -12,6 +12,8 @@ struct Packet {
     case page, status, picture, file
     /// From the seat: a `Coursework.Copy`, and the answer to `SeatOrder.finish`.
     case copy, finished
+    /// To the starter, before it forks the seat: a `SeatStarter.Preparation`.
+    case preparation
   }
 
   let kind: Kind
@@ -19,20 +21,39 @@ struct Packet {
 
   init(_ kind: Kind, _ body: [UInt8]) { (self.kind, self.body) = (kind, body) }
 
+  /// Waits for one packet, and leaves the later ones in the socket.
+  init?(readingExactlyFrom socket: Int32) {
+    func receive(_ count: Int) -> [UInt8]? {
+      var bytes = [UInt8](repeating: 0, count: count)
+      return recv(socket, &bytes, count, Int32(MSG_WAITALL)) == count ? bytes : nil
+    }
+    guard let header = receive(Self.headerLength), let kind = Kind(rawValue: header[4]),
+      let body = receive(Self.bodyLength(in: header))
+    else { return nil }
+    self.init(kind, body)
+  }
+
+  private static let headerLength: Int = 5
+
+  private static func bodyLength(in header: [UInt8]) -> Int {
+    header[..<4].reduce(0) { $0 << 8 | Int($1) }
+  }
+
   var bytes: [UInt8] {
     [24, 16, 8, 0].map { UInt8(truncatingIfNeeded: body.count >> $0) } + [kind.rawValue] + body
   }
 
   /// Removes the first packet, if all of it has arrived.
   static func take(from bytes: inout [UInt8], limit: Int = .max) throws -> Packet? {
-    guard bytes.count >= 5 else { return nil }
-    let length = bytes[..<4].reduce(0) { $0 << 8 | Int($1) }
+    guard bytes.count >= headerLength else { return nil }
+    let length = bodyLength(in: bytes)
     guard length <= limit, let kind = Kind(rawValue: bytes[4]) else {
       throw ClassProblem("a malformed packet")
     }
-    guard bytes.count >= 5 + length else { return nil }
-    defer { bytes = Array(bytes[(5 + length)...]) }
-    return Packet(kind, Array(bytes[5..<5 + length]))
+    let end = headerLength + length
+    guard bytes.count >= end else { return nil }
+    defer { bytes = Array(bytes[end...]) }
+    return Packet(kind, Array(bytes[headerLength..<end]))
   }
 }
 

@@ -2,6 +2,7 @@ import Basics
 import CClass
 import Dashboard
 import FileAccess
+import Lessons
 import Platform
 import Session
 import TerminalCore
@@ -35,13 +36,16 @@ public struct Seat {
   var running: (line: Int, command: Int)?
   var outcome: LineOutcome?
 
-  /// Runs the seat, if the server started this process as one.
+  /// Becomes the seats' starter, and in each of its forks a seat, if the server asked for that.
   ///
   /// - Parameter options: reads the files that the class was started with.
   public static func runIfNamed(options: ([String]) -> ClusterSession.Options) {
     guard CommandLine.arguments == ["orrery", "class-seat"] else { return }
+    let isConfined = orrery_starter_confine(Limits.seatMemory)
+    var starter = SeatStarter(preparesScenes: isConfined)
+    let scenes = starter.runUntilForked()
     let page = PageTerminal()
-    guard orrery_seat_confine(Limits.seatMemory) else {
+    guard isConfined, orrery_seat_confine() else {
       page.send(.closed(reason: "The server's kernel cannot confine a seat, so none is started."))
       _exit(1)
     }
@@ -49,16 +53,17 @@ public struct Seat {
     page.receive(within: -1)
     guard case .order(.start(let course, let files))? = page.takeRequests().first else { _exit(1) }
     HostFiles.seal(keeping: course.files.mapValues(Array.init))
-    var seat = Seat(page, course, files, options(course.paths))
+    var seat = Seat(page, course, files, options(course.paths), scenes)
     while true { seat.turn() }
   }
 
   private init(
     _ page: PageTerminal, _ course: Course, _ files: Coursework.Files,
-    _ given: ClusterSession.Options
+    _ given: ClusterSession.Options, _ scenes: SceneLoader?
   ) {
     (self.page, saved, self.course) = (page, files, course)
     work = Coursework(files, options: given)
+    work.preparedScenes = scenes
     let (session, problem) = work.resume()
     var options = AppState.Options()
     (options.themeNames, options.history) = (ThemeLibrary.names, work.history)

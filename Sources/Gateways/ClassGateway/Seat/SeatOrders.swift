@@ -35,7 +35,10 @@ extension Seat {
   }
 
   mutating func take(_ new: Course) {
-    if new.files != course.files { HostFiles.seal(keeping: new.files.mapValues(Array.init)) }
+    if new.files != course.files {
+      HostFiles.seal(keeping: new.files.mapValues(Array.init))
+      work.preparedScenes = nil
+    }
     let earlier = course.assignment?.scene
     course = new
     if let assignment = new.assignment, new.number != work.assignment {

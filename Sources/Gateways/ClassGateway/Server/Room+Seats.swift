@@ -7,7 +7,7 @@ extension Room {
     guard desk.exits.count < 5 else {
       return desk.page?.close(reason: "Your cluster keeps stopping. Try again in a minute.") ?? ()
     }
-    guard let process = SeatProcess(on: loop) else {
+    guard let process = newSeatProcess() else {
       return desk.page?.close(reason: "The server cannot start another cluster.") ?? ()
     }
     var files = Coursework.Files()
@@ -38,6 +38,19 @@ extension Room {
     if isPaused { process.send(.hold(true)) }
     if let watch, watch.seat == seat { process.send(.watch(watch.viewer)) }
     tell(seat)
+  }
+
+  private func newSeatProcess() -> SeatProcess? {
+    if starter == nil { starter = SeatStarterLink(preparesScenes: true) }
+    var process = starter.flatMap { SeatProcess(from: $0, on: loop) }
+    if starter?.hasEnded == true {
+      starter = SeatStarterLink(preparesScenes: false)
+      process = starter.flatMap { SeatProcess(from: $0, on: loop) }
+    }
+    let scene = starter?.preparesScenes == true ? course.assignment?.scene : nil
+    let preparation = SeatStarter.Preparation(scene: scene, files: course.files)
+    process?.send(Packet(.preparation, preparation.json))
+    return process
   }
 
   private func receive(_ packet: Packet, fromSeat seat: Int, _ desk: Desk) {

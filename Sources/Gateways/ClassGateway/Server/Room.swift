@@ -37,6 +37,8 @@ final class Room {
   private let seats: Int
   let loop: any EventLoop
   var desks: [Int: Desk] = [:]
+  /// Nil until the first learner sits down.
+  var starter: SeatStarterLink?
   private var guesses: Guesses = Guesses()
   var stage: Stage = Stage()
   var scene: QuestionID?

@@ -1,7 +1,5 @@
-import CClass
 import NIOCore
 import NIOPosix
-import Platform
 
 /// The server's end of a seat's socket. The process lives as long as the socket is open.
 final class SeatProcess: ChannelInboundHandler {
@@ -9,7 +7,8 @@ final class SeatProcess: ChannelInboundHandler {
 
   var onPacket: (Packet) -> Void = { _ in }
   var onExit: () -> Void = {}
-  private let process: pid_t
+  private let starter: SeatStarterLink
+  private let number: Int64
   private var channel: (any Channel)?
   private var unread: [UInt8] = []
   private var early: [Packet] = []
@@ -17,10 +16,10 @@ final class SeatProcess: ChannelInboundHandler {
   private var isStopped: Bool = false
 
   /// Nil if the system refuses another process.
-  init?(on loop: any EventLoop) {
-    var socket: Int32 = -1
-    process = orrery_seat_spawn("/proc/self/exe", &socket)
-    guard process > 0 else { return nil }
+  init?(from starter: SeatStarterLink, on loop: any EventLoop) {
+    guard let (number, socket) = starter.startSeat() else { return nil }
+    self.starter = starter
+    self.number = number
     let handler = NIOLoopBound(self, eventLoop: loop)
     ClientBootstrap(group: loop).channelInitializer { channel in
       loop.makeCompletedFuture { try channel.pipeline.syncOperations.addHandler(handler.value) }
@@ -39,8 +38,7 @@ final class SeatProcess: ChannelInboundHandler {
   }
 
   private func ended() {
-    kill(process, SIGKILL)
-    DispatchQueue.global().async { [process] in waitpid(process, nil, 0) }
+    starter.endSeat(number)
     if !isStopped { onExit() }
     (onPacket, onExit, channel, isStopped) = ({ _ in }, {}, nil, true)
   }

@@ -9,7 +9,7 @@ import KubeAPI
 /// it, which orders the input among the events of the same tick.
 public struct Recording: Sendable {
   /// Identifies the engine's behaviour. Raise it in any release that changes a digest.
-  public static let engineRevision: Int = 5
+  public static let engineRevision: Int = 6
 
   private let spec: ClusterSpec
   private var commands: CommandTable = CommandTable()

@@ -20,7 +20,7 @@ public struct ScenarioRunner: Sendable {
   /// Gives the lines of Why's answer about an object, or about the cluster.
   public var investigate: (@Sendable (Timeline, ObjectReference?) -> [String])?
   /// The world before the first step, from which Why replays. It is kept only for a `why` step.
-  private var start: World?
+  @Shared private var start: World? = nil
   private var next = 0
   /// The external etcd clients, once a step has started them.
   private var clients: EtcdWorkload?

@@ -46,6 +46,8 @@ package struct Coursework: Sendable {
   private(set) var results: [DrillResult] = []
   /// What a new cluster of one's own starts from.
   private let options: ClusterSession.Options
+  /// A lesson's scenes that were opened in advance, for the whole class.
+  @Shared package var preparedScenes: SceneLoader? = nil
   private var copies: [Copy] = []
   /// What the learner has not been told yet.
   private var problems: [String] = []
@@ -163,6 +165,7 @@ package struct Coursework: Sendable {
     -> LessonPlayer
   {
     let lesson = try Lesson.inClass(name, having: index)
+    let prepared = preparedScenes?.lesson.nameInClass == name ? preparedScenes : nil
     if var player = session.lesson, player.lesson.nameInClass == name {
       _ = try player.open(index)
       return player
@@ -170,7 +173,8 @@ package struct Coursework: Sendable {
     // The answers alone say what is solved, as they do for `orrery grade`.
     let blank = AnswerSheet(lesson)
     return try LessonPlayer(
-      lesson, scene: index, answers: sheets.first(where: blank.isSameLesson) ?? blank)
+      lesson, scene: index, answers: sheets.first(where: blank.isSameLesson) ?? blank,
+      prepared: prepared)
   }
 
   /// Notes the session's state, and returns the files that hold it.

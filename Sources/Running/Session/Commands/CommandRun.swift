@@ -15,7 +15,7 @@ package struct CommandRun: Sendable {
     case ssh(SSHRun)
   }
 
-  private var program: Program
+  @Shared private var program: Program
   let recorded: RecordedCommand
   /// The arguments.
   package private(set) var line: String

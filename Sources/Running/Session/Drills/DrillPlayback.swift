@@ -15,7 +15,7 @@ package enum DrillAction: Sendable {
 
 /// A drill in progress, and the replay of its debrief.
 struct DrillPlayback: Sendable {
-  var player: DrillPlayer
+  @Shared var player: DrillPlayer
   /// The series as it was when it was last noted. Nil for one that cannot be saved.
   var saved: SavedDrills?
   /// The times of the replay's chapters; nil unless it is playing.

@@ -12,7 +12,7 @@ package struct GuidedPace: Sendable {
   package private(set) var lit: Step?
   /// Steps that have happened and wait for their turn.
   private var queue: [(step: Step, isRepeat: Bool)] = []
-  private var story: Story
+  @Shared private var story: Story
   /// The last repeat that `N` has passed over since the shown step.
   fileprivate var skipped: Step?
   /// Real microseconds for which the lit step is still held.
@@ -49,9 +49,9 @@ package struct GuidedPace: Sendable {
     story = Story(
       after: TraceID(timeline.world.trace.total),
       setupEnd: isSetup ? timeline.now + .seconds(2) : nil)
-    story.watch(timeline.world)
     reached = (timeline.world.events, timeline.branchID)
     self.level = level
+    story.watch(timeline.world)
   }
 
   /// In real microseconds.

@@ -43,7 +43,7 @@ public struct BranchComparison: Sendable {
   public let forkedAt: Tick
   /// The time of the comparison, and the two worlds at that time.
   public let at: Tick
-  public let worlds: (first: World, second: World)
+  @Shared public private(set) var worlds: (first: World, second: World)
   /// The earliest first.
   public let differences: [Difference]
 }

@@ -9,7 +9,7 @@ import Scenarios
 public struct SceneLoader: Sendable {
   /// The cluster and the script's state at the start or the end of a scene.
   public struct Position: Sendable {
-    public let world: World
+    @Shared public private(set) var world: World
     public let state: ScriptState
   }
 
@@ -29,9 +29,9 @@ public struct SceneLoader: Sendable {
   private var starts: [Int: Position] = [:]
   private var ends: [Int: Position] = [:]
   /// Where `prepare` ran out of time.
-  private var unfinished: PartRun?
+  @Shared private var unfinished: PartRun? = nil
   /// The cluster that was booted last. Most scenes that start afresh ask for the same one.
-  private var booted: (cluster: ClusterSpec, world: World)?
+  @Shared private var booted: (cluster: ClusterSpec, world: World)? = nil
 
   public init(_ lesson: Lesson) { self.lesson = lesson }
 

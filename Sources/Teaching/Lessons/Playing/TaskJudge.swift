@@ -20,7 +20,7 @@ struct TaskJudge: Sendable {
     }
   }
 
-  private(set) var trial: Trial?
+  @Shared private(set) var trial: Trial? = nil
   /// The last trial, if it did not pass, and when the same work may be tried again.
   private(set) var failure: (run: ScriptRun, inputs: Int, retryAt: Tick)?
 

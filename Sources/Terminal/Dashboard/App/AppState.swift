@@ -27,10 +27,14 @@ public struct AppState: Sendable {
     unsafeAddress { boxedSession.address }
     unsafeMutableAddress { boxedSession.mutableAddress() }
   }
-  private var boxedSession: Indirect<ClusterSession>
+  private var boxedSession: Shared<ClusterSession>
   /// The session commands that the reducer has queued so far.
   var commands: [SessionCommand] = []
-  var snapshot: Snapshot
+  var snapshot: Snapshot {
+    unsafeAddress { boxedSnapshot.address }
+    unsafeMutableAddress { boxedSnapshot.mutableAddress() }
+  }
+  private var boxedSnapshot: Shared<Snapshot>
   /// Whether the last key rewound to the end of the cluster setup and showed a notice about it.
   /// Pressing the same key again rewinds into the setup.
   var didReachSetup = false
@@ -134,8 +138,9 @@ public struct AppState: Sendable {
   /// - Parameter session: a session that already exists, in place of one made from the options.
   public init(_ options: Options, session existing: ClusterSession? = nil) {
     let session = existing ?? ClusterSession(options.session)
-    boxedSession = Indirect(session)
-    snapshot = Snapshot(session.timeline.world, branch: session.timeline.branchID)
+    boxedSession = Shared(wrappedValue: session)
+    boxedSnapshot = Shared(
+      wrappedValue: Snapshot(session.timeline.world, branch: session.timeline.branchID))
     themeName = options.themeName
     themeNames = options.themeNames
     keys = options.keys

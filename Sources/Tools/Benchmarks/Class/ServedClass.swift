@@ -79,7 +79,12 @@
     package var process: pid_t { terminal.child }
 
     /// The seats' processes, oldest first.
-    package var seats: [pid_t] {
+    package var seats: [pid_t] { starters.flatMap(Self.children) }
+
+    /// The process from which the seats are forked, once there is one.
+    package var starters: [pid_t] { Self.children(of: process) }
+
+    private static func children(of process: pid_t) -> [pid_t] {
       let all = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
       return all.compactMap { pid_t($0) }.filter { Self.statistic(4, of: $0) == Int(process) }
         .sorted { (Self.statistic(22, of: $0), $0) < (Self.statistic(22, of: $1), $1) }

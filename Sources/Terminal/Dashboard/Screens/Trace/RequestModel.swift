@@ -6,7 +6,7 @@ import KubeAPI
 struct RequestModel: RowSource {
   let followed: FollowedRequest
   /// What the map needs; nil while the steps are shown as a table.
-  var map: Map?
+  @Shared var map: Map? = nil
   var showsRaft: Bool = false
 
   /// The cluster as it was during the request.

@@ -1,0 +1,1 @@
+// Nothing calls this target by name. The linker connects it: see ReferenceCounts.c.
